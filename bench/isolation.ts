@@ -9,7 +9,7 @@
 import { weakIsolationFrom } from '../checkers/isolation/weak/checker.ts';
 import { rwRegisterFrom } from '../checkers/isolation/rw-register/checker.ts';
 import { listAppendFrom } from '../checkers/isolation/list-append/checker.ts';
-import { lists } from '../checkers/isolation/list-append/lists.ts';
+import { listTransactions } from '../checkers/isolation/list-append/lists.ts';
 import { registerTransactions } from '../checkers/isolation/rw-register/registers.ts';
 import { type TransactionKind, readTransactions } from '../checkers/isolation/read-transactions.ts';
 import { meterOf } from '../checkers/meter.ts';
@@ -141,7 +141,12 @@ console.log(
 for (const size of sizes)
   for (const each of cases) {
     const [name, { shape: of }, checker] = each;
-    measure(name, simulated(each, size), of === 'list' ? lists : registerTransactions, checker);
+    measure(
+      name,
+      simulated(each, size),
+      of === 'list' ? listTransactions : registerTransactions,
+      checker,
+    );
   }
 
 const ringSize = 10_000;
@@ -154,5 +159,10 @@ const rings: readonly (readonly [name: string, kindAt: (at: number) => RingKind]
 ];
 for (const [name, kindAt] of rings) {
   const kinds = Array.from({ length: ringSize }, (_, at) => kindAt(at));
-  measure(`list-append, ring of ${name}`, ring('list', kinds), lists, listAppendFrom({}));
+  measure(
+    `list-append, ring of ${name}`,
+    ring('list', kinds),
+    listTransactions,
+    listAppendFrom({}),
+  );
 }

@@ -13,7 +13,12 @@ import { mostOften } from './availability/counts.ts';
 import { numberInMark } from './availability/marks.ts';
 import { type HistoryEnding, historyEndingOf } from './claims/ending.ts';
 import { note } from './claims/findings.ts';
-import { aNumber, type RawCheckerOptions, readCheckerOptions, yesOrNo } from './claims/options.ts';
+import {
+  numberOption,
+  type RawCheckerOptions,
+  readCheckerOptions,
+  booleanOption,
+} from './claims/options.ts';
 import { share } from './claims/shown.ts';
 import { BudgetEnded, type Meter, meterOf } from './meter.ts';
 import { setElementsOf, setReadsOf } from './set/elements.ts';
@@ -33,10 +38,10 @@ export function messagesFrom(options: RawCheckerOptions): NamedChecker {
     stable = false,
     ...required
   } = readCheckerOptions('messages', options, {
-    okShareMin: aNumber,
-    stable: yesOrNo,
-    everyKind: yesOrNo,
-    everyNode: yesOrNo,
+    okShareMin: numberOption,
+    stable: booleanOption,
+    everyKind: booleanOption,
+    everyNode: booleanOption,
   });
   return {
     name: 'messages',

@@ -79,7 +79,7 @@ const stepsPerClockCheck = 4096;
  * Returns the results so far and as many more as the budget allows. Without any results so far, the
  * exception is rethrown.
  */
-export function asFarAsBudget<Found>(
+export function extendWithinBudget<Found>(
   found: readonly Found[],
   more: () => readonly Found[],
 ): Found[] {

@@ -13,7 +13,7 @@ import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
-import { type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readCheckerOptions, booleanOption } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { plainMessage } from './headline.ts';
@@ -29,8 +29,8 @@ import { present } from '../../src/core/data/present.ts';
  */
 export function actionsFrom(options: RawCheckerOptions): NamedChecker {
   const { checksNothing = false, onlyErrors = false } = readCheckerOptions('actions', options, {
-    checksNothing: yesOrNo,
-    onlyErrors: yesOrNo,
+    checksNothing: booleanOption,
+    onlyErrors: booleanOption,
   });
   return {
     name: 'actions',

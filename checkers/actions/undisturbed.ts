@@ -9,7 +9,7 @@ import { clientsHost } from '../../src/core/model/ids.ts';
 import type { SimulatedRecord } from '../../src/core/model/simulated-record.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
-import { disturbancesIn } from '../availability/disturbances.ts';
+import { faultImpactsIn } from '../availability/disturbances.ts';
 import { rolesIn } from '../availability/roles.ts';
 
 interface Period {
@@ -119,7 +119,7 @@ function faultsOnPath(
   const resets = (injected?.resets ?? [])
     .filter(({ from }) => from !== clientsHost && !isSibling(from))
     .map(({ atNs }) => ({ fromNs: atNs, toNs: atNs }));
-  const others = disturbancesIn(marks, nodes).filter(
+  const others = faultImpactsIn(marks, nodes).filter(
     ({ source }) => !shutdownIndexes.has(source?.start.completion?.index),
   );
   const upgrades = new Set<Period>(

@@ -12,7 +12,7 @@ import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
 import { isResponse } from './answers.ts';
-import { disturbancesIn } from './disturbances.ts';
+import { faultImpactsIn } from './disturbances.ts';
 
 /**
  * Returns one note, or none if no node restarted. `marks` are the entries of nemeses and phases.
@@ -29,7 +29,7 @@ export function brokenRequestNotes(
     marks.filter(({ process }) => process === restart).map(({ index }) => index),
   );
   // A fault with a `miss` is known to have hit nothing.
-  const otherFaults = disturbancesIn(marks, nodes).filter(
+  const otherFaults = faultImpactsIn(marks, nodes).filter(
     (each) => !restartIndexes.has(each.index) && !each.source?.miss,
   );
   const duringOtherFaults = broken.filter(([invoke, completion]) =>

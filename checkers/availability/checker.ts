@@ -28,7 +28,7 @@ import { settlementOf } from './settlement.ts';
 import { shortTimeoutIn } from './short-timeout.ts';
 import { stallsIn } from './stalls.ts';
 import { tooFewSuccesses } from './too-few-successes.ts';
-import { uselessSinceFaults, vacuityOf } from './vacuity.ts';
+import { readOnlySinceFaults, vacuityOf } from './vacuity.ts';
 import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 
 export const availability: NamedChecker = {
@@ -54,7 +54,7 @@ export const availability: NamedChecker = {
       ? `no operation ever succeeded${mostOften(counts.errors)}`
       : (vacuityOf(counts, isSweep ? undefined : faults) ??
         tooFewSuccesses(marks, history) ??
-        uselessSinceFaults(marks, history) ??
+        readOnlySinceFaults(marks, history) ??
         (isSweep ? undefined : longOutage(marks, history)) ??
         (recovery.kind === 'unproven' ? recovery.summary : undefined));
     const liveness = livenessOf({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Entry } from '../../src/core/history/entry.ts';
-import { disturbancesIn } from './disturbances.ts';
+import { faultImpactsIn } from './disturbances.ts';
 
 function touchedBy(evidence: object) {
   const start = { process: 'nemesis:x', f: 'start', timeNs: 0 };
@@ -8,7 +8,7 @@ function touchedBy(evidence: object) {
     { ...start, index: 0, type: 'invoke', value: {} },
     { ...start, index: 1, type: 'ok', value: { evidence } },
   ];
-  return disturbancesIn(marks as Entry[], ['n1', 'n2'])[0]!.touched;
+  return faultImpactsIn(marks as Entry[], ['n1', 'n2'])[0]!.touched;
 }
 
 test("a fault affects the nodes of its evidence, and a user's fault may affect any", () => {

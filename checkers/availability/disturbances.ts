@@ -35,7 +35,7 @@ export interface FaultImpact {
 }
 
 /** Sorted by start time. `marks` are the entries of nemeses and phases. */
-export function disturbancesIn(
+export function faultImpactsIn(
   marks: readonly Entry[],
   nodes: readonly string[],
 ): readonly FaultImpact[] {

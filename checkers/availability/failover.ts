@@ -11,7 +11,7 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
-import { type FaultImpact, disturbancesIn } from './disturbances.ts';
+import { type FaultImpact, faultImpactsIn } from './disturbances.ts';
 import { fieldOf } from './marks.ts';
 import { rolesIn } from './roles.ts';
 
@@ -25,7 +25,7 @@ export const unlinkedRole = 'unlinked-role';
 
 /** `marks` are the entries of nemeses and phases. */
 export function failoverNotes(marks: readonly Entry[], nodes: readonly string[]): Finding[] {
-  const faults = disturbancesIn(marks, nodes);
+  const faults = faultImpactsIn(marks, nodes);
   const roles = rolesIn(marks, nodes);
   // Only a replicated role can replace a leader. In a system with several roles, a role with a
   // single node, such as a lone database, is not expected to.

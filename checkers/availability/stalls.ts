@@ -15,7 +15,7 @@ import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isResponse } from './answers.ts';
-import { type FaultImpact, disturbancesIn } from './disturbances.ts';
+import { type FaultImpact, faultImpactsIn } from './disturbances.ts';
 import { numberInMark } from './marks.ts';
 import { type RecordedRole, rolesIn } from './roles.ts';
 import { workingSet } from './working-set.ts';
@@ -49,7 +49,7 @@ export function stallsIn(
   if (load === undefined || boundSeconds === undefined) return undefined;
   const end = marks.find(({ process, f }) => process === phaseProcess && f === 'heal');
   const boundNs = boundSeconds * nsPerSecond;
-  const disturbances = disturbancesIn(marks, nodes);
+  const disturbances = faultImpactsIn(marks, nodes);
   const roles = rolesIn(marks, nodes);
   const serving = roles.flatMap((role) => (role.servesClients ? role.nodes : []));
   const requiredNodes = roles.length === 1 && roles[0]!.hasPeers ? 'a majority' : 'every role';

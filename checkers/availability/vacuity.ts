@@ -39,7 +39,7 @@ export function vacuityOf(
  * clients that got no response, and a compare-and-set that found another value was served. A few
  * refusals can be chance.
  */
-export function uselessSinceFaults(
+export function readOnlySinceFaults(
   marks: readonly Entry[],
   history: HistoryEntries,
 ): string | undefined {
@@ -62,7 +62,7 @@ export function uselessSinceFaults(
 /** The error of a compare-and-set whose register had another value. */
 const otherValue = 'other value';
 
-/** `uselessSinceFaults` needs at least this many refused writes. */
+/** `readOnlySinceFaults` needs at least this many refused writes. */
 const refusalsMin = 20;
 
 /** Returns the reads if none of them succeeded, and likewise all other functions. */

@@ -11,11 +11,11 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import {
-  aNumber,
+  numberOption,
   type RawCheckerOptions,
   type OptionReader,
   readCheckerOptions,
-  yesOrNo,
+  booleanOption,
 } from '../claims/options.ts';
 import { counted, share } from '../claims/shown.ts';
 import { decidedLevels, excludedBy } from '../isolation/levels/levels.ts';
@@ -31,8 +31,8 @@ import { suspectTransfers } from './suspect.ts';
  */
 export function bankFrom(options: RawCheckerOptions): Claim {
   const { total, negativeBalances = false } = readCheckerOptions('bank', options, {
-    total: aNumber,
-    negativeBalances: yesOrNo,
+    total: numberOption,
+    negativeBalances: booleanOption,
     consistency: levelWithTotal,
   });
   return {

@@ -17,7 +17,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
-import { readCheckerOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
+import { readCheckerOptions, booleanOption, type RawCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import { unexpectedValueError } from '../claims/values.ts';
 import { judgeCausally } from './causal.ts';
@@ -28,7 +28,7 @@ import { judgeCausally } from './causal.ts';
  */
 export function causalTimesFrom(options: RawCheckerOptions): Claim {
   const { timesAlone = false } = readCheckerOptions('causal-times', options, {
-    timesAlone: yesOrNo,
+    timesAlone: booleanOption,
   });
   return {
     name: 'causal-times',

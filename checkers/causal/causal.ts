@@ -15,8 +15,8 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
-import { anAtom, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
-import { asFarAsBudget, type Meter } from '../meter.ts';
+import { atomOption, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
+import { extendWithinBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
 import { noWriteToRead } from '../claims/vacuity.ts';
@@ -26,7 +26,7 @@ import { causalCycleFinding, staleFindings } from './violations.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
 export function causalFrom(options: RawCheckerOptions): Claim {
-  const { initial = null } = readCheckerOptions('causal', options, { initial: anAtom });
+  const { initial = null } = readCheckerOptions('causal', options, { initial: atomOption });
   return {
     name: 'causal',
     description: 'no process sees an effect without its cause',
@@ -57,7 +57,7 @@ export function judgeCausally(
   }
   if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };
   // If the budget of time or memory runs out here, the findings so far are still reported.
-  const all = asFarAsBudget(findings, () => {
+  const all = extendWithinBudget(findings, () => {
     const order = causalOrderOf(steps, meter);
     return order.kind === 'cycle'
       ? [causalCycleFinding(order.steps)]

@@ -33,19 +33,19 @@ export function readCheckerOptions<Readers extends Readonly<Record<string, Optio
   return Object.fromEntries(entries) as ParsedOptions<Readers>;
 }
 
-export const yesOrNo: OptionReader<boolean> = (checker, name, value) => {
+export const booleanOption: OptionReader<boolean> = (checker, name, value) => {
   if (typeof value !== 'boolean')
     throw usageError(`the option ${name} of the checker ${checker} must be true or false`);
   return value;
 };
 
-export const aNumber: OptionReader<number> = (checker, name, value) => {
+export const numberOption: OptionReader<number> = (checker, name, value) => {
   if (typeof value !== 'number' || !Number.isFinite(value))
     throw usageError(`the option ${name} of the checker ${checker} must be a number`);
   return value;
 };
 
-export const anAtom: OptionReader<Atom> = (checker, name, value) => {
+export const atomOption: OptionReader<Atom> = (checker, name, value) => {
   if (value !== null && !['number', 'string', 'boolean'].includes(typeof value))
     throw usageError(
       `the option ${name} of the checker ${checker} must be a number, a string, true, false or null`,
@@ -63,7 +63,7 @@ export const enumOption =
     return value as Word;
   };
 
-export const someOf =
+export const enumListOption =
   <Word extends string>(words: readonly Word[]): OptionReader<readonly Word[]> =>
   (checker, name, value) => {
     const values: readonly unknown[] = Array.isArray(value) ? value : [value];

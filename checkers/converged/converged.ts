@@ -22,7 +22,7 @@ import {
 import { isResponse } from '../availability/answers.ts';
 import { numberInMark } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
-import { type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readCheckerOptions, booleanOption } from '../claims/options.ts';
 import { counted, truncatedJson } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compareNodeResults, type NodeAgreement } from './compare.ts';
@@ -33,7 +33,7 @@ const checker = 'converged';
 
 /** `anyOrder`: whether lists with the same elements are equal in any order. */
 export function convergedFrom(options: RawCheckerOptions): NamedChecker {
-  const { anyOrder } = readCheckerOptions(checker, options, { anyOrder: yesOrNo });
+  const { anyOrder } = readCheckerOptions(checker, options, { anyOrder: booleanOption });
   return {
     name: checker,
     description: 'at the end, all nodes return the same results',

@@ -13,7 +13,12 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { note, violation, withStory } from '../claims/findings.ts';
-import { aNumber, readCheckerOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
+import {
+  numberOption,
+  readCheckerOptions,
+  booleanOption,
+  type RawCheckerOptions,
+} from '../claims/options.ts';
 import { counted, share } from '../claims/shown.ts';
 import { type BoundedRead, type Bounds, boundsOf } from './bounds.ts';
 import { digitsOf, wrongDigit } from './digits.ts';
@@ -26,8 +31,8 @@ import { hiddenDuplicates } from './hidden-duplicates.ts';
  */
 export function counterFrom(options: RawCheckerOptions): Claim {
   const { staleMsMax = 0, eventual = false } = readCheckerOptions('counter', options, {
-    staleMsMax: aNumber,
-    eventual: yesOrNo,
+    staleMsMax: numberOption,
+    eventual: booleanOption,
   });
   const staleNsMax = eventual ? Infinity : staleMsMax * nsPerMs;
   return {

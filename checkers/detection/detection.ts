@@ -19,7 +19,7 @@ import {
   valid,
 } from '../../src/core/findings/verdict.ts';
 import { rolesIn } from '../availability/roles.ts';
-import { aNumber, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
+import { numberOption, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { silenceMsMax } from './network.ts';
@@ -38,9 +38,9 @@ export function detectionFrom(options: RawCheckerOptions): NamedChecker {
     heartbeatMs = 0,
     timeoutMs = Infinity,
   } = readCheckerOptions('detection', options, {
-    withinMs: aNumber,
-    heartbeatMs: aNumber,
-    timeoutMs: aNumber,
+    withinMs: numberOption,
+    heartbeatMs: numberOption,
+    timeoutMs: numberOption,
   });
   if (withinMs <= 0)
     throw usageError('the option withinMs of the checker detection must be above 0');

@@ -21,7 +21,7 @@ import { claimChecker } from '../claims/claim.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import {
-  aNumber,
+  numberOption,
   enumOption,
   readCheckerOptions,
   type RawCheckerOptions,
@@ -52,7 +52,7 @@ const claimOf = (follow: 'real-time' | 'causes'): Claim => ({
  */
 export function externalTimesFrom(options: RawCheckerOptions): NamedChecker {
   const { clockErrorMs, follow = 'real-time' } = readCheckerOptions(name, options, {
-    clockErrorMs: aNumber,
+    clockErrorMs: numberOption,
     follow: enumOption(['real-time', 'causes']),
   });
   const checker = claimChecker(claimOf(follow), options);

@@ -1,7 +1,7 @@
 /** Detects more clock skew than a store that relies on a majority of good clocks can tolerate. */
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
-import { disturbancesIn } from '../availability/disturbances.ts';
+import { faultImpactsIn } from '../availability/disturbances.ts';
 import { numberInMark } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
 
@@ -15,7 +15,7 @@ export function clocksSkewedTogether(
   errorMsMax: number,
 ): readonly string[] | undefined {
   const marks = marksIn(history);
-  const faults = disturbancesIn(marks, nodes).filter(
+  const faults = faultImpactsIn(marks, nodes).filter(
     ({ what, source }) => what.startsWith('clock') && errorMsOf(source!.start.invoke) > errorMsMax,
   );
   const roles = rolesIn(marks, nodes);

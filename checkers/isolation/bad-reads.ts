@@ -9,7 +9,7 @@
  * the columns of `Transactions`. An item is the number of one value of one key. `meter` counts
  * work and bytes of memory, and throws when the check's budget is spent.
  */
-import type { SimpleAnomalies, Words } from './findings.ts';
+import type { SimpleAnomalies, TransactionFormatter } from './findings.ts';
 import type { Meter } from '../meter.ts';
 import { mopKinds, outcomeCodes, type Reads, type Transactions } from './transactions.ts';
 
@@ -21,7 +21,7 @@ export function findBadReads(
   txns: Transactions,
   reads: Reads,
   later: Int32Array,
-  words: Words,
+  words: TransactionFormatter,
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {
@@ -33,7 +33,7 @@ export function findBadReads(
 function findBadItems(
   txns: Transactions,
   reads: Reads,
-  { name, key, value, verb }: Words,
+  { name, key, value, verb }: TransactionFormatter,
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {
@@ -104,7 +104,7 @@ function findIntermediateReads(
   txns: Transactions,
   reads: Reads,
   later: Int32Array,
-  { name, key, value, verb }: Words,
+  { name, key, value, verb }: TransactionFormatter,
   anomalies: SimpleAnomalies,
 ): void {
   const report = (t: number, writer: number, item: number): void => {
@@ -127,7 +127,7 @@ function findIntermediateReads(
 }
 
 /** For each item, the next and the previous write of its transaction to the same key, or -1. */
-export interface WritesInTurn {
+export interface WriteNeighbours {
   readonly later: Int32Array;
   readonly earlier: Int32Array;
 }
@@ -135,10 +135,10 @@ export interface WritesInTurn {
 /**
  * `earlierMop` gives, for each micro-operation (mop), its transaction's previous one on that key.
  */
-export function writesInTurn(
+export function writeNeighbours(
   { itemCount, mopKind, mopAt }: Transactions,
   earlierMop: Int32Array,
-): WritesInTurn {
+): WriteNeighbours {
   const later = new Int32Array(itemCount).fill(-1);
   const earlier = new Int32Array(itemCount).fill(-1);
   for (let mop = 0; mop < earlierMop.length; mop++) {

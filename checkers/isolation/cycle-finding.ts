@@ -7,7 +7,7 @@ import type {
 } from '../../src/core/findings/isolation.ts';
 import type { AnomalyCycle } from './cycles/search.ts';
 import { inferred, kinds } from './cycles/graph.ts';
-import type { Words } from './findings.ts';
+import type { TransactionFormatter } from './findings.ts';
 
 /** The evidence for a dependency: the key and values if there are any, and a sentence. */
 export interface DependencyEvidence {
@@ -29,7 +29,7 @@ export type Explain = (from: number, to: number, kind: number) => DependencyEvid
 export function describeCycle(
   cycle: AnomalyCycle,
   transactionCount: number,
-  words: Words,
+  words: TransactionFormatter,
   explain: Explain,
 ): IsolationCycle {
   const positions = [...cycle.nodes.keys()].filter(
@@ -51,7 +51,7 @@ function evidenceOf(
   from: number,
   to: number,
   kind: number,
-  { name }: Words,
+  { name }: TransactionFormatter,
   explain: Explain,
 ): DependencyEvidence {
   if (kind === kinds.realtime)

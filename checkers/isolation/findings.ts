@@ -49,7 +49,7 @@ export function simpleAnomalyList(): SimpleAnomalies {
 const keptMax = 3;
 
 /** Formats the numbered transactions, keys, items and micro-operations of a history. */
-export interface Words {
+export interface TransactionFormatter {
   /** `T12`, by the index of its invocation. */
   readonly name: (transaction: number) => string;
   readonly key: (key: number) => string;
@@ -64,7 +64,7 @@ export interface Words {
 export function transactionFormatter(
   txns: Transactions,
   { isList, write }: TransactionKind,
-): Words {
+): TransactionFormatter {
   const verb = write === 'w' ? 'write' : write;
   const value = (item: number) => describeAtom(txns.itemValue(item));
   const key = (number: number) => describeAtom(txns.keyNames[number]!);

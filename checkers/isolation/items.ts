@@ -34,7 +34,7 @@ export interface Items {
 }
 
 /** Creates an empty table with capacity for the expected number of items. */
-export const noItems = (entries: EntryColumns, capacity: number, meter: Meter): Items => ({
+export const emptyItems = (entries: EntryColumns, capacity: number, meter: Meter): Items => ({
   entries,
   meter,
   keyNumbers: numbering<Atom>(),

@@ -21,7 +21,7 @@ import { withShortcuts } from './cycles/shortcuts.ts';
 import {
   type SimpleAnomalies,
   simpleAnomalyList,
-  type Words,
+  type TransactionFormatter,
   transactionFormatter,
 } from './findings.ts';
 import { dependsOnVersionOrder, excludedBy, variantOf } from './levels/levels.ts';
@@ -40,15 +40,15 @@ export interface IsolationCheck {
   readonly level: string;
   readonly kind: TransactionKind;
   /** Finds the anomalies that single reads prove, and prepares the search for dependencies. */
-  inspect(tools: Tools): DependencyAnalysis;
+  inspect(tools: AnalysisContext): DependencyAnalysis;
 }
 
 /** What the pipeline passes to `inspect`. */
-export interface Tools {
+export interface AnalysisContext {
   /** The level that is searched for. */
   readonly level: string;
   readonly txns: Transactions;
-  readonly words: Words;
+  readonly words: TransactionFormatter;
   readonly anomalies: SimpleAnomalies;
   readonly meter: Meter;
 }
@@ -86,7 +86,11 @@ export interface DependencyAnalysis {
 const edgesPerTransaction = 8;
 
 /** Throws a `data` error for a history of other operations. */
-export function judge(question: IsolationCheck, history: History, budget: Budget): CheckResult {
+export function judgeIsolation(
+  question: IsolationCheck,
+  history: History,
+  budget: Budget,
+): CheckResult {
   const meter = meterOf(budget);
   try {
     return judgeTransactions(
@@ -190,7 +194,7 @@ function judgeTransactions(
         graph,
         txns,
         variantOf(level),
-        { ...inspection, unordered, isRefuted, implied, tried },
+        { ...inspection, unordered, isRefuted, implied, tryOrder: tried },
         meter,
       );
   } catch (thrown) {

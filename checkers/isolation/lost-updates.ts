@@ -8,7 +8,7 @@
  * last item that a read returned. `known` is 1 for each transaction that is known to have
  * happened.
  */
-import type { SimpleAnomalies, Words } from './findings.ts';
+import type { SimpleAnomalies, TransactionFormatter } from './findings.ts';
 import { lastItem, mopKinds, type Transactions } from './transactions.ts';
 
 /**
@@ -18,7 +18,7 @@ export function findLostUpdates(
   txns: Transactions,
   known: Uint8Array,
   earlierMop: Int32Array,
-  { name, key, value }: Words,
+  { name, key, value }: TransactionFormatter,
   anomalies: SimpleAnomalies,
 ): void {
   const { count, first, mopKind, mopKey, keyNames, itemCount } = txns;

@@ -30,7 +30,7 @@ import {
   entryError,
 } from './entries.ts';
 import { addList, addValue, type ReadItems, emptyReadItems } from './found.ts';
-import { atomOf, itemOf, type Items, keyNumberOf, noItems } from './items.ts';
+import { atomOf, itemOf, type Items, keyNumberOf, emptyItems } from './items.ts';
 import type { Meter } from '../meter.ts';
 import { mopKinds, type Transactions } from './transactions.ts';
 
@@ -62,7 +62,7 @@ export function readTransactions(
     mopAt: new Int32Array(size),
     mopLength: new Int32Array(size),
   };
-  const table = noItems(entries, size, meter);
+  const table = emptyItems(entries, size, meter);
   const found = emptyReadItems(table);
   readAllMops({ kind, entries, paired, mops, table, found }, first, meter);
   return {

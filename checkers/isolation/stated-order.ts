@@ -7,7 +7,7 @@
 import type { StatedDependency } from '../../src/core/history/entry.ts';
 import type { Explain } from './cycle-finding.ts';
 import { type EdgeList, kinds } from './cycles/graph.ts';
-import type { Words } from './findings.ts';
+import type { TransactionFormatter } from './findings.ts';
 import type { Transactions } from './transactions.ts';
 
 export interface StatedOrder {
@@ -24,7 +24,7 @@ export interface StatedOrder {
 export function statedOrder(
   dependencies: readonly StatedDependency[],
   { count }: Transactions,
-  { name }: Words,
+  { name }: TransactionFormatter,
   inferred: Pick<StatedOrder, 'known' | 'explain'>,
 ): StatedOrder {
   // A malformed transaction is missing from the history, so dependencies may point past its end.

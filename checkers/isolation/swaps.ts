@@ -51,7 +51,7 @@ export interface Swapper {
    * possible, it reverts earlier swaps nearby and never repeats them. Returns whether anything
    * changed.
    */
-  mend(swaps: readonly (readonly Swap[])[], graph: Graph, order: Int32Array): boolean;
+  repair(swaps: readonly (readonly Swap[])[], graph: Graph, order: Int32Array): boolean;
 }
 
 export function swapper(meter: Meter): Swapper {
@@ -61,7 +61,7 @@ export function swapper(meter: Meter): Swapper {
     get made() {
       return made;
     },
-    mend(swaps, graph, order) {
+    repair(swaps, graph, order) {
       const position = new Int32Array(order.length);
       for (let i = 0; i < order.length; i++) position[order[i]!] = i;
       const distance = ([a, b]: Swap) => position[a]! - position[b]!;

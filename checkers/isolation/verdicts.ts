@@ -16,7 +16,7 @@ import {
 } from '../../src/core/findings/verdict.ts';
 import { describeCycle, type Explain } from './cycle-finding.ts';
 import type { AnomalyCycle } from './cycles/search.ts';
-import type { SimpleAnomalies, Words } from './findings.ts';
+import type { SimpleAnomalies, TransactionFormatter } from './findings.ts';
 import {
   type AnomalyName,
   cycleMeanings,
@@ -39,7 +39,7 @@ export interface IsolationFindings {
    */
   readonly searched: string;
   readonly txns: Transactions;
-  readonly words: Words;
+  readonly words: TransactionFormatter;
   readonly anomalies: SimpleAnomalies;
   readonly cycles: readonly AnomalyCycle[];
   readonly explain: Explain;

@@ -49,7 +49,7 @@ export interface PartialOrders {
    * The result with versions of unknown order in the `order` of their writers; undefined if they
    * cannot have it.
    */
-  tried(order: Int32Array): OrderAttempt | undefined;
+  tryOrder(order: Int32Array): OrderAttempt | undefined;
 }
 
 /** The cycles, and whether one is forbidden. */
@@ -92,11 +92,11 @@ export function openKeys(
       const constrained = withEdges(implied, repairs.made, meter);
       const components = componentsOf(constrained, mask, meter);
       const order = topologicalOrder(constrained, mask, components, priority, meter);
-      const trial = orders.tried(order.filter((node) => node < txns.count));
+      const trial = orders.tryOrder(order.filter((node) => node < txns.count));
       if (trial === undefined) break;
       if (!trial.isForbidden) return [];
       const swaps = swapsOf(trial.cycles, implied, txns.count, trial.earlierOf);
-      if (!repairs.mend(swaps, constrained, order)) break;
+      if (!repairs.repair(swaps, constrained, order)) break;
     }
   }
   return unordered;

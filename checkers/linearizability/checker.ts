@@ -21,13 +21,13 @@ import { onKey } from './headline.ts';
 import { entryOf, explainer, violationFindings, refutation } from './findings.ts';
 import type { Model } from './model.ts';
 import type { ModelOptions } from './models/options.ts';
-import { type ModelName, modelNames, models, startsAnywhere } from './models/registry.ts';
+import { type ModelName, modelNames, models, registerModelNames } from './models/registry.ts';
 import { hasVersionedCalls, versionedKv } from './models/versioned-kv.ts';
 import { findingsOfOtherTitles } from './other-titles.ts';
 import { ownModel, type OwnModel } from './own-model.ts';
 import {
   disputed,
-  linear,
+  linearizableResult,
   undecided,
   unproven,
   unread,
@@ -74,9 +74,9 @@ export function linearizable<State, Call>(
 function registeredModel(model: ModelName, options: ModelOptions): Model {
   if (!Object.hasOwn(models, model))
     throw usageError(`unknown model ${model}`, nearestHint(model, modelNames));
-  if (options.initial !== undefined && !startsAnywhere.has(model))
+  if (options.initial !== undefined && !registerModelNames.has(model))
     throw usageError(`the model ${model} has no initial value to choose`);
-  if (options.nilMatchesAny !== undefined && !startsAnywhere.has(model))
+  if (options.nilMatchesAny !== undefined && !registerModelNames.has(model))
     throw usageError(`the model ${model} has no option nilMatchesAny; the registers have it`);
   if (options.staleReads !== undefined && model !== 'decree')
     throw usageError(`the model ${model} has no option staleReads; decree has it`);
@@ -154,5 +154,5 @@ function explain(
   const disputes = notes.filter(({ type }) => type === 'engines-disagree');
   if (disputes.length > 0) return disputed(decided, disputes);
   if (notes.length > 0) return unproven(decided, notes);
-  return decided.undecided.length > 0 ? undecided(decided) : linear(decided);
+  return decided.undecided.length > 0 ? undecided(decided) : linearizableResult(decided);
 }

@@ -14,9 +14,9 @@ import { noWords, type OperationSet, scramble } from './operation-set.ts';
 
 export interface Configurations {
   /** Adds the configuration; false if it, or one that dominates it, was visited. */
-  meet(required: OperationSet, spent: OperationSet, state: number): boolean;
+  visit(required: OperationSet, spent: OperationSet, state: number): boolean;
   /** Whether it, or one that dominates it, was visited. */
-  knows(required: OperationSet, spent: OperationSet, state: number): boolean;
+  wasVisited(required: OperationSet, spent: OperationSet, state: number): boolean;
   /** Memory in use, including the copy that the next growth makes. */
   bytes(): number;
 }
@@ -88,7 +88,7 @@ export function configurations(): Configurations {
   }
 
   return {
-    meet(required, spent, state) {
+    visit(required, spent, state) {
       if (slots.length === 0) growSlots();
       const hash = hashOf(required, state);
       const slot = slotOf(hash, required, state);
@@ -104,7 +104,7 @@ export function configurations(): Configurations {
       addSpent(known, spent);
       return true;
     },
-    knows(required, spent, state) {
+    wasVisited(required, spent, state) {
       if (count === 0) return false;
       const known = slots[slotOf(hashOf(required, state), required, state)]!;
       return (

@@ -17,7 +17,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { attemptsOf } from './attempts.ts';
 import type { Engine, SearchLimits } from './engine.ts';
 import type { Model } from './model.ts';
-import { violationHeadline, inWords, onKey } from './headline.ts';
+import { violationHeadline, describeClientCall, onKey } from './headline.ts';
 import { type Orders, partialsOf } from './partials.ts';
 import type { Problem } from './problem.ts';
 import { lastReturnOf } from './queue/order.ts';
@@ -110,7 +110,7 @@ export function withoutCounterexample(
   return {
     type: 'not-linearizable',
     kind: 'safety',
-    summary: `${onKey(key)}${inWords(blocked)} does not fit any order of the operations that had started`,
+    summary: `${onKey(key)}${describeClientCall(blocked)} does not fit any order of the operations that had started`,
     entries: [blocked.invokeIndex],
   };
 }

@@ -12,9 +12,9 @@ export interface CallEffects {
   /** The number of values; 0 is the initial one. */
   readonly values: number;
   /** 1 for a call whose effect the model does not declare, so it may have any. */
-  readonly unsaid: Uint8Array;
+  readonly undeclared: Uint8Array;
   /** Whether there is such a call. */
-  readonly anyUnsaid: boolean;
+  readonly anyUndeclared: boolean;
 }
 
 export const noState = -1;
@@ -46,7 +46,7 @@ export function callEffectsOf(
     if ('leaves' in effect && readOnly[number] === 0)
       effects.leaves[number] = numberOf(effect.leaves);
   }
-  return { ...effects, values: numbers.size, anyUnsaid };
+  return { ...effects, values: numbers.size, anyUndeclared: anyUnsaid };
 }
 
 const noEffects = (length: number) => ({
@@ -65,8 +65,8 @@ export function effectsAt(effects: CallEffects, numbers: Int32Array): CallEffect
     picked.needs[i] = effects.needs[number]!;
     picked.forbids[i] = effects.forbids[number]!;
     picked.leaves[i] = effects.leaves[number]!;
-    picked.unsaid[i] = effects.unsaid[number]!;
-    if (effects.unsaid[number] === 1) anyUnsaid = true;
+    picked.unsaid[i] = effects.undeclared[number]!;
+    if (effects.undeclared[number] === 1) anyUnsaid = true;
   }
-  return { ...picked, values: effects.values, anyUnsaid };
+  return { ...picked, values: effects.values, anyUndeclared: anyUnsaid };
 }

@@ -111,10 +111,12 @@ function contradiction(
 ): Headline {
   const needed = others.filter(({ supporting }) => supporting === undefined);
   if (needed.length === 0)
-    return { summary: `${onKey(key)}no operation that had started explains ${inWords(blocked)}` };
-  const listed = needed.slice(0, listedMax).map(inWords);
+    return {
+      summary: `${onKey(key)}no operation that had started explains ${describeClientCall(blocked)}`,
+    };
+  const listed = needed.slice(0, listedMax).map(describeClientCall);
   if (needed.length > listedMax) listed.push(`${needed.length - listedMax} more`);
-  const claim = `${onKey(key)}${inWords(blocked)} contradicts`;
+  const claim = `${onKey(key)}${describeClientCall(blocked)} contradicts`;
   const summary = `${claim} ${listed.join(', ')}`;
   if (isHeadline(summary)) return { summary };
   const othersCount = counted(needed.length, 'other operation');
@@ -131,7 +133,11 @@ function contradiction(
 export const onKey = (key: Key | undefined): string => (key === undefined ? '' : `key ${key}: `);
 
 /** `read → 4 by client 7 (operation 812)` */
-export const inWords = ({ description, process, invokeIndex }: CounterexampleOperation): string =>
+export const describeClientCall = ({
+  description,
+  process,
+  invokeIndex,
+}: CounterexampleOperation): string =>
   `${description} by client ${process} (operation ${invokeIndex})`;
 
 const listedMax = 4;

@@ -30,7 +30,7 @@ export const has = (set: OperationSet, operation: number): boolean =>
   (set.words[operation >>> 5]! & (1 << (operation & 31))) !== 0;
 
 /** Adds an operation, which must not be a member yet. */
-export function add(set: OperationSet, operation: number): void {
+export function addToSet(set: OperationSet, operation: number): void {
   const { words } = set;
   const word = operation >>> 5;
   words[word]! |= 1 << (operation & 31);

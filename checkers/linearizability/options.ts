@@ -2,11 +2,11 @@
 import { usageError } from '../../src/core/errors.ts';
 import { nearestHint } from '../../src/core/text/nearest.ts';
 import {
-  anAtom,
+  atomOption,
   type RawCheckerOptions,
   type OptionReader,
   readCheckerOptions,
-  yesOrNo,
+  booleanOption,
 } from '../claims/options.ts';
 import type { NamedChecker } from '../spec.ts';
 import { linearizable } from './checker.ts';
@@ -17,11 +17,11 @@ import { modelNames } from './models/registry.ts';
 export function linearizableFrom(rawOptions: RawCheckerOptions): NamedChecker {
   const { model, ...options } = readCheckerOptions('linearizable', rawOptions, {
     model: oneKnown(modelNames),
-    initial: anAtom,
-    nilMatchesAny: yesOrNo,
-    staleReads: yesOrNo,
-    failedIsEvidence: yesOrNo,
-    counterexamples: yesOrNo,
+    initial: atomOption,
+    nilMatchesAny: booleanOption,
+    staleReads: booleanOption,
+    failedIsEvidence: booleanOption,
+    counterexamples: booleanOption,
     engine: oneKnown(engineNames),
   });
   if (model === undefined)

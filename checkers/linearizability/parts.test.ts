@@ -10,15 +10,15 @@ import { historyFromTape, operationsOf, tapes } from './histories.fixture.ts';
 import { kv } from './models/kv.ts';
 import { casRegister } from './models/register.ts';
 import { atom, describeAtom, plainText } from './models/values.ts';
-import { add, has, operationSet, type OperationSet, removeFromSet } from './operation-set.ts';
+import { addToSet, has, operationSet, type OperationSet, removeFromSet } from './operation-set.ts';
 import { candidateOperationsOf, problemOf } from './problem.ts';
 import { stateTable } from './state-table.ts';
 import { twins } from './twins.ts';
-import { usefulOnes } from './useful.ts';
+import { usefulOperations } from './useful.ts';
 
 const setOf = (size: number, members: Iterable<number>): OperationSet => {
   const set = operationSet(size);
-  for (const member of members) add(set, member);
+  for (const member of members) addToSet(set, member);
   return set;
 };
 
@@ -113,7 +113,7 @@ describe('configurations', () => {
           const known = naive.some(
             (each) => each.place === place && each.spent.every((one) => spent.includes(one)),
           );
-          expect(met.meet(setOf(41, required), setOf(41, spent), state)).toBe(!known);
+          expect(met.visit(setOf(41, required), setOf(41, spent), state)).toBe(!known);
           if (!known) naive.push({ place, spent });
         }
       }),
@@ -123,7 +123,7 @@ describe('configurations', () => {
   test('say what they take as they grow', () => {
     const met = configurations();
     const before = met.bytes();
-    for (let state = 0; state < 10_000; state++) met.meet(setOf(9, [1]), operationSet(0), state);
+    for (let state = 0; state < 10_000; state++) met.visit(setOf(9, [1]), operationSet(0), state);
     expect(met.bytes()).toBeGreaterThan(before + 10_000 * 4 * 6);
   });
 });
@@ -187,7 +187,7 @@ describe('optional operations that cannot help', () => {
   function kept(of: Model, required: readonly unknown[], optional: readonly unknown[]): boolean[] {
     const calls = [...required, ...optional];
     const effects = callEffectsOf(of, calls, new Uint8Array(calls.length));
-    const useful = usefulOnes(effects, Int32Array.from(calls.keys()), required.length);
+    const useful = usefulOperations(effects, Int32Array.from(calls.keys()), required.length);
     return optional.map((_, i) => useful.includes(required.length + i));
   }
 

@@ -15,18 +15,18 @@ import { type Operation, operationAt } from '../../src/core/history/operation.ts
 import { operationsIn, pairEntries } from '../../src/core/history/paired-entries.ts';
 import type { Meter } from '../meter.ts';
 import { illegal, type Model } from './model.ts';
-import { candidateOperationsOf, meaningOf, type Problem, problemOf } from './problem.ts';
+import { candidateOperationsOf, modelCallOf, type Problem, problemOf } from './problem.ts';
 import { operationTableOf } from './quick/make-table.ts';
 import {
   endColumn,
-  atInvoked,
+  invokedColumn,
   completionPositionOf,
   rowLength,
   silent,
   objectSizeOf,
 } from './quick/table.ts';
 import { undecidedIn } from './quick/quick.ts';
-import { type IsOrder, ordersIn } from './quick/witness.ts';
+import { type IsOrder, orderVerifier } from './quick/witness.ts';
 import { registerGroupsOf } from './register-groups.ts';
 import { splitByObject } from './split.ts';
 
@@ -101,11 +101,11 @@ export function quickParts(
   const { rows } = table;
   // In a table, an operation's number is the offset of its row, and `at…` are the columns.
   const operationOf = (number: number): Operation =>
-    operationAt(entries, rows[number + atInvoked]!, completionPositionOf(table, number));
-  const callOf = (operation: Operation) => meaningOf(model, operation, failedIsEvidence);
+    operationAt(entries, rows[number + invokedColumn]!, completionPositionOf(table, number));
+  const callOf = (operation: Operation) => modelCallOf(model, operation, failedIsEvidence);
   // An order from the quick pass is verified by the declared effects. A user's own model may
   // declare wrong ones, so its `step` must accept the order too.
-  const byEffects = ordersIn(table);
+  const byEffects = orderVerifier(table);
   const isOrder: IsOrder = model.isOwn
     ? (object, order) =>
         byEffects(object, order) &&

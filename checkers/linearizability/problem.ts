@@ -12,7 +12,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { type CallEffects, callEffectsOf } from './effects.ts';
 import type { Model } from './model.ts';
 import { twins } from './twins.ts';
-import { usefulOnes } from './useful.ts';
+import { usefulOperations } from './useful.ts';
 
 export interface Problem {
   readonly model: Model;
@@ -77,7 +77,7 @@ export function candidateOperationsOf(
     tick();
     let call: unknown;
     try {
-      call = meaningOf(model, operation, failedIsEvidence);
+      call = modelCallOf(model, operation, failedIsEvidence);
     } catch (thrown) {
       throw atEntry(operation, thrown);
     }
@@ -92,7 +92,11 @@ export function candidateOperationsOf(
  * Returns the model's call for an operation, or undefined if it constrains nothing, like a read
  * without a result.
  */
-export function meaningOf(model: Model, operation: Operation, failedIsEvidence: boolean): unknown {
+export function modelCallOf(
+  model: Model,
+  operation: Operation,
+  failedIsEvidence: boolean,
+): unknown {
   const { outcome } = operation;
   if (outcome === 'fail') return failedIsEvidence ? model.refusal?.(operation) : undefined;
   const call = model.call(operation);
@@ -120,7 +124,7 @@ export function problemOf(model: Model, candidates: readonly CandidateOperation[
   if (required === candidates.length) return problemIn(model, candidates, required);
   const all = requiredCandidates.concat(candidates.filter((each) => !each.required));
   const effects = callEffectsOf(model, all.map(callOf), new Uint8Array(all.length));
-  const useful = usefulOnes(effects, Int32Array.from(all.keys()), required);
+  const useful = usefulOperations(effects, Int32Array.from(all.keys()), required);
   const ordered = useful.length === all.length ? all : Array.from(useful, (number) => all[number]!);
   return problemIn(model, ordered, required);
 }

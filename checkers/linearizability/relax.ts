@@ -15,7 +15,7 @@
 import { effectsAt } from './effects.ts';
 import { type Problem, problemWith } from './problem.ts';
 import { twins } from './twins.ts';
-import { usefulOnes } from './useful.ts';
+import { usefulOperations } from './useful.ts';
 
 /** A weaker problem, with the numbers of its operations in the original. */
 export interface Relaxed {
@@ -56,7 +56,7 @@ export const retentionWithoutResult = (problem: Problem, operation: number): num
 export function relax(problem: Problem, retention: Retention): Relaxed {
   const { model, readOnly } = problem;
   const { numbers, required } = remaining(problem, retention);
-  const origin = usefulOnes(problem.effects, numbers, required);
+  const origin = usefulOperations(problem.effects, numbers, required);
   const effects = problem.effects && effectsAt(problem.effects, origin);
   return {
     origin,

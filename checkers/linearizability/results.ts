@@ -39,7 +39,7 @@ export const unread = (entries: number): CheckResult => ({
   figures: { entries },
 });
 
-export function linear(judged: JudgedParts): CheckResult {
+export function linearizableResult(judged: JudgedParts): CheckResult {
   const figures = figuresOf(judged);
   const keys = isKeyed(judged) ? ` on ${keysOf(judged)}` : '';
   const are = figures.operations === 1 ? 'is' : 'are';

@@ -17,7 +17,7 @@ export function twins(
 ): Int32Array {
   const twin = new Int32Array(count).fill(-1);
   if (effects === undefined || required === count) return twin;
-  const { needs, forbids, leaves, unsaid, values } = effects;
+  const { needs, forbids, leaves, undeclared: unsaid, values } = effects;
   const last = new Map<number, number>();
   for (let number = required; number < count; number++) {
     // Calls with an undeclared effect, or that forbid a value, are never twins.

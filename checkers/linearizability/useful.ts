@@ -13,13 +13,13 @@
 import type { CallEffects } from './effects.ts';
 
 /** The numbers of the operations that must be kept, in order. Required ones come first. */
-export function usefulOnes(
+export function usefulOperations(
   effects: CallEffects | undefined,
   numbers: Int32Array,
   required: number,
 ): Int32Array {
   if (effects === undefined || required === numbers.length) return numbers;
-  const { needs, forbids, leaves, unsaid } = effects;
+  const { needs, forbids, leaves, undeclared: unsaid } = effects;
   // By value, how many of the remaining operations need it. -1 in an effect means no value.
   const needed = new Int32Array(effects.values);
   for (let i = 0; i < numbers.length; i++) {

@@ -52,7 +52,7 @@ import { usageError } from '../../src/core/errors.ts';
 import { configurations } from './configurations.ts';
 import { type Engine, stepCounter } from './engine.ts';
 import { entryList, headNode, lift, unlift } from './entry-list.ts';
-import { add, has, operationSet, removeFromSet } from './operation-set.ts';
+import { addToSet, has, operationSet, removeFromSet } from './operation-set.ts';
 import type { Problem } from './problem.ts';
 import { stateTable } from './state-table.ts';
 
@@ -107,10 +107,10 @@ function searchOf(problem: Problem) {
     state = after;
     lift(list, operation);
     if (operation < requiredCount) {
-      add(required, operation);
+      addToSet(required, operation);
       if (--left < leftMin) leftMin = left;
     } else {
-      add(spent, operation - requiredCount);
+      addToSet(spent, operation - requiredCount);
     }
   }
 
@@ -175,7 +175,7 @@ function searchOf(problem: Problem) {
       push(operation, after);
       return true;
     },
-    isNew: () => visited.meet(required, spent, state),
+    isNew: () => visited.visit(required, spent, state),
     /**
      * Undoes the last operation that was branched on; returns the node after its call, or the head
      * if there is none.

@@ -52,7 +52,7 @@ export function firstClash(problem: Problem): Clash | undefined {
 
 /** By value, the operation that writes it, or `nothing`; undefined for another kind of problem. */
 function writersOf({ effects, size }: Problem): Int32Array | undefined {
-  if (effects === undefined || effects.anyUnsaid) return undefined;
+  if (effects === undefined || effects.anyUndeclared) return undefined;
   const { needs, forbids, leaves, values } = effects;
   const writers = new Int32Array(values).fill(noState);
   for (let operation = 0; operation < size; operation++) {

@@ -25,10 +25,10 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import {
-  aNumber,
+  numberOption,
   enumOption,
   readCheckerOptions,
-  yesOrNo,
+  booleanOption,
   type RawCheckerOptions,
 } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
@@ -49,10 +49,10 @@ export function lockFrom(options: RawCheckerOptions): Claim {
     endsWith,
     mayOverlap = false,
   } = readCheckerOptions('lock', options, {
-    leaseMs: aNumber,
-    reliesUntilRelease: yesOrNo,
+    leaseMs: numberOption,
+    reliesUntilRelease: booleanOption,
     endsWith: enumOption(['release', 'session']),
-    mayOverlap: yesOrNo,
+    mayOverlap: booleanOption,
   });
   return {
     name: 'lock',

@@ -10,12 +10,12 @@
 import { grouped } from '../../src/core/text/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
-import { type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readCheckerOptions, booleanOption } from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';
 import { controlFunctions } from './consumers.ts';
-import { passedOver } from './passed-over.ts';
-import { disorderOf } from './order.ts';
+import { skippedRecords } from './passed-over.ts';
+import { offsetOrderFindings } from './order.ts';
 import { lostTail } from './lost-tail.ts';
 import { offsetConflicts } from './places.ts';
 import { logsIn } from './records.ts';
@@ -27,7 +27,7 @@ import { resumedTooFar } from './resumed.ts';
  */
 export function logFrom(options: RawCheckerOptions): Claim {
   const { consumersAlone = false } = readCheckerOptions('log', options, {
-    consumersAlone: yesOrNo,
+    consumersAlone: booleanOption,
   });
   return {
     name: 'log',
@@ -68,11 +68,11 @@ function judge(
     // Four checks for each key: one record per offset, increasing offsets, records lost from the
     // end of the log, and records that consumers skipped.
     const misplaced = offsetConflicts(key, log);
-    const unordered = disorderOf(key, log);
+    const unordered = offsetOrderFindings(key, log);
     const truncated =
       finalReadsIndex === undefined ? [] : lostTail(key, log, finalReadsIndex, meter);
     // Both are keyed by offset, so a missing record is reported only once.
-    const missing = new Map([...truncated, ...passedOver(key, log, meter)]);
+    const missing = new Map([...truncated, ...skippedRecords(key, log, meter)]);
     return misplaced.concat(unordered, ...missing.values());
   });
   findings.push(...resumedTooFar(operations, byKey, meter));

@@ -8,7 +8,7 @@ import { violation } from '../claims/findings.ts';
 import { truncatedJson } from '../claims/shown.ts';
 import type { LogOfKey, Poll } from './records.ts';
 
-export function disorderOf(key: string, { sends, polls }: LogOfKey): Finding[] {
+export function offsetOrderFindings(key: string, { sends, polls }: LogOfKey): Finding[] {
   const where = `of ${truncatedJson(key)}`;
   const withinPolls = polls.flatMap(({ operation, records }) =>
     nonIncreasingPairs(records.map(({ offset }) => ({ offset, operation }))).map(

@@ -15,7 +15,7 @@ import type { LogOfKey, Poll } from './records.ts';
  * Returns the findings by offset. A member of a consumer group may skip records that another has
  * polled, possibly in a response that was lost, but never within one response.
  */
-export function passedOver(
+export function skippedRecords(
   key: string,
   { sends, polls, firstLostResponse: firstLostAnswer }: LogOfKey,
   meter: Meter,

@@ -13,7 +13,7 @@ import { unexpectedValueError } from '../claims/values.ts';
 export interface Appearances {
   readonly operation: Operation;
   /** The keys whose write it saw. */
-  readonly there: readonly string[];
+  readonly present: readonly string[];
   /** The keys that it read as null, so before their write. */
   readonly missing: readonly string[];
 }
@@ -50,7 +50,7 @@ export function appearancesIn(operations: readonly Operation[]): {
     findings.push(...unexplained.map((each) => unwritten(operation, each)));
     const there = seen.filter((each) => each.value !== null && !unexplained.includes(each));
     const missing = seen.filter(({ value }) => value === null);
-    reads.push({ operation, there: there.map(keyOf), missing: missing.map(keyOf) });
+    reads.push({ operation, present: there.map(keyOf), missing: missing.map(keyOf) });
   }
   return { reads, findings };
 }

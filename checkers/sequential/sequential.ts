@@ -14,7 +14,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { judgeCausally } from '../causal/causal.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
-import { anAtom, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
+import { atomOption, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
 import { BudgetEnded, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
@@ -26,7 +26,7 @@ import { isSequentialOrder } from './witness.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
 export function sequentialFrom(options: RawCheckerOptions): Claim {
-  const { initial = null } = readCheckerOptions('sequential', options, { initial: anAtom });
+  const { initial = null } = readCheckerOptions('sequential', options, { initial: atomOption });
   return {
     name: 'sequential',
     description:

@@ -10,8 +10,13 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
-import { anAtom, type RawCheckerOptions, readCheckerOptions, someOf } from '../claims/options.ts';
-import { asFarAsBudget, type Meter } from '../meter.ts';
+import {
+  atomOption,
+  type RawCheckerOptions,
+  readCheckerOptions,
+  enumListOption,
+} from '../claims/options.ts';
+import { extendWithinBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
 import { noWriteToRead } from '../claims/vacuity.ts';
@@ -28,7 +33,7 @@ export function sessionGuaranteesFrom(options: RawCheckerOptions): Claim {
   const { guarantees: promised = guarantees, initial = null } = readCheckerOptions(
     'session-guarantees',
     options,
-    { guarantees: someOf(guarantees), initial: anAtom },
+    { guarantees: enumListOption(guarantees), initial: atomOption },
   );
   return {
     name: 'session-guarantees',
@@ -58,7 +63,7 @@ function judge(
     };
   if (observations === 0) return { findings, figures, vacuous: 'no read succeeded' };
   if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };
-  const all = asFarAsBudget(findings, () =>
+  const all = extendWithinBudget(findings, () =>
     brokenGuarantees(precedencesOf(steps, initial, meter), promised, meter),
   );
   return { findings: all, figures };

@@ -76,7 +76,7 @@ function toRead(operation: Operation, list: readonly unknown[]): SetRead {
 }
 
 /** Reports elements that were read although they had not been added by then, and duplicates. */
-export function strangersIn(reads: readonly SetRead[], elements: Elements): Finding[] {
+export function neverAddedElements(reads: readonly SetRead[], elements: Elements): Finding[] {
   const reported = new Set<Atom>();
   return reads.flatMap((read) => {
     const neverAdded = [...read.elements].filter(

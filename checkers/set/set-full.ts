@@ -14,11 +14,22 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import type { HistoryEnding } from '../claims/ending.ts';
 import { violation, withStory } from '../claims/findings.ts';
-import { aNumber, type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
+import {
+  numberOption,
+  type RawCheckerOptions,
+  readCheckerOptions,
+  booleanOption,
+} from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
-import { type Elements, setElementsOf, setReadsOf, type SetRead, strangersIn } from './elements.ts';
+import {
+  type Elements,
+  setElementsOf,
+  setReadsOf,
+  type SetRead,
+  neverAddedElements,
+} from './elements.ts';
 import { type Fate, fatesOf } from './fates.ts';
 import { finalRoundOf } from './final-round.ts';
 
@@ -33,9 +44,9 @@ export function setFullFrom(options: RawCheckerOptions): Claim {
     staleMsMax = 0,
     eventual = false,
   } = readCheckerOptions('set-full', options, {
-    staleIsViolation: yesOrNo,
-    staleMsMax: aNumber,
-    eventual: yesOrNo,
+    staleIsViolation: booleanOption,
+    staleMsMax: numberOption,
+    eventual: booleanOption,
   });
   return {
     name: 'set-full',
@@ -107,7 +118,7 @@ function judge(
           : partialFinding(fate, round.reads),
       ),
       ...tooStale.map(staleFinding),
-      ...strangersIn(reads, elements),
+      ...neverAddedElements(reads, elements),
     ],
     figures: {
       elementsAttempted: elements.size,

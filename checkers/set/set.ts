@@ -13,7 +13,13 @@ import type { Meter } from '../meter.ts';
 import { violation } from '../claims/findings.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
-import { type Element, setElementsOf, setReadsOf, type SetRead, strangersIn } from './elements.ts';
+import {
+  type Element,
+  setElementsOf,
+  setReadsOf,
+  type SetRead,
+  neverAddedElements,
+} from './elements.ts';
 
 export const set: Claim = {
   name: 'set',
@@ -49,7 +55,10 @@ function judge(
   const isTested =
     expected.length > 0 || last.elements.values().some((each) => elements.get(each)?.acknowledged);
   return {
-    findings: [...lost.map((each) => lostFinding(each, last)), ...strangersIn([last], elements)],
+    findings: [
+      ...lost.map((each) => lostFinding(each, last)),
+      ...neverAddedElements([last], elements),
+    ],
     figures: {
       ...figures,
       elementsAcknowledged: expected.length,

@@ -63,7 +63,7 @@ const isNothing = (value: unknown): boolean => value === null || value === undef
  * All operations that saw the queue empty, in the order of their invocations: drains, and dequeues
  * that found nothing.
  */
-export const sightingsOfEmpty = (operations: readonly Operation[]): Operation[] =>
+export const operationsFindingEmpty = (operations: readonly Operation[]): Operation[] =>
   operations.filter(
     (operation) =>
       (operation.f === 'drain' && operation.outcome === 'ok') ||

@@ -7,7 +7,7 @@
  */
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import { type QueueElement, sightingsOfEmpty } from './elements.ts';
+import { type QueueElement, operationsFindingEmpty } from './elements.ts';
 
 export interface Missing {
   /** The operation that found the queue empty. */
@@ -41,7 +41,7 @@ export function missingFrom(
   const firstUnknownDrainAt =
     unknownRemovals.find(({ f }) => f === 'drain')?.invokeIndex ?? Infinity;
   let worst: Missing | undefined;
-  for (const empty of sightingsOfEmpty(operations)) {
+  for (const empty of operationsFindingEmpty(operations)) {
     const ended = empty.completeIndex!;
     const missingCount = countBelow(acknowledgedAt, empty.invokeIndex);
     const removableCount = firstUnknownDrainAt < ended ? Infinity : countBelow(dequeuesAt, ended);

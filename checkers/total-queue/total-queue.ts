@@ -11,16 +11,16 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { beganAfter, note, violation } from '../claims/findings.ts';
-import { type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readCheckerOptions, booleanOption } from '../claims/options.ts';
 import { counted, share, shownList } from '../claims/shown.ts';
 import { atom, describeAtom } from '../linearizability/models/values.ts';
-import { elementsIn, type QueueElement, sightingsOfEmpty } from './elements.ts';
+import { elementsIn, type QueueElement, operationsFindingEmpty } from './elements.ts';
 import { type Missing, missingFrom } from './losses.ts';
 
 /** `duplicatesAreViolations`: an element may be dequeued only as often as it was enqueued. */
 export function totalQueueFrom(options: RawCheckerOptions): Claim {
   const { duplicatesAreViolations = false } = readCheckerOptions('total-queue', options, {
-    duplicatesAreViolations: yesOrNo,
+    duplicatesAreViolations: booleanOption,
   });
   return {
     name: 'total-queue',
@@ -64,7 +64,7 @@ function judge(operations: readonly Operation[], duplicatesAreViolations: boolea
       elementsPerhapsTaken: isLoss ? 0 : (missing?.enqueues.length ?? 0),
       elementsDuplicated: duplicated.length,
     },
-    ...vacuityOf(elements, sightingsOfEmpty(operations).at(-1)),
+    ...vacuityOf(elements, operationsFindingEmpty(operations).at(-1)),
   };
 }
 

@@ -130,7 +130,7 @@ function numberRemaining(
 }
 
 /** The nodes of each component that contains a cycle, that is, has at least two nodes. */
-export function cyclicOnes({ count, of }: Components): Int32Array[] {
+export function cyclicComponents({ count, of }: Components): Int32Array[] {
   if (count === of.length) return [];
   const sizes = new Int32Array(count);
   for (let node = 0; node < of.length; node++) sizes[of[node]!]!++;

@@ -18,7 +18,7 @@
  * spent.
  */
 import type { Meter } from '../../meter.ts';
-import { componentsOf, cyclicOnes } from './components.ts';
+import { componentsOf, cyclicComponents } from './components.ts';
 import { edgeList, type Graph, kinds, type Subgraph, subgraphOf } from './graph.ts';
 import { shortestWalk, type ClosedWalk } from './walks.ts';
 
@@ -34,7 +34,7 @@ export function nonadjacentWalk(
   const doubled = doubledOf(graph, others, meter);
   const localIndex = new Int32Array(doubled.nodes).fill(-1);
   let best: ClosedWalk | undefined;
-  for (const nodes of cyclicOnes(componentsOf(doubled, anyKind, meter))) {
+  for (const nodes of cyclicComponents(componentsOf(doubled, anyKind, meter))) {
     const part = subgraphOf(doubled, nodes, localIndex, meter);
     const walk = shortestWalk(part, rwStarts(part), anyKind, meter);
     if (walk !== undefined && (best === undefined || walk.nodes.length < best.nodes.length))

@@ -33,7 +33,7 @@
  */
 import { type CycleName, cycleNames, variants } from '../levels/anomalies.ts';
 import type { Meter } from '../../meter.ts';
-import { componentsOf, cyclicOnes } from './components.ts';
+import { componentsOf, cyclicComponents } from './components.ts';
 import { type Graph, kinds, type Subgraph, subgraphOf } from './graph.ts';
 import { nonadjacentWalk } from './nonadjacent.ts';
 import { singles, singlesInRealtime } from './single.ts';
@@ -77,7 +77,7 @@ const orderKinds = [0, kinds.process, kinds.process | kinds.realtime] as const;
  */
 function inComponents(graph: Graph, variant: number, search: Search): number {
   let best: number = cycleNames.length;
-  const components = cyclicOnes(componentsOf(graph, orderMask(variant), search.meter));
+  const components = cyclicComponents(componentsOf(graph, orderMask(variant), search.meter));
   if (components.length === 0) return best;
   const localIndex = new Int32Array(graph.nodes).fill(-1);
   for (const nodes of components) {

@@ -9,14 +9,14 @@
  */
 import type { NamedChecker } from '../../spec.ts';
 import { findLostUpdates } from '../lost-updates.ts';
-import { type DependencyAnalysis, judge, type Tools } from '../judged.ts';
+import { type DependencyAnalysis, judgeIsolation, type AnalysisContext } from '../judged.ts';
 import { levelFrom } from '../options.ts';
 import { earlierMops } from '../transactions.ts';
 import { addListEdges } from './edges.ts';
 import { listDependencyEvidence } from './explain.ts';
 import { findInternalListAnomalies } from './internal.ts';
 import { findListAnomalies } from './list-anomalies.ts';
-import { lists } from './lists.ts';
+import { listTransactions } from './lists.ts';
 import { withLostAppends } from './lost-appends.ts';
 import { addUnreadInOrder, unorderedListKeys } from './unread.ts';
 import { versionOrders } from './version-orders.ts';
@@ -30,7 +30,11 @@ export function listAppendFrom(options: Readonly<Record<string, unknown>>): Name
     spec: { checker: 'list-append', options: { consistency: level } },
     check: ({ history }, budget) =>
       withLostAppends(
-        judge({ checker: 'list-append', level, kind: lists, inspect }, history, budget),
+        judgeIsolation(
+          { checker: 'list-append', level, kind: listTransactions, inspect },
+          history,
+          budget,
+        ),
         history,
         level,
       ),
@@ -41,7 +45,7 @@ export function listAppendFrom(options: Readonly<Record<string, unknown>>): Name
  * The list-specific step of the shared pipeline (`judge`). It reports the anomalies that single
  * reads prove, and returns functions that add the dependency edges.
  */
-function inspect({ txns, words, anomalies, meter }: Tools): DependencyAnalysis {
+function inspect({ txns, words, anomalies, meter }: AnalysisContext): DependencyAnalysis {
   const orders = versionOrders(txns, meter);
   // For each micro-operation, the previous one of the same transaction and key.
   const earlierMop = earlierMops(txns, meter);

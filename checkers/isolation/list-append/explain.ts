@@ -9,14 +9,14 @@
  */
 import type { DependencyEvidence } from '../cycle-finding.ts';
 import { kinds } from '../cycles/graph.ts';
-import type { Words } from '../findings.ts';
+import type { TransactionFormatter } from '../findings.ts';
 import { lastItem, mopKinds, type Transactions } from '../transactions.ts';
 import type { VersionOrders } from './version-orders.ts';
 
 export function listDependencyEvidence(
   txns: Transactions,
   orders: VersionOrders,
-  words: Words,
+  words: TransactionFormatter,
 ): (from: number, to: number, kind: number) => DependencyEvidence {
   const positionOf = versionPositions(txns, orders);
   return (from, to, kind) => {
@@ -45,7 +45,12 @@ function mopsOf(txns: Transactions, transaction: number, kind: number): number[]
   );
 }
 
-function readFrom(txns: Transactions, words: Words, from: number, to: number): DependencyEvidence {
+function readFrom(
+  txns: Transactions,
+  words: TransactionFormatter,
+  from: number,
+  to: number,
+): DependencyEvidence {
   const mop = mopsOf(txns, to, mopKinds.read).find((mop) => {
     const last = lastItem(txns, mop);
     return last >= 0 && txns.writer[last] === from;
@@ -64,7 +69,7 @@ type PositionOf = (item: number) => number;
 /** Explains a ww edge by the closest pair of appends that the two transactions made to one key. */
 function overwritten(
   txns: Transactions,
-  words: Words,
+  words: TransactionFormatter,
   positionOf: PositionOf,
   from: number,
   to: number,
@@ -91,7 +96,7 @@ function overwritten(
 /** Explains an rw edge by a read of `from` and the nearest append of `to` that it lacks. */
 function missed(
   txns: Transactions,
-  words: Words,
+  words: TransactionFormatter,
   positionOf: PositionOf,
   from: number,
   to: number,

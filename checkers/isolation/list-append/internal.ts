@@ -14,7 +14,7 @@
  * `mopLength` elements of `txns.found`, from `mopAt`. For an append, `mopAt` is the appended item.
  * `known` is 1 for each transaction that is known to have happened.
  */
-import type { SimpleAnomalies, Words } from '../findings.ts';
+import type { SimpleAnomalies, TransactionFormatter } from '../findings.ts';
 import type { Meter } from '../../meter.ts';
 import { mopKinds, type Transactions } from '../transactions.ts';
 
@@ -25,7 +25,7 @@ export function findInternalListAnomalies(
   txns: Transactions,
   known: Uint8Array,
   earlierMop: Int32Array,
-  { name, key, found, value }: Words,
+  { name, key, found, value }: TransactionFormatter,
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {

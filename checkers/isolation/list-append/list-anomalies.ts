@@ -14,9 +14,9 @@
  * known to have happened.
  */
 import type { Meter } from '../../meter.ts';
-import type { SimpleAnomalies, Words } from '../findings.ts';
+import type { SimpleAnomalies, TransactionFormatter } from '../findings.ts';
 import { outcomeCodes, transactionOf, type Transactions } from '../transactions.ts';
-import { findBadReads, writesInTurn } from '../bad-reads.ts';
+import { findBadReads, writeNeighbours } from '../bad-reads.ts';
 import type { VersionOrders } from './version-orders.ts';
 
 /**
@@ -26,12 +26,12 @@ export function findListAnomalies(
   txns: Transactions,
   orders: VersionOrders,
   earlierMop: Int32Array,
-  words: Words,
+  words: TransactionFormatter,
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {
   // By item, the next and the previous append of the same transaction to the same key.
-  const { later, earlier } = writesInTurn(txns, earlierMop);
+  const { later, earlier } = writeNeighbours(txns, earlierMop);
   const { name, key, found } = words;
   const read = (mop: number) => `read ${found(mop)} of key ${key(txns.mopKey[mop]!)}`;
   for (const mop of orders.duplicated) {
@@ -56,7 +56,7 @@ export function findListAnomalies(
  */
 function describeFork(
   txns: Transactions,
-  { name, key, value }: Words,
+  { name, key, value }: TransactionFormatter,
   one: number,
   other: number,
 ): string {
@@ -82,7 +82,7 @@ function findReorderedAppends(
   txns: Transactions,
   { longest, broken, known }: VersionOrders,
   earlier: Int32Array,
-  { name, key, value, found }: Words,
+  { name, key, value, found }: TransactionFormatter,
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {
@@ -115,7 +115,7 @@ function findReorderedAppends(
 function findDirtyUpdates(
   txns: Transactions,
   { longest, broken, known }: VersionOrders,
-  { name, key, value }: Words,
+  { name, key, value }: TransactionFormatter,
   anomalies: SimpleAnomalies,
 ): void {
   if (!txns.outcome.includes(outcomeCodes.fail)) return;

@@ -4,4 +4,4 @@
  */
 import type { TransactionKind } from '../read-transactions.ts';
 
-export const lists: TransactionKind = { write: 'append', isList: true };
+export const listTransactions: TransactionKind = { write: 'append', isList: true };

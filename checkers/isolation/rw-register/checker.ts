@@ -14,10 +14,10 @@
 import { dataError, usageError } from '../../../src/core/errors.ts';
 import { nearestHint } from '../../../src/core/text/nearest.ts';
 import type { NamedChecker } from '../../spec.ts';
-import { findBadReads, writesInTurn } from '../bad-reads.ts';
+import { findBadReads, writeNeighbours } from '../bad-reads.ts';
 import { type Graph, inferred } from '../cycles/graph.ts';
 import { simpleAnomalyList } from '../findings.ts';
-import { type DependencyAnalysis, judge, type Tools } from '../judged.ts';
+import { type DependencyAnalysis, judgeIsolation, type AnalysisContext } from '../judged.ts';
 import { findLostUpdates } from '../lost-updates.ts';
 import { variants } from '../levels/anomalies.ts';
 import { variantOf } from '../levels/levels.ts';
@@ -33,7 +33,7 @@ import {
 import { registerDependencyEvidence, earlierWriters } from './explain.ts';
 import { forcedCycles, type ForcedCycles } from './forced-order.ts';
 import { findInternalRegisterAnomalies } from './internal.ts';
-import { knownOf } from './known.ts';
+import { knownToHaveHappened } from './known.ts';
 import { registerTransactions } from './registers.ts';
 import { hasSerialOrder } from './serial/serial-order.ts';
 import { type Touches, touchesOf, versionsAmong } from './touches.ts';
@@ -57,7 +57,7 @@ export function rwRegisterFrom(options: Readonly<Record<string, unknown>>): Name
     check({ history }, budget) {
       if (history.header.order !== undefined && claimed.keys.includes('linearizable'))
         throw dataError('--keys linearizable needs real time, which the history does not record');
-      return judge(
+      return judgeIsolation(
         { checker, level, kind: registerTransactions, inspect: inspectBy(claimed) },
         history,
         budget,
@@ -85,11 +85,11 @@ const claimsFollowFromSerialOrder = (
  */
 const inspectBy =
   (claimed: Claims) =>
-  ({ level, txns, words, anomalies, meter }: Tools): DependencyAnalysis => {
-    const known = knownOf(txns);
+  ({ level, txns, words, anomalies, meter }: AnalysisContext): DependencyAnalysis => {
+    const known = knownToHaveHappened(txns);
     const reads = knownReadsOf(txns, known, meter);
     const earlierMop = earlierMops(txns, meter);
-    const { later } = writesInTurn(txns, earlierMop);
+    const { later } = writeNeighbours(txns, earlierMop);
     findBadReads(txns, reads, later, words, anomalies, meter);
     findInternalRegisterAnomalies(txns, reads, earlierMop, words, anomalies);
     findLostUpdates(txns, known, earlierMop, words, anomalies);

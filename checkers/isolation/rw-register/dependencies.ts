@@ -13,9 +13,9 @@
  * accesses to a key. `known` is 1 for each transaction that is known to have happened. `meter`
  * counts work and bytes of memory, and throws when the check's budget is spent.
  */
-import { componentsOf, cyclicOnes } from '../cycles/components.ts';
+import { componentsOf, cyclicComponents } from '../cycles/components.ts';
 import { edgeList, type EdgeList, type Graph, kinds } from '../cycles/graph.ts';
-import type { SimpleAnomalies, Words } from '../findings.ts';
+import type { SimpleAnomalies, TransactionFormatter } from '../findings.ts';
 import type { Meter } from '../../meter.ts';
 import { mopKinds, type Reads, type Transactions } from '../transactions.ts';
 import type { Touches } from './touches.ts';
@@ -26,7 +26,11 @@ export function versionGraph(
   txns: Transactions,
   touches: Touches,
   claims: Claims,
-  tools: { readonly words: Words; readonly anomalies: SimpleAnomalies; readonly meter: Meter },
+  tools: {
+    readonly words: TransactionFormatter;
+    readonly anomalies: SimpleAnomalies;
+    readonly meter: Meter;
+  },
 ): Graph {
   const { meter } = tools;
   const nodes = txns.itemCount + txns.keyNames.length;
@@ -58,9 +62,13 @@ function forEdges(
 function withoutCyclicKeys(
   txns: Transactions,
   graph: Graph,
-  { words, anomalies, meter }: { words: Words; anomalies: SimpleAnomalies; meter: Meter },
+  {
+    words,
+    anomalies,
+    meter,
+  }: { words: TransactionFormatter; anomalies: SimpleAnomalies; meter: Meter },
 ): Graph {
-  const cycles = cyclicOnes(componentsOf(graph, anyReason, meter));
+  const cycles = cyclicComponents(componentsOf(graph, anyReason, meter));
   if (cycles.length === 0) return graph;
   const keyOf = (version: number) =>
     version < txns.itemCount ? txns.itemKeys[version]! : version - txns.itemCount;

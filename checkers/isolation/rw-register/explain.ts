@@ -11,14 +11,14 @@
  */
 import type { DependencyEvidence } from '../cycle-finding.ts';
 import { type Graph, kinds } from '../cycles/graph.ts';
-import type { Words } from '../findings.ts';
+import type { TransactionFormatter } from '../findings.ts';
 import { lastItem, mopKinds, type Transactions } from '../transactions.ts';
 import { reasons } from './version-order.ts';
 
 export function registerDependencyEvidence(
   txns: Transactions,
   versions: () => Graph,
-  words: Words,
+  words: TransactionFormatter,
 ): (from: number, to: number, kind: number) => DependencyEvidence {
   return (from, to, kind) => {
     if (kind === kinds.wr) return readFrom(txns, words, from, to);
@@ -67,7 +67,12 @@ const versionRead = (txns: Transactions, mop: number): number => {
   return item < 0 ? txns.itemCount + txns.mopKey[mop]! : item;
 };
 
-function readFrom(txns: Transactions, words: Words, from: number, to: number): DependencyEvidence {
+function readFrom(
+  txns: Transactions,
+  words: TransactionFormatter,
+  from: number,
+  to: number,
+): DependencyEvidence {
   for (let mop = txns.first[to]!; mop < txns.first[to + 1]!; mop++) {
     const item = txns.mopKind[mop] === mopKinds.read ? lastItem(txns, mop) : -1;
     if (item < 0 || txns.writer[item] !== from) continue;

@@ -10,7 +10,7 @@
  * the columns of `Transactions`. An item is the number of one value of one key. -1 stands for a
  * read that found nothing, and a `silent` mop is a read whose result never arrived.
  */
-import type { SimpleAnomalies, Words } from '../findings.ts';
+import type { SimpleAnomalies, TransactionFormatter } from '../findings.ts';
 import type { SimpleAnomalyName } from '../levels/anomalies.ts';
 import { lastItem, mopKinds, type Reads, type Transactions } from '../transactions.ts';
 
@@ -23,7 +23,7 @@ export function findInternalRegisterAnomalies(
   txns: Transactions,
   reads: Reads,
   earlierMop: Int32Array,
-  { name, key, value, found }: Words,
+  { name, key, value, found }: TransactionFormatter,
   anomalies: SimpleAnomalies,
   ownWriteUnseen: SimpleAnomalyName = 'internal',
 ): void {

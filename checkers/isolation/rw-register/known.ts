@@ -8,7 +8,7 @@ import { mopKinds, outcomeCodes, type Transactions } from '../transactions.ts';
  * Returns 1 for each such transaction. `info` is the unknown outcome, and a mop is a
  * micro-operation: one read or write.
  */
-export function knownOf({
+export function knownToHaveHappened({
   count,
   outcome,
   first,

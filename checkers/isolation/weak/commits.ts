@@ -7,7 +7,7 @@
  * transaction that wrote the initial values, and `keys` is the number of keys. `meter` counts work
  * and bytes of memory, and throws when the check's budget is spent.
  */
-import { componentsOf, cyclicOnes } from '../cycles/components.ts';
+import { componentsOf, cyclicComponents } from '../cycles/components.ts';
 import {
   edgeList,
   type EdgeList,
@@ -107,7 +107,7 @@ function addKnown({ count, sessions, readFirst, readFrom }: Sessions, edges: Edg
 /** Returns a short cycle from each of the first few strongly connected components. */
 function shortCycles(graph: Graph, meter: Meter): ClosedWalk[] {
   const localIndex = new Int32Array(graph.nodes).fill(-1);
-  return cyclicOnes(componentsOf(graph, anyKind, meter))
+  return cyclicComponents(componentsOf(graph, anyKind, meter))
     .slice(0, cyclesMax)
     .flatMap((nodes) => {
       const part = subgraphOf(graph, nodes, localIndex, meter);

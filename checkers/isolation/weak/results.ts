@@ -18,7 +18,7 @@ import {
   type Verdict,
 } from '../../../src/core/findings/verdict.ts';
 import { kinds } from '../cycles/graph.ts';
-import type { SimpleAnomalies, Words } from '../findings.ts';
+import type { SimpleAnomalies, TransactionFormatter } from '../findings.ts';
 import { simpleMeanings } from '../levels/anomalies.ts';
 import type { BudgetEnded } from '../../meter.ts';
 import { invocationOf, lastItem, mopKinds, type Transactions } from '../transactions.ts';
@@ -35,7 +35,7 @@ export interface WeakFound {
   readonly checker: string;
   readonly level: WeakLevel;
   readonly txns: Transactions;
-  readonly words: Words;
+  readonly words: TransactionFormatter;
   readonly anomalies: SimpleAnomalies;
   /** The cycles of the weakest level that has any. */
   readonly cycles: ReadonlyMap<WeakLevel, readonly CommitCycle[]>;
@@ -111,7 +111,11 @@ function findingsOf({ level, txns, words, anomalies, cycles: circles }: WeakFoun
   return [...ofSimple, ...ofCycles].toSorted((a, b) => isNote(a) - isNote(b));
 }
 
-function describeCommitCycle(cycle: CommitCycle, txns: Transactions, words: Words): IsolationCycle {
+function describeCommitCycle(
+  cycle: CommitCycle,
+  txns: Transactions,
+  words: TransactionFormatter,
+): IsolationCycle {
   const { nodes } = cycle;
   // The virtual initial transaction, whose values are read as nothing, cannot be drawn.
   const positions = [...nodes.keys()].filter((position) => nodes[position]! < txns.count);
@@ -135,7 +139,7 @@ type Evidence = Omit<IsolationStep, 'from' | 'to'>;
 
 function readFrom(
   txns: Transactions,
-  { name, key, value }: Words,
+  { name, key, value }: TransactionFormatter,
   from: number,
   to: number,
 ): Evidence {
@@ -149,7 +153,7 @@ function readFrom(
 /** Explains why one transaction was committed before another, by the read of a third. */
 export function inference(
   txns: Transactions,
-  { name, key, value }: Words,
+  { name, key, value }: TransactionFormatter,
   from: number,
   to: number,
   because: NonNullable<CommitCycle['because'][number]>,

@@ -80,7 +80,7 @@ export function candidateFinder(
       const { next, changers, optionals } = pending;
       const [helper, unknownHelper, other, unknownOther] = ranks[order];
       const state = walk.state();
-      const stuck = ~events[walk.at()]!;
+      const stuck = ~events[walk.position()]!;
       const isStuckLegal = rules.step(state, stuck) >= 0;
       const isHelp = (after: number) => !isStuckLegal && rules.step(after, stuck) >= 0;
       let end = first;

@@ -94,8 +94,8 @@ function searchOf(problem: Problem) {
   let framesWithoutProgress = 0;
 
   function openFrame(): void {
-    if (walk.at() > furthest) {
-      furthest = walk.at();
+    if (walk.position() > furthest) {
+      furthest = walk.position();
       framesWithoutProgress = 0;
     }
     if (walk.left() < leftMin) leftMin = walk.left();
@@ -114,7 +114,7 @@ function searchOf(problem: Problem) {
   function isHopeless(): boolean {
     const { values } = walk;
     if (values === undefined) return reach?.isAnyWaitingLost() === true;
-    const needed = values.needs[~problem.events[walk.at()]!]!;
+    const needed = values.needs[~problem.events[walk.position()]!]!;
     return needed >= 0 && needed !== walk.state() && values.isLost(needed);
   }
 
@@ -171,7 +171,7 @@ function searchOf(problem: Problem) {
       walk.undoTo(trailMarks[top]!);
       if (nextCandidate[top] === candidatesEnd[top]) {
         // All candidates have failed: record the configuration.
-        failed.meet(walk.required, walk.spent, walk.state());
+        failed.visit(walk.required, walk.spent, walk.state());
         depth--;
         return false;
       }
@@ -180,7 +180,7 @@ function searchOf(problem: Problem) {
       if (reach !== undefined && isTooLate(top)) return false;
       walk.settle();
       if (walk.left() === 0) return true;
-      if (failed.knows(walk.required, walk.spent, walk.state())) return false;
+      if (failed.wasVisited(walk.required, walk.spent, walk.state())) return false;
       openFrame();
       if (++framesWithoutProgress > framesMax) restart();
       return false;

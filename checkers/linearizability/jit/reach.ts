@@ -60,7 +60,7 @@ export function reachabilityOf(
 
   /** The same among the operations that are yet to be called before the event `end`. */
   function resetsBefore(end: number, target: number): number {
-    for (let position = walk.at(); position < end; position++)
+    for (let position = walk.position(); position < end; position++)
       if (events[position]! >= 0 && rules.resets(walk.state(), events[position]!, target))
         return events[position]!;
     return -1;
@@ -81,7 +81,7 @@ export function reachabilityOf(
 
   return {
     isAnyWaitingLost() {
-      if (isLost(~events[walk.at()]!)) return true;
+      if (isLost(~events[walk.position()]!)) return true;
       const { next, readers: waiting } = pending;
       for (let each = next[waiting]!; each !== waiting; each = next[each]!)
         if (isLost(each)) return true;
@@ -89,7 +89,7 @@ export function reachabilityOf(
     },
     isAnyReaderLost(count) {
       let remaining = count;
-      for (let next = firstAt[walk.at()]!; next < readers.length && remaining > 0; next++) {
+      for (let next = firstAt[walk.position()]!; next < readers.length && remaining > 0; next++) {
         const reader = readers[next]!;
         if (has(walk.required, reader)) continue;
         if (isLost(reader)) return true;

@@ -40,7 +40,9 @@ export interface CompiledModel {
 /** Uses effects if all calls have them, otherwise the model's steps. */
 export function compileModel(problem: Problem): CompiledModel {
   const { effects } = problem;
-  return effects === undefined || effects.anyUnsaid ? steppedRules(problem) : effectRules(effects);
+  return effects === undefined || effects.anyUndeclared
+    ? steppedRules(problem)
+    : effectRules(effects);
 }
 
 function effectRules(effects: CallEffects): CompiledModel {

@@ -15,7 +15,7 @@
  * not taken effect, in three circular lists.
  * operation that took effect, or the complement (`~`) of the position of a passed return.
  */
-import { add, has, operationSet, type OperationSet, removeFromSet } from '../operation-set.ts';
+import { addToSet, has, operationSet, type OperationSet, removeFromSet } from '../operation-set.ts';
 import type { Problem } from '../problem.ts';
 import { type Pending, pendingRings } from './pending.ts';
 import type { CompiledModel } from './rules.ts';
@@ -31,7 +31,7 @@ export interface JitWalk {
   readonly spent: OperationSet;
   state(): number;
   /** The position of the return at which the walk is stuck. */
-  at(): number;
+  position(): number;
   /** How many required operations have not taken effect; at 0 the order is complete. */
   left(): number;
   /** The length of the trail. */
@@ -74,11 +74,11 @@ export function jitWalkOf(problem: Problem, rules: CompiledModel): JitWalk {
     pending.takeOut(operation);
     values?.taken(operation);
     if (operation < requiredCount) {
-      add(required, operation);
+      addToSet(required, operation);
       requiredLeft--;
       return;
     }
-    add(spent, operation - requiredCount);
+    addToSet(spent, operation - requiredCount);
     const other = nextTwin[operation]!;
     if (other >= 0 && called[other] === 1) pending.append(pending.optionals, other);
   }
@@ -158,7 +158,7 @@ export function jitWalkOf(problem: Problem, rules: CompiledModel): JitWalk {
     required,
     spent,
     state: () => state,
-    at: () => position,
+    position: () => position,
     left: () => requiredLeft,
     mark: () => depth,
     undoTo(mark) {

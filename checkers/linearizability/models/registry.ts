@@ -29,7 +29,7 @@ export type ModelName = keyof typeof models;
 export const modelNames = Object.keys(models) as readonly ModelName[];
 
 /** Models with the options `initial` and `nilMatchesAny`. */
-export const startsAnywhere: ReadonlySet<ModelName> = new Set([
+export const registerModelNames: ReadonlySet<ModelName> = new Set([
   'register',
   'cas-register',
   'multi-register',

@@ -15,7 +15,7 @@ import { noValue } from '../../../src/core/history/lists.ts';
 import { operationAt } from '../../../src/core/history/operation.ts';
 import { type Numbering, internedNumberOf } from '../../../src/core/data/numbering.ts';
 import type { Model } from '../model.ts';
-import { meaningOf } from '../problem.ts';
+import { modelCallOf } from '../problem.ts';
 
 export interface EffectReader {
   /** The numbers of the effect that was read last; -1 for none. */
@@ -38,7 +38,7 @@ export function effectReader(
   const { type, f, value } = entries;
   const cache = new Int32Array(2 ** slotBits * slotLength).fill(noValue);
   const readFromModel = (invoked: number, completed: number): boolean => {
-    const call = meaningOf(model, operationAt(entries, invoked, completed), failedIsEvidence);
+    const call = modelCallOf(model, operationAt(entries, invoked, completed), failedIsEvidence);
     reader.needs = reader.leaves = reader.forbids = -1;
     reader.isEvent = call !== undefined;
     if (call === undefined) return true;

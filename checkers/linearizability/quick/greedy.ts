@@ -16,7 +16,7 @@
  * Without such a chain the object is left to the search. Each order that is found is checked
  * (witness.ts), so a bug here can cost time, but never cause a wrong verdict.
  *
- * An operation's number is the offset of its row in `rows`, and `atNeeds` and the like are the
+ * An operation's number is the offset of its row in `rows`, and `needsColumn` and the like are the
  * columns (`table.ts`). `rowIndexOf` turns that number into the row's index. In `events`, an
  * operation's number stands for its call, and `~number` for its return. An operation's effect is
  * the value that it `needs` to find, the one that it `forbids`, and the one that it `leaves`.
@@ -26,9 +26,9 @@
 import type { Meter } from '../../meter.ts';
 import {
   endColumn,
-  atInvoked,
-  atLeaves,
-  atNeeds,
+  invokedColumn,
+  leavesColumn,
+  needsColumn,
   isRequired,
   rowIndexOf,
   type OperationTable,
@@ -121,7 +121,7 @@ function lookAhead(
   for (let position = events.length - 1; position >= from; position--) {
     const event = events[position]!;
     if (event < 0) continue;
-    const needed = rows[event + atNeeds]!;
+    const needed = rows[event + needsColumn]!;
     if (needed < 0 || !isRequired(rows, event)) continue;
     needAfter[rowIndexOf(event)] = nextNeed[needed]!;
     nextNeed[needed] = event + 1;
@@ -132,7 +132,7 @@ function lookAhead(
 function giveUp({ rows, nextNeed, waiting }: GreedyPass, events: Int32Array): undefined {
   for (let position = 0; position < events.length; position++) {
     const event = events[position]!;
-    const needed = event < 0 ? -1 : rows[event + atNeeds]!;
+    const needed = event < 0 ? -1 : rows[event + needsColumn]!;
     if (needed >= 0) nextNeed[needed] = waiting[needed] = 0;
   }
 }
@@ -143,8 +143,8 @@ const isNoneWaiting = ({ changers, readers, optionals }: GreedyPass): boolean =>
 /** Applies a required operation that has no concurrent ones. */
 function applyAlone(pass: GreedyPass, operation: number): void {
   const { rows, nextNeed, needAfter } = pass;
-  const needed = rows[operation + atNeeds]!;
-  const written = rows[operation + atLeaves]!;
+  const needed = rows[operation + needsColumn]!;
+  const written = rows[operation + leavesColumn]!;
   pass.order[pass.length++] = operation;
   if (needed >= 0) nextNeed[needed] = needAfter[rowIndexOf(operation)]!;
   if (written >= 0) pass.state = written;
@@ -157,8 +157,8 @@ function applyAlone(pass: GreedyPass, operation: number): void {
 function onCall(pass: GreedyPass, operation: number): void {
   const { rows, nextNeed, needAfter, waiting } = pass;
   const mustHappen = isRequired(rows, operation);
-  const needed = rows[operation + atNeeds]!;
-  const written = rows[operation + atLeaves]!;
+  const needed = rows[operation + needsColumn]!;
+  const written = rows[operation + leavesColumn]!;
   if (mustHappen && needed >= 0) nextNeed[needed] = needAfter[rowIndexOf(operation)]!;
   if (written < 0 && isLegal(pass, operation)) pass.order[pass.length++] = operation;
   else if (written < 0) wait(pass, pass.readers, operation);
@@ -171,7 +171,7 @@ const isLegal = (pass: GreedyPass, operation: number): boolean =>
   isLegalIn(pass, pass.state, operation);
 
 function isLegalIn({ rows, forbids }: GreedyPass, value: number, operation: number): boolean {
-  const needed = rows[operation + atNeeds]!;
+  const needed = rows[operation + needsColumn]!;
   // `forbids` stores the value plus one, so that 0 means none.
   return (needed < 0 || needed === value) && forbids[rowIndexOf(operation)] !== value + 1;
 }
@@ -189,7 +189,7 @@ function takeEffect(pass: GreedyPass, operation: number): void {
 }
 
 function countWaiting({ rows, waiting }: GreedyPass, operation: number, by: 1 | -1): void {
-  const needed = rows[operation + atNeeds]!;
+  const needed = rows[operation + needsColumn]!;
   if (needed >= 0 && isRequired(rows, operation)) waiting[needed]! += by;
 }
 
@@ -234,7 +234,7 @@ function enableFrom(
   for (let i = 0; i < list.length && pass.tries < triesMax; i++) {
     const helper = list[i]!;
     pass.tries++;
-    if (helper === operation || !isLegalIn(pass, rows[helper + atLeaves]!, operation)) continue;
+    if (helper === operation || !isLegalIn(pass, rows[helper + leavesColumn]!, operation)) continue;
     if (!enable(pass, helper, links - 1)) continue;
     if (pass.isWaiting[rowIndexOf(helper)] === 1) change(pass, helper);
     return pass.isWaiting[rowIndexOf(operation)] === 0 || isLegal(pass, operation);
@@ -254,7 +254,7 @@ function step(pass: GreedyPass, operation: number): void {
   const { rows } = pass;
   remove(isRequired(rows, operation) ? pass.changers : pass.optionals, operation);
   takeEffect(pass, operation);
-  pass.state = rows[operation + atLeaves]!;
+  pass.state = rows[operation + leavesColumn]!;
   const { readers } = pass;
   let kept = 0;
   for (let i = 0; i < readers.length; i++) {
@@ -273,9 +273,9 @@ function remove(list: number[], operation: number): void {
 /** Some waiting operation that should not follow this one; -1 for none. */
 function goesBefore(pass: GreedyPass, operation: number): number {
   const { changers, state, rows } = pass;
-  const isWrite = rows[operation + atNeeds]! < 0;
+  const isWrite = rows[operation + needsColumn]! < 0;
   // First, a compare-and-set that needs the value which this write is about to destroy.
-  if (isWrite && rows[operation + atLeaves] !== state) {
+  if (isWrite && rows[operation + leavesColumn] !== state) {
     const stranded = strandedIn(pass, state);
     if (stranded >= 0) return stranded;
   }
@@ -283,8 +283,8 @@ function goesBefore(pass: GreedyPass, operation: number): number {
   for (let i = 0; i < changers.length; i++) {
     const other = changers[i]!;
     // Only a write of the needed value can come between a compare-and-set and that value.
-    if (other === operation || rows[other + atNeeds]! >= 0) continue;
-    const written = rows[other + atLeaves]!;
+    if (other === operation || rows[other + needsColumn]! >= 0) continue;
+    const written = rows[other + leavesColumn]!;
     if (!isWrite && written !== state) continue;
     if (hasNoLaterNeed(pass, written, linksMax) || hidesEarly(pass, other, operation)) return other;
   }
@@ -297,8 +297,8 @@ function strandedIn({ changers, rows }: GreedyPass, value: number): number {
   let stranded = -1;
   for (let i = 0; i < changers.length; i++) {
     const other = changers[i]!;
-    if (rows[other + atNeeds] === value) stranded = other;
-    else if (rows[other + atLeaves] === value) return -1;
+    if (rows[other + needsColumn] === value) stranded = other;
+    else if (rows[other + leavesColumn] === value) return -1;
   }
   return stranded;
 }
@@ -311,7 +311,7 @@ function lastChanceOf(pass: GreedyPass, operation: number): number {
   const { optionals, waiting, rows } = pass;
   for (let i = 0; i < optionals.length && i < optionalsMax; i++) {
     const other = optionals[i]!;
-    const written = rows[other + atLeaves]!;
+    const written = rows[other + leavesColumn]!;
     if (other === operation || waiting[written] === 0 || !isLegal(pass, other)) continue;
     if (hasNoLaterNeed(pass, written, linksMax)) return other;
   }
@@ -325,8 +325,8 @@ function hasNoLaterNeed(pass: GreedyPass, value: number, links: number): boolean
   if (waiting[value] === 0) return true;
   for (let i = 0; i < changers.length; i++) {
     const other = changers[i]!;
-    if (rows[other + atNeeds] !== value) continue;
-    if (links === 0 || !hasNoLaterNeed(pass, rows[other + atLeaves]!, links - 1)) return false;
+    if (rows[other + needsColumn] !== value) continue;
+    if (links === 0 || !hasNoLaterNeed(pass, rows[other + leavesColumn]!, links - 1)) return false;
   }
   return true;
 }
@@ -336,9 +336,9 @@ function hasNoLaterNeed(pass: GreedyPass, value: number, links: number): boolean
  * next read of it, while `write`'s own value is not needed sooner.
  */
 function hidesEarly({ rows, nextNeed }: GreedyPass, write: number, operation: number): boolean {
-  const need = nextNeed[rows[operation + atLeaves]!]!;
-  const later = nextNeed[rows[write + atLeaves]!]!;
+  const need = nextNeed[rows[operation + leavesColumn]!]!;
+  const later = nextNeed[rows[write + leavesColumn]!]!;
   if (need === none || (later !== none && later < need)) return false;
   // `write` returns before that read is called, so it could not be postponed past it.
-  return rows[write + endColumn]! < rows[need - 1 + atInvoked]!;
+  return rows[write + endColumn]! < rows[need - 1 + invokedColumn]!;
 }

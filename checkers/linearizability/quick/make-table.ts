@@ -6,7 +6,7 @@
  * position.
  *
  * `table.ts` describes the fields. An operation's number is the offset of its row in `rows`, and
- * `atNeeds` and the like are the columns (`table.ts`). `rowIndexOf` turns that number into the row's
+ * `needsColumn` and the like are the columns (`table.ts`). `rowIndexOf` turns that number into the row's
  * index. An operation's effect is the value that it `needs` to find, the one that it `forbids`,
  * and the one that it `leaves`. Values are numbered, and -1 means none. `meter` counts work and
  * bytes of memory, and throws when the check's budget is spent.
@@ -21,9 +21,9 @@ import type { Model } from '../model.ts';
 import { effectReader } from './effect-reader.ts';
 import {
   endColumn,
-  atInvoked,
-  atLeaves,
-  atNeeds,
+  invokedColumn,
+  leavesColumn,
+  needsColumn,
   optionalEnd,
   rowLength,
   rowIndexOf,
@@ -85,9 +85,9 @@ function fillTable(
     if (!effect.read(invokedAt, completedAt)) return undefined;
     const isUnknown = completedAt < 0 || entries.type[completedAt] === typeNumbers.info;
     if (!isUnknown && entries.type[completedAt] === typeNumbers.ok) okCount++;
-    rows[number + atNeeds] = effect.needs;
-    rows[number + atLeaves] = effect.leaves;
-    rows[number + atInvoked] = invokedAt;
+    rows[number + needsColumn] = effect.needs;
+    rows[number + leavesColumn] = effect.leaves;
+    rows[number + invokedColumn] = invokedAt;
     // The end column also encodes the kind: constrains nothing, of unknown outcome, or required.
     rows[number + endColumn] = !effect.isEvent
       ? silent

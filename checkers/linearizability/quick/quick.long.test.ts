@@ -27,7 +27,7 @@ import { eventsByObject } from './events.ts';
 import type { OperationTable } from './table.ts';
 import { greedy, passOver } from './greedy.ts';
 import { undecidedIn } from './quick.ts';
-import { ordersIn } from './witness.ts';
+import { orderVerifier } from './witness.ts';
 
 const limits = { stepsMax: 1e7, memoryBytesMax: 2 ** 30, deadlineMs: Number.POSITIVE_INFINITY };
 const endless = { step() {}, take() {}, room() {}, stage() {} };
@@ -38,7 +38,7 @@ const table = (history: History, reading = false): OperationTable =>
 function isSolved(history: History, reading = false): boolean {
   const own = table(history, reading);
   const order = greedy(passOver(own), eventsByObject(own)(0), endless);
-  if (order !== undefined) expect(ordersIn(own)(0, order)).toBe(true);
+  if (order !== undefined) expect(orderVerifier(own)(0, order)).toBe(true);
   return order !== undefined;
 }
 
@@ -158,7 +158,7 @@ describe('a witness in a table', () => {
   );
   const numbers = [...eventsByObject(own)(0).filter((event) => event >= 0), -1];
   const accepts = (...order: number[]) =>
-    ordersIn(own)(
+    orderVerifier(own)(
       0,
       Int32Array.from(order, (at) => numbers[at]!),
     );
@@ -190,7 +190,7 @@ describe('a table', () => {
     const bad = ['0 invoke a:write 1', '0 ok a:write 1', '0 invoke a:read', '0 ok a:read 2'];
     const good = ['1 invoke b:write 2', '1 ok b:write 2', '1 invoke b:read', '1 ok b:read 2'];
     const own = table(historyFrom([...bad, ...good]));
-    expect(undecidedIn(own, ordersIn(own), endless)).toEqual([0]);
+    expect(undecidedIn(own, orderVerifier(own), endless)).toEqual([0]);
   });
 });
 
@@ -214,7 +214,7 @@ describe('a budget that ends in a linear pass', () => {
     const seen = new Set<string>();
     for (let ticks = 0; ticks < 40; ticks++) {
       const own = table(historyFrom([...bad, ...good]));
-      seen.add(JSON.stringify(undecidedIn(own, ordersIn(own), ending(ticks))));
+      seen.add(JSON.stringify(undecidedIn(own, orderVerifier(own), ending(ticks))));
     }
     expect([...seen]).toEqual(['[0,1]', '[0]']);
   });

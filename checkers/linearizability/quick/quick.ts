@@ -3,14 +3,14 @@
  * for which that fails are left to a search.
  *
  * An object is one key of the history. In the table (`table.ts`), an operation's number is the
- * offset of its row, and `atInvoked` and `endColumn` are the columns with the positions of its
+ * offset of its row, and `invokedColumn` and `endColumn` are the columns with the positions of its
  * invocation and completion.
  */
 import { BudgetEnded, type Meter } from '../../meter.ts';
 import { eventsByObject } from './events.ts';
 import {
   endColumn,
-  atInvoked,
+  invokedColumn,
   rowLength,
   silent,
   objectSizeOf,
@@ -60,7 +60,7 @@ function withoutOverlaps(
     const end = rows[operation + endColumn]!;
     // A `silent` operation constrains nothing. Any other negative end means an unknown outcome.
     if (end === silent) continue;
-    if (end < 0 || rows[operation + atInvoked]! < returned) return undefined;
+    if (end < 0 || rows[operation + invokedColumn]! < returned) return undefined;
     returned = end;
     buffer[length++] = operation;
   }

@@ -46,10 +46,10 @@ export const rowLength = 4;
 /**
  * The numbers of the values that an operation needs and leaves: -1 for none, 0 is the initial one.
  */
-export const atNeeds = 0;
-export const atLeaves = 1;
+export const needsColumn = 0;
+export const leavesColumn = 1;
 /** The position of its invocation in the list of entries. */
-export const atInvoked = 2;
+export const invokedColumn = 2;
 /** The position of its completion if it is required; `optionalEnd` or `silent` for others. */
 export const endColumn = 3;
 

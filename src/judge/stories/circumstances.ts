@@ -3,7 +3,7 @@
  * `(at n4, during partition n2 n4 | n1 n3 n5)`.
  */
 import { headlineLengthMax } from '../../core/text/sentences.ts';
-import { type FaultImpact, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
+import { type FaultImpact, faultImpactsIn } from '../../../checkers/availability/disturbances.ts';
 import { actionFindings } from '../../core/findings/sequence.ts';
 import { sidesText } from '../../core/faults/fault-aim.ts';
 import { eachEntry, type HistoryEntries, marksIn } from '../../core/history/entry-columns.ts';
@@ -16,7 +16,7 @@ export function withCircumstances(
   { history, nodes }: Pick<CheckInput, 'history' | 'nodes'>,
 ): CheckResult {
   if (!result.findings.some(isViolation)) return result;
-  const faults = disturbancesIn(marksIn(history), nodes);
+  const faults = faultImpactsIn(marksIn(history), nodes);
   const [first] = result.findings as [Finding];
   // The headline of an isolation check begins with the level.
   const level = /^not [^:]+: /.exec(result.summary)?.[0] ?? '';

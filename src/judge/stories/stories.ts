@@ -3,7 +3,7 @@
  * which node served the client, and which faults were active. Stories state recorded facts, and
  * never claim a cause.
  */
-import { disturbancesIn } from '../../../checkers/availability/disturbances.ts';
+import { faultImpactsIn } from '../../../checkers/availability/disturbances.ts';
 import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { actionExplainer, updatedSummary } from './actions/action-story.ts';
@@ -28,7 +28,7 @@ const tracedEntriesMax = 200_000;
 export function withStories(result: CheckResult, input: StoryInput): CheckResult {
   const { history, trace, nodes } = input;
   if (nodes.length === 0 || result.findings.every(({ kind }) => kind === 'note')) return result;
-  const faults = disturbancesIn(marksIn(history), nodes);
+  const faults = faultImpactsIn(marksIn(history), nodes);
   const events = entryCount(history) > tracedEntriesMax ? [] : storyEvents(trace);
   const explainActions = actionExplainer(input);
   const withStory = (finding: Finding, index: number): Finding => {

@@ -11,7 +11,7 @@
  * says that one transaction must be placed before another. `waits[i]` is why `cycle[i]` waits.
  */
 import { seededRandom } from '../../../../src/core/random.ts';
-import type { Demands } from './demands.ts';
+import type { OrderConstraints } from './demands.ts';
 import type { Wait } from './wait-reason.ts';
 
 export interface Assumptions {
@@ -27,7 +27,7 @@ export interface Assumptions {
   dropAll(): void;
 }
 
-export function assumptions({ latest, earliest, isRealtime }: Demands): Assumptions {
+export function assumptions({ latest, earliest, isRealtime }: OrderConstraints): Assumptions {
   const random = seededRandom('serial order');
   const before = new Map<number, number[]>();
   // The dropped assumptions, as "earlier later".

@@ -15,7 +15,7 @@ import type { Meter } from '../../../meter.ts';
 import { earliestCommitsOf, inCommitOrder, latestCommitsOf } from '../../latest-commits.ts';
 import { mopKinds, outcomeCodes, type Reads, type Transactions } from '../../transactions.ts';
 
-export interface SerialQuestion {
+export interface SerialOrderInput {
   readonly txns: Transactions;
   /** 1 for a transaction that is known to have happened. Only these are placed. */
   readonly known: Uint8Array;
@@ -30,11 +30,11 @@ export interface PackedLists {
   readonly members: Int32Array;
 }
 
-export interface Demands {
+export interface OrderConstraints {
   /**
    * The transactions sorted by latest possible commit. `rank` is each one's index in that order.
    */
-  readonly line: Int32Array;
+  readonly commitOrder: Int32Array;
   readonly rank: Int32Array;
   /** By transaction, the entry before which it had committed. */
   readonly latest: Int32Array;
@@ -65,11 +65,11 @@ export interface Demands {
  * `variant` is an index into `variants`, and says what else the order must respect: nothing, client
  * order or real time.
  */
-export function demandsOf(
-  { txns, known, reads, isVersion }: SerialQuestion,
+export function orderConstraintsOf(
+  { txns, known, reads, isVersion }: SerialOrderInput,
   variant: number,
   meter: Meter,
-): Demands {
+): OrderConstraints {
   meter.room(txns.count * 20 + txns.itemCount * 16 + reads.count * 8);
   const latest = latestCommitsOf(txns, reads);
   const line = onlyKnown(inCommitOrder(latest), known);
@@ -86,7 +86,7 @@ export function demandsOf(
     }
   meter.step(txns.count + reads.count + txns.mopKind.length);
   return {
-    line,
+    commitOrder: line,
     rank,
     latest,
     previous: variants[variant] === '-process' ? previousOf(txns, known) : new Int32Array(0),
@@ -164,7 +164,7 @@ function writes({ first, mopKind, mopKey }: Transactions, t: number, key: number
 function readersOf(
   { itemCount, keyNames, mopKey, writer }: Transactions,
   reads: Reads,
-): Pick<Demands, 'readers' | 'placeOfRead'> {
+): Pick<OrderConstraints, 'readers' | 'placeOfRead'> {
   const offsets = new Int32Array(itemCount + keyNames.length + 1);
   const versionOf = (read: number) =>
     reads.saw[read]! < 0 ? itemCount + mopKey[reads.mop[read]!]! : reads.saw[read]!;
@@ -189,7 +189,7 @@ function writersOf(
   { first, itemCount, itemKeys, keyNames, mopKind, mopAt }: Transactions,
   line: Int32Array,
   isVersion: Uint8Array,
-): Pick<Demands, 'writers' | 'placeOf'> {
+): Pick<OrderConstraints, 'writers' | 'placeOf'> {
   const offsets = new Int32Array(keyNames.length + 1);
   for (let item = 0; item < itemCount; item++)
     if (isVersion[item] === 1) offsets[itemKeys[item]! + 1]!++;

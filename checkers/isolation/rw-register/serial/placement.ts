@@ -13,7 +13,7 @@
  */
 import type { Meter } from '../../../meter.ts';
 import { lastItem, mopKinds, type Transactions } from '../../transactions.ts';
-import type { Demands, PackedLists, SerialQuestion } from './demands.ts';
+import type { OrderConstraints, PackedLists, SerialOrderInput } from './demands.ts';
 
 export interface Placement {
   readonly order: Int32Array;
@@ -26,12 +26,12 @@ export interface Placement {
   /** The version that the key has after the placed transactions. */
   current(key: number): number;
   /** Returns an unplaced reader of the version other than `t`, or `none`. */
-  readerLeft(version: number, t: number): number;
+  unplacedReader(version: number, t: number): number;
   /**
    * Returns an unplaced writer of the key, other than `t`, that had committed before the entry
    * `before`; or `none`.
    */
-  writerLeft(key: number, before: number, t: number): number;
+  unplacedWriter(key: number, before: number, t: number): number;
   place(t: number): void;
   /** Removes all but the first `size` transactions. */
   takeBack(size: number): void;
@@ -40,8 +40,8 @@ export interface Placement {
 export const noTransaction = -1;
 
 export function placement(
-  { txns, isVersion }: SerialQuestion,
-  demands: Demands,
+  { txns, isVersion }: SerialOrderInput,
+  demands: OrderConstraints,
   meter: Meter,
 ): Placement {
   const { first, mopKind, mopKey, mopAt, itemCount, keyNames } = txns;
@@ -49,7 +49,7 @@ export function placement(
   // `readers` has a list for each version, and `writers` one for each key, in the order of `line`.
   // `placeOfRead` and `placeOf` give the index of a read and of a version in those lists.
   const {
-    line,
+    commitOrder: line,
     rank,
     latest,
     readers,
@@ -102,7 +102,7 @@ export function placement(
       return line[atFront]!;
     },
     current: (key) => current[key]!,
-    readerLeft(version, t) {
+    unplacedReader(version, t) {
       skipPlaced(readers, nextReader, version);
       for (let i = nextReader[version]!; i < readers.offsets[version + 1]!; i++) {
         meter.step();
@@ -111,7 +111,7 @@ export function placement(
       }
       return noTransaction;
     },
-    writerLeft(key, before, t) {
+    unplacedWriter(key, before, t) {
       skipPlaced(writers, nextWriter, key);
       for (let i = nextWriter[key]!; i < writers.offsets[key + 1]!; i++) {
         meter.step();

@@ -28,16 +28,16 @@
  */
 import type { Meter } from '../../../meter.ts';
 import { assumptions, type Assumptions } from './assumptions.ts';
-import { type Demands, demandsOf, type SerialQuestion } from './demands.ts';
+import { type OrderConstraints, orderConstraintsOf, type SerialOrderInput } from './demands.ts';
 import { placement, type Placement } from './placement.ts';
 import { isSerial } from './replay.ts';
 import type { Wait } from './wait-reason.ts';
 import { waits } from './waits.ts';
 
 /** Whether an order was found that also respects the order of clients or real time, by variant. */
-export function hasSerialOrder(question: SerialQuestion, variant: number, meter: Meter): boolean {
+export function hasSerialOrder(question: SerialOrderInput, variant: number, meter: Meter): boolean {
   meter.stage('looking for a serial order');
-  const order = findOrder(question, demandsOf(question, variant, meter), meter);
+  const order = findOrder(question, orderConstraintsOf(question, variant, meter), meter);
   return order !== undefined && isSerial(question.txns, question.known, order, variant);
 }
 
@@ -46,8 +46,8 @@ export function hasSerialOrder(question: SerialQuestion, variant: number, meter:
  * up.
  */
 function findOrder(
-  question: SerialQuestion,
-  demands: Demands,
+  question: SerialOrderInput,
+  demands: OrderConstraints,
   meter: Meter,
 ): Int32Array | undefined {
   const partial = placement(question, demands, meter);
@@ -57,7 +57,7 @@ function findOrder(
   const stack: number[] = [];
   const reasons: Wait[] = [];
   const isOnStack = new Uint8Array(question.known.length);
-  const { length: transactionCount } = demands.line;
+  const { length: transactionCount } = demands.commitOrder;
   for (
     let workLeft = workMin + workPerTransaction * transactionCount;
     partial.size() < transactionCount;

@@ -9,14 +9,14 @@
  */
 import { lastItem, mopKinds } from '../../transactions.ts';
 import type { Assumptions } from './assumptions.ts';
-import type { Demands, SerialQuestion } from './demands.ts';
+import type { OrderConstraints, SerialOrderInput } from './demands.ts';
 import { noTransaction, type Placement } from './placement.ts';
 import type { Wait } from './wait-reason.ts';
 
 /** The returned function takes an unplaced transaction, and gives undefined if it can be placed. */
 export function waits(
-  { txns, isVersion }: SerialQuestion,
-  { latest, earliest, previous, forced, lastEarliest, isRealtime }: Demands,
+  { txns, isVersion }: SerialOrderInput,
+  { latest, earliest, previous, forced, lastEarliest, isRealtime }: OrderConstraints,
   partial: Placement,
   { before }: Assumptions,
 ): (t: number) => Wait | undefined {
@@ -37,10 +37,10 @@ export function waits(
   const waitToWrite = (t: number, item: number, key: number): Wait | undefined => {
     // A writer that had committed before some reader of `item` can have must come before `t`.
     // Otherwise that reader would see its version instead.
-    const earlier = partial.writerLeft(key, lastEarliest[item]!, t);
+    const earlier = partial.unplacedWriter(key, lastEarliest[item]!, t);
     if (earlier !== noTransaction) return { on: earlier, because: 'fact' };
     const version = partial.current(key);
-    const on = partial.readerLeft(version, t);
+    const on = partial.unplacedReader(version, t);
     if (on === noTransaction) return undefined;
     return version < itemCount
       ? { on, because: 'unread', writer: writer[version]! }

@@ -4,7 +4,7 @@
  */
 import {
   type FaultImpact,
-  disturbancesIn,
+  faultImpactsIn,
 } from '../../../../checkers/availability/disturbances.ts';
 import { type Firing, firingsIn } from '../../../core/model/assertions.ts';
 import { marksIn } from '../../../core/history/entry-columns.ts';
@@ -53,7 +53,7 @@ export function faultHitsIn({ history, nodes, injected }: StoryInput): FaultHit[
   const restarts = shutdownsIn(marks).map((each) => ofShutdown(each, history.header.originNs));
   const firings = firingsIn(marks).map((each) => ofFiring(each, history.header.originNs));
   // The other faults of nemeses, without those that hit nothing (`miss`).
-  const faults = disturbancesIn(marks, nodes)
+  const faults = faultImpactsIn(marks, nodes)
     .filter((fault) => fault.source?.miss === undefined && !isReportedInDetail(fault))
     .map((fault) => {
       const name = nameOf(fault, nodes);
