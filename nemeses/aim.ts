@@ -37,7 +37,7 @@ export interface Aim<Keyword extends string> {
 export type Ranked<Choice> = Choice & { readonly fallbacks?: readonly Choice[] };
 
 /** The keywords of one kind of fault. `one` must select the first node of the order. */
-export interface Vocabulary<Keyword extends string> {
+export interface TargetVocabulary<Keyword extends string> {
   readonly keywords: readonly Keyword[];
   /** The keywords that cover all roles at once when no role is named. */
   readonly spanning: readonly Keyword[];
@@ -61,7 +61,7 @@ export function aimCandidatesOf<Keyword extends string>(
   option: string,
   options: Readonly<Record<string, string>>,
   layout: ClusterLayout,
-  vocabulary: Vocabulary<Keyword>,
+  vocabulary: TargetVocabulary<Keyword>,
 ): readonly AimCandidate<Keyword>[] {
   const scopes = allScopes(option, layout);
   const words = options[option]?.split(',');
@@ -137,7 +137,7 @@ export const aimEvidence = (drawn: Ranked<Aim<string>>, { target, role }: Aim<st
 /** The candidates for a role: every keyword that suits it. For a node, only that node. */
 function candidatesInScope<Keyword extends string>(
   scope: TargetScope,
-  vocabulary: Vocabulary<Keyword>,
+  vocabulary: TargetVocabulary<Keyword>,
 ): readonly AimCandidate<Keyword>[] {
   if (scope.isNode) return [{ target: 'one' as Keyword, scope }];
   return vocabulary.keywords
@@ -150,7 +150,7 @@ function candidatesInAllRoles<Keyword extends string>(
   option: string,
   target: Keyword,
   layout: ClusterLayout,
-  vocabulary: Vocabulary<Keyword>,
+  vocabulary: TargetVocabulary<Keyword>,
 ): readonly AimCandidate<Keyword>[] {
   if (scopeNames(layout).includes(target))
     throw usageError(`option ${option}: ${target} is both a keyword and a name`, `${target}:all`);

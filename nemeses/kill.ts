@@ -21,7 +21,7 @@ export const kill = nodeFaultNemesis({
   family: 'kill',
   description: 'kills nodes without warning and later restarts them on their old disk',
   needs: ['nodes.kill'],
-  leaves: 'dead',
+  stateAfter: 'dead',
   kinds: {
     options: {
       'kill.disk':

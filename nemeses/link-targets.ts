@@ -11,7 +11,7 @@ import {
   rankAims,
   withFallbacks,
   type Ranked,
-  type Vocabulary,
+  type TargetVocabulary,
 } from './aim.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
 import { isReplicated, linksInUse, restrictToRole, faultableLinks } from './roles.ts';
@@ -68,7 +68,7 @@ export const linkTargetOption = (family: string): Readonly<Record<string, string
 });
 
 /** Says which keywords make sense for a role. `spanning` ones cover all roles at once. */
-const vocabulary: Vocabulary<LinkTargetName> = {
+const vocabulary: TargetVocabulary<LinkTargetName> = {
   keywords: linkTargetNames,
   spanning: ['peers', 'clients', 'all'],
   suits(target, nodes, role) {

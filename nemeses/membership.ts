@@ -19,7 +19,7 @@ export const membership = nodeFaultNemesis({
   description: 'makes nodes leave the cluster and stops them; later they join again',
   needs: ['nodes.kill'],
   needsCalls: ['leave-cluster'],
-  leaves: 'dead',
+  stateAfter: 'dead',
   prefers: ({ servesClients }) => servesClients,
   async apply(cluster, node) {
     const leave = await leaveCluster(cluster, node).catch(messageOf);

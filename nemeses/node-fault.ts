@@ -35,7 +35,7 @@ export interface NodeFault {
   readonly needs: readonly Capability[];
   readonly needsCalls?: readonly string[];
   /** The state of a running node after the fault. */
-  readonly leaves: NodeState;
+  readonly stateAfter: NodeState;
   /** Selects the roles to hit when no target is given. */
   readonly prefers?: (role: RoleNodes) => boolean;
   /** Variants of the fault that options select. */
@@ -139,7 +139,7 @@ async function applyToAll(
   const measure = unlessUnused(whole, running, measureFault);
   const report = { evidence, ...(measure && { measure }) };
   if (running.length === 0) return { outcome: 'skipped', ...report };
-  const isInstalled = running.every((node) => after[node] === fault.leaves);
+  const isInstalled = running.every((node) => after[node] === fault.stateAfter);
   return { outcome: isInstalled ? 'installed' : 'indeterminate', ...report };
 }
 
@@ -148,10 +148,10 @@ async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport>
   const { nodes } = cluster;
   const faultable = faultableNodes(cluster);
   const before = await statesOf(nodes, faultable);
-  const affected = faultable.filter((node) => before[node] === fault.leaves);
+  const affected = faultable.filter((node) => before[node] === fault.stateAfter);
   const failures = await attemptAll(affected, (node) => fault.undo(nodes, node));
   const after = await statesOf(nodes, affected);
-  const isUndone = affected.every((node) => after[node] !== fault.leaves);
+  const isUndone = affected.every((node) => after[node] !== fault.stateAfter);
   return {
     outcome: isUndone && failures.length === 0 ? 'installed' : 'indeterminate',
     evidence: { before, after, failures },

@@ -9,7 +9,7 @@ export const pause = nodeFaultNemesis({
   description:
     'freezes nodes, as a long garbage collection or a stalled host does, and later resumes them',
   needs: ['nodes.pause'],
-  leaves: 'paused',
+  stateAfter: 'paused',
   apply: ({ nodes }, node) => nodes.pause(node),
   undo: (nodes, node) => nodes.resume(node),
 });

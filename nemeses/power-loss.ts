@@ -13,7 +13,7 @@ export const powerLoss = nodeFaultNemesis({
   description:
     'stops nodes as a power failure does, losing what they had not synced, and later restarts them on what is left',
   needs: ['nodes.kill', 'disks.lose-power'],
-  leaves: 'dead',
+  stateAfter: 'dead',
   apply: (cluster, node) => disksOf(cluster).losePower(node),
   // The fault is a hit if the disk was in use, even if no bytes were lost: a server that syncs
   // every write loses nothing, and has passed the test.

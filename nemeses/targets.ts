@@ -15,7 +15,7 @@ import {
   rankAims,
   withFallbacks,
   type Ranked,
-  type Vocabulary,
+  type TargetVocabulary,
 } from './aim.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
@@ -68,7 +68,7 @@ export const asksForLeader = (family: string, options: Readonly<Record<string, s
  * Says which keywords make sense for a role. Independent instances have no quorum and no leader, so
  * a fault hits one of them, or all.
  */
-const vocabulary: Vocabulary<TargetName> = {
+const vocabulary: TargetVocabulary<TargetName> = {
   keywords: targetNames,
   spanning: ['all'],
   suits: (target, nodes, role) =>

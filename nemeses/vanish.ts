@@ -15,7 +15,7 @@ const nodeFault = nodeFaultNemesis({
   family: 'vanish',
   description: 'ends nodes without closing their connections, and later restarts them',
   needs: ['nodes.kill', 'links.half-open'],
-  leaves: 'dead',
+  stateAfter: 'dead',
   kinds: {
     options: {
       [option]:
