@@ -27,12 +27,12 @@ export async function callGateway(
   const fields = fieldsOf(response);
   if (response.status !== 200) throw errorOf(response, fields);
   // Every response of etcd has a header; without one it comes from another server.
-  if (!isFields(fields?.['header'])) throw badResponse(response);
+  if (!isGatewayJson(fields?.['header'])) throw badResponse(response);
   return fields;
 }
 
 /** Whether it is a JSON object. */
-export const isFields = (value: unknown): value is GatewayJson =>
+export const isGatewayJson = (value: unknown): value is GatewayJson =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** etcd's error messages by their beginning, and the code for each. */
@@ -54,7 +54,7 @@ function errorOf(response: HttpTextResponse, fields: GatewayJson | undefined): S
 function fieldsOf({ text }: HttpTextResponse): GatewayJson | undefined {
   try {
     const value: unknown = JSON.parse(text);
-    return isFields(value) ? value : undefined;
+    return isGatewayJson(value) ? value : undefined;
   } catch {
     return undefined;
   }

@@ -8,7 +8,7 @@
  */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Value } from '../../src/core/seams/system.ts';
-import { isFields, type GatewayJson } from './gateway.ts';
+import { isGatewayJson, type GatewayJson } from './gateway.ts';
 
 /** A call of the gateway: its path below `/v3/`, and its body. */
 export interface GatewayRequest {
@@ -48,7 +48,7 @@ export function compareAndSetOf(key: string, from: Value, to: Value): GatewayReq
 export function valueIn({ kvs }: GatewayJson): Value {
   if (kvs === undefined) return null;
   const first: unknown = Array.isArray(kvs) ? kvs[0] : undefined;
-  const text = isFields(first) ? first['value'] : undefined;
+  const text = isGatewayJson(first) ? first['value'] : undefined;
   if (typeof text !== 'string') throw noValue(kvs);
   try {
     const value: unknown = JSON.parse(Buffer.from(text, 'base64').toString('utf8'));

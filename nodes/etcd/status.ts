@@ -2,7 +2,7 @@
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Address, NodeStatus } from '../../src/core/seams/system.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
-import { callGateway, isFields } from './gateway.ts';
+import { callGateway, isGatewayJson } from './gateway.ts';
 
 /**
  * The node serves both requests without asking the others. Rejects if it does not respond in time.
@@ -31,7 +31,7 @@ export async function askEtcdStatus(
 
 /** Undefined if there is no leader, or for a member that has not published its name yet. */
 function memberNamed(members: unknown, id: unknown): NodeId | undefined {
-  const all = Array.isArray(members) ? members.filter(isFields) : [];
+  const all = Array.isArray(members) ? members.filter(isGatewayJson) : [];
   const { name } = all.find((member) => member['ID'] === id) ?? {};
   return typeof name === 'string' && name !== '' ? (name as NodeId) : undefined;
 }

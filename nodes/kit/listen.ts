@@ -9,7 +9,7 @@ import type { Connection, ConnectionEvents, Frame } from '../sdk/network.ts';
 import {
   probeReplyFrame,
   type ClockReply,
-  type ClockQuestion,
+  type ClockRequest,
   type StatusReply,
   type Welcome,
 } from '../sdk/wire.ts';
@@ -58,7 +58,7 @@ function handleConnection(
         const response: StatusReply = { kind: 'status-answer', status: handlers.status() };
         connection.send(response);
       } else if (frame.kind === 'clock') {
-        const { askedMs } = frame as ClockQuestion;
+        const { askedMs } = frame as ClockRequest;
         const response: ClockReply = { kind: 'clock-answer', askedMs, wallMs: env.wallNow() };
         connection.send(response);
       } else if (handler === undefined) {

@@ -13,7 +13,7 @@ export interface WholeNumber {
   /**
    * Options that are set together with the samples, because this one has no effect without them.
    */
-  readonly beside?: Readonly<Record<string, string>>;
+  readonly togetherWith?: Readonly<Record<string, string>>;
 }
 
 export interface WholeNumberOptions<Name extends string> {
@@ -35,8 +35,9 @@ export function wholeNumberOptions<Name extends string>(
       Object.entries<WholeNumber>(table).map(([name, option]) => [name, valueOf(option, name)]),
     ) as Record<Name, T>;
   return {
-    samples: Object.entries<WholeNumber>(table).flatMap(([name, { samples, beside }]) =>
-      samples.map((value) => ({ ...beside, [name]: String(value) })),
+    samples: Object.entries<WholeNumber>(table).flatMap(
+      ([name, { samples, togetherWith: beside }]) =>
+        samples.map((value) => ({ ...beside, [name]: String(value) })),
     ),
     help: byName(({ description, default: value }) => `${description} (default ${value})`),
     read: (given) => byName((option, name) => wholeNumber(name, given[name], option)),

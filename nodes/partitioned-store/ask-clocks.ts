@@ -5,7 +5,7 @@
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Env } from '../sdk/env.ts';
 import type { Connection } from '../sdk/network.ts';
-import type { ClockReply, ClockQuestion } from '../sdk/wire.ts';
+import type { ClockReply, ClockRequest } from '../sdk/wire.ts';
 
 /** A connection is replaced after this many requests without a reply: a cut link looks open. */
 const unansweredMax = 10;
@@ -39,7 +39,7 @@ export function askClocks(
   };
   return (to, askedMs) => {
     const peer = connections.get(to) ?? dial(to);
-    const request: ClockQuestion = { kind: 'clock', askedMs };
+    const request: ClockRequest = { kind: 'clock', askedMs };
     peer.connection.send(request);
     if (++peer.unanswered < unansweredMax) return;
     peer.connection.close();

@@ -64,7 +64,7 @@ export function assignment(env: Env, context: AssignmentOptions): Assignment {
     seen(updates) {
       // A newer state of a partition goes through the log, which applies it to `holdings.map`.
       for (const partition of updates)
-        if (holdings.isNews(partition)) log.append({ kind: 'assigned', partition }, () => {});
+        if (holdings.isNewer(partition)) log.append({ kind: 'assigned', partition }, () => {});
     },
   }).catch(failed);
   return {

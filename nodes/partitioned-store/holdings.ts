@@ -39,7 +39,7 @@ interface Saved {
 export interface Holdings extends ReplicatedState<Saved> {
   readonly map: PartitionMap<Assigned>;
   /** Whether this state of the partition is later than the one in the map. */
-  isNews(partition: Assigned): boolean;
+  isNewer(partition: Assigned): boolean;
   /** Whether this node has recorded the handover of the partition in its current state. */
   hasGiven(partition: Assigned): boolean;
   /** The split keys of new ranges that are not in the map yet. */
@@ -91,7 +91,7 @@ export function holdings(
       return map;
     },
     splitting,
-    isNews,
+    isNewer: isNews,
     isSplitting: ({ start }) =>
       splitting.values().some((at) => partitionAt(map, at)?.start === start),
     hasGiven: ({ start, change }) => handedOver.get(start) === change,

@@ -7,7 +7,7 @@ import type { TimedVersion } from '../patterns/versioned-value/versioned-value.t
 import { isStep, type TransactionStep, type Stored } from './steps.ts';
 
 /** The value of a key, and the time of its last write; 0 for a key that was never written. */
-export interface Seen {
+export interface TimedValue {
   readonly value: Stored;
   readonly time: number;
 }
@@ -26,13 +26,13 @@ export interface ReadReply {
   /** The id of the request. */
   readonly question: string;
   /** One per key, or the reason why there are none. */
-  readonly seen: readonly Seen[] | 'discarded' | 'not mine';
+  readonly seen: readonly TimedValue[] | 'discarded' | 'not mine';
 }
 
 export type KeyValueRow = readonly [key: string, value: Stored];
 
 /** Asks an owner for its keys in a range at a time; without a time, only for its current time. */
-export interface ScanQuestion {
+export interface ScanRequest {
   readonly kind: 'scan';
   /** Identifies the request among those of all nodes. */
   readonly question: string;
@@ -91,11 +91,11 @@ export interface HandedOver {
 
 export type TransactionMessage =
   | ToParticipant<readonly TransactionStep[]>
-  | ToCoordinator<readonly Seen[]>
+  | ToCoordinator<readonly TimedValue[]>
   | ReadRequest
   | ReadReply;
 
-export type PeerMessage = TransactionMessage | ScanQuestion | ScanReply | HandOver | HandedOver;
+export type PeerMessage = TransactionMessage | ScanRequest | ScanReply | HandOver | HandedOver;
 
 export type StoreCall =
   /** Returns the time of the transaction, and the state before each step. */
@@ -114,7 +114,7 @@ export type StoreCall =
 export interface TransactionResult {
   readonly time: number;
   /** One per step or key. */
-  readonly seen: readonly Seen[];
+  readonly seen: readonly TimedValue[];
 }
 
 /** Maximum steps or keys of a transaction or snapshot. */

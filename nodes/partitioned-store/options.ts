@@ -13,14 +13,14 @@ const table = wholeNumberOptions({
     default: 1000,
     description: 'a range with more keys is split, where partitions are ranges',
     samples: [5, 100],
-    beside: { partitions: 'ranges' },
+    togetherWith: { partitions: 'ranges' },
   },
   'split-uses-max': {
     default: 1000,
     description:
       'a range whose keys are used more often in a second is split, where partitions are ranges',
     samples: [5, 100],
-    beside: { partitions: 'ranges' },
+    togetherWith: { partitions: 'ranges' },
   },
   'prepare-timeout-ms': {
     default: 750,
@@ -37,13 +37,13 @@ const table = wholeNumberOptions({
     min: 0,
     description: 'the maximum clock error of most nodes; for clock=bounded',
     samples: [0, 100],
-    beside: { clock: 'bounded' },
+    togetherWith: { clock: 'bounded' },
   },
   'clock-error-ms-max': {
     default: 250,
     description: 'a node whose clock may be wrong by more begins no transaction; for clock=bounded',
     samples: [100, 1000],
-    beside: { clock: 'bounded' },
+    togetherWith: { clock: 'bounded' },
   },
   'history-ms': {
     default: 60_000,

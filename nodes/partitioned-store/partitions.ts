@@ -8,7 +8,7 @@
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
-import type { GivingState } from '../patterns/fixed-partitions/fixed-partitions.ts';
+import type { HandoverState } from '../patterns/fixed-partitions/fixed-partitions.ts';
 import type { PartitionMap } from '../patterns/fixed-partitions/partition-map.ts';
 import { cutScan, type KeySpan } from '../patterns/key-range-partitions/scan-pieces.ts';
 import type { Env } from '../sdk/env.ts';
@@ -56,7 +56,7 @@ export function partitionsOf(
   const mapAtStart = holdings.map;
   const sending = new Set<string>();
   /** How far this node is with handing the partition over. */
-  const stateOf = (partition: Assigned): GivingState => {
+  const stateOf = (partition: Assigned): HandoverState => {
     if (holdings.hasGiven(partition)) return 'has given it';
     return sending.has(partition.start) ? 'sends it' : 'not giving';
   };
@@ -66,7 +66,7 @@ export function partitionsOf(
       : parts.rangeOf(map, positionIn(map, key), mapAtStart);
   const partitionOf = (key: string): Assigned | undefined => partitionIn(holdings.map, key);
 
-  const takesWorkNow = (state: GivingState): boolean =>
+  const takesWorkNow = (state: HandoverState): boolean =>
     parts.takesWork(state) && parts.permissions.mayServe(lease.isHeld);
   /** Whether the node accepts work on one key. Also traces the decision, and counts the use. */
   const admitKey = (key: string): boolean => {

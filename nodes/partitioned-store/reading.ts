@@ -11,7 +11,7 @@ import type { NodeId } from '../../src/core/model/ids.ts';
 import { ask } from '../kit/ask.ts';
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import type { Locks } from '../patterns/two-phase-commit/locks.ts';
-import type { ReadReply, ReadRequest, Seen } from './messages.ts';
+import type { ReadReply, ReadRequest, TimedValue } from './messages.ts';
 import type { VersionedStore } from './values.ts';
 
 export interface ReadSource {
@@ -37,7 +37,7 @@ export function serveRead(
 
 export interface OwnerReads {
   /** Reads keys of one owner; rejects with a SessionError if there is no reply in time. */
-  ask(owner: NodeId, keys: readonly string[], at?: number): Promise<readonly Seen[]>;
+  ask(owner: NodeId, keys: readonly string[], at?: number): Promise<readonly TimedValue[]>;
   receive(reply: ReadReply): void;
 }
 

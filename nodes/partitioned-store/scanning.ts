@@ -16,7 +16,7 @@ import { isInSpan } from '../patterns/key-range-partitions/scan-pieces.ts';
 import { requestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import type { Locks } from '../patterns/two-phase-commit/locks.ts';
 import type { Env } from '../sdk/env.ts';
-import type { Refusal, KeyValueRow, ScanReply, Scanned, ScanQuestion } from './messages.ts';
+import type { Refusal, KeyValueRow, ScanReply, Scanned, ScanRequest } from './messages.ts';
 import type { Options } from './options.ts';
 import type { Partitions } from './partitions.ts';
 import type { Parts } from './parts.ts';
@@ -25,7 +25,7 @@ import type { Storage } from './storage.ts';
 export interface Scanning {
   /** Rejects with a SessionError if a part of the range was not read. */
   readonly scan: (from: string, to: string) => Promise<Scanned>;
-  receive(from: NodeId, message: ScanQuestion | ScanReply): void;
+  receive(from: NodeId, message: ScanRequest | ScanReply): void;
 }
 
 export interface ScanningOptions {
@@ -37,7 +37,7 @@ export interface ScanningOptions {
   readonly partitions: Partitions;
   readonly locks: Locks;
   /** False if nothing was sent. */
-  readonly send: (to: NodeId, message: ScanQuestion | ScanReply) => boolean;
+  readonly send: (to: NodeId, message: ScanRequest | ScanReply) => boolean;
 }
 
 /** The most rows that a scan may return. Even at maximum length they fit into one frame. */
@@ -56,7 +56,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
 
   const askOwner = async (
     owner: NodeId,
-    query: Pick<ScanQuestion, 'keys' | 'pieces' | 'at'>,
+    query: Pick<ScanRequest, 'keys' | 'pieces' | 'at'>,
   ): Promise<Scanned> => {
     const requestId = `scan/${env.node}.${incarnation}.${++requestCount}`;
     const result = await ask(waiting, requestId, () =>
@@ -91,7 +91,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
 
   /** The owner's side of both rounds. */
   const serveScan = (
-    { question: requestId, keys, pieces, at }: ScanQuestion,
+    { question: requestId, keys, pieces, at }: ScanRequest,
     reply: (result: ScanReply['answer']) => void,
   ): void => {
     if (!partitions.takesWorkIn(pieces)) return reply('partition-moving');

@@ -5,7 +5,7 @@ import type { Serve } from '../kit/request-server.ts';
 import type { ClockBoundWait } from '../patterns/clock-bound-wait/clock-bound-wait.ts';
 import type { HybridClock, ReceiveClientTime } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import type { Coordinator, CommitOutcome } from '../patterns/two-phase-commit/two-phase-commit.ts';
-import type { Scanned, Seen, StoreCall, TransactionResult } from './messages.ts';
+import type { Scanned, TimedValue, StoreCall, TransactionResult } from './messages.ts';
 import type { OwnerReads } from './reading.ts';
 import type { Scanning } from './scanning.ts';
 import type { TransactionStep } from './steps.ts';
@@ -26,7 +26,7 @@ export interface ServiceOptions {
    */
   readonly waits: ClockBoundWait;
   readonly reading: OwnerReads;
-  readonly coordinator: Coordinator<readonly TransactionStep[], readonly Seen[]>;
+  readonly coordinator: Coordinator<readonly TransactionStep[], readonly TimedValue[]>;
   readonly transactionsMax: number;
   /** Called for a bug in the program. */
   readonly failed: (error: unknown) => void;
@@ -51,7 +51,7 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
     }
     if (coordinator.size >= transactionsMax) throw new SessionError('too-many-waiting');
     await waits.begin();
-    const { promise, resolve } = Promise.withResolvers<CommitOutcome<readonly Seen[]>>();
+    const { promise, resolve } = Promise.withResolvers<CommitOutcome<readonly TimedValue[]>>();
     coordinator.run(stepsByOwner, resolve);
     const outcome = await promise;
     if (outcome.kind !== 'committed')

@@ -11,7 +11,7 @@ import type { Step as AskedStep } from '../../workloads/transactions.ts';
 import type { ClientEnv } from '../kit/node-connection.ts';
 import { openRequestSession } from '../kit/session.ts';
 import { servingNode } from './layout.ts';
-import type { Scanned, Seen, StoreCall, TransactionResult } from './messages.ts';
+import type { Scanned, TimedValue, StoreCall, TransactionResult } from './messages.ts';
 import type { TransactionStep } from './steps.ts';
 
 export type PartitionedStoreSession = RegisterCalls &
@@ -65,7 +65,7 @@ export async function openSession(
   const transactOne = async (
     step: TransactionStep,
     signal: AbortSignal,
-  ): Promise<Seen & { at: number }> => {
+  ): Promise<TimedValue & { at: number }> => {
     const { time, seen } = await resultOf({ call: 'transact', steps: [step] }, signal);
     return { ...seen[0]!, at: time };
   };
@@ -115,5 +115,8 @@ export async function openSession(
 }
 
 /** The steps of a transaction, with the values that its reads returned. */
-const withReads = (steps: readonly AskedStep[], seen: readonly Seen[]): readonly AskedStep[] =>
+const withReads = (
+  steps: readonly AskedStep[],
+  seen: readonly TimedValue[],
+): readonly AskedStep[] =>
   steps.map((step, index) => (step[0] === 'r' ? ['r', step[1], seen[index]!.value] : step));

@@ -10,7 +10,7 @@ import {
 } from '../patterns/two-phase-commit/transaction-table.ts';
 import type { TransactionRecord } from '../patterns/two-phase-commit/transaction.ts';
 import type { Env } from '../sdk/env.ts';
-import type { Seen } from './messages.ts';
+import type { TimedValue } from './messages.ts';
 import type { Options } from './options.ts';
 import { positionsBy } from './places.ts';
 import { holdings as makeHoldings, type HoldingRecord, type Holdings } from './holdings.ts';
@@ -22,13 +22,13 @@ type Saved = readonly [
   ReturnType<Table['save']>,
   ReturnType<Holdings['save']>,
 ];
-type Table = TransactionTable<readonly Seen[], WriteSet>;
+type Table = TransactionTable<readonly TimedValue[], WriteSet>;
 
 export interface Storage {
   readonly values: VersionedStore;
   readonly table: Table;
   readonly holdings: Holdings;
-  readonly log: OwnLog<TransactionRecord<readonly Seen[], WriteSet> | HoldingRecord>;
+  readonly log: OwnLog<TransactionRecord<readonly TimedValue[], WriteSet> | HoldingRecord>;
 }
 
 /** Throws `DiskDamaged` if the files are damaged. */
@@ -41,19 +41,22 @@ export async function openStorage(
   const values = versionedStore(parts.versioning, options['history-ms'] * timesPerMs);
   const table: Table = transactionTable((change, at) => values.install(change, at));
   const holdings = makeHoldings(env.node, values, positionsBy(options, parts));
-  const log = await openOwnLog<TransactionRecord<readonly Seen[], WriteSet> | HoldingRecord>(env, {
-    bounds: options,
-    state: {
-      save: (): Saved => [values.save(), table.save(), holdings.save()],
-      load(saved) {
-        const [ofValues, ofTable, ofHoldings] = saved as Saved;
-        values.load(ofValues);
-        table.load(ofTable);
-        holdings.load(ofHoldings);
+  const log = await openOwnLog<TransactionRecord<readonly TimedValue[], WriteSet> | HoldingRecord>(
+    env,
+    {
+      bounds: options,
+      state: {
+        save: (): Saved => [values.save(), table.save(), holdings.save()],
+        load(saved) {
+          const [ofValues, ofTable, ofHoldings] = saved as Saved;
+          values.load(ofValues);
+          table.load(ofTable);
+          holdings.load(ofHoldings);
+        },
       },
+      apply: (record) => ('transaction' in record ? table.apply(record) : holdings.apply(record)),
+      failed,
     },
-    apply: (record) => ('transaction' in record ? table.apply(record) : holdings.apply(record)),
-    failed,
-  });
+  );
   return { values, table, holdings, log };
 }

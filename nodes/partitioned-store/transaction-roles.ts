@@ -7,7 +7,7 @@ import { requestWaitingList } from '../patterns/request-waiting-list/request-wai
 import { makeLocks, type Locks } from '../patterns/two-phase-commit/locks.ts';
 import type { Coordinator } from '../patterns/two-phase-commit/two-phase-commit.ts';
 import type { Env } from '../sdk/env.ts';
-import type { ReadReply, Seen, TransactionMessage } from './messages.ts';
+import type { ReadReply, TimedValue, TransactionMessage } from './messages.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
 import type { Partitions } from './partitions.ts';
@@ -17,7 +17,7 @@ import type { Storage } from './storage.ts';
 import type { StoreClock } from './store-clock.ts';
 
 export interface TransactionRoles {
-  readonly coordinator: Coordinator<readonly TransactionStep[], readonly Seen[]>;
+  readonly coordinator: Coordinator<readonly TransactionStep[], readonly TimedValue[]>;
   readonly reading: OwnerReads;
   readonly locks: Locks;
   /** Passes a member's message to the role that handles it. */
@@ -54,7 +54,7 @@ export function transactionRoles(
   const common = { table, write: log.append, send, retryMs: options['retry-ms'] };
   const reading = makeReading({ nextId, waiting, send });
   const participant = parts.participant(env, { ...common, resource: values, locks });
-  const coordinator = parts.coordinator<readonly TransactionStep[], readonly Seen[]>(env, {
+  const coordinator = parts.coordinator<readonly TransactionStep[], readonly TimedValue[]>(env, {
     ...common,
     nextId,
     tick: () => clock.tick(),

@@ -2,16 +2,18 @@
 import type { ReplicatedState } from '../patterns/low-water-mark/replicated-state.ts';
 import type { Resource } from '../patterns/two-phase-commit/participant.ts';
 import type { Versioning, TimedVersions } from '../patterns/versioned-value/versioned-value.ts';
-import type { KeyVersion, Seen } from './messages.ts';
+import type { KeyVersion, TimedValue } from './messages.ts';
 import { valueAfter, type TransactionStep, type Stored } from './steps.ts';
 
 /** The keys' values after the transaction is committed. */
 export type WriteSet = readonly (readonly [key: string, value: Stored])[];
 
 export interface VersionedStore
-  extends Resource<readonly TransactionStep[], readonly Seen[], WriteSet>, ReplicatedState<Saved> {
+  extends
+    Resource<readonly TransactionStep[], readonly TimedValue[], WriteSet>,
+    ReplicatedState<Saved> {
   /** The state of the key at this time. */
-  at(key: string, time: number): Seen;
+  at(key: string, time: number): TimedValue;
   /** Applies the changes of a transaction that was committed at this time. */
   install(change: WriteSet, time: number): void;
   /** All versions of the matching keys, oldest first for each key. */
@@ -25,12 +27,12 @@ export interface VersionedStore
 
 type Saved = readonly (readonly [string, TimedVersions<Stored>])[];
 
-const unwritten: Seen = { value: null, time: 0 };
+const unwritten: TimedValue = { value: null, time: 0 };
 
 /** `history` is how far back reads may go, in the clock's unit. Older versions are dropped. */
 export function versionedStore(versioning: Versioning, history: number): VersionedStore {
   const versionsByKey = new Map<string, TimedVersions<Stored>>();
-  const at = (key: string, time: number): Seen =>
+  const at = (key: string, time: number): TimedValue =>
     versioning.at(versionsByKey.get(key) ?? [], time) ?? unwritten;
   return {
     at,

@@ -25,7 +25,7 @@ const table = wholeNumberOptions({
     default: 200,
     description: 'how often a node compares its keys with another node, where versions are vectors',
     samples: [20, 2000],
-    beside: { versions: 'vector' },
+    togetherWith: { versions: 'vector' },
   },
   'waiting-requests-max': {
     default: 4096,

@@ -106,7 +106,7 @@ const table = wholeNumberOptions({
     description:
       'how many entries stay in the log below a snapshot, for followers that lag a little',
     samples: [0, 5],
-    beside: { 'snapshot-after-entries': '20' },
+    togetherWith: { 'snapshot-after-entries': '20' },
   },
   'reply-kept-for-entries': {
     default: 100_000,
@@ -119,7 +119,7 @@ const table = wholeNumberOptions({
     min: 0,
     description: 'how old the state may be that a follower serves reads from; 0 for any age',
     samples: [50, 500],
-    beside: { reads: 'follower' },
+    togetherWith: { reads: 'follower' },
   },
   retries: {
     default: 0,
@@ -131,7 +131,7 @@ const table = wholeNumberOptions({
     default: 300,
     description: 'how long a client waits for a response before it sends the request again',
     samples: [50, 1000],
-    beside: { retries: '3' },
+    togetherWith: { retries: '3' },
   },
   'watch-events-max': {
     default: 10_000,

@@ -24,7 +24,7 @@ export interface StatusReply {
 }
 
 /** Asks a node for its host's date. */
-export interface ClockQuestion {
+export interface ClockRequest {
   readonly kind: 'clock';
   /** The sender's monotonic time, which identifies the request. */
   readonly askedMs: number;

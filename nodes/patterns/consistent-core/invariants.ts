@@ -6,7 +6,7 @@
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
-import { partitionName, type GivingState } from '../fixed-partitions/fixed-partitions.ts';
+import { partitionName, type HandoverState } from '../fixed-partitions/fixed-partitions.ts';
 
 const leaseEvents = ['started', 'lease-consulted', 'reassigned', 'lease-revoked'] as const;
 
@@ -76,7 +76,7 @@ export const ownersServe = eventInvariant<'started' | 'own-key-refused'>({
           return undefined;
         }
         refusals++;
-        if (event.state === ('not giving' satisfies GivingState))
+        if (event.state === ('not giving' satisfies HandoverState))
           return violated(
             `${event.node} refused work on ${event.key}, which it owned and was not giving away`,
             [event],

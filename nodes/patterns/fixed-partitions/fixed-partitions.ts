@@ -40,10 +40,10 @@ export const partitionName = (start: string): string =>
   /^\d+$/.test(start) ? String(Number(start)) : JSON.stringify(start);
 
 /** The state of a handover, on the owner. */
-export type GivingState = 'not giving' | 'sends it' | 'has given it';
+export type HandoverState = 'not giving' | 'sends it' | 'has given it';
 
 /** Whether an owner accepts work on the partition's keys. */
-export type TakesWork = (state: GivingState) => boolean;
+export type TakesWork = (state: HandoverState) => boolean;
 
 export const takesWork: TakesWork = (state) => state === 'not giving';
 

@@ -56,7 +56,7 @@ interface PeerState {
 }
 
 export const peerMonitor = (env: PeerMonitorEnv, options: PeerMonitorOptions): PeerMonitor =>
-  monitorBy(livedTime(env, options.intervalMs), env, options);
+  monitorBy(runningTimeClock(env, options.intervalMs), env, options);
 
 /** A monitor that measures silence with this clock. Planted bugs pass a wrong one. */
 export function monitorBy(
@@ -105,7 +105,7 @@ export function monitorBy(
 }
 
 /** The monotonic clock without the time during which this node was suspended. */
-export function livedTime(env: Pick<Env, 'monotonicNow'>, intervalMs: number): SilenceClock {
+export function runningTimeClock(env: Pick<Env, 'monotonicNow'>, intervalMs: number): SilenceClock {
   let livedMs = 0;
   let tickedAt = env.monotonicNow();
   /** The time since the last tick, capped at two intervals: any more was spent suspended. */

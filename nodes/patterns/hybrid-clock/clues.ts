@@ -9,7 +9,7 @@
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
 import { timesPerMs } from './hybrid-clock.ts';
-import { lengthOf } from './length.ts';
+import { hybridDurationText } from './length.ts';
 
 /**
  * Compares the offending time with the wall clock (`date`) of the node that gave it: the two are
@@ -34,11 +34,11 @@ const timeAndDate = clueFinder({
       yield clue(`That time is exactly the wall clock of ${node}, with a logical count of 0`);
     else if (time - date > leapMin && before !== undefined)
       yield clue(
-        `The hybrid clock of ${node} moved by ${lengthOf(time - before.time)} in one step, to ${lengthOf(time - date)} ahead of its wall clock`,
+        `The hybrid clock of ${node} moved by ${hybridDurationText(time - before.time)} in one step, to ${hybridDurationText(time - date)} ahead of its wall clock`,
       );
     else if (time > date)
       yield clue(
-        `That time is ${lengthOf(time - date)} ahead of the wall clock of ${node}, or ${time - date} logical counts, after ${index} events there; by the end of the run it was ${ofNode.at(-1)!.time - ofNode.at(-1)!.date} counts after ${ofNode.length - 1} events`,
+        `That time is ${hybridDurationText(time - date)} ahead of the wall clock of ${node}, or ${time - date} logical counts, after ${index} events there; by the end of the run it was ${ofNode.at(-1)!.time - ofNode.at(-1)!.date} counts after ${ofNode.length - 1} events`,
       );
   },
 });

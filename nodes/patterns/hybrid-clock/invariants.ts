@@ -1,6 +1,6 @@
 /** The guarantees of a hybrid clock beyond those of a Lamport clock. */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import { lengthOf } from './length.ts';
+import { hybridDurationText } from './length.ts';
 
 /**
  * A hybrid time is a host's wall clock (`date`), or an earlier time plus one. So the check runs one
@@ -27,7 +27,7 @@ export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>
         imaginaryTime = Math.max(imaginaryTime + 1, date);
         if (time > imaginaryTime)
           return violated(
-            `${node} gave an event time ${time}, which is ${lengthOf(time - imaginaryTime)} after all that dates and counts explain`,
+            `${node} gave an event time ${time}, which is ${hybridDurationText(time - imaginaryTime)} after all that dates and counts explain`,
             [event],
           );
         timesChecked++;

@@ -5,7 +5,7 @@ import { timesPerMs } from './hybrid-clock.ts';
 
 const timesPerDay = 86_400_000 * timesPerMs;
 
-export const lengthOf = (times: number): string =>
+export const hybridDurationText = (times: number): string =>
   times > 2 * timesPerDay
     ? `${Math.round(times / timesPerDay)} days`
     : durationText((times / timesPerMs) * nsPerMs);

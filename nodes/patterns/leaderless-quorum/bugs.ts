@@ -3,7 +3,7 @@
  * overlap.
  */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
-import { readAnd, type MakeQuorumRead } from './leaderless-quorum.ts';
+import { quorumReadWithRepair, type MakeQuorumRead } from './leaderless-quorum.ts';
 import { chooseQuorums, type ChooseQuorums } from './quorums.ts';
 
 export const quorumReadBugs = {
@@ -15,7 +15,7 @@ export const quorumReadBugs = {
       as: ['not-linearizable'],
       options: { 'kill.target': 'all' },
     },
-    part: (options) => readAnd(options, () => {}),
+    part: (options) => quorumReadWithRepair(options, () => {}),
   },
   // scylladb#6299: reads returned before the replicas that lacked the value were repaired, so
   // a later read could still return the old one (https://github.com/scylladb/scylladb/issues/6299).
@@ -23,7 +23,7 @@ export const quorumReadBugs = {
     mistake: 'responds to a read before the value is written back',
     shows: { under: ['slow-disk', 'partition'], as: ['not-linearizable'] },
     part: (options) =>
-      readAnd(options, (writeBack) => {
+      quorumReadWithRepair(options, (writeBack) => {
         writeBack().catch(() => {});
       }),
   },

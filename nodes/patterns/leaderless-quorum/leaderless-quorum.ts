@@ -50,10 +50,10 @@ export type QuorumRead<State> = (key: string) => Promise<State>;
 export type MakeQuorumRead = typeof quorumRead;
 
 export const quorumRead = <State>(options: QuorumOptions<State>): QuorumRead<State> =>
-  readAnd(options, (writeBack) => writeBack());
+  quorumReadWithRepair(options, (writeBack) => writeBack());
 
 /** Reads, and lets `repair` handle replicas that lack what was read. */
-export const readAnd =
+export const quorumReadWithRepair =
   <State>(
     { replicas, quorums, merging }: QuorumOptions<State>,
     repair: (writeBack: () => Promise<unknown>) => unknown,

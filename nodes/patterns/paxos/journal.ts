@@ -16,7 +16,7 @@ import { emptyAcceptor, type AcceptorChange, type AcceptorState } from './accept
 import { ballot } from './ballot.ts';
 
 /** Everything that a member has on disk. */
-export interface Kept<Command> {
+export interface RecoveredJournal<Command> {
   readonly acceptor: AcceptorState<Command>;
   /** The state, and the last slot that it includes. */
   readonly state: SavedState | undefined;
@@ -31,7 +31,7 @@ export interface SavedState {
 
 export interface Journal<Command> {
   /** What was on disk when the journal was opened. */
-  readonly kept: Kept<Command>;
+  readonly kept: RecoveredJournal<Command>;
   /** The number of records on disk. */
   readonly size: number;
   /** The number of records that no snapshot covers. */
@@ -101,7 +101,7 @@ export interface Saved<Command> {
 function replay<Command>(
   saved: Saved<Command> | undefined,
   records: readonly JournalRecord<Command>[],
-): Kept<Command> {
+): RecoveredJournal<Command> {
   let { promised, forgotten, accepted } = saved?.acceptor ?? emptyAcceptor;
   let chosen = saved?.state.slot ?? noEntry;
   const values = new Map(accepted.map((value) => [value.slot, value]));

@@ -4,7 +4,7 @@ import { seededRandom } from '../../../src/core/random.ts';
 import type { Env } from '../env.ts';
 import { EndOfTurn } from './end-of-turn.ts';
 import { hostNetwork } from './network.ts';
-import { faultyHost, soundHost } from './node-host.ts';
+import { faultyHost, healthyHost } from './node-host.ts';
 import { TraceFile } from './trace-file.ts';
 
 export function hostEnv(config: NodeConfig): Env {
@@ -15,7 +15,7 @@ export function hostEnv(config: NodeConfig): Env {
     node: config.id,
     ...(config.hasHostFaults
       ? faultyHost(config.dataFolder, random.fork('disk-errors'))
-      : soundHost(config.dataFolder)),
+      : healthyHost(config.dataFolder)),
     random,
     network: hostNetwork(config, (send) => endOfTurn.send(send)),
     trace(event, fields) {

@@ -14,7 +14,7 @@ import { faultsIn, hostFolders } from './host-faults.ts';
 export type NodeHost = Pick<Env, 'wallNow' | 'monotonicNow' | 'after' | 'files'>;
 
 /** A host without faults: the machine's own clocks, timers and files. */
-export function soundHost(dataFolder: string): NodeHost {
+export function healthyHost(dataFolder: string): NodeHost {
   mkdirSync(dataFolder, { recursive: true });
   return {
     wallNow: () => Date.now() as WallTimeMs,
