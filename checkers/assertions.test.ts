@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { always, sometimes, unreachable } from '../src/assert/index.ts';
-import { firstTimes, simulatorSlot } from '../src/assert/protocol.ts';
+import { firstOccurrenceFilter, simulatorSlot } from '../src/assert/protocol.ts';
 import type { AssertionReport } from '../src/core/model/assertions.ts';
 import type { Assertions } from '../src/core/seams/assertions.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
@@ -73,7 +73,7 @@ function resultOfCall(call: () => void, strictChecks = true) {
   const collector = new Collector();
   const original = slot.channel;
   slot.channel = {
-    isNew: firstTimes(),
+    isNew: firstOccurrenceFilter(),
     write: (line) => collector.line(line, 'n1'),
     fires: () => false,
   };

@@ -7,7 +7,7 @@ import {
   type AssertionChannel,
   type FailpointFault,
   failpointsVariable,
-  firstTimes,
+  firstOccurrenceFilter,
   isFiring,
   outputVariable,
 } from './protocol.ts';
@@ -29,7 +29,7 @@ export function fileChannel(): AssertionChannel | undefined {
   /** By failpoint: how often it was called while a fault was active. */
   const calls = new Map<string, number>();
   return {
-    isNew: firstTimes(),
+    isNew: firstOccurrenceFilter(),
     write: append,
     fires(name) {
       const fault = faultFile ? readActiveFault(faultFile) : undefined;

@@ -41,7 +41,7 @@ const messagesMax = 2000;
  * Creates an `isNew` function. Each kind and outcome has a separate limit, so that other messages
  * cannot crowd out violations.
  */
-export function firstTimes(): AssertionChannel['isNew'] {
+export function firstOccurrenceFilter(): AssertionChannel['isNew'] {
   // Two sets of messages: index 0 for a false condition, 1 for a true one.
   const outcomes = (): Set<string>[] => [new Set(), new Set()];
   const seen = {

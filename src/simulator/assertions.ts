@@ -5,7 +5,12 @@
  * Nodes report through a `AssertionChannel`. Simulated nodes run in dsp's process, so `dsp-harness/assert`
  * calls this module directly.
  */
-import { type AssertionChannel, firstTimes, isFiring, simulatorSlot } from '../assert/protocol.ts';
+import {
+  type AssertionChannel,
+  firstOccurrenceFilter,
+  isFiring,
+  simulatorSlot,
+} from '../assert/protocol.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { ActiveFailpoints, Assertions } from '../core/seams/assertions.ts';
 import { nsPerMs } from '../core/time.ts';
@@ -37,7 +42,7 @@ export interface SimulatedAssertions extends Assertions {
 
 export function simulatedAssertions(time: VirtualTime, topology: Topology): SimulatedAssertions {
   const collector = new Collector();
-  const isNew = firstTimes();
+  const isNew = firstOccurrenceFilter();
   const eligibleNodes = faultNodes(topology);
   let activeFailpoints: ActiveFailpoints | undefined;
   /** The virtual time of the latest decision, and how many decisions were made at that time. */
