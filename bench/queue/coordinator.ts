@@ -12,7 +12,7 @@ import { Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { readRows } from '../../src/campaign/row-file.ts';
 import { packFolder } from '../../src/campaign/queue/archive.ts';
-import type { JobResult, Batch, MadeRun } from '../../src/campaign/queue/messages.ts';
+import type { JobResult, Batch, FinishedRun } from '../../src/campaign/queue/messages.ts';
 import { currentOffers, workerOptions } from '../../src/campaign/queue/offers.ts';
 import { upload } from '../../src/campaign/queue/transfer.ts';
 import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
@@ -34,7 +34,7 @@ await dsp(`${campaign} --seeds 1 --keep all`);
 const [sample] = readRows(campaignIn(out.path));
 const archive = await packFolder(join(campaignIn(out.path), sample!.folder!));
 
-async function madeRun(id: string, run: number): Promise<MadeRun> {
+async function madeRun(id: string, run: number): Promise<FinishedRun> {
   const row = { ...sample!, seed: String(run + 1), wallSeconds, folder: `runs/copies/${run}` };
   return hasFolders ? { row, archive: await upload(redis, id, archive) } : { row };
 }

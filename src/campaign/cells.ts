@@ -37,7 +37,7 @@ export interface MatrixEntries {
   /**
    * How the workload was selected. Absent in the selftest, which has fewer cells and varies less.
    */
-  readonly workloadIs?: Widening['workloadIs'];
+  readonly workloadSource?: Widening['workloadSource'];
 }
 
 /**
@@ -57,7 +57,7 @@ export function cellsOf(
   definitions: Definitions,
   isFree?: IsFree,
 ): CampaignCell[] {
-  const { workloadIs, defaultOptions: usualOptions = {}, without = [] } = entries;
+  const { workloadSource: workloadIs, defaultOptions: usualOptions = {}, without = [] } = entries;
   // Step 1: make each cell's plan, and note the families that its system and workload support.
   const entryPlans = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
@@ -114,7 +114,7 @@ export function cellsOf(
         variation: wideVariation(
           plan,
           base,
-          { place, workloadIs, mayBeBrief, pairs, defaultOptions: usualOptions },
+          { place, workloadSource: workloadIs, mayBeBrief, pairs, defaultOptions: usualOptions },
           definitions,
         ),
       };

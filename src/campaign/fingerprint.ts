@@ -40,16 +40,16 @@ interface JudgedRun extends VerdictFields, Pick<VerdictFile, 'error'> {
  */
 export function failureKindsOf(run: JudgedRun): FailureKind[] {
   if (run.verdict === 'valid') return [];
-  if (run.verdict === 'error') return [kindFromWords(run)];
+  if (run.verdict === 'error') return [kindFromVerdict(run)];
   const kinds = run.checks
     .filter((check) => !isIgnored(run, check))
     .flatMap((check) => kindsOfCheck(check, run));
   // If no check accounts for the run's verdict, the verdict itself becomes a kind.
   if (!kinds.some(({ fingerprint }) => verdictIn(fingerprint) === run.verdict))
-    kinds.unshift(kindFromWords(run));
+    kinds.unshift(kindFromVerdict(run));
   // The run also had an error, although that did not decide its verdict.
   if (run.error !== undefined)
-    kinds.push(kindFromWords({ ...run, verdict: 'error', summary: run.error }));
+    kinds.push(kindFromVerdict({ ...run, verdict: 'error', summary: run.error }));
   return distinct(kinds);
 }
 
@@ -75,7 +75,7 @@ function distinct(kinds: readonly FailureKind[]): FailureKind[] {
  * Derives a kind from the verdict's fields alone, for a run whose checks are unavailable: it
  * crashed, or an earlier version wrote its row.
  */
-export function kindFromWords(
+export function kindFromVerdict(
   run: VerdictFields & { readonly checker?: string; readonly finding?: string },
 ): FailureKind {
   const { verdict, summary, checker = 'run' } = run;
@@ -95,7 +95,7 @@ export function kindFromWords(
 export const verdictIn = (fingerprint: string): string => fingerprint.split(' ', 1)[0]!;
 
 /** Whether a fingerprint is an error. A crashed check counts as one, because it tested nothing. */
-export const isError = (fingerprint: string): boolean =>
+export const isErrorFingerprint = (fingerprint: string): boolean =>
   /^error |^unknown .* check-failed$/.test(fingerprint);
 
 /**
@@ -124,7 +124,7 @@ const typesWithTitles = /^invalid .+? (not-linearizable|log-pattern|unexpected-e
 const afterCrash = ' after a crash';
 
 /** Adds the title to a kind from an older row, which was written without one. */
-export const titled = (kind: FailureKind): FailureKind =>
+export const withTitle = (kind: FailureKind): FailureKind =>
   kind.fingerprint.endsWith(' not-linearizable')
     ? failureKind(
         kind.summary,
@@ -143,7 +143,7 @@ export function kindsOfCheck(check: BriefCheck, run: Pick<JudgedRun, 'checks'>):
   if (verdict.verdict === 'valid') return [];
   const violations = findings.filter(({ kind }) => kind !== 'note');
   if (verdict.verdict === 'unknown' || violations.length === 0)
-    return [kindFromWords({ ...verdict, checker, summary })];
+    return [kindFromVerdict({ ...verdict, checker, summary })];
   // A check that found a violation but did not finish leaves a note. That becomes an `unknown`
   // kind, so that excusing the violation does not pass the unchecked rest of the history.
   const unfinished = findings.filter(({ type }) => type === unfinishedCheck);

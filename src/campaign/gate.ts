@@ -7,7 +7,7 @@
  * those to excuse. An alias is a broader fingerprint that an earlier version gave the same failure.
  */
 import type { Assertion } from '../core/model/assertions.ts';
-import { type FailureKind, isError } from './fingerprint.ts';
+import { type FailureKind, isErrorFingerprint } from './fingerprint.ts';
 import { goalFingerprint } from './goals.ts';
 import { hasUnfinishedSteps, kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';
 import type { KnownLine } from './known-file.ts';
@@ -31,7 +31,7 @@ export interface GateResult {
   readonly stoppedEarly?: true;
 }
 
-export interface OpenGate {
+export interface GateEvaluator {
   add(run: GroupedRun): void;
   /**
    * `isComplete` says that all planned runs finished; without that, the gate fails. `unmet` are the
@@ -45,7 +45,7 @@ export interface OpenGate {
 }
 
 /** Evaluates each run and not each group, because an alias may match only some runs of a group. */
-export function openGate(policy: FailurePolicy): OpenGate {
+export function openGate(policy: FailurePolicy): GateEvaluator {
   // Fingerprints that fail the command, and those that no line of `--known` matches.
   const failing = new Set<string>();
   const unlisted = new Set<string>();
@@ -111,9 +111,9 @@ export function gateLines(gate: GateResult): string[] {
     gate.passed ? 'gate passed' : `gate failed${why}`,
     ...part(
       'new',
-      gate.failing.filter((each) => !isError(each)),
+      gate.failing.filter((each) => !isErrorFingerprint(each)),
     ),
-    ...part('errors, which always fail', gate.failing.filter(isError)),
+    ...part('errors, which always fail', gate.failing.filter(isErrorFingerprint)),
     ...part('known', gate.known),
     ...part('too wide or outdated, replace with the known fingerprints above', gate.inexact),
     ...part('allowed by --fail-on', gate.allowed),

@@ -9,7 +9,7 @@ import { addEnvironment } from '../core/redaction/current.ts';
 import { redactTitle } from '../core/redaction/records.ts';
 import { Redactor } from '../core/redaction/redactor.ts';
 import { shown } from '../core/text/shown.ts';
-import { isError, normalFingerprint } from './fingerprint.ts';
+import { isErrorFingerprint, normalFingerprint } from './fingerprint.ts';
 
 export interface KnownLine {
   /** The line without its comment. */
@@ -34,7 +34,7 @@ export function readKnownFile(path: string): KnownLine[] {
     const prefixes = Array.from(text.matchAll(/ #/g), (match) => text.slice(0, match.index));
     const [fingerprint = text] = prefixes;
     const where = `--known: ${path}:${index + 1}`;
-    if (isError(fingerprint))
+    if (isErrorFingerprint(fingerprint))
       throw usageError(`${where}: an error cannot be excused`, 'remove the line');
     if (!/^(invalid|unknown|warning|unreached) \S+ \S/.test(fingerprint))
       throw usageError(

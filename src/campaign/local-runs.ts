@@ -5,7 +5,7 @@
 import { openWorker, type Worker } from './workers/worker.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { plannedRun, type CampaignSpec } from './campaign.ts';
-import { makeRun } from './make-run.ts';
+import { executeRun } from './make-run.ts';
 import { workThrough } from './pool.ts';
 import type { RowSource } from './run-campaign.ts';
 import { memoryMegabytesOf } from './runtime.ts';
@@ -13,10 +13,10 @@ import { memoryMegabytesOf } from './runtime.ts';
 /** Returns a source of rows that executes the campaign's missing runs on this many workers. */
 export const localRuns =
   (workers: number): RowSource =>
-  ({ campaign, missing, record, noMore, ...options }) => {
+  ({ campaign, missing, record, stopStarting: noMore, ...options }) => {
     const { stopNow } = options;
     const perform = async (run: number, worker: Worker): Promise<void> => {
-      const row = await makeRun(plannedRun(campaign, run), worker, { ...campaign, ...options });
+      const row = await executeRun(plannedRun(campaign, run), worker, { ...campaign, ...options });
       // A worker that was stopped on purpose looks like a crash, so its row is dropped.
       if (row !== undefined && !stopNow.aborted) record(row);
     };

@@ -18,7 +18,10 @@ import { type CampaignSpec, easedRun, type PlannedRun } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import { rounded, campaignRowOf, type CampaignRow } from './row.ts';
 
-export interface MakeRunOptions extends Pick<CampaignSpec, 'keep' | 'runSecondsMax' | 'coverage'> {
+export interface ExecuteRunOptions extends Pick<
+  CampaignSpec,
+  'keep' | 'runSecondsMax' | 'coverage'
+> {
   /** The campaign's folder. */
   readonly folder: string;
   /** When it aborts, the run heals its faults, ends, and is judged on the history so far. */
@@ -31,10 +34,10 @@ export interface MakeRunOptions extends Pick<CampaignSpec, 'keep' | 'runSecondsM
  * Returns undefined if the run was stopped without a result. A run that proves nothing, because its
  * seed drew a short time limit or too many faults, is retried with milder settings (`easedRun`).
  */
-export async function makeRun(
+export async function executeRun(
   run: PlannedRun,
   worker: Worker,
-  options: MakeRunOptions,
+  options: ExecuteRunOptions,
 ): Promise<CampaignRow | undefined> {
   const row = await runOnce(run, worker, options);
   const eased = row?.reason === 'vacuous' ? easedRun(run) : undefined;
@@ -55,7 +58,7 @@ export async function makeRun(
 async function runOnce(
   run: PlannedRun,
   worker: Worker,
-  options: MakeRunOptions,
+  options: ExecuteRunOptions,
 ): Promise<CampaignRow | undefined> {
   const { keep, folder, runSecondsMax: secondsMax, coverage = false, signal } = options;
   const { plan } = run;
@@ -85,7 +88,7 @@ async function runOnce(
 async function applyKeep(
   row: CampaignRow | undefined,
   outcome: TaskOutcome,
-  { folder, keep, onNote }: MakeRunOptions,
+  { folder, keep, onNote }: ExecuteRunOptions,
 ): Promise<CampaignRow | undefined> {
   if (outcome.how !== 'judged' || outcome.folder === undefined) return row;
   if (row === undefined || (row.verdict === 'valid' && keep !== 'all')) {

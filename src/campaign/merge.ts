@@ -42,7 +42,7 @@ export function openMerge(paths: readonly string[]): Merge {
     for (const folder of folders) work.totals?.addShard(folder);
     for (const folder of folders)
       for (const { run, row } of storedRows(folder, campaign)) {
-        if (work.noMore.aborted) return;
+        if (work.stopStarting.aborted) return;
         // A shard that ran twice may have passed once, which must not hide its violation.
         if (invalidRuns.has(run) && row.verdict !== 'invalid') continue;
         if (!taken.add(run)) continue;

@@ -10,7 +10,7 @@ import { invalidRun } from '../../test/support/judged-run.ts';
 import { gateStatus } from '../cli/gate-status.ts';
 import { junitXml } from '../report/text/junit.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import { failureKindsOf, kindFromWords } from './fingerprint.ts';
+import { failureKindsOf, kindFromVerdict } from './fingerprint.ts';
 import { groupLine } from './groups.ts';
 import { campaignJunit } from './junit.ts';
 import { junitGate, readPolicy, type FailurePolicy } from './policy.ts';
@@ -111,7 +111,7 @@ test.each([
 test('a log line is matched by its words', () => {
   const summary = 'node n2 wrote on line 7 of stderr.log: panic: index 0x1f out of range';
   expect(
-    kindFromWords({ verdict: 'invalid', checker: 'logs', finding: 'log-pattern', summary })
+    kindFromVerdict({ verdict: 'invalid', checker: 'logs', finding: 'log-pattern', summary })
       .fingerprint,
   ).toBe('invalid logs log-pattern panic: index _ out of range');
 });

@@ -8,7 +8,7 @@ import { shown } from '../core/text/shown.ts';
 import type { JunitGate } from '../report/text/junit.ts';
 import {
   aliasesOf,
-  isError,
+  isErrorFingerprint,
   isWarningKind,
   kindsOfCheck,
   verdictIn,
@@ -59,7 +59,7 @@ export function linesFor(kind: FailureKind, { known }: FailurePolicy): KnownLine
 export const fails = (kind: FailureKind, policy: FailurePolicy | undefined): boolean =>
   policy === undefined
     ? !isWarningKind(kind)
-    : isError(kind.fingerprint) ||
+    : isErrorFingerprint(kind.fingerprint) ||
       (policy.failOn.includes(verdictIn(kind.fingerprint)) && linesFor(kind, policy).length === 0);
 
 /** Applies the policy to a run's `junit.xml`: which checks pass anyway, and which warnings fail. */

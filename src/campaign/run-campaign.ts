@@ -35,7 +35,7 @@ export interface CampaignWork extends Pick<
   /** Present with `--coverage`. */
   readonly totals?: CampaignCoverage | undefined;
   /** Aborts to start no more runs: with `signal`, or after a failure with `stopAtFirst`. */
-  readonly noMore: AbortSignal;
+  readonly stopStarting: AbortSignal;
 }
 
 export interface CampaignOptions {
@@ -85,7 +85,7 @@ export async function runCampaign(
     campaign,
     missing: finished.missing(),
     missingCount: earlier.planned - earlier.runs,
-    noMore: AbortSignal.any([options.signal, stopEarly.signal]),
+    stopStarting: AbortSignal.any([options.signal, stopEarly.signal]),
     totals: coverage,
     record({ coverage: files, ...row }) {
       const run = runNumberOf(campaign, row);

@@ -8,7 +8,7 @@
 import { openWorker, type Worker } from './workers/worker.ts';
 import { plannedRuns, type PlannedRun } from './campaign.ts';
 import { hunt, type HuntResult } from './hunt.ts';
-import { makeRun } from './make-run.ts';
+import { executeRun } from './make-run.ts';
 import { workThrough } from './pool.ts';
 import { memoryMegabytesOf } from './runtime.ts';
 import type { Hunt, LeftOut, SelftestPlan } from './selftest.ts';
@@ -102,7 +102,7 @@ export async function runSelftest(
       return reportProgress(0);
     }
     const options = { ...right!, folder: '', signal, onNote: () => undefined };
-    const row = await makeRun(work.run, worker, options);
+    const row = await executeRun(work.run, worker, options);
     if (row === undefined || stopNow.aborted) return;
     tally!.add(row);
     reportProgress(1);

@@ -12,7 +12,7 @@ function drawn(entries: Partial<MatrixEntries>, count: number, config: object = 
   const matrix: MatrixEntries = {
     systems: new Map([['replicated-log', ['register']]]),
     nemeses: [['all']],
-    workloadIs: 'default',
+    workloadSource: 'default',
     ...entries,
   };
   const cells = cellsOf(settings, matrix, builtIn, () => true);
@@ -30,7 +30,9 @@ test('the cells of one seed share the workloads, and draw different options', ()
 test('a workload that was given, or that a planted bug needs, stays', () => {
   const nemeses = [['kill']];
   for (const workloadIs of ['chosen', 'configured'] as const)
-    expect(workloadsOf(drawn({ nemeses, workloadIs }, 20))).toEqual(new Set(['register']));
+    expect(workloadsOf(drawn({ nemeses, workloadSource: workloadIs }, 20))).toEqual(
+      new Set(['register']),
+    );
   expect(workloadsOf(drawn({ nemeses }, 20, { bug: ['quorum/half-is-enough'] })).size).toBe(1);
 });
 

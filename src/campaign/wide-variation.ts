@@ -25,7 +25,7 @@ export interface Widening {
    * How the workload was selected, which decides whether it may vary. A `chosen` one never does,
    * and a `configured` one only if the system's `variedWorkloads` lists it.
    */
-  readonly workloadIs: 'default' | 'configured' | 'chosen';
+  readonly workloadSource: 'default' | 'configured' | 'chosen';
   /** Whether a seed may shorten the time limit to `briefSeconds`. */
   readonly mayBeBrief: boolean;
   /** Default options. Those of a family that the plan lacks apply if a seed adds that family. */
@@ -54,7 +54,7 @@ const readOnlySecondsMin = 8;
 export function wideVariation(
   plan: Plan,
   base: Variation,
-  { place, workloadIs, mayBeBrief, pairs, defaultOptions: usualOptions }: Widening,
+  { place, workloadSource: workloadIs, mayBeBrief, pairs, defaultOptions: usualOptions }: Widening,
   definitions: Definitions,
 ): Variation {
   const { system } = resolvePlan(plan, definitions);

@@ -3,7 +3,7 @@
  * does, and then repeats and reports the run that decided the outcome.
  */
 import { retest } from '../campaign/regression/retest.ts';
-import type { Retested } from '../campaign/regression/search.ts';
+import type { RetestResult } from '../campaign/regression/search.ts';
 import { failedRun } from '../campaign/shrink/shrink-run.ts';
 import { budgetSeconds } from '../campaign/shrink/test-file.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
@@ -43,7 +43,7 @@ export async function replayWithSearch(run: RecordedRun, options: RunAllOptions)
 async function interruptibleSearch(
   { folder, plan }: RecordedRun,
   quiet: boolean,
-): Promise<Retested | number> {
+): Promise<RetestResult | number> {
   const { start, failure } = await failedRun(folder, plan);
   const { finding } = failure;
   using interruption = listenForInterruption(() => printMessage('interrupted: ending the search'));

@@ -52,7 +52,7 @@ export async function coordinate(
   const { server, lostSeconds } = options;
   const { redis } = server;
   const { campaign } = work;
-  const ended = AbortSignal.any([work.noMore, server.failed]);
+  const ended = AbortSignal.any([work.stopStarting, server.failed]);
   const abortable = <T>(command: Promise<T>): Promise<T> => unlessAborted(command, ended);
   const backlog = openBacklog(work.missing, work.missingCount);
   const files = await userFiles(campaign);
@@ -79,7 +79,7 @@ export async function coordinate(
       await sleepUnlessAborted(1000, ended);
     }
   } catch (thrown) {
-    if (thrown === work.noMore.reason) return;
+    if (thrown === work.stopStarting.reason) return;
     server.onError(thrown);
     throw server.failed.reason ?? thrown;
   }
@@ -112,7 +112,7 @@ async function feed(queue: BatchQueue, id: string, coordinator: Coordinator): Pr
     await abortable(queue.remove([...finished.keys()]));
     for (const line of await abortable(receiveNotes(server.redis, id))) work.onNote(line);
     await watchIdle(active + finished.size === 0);
-    if (finished.size === 0) await sleepUnlessAborted(pollMs, work.noMore);
+    if (finished.size === 0) await sleepUnlessAborted(pollMs, work.stopStarting);
   }
 }
 

@@ -4,14 +4,14 @@ import { join, relative } from 'node:path';
 import { plannedRun, type CampaignSpec } from '../campaign.ts';
 import { campaignFiles } from '../campaign-folder.ts';
 import { withoutFolder } from '../foreign-run.ts';
-import { makeRun } from '../make-run.ts';
+import { executeRun } from '../make-run.ts';
 import type { CampaignRow } from '../row.ts';
 import { messageOf } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import type { Worker } from '../workers/worker.ts';
 import { packFolder } from './archive.ts';
-import type { Batch, MadeRun } from './messages.ts';
+import type { Batch, FinishedRun } from './messages.ts';
 
 export interface BatchOptions {
   readonly campaign: CampaignSpec;
@@ -27,11 +27,11 @@ export interface BatchOptions {
 /** After this time no further run of a batch starts, so that other workers can share the rest. */
 const batchMsMax = 5000;
 
-export async function* makeBatch(
+export async function* executeBatch(
   batch: Batch,
   worker: Worker,
   options: BatchOptions,
-): AsyncGenerator<MadeRun, void> {
+): AsyncGenerator<FinishedRun, void> {
   const { campaign, signal, onNote } = options;
   const { keep, runSecondsMax, coverage = false } = campaign;
   using scratch = temporaryFolder();
@@ -39,7 +39,7 @@ export async function* makeBatch(
   const endMs = performance.now() + batchMsMax;
   for (const run of batch) {
     const planned = plannedRun(campaign, run);
-    const row = await makeRun(planned, worker, runOptions);
+    const row = await executeRun(planned, worker, runOptions);
     if (row === undefined || options.stopNow.aborted) return;
     // The signal may have killed the run's processes or truncated its files. So another worker
     // repeats the run, unless it found a violation that may not reproduce.
@@ -58,7 +58,7 @@ async function withArchive(
   row: CampaignRow,
   scratch: string,
   options: BatchOptions,
-): Promise<MadeRun> {
+): Promise<FinishedRun> {
   if (row.folder === undefined) return { row };
   const path = join(scratch, row.folder);
   let archive: Buffer;

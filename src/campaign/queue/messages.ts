@@ -43,7 +43,7 @@ export function checkedBatch(data: unknown, campaign: CampaignSpec): Batch {
 }
 
 /** A run that a worker has finished. */
-export interface MadeRun {
+export interface FinishedRun {
   readonly row: CampaignRow;
   /** The name under which the run's folder was uploaded. */
   readonly archive?: string;
@@ -52,7 +52,7 @@ export interface MadeRun {
 /** The result of a job. Runs of the batch that are missing from it are queued again. */
 export interface JobResult {
   readonly worker: string;
-  readonly made: readonly MadeRun[];
+  readonly made: readonly FinishedRun[];
 }
 
 const jobResultSchema = object({
@@ -68,9 +68,9 @@ export function parseJobResult(
   json: string,
   batch: Batch,
   campaign: CampaignSpec,
-): { readonly worker: string; readonly made: ReadonlyMap<number, MadeRun> } {
+): { readonly worker: string; readonly made: ReadonlyMap<number, FinishedRun> } {
   const { worker, made: sent } = parseJson(json, jobResultSchema, 'the response of a worker');
-  const made = new Map<number, MadeRun>();
+  const made = new Map<number, FinishedRun>();
   for (const each of sent) {
     const row = checkedRow(each.row, `a row of worker ${worker}`);
     const run = runNumberOf(campaign, row);

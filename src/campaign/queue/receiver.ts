@@ -12,7 +12,7 @@ import { shortened } from '../../core/text/visible-text.ts';
 import { unpackFolder } from './archive.ts';
 import type { RunBacklog } from './backlog.ts';
 import type { BatchResult } from './batch-queue.ts';
-import { parseJobResult, type Batch, type MadeRun } from './messages.ts';
+import { parseJobResult, type Batch, type FinishedRun } from './messages.ts';
 
 export type BatchReceiver = (batch: Batch, result: BatchResult) => Promise<void>;
 
@@ -44,7 +44,7 @@ export function openReceiver(
   /** Downloads and imports a run's folder. Returns undefined if the run was requeued instead. */
   const withFolder = async (
     run: number,
-    { row, archive }: MadeRun,
+    { row, archive }: FinishedRun,
   ): Promise<CampaignRow | undefined> => {
     if (archive === undefined) return withoutFolder(row);
     const bytes = await download(archive);

@@ -10,8 +10,8 @@ import { Worker as QueueWorker } from 'bullmq';
 import { openWorkerFor } from '../local-runs.ts';
 import { workersFor } from '../runtime.ts';
 import type { Worker } from '../workers/worker.ts';
-import { makeBatch, type BatchOptions } from './make-batch.ts';
-import { checkedBatch, type JobResult, type MadeRun, type Offer } from './messages.ts';
+import { executeBatch, type BatchOptions } from './make-batch.ts';
+import { checkedBatch, type JobResult, type FinishedRun, type Offer } from './messages.ts';
 import { isOffered, sendNote, withdraw, workerOptions } from './offers.ts';
 import type { QueueServer } from './server.ts';
 import { upload } from './transfer.ts';
@@ -56,9 +56,9 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
   let runs = 0;
   const processJob = async (data: unknown, worker: Worker): Promise<JobResult> => {
     const batch = checkedBatch(data, campaign);
-    const made: MadeRun[] = [];
+    const made: FinishedRun[] = [];
     try {
-      for await (const each of makeBatch(batch, worker, batchOptions)) made.push(each);
+      for await (const each of executeBatch(batch, worker, batchOptions)) made.push(each);
     } catch (thrown) {
       // A local problem such as a full disk stops this worker, so that it does not fail every
       // batch.

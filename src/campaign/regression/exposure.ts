@@ -12,7 +12,7 @@ import { isFault } from '../../core/model/schedule.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import type { ScheduledPlan } from '../shrink/scheduled-plan.ts';
 
-export interface PlayedHistory {
+export interface ReplayedHistory {
   readonly header: { readonly originNs: number };
   readonly entries: readonly Entry[];
 }
@@ -28,7 +28,7 @@ interface Condition {
   /** How often the condition must occur, in all runs together. */
   readonly needed: number;
   /** Counts its occurrences in one run. `calls` are the relevant operations, sorted by start. */
-  readonly countIn: (calls: readonly Span[], history: PlayedHistory) => number;
+  readonly countIn: (calls: readonly Span[], history: ReplayedHistory) => number;
 }
 
 /**
@@ -62,7 +62,7 @@ export class Exposure {
     this.#counts = new Map(conditions.map((condition) => [condition, 0]));
   }
 
-  add(history: PlayedHistory): void {
+  add(history: ReplayedHistory): void {
     const calls: Span[] = [];
     for (const [{ f, timeNs }, completion] of entryPairsOf(history.entries)) {
       if (completion === undefined || (this.#names.size > 0 && !this.#names.has(f))) continue;
@@ -99,7 +99,7 @@ const hitBy = (family: string, subject: string): Condition => ({
 });
 
 /** The periods in which a family's faults were in effect. A lost reply is a single moment. */
-function effectsOf(family: string, { header, entries }: PlayedHistory): Span[] {
+function effectsOf(family: string, { header, entries }: ReplayedHistory): Span[] {
   const marks = entries.filter(({ process }) => isNemesis(process));
   if (family === 'lost-reply')
     return lostRepliesIn(marks)

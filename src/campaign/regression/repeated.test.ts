@@ -3,7 +3,7 @@ import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { seededRandom } from '../../core/random.ts';
 import { simPlan } from '../../run/plan/plan.fixture.ts';
 import { planSchema } from '../../store/plan-schema.ts';
-import { repeated } from './repeated.ts';
+import { repeatedSchedule } from './repeated.ts';
 
 const plan = simPlan({ nemesis: ['kill'] });
 const actions = [
@@ -11,7 +11,7 @@ const actions = [
   { atNs: 9, thread: 3, f: 'cancel', key: 2, value: 8 },
 ];
 const repeat = (operations: readonly ScheduledOperation[]) =>
-  repeated({ ...plan, schedule: { calm: true, operations } }, [1, 2, 3], seededRandom(1));
+  repeatedSchedule({ ...plan, schedule: { calm: true, operations } }, [1, 2, 3], seededRandom(1));
 
 test('repeats actions on the keys of the workload, with ids that no trial uses', () => {
   const load = repeat(actions);

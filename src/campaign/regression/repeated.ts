@@ -27,7 +27,11 @@ const sparseGapNs = 250 * nsPerMs;
  * Returns the long schedule. The plan's schedule must have an action. `keys` are those that the
  * workload may use.
  */
-export function repeated(plan: ScheduledPlan, keys: readonly Key[], random: Random): Operations {
+export function repeatedSchedule(
+  plan: ScheduledPlan,
+  keys: readonly Key[],
+  random: Random,
+): Operations {
   const actions = plan.schedule.operations.filter((each) => !isFault(each));
   const faults = repeatedFaults(plan, random);
   const denseFromNs = faults

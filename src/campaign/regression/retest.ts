@@ -9,9 +9,9 @@ import { runPlan } from '../../run/run.ts';
 import { judgeSimulated, simulate } from '../../run/simulate.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { readHistory } from '../../store/read-history.ts';
-import { toBriefVerdict, type Stops } from '../workers/perform.ts';
+import { toBriefVerdict, type StopSignals } from '../workers/perform.ts';
 import type { ReplayOptions } from './replay-plan.ts';
-import { type Played, type Retested, search } from './search.ts';
+import { type ReplayedRun, type RetestResult, searchVariations } from './search.ts';
 import { variations } from './variations.ts';
 
 /**
@@ -30,8 +30,8 @@ const defaults = {
 export async function retest(
   plan: Plan,
   options: ReplayOptions,
-  stops: Stops = { signal: AbortSignal.any([]), stopNow: AbortSignal.any([]) },
-): Promise<Retested> {
+  stops: StopSignals = { signal: AbortSignal.any([]), stopNow: AbortSignal.any([]) },
+): Promise<RetestResult> {
   const startMs = performance.now();
   const runtimeDefaults = traitsOf(plan.runtime).isVirtual ? defaults.simulated : defaults.real;
   const {
@@ -40,7 +40,7 @@ export async function retest(
     budgetSeconds = runtimeDefaults.budgetSeconds,
   } = options;
   const definitions = await definitionsFor(plan, process.cwd());
-  const play = async (each: Plan): Promise<Played> => {
+  const play = async (each: Plan): Promise<ReplayedRun> => {
     const played = await playOnce(each, definitions, stops);
     stops.signal.throwIfAborted();
     const { verdict, error, summary } = played.verdict;
@@ -71,7 +71,7 @@ export async function retest(
   if (!shouldSearch) return { outcome: 'passed', plan, verdict };
   const resolved = resolvePlan(plan, definitions);
   const recorded = { ...plan, schedule };
-  const result = await search(recorded, {
+  const result = await searchVariations(recorded, {
     finding,
     rounds,
     budgetSeconds,
@@ -87,8 +87,8 @@ export async function retest(
 async function playOnce(
   plan: Plan,
   definitions: Definitions,
-  { signal, stopNow }: Stops,
-): Promise<Played> {
+  { signal, stopNow }: StopSignals,
+): Promise<ReplayedRun> {
   if (traitsOf(plan.runtime).isVirtual) {
     const run = await simulate(plan, definitions, { signal });
     return {

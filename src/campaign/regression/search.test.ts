@@ -3,7 +3,7 @@ import type { Entry } from '../../core/history/entry.ts';
 import type { ScheduledOperation } from '../../core/model/schedule.ts';
 import { simPlan } from '../../run/plan/plan.fixture.ts';
 import type { BriefVerdict } from '../workers/task.ts';
-import { type Played, search, type SearchOptions } from './search.ts';
+import { type ReplayedRun, searchVariations, type SearchOptions } from './search.ts';
 
 const pay = { atNs: 0, thread: 0, f: 'pay', value: 1 };
 const fault = (family: string): ScheduledOperation => ({
@@ -25,7 +25,7 @@ const during = (inner: readonly object[], type = 'ok'): object[] => [
 ];
 
 /** The time of each entry is its index. */
-const played = (entries: readonly object[], verdict: object = {}): Played => ({
+const played = (entries: readonly object[], verdict: object = {}): ReplayedRun => ({
   verdict: {
     verdict: 'valid',
     summary: 'why',
@@ -43,7 +43,7 @@ const crash = played(hit, { verdict: 'invalid', findings: [{ kind: 'safety', typ
 
 /** Plays the results in a cycle: one in each round, and one each second. */
 async function outcomeOf(
-  results: readonly Played[],
+  results: readonly ReplayedRun[],
   options: Partial<SearchOptions> = {},
   operations = [fault('kill'), pay],
 ): Promise<string> {
@@ -53,7 +53,7 @@ async function outcomeOf(
     schedule: { calm: true, operations },
   };
   let runs = 0;
-  const { outcome, message } = await search(plan, {
+  const { outcome, message } = await searchVariations(plan, {
     finding: undefined,
     rounds: 3,
     budgetSeconds: 100,

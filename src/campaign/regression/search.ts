@@ -9,11 +9,11 @@ import type { Plan } from '../../core/model/plan.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
 import type { ScheduledPlan } from '../shrink/scheduled-plan.ts';
 import type { BriefVerdict } from '../workers/task.ts';
-import { Exposure, type PlayedHistory } from './exposure.ts';
+import { Exposure, type ReplayedHistory } from './exposure.ts';
 
-export interface Played {
+export interface ReplayedRun {
   readonly verdict: BriefVerdict;
-  readonly history?: PlayedHistory;
+  readonly history?: ReplayedHistory;
 }
 
 export interface SearchOptions {
@@ -23,7 +23,7 @@ export interface SearchOptions {
   readonly rounds: number;
   readonly budgetSeconds: number;
   readonly variations: (round: number) => readonly Plan[];
-  readonly play: (plan: Plan) => Promise<Played>;
+  readonly play: (plan: Plan) => Promise<ReplayedRun>;
   readonly elapsedSeconds: () => number;
 }
 
@@ -36,12 +36,15 @@ interface Decided {
   readonly message?: string;
 }
 
-export type Retested = Decided | { readonly outcome: 'inconclusive'; readonly message: string };
+export type RetestResult = Decided | { readonly outcome: 'inconclusive'; readonly message: string };
 
 /** Additional rounds, which run only while the faults have hit too rarely. */
 const extraRounds = 9;
 
-export async function search(recorded: ScheduledPlan, options: SearchOptions): Promise<Retested> {
+export async function searchVariations(
+  recorded: ScheduledPlan,
+  options: SearchOptions,
+): Promise<RetestResult> {
   const { finding, rounds, budgetSeconds, elapsedSeconds } = options;
   // Counts how often the valid runs recreated the conditions of the failure.
   const exposure = new Exposure(recorded);

@@ -15,7 +15,7 @@ import { hasBuiltInClients } from '../../run/plan/definitions.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
 import { conditionsOf } from '../../simulator/options.ts';
 import { type ScheduledPlan, withOperations } from '../shrink/scheduled-plan.ts';
-import { repeated } from './repeated.ts';
+import { repeatedSchedule } from './repeated.ts';
 
 /**
  * The number of retimed copies for a short, simulated schedule of a built-in system. Such a run
@@ -68,7 +68,7 @@ export function variations(plan: ScheduledPlan, resolved: ResolvedPlan, round: n
 function longRunsOfActions(plan: ScheduledPlan, keys: readonly Key[], random: Random): Plan[] {
   const { operations } = plan.schedule;
   const canRepeat = operations.length <= shortLengthMax && !operations.every(isFault);
-  const repeats = canRepeat ? [withLoad(plan, repeated(plan, keys, random))] : [];
+  const repeats = canRepeat ? [withLoad(plan, repeatedSchedule(plan, keys, random))] : [];
   const rateOpsPerSec = Math.min(plan.rateOpsPerSec || Infinity, drawnActionsPerSecond);
   const generated = { ...withGeneratedLoad(plan), rateOpsPerSec };
   if (operations.some(isFault)) return repeats.length > 0 ? repeats : [generated];

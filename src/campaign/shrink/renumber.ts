@@ -9,7 +9,7 @@ import { firstFailing, type ShrinkPass } from './pass.ts';
 import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
 
 /** Closes the gaps in the thread numbers, if that lowers the number of clients. */
-export const closeRanks: ShrinkPass = {
+export const compactThreads: ShrinkPass = {
   name: 'close-ranks',
   description: 'numbers the client threads anew, each staying with its node',
   run: (plan, attempt) => {

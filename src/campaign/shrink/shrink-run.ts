@@ -29,7 +29,7 @@ import type { ScheduledPlan } from './scheduled-plan.ts';
 import { shrinkPlan, type ShrinkProgress, type Shrunk } from './shrink.ts';
 import { asOrdinaryRun, withOnlyStep } from './sweep-step.ts';
 import { timeLimited } from './time-limit.ts';
-import { howOften, tryCandidate, type CandidateTrials } from './trials.ts';
+import { measureFailureRate, tryCandidate, type CandidateTrials } from './trials.ts';
 import { withOnlySubject } from '../../run/exploration/command.ts';
 
 export interface FailedRun {
@@ -152,7 +152,7 @@ export async function shrinkWith(
     ? await firstFailingGuess(failed, toRunnable, isSlow, trialOptions)
     : undefined;
   const requiredFailures =
-    failingGuess === undefined ? await howOften(start, trialOptions) : 'mostly';
+    failingGuess === undefined ? await measureFailureRate(start, trialOptions) : 'mostly';
   if (requiredFailures === undefined)
     return signal.aborted
       ? { smallest: start, candidates: 0, isSmaller: false, isSmallest: false }
@@ -162,7 +162,7 @@ export async function shrinkWith(
     const failing = await tryCandidate(toRunnable(candidate), requiredFailures, {
       ...trialOptions,
       smallest,
-      ...(isSlow && { seedsMore: 2 }),
+      ...(isSlow && { extraSeeds: 2 }),
     });
     return failing && { ...candidate, seed: failing.seed };
   };

@@ -8,7 +8,7 @@ import { nsPerMs } from '../../core/time.ts';
 import { simPlan } from '../../run/plan/plan.fixture.ts';
 import { role } from '../../../test/support/shop-roles.ts';
 import { fewerNodes, withNodes } from './fewer-nodes.ts';
-import { closeRanks } from './renumber.ts';
+import { compactThreads } from './renumber.ts';
 import { planSizeOf, type ScheduledPlan } from './scheduled-plan.ts';
 import { shrinkPlan } from './shrink.ts';
 
@@ -191,7 +191,10 @@ describe('a cluster with roles', () => {
   });
 
   test('has its threads renumbered by the nodes that serve clients', async () => {
-    const renumbered = await closeRanks.run(planWith(2, 'nodes'), async (candidate) => candidate);
+    const renumbered = await compactThreads.run(
+      planWith(2, 'nodes'),
+      async (candidate) => candidate,
+    );
     expect(threadsOf(renumbered)).toEqual([0, 1, 2, 3]);
   });
 });

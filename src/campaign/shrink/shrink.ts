@@ -16,7 +16,7 @@ import {
   noCalm,
 } from './leave-out.ts';
 import type { TryCandidate, ShrinkPass } from './pass.ts';
-import { closeRanks, tidyUp } from './renumber.ts';
+import { compactThreads, tidyUp } from './renumber.ts';
 import { rounderTimes, shorterGaps } from './sooner.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 
@@ -32,7 +32,7 @@ export const shrinkPasses = (nodesMin: number): readonly ShrinkPass[] => [
   fewerFaults,
   fewerOperations,
   fewerNodes(nodesMin),
-  closeRanks,
+  compactThreads,
   shorterGaps,
   rounderTimes,
   tidyUp,

@@ -24,20 +24,20 @@ export interface CandidateTrials {
   /** The smallest failing plan so far, to measure how much a candidate removes. */
   readonly smallest?: ScheduledPlan;
   /** How many other seeds a simulated candidate may get [4]. */
-  readonly seedsMore?: number;
+  readonly extraSeeds?: number;
 }
 
 /**
  * How often a candidate must fail to be accepted; it depends on how often the original run fails.
  */
-export type HowOften = 'mostly' | 'once';
+export type FailureRate = 'mostly' | 'once';
 
 /** Measures how often the original run fails; undefined if it fails in no trial. */
-export async function howOften(
+export async function measureFailureRate(
   start: ScheduledPlan,
   options: CandidateTrials,
-): Promise<HowOften | undefined> {
-  const failing = async (often: HowOften): Promise<boolean> =>
+): Promise<FailureRate | undefined> {
+  const failing = async (often: FailureRate): Promise<boolean> =>
     (await tryCandidate(start, often, options)) === start;
   if (await failing('mostly')) return 'mostly';
   return !traitsOf(start.runtime).isVirtual && (await failing('once')) ? 'once' : undefined;
@@ -46,8 +46,15 @@ export async function howOften(
 /** The failing plan, or undefined. Stops as soon as the result is certain. */
 export async function tryCandidate(
   candidate: ScheduledPlan,
-  often: HowOften,
-  { worker, failure, trials, signal, smallest = candidate, seedsMore = 4 }: CandidateTrials,
+  often: FailureRate,
+  {
+    worker,
+    failure,
+    trials,
+    signal,
+    smallest = candidate,
+    extraSeeds: seedsMore = 4,
+  }: CandidateTrials,
 ): Promise<ScheduledPlan | undefined> {
   const simulated = traitsOf(candidate.runtime).isVirtual;
   const mode = simulated ? 'simulate' : 'run';

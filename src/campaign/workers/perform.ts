@@ -8,9 +8,9 @@ import { runPlan } from '../../run/run.ts';
 import { judgeSimulated, simulate } from '../../run/simulate.ts';
 import type { RunVerdict } from '../../run/verdict/verdict-from.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
-import type { BriefVerdict, Performance, Task } from './task.ts';
+import type { BriefVerdict, TaskResult, Task } from './task.ts';
 
-export interface Stops {
+export interface StopSignals {
   /** When it aborts, the run heals its faults, ends, and is judged on the history so far. */
   readonly signal: AbortSignal;
   /** When it aborts, the run ends at once, without being judged. */
@@ -22,7 +22,7 @@ export interface Stops {
  * Rejects if the task cannot begin, for example because of an unknown system or a folder that
  * cannot be created.
  */
-export async function perform(task: Task, stops: Stops): Promise<Performance> {
+export async function perform(task: Task, stops: StopSignals): Promise<TaskResult> {
   const before = process.cpuUsage();
   const childrenSecondsBefore = childrenCpuSeconds();
   const definitions = await definitionsFor(task.plan, process.cwd());
@@ -47,20 +47,24 @@ export async function perform(task: Task, stops: Stops): Promise<Performance> {
 interface Performed {
   readonly verdict: RunVerdict;
   readonly folder?: string;
-  readonly coverage: Performance['coverage'];
+  readonly coverage: TaskResult['coverage'];
 }
 
 async function simulated(
   task: Task,
   definitions: Definitions,
-  { signal, onWarning }: Stops,
+  { signal, onWarning }: StopSignals,
 ): Promise<Performed> {
   const run = await simulate(task.plan, definitions, { signal, warn: onWarning });
   const verdict = await judgeSimulated(task.plan, run, definitions);
   return { verdict, coverage: await coverageOf(task, definitions) };
 }
 
-async function runInFolder(task: Task, definitions: Definitions, stops: Stops): Promise<Performed> {
+async function runInFolder(
+  task: Task,
+  definitions: Definitions,
+  stops: StopSignals,
+): Promise<Performed> {
   const run = async (outFolder: string): Promise<Performed> => {
     const { verdict, folder } = await runPlan(task.plan, {
       definitions,

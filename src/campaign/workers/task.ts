@@ -28,7 +28,7 @@ export interface Task {
   readonly secondsMax: number;
 }
 
-export type TaskOutcome = JudgedOutcome | Unjudged;
+export type TaskOutcome = JudgedOutcome | UnjudgedOutcome;
 
 export interface JudgedOutcome {
   readonly how: 'judged';
@@ -47,7 +47,7 @@ export interface JudgedOutcome {
  * time limit. `stopped`: the signal aborted before the run was judged. `failed`: the task could not
  * start. After all of these except `failed`, the next task gets a new process.
  */
-export interface Unjudged {
+export interface UnjudgedOutcome {
   readonly how: 'crashed' | 'hung' | 'stopped' | 'failed';
   readonly message: string;
   readonly wallSeconds: number;
@@ -81,7 +81,7 @@ export interface BriefVerdict extends Pick<
 }
 
 /** The part of a result that the worker's process itself can determine. */
-export type Performance = Omit<JudgedOutcome, 'how' | 'wallSeconds'>;
+export type TaskResult = Omit<JudgedOutcome, 'how' | 'wallSeconds'>;
 
 export type ToWorker =
   | { readonly kind: 'task'; readonly task: Task }
@@ -92,5 +92,5 @@ export type ToWorker =
 export type FromWorker =
   /** Any number of these precede the result. */
   | { readonly kind: 'warning'; readonly line: string }
-  | ({ readonly kind: 'judged' } & Performance)
+  | ({ readonly kind: 'judged' } & TaskResult)
   | { readonly kind: 'failed'; readonly message: string };

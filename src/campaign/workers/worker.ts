@@ -9,7 +9,14 @@
 import { harnessError } from '../../core/errors.ts';
 import { type ChildHandle, startChild, timerMsMax } from '../../judge/child.ts';
 import { snapshotFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
-import type { FromWorker, JudgedOutcome, TaskOutcome, Task, ToWorker, Unjudged } from './task.ts';
+import type {
+  FromWorker,
+  JudgedOutcome,
+  TaskOutcome,
+  Task,
+  ToWorker,
+  UnjudgedOutcome,
+} from './task.ts';
 import { toStderr, type Warn, warnOnce } from './warnings.ts';
 
 export interface Worker extends AsyncDisposable {
@@ -78,7 +85,7 @@ export function openWorker(options: WorkerOptions): Worker {
   };
 }
 
-type UntimedOutcome = Omit<JudgedOutcome, 'wallSeconds'> | Omit<Unjudged, 'wallSeconds'>;
+type UntimedOutcome = Omit<JudgedOutcome, 'wallSeconds'> | Omit<UnjudgedOutcome, 'wallSeconds'>;
 
 const stopped = { how: 'stopped', message: 'it was stopped before it was judged' } as const;
 

@@ -2,7 +2,7 @@
 import { type DomChild, el } from '../../../report/page/dom.ts';
 import { formatCount } from '../../../report/page/format.ts';
 import type { ListedCampaign, MatrixCell } from '../model.ts';
-import { addressOf, coloured, uniqueValues, overviewTable } from './parts.ts';
+import { relativeUrl, coloured, uniqueValues, overviewTable } from './parts.ts';
 
 export const campaignList = (all: readonly ListedCampaign[]): HTMLElement | undefined =>
   all.length === 0 ? undefined : el('div', {}, ...all.map(campaign));
@@ -16,7 +16,7 @@ function campaign(listed: ListedCampaign, index: number): HTMLElement {
     el('summary', {}, coloured(verdict), ` · ${facts.join(' · ')}`),
     cells.length === 0 ? undefined : matrix(cells),
     el('ul', {}, ...groups.map((line) => el('li', {}, line))),
-    el('p', {}, el('a', { href: addressOf(`${folder}/`) }, folder)),
+    el('p', {}, el('a', { href: relativeUrl(`${folder}/`) }, folder)),
   );
 }
 

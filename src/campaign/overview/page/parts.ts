@@ -12,11 +12,11 @@ export const coloured = (verdict: string, text = verdict): HTMLElement =>
   el('b', { class: verdict }, text);
 
 /** A link to `path`. It is always relative, even if the folder's name looks like a URL. */
-export const addressOf = (path: string): string =>
+export const relativeUrl = (path: string): string =>
   `./${path.split('/').map(encodeURIComponent).join('/')}`;
 
 export const runLink = (run: ListedRun, text = run.started || run.folder): HTMLElement =>
-  el('a', { href: addressOf(`${run.folder}/${run.hasReport ? 'report.html' : ''}`) }, text);
+  el('a', { href: relativeUrl(`${run.folder}/${run.hasReport ? 'report.html' : ''}`) }, text);
 
 const row = (cells: readonly DomChild[]): HTMLElement =>
   el('tr', {}, ...cells.map((cell) => el('td', {}, cell)));
