@@ -19,7 +19,7 @@ import type { PlannedBudget } from '../run/verdict/judge.ts';
 import { hasVerdict, runFiles, writeVerdict } from '../store/run-folder.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { isRunFolder } from './find-run.ts';
-import { itself, readWhole } from './finished-run.ts';
+import { resolveRunLink, readConsistently } from './finished-run.ts';
 
 export interface CheckPathOptions extends Omit<CheckFileOptions, 'checker'> {
   readonly checker: string | undefined;
@@ -43,17 +43,19 @@ export async function checkPath(
   if (options.rename !== undefined)
     throw usageError("--rename takes a history file, not a run's folder");
   // Resolve symlinks once, because `latest` may move to another run meanwhile.
-  const folder = itself(path);
+  const folder = resolveRunLink(path);
   const { model, engine, consistency, keys } = options;
   const checkerFlags = [options.checker, options.options, model, engine, consistency, keys];
   try {
     // A folder without any checker flag is judged as its run was. With one, only its history is
-    // checked, like a file. `readWhole` fails if the run is still being written.
+    // checked, like a file. `readConsistently` fails if the run is still being written.
     if (checkerFlags.every((each) => each === undefined))
       return rowOf(path, await judgedRun(folder, options));
     const run = isRunFolder(folder) ? { runFolder: folder } : {};
     const file = join(path, runFiles.history);
-    return await readWhole(folder, () => checkFileBy(judge, file, { ...options, checker, ...run }));
+    return await readConsistently(folder, () =>
+      checkFileBy(judge, file, { ...options, checker, ...run }),
+    );
   } catch (thrown) {
     if (!(thrown instanceof DspError) || thrown.code !== 'data') throw thrown;
     return { ...errorRow(folder, thrown), file: path };
@@ -69,7 +71,7 @@ async function judgedRun(folder: string, options: CheckPathOptions): Promise<Ver
     );
   // Imported here, because a history file does not need it.
   const { judgeRun } = await import('../run/verdict/judge.ts');
-  const verdict = await readWhole(folder, () =>
+  const verdict = await readConsistently(folder, () =>
     judgeRun(folder, { ...options.planned, config: options.config }),
   );
   // The verdict is missing only if the run was killed. An existing one is never overwritten.

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { finishedRun, readWhole } from './finished-run.ts';
+import { finishedRun, readConsistently } from './finished-run.ts';
 
 let out: string;
 let run: string;
@@ -47,12 +47,12 @@ describe('a run whose history is open', () => {
     const writer = openSync(history, 'a');
     try {
       expect(() => finishedRun('latest', out)).toThrow(stillMade);
-      await expect(readWhole(run, async () => 'valid')).rejects.toEqual(stillMade);
+      await expect(readConsistently(run, async () => 'valid')).rejects.toEqual(stillMade);
     } finally {
       closeSync(writer);
     }
     expect(finishedRun('latest', out)).toBe(run);
-    expect(await readWhole(run, async () => 'valid')).toBe('valid');
+    expect(await readConsistently(run, async () => 'valid')).toBe('valid');
   });
 });
 
@@ -60,7 +60,7 @@ test.each(['history.jsonl', 'nodes/n1/trace.jsonl'])(
   'a run whose %s grows while it is read has no verdict yet',
   async (name) => {
     const grows = async (): Promise<void> => appendFileSync(join(run, name), 'two\n');
-    await expect(readWhole(run, grows)).rejects.toEqual(stillMade);
+    await expect(readConsistently(run, grows)).rejects.toEqual(stillMade);
   },
 );
 

@@ -20,13 +20,13 @@ import { findRun } from './find-run.ts';
  * The folder of a run, as found by `findRun`. Throws a data error if the run is still in progress.
  */
 export function finishedRun(wanted: string, outFolder: string): string {
-  const folder = itself(findRun(wanted, outFolder));
+  const folder = resolveRunLink(findRun(wanted, outFolder));
   refuseUnfinished(folder);
   return folder;
 }
 
 /** Resolves symlinks, because `latest` points to another run as soon as a new one starts. */
-export function itself(folder: string): string {
+export function resolveRunLink(folder: string): string {
   const real = realpathSync(folder);
   return real === resolve(folder) ? folder : real;
 }
@@ -35,7 +35,7 @@ export function itself(folder: string): string {
  * Returns the result of `read` for the run in `folder`. Throws a data error if the run is still in
  * progress, or has changed during `read`.
  */
-export async function readWhole<T>(folder: string, read: () => Promise<T>): Promise<T> {
+export async function readConsistently<T>(folder: string, read: () => Promise<T>): Promise<T> {
   refuseUnfinished(folder);
   const before = fileSizes(folder);
   const result = await read();
@@ -68,7 +68,7 @@ function fileSizes(folder: string): string {
 
 /**
  * Whether a process on this machine has the file open for writing, as an active run has its
- * history. Without `/proc` this is always false, and `readWhole` notices only a growing file.
+ * history. Without `/proc` this is always false, and `readConsistently` notices only a growing file.
  */
 function isOpenForWriting(file: string): boolean {
   if (!existsSync(file)) return false;

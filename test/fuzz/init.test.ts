@@ -6,15 +6,15 @@ import { expect, test } from 'vitest';
 import { projectFolder } from '../../src/compose/project/folder.fixture.ts';
 import { portText } from '../../src/cli/init/env-file.ts';
 import { apiWith } from '../../src/cli/init/openapi/awkward.fixture.ts';
-import { textMatching } from '../../src/cli/init/openapi/pattern.ts';
+import { stringMatching } from '../../src/cli/init/openapi/pattern.ts';
 import { evaluated, performed } from '../../src/cli/init/openapi/written.fixture.ts';
-import { survey } from '../../src/cli/init/survey.ts';
+import { surveyProject } from '../../src/cli/init/survey.ts';
 import { damage, damaged, type Damage } from './damage.ts';
 import { fuzz } from './fuzzing.ts';
 
 function requestsFor(folder: string, text: string): unknown[][] {
   writeFileSync(join(folder, 'openapi.yaml'), text);
-  const requests = Object.values(evaluated(survey(folder, [])).requests);
+  const requests = Object.values(evaluated(surveyProject(folder, [])).requests);
   for (const [, path] of requests) expect(path).toMatch(/^\/[!-~]*$/);
   return requests;
 }
@@ -85,7 +85,7 @@ test('any text in a link stays text', async () => {
     const post = { responses: { 201: { links: { a: { operationId: 'b', parameters } } } } };
     const paths = { [`/a${text}`]: { post }, '/b/{id}': { get: { operationId: 'b' } } };
     writeFileSync(join(folder, 'openapi.json'), JSON.stringify({ openapi: '3.1.0', paths }));
-    const { sent } = await performed(survey(folder, []), { [text]: 42 });
+    const { sent } = await performed(surveyProject(folder, []), { [text]: 42 });
     expect(sent.at(-1)).toEqual(['get', '/b/42']);
   });
 });
@@ -96,7 +96,7 @@ test('a pattern without lookarounds gets a string, and a damaged one no wrong st
   );
   const part = fc.tuple(atom, fc.constantFrom('', '?', '*', '+?', '{2}', '{2,}', '{0,3}'));
   const sample = (pattern: string) =>
-    textMatching({
+    stringMatching({
       type: 'string',
       properties: new Map(),
       required: new Set(),

@@ -24,7 +24,7 @@ import type { RowOrigin } from './origin.ts';
 import { manyRunsLine } from './progress.ts';
 import { sizeLine, totalRuns } from './size.ts';
 
-export interface ConductOptions {
+export interface CampaignCommandOptions {
   readonly folder: string;
   /**
    * Where the runs are made, such as local workers or a queue. It supplies a row for each finished
@@ -41,7 +41,10 @@ export interface ConductOptions {
 const progressMs = 500;
 
 /** Resolves to the exit status of the worst run, including earlier runs of a resumed campaign. */
-export async function conduct(campaign: CampaignSpec, options: ConductOptions): Promise<number> {
+export async function runCampaignCommand(
+  campaign: CampaignSpec,
+  options: CampaignCommandOptions,
+): Promise<number> {
   const warnings = campaign.cells.flatMap(({ plan }) => secretOptionWarnings(plan.options));
   printMessage(Array.from(new Set(warnings), (line) => `warning: ${line}`));
   // Printed separately, because the progress title is truncated on a terminal and then cleared.
@@ -79,7 +82,7 @@ interface CampaignOutcome {
  */
 async function runWithProgress(
   campaign: CampaignSpec,
-  options: ConductOptions,
+  options: CampaignCommandOptions,
 ): Promise<CampaignOutcome> {
   await using view = progressView(titleOf(campaign, options), options.quiet, manyRunsLine);
   using interruption = listenForInterruption((first) =>
@@ -97,8 +100,8 @@ async function runWithProgress(
     view.update({
       step: 'runs',
       elapsedSeconds: (performance.now() - startMs) / 1000,
-      made: totals.runs,
-      madeNow: finishedNow,
+      finished: totals.runs,
+      finishedNow,
       planned,
       failed: totals.runs - totals.valid,
       active: activeRuns,
@@ -136,7 +139,7 @@ const firstSignalMessage = 'interrupted: no new runs will start; press Ctrl-C ag
 const secondSignalMessage = 'stopping at once';
 
 /** Begins with the seed, so that it is visible even if the campaign is interrupted. */
-function titleOf(campaign: CampaignSpec, { origin, folder }: ConductOptions): string {
+function titleOf(campaign: CampaignSpec, { origin, folder }: CampaignCommandOptions): string {
   const { cells, seeds } = campaign;
   const { plan } = cells[0]!;
   return [

@@ -106,10 +106,14 @@ export const campaignFlags = {
 const outputFlags = [...Object.keys(gateFlags), 'out', 'json', 'quiet', 'debug'];
 
 /** The flags that may be combined with `--merge`. */
-export const besideMerge: ReadonlySet<string> = new Set(['merge', 'config', ...outputFlags]);
+export const flagsAllowedWithMerge: ReadonlySet<string> = new Set([
+  'merge',
+  'config',
+  ...outputFlags,
+]);
 
 /** The flags that may be combined with `--resume`. All other settings are part of the campaign. */
-export const besideResume: ReadonlySet<string> = new Set([
+export const flagsAllowedWithResume: ReadonlySet<string> = new Set([
   'resume',
   ...Object.keys(trustFlags),
   ...Object.keys(coordinatorFlags),

@@ -33,7 +33,7 @@ export interface CampaignDefaults {
    * Whether that workload is a default, configured or chosen, which decides whether seeds may vary
    * it.
    */
-  readonly workloadIs?: MatrixEntries['workloadSource'];
+  readonly workloadSource?: MatrixEntries['workloadSource'];
   /**
    * The fault families to leave out unless they are named, because this host cannot inject them.
    */
@@ -71,7 +71,8 @@ export function newCampaign(
     ],
     defaultOptions: defaults.options,
     without: defaults.without ?? [],
-    workloadSource: flags.workload === undefined ? (defaults.workloadIs ?? 'default') : 'chosen',
+    workloadSource:
+      flags.workload === undefined ? (defaults.workloadSource ?? 'default') : 'chosen',
   };
   const cells = cellsOf(settings, entries, definitions, flags.isFree);
   const count =

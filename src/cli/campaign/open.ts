@@ -41,7 +41,7 @@ import { withSelection, type ParsedFlags } from '../select-pattern.ts';
 import { typedSettings } from '../setting-flags.ts';
 import { systemNotes } from '../system-notes.ts';
 import { trustedPlan } from '../trusted-plan.ts';
-import { besideMerge, besideResume } from './flags.ts';
+import { flagsAllowedWithMerge, flagsAllowedWithResume } from './flags.ts';
 import { newCampaign, type CampaignDefaults } from './new-campaign.ts';
 import { unavailableFamilies } from './unavailable-families.ts';
 import { originFrom, plainOrigin, type OpenOrigin } from './origin.ts';
@@ -80,7 +80,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
       hasCommonWorkload
         ? config.workload
         : (definitions.systems[system]?.workload ?? resolved.config.workload),
-    workloadIs: hasPatternOrBug ? 'chosen' : hasCommonWorkload ? 'configured' : 'default',
+    workloadSource: hasPatternOrBug ? 'chosen' : hasCommonWorkload ? 'configured' : 'default',
     options: {
       ...(flags['known'] !== undefined && pastKnownFailures),
       ...patternNamed(stringFlag(flags, 'pattern') ?? '')?.options,
@@ -155,7 +155,7 @@ function sourceFolders(plans: readonly Plan[], { systems, file }: Definitions): 
  * it.
  */
 async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<OpenedCampaign> {
-  refuseOtherFlags(flags, 'resume', besideResume);
+  refuseOtherFlags(flags, 'resume', flagsAllowedWithResume);
   const { out } = await resolveConfig(sourcesOf(flags));
   const folder = findCampaign(wanted, out);
   const recorded = readCampaign(folder);
@@ -186,7 +186,7 @@ async function mergeCampaigns(
   flags: ParsedFlags,
   paths: readonly string[],
 ): Promise<OpenedCampaign> {
-  refuseOtherFlags(flags, 'merge', besideMerge);
+  refuseOtherFlags(flags, 'merge', flagsAllowedWithMerge);
   const out = await resultsFolder({
     out: listFlag(flags, 'out')?.at(-1),
     config: stringFlag(flags, 'config'),

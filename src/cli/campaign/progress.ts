@@ -4,11 +4,11 @@
  */
 import type { ProgressSnapshot } from '../progress/snapshot.ts';
 
-export interface ManyRuns extends ProgressSnapshot {
+export interface CampaignProgress extends ProgressSnapshot {
   /** The finished runs, including the earlier ones of a resumed campaign. */
-  readonly made: number;
+  readonly finished: number;
   /** The runs that finished since this process started. */
-  readonly madeNow: number;
+  readonly finishedNow: number;
   /** Undefined until it can be estimated. */
   readonly planned: number | undefined;
   readonly failed: number;
@@ -20,8 +20,8 @@ export interface ManyRuns extends ProgressSnapshot {
  * Formats the progress line. It ignores the previous snapshot: the rate is the average since this
  * process started, because the duration of runs varies widely.
  */
-export function manyRunsLine(_: ManyRuns | undefined, now: ManyRuns): string {
-  const { made, madeNow, planned, failed, elapsedSeconds } = now;
+export function manyRunsLine(_: CampaignProgress | undefined, now: CampaignProgress): string {
+  const { finished: made, finishedNow: madeNow, planned, failed, elapsedSeconds } = now;
   const perSecond = elapsedSeconds > 0 ? madeNow / elapsedSeconds : 0;
   const secondsLeft =
     planned === undefined || madeNow === 0 ? undefined : (planned - made) / perSecond;

@@ -105,7 +105,7 @@ const numberOf = (flag: string, text: string | undefined, min: number, fallback:
   text === undefined ? fallback : wholeNumberFlag(flag, text, min, seedsMax);
 
 /** Runs the selftest, prints its result, and resolves to the exit status. */
-export async function conductSelftest(
+export async function runSelftestCommand(
   { selftest, workers, title, seedsFile }: OpenedSelftest,
   { json, quiet, stopAtFirst }: Readonly<Record<'json' | 'quiet' | 'stopAtFirst', boolean>>,
 ): Promise<number> {

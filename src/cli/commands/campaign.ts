@@ -53,7 +53,7 @@ export class CampaignCommand extends DspCommand {
       if (process.stderr.isTTY) printMessage(sizeLine(opened.campaign));
       return exitStatus.valid;
     }
-    const { conduct } = await import('../campaign/conduct.ts');
+    const { runCampaignCommand: conduct } = await import('../campaign/conduct.ts');
     const { json, quiet } = flags;
     const stopAtFirst = flags['stop-at-first'];
     using origin = await opened.origin();

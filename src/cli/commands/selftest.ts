@@ -52,7 +52,8 @@ export class Selftest extends DspCommand {
 
   override async run(): Promise<number> {
     const { flags } = await this.parse(Selftest);
-    const { openSelftest, conductSelftest } = await import('../campaign/selftest.ts');
+    const { openSelftest, runSelftestCommand: conductSelftest } =
+      await import('../campaign/selftest.ts');
     const { config, seeds, workers, json, quiet } = flags;
     const rightSeeds = flags['right-seeds'];
     const seedsFile = flags['seeds-file'];

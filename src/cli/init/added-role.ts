@@ -8,11 +8,11 @@
 import type { SetUpJob } from './application.ts';
 import { type DatabaseConnection, springVariablesFor, variablesFor } from './database.ts';
 import type { Need } from './runtime.ts';
-import { fillIn, source } from './scaffold.ts';
+import { fillIn, sourceComment } from './scaffold.ts';
 import { profilesFor } from './spring.ts';
 import type { ProjectSurvey } from './survey.ts';
 import { httpPortOf } from './target.ts';
-import { RawCode, fieldName, printed, quotedSource } from './typescript.ts';
+import { RawCode, fieldName, printLiteral, quotedSource } from './typescript.ts';
 
 export interface AddedRole {
   readonly name: string;
@@ -20,7 +20,7 @@ export interface AddedRole {
   readonly databases: readonly DatabaseConnection[];
   readonly jobs: readonly SetUpJob[];
   /** Dependencies that the user must still connect it to. Each becomes a FILL IN comment. */
-  readonly open: readonly string[];
+  readonly unconnected: readonly string[];
   /** Its state is in other roles, so it can have two instances. */
   readonly sharesData: boolean;
   readonly usesDocker: boolean;
@@ -30,7 +30,10 @@ export interface AddedRole {
  * What the host needs in order to run the application: Docker for its image, Node.js, or the
  * toolchain of another language.
  */
-export function needOfAdded({ findings: { command, image }, application }: ProjectSurvey): Need {
+export function needOfAddedRole({
+  findings: { command, image },
+  application,
+}: ProjectSurvey): Need {
   if (command === undefined && image !== undefined) return 'image';
   return (application?.image ?? 'node').startsWith('node') ? 'node' : 'toolchain';
 }
@@ -55,14 +58,14 @@ export function appLines(surveyed: ProjectSurvey, role: AddedRole): string {
         ]
       : []),
     ...(folder === '.' ? [] : [`workingFolder: ${quotedSource(folder)},`]),
-    ...role.open.map(fillIn),
+    ...role.unconnected.map(fillIn),
     ...(hasSql(role.databases) ? [] : (application?.jobs ?? [])).map(({ command }) =>
       fillIn(`a database role and a job for \`${command.join(' ')}\`. With SQLite, run that first`),
     ),
     ...(role.databases.length > 0
       ? [fillIn('the names that it reads. Otherwise it may use the database in your .env')]
       : []),
-    `environment: ${printed(environmentOf(surveyed, role), '  ', 80)},`,
+    `environment: ${printLiteral(environmentOf(surveyed, role), '  ', 80)},`,
     'privateFiles: true, // It writes to a copy of its folder.',
   ];
   return `const app = {\n${indented(lines, '  ')}};\n\n`;
@@ -99,7 +102,7 @@ export function roleLines(surveyed: ProjectSurvey, role: AddedRole): string {
   // The jobs form a chain: the first waits for the role's dependencies, each other for the job
   // before it, and the role for the last.
   const jobDependencies = (index: number) =>
-    printed(index === 0 ? dependsOn : [jobs[index - 1]!.name]);
+    printLiteral(index === 0 ? dependsOn : [jobs[index - 1]!.name]);
   const dependencies = [...dependsOn, ...jobs.slice(-1).map((job) => job.name)];
   // A start command from package.json may be an executable of one of the project's packages. Only
   // npm puts those on PATH, so in a container or a subfolder it becomes `npm start`.
@@ -111,7 +114,7 @@ export function roleLines(surveyed: ProjectSurvey, role: AddedRole): string {
     '...app,',
     ...(command
       ? [
-          source(command),
+          sourceComment(command),
           `command: ${commandText(needsNpm ? ['npm', 'start'] : command.value, port)},`,
         ]
       : []),
@@ -120,14 +123,16 @@ export function roleLines(surveyed: ProjectSurvey, role: AddedRole): string {
     role.sharesData
       ? 'count: 2,'
       : '// With count: 2, requests race between instances. They must share their data for that.',
-    ...(dependencies.length > 0 ? [`dependsOn: ${printed(dependencies, '      ')},`] : []),
-    ports ? source(ports) : fillIn('where it listens, unless it reads PORT'),
+    ...(dependencies.length > 0 ? [`dependsOn: ${printLiteral(dependencies, '      ')},`] : []),
+    ports ? sourceComment(ports) : fillIn('where it listens, unless it reads PORT'),
     `ports: { client: ${port} },`,
-    ...(dataFolder ? [source(dataFolder), `dataFolder: ${quotedSource(dataFolder.value)},`] : []),
+    ...(dataFolder
+      ? [sourceComment(dataFolder), `dataFolder: ${quotedSource(dataFolder.value)},`]
+      : []),
   ];
   const jobLines = jobs.map(
     (job, index) =>
-      `${job.name}: { ...app, job: true, command: ${printed(job.command)}, dependsOn: ${jobDependencies(index)} },`,
+      `${job.name}: { ...app, job: true, command: ${printLiteral(job.command)}, dependsOn: ${jobDependencies(index)} },`,
   );
   const roleEntry = [`${fieldName(name)}: {`, ...fields.map((line) => `  ${line}`), '},'];
   return indented([...jobLines, ...roleEntry], '    ');
@@ -144,7 +149,7 @@ function commandText(command: readonly string[], port: number): string {
       : word.replace(/=\$PORT$/, `=${port}`),
   );
   const head = words.some((word) => word instanceof RawCode) ? '({ listenHost }) => ' : '';
-  return head + printed(words, '      ');
+  return head + printLiteral(words, '      ');
 }
 
 export const indented = (lines: readonly string[], indent: string): string =>

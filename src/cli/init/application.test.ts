@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { type Files, projectFolder } from '../../compose/project/folder.fixture.ts';
 import { fullHost } from './folder.fixture.ts';
 import { serviceScaffold } from './service-scaffold.ts';
-import { survey } from './survey.ts';
+import { surveyProject } from './survey.ts';
 
 const configOf = (files: Files): string =>
-  serviceScaffold(survey(projectFolder(files), [], { host: fullHost }));
+  serviceScaffold(surveyProject(projectFolder(files), [], { host: fullHost }));
 
 const django = { 'shop/manage.py': 'django' };
 

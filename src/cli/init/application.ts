@@ -4,7 +4,7 @@
  */
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { detected, type Findings } from './findings.ts';
+import { detected, type DetectedFacts } from './findings.ts';
 import { dependenciesIn, packageFindings, scriptsIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
 import { type SpringProfiles, springProfilesIn } from './spring.ts';
@@ -14,7 +14,7 @@ export interface Application {
   readonly folder: string;
   readonly manifest: string;
   /** The command may contain the placeholders `$HOST` and `$PORT`. */
-  readonly findings: Findings;
+  readonly findings: DetectedFacts;
   /** A Docker image that has the application's language. */
   readonly image: string;
   readonly jobs: readonly SetUpJob[];

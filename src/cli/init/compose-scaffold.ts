@@ -5,11 +5,11 @@
 import { appLines, roleLines } from './added-role.ts';
 import { jobsFileBeside } from './compose-jobs.ts';
 import { candidateText, type ComposeSystem } from './compose-system.ts';
-import { clientLines, exportLines, fillIn, source } from './scaffold.ts';
+import { clientLines, exportLines, fillIn, sourceComment } from './scaffold.ts';
 import { serviceHeading } from './service-scaffold.ts';
 import { serviceLines } from './service-workload.ts';
 import type { ProjectSurvey } from './survey.ts';
-import { commentText, fieldName, printed, quotedSource } from './typescript.ts';
+import { commentText, fieldName, printLiteral, quotedSource } from './typescript.ts';
 
 /**
  * The text of the file. A service gets a workload of actions, and anything else a key-value client
@@ -18,13 +18,13 @@ import { commentText, fieldName, printed, quotedSource } from './typescript.ts';
 export function composeScaffold(surveyed: ProjectSurvey, system: ComposeSystem): string {
   const { compose, clients, added, jobs, isService } = system;
   // The jobs of a Compose service are in a second Compose file. Those of an added role are roles.
-  const files = printed(
+  const files = printLiteral(
     added || jobs.length === 0 ? compose.file : [...compose.files, jobsFileBeside(compose.file)],
   );
   const { tools, profiles } = compose;
   const selection = [
-    ...(profiles.length > 0 ? [`profiles: ${printed(profiles.slice(0, 1))}`] : []),
-    ...(tools.length > 0 ? [`exclude: ${printed(tools, '  ')}`] : []),
+    ...(profiles.length > 0 ? [`profiles: ${printLiteral(profiles.slice(0, 1))}`] : []),
+    ...(tools.length > 0 ? [`exclude: ${printLiteral(tools, '  ')}`] : []),
   ];
   const profileFillIn =
     profiles.length > 1
@@ -72,7 +72,7 @@ function roleOverrideLines(
     return `  // Its first port, ${ports[0]}, does not look like plain HTTP.
   roles: { ${fieldName(clients)}: { ports: { client: ${port}, others: { ${others.join(', ')} } } } },\n`;
   if (port === undefined && envPort !== undefined)
-    return `  ${source(envPort)}
+    return `  ${sourceComment(envPort)}
   roles: { ${fieldName(clients)}: { environment: { PORT: '${envPort.value}' }, ports: { client: ${envPort.value} } } },\n`;
   return port === undefined
     ? `  ${fillIn('the port at which clients connect')}

@@ -2,13 +2,13 @@
  * Plans the system for a project with a Compose file: which role clients connect to, whether the
  * application must be added as a role, which jobs set up its database, and which runtime to use.
  */
-import { type AddedRole, hasSql, needOfAdded } from './added-role.ts';
+import { type AddedRole, hasSql, needOfAddedRole } from './added-role.ts';
 import type { SetUpJob } from './application.ts';
 import { type ComposeRole, type ComposeSurvey, rankedRoles } from './compose.ts';
 import type { DatabaseConnection } from './database.ts';
 import { chooseRuntime, type RuntimeChoice } from './runtime.ts';
 import type { ProjectSurvey } from './survey.ts';
-import { doubtMargin, outsideScore } from './target.ts';
+import { ambiguityMargin, uncomposedScore } from './target.ts';
 
 /** A role that clients might connect to. A higher `score` makes that more likely. */
 export type ClientCandidate = Pick<ComposeRole, 'name' | 'origin' | 'port' | 'score'>;
@@ -46,7 +46,7 @@ export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefi
   const databases = roles.flatMap(({ database }) => database ?? []);
   // What the host must have to run each role, such as Node.js or a Docker image.
   const needs = new Map(roles.map(({ name, need }) => [name, need]));
-  if (clientRole === undefined) needs.set(clients, needOfAdded(surveyed));
+  if (clientRole === undefined) needs.set(clients, needOfAddedRole(surveyed));
   const runtime = chooseRuntime(host, needs, (clientRole ?? findings.image) !== undefined);
   // Set-up jobs need an SQL database, and a name that no role has taken.
   const jobs = ((clientRole ?? application)?.jobs ?? []).filter(
@@ -99,7 +99,7 @@ function candidatesOf(surveyed: ProjectSurvey, compose: ComposeSurvey): readonly
     [webServers, likely].find(({ length }) => length > 0) ?? infrastructure;
   return all.filter(({ name, score }) =>
     surveyed.clients === undefined
-      ? score >= all[0]!.score - doubtMargin
+      ? score >= all[0]!.score - ambiguityMargin
       : name === surveyed.clients,
   );
 }
@@ -131,7 +131,7 @@ function uncomposedApplication(
       name: isTaken ? `${name}-server` : name,
       origin: `${evidenceFile}, not in ${compose.file}`,
       port: findings.ports?.value[0],
-      score: outsideScore,
+      score: uncomposedScore,
     },
   ];
 }

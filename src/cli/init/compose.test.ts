@@ -7,7 +7,7 @@ import { askForClients } from './ask.ts';
 import { fullHost } from './folder.fixture.ts';
 import { clientCandidatesIn, init } from './init.ts';
 import type { Host } from './runtime.ts';
-import { type InitOptions, survey } from './survey.ts';
+import { type InitOptions, surveyProject } from './survey.ts';
 
 function initialized(services: string, others: Files = {}, given: InitOptions = {}) {
   const folder = projectFolder({ 'compose.yml': `services:\n${services}`, ...others });
@@ -214,7 +214,7 @@ test('samples stand in for the env files that a fresh checkout lacks', () => {
 });
 
 test.each(['docker/compose.yaml', 'docker-compose.dev.yml'])('%s is found', (file) => {
-  expect(survey(projectFolder({ [file]: `services:\n${db}` }), []).compose?.file).toBe(file);
+  expect(surveyProject(projectFolder({ [file]: `services:\n${db}` }), []).compose?.file).toBe(file);
 });
 
 test('a profile is chosen if no service runs without one', () => {

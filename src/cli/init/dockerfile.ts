@@ -1,9 +1,9 @@
 /** Extracts a server's image, exposed ports and data folder from its Dockerfile. */
 import { parseDockerfile } from '../../compose/project/dockerfile.ts';
-import { detected, type Findings } from './findings.ts';
+import { detected, type DetectedFacts } from './findings.ts';
 
 /** `name` is what the image will be called once it is built. */
-export function dockerfileFindings(text: string, name: string): Findings {
+export function dockerfileFindings(text: string, name: string): DetectedFacts {
   const { ports, volumes } = parseDockerfile(text);
   return {
     ...detected('image', name, `the Dockerfile: docker build -t ${name} .`),

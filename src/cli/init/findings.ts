@@ -9,7 +9,7 @@ export interface Sourced<T> {
   readonly from: string;
 }
 
-export interface Findings {
+export interface DetectedFacts {
   readonly name?: Sourced<string>;
   /** Program and arguments. */
   readonly command?: Sourced<readonly string[]>;
@@ -22,15 +22,15 @@ export interface Findings {
 }
 
 /** Merges findings. For each field, the first one that has a value wins. */
-export const mergeFacts = (all: readonly Findings[]): Findings =>
-  Object.assign({}, ...all.toReversed()) as Findings;
+export const mergeFacts = (all: readonly DetectedFacts[]): DetectedFacts =>
+  Object.assign({}, ...all.toReversed()) as DetectedFacts;
 
 /** Creates findings with one field, or with none if the value is undefined or empty. */
-export const detected = <Field extends keyof Findings>(
+export const detected = <Field extends keyof DetectedFacts>(
   field: Field,
-  value: NonNullable<Findings[Field]>['value'] | undefined,
+  value: NonNullable<DetectedFacts[Field]>['value'] | undefined,
   from: string,
-): Findings => (value === undefined || value.length === 0 ? {} : { [field]: { value, from } });
+): DetectedFacts => (value === undefined || value.length === 0 ? {} : { [field]: { value, from } });
 
 /** Parses a port number; undefined if it is invalid. */
 export function parsePortNumber(text: string): number | undefined {

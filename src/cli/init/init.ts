@@ -9,13 +9,13 @@ import { configFileNames } from '../../config/load.ts';
 import { type ClientCandidate, composeSystemOf } from './compose-system.ts';
 import { brokenRows, composeRows, exampleRows, foundRows, ownServerRows } from './next-steps.ts';
 import type { InitRow } from './row.ts';
-import { type InitOptions, survey } from './survey.ts';
+import { type InitOptions, surveyProject } from './survey.ts';
 import { writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';
 import type { CiService } from './workflow-text.ts';
 import { newWorkflow, writeWorkflow } from './write-workflow.ts';
 
-export interface Initialized {
+export interface InitResult {
   /** Paths of the new files. */
   readonly written: readonly string[];
   /** What was found, and the next steps. */
@@ -32,9 +32,9 @@ export function init(
   reservedNames: readonly string[],
   dspPackage: URL,
   options: InitOptions = {},
-): Initialized {
+): InitResult {
   const examples = new URL('examples/', dspPackage);
-  const surveyed = survey(folder, reservedNames, options);
+  const surveyed = surveyProject(folder, reservedNames, options);
   const { findings, stock, isModule } = surveyed;
   const system = composeSystemOf(surveyed);
   const hasOwnServer = (system ?? findings.command ?? findings.image ?? surveyed.api) !== undefined;
@@ -71,13 +71,13 @@ export const clientCandidatesIn = (
 ): readonly ClientCandidate[] =>
   hasConfig(folder)
     ? []
-    : (composeSystemOf(survey(folder, reservedNames, options))?.candidates ?? []);
+    : (composeSystemOf(surveyProject(folder, reservedNames, options))?.candidates ?? []);
 
 /** Writes a CI job, and a configuration if the folder has none. */
 export function initWithCi(
   service: CiService,
   ...initArguments: Parameters<typeof init>
-): Initialized {
+): InitResult {
   const [folder, server, , , options] = initArguments;
   const workflow = newWorkflow(folder, service);
   const { written, rows } =

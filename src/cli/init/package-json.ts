@@ -1,7 +1,7 @@
 /** Reads a package.json: the server's name and start command, its scripts and its dependencies. */
 import { messageOf } from '../../core/errors.ts';
 import { strictJson } from '../../core/text/json-comments.ts';
-import { detected, parsePortNumber, type Findings } from './findings.ts';
+import { detected, parsePortNumber, type DetectedFacts } from './findings.ts';
 import { lowerCaseFields } from './project-files.ts';
 
 /** Whether `.ts` files in the package are ES modules. If not, a configuration needs `.mts`. */
@@ -12,7 +12,7 @@ export const isModulePackage = (text: string): boolean => fieldsOf(text)['type']
  * script, or else Node.js with the entry file. Invalid JSON gives no findings. `exists` is needed
  * because `npm init` names a main file that may not exist.
  */
-export function packageFindings(text: string, exists: (file: string) => boolean): Findings {
+export function packageFindings(text: string, exists: (file: string) => boolean): DetectedFacts {
   const { name, scripts, main } = fieldsOf(text);
   const script = textOf(lowerCaseFields(scripts)['start']);
   const file = textOf(main);

@@ -7,12 +7,12 @@ import type { ProjectSurvey } from './survey.ts';
 import { quotedSource } from './typescript.ts';
 
 /** The result type-checks and loads as it is, but the user must adapt it to the server. */
-export function scaffold({ name, findings }: ProjectSurvey): string {
+export function clusterScaffold({ name, findings }: ProjectSurvey): string {
   const { image, ports, dataFolder } = findings;
   const [client = 8080, ...peers] = ports?.value ?? [];
   const inContainersOnly = image !== undefined;
   const portsComment =
-    ports === undefined ? fillIn('where clients connect, and peers') : source(ports);
+    ports === undefined ? fillIn('where clients connect, and peers') : sourceComment(ports);
   return `// How dsp starts ${name} and speaks to it. What was not found is marked FILL IN;
 // docs/guides/your-own-system.md of dsp-harness explains every field with a complete example.
 import { defineConfig, defineSystem, type Value } from 'dsp-harness';
@@ -20,7 +20,7 @@ import { defineConfig, defineSystem, type Value } from 'dsp-harness';
 const server = defineSystem({
 ${imageLines(image)}${commandLines(inContainersOnly)}${environmentLines}  ${portsComment}
   ports: { client: ${client}, peers: [${(peers.length === 0 ? [client] : peers).join(', ')}] },
-${dataFolder === undefined ? '' : `  ${source(dataFolder)}\n  dataFolder: ${quotedSource(dataFolder.value)},\n`}${statusLines}${clientLines}});
+${dataFolder === undefined ? '' : `  ${sourceComment(dataFolder)}\n  dataFolder: ${quotedSource(dataFolder.value)},\n`}${statusLines}${clientLines}});
 
 ${exportLines(name, ['nodes: 3', ...(inContainersOnly ? ["runtime: 'docker'"] : [])])}
 `;
@@ -69,7 +69,7 @@ export const clientLines = `  offers: ['get', 'put', 'compare-and-set'],
 `;
 
 const imageLines = (image: Sourced<string> | undefined): string =>
-  image === undefined ? '' : `  ${source(image)}\n  image: ${quotedSource(image.value)},\n`;
+  image === undefined ? '' : `  ${sourceComment(image)}\n  image: ${quotedSource(image.value)},\n`;
 
 const commandLines = (inContainersOnly: boolean): string =>
   inContainersOnly
@@ -87,5 +87,5 @@ const environmentLines = `  // FILL IN: how a member gets its name, its address 
 
 export const fillIn = (instruction: string): string => `// FILL IN: ${instruction}.`;
 
-export const source = ({ from }: Sourced<unknown>): string =>
+export const sourceComment = ({ from }: Sourced<unknown>): string =>
   `// From ${from.replaceAll(/\s+/g, ' ')}`;

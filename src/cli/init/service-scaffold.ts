@@ -5,7 +5,7 @@ import {
   appLines,
   hasSql,
   indented,
-  needOfAdded,
+  needOfAddedRole,
   roleLines,
 } from './added-role.ts';
 import { defaultDatabases } from './database.ts';
@@ -38,7 +38,7 @@ export function serviceRoleOf(surveyed: ProjectSurvey): AddedRole & RuntimeChoic
   );
   const needs = new Map([
     ...databases.map(({ host, kind }) => [host, kind] as const),
-    ['api', needOfAdded(surveyed)] as const,
+    ['api', needOfAddedRole(surveyed)] as const,
   ]);
   return {
     name: 'api',
@@ -46,7 +46,7 @@ export function serviceRoleOf(surveyed: ProjectSurvey): AddedRole & RuntimeChoic
     databases,
     sharesData: hasSql(databases),
     jobs: hasSql(databases) ? (application?.jobs ?? []) : [],
-    open: stock
+    unconnected: stock
       .filter((_, index) => !databases.some(({ kind }) => kind === kinds[index]))
       .map(({ value }) => `a role for ${value.title}, and a variable that points to it`),
     ...chooseRuntime(surveyed.host, needs, findings.image !== undefined),

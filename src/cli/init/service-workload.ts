@@ -12,7 +12,7 @@ import { exportLines, fillIn } from './scaffold.ts';
 import { checkLines } from './service-checks.ts';
 import { serviceSettings } from './service-settings.ts';
 import type { ProjectSurvey } from './survey.ts';
-import { accessor, commentText, printed } from './typescript.ts';
+import { accessor, commentText, printLiteral } from './typescript.ts';
 
 /**
  * The code after the system definition, which must be named `server`. `settings` are added to the
@@ -26,7 +26,7 @@ export function serviceLines(
   const actions = api?.actions ?? [];
   const idempotent = actions.filter((each) => each.isIdempotent).map((each) => each.name);
   const defaults = Object.entries(serviceSettings).map(
-    ([field, value]) => `${field}: ${printed(value, '  ', 90)}`,
+    ([field, value]) => `${field}: ${printLiteral(value, '  ', 90)}`,
   );
   const lines = [
     ...([...actions, ...(api?.prepared.values() ?? []), api?.login].some((each) => each?.usesUuid)
@@ -39,7 +39,7 @@ export function serviceLines(
       ? []
       : [
           '  // These take an idempotency key, so dsp also sends them twice.',
-          `  idempotent: ${printed(idempotent, '  ', 84)},`,
+          `  idempotent: ${printLiteral(idempotent, '  ', 84)},`,
         ]),
     ...checkLines(api, databases),
     '});',
@@ -78,7 +78,7 @@ function apiLines({ file, actions, credentials, login, prepared }: Api): string[
     ...(headers.length === 0
       ? []
       : [
-          `  headers: ${printed(new Map(headers.map(({ name, value }) => [name, value])), '  ', 86)},`,
+          `  headers: ${printLiteral(new Map(headers.map(({ name, value }) => [name, value])), '  ', 86)},`,
         ]),
     ...(login
       ? [

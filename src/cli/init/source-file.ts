@@ -1,7 +1,7 @@
 /** Detects the port of a Node.js server from the source code of its entry file. */
-import { detected, parsePortNumber, type Findings } from './findings.ts';
+import { detected, parsePortNumber, type DetectedFacts } from './findings.ts';
 
-export function sourceFindings(text: string, file: string): Findings {
+export function sourceFindings(text: string, file: string): DetectedFacts {
   const code = withoutComments(text);
   const port = portPatterns
     .map((pattern) => parsePortNumber(pattern.exec(code)?.[1] ?? ''))

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { folderWith } from './folder.fixture.ts';
 import { init } from './init.ts';
-import { survey } from './survey.ts';
+import { surveyProject } from './survey.ts';
 
 function saved(file: string, content: string | Buffer): string {
   const { folder, holder } = folderWith({});
@@ -25,10 +25,10 @@ test.each<[string, (text: string) => string | Buffer]>([
   ['capitals', (text) => text.replaceAll(/services|expose|start/g, (key) => key.toUpperCase())],
 ])('files saved with %s say the same', (_, change) => {
   for (const [file, text] of Object.entries({ 'compose.yml': compose, 'package.json': manifest })) {
-    const surveyed = survey(saved(file, change(text)), []);
-    expect(surveyed.broken).toEqual([]);
+    const surveyed = surveyProject(saved(file, change(text)), []);
+    expect(surveyed.parseErrors).toEqual([]);
     expect(surveyed.compose?.roles[0]?.port ?? surveyed.findings.ports?.value[0]).toBe(7000);
-    expect(surveyed).toEqual(survey(saved(file, text), []));
+    expect(surveyed).toEqual(surveyProject(saved(file, text), []));
   }
 });
 

@@ -9,7 +9,7 @@ import { rankedRoles, surveyCompose, type ComposeSurvey } from './compose.ts';
 import { dockerfileFindings, hasOnlyTools } from './dockerfile.ts';
 import { serversOfManifests } from './drivers.ts';
 import { namesInEnvFiles, portInEnvFiles } from './env-file.ts';
-import { mergeFacts, type Findings, type Sourced } from './findings.ts';
+import { mergeFacts, type DetectedFacts, type Sourced } from './findings.ts';
 import { type Api, surveyApi } from './openapi/api.ts';
 import {
   dependenciesIn,
@@ -35,7 +35,7 @@ export interface ProjectSurvey extends Pick<InitOptions, 'clients'> {
   readonly host: Host;
   /** The name of the system, as a configuration may use it. */
   readonly name: string;
-  readonly findings: Findings;
+  readonly findings: DetectedFacts;
   readonly application: Application | undefined;
   readonly compose: ComposeSurvey | undefined;
   /** The workload generated from the project's OpenAPI file. */
@@ -44,7 +44,7 @@ export interface ProjectSurvey extends Pick<InitOptions, 'clients'> {
   readonly envPort: Sourced<number> | undefined;
   readonly envNames: readonly string[];
   /** Why files could not be parsed. */
-  readonly broken: readonly Sourced<string>[];
+  readonly parseErrors: readonly Sourced<string>[];
   /** The databases and brokers that the project uses, without duplicates. */
   readonly stock: readonly Sourced<StockServer>[];
   /** The packages that package.json lists. */
@@ -56,7 +56,7 @@ export interface ProjectSurvey extends Pick<InitOptions, 'clients'> {
 }
 
 /** `reservedNames` are names that the user's system must not have. */
-export function survey(
+export function surveyProject(
   folder: string,
   reservedNames: readonly string[],
   options: InitOptions = {},
@@ -106,7 +106,7 @@ export function survey(
     api: apiSurvey.api,
     envPort,
     envNames: namesInEnvFiles(applicationFolder),
-    broken: [
+    parseErrors: [
       { from: 'package.json', value: packageProblem(manifest) },
       problem,
       envProblem,

@@ -5,7 +5,7 @@ import { dependenciesIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
 
 /** The facts about a service that its score depends on. */
-export interface Signs {
+export interface TargetSignals {
   readonly service: Service;
   /** The absolute path of its code, if that is in the project. */
   readonly source: string | undefined;
@@ -17,17 +17,17 @@ export interface Signs {
 
 /**
  * The score of an application that is in the folder but not in the Compose file. An unknown image
- * with a port may be that same application, so the two scores are within `doubtMargin`.
+ * with a port may be that same application, so the two scores are within `ambiguityMargin`.
  */
-export const outsideScore = 8;
+export const uncomposedScore = 8;
 
 /** Scores that differ by at most this leave the choice to the user. */
-export const doubtMargin = 2;
+export const ambiguityMargin = 2;
 
 /**
  * Adds points for the signs of an HTTP API, and subtracts some for workers, tests and front ends.
  */
-export function scoreOf(signals: Signs): number {
+export function scoreOf(signals: TargetSignals): number {
   const { service, source, port, nodes } = signals;
   const points: readonly (readonly [boolean, number])[] = [
     [port !== undefined && mayBeHttp(port), 6],
@@ -52,7 +52,7 @@ const isNamed = ({ name }: Service, words: string): boolean =>
  * Whether the service only serves a user interface, by its name or packages. One with a database
  * does not count: it renders on the server and has the API too.
  */
-function isFrontEnd({ service, source, usesDatabase }: Signs): boolean {
+function isFrontEnd({ service, source, usesDatabase }: TargetSignals): boolean {
   if (usesDatabase) return false;
   const packages = dependenciesIn((source && readProjectFile(join(source, 'package.json'))) ?? '');
   const has = (pattern: RegExp): boolean => packages.some((name) => pattern.test(name));

@@ -50,16 +50,16 @@ export type Literal =
   | ReadonlyMap<string, Literal>;
 
 /** Prints a value, on one line if it fits in `width` columns. Further lines start with `indent`. */
-export function printed(value: Literal, indent = '', width = 96 - indent.length): string {
+export function printLiteral(value: Literal, indent = '', width = 96 - indent.length): string {
   if (value instanceof RawCode) return value.text;
   if (typeof value === 'string') return quotedSource(value);
   if (typeof value !== 'object' || value === null) return String(value);
   const isList = Array.isArray(value);
   const inner = `${indent}  `;
   const fieldOf = ([name, item]: readonly [string, Literal]): string =>
-    `${fieldName(name)}: ${printed(item, inner, 94 - inner.length - name.length)}`;
+    `${fieldName(name)}: ${printLiteral(item, inner, 94 - inner.length - name.length)}`;
   const items = isList
-    ? (value as readonly Literal[]).map((item) => printed(item, inner))
+    ? (value as readonly Literal[]).map((item) => printLiteral(item, inner))
     : Array.from(value as ReadonlyMap<string, Literal>, fieldOf);
   const [open, close] = isList ? '[]' : '{}';
   const space = isList || items.length === 0 ? '' : ' ';

@@ -4,8 +4,8 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { configFileNames } from '../../config/load.ts';
 import { folderWith, fullHost } from './folder.fixture.ts';
 import { serviceSettings } from './service-settings.ts';
-import { survey } from './survey.ts';
-import { printed } from './typescript.ts';
+import { surveyProject } from './survey.ts';
+import { printLiteral } from './typescript.ts';
 import { writeConfig } from './write-config.ts';
 
 const holders: string[] = [];
@@ -21,7 +21,7 @@ function folderOf(files: Readonly<Record<string, string>>, name?: string): strin
 
 const written = (files: Readonly<Record<string, string>>, name?: string) => {
   const folder = folderOf(files, name);
-  const surveyed = survey(folder, ['etcd'], { host: fullHost });
+  const surveyed = surveyProject(folder, ['etcd'], { host: fullHost });
   const path = writeConfig(folder, surveyed)[0]!;
   return { file: basename(path), text: readFileSync(path, 'utf8'), survey: surveyed };
 };
@@ -55,7 +55,7 @@ describe('the generated configuration', () => {
     const { text } = written({ 'server.js': 'app.listen(3000)' });
     expect(text).toContain('// From server.js\n      ports: { client: 3000 },');
     expect(text).toMatch(/only examples[^]*actions: \{[^]*once: \{[^]*invariants: \{/);
-    expect(text).toContain(`nemesis: ${printed(serviceSettings.nemesis)},`);
+    expect(text).toContain(`nemesis: ${printLiteral(serviceSettings.nemesis)},`);
     expect(text).not.toContain('offers');
     expect(text).not.toMatch(/^ *count: 2/m);
   });
@@ -120,7 +120,7 @@ describe('the generated configuration', () => {
 describe('no file is overwritten', () => {
   test.each(configFileNames)('where %s is there already', (name) => {
     const folder = folderOf({ [name]: 'mine' });
-    expect(() => writeConfig(folder, survey(folder, []))).toThrow(
+    expect(() => writeConfig(folder, surveyProject(folder, []))).toThrow(
       expect.objectContaining({
         code: 'usage',
         message: `${join(folder, name)} already exists and is left unchanged`,
@@ -133,7 +133,7 @@ describe('no file is overwritten', () => {
   test('a missing folder is rejected', () => {
     const folder = folderOf({ file: '' });
     for (const path of [join(folder, 'nowhere'), join(folder, 'file')])
-      expect(() => writeConfig(path, survey(path, []))).toThrow(
+      expect(() => writeConfig(path, surveyProject(path, []))).toThrow(
         expect.objectContaining({ code: 'usage' }),
       );
   });

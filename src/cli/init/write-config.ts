@@ -6,7 +6,7 @@ import { environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { jobsFileBeside, jobsText } from './compose-jobs.ts';
 import { composeScaffold } from './compose-scaffold.ts';
 import { composeSystemOf } from './compose-system.ts';
-import { scaffold } from './scaffold.ts';
+import { clusterScaffold } from './scaffold.ts';
 import { isService, serviceScaffold } from './service-scaffold.ts';
 import type { ProjectSurvey } from './survey.ts';
 
@@ -14,7 +14,7 @@ import type { ProjectSurvey } from './survey.ts';
 export function writeConfig(folder: string, surveyed: ProjectSurvey): readonly string[] {
   const path = newConfigPath(folder, surveyed.isModule);
   const system = composeSystemOf(surveyed);
-  const withoutCompose = isService(surveyed) ? serviceScaffold : scaffold;
+  const withoutCompose = isService(surveyed) ? serviceScaffold : clusterScaffold;
   const text = system ? composeScaffold(surveyed, system) : withoutCompose(surveyed);
   // A second file is needed only for the migration and seed jobs of a Compose service. If the
   // application is added as a role (`added`), its jobs are in the configuration.

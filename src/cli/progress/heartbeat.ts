@@ -3,14 +3,14 @@
  * process is not stuck.
  */
 import { printMessage } from '../output.ts';
-import type { LineOf, ProgressView, ProgressSnapshot } from './snapshot.ts';
+import type { ProgressFormatter, ProgressView, ProgressSnapshot } from './snapshot.ts';
 
 const intervalSeconds = 5;
 
 /** Writes the title immediately. */
 export function heartbeatView<S extends ProgressSnapshot>(
   title: string,
-  lineOf: LineOf<S>,
+  lineOf: ProgressFormatter<S>,
 ): ProgressView<S> {
   let lastPrinted: S | undefined;
   printMessage(title);

@@ -3,7 +3,7 @@
  */
 import { Listr, ListrLogger, ProcessOutput, type ListrDefaultRendererLogLevels } from 'listr2';
 import { terminalLine } from '../paint.ts';
-import type { LineOf, ProgressView, ProgressSnapshot } from './snapshot.ts';
+import type { ProgressFormatter, ProgressView, ProgressSnapshot } from './snapshot.ts';
 
 /** Rates are averaged over this time, so that they do not change too fast to read. */
 const windowSeconds = 2;
@@ -13,7 +13,7 @@ const listedMax = 12;
 /** Draws until it is disposed of, and then removes its output. */
 export function liveView<S extends ProgressSnapshot>(
   title: string,
-  lineOf: LineOf<S>,
+  lineOf: ProgressFormatter<S>,
 ): ProgressView<S> {
   const shownTitle = terminalLine(title);
   const ended = Promise.withResolvers<void>();

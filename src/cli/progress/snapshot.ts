@@ -1,6 +1,6 @@
 /** A snapshot of progress, and the interface of the views that show it. */
 
-/** The common part of all progress; `LineOf` formats the rest. */
+/** The common part of all progress; `ProgressFormatter` formats the rest. */
 export interface ProgressSnapshot {
   /** The current step; a change is shown immediately. */
   readonly step: string;
@@ -8,7 +8,10 @@ export interface ProgressSnapshot {
 }
 
 /** Formats the progress between two snapshots as one line. */
-export type LineOf<S extends ProgressSnapshot> = (earlier: S | undefined, now: S) => string;
+export type ProgressFormatter<S extends ProgressSnapshot> = (
+  earlier: S | undefined,
+  now: S,
+) => string;
 
 /** After disposal, stderr is ready for the next line. */
 export interface ProgressView<S extends ProgressSnapshot> extends AsyncDisposable {

@@ -5,7 +5,7 @@
 import { printMessage } from '../output.ts';
 import { heartbeatView } from './heartbeat.ts';
 import { liveView } from './live.ts';
-import type { ProgressSnapshot, LineOf, ProgressView } from './snapshot.ts';
+import type { ProgressSnapshot, ProgressFormatter, ProgressView } from './snapshot.ts';
 
 /**
  * Chooses the view. The live one needs stdout to be a terminal too, because listr2 does not draw
@@ -14,7 +14,7 @@ import type { ProgressSnapshot, LineOf, ProgressView } from './snapshot.ts';
 export function progressView<S extends ProgressSnapshot>(
   title: string,
   quiet: boolean,
-  lineOf: LineOf<S>,
+  lineOf: ProgressFormatter<S>,
 ): ProgressView<S> {
   if (quiet) return silentView;
   const terminal = process.stdout.isTTY && process.stderr.isTTY;

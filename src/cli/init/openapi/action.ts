@@ -7,15 +7,15 @@
  * load. A `VariableCode` is an expression that uses one of them, and a `ContestedCode` one that
  * puts `key` into a unique field.
  */
-import { RawCode, type Literal, printed } from '../typescript.ts';
+import { RawCode, type Literal, printLiteral } from '../typescript.ts';
 import { type SampleBody, sampleBody } from './body.ts';
 import type { ApiDocument } from './document.ts';
-import type { Linked } from './links.ts';
+import type { LinkedValues } from './links.ts';
 import type { ApiOperation, Parameter } from './operations.ts';
-import { isReference, plainestText, Sampler } from './sample.ts';
-import { flattened } from './schema.ts';
+import { isReference, defaultSampleString, Sampler } from './sample.ts';
+import { flattenSchema } from './schema.ts';
 import { headerName } from './security.ts';
-import { carriesKey, identifierWords } from './selection.ts';
+import { carriesIdempotencyKey, identifierWords } from './selection.ts';
 import { ContestedCode, fromVariable, VariableCode } from './variables.ts';
 
 /** A plain string, or an expression to emit as code. */
@@ -51,14 +51,16 @@ export function actionOf(
   operation: ApiOperation,
   takenNames: readonly string[],
   credentials: ReadonlyMap<string, string>,
-  linked: Linked,
+  linked: LinkedValues,
   collides = false,
 ): GeneratedAction {
   const { method, parameters, body, mayConflict } = operation;
-  // Only required parameters are sent, and those that take an idempotency key (`carriesKey`).
+  // Only required parameters are sent, and those that take an idempotency key (`carriesIdempotencyKey`).
   const parametersIn = (location: string): [string, Scalar][] =>
     parameters
-      .filter((each) => each.location === location && (each.isRequired || carriesKey(each)))
+      .filter(
+        (each) => each.location === location && (each.isRequired || carriesIdempotencyKey(each)),
+      )
       .map((each) => [each.name, valueOf(document, each, linked)]);
   const sampled = body && sampleBody(document, body, linked, { collides, mayConflict });
   const urlParts = [
@@ -96,7 +98,8 @@ export function actionOf(
     needsSeed: used.some((each) => each.variable === 'key' && !(each instanceof ContestedCode)),
     usesUuid: used.some(({ form }) => form === 'uuid'),
     isIdempotent:
-      method !== 'get' && (sampled?.hasIdempotencyKey === true || parameters.some(carriesKey)),
+      method !== 'get' &&
+      (sampled?.hasIdempotencyKey === true || parameters.some(carriesIdempotencyKey)),
     ...(sampled?.marked && { marked: sampled.marked }),
   };
 }
@@ -105,19 +108,20 @@ export function actionOf(
 function callCode(method: string, target: string, values: Literal[], indent: string): string {
   const start = `http.${method}(${target}`;
   const width = 96 - indent.length - start.length;
-  const inline = [start, ...values.map((value) => printed(value, indent, width))].join(', ');
+  const inline = [start, ...values.map((value) => printLiteral(value, indent, width))].join(', ');
   const isPlain =
     values.length < 2 || (inline.length <= 96 - indent.length && !inline.includes('\n'));
   return isPlain
     ? `${inline})`
-    : `http.${method}(\n${[new RawCode(target), ...values].map((value) => `${indent}  ${printed(value, `${indent}  `)},\n`).join('')}${indent})`;
+    : `http.${method}(\n${[new RawCode(target), ...values].map((value) => `${indent}  ${printLiteral(value, `${indent}  `)},\n`).join('')}${indent})`;
 }
 
 /** Chooses a parameter's value: a unique id, a prepared value, the key, or a sample. */
-function valueOf(document: ApiDocument, parameter: Parameter, linked: Linked): Scalar {
+function valueOf(document: ApiDocument, parameter: Parameter, linked: LinkedValues): Scalar {
   const { name, location: place } = parameter;
-  const schema = flattened(document, parameter.schema);
-  const isUnique = carriesKey(parameter) || /^(x-)?(request|correlation)-?id$/i.test(name);
+  const schema = flattenSchema(document, parameter.schema);
+  const isUnique =
+    carriesIdempotencyKey(parameter) || /^(x-)?(request|correlation)-?id$/i.test(name);
   if (isUnique)
     return fromVariable('id', schema, name) ?? new VariableCode('id', 'uuid', 'uuid(id)');
   const isKey = place === 'path' || name === 'id' || isReference(name);
@@ -126,7 +130,7 @@ function valueOf(document: ApiDocument, parameter: Parameter, linked: Linked): S
     (isKey ? fromVariable('key', schema, name) : undefined) ??
     new Sampler(document, linked).value(schema, name);
   // Nothing is known about this path parameter, so `key` is as good a guess as any.
-  const isGuess = place === 'path' && value === plainestText;
+  const isGuess = place === 'path' && value === defaultSampleString;
   return isGuess ? new VariableCode('key', 'number', 'key') : scalarIn(value);
 }
 
@@ -143,7 +147,7 @@ function scalarIn(value: Literal): Scalar {
 function pathParts(
   document: ApiDocument,
   { prefix, path, parameters }: ApiOperation,
-  linked: Linked,
+  linked: LinkedValues,
 ): Scalar[] {
   // Splitting at `{name}` and `:name` puts the parameters' names at the odd indices.
   // Files that are generated from Express routes keep `:id`.
@@ -182,7 +186,7 @@ const urlEncoded = (value: Scalar): Scalar => (value instanceof RawCode ? value 
  * Joins the parts as a string literal, or as a template if one is code. `String(x)` becomes `x`.
  */
 function templateOf(parts: readonly Scalar[]): string {
-  if (parts.every((part) => typeof part === 'string')) return printed(parts.join(''));
+  if (parts.every((part) => typeof part === 'string')) return printLiteral(parts.join(''));
   const inner = (part: Scalar) =>
     typeof part === 'string' ? part : `\${${part.text.replace(/^String\((\w+)\)$/, '$1')}}`;
   return `\`${parts.map(inner).join('')}\``;
@@ -226,7 +230,7 @@ function bodyValue(value: Literal, body: ApiOperation['body']): Literal {
     if (!(scalar instanceof VariableCode)) return [name, scalar];
     return [name, scalar.form === 'number' ? new RawCode(`String(${scalar.text})`) : scalar];
   });
-  return new RawCode(`new URLSearchParams(${printed(new Map(formFields), '      ', 50)})`);
+  return new RawCode(`new URLSearchParams(${printLiteral(new Map(formFields), '      ', 50)})`);
 }
 
 function variablesIn(value: Literal): VariableCode[] {

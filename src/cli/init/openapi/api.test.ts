@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { type Files, projectFolder } from '../../../compose/project/folder.fixture.ts';
 import { actionRows } from '../service-rows.ts';
-import { survey } from '../survey.ts';
+import { surveyProject } from '../survey.ts';
 import { awkwardApi, awkwardText } from './awkward.fixture.ts';
 import { evaluated, performed } from './written.fixture.ts';
 
-const surveyOf = (files: Files) => survey(projectFolder(files), []);
+const surveyOf = (files: Files) => surveyProject(projectFolder(files), []);
 const described = (document: object, files: Files = {}) =>
   surveyOf({ 'openapi.json': JSON.stringify({ openapi: '3.1.0', ...document }), ...files });
 const posting = (schema: object, more = {}) => ({
@@ -102,7 +102,7 @@ securityDefinitions: { login: { type: basic } }
 paths:
   /pets/{id}:
     put: { parameters: [{ in: body, schema: { required: [age], properties: { age: { type: integer } } } }] }
-    post: { parameters: [{ in: formData, name: name, type: string, required: true }] }
+    post: { parameters: [{ in: formData, name, type: string, required: true }] }
     get: { parameters: [{ in: query, name: view, enum: [a b], required: true }, { in: query, name: page }] }
 `,
     }),
@@ -282,13 +282,13 @@ describe('the file', () => {
 
   test('is left out if it is broken, and refused if it was named', () => {
     const folder = projectFolder({ 'openapi.yaml': `${text}  [` });
-    expect(survey(folder, []).broken).toEqual([
+    expect(surveyProject(folder, []).parseErrors).toEqual([
       { from: 'openapi.yaml', value: expect.stringMatching(/line 5/) },
     ]);
-    expect(() => survey(folder, [], { openapi: join(folder, 'openapi.yaml') })).toThrow(
+    expect(() => surveyProject(folder, [], { openapi: join(folder, 'openapi.yaml') })).toThrow(
       /^--openapi .*line 5/,
     );
-    expect(() => survey(folder, [], { openapi: join(folder, 'none.yaml') })).toThrow(
+    expect(() => surveyProject(folder, [], { openapi: join(folder, 'none.yaml') })).toThrow(
       /no such file$/,
     );
   });

@@ -9,7 +9,7 @@ import type { Sourced } from '../findings.ts';
 import { type GeneratedAction, actionOf } from './action.ts';
 import { readDocument } from './document.ts';
 import { apiFilesIn, hasApiName } from './find.ts';
-import { type Linked, linksOf, type Use } from './links.ts';
+import { type LinkedValues, linksOf, type CreatorUse } from './links.ts';
 import { type GeneratedLogin, loginOf } from './login.ts';
 import { type ApiOperation, operationsOf } from './operations.ts';
 import { type Credential, credentialOf } from './security.ts';
@@ -21,7 +21,7 @@ export interface Api extends Pick<Selection, 'leftOut'> {
   /** Empty if no operation is suitable. */
   readonly actions: readonly GeneratedAction[];
   /** The requests that `prepare` sends, in order, keyed by their field in `prepared`. */
-  readonly prepared: ReadonlyMap<string, GeneratedAction & Use>;
+  readonly prepared: ReadonlyMap<string, GeneratedAction & CreatorUse>;
   readonly login: GeneratedLogin | undefined;
   /** The credentials that the actions need. */
   readonly credentials: readonly Credential[];
@@ -73,7 +73,7 @@ export function readApi(path: string, folder: string): Api {
   // Generates one request, and collects the security schemes that it needs in `schemes`.
   const generateAction = (
     operation: ApiOperation,
-    linked: Linked,
+    linked: LinkedValues,
     collides = false,
   ): GeneratedAction => {
     for (const scheme of operation.security) schemes.add(scheme);

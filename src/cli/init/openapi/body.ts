@@ -4,10 +4,10 @@
  */
 import type { Literal } from '../typescript.ts';
 import { type ApiDocument, scalarString } from './document.ts';
-import type { Linked } from './links.ts';
+import type { LinkedValues } from './links.ts';
 import type { ApiBody } from './operations.ts';
 import { isReference, Sampler } from './sample.ts';
-import { flattened } from './schema.ts';
+import { flattenSchema } from './schema.ts';
 import { isIdempotencyKey } from './selection.ts';
 import { ContestedCode, fromVariable, type VariableCode } from './variables.ts';
 
@@ -43,10 +43,10 @@ const markers = [
 export function sampleBody(
   document: ApiDocument,
   body: ApiBody,
-  linked: Linked,
+  linked: LinkedValues,
   { collides, mayConflict }: Readonly<Record<'collides' | 'mayConflict', boolean>>,
 ): SampleBody {
-  const schema = flattened(document, body.schema);
+  const schema = flattenSchema(document, body.schema);
   const isEmpty = schema.type === undefined && body.example === undefined;
   const sample = isEmpty
     ? new Map()
@@ -56,7 +56,7 @@ export function sampleBody(
   // The fields whose schema accepts a value derived from the `id`.
   const fillable = [...schema.properties].flatMap(([name, fieldSchema]) => {
     if (value.has(name) && linked(name) !== undefined) return [];
-    const field = flattened(document, fieldSchema);
+    const field = flattenSchema(document, fieldSchema);
     const code = field.fields['readOnly'] === true ? undefined : fromVariable('id', field, name);
     const isDeclaredUnique =
       mayConflict || /\bunique\b/i.test(scalarString(field.fields['description']) ?? '');

@@ -10,23 +10,23 @@ import { objectFields } from '../project-files.ts';
 import { accessor, type RawCode } from '../typescript.ts';
 import { type ApiDocument, uriDecoded, type ApiFields, scalarString } from './document.ts';
 import type { ApiOperation } from './operations.ts';
-import { flattened } from './schema.ts';
+import { flattenSchema } from './schema.ts';
 import { identifierWords } from './selection.ts';
 import { isReceiver, VariableCode } from './variables.ts';
 
 /** Returns the code for a parameter or body field, if its value comes from a prepared object. */
-export type Linked = (name: string) => RawCode | undefined;
+export type LinkedValues = (name: string) => RawCode | undefined;
 
-export interface Use {
+export interface CreatorUse {
   /** True if a value is needed that the OpenAPI file does not document in the response body. */
   isUndescribed: boolean;
 }
 
 export interface CreatorLinks<Request> {
   /** Links an operation's values, adding the creators that it needs to `prepared`. */
-  readonly of: (operation: ApiOperation) => Linked;
+  readonly of: (operation: ApiOperation) => LinkedValues;
   /** The creators whose results are used so far, each after the ones that it depends on. */
-  readonly prepared: ReadonlyMap<string, Request & Use>;
+  readonly prepared: ReadonlyMap<string, Request & CreatorUse>;
 }
 
 /** The most objects that `prepare` creates. */
@@ -39,10 +39,10 @@ const creatorsMax = 8;
 export function linksOf<Request>(
   document: ApiDocument,
   operations: readonly ApiOperation[],
-  requestOf: (creator: ApiOperation, linked: Linked) => Request,
+  requestOf: (creator: ApiOperation, linked: LinkedValues) => Request,
 ): CreatorLinks<Request> {
   const posts = operations.filter(({ method }) => method === 'post');
-  const prepared = new Map<string, Request & Use>();
+  const prepared = new Map<string, Request & CreatorUse>();
   // The field of `prepared` for each creator that was asked for; undefined while it is generated.
   const fieldByCreator = new Map<string, string | undefined>();
   // Returns the field of `prepared` that holds a creator's result. `isSecond` asks for a second
@@ -62,7 +62,7 @@ export function linksOf<Request>(
   // For each parameter or field of the operation, tries the strategies in order and returns code
   // such as `prepared.order.id`.
   const of =
-    (operation: ApiOperation): Linked =>
+    (operation: ApiOperation): LinkedValues =>
     (fieldName) => {
       // The `id` in the body of an update is that of the object in its path, so it is looked up by
       // the name of the path's last parameter.
@@ -168,10 +168,10 @@ const findInResponse: Find = (document, creator, _, name) =>
 
 /** Guesses the value if the client chose it in the request, or if the response is undocumented. */
 const findByGuess: Find = (document, { body, response }, _, name) => {
-  const { required } = flattened(document, body?.kind === 'json' ? body.schema : undefined);
+  const { required } = flattenSchema(document, body?.kind === 'json' ? body.schema : undefined);
   const chosen = spellingsOf(name).find((each) => required.has(each));
   if (chosen !== undefined) return [chosen];
-  return flattened(document, response.schema).properties.size === 0 ? ['id'] : undefined;
+  return flattenSchema(document, response.schema).properties.size === 0 ? ['id'] : undefined;
 };
 
 /**
@@ -183,12 +183,12 @@ export function fieldIn(
   names: readonly string[],
 ): readonly string[] | undefined {
   const search = (schema: unknown): string | undefined => {
-    const { properties } = flattened(document, schema);
+    const { properties } = flattenSchema(document, schema);
     return names.find((name) => properties.has(name));
   };
   const direct = search(response.schema);
   if (direct !== undefined) return [direct];
-  const { properties } = flattened(document, response.schema);
+  const { properties } = flattenSchema(document, response.schema);
   for (const [outer, schema] of properties) {
     const isEnvelope = properties.size === 1 || /^(data|result|tokens?)$/.test(outer);
     const inner = isEnvelope ? search(schema) : undefined;

@@ -4,7 +4,7 @@ import { actionOf } from './action.ts';
 import type { ApiDocument } from './document.ts';
 import { fieldIn } from './links.ts';
 import type { ApiOperation } from './operations.ts';
-import { flattened } from './schema.ts';
+import { flattenSchema } from './schema.ts';
 import { type Credential, credentialPlaceholder } from './security.ts';
 
 export interface GeneratedLogin {
@@ -32,7 +32,7 @@ export function loginOf(
 ): GeneratedLogin | undefined {
   // Looks at the body's fields, and one level deeper.
   const hasPassword = (schema: unknown, depth = 0): boolean =>
-    [...flattened(document, schema).properties].some(
+    [...flattenSchema(document, schema).properties].some(
       ([name, inner]) => isPassword.test(name) || (depth === 0 && hasPassword(inner, 1)),
     );
   const operation = operations.find(

@@ -8,7 +8,7 @@ import { numericKeyword, type FlatSchema } from './schema.ts';
 const lengthMax = 255;
 
 /** Whether the string satisfies the schema's length limits and pattern. */
-export function allowsText(schema: FlatSchema, text: string): boolean {
+export function allowsString(schema: FlatSchema, text: string): boolean {
   const pattern = scalarString(schema.fields['pattern']);
   return (
     text.length >= (numericKeyword(schema, 'minLength') ?? 0) &&
@@ -46,7 +46,7 @@ const regExpOf = (pattern: string): RegExp =>
   new RegExp(pattern, /\\p\{/i.test(pattern) ? 'u' : '');
 
 /** Returns a string that the schema allows, or undefined if none is found. */
-export function textMatching(schema: FlatSchema): string | undefined {
+export function stringMatching(schema: FlatSchema): string | undefined {
   const pattern = scalarString(schema.fields['pattern']) ?? '';
   if (pattern.length > 1000) return undefined;
   const minLength = Math.min(numericKeyword(schema, 'minLength') ?? 0, lengthMax);
@@ -54,7 +54,7 @@ export function textMatching(schema: FlatSchema): string | undefined {
     const shortest = generate(pattern, 0);
     const missing = Math.max(minLength - shortest.length, shortest === '' ? 1 : 0);
     const candidates = [generate(pattern, missing), shortest.padEnd(minLength, 'a'), shortest];
-    return candidates.find((text) => allowsText(schema, text));
+    return candidates.find((text) => allowsString(schema, text));
   } catch (thrown) {
     if (thrown instanceof SyntaxError) return undefined;
     throw thrown;

@@ -2,10 +2,10 @@
 import { objectFields } from '../project-files.ts';
 import type { Literal } from '../typescript.ts';
 import { type ApiDocument, listOf, scalarString } from './document.ts';
-import type { Linked } from './links.ts';
+import type { LinkedValues } from './links.ts';
 import { allowsNumber, plainNumber } from './numbers.ts';
-import { allowsText, textMatching } from './pattern.ts';
-import { choicesOf, flattened, isNumeric, numericKeyword, type FlatSchema } from './schema.ts';
+import { allowsString, stringMatching } from './pattern.ts';
+import { choicesOf, flattenSchema, isNumeric, numericKeyword, type FlatSchema } from './schema.ts';
 import { credentialPlaceholder } from './security.ts';
 import { fromVariable } from './variables.ts';
 
@@ -22,10 +22,10 @@ export const isReference = (name: string): boolean => /[a-z\d](Id|ID)$|[_-]id$/.
 /** Generates the values of one request, at most `valuesMax` in total. */
 export class Sampler {
   readonly #document: ApiDocument;
-  readonly #linked: Linked;
+  readonly #linked: LinkedValues;
   #valuesLeft = valuesMax;
 
-  constructor(document: ApiDocument, linked: Linked) {
+  constructor(document: ApiDocument, linked: LinkedValues) {
     this.#linked = linked;
     this.#document = document;
   }
@@ -52,7 +52,7 @@ export class Sampler {
     if (type === 'object' || (type === undefined && isMapping))
       return this.#object(schema, objectFields(example), depth);
     if (type === 'array' || (type === undefined && Array.isArray(example))) {
-      const item = flattened(this.#document, fields['items']);
+      const item = flattenSchema(this.#document, fields['items']);
       const length = Math.min(Math.max(numericKeyword(schema, 'minItems') ?? 1, 1), 3);
       if (depth >= depthMax - 1) return [];
       return Array.from({ length }, (_, i) => this.value(item, '', listOf(example)[i], depth + 1));
@@ -66,7 +66,7 @@ export class Sampler {
    */
   #object(schema: FlatSchema, example: Readonly<Record<string, unknown>>, depth: number): Literal {
     const { properties, required } = schema;
-    const schemaOf = (name: string) => flattened(this.#document, properties.get(name));
+    const schemaOf = (name: string) => flattenSchema(this.#document, properties.get(name));
     const isWritable = (name: string) => schemaOf(name).fields['readOnly'] !== true;
     const exampleNames = Object.keys(example);
     // From depth 2 on, optional fields that are objects themselves are left out.
@@ -105,7 +105,7 @@ function scalarOf(schema: FlatSchema, name: string, example: unknown): Literal {
   const text = scalarString(wanted);
   return text !== undefined &&
     text.length <= exampleLengthMax &&
-    (choices.length > 0 || allowsText(schema, text))
+    (choices.length > 0 || allowsString(schema, text))
     ? text
     : plainText(schema, name, text);
 }
@@ -129,7 +129,7 @@ const byFormat = new Map([
   ['decimal', '1'],
 ]);
 
-export const plainestText = 'test';
+export const defaultSampleString = 'test';
 
 /**
  * A default string for the schema's format, or else for the field's name, within its length limits.
@@ -138,17 +138,17 @@ export const plainestText = 'test';
 function plainText(schema: FlatSchema, name: string, example: string | undefined): string {
   const known = byFormat.get(scalarString(schema.fields['format']) ?? name.toLowerCase());
   const length = Math.min(numericKeyword(schema, 'minLength') ?? 0, exampleLengthMax);
-  const plain = (known ?? plainestText)
+  const plain = (known ?? defaultSampleString)
     .padEnd(length, 't')
     .slice(0, numericKeyword(schema, 'maxLength'));
-  if (schema.fields['pattern'] === undefined || allowsText(schema, plain)) return plain;
+  if (schema.fields['pattern'] === undefined || allowsString(schema, plain)) return plain;
   // First generate a string from the pattern. That ignores lookaheads, which usually demand several
   // character classes, so `mixed` has those. The example may match a pattern that is written in
   // another regex dialect. The last resort is a placeholder for the user to fill in.
   const mixed = ['Test1234!', 'Test1234', 'Test@12345678901'].find((text) =>
-    allowsText(schema, text),
+    allowsString(schema, text),
   );
   return (
-    textMatching(schema) ?? mixed ?? example?.slice(0, exampleLengthMax) ?? credentialPlaceholder
+    stringMatching(schema) ?? mixed ?? example?.slice(0, exampleLengthMax) ?? credentialPlaceholder
   );
 }

@@ -17,7 +17,7 @@ export interface FlatSchema {
 const partsMax = 50;
 
 /** Merges the parts of `allOf`, and the first of `oneOf` or `anyOf` that is not null. */
-export function flattened({ resolved }: ApiDocument, rawSchema: unknown): FlatSchema {
+export function flattenSchema({ resolved }: ApiDocument, rawSchema: unknown): FlatSchema {
   // Collect the schema and all parts nested in it. The loop also visits the parts that it appends.
   const parts = [resolved(rawSchema)];
   const seen = new Set<unknown>();

@@ -45,12 +45,14 @@ export const isIdempotencyKey = (name: string): boolean =>
   /^(x[-_]?)?idempoten(cy|ce|t)[-_]?(key|token|id)$/i.test(name);
 
 /** Whether the parameter takes an idempotency key. */
-export const carriesKey = ({ name, location: place }: Parameter): boolean =>
+export const carriesIdempotencyKey = ({ name, location: place }: Parameter): boolean =>
   (place === 'header' || place === 'query') && isIdempotencyKey(name);
 
 /** Ranks writes by how likely they race: with an idempotency key, as a POST, or on one object. */
 const rankOf = ({ method, path, parameters }: ApiOperation): number =>
-  Number(method === 'post') + Number(/\/[{:]/.test(path)) + 3 * Number(parameters.some(carriesKey));
+  Number(method === 'post') +
+  Number(/\/[{:]/.test(path)) +
+  3 * Number(parameters.some(carriesIdempotencyKey));
 
 /** The segments of the path, without parameters and without `/api/v1`. */
 const segmentsOf = ({ path }: ApiOperation): string[] =>

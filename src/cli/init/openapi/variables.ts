@@ -6,7 +6,7 @@
 import { RawCode } from '../typescript.ts';
 import { scalarString } from './document.ts';
 import { allowsNumber } from './numbers.ts';
-import { allowsText } from './pattern.ts';
+import { allowsString } from './pattern.ts';
 import { choicesOf, isNumeric, numericKeyword, type FlatSchema } from './schema.ts';
 
 /** `prepared` holds the objects that the workload created before the load. */
@@ -66,16 +66,16 @@ export function fromVariable(
   if (type !== 'string') return undefined;
   const format =
     scalarString(fields['format']) ?? formatByName(name, fields['example']) ?? 'string';
-  if (format === 'uuid' && allowsText(schema, '00000000-0000-4000-8000-000000000001'))
+  if (format === 'uuid' && allowsString(schema, '00000000-0000-4000-8000-000000000001'))
     return codeOf('uuid', `uuid(${source})`);
-  if (format === 'email' && allowsText(schema, 'user1@example.com'))
+  if (format === 'email' && allowsString(schema, 'user1@example.com'))
     return codeOf('email', `\`user\${${source}}@example.com\``);
   // A plain string is the number, padded with zeros to the minimum length. The schema must allow
   // the smallest and the largest.
   const length = Math.min(Math.ceil(numericKeyword(schema, 'minLength') ?? 0), 255);
   const extremes = ['1', String(greatest[variable])].map((text) => text.padStart(length, '0'));
   const isPlain = /^(string|text|decimal|u?int\d+)$/.test(format);
-  if (!isPlain || !extremes.every((text) => allowsText(schema, text))) return undefined;
+  if (!isPlain || !extremes.every((text) => allowsString(schema, text))) return undefined;
   return codeOf('string', `String(${source})${length > 1 ? `.padStart(${length}, '0')` : ''}`);
 }
 
