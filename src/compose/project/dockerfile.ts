@@ -9,7 +9,7 @@ import { stopSignalNamed } from '../../core/faults/stop-signal.ts';
 import { isWithin } from '../../core/host/paths.ts';
 import { interpolate } from './interpolate.ts';
 import { shellWords } from '../../core/text/shell-words.ts';
-import { own, unique } from './values.ts';
+import { ownValue, unique } from './values.ts';
 
 /**
  * The settings of one build stage (from one `FROM` to the next), including those that it inherits
@@ -57,7 +57,7 @@ export function parseDockerfile(
   // Whether the current stage has a `CMD` of its own.
   let hasCommand = false;
   // Variables come from `ENV` first, then from `ARG`.
-  const get = (key: string) => own(stage.environment, key) ?? declaredArgs.get(key);
+  const get = (key: string) => ownValue(stage.environment, key) ?? declaredArgs.get(key);
   const expand = (word: string): string => orElse(word, () => interpolate(word, { get }));
   for (const [instruction, operands] of instructionsIn(text)) {
     const words = orElse(operands.split(/\s+/), () => shellWords(protectDollars(operands))).map(
@@ -71,7 +71,7 @@ export function parseDockerfile(
       stageIndex += 1;
     } else if (instruction === 'ARG') {
       for (const [key = '', fallback] of words.map((word) => word.split(/=(.*)/s))) {
-        const value = own(args, key) ?? fallback;
+        const value = ownValue(args, key) ?? fallback;
         if (value !== undefined) declaredArgs.set(key, value);
       }
     } else if (instruction === 'CMD') {

@@ -19,7 +19,7 @@ import {
   isMapping,
   mapValues,
   optional,
-  own,
+  ownValue,
   type Mapping,
 } from './values.ts';
 
@@ -37,7 +37,7 @@ export function readServiceFields(
   location: string,
 ): ServiceFields {
   const entries = Object.entries(service).flatMap(([key, value]) => {
-    const read = own<(value: unknown, folder: string) => unknown>(readers, key);
+    const read = ownValue<(value: unknown, folder: string) => unknown>(readers, key);
     // `command: null` restores the image's command. Any other null value is ignored.
     if (value === null) return key === 'command' || key === 'entrypoint' ? [[key, undefined]] : [];
     return [[key, read ? withLocation(`${location}.${key}`, () => read(value, folder)) : value]];

@@ -1,7 +1,7 @@
 /**
  * Built-in knowledge about widely used images, such as ports that a Compose file need not declare.
  */
-import { own } from './values.ts';
+import { ownValue } from './values.ts';
 
 export interface KnownImage {
   /** The client port. */
@@ -29,20 +29,20 @@ export type ReadyMade = 'postgres' | 'mysql' | 'redis';
 
 /** Looks an image up by the last part of its name, whatever its publisher. */
 export const knownImage = (image: string | undefined): KnownImage | undefined =>
-  own(knownImages, imageName(image ?? ''));
+  ownValue(knownImages, imageName(image ?? ''));
 
 /**
  * The ready-made role that can replace the image: an official one, or one built on it, also from a
  * mirror. Bitnami's images are excluded, because they use other variables.
  */
 export const readyMadeFor = (image: string | undefined): ReadyMade | undefined =>
-  extensionOf(image) ? 'postgres' : own(readyMadeByRepository, nameOf(image));
+  extensionOf(image) ? 'postgres' : ownValue(readyMadeByRepository, nameOf(image));
 
 export type Extension = 'vector' | 'postgis' | 'timescaledb';
 
 /** The extension that this image adds to PostgreSQL. */
 export const extensionOf = (image: string | undefined): Extension | undefined =>
-  own(extensionByRepository, nameOf(image));
+  ownValue(extensionByRepository, nameOf(image));
 
 /**
  * Reads PostgreSQL's major version from tags such as `16.2-alpine`, PostGIS's `16-3.4` and

@@ -3,7 +3,7 @@
  * the long form of `fields.ts`, where what must be unique (a mount's target) is a mapping's key.
  */
 import type { KeyPath } from './document.ts';
-import { isMapping, own } from './values.ts';
+import { isMapping, ownValue } from './values.ts';
 
 /** Mappings merge, lists append, and anything else is replaced. */
 export const merge = <T>(base: T | undefined, override: T): T => mergeAt(base, override, '') as T;
@@ -30,7 +30,7 @@ function mergeAt(base: unknown, override: unknown, path: string): unknown {
   if (!isMapping(base) || !isMapping(override)) return override;
   const merged = Object.entries(override).map(([key, value]) => [
     key,
-    mergeAt(own(base, key), value, `${path}.${key}`),
+    mergeAt(ownValue(base, key), value, `${path}.${key}`),
   ]);
   return { ...base, ...Object.fromEntries(merged) };
 }

@@ -21,7 +21,7 @@ import {
   isMapping,
   mapValues,
   optional,
-  own,
+  ownValue,
   type Mapping,
 } from './values.ts';
 
@@ -125,7 +125,9 @@ function parseFile(path: string, { root, variables }: LoadScope): ComposeFile {
 const mergeModels = (base: Model, override: Model): Model => ({
   services: {
     ...base.services,
-    ...mapValues(override.services, (service, name) => merge(own(base.services, name), service)),
+    ...mapValues(override.services, (service, name) =>
+      merge(ownValue(base.services, name), service),
+    ),
   },
   sections: merge(base.sections, override.sections),
 });

@@ -3,7 +3,7 @@ import { usageError } from '../../core/errors.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import type { Model } from './model.ts';
 import { dependenciesOf } from './service.ts';
-import { own, unique } from './values.ts';
+import { ownValue, unique } from './values.ts';
 
 interface Selection {
   readonly profiles?: readonly string[];
@@ -48,7 +48,7 @@ export function enabledServices(
   const services = Object.fromEntries(enabled);
   for (const [name, service] of enabled)
     for (const other of dependenciesOf(service)) {
-      const isOptional = own(service.depends_on ?? {}, other)?.required === false;
+      const isOptional = ownValue(service.depends_on ?? {}, other)?.required === false;
       if (!Object.hasOwn(services, other) && !exclude.includes(other) && !isOptional)
         throw missingDependency(name, other, model);
     }
@@ -60,7 +60,7 @@ export const profilesIn = ({ services }: Model): readonly string[] =>
   unique(Object.values(services).flatMap(({ profiles = [] }) => profiles));
 
 function missingDependency(name: string, other: string, { services }: Model): Error {
-  const profile = own(services, other)?.profiles?.[0];
+  const profile = ownValue(services, other)?.profiles?.[0];
   const start = `services.${name} depends on ${other}`;
   return profile === undefined
     ? usageError(`${start}, which is not defined`, nearestHint(other, Object.keys(services)))
@@ -75,7 +75,8 @@ function checkNoCycle(services: Model['services']): void {
       throw usageError(`depends_on has a cycle: ${cycle.join(' → ')}`);
     }
     if (done.has(name)) return;
-    for (const other of dependenciesOf(own(services, name) ?? {})) visit(other, [...trail, name]);
+    for (const other of dependenciesOf(ownValue(services, name) ?? {}))
+      visit(other, [...trail, name]);
     done.add(name);
   };
   for (const name of Object.keys(services)) visit(name, []);

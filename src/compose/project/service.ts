@@ -14,7 +14,7 @@ import { type Lifecycle, lifecycleOf } from './lifecycle.ts';
 import type { Model, LoadScope } from './model.ts';
 import type { Mount } from './mounts.ts';
 import { shutdownOf } from './shutdown.ts';
-import { withLocation, own, unique } from './values.ts';
+import { withLocation, ownValue, unique } from './values.ts';
 
 export interface Service {
   readonly name: string;
@@ -80,7 +80,8 @@ export function resolveService(name: string, model: Model, scope: LoadScope): Se
     envFiles: (service.env_file ?? []).map(({ path }) => path),
     dependsOn: dependenciesOf(service).filter((other) => Object.hasOwn(model.services, other)),
     isJob: Object.values(model.services).some(
-      (other) => own(other.depends_on ?? {}, name)?.condition === 'service_completed_successfully',
+      (other) =>
+        ownValue(other.depends_on ?? {}, name)?.condition === 'service_completed_successfully',
     ),
     healthCheck: healthCheckOf(service),
     replicas: service.scale ?? service.deploy?.replicas ?? 1,
@@ -123,7 +124,7 @@ function environmentOf(service: ServiceFields, scope: LoadScope): Service['envir
   // The variables to which a value in an env file may refer.
   const visible: VariableLookup = {
     ...variables,
-    get: (name) => variables.get(name) ?? own(inline, name) ?? loaded.get(name),
+    get: (name) => variables.get(name) ?? ownValue(inline, name) ?? loaded.get(name),
   };
   for (const { path, required, raw } of service.env_file ?? []) {
     if (!required && !existsSync(path)) continue;

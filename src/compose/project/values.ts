@@ -63,7 +63,7 @@ export const mapValues = <From, To>(
   Object.fromEntries(Object.entries(mapping).map(([key, value]) => [key, change(value, key)]));
 
 /** Looks up an own property. Users choose the keys, and `constructor` is a valid one. */
-export const own = <T>(mapping: Readonly<Record<string, T>>, key: string): T | undefined =>
+export const ownValue = <T>(mapping: Readonly<Record<string, T>>, key: string): T | undefined =>
   Object.hasOwn(mapping, key) ? mapping[key] : undefined;
 
 export const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];

@@ -9,7 +9,7 @@ import { groupServices, type Group } from '../project/groups.ts';
 import { listeningOf } from '../project/listening.ts';
 import { mailCatcherPort } from '../project/mail-catchers.ts';
 import { readProject, type ComposeSource, type Project } from '../project/project.ts';
-import { withLocation, own, unique } from '../project/values.ts';
+import { withLocation, ownValue, unique } from '../project/values.ts';
 import { usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
@@ -50,7 +50,7 @@ export function rolesFromCompose(
     : new Map();
   const converted = groups.map((group) => {
     // A command from the user is written for the build context, and bypasses the image's shell.
-    const { command, workingFolder } = own(overrides, group.name) ?? {};
+    const { command, workingFolder } = ownValue(overrides, group.name) ?? {};
     const followsCopies = followsImages && !command && workingFolder === undefined;
     const sink = followsImages ? sinkRole(group, overrides) : undefined;
     const { shell, ...rest } =
@@ -67,7 +67,7 @@ export function rolesFromCompose(
   // parent.
   const behindShell = converted.filter(({ role, service }) => service.shell && !role.job);
   const roles = new Map(
-    converted.map(({ name, role }) => [name, overridden(role, own(overrides, name) ?? {})]),
+    converted.map(({ name, role }) => [name, overridden(role, ownValue(overrides, name) ?? {})]),
   );
   // An override that matches no service adds a role.
   for (const [name, role] of Object.entries(overrides)) {
@@ -152,7 +152,7 @@ function sinkRole(
   { name, members }: Group,
   overrides: ComposeRoles['roles'],
 ): ReturnType<typeof groupRole> | undefined {
-  const { command, image, build, mailSink } = own(overrides, name) ?? {};
+  const { command, image, build, mailSink } = ownValue(overrides, name) ?? {};
   const port = mailCatcherPort(members[0]);
   const isPlainCatcher = port !== undefined && members.length === 1 && !(command ?? image ?? build);
   if (!mailSink && !isPlainCatcher) return undefined;

@@ -7,7 +7,7 @@ import { messageOf, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { imageName, type ReadyMade } from '../project/images.ts';
 import type { Service } from '../project/service.ts';
-import { own } from '../project/values.ts';
+import { ownValue } from '../project/values.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { ServiceVariables } from '../../databases/init-files.ts';
 import { mysqlService } from '../../databases/mysql.ts';
@@ -78,7 +78,7 @@ export function readyMadeRole(
     // Replaces each value that is the target of a mount with the mount's host path.
     const asMounted = ([name, ...values]: ServerSetting): ServerSetting => [
       name,
-      ...values.map((value) => own(storage.files, value) ?? value),
+      ...values.map((value) => ownValue(storage.files, value) ?? value),
     ];
     const current = convert(settings, initFiles && scriptVariables(service, files));
     // Report what had no effect. A variable that the command mentions counts as used.

@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { usageError } from '../../core/errors.ts';
 import { checkLimit } from '../project/limits.ts';
 import type { Service } from '../project/service.ts';
-import { own } from '../project/values.ts';
+import { ownValue } from '../project/values.ts';
 
 type Command = Pick<Service, 'entrypoint' | 'command' | 'environment'>;
 
@@ -116,7 +116,7 @@ function commandsIn(
     const [, name, colon, operator, operand = ''] =
       /^\$\{?(\w+)(?:(:?)([-+?])(.*?))?\}?$/s.exec(token) ?? [];
     if (name === undefined) throw needsShell();
-    const value = own(variables, name);
+    const value = ownValue(variables, name);
     const isSet = colon ? Boolean(value) : value !== undefined;
     if (operator === '?' && !isSet) throw usageError(`its script requires the variable ${name}`);
     // The operand applies for `+` if the variable is set, and for `-` if it is not.

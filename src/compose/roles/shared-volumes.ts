@@ -11,7 +11,7 @@ import { knownImage } from '../project/images.ts';
 import { type Mount, volumeOf } from '../project/mounts.ts';
 import type { Project } from '../project/project.ts';
 import type { Service } from '../project/service.ts';
-import { own } from '../project/values.ts';
+import { ownValue } from '../project/values.ts';
 import { isWithin } from '../../core/host/paths.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { imageLayoutOf } from './image-layout.ts';
@@ -46,7 +46,7 @@ export function sharedVolumesOf(
 ): SharedVolumes {
   const uses = groups.flatMap(({ name, members }) =>
     members.flatMap((member) =>
-      usesOf(member, own(overrides, name) ?? {}, members.length, project),
+      usesOf(member, ownValue(overrides, name) ?? {}, members.length, project),
     ),
   );
   return new Map(
