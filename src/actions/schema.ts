@@ -7,7 +7,7 @@ import {
   func,
   is,
   isFunction,
-  isText,
+  isNonEmptyString,
   isStringRecord,
 } from '../config/definitions/check-definition.ts';
 import {
@@ -22,11 +22,11 @@ const isKeys = (value: unknown): boolean =>
   (Number.isSafeInteger(value) && Number(value) > 0) ||
   (Array.isArray(value) &&
     value.length > 0 &&
-    value.every((key) => isText(key) || Number.isFinite(key)));
+    value.every((key) => isNonEmptyString(key) || Number.isFinite(key)));
 
 const isWeight = (value: unknown): boolean => Number.isFinite(value) && Number(value) >= 0;
 
-const isCheck = (value: unknown): boolean => isFunction(value) || isText(value);
+const isCheck = (value: unknown): boolean => isFunction(value) || isNonEmptyString(value);
 
 const invariant = z.preprocess(
   (value) => (isCheck(value) ? { check: value } : value),
@@ -61,7 +61,7 @@ const schema = z.strictObject({
     .strictObject(
       {
         ignore: z
-          .array(is('a table, or table.column', isText), 'a list of tables and columns')
+          .array(is('a table, or table.column', isNonEmptyString), 'a list of tables and columns')
           .optional(),
         settled: is('a function that returns a boolean, or a query', isCheck).optional(),
       },

@@ -7,7 +7,7 @@ import { realSurroundings, type Surroundings } from '../core/seams/surroundings.
 import type { Workload, WorkloadRun, WorkloadRunContext } from '../core/seams/workload.ts';
 import { hasAssertions } from './returned.ts';
 import { nothing } from '../core/generator/step.ts';
-import { checksOf, namedAs } from '../config/definitions/workload.ts';
+import { checksOf, commonWorkloadFields } from '../config/definitions/workload.ts';
 import { actionsClient } from './client.ts';
 import type { ActionsDefinition } from './define-actions.ts';
 import { inspectionsOf } from './inspections.ts';
@@ -31,7 +31,7 @@ export function actionsWorkloadFrom(
   ];
   const checksNothing = inspected.length === 0 && !checksInActions(definition);
   return {
-    ...namedAs(path, name, system, definition),
+    ...commonWorkloadFields(path, name, system, definition),
     generator: ({ random }) => actionLoad(definition, random),
     // Only plans with the rules version 1 use `recovery`, and those have no actions.
     recovery: () => nothing,

@@ -15,7 +15,7 @@ type Issue = z.core.$ZodIssue;
  * `nameAtSource` returns a setting's name as the user wrote it: `--nodes`, `DSP_NODES` or
  * `dsp.config.ts: nodes`.
  */
-export function explain(issue: Issue, nameAtSource: (key: string) => string): DspError {
+export function settingError(issue: Issue, nameAtSource: (key: string) => string): DspError {
   if (issue.code === 'unrecognized_keys' && issue.path.length === 0) {
     const unknownKey = issue.keys[0] ?? '';
     const known = [...configKeys, 'systems', 'workloads', 'nemeses', 'redact'];

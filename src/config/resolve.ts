@@ -6,7 +6,7 @@
 import { usageError } from '../core/errors.ts';
 import { defaultReadyTimeoutMs, type SettingSources } from '../core/model/plan.ts';
 import { derivedSettings, sweepName } from '../core/model/sweep.ts';
-import { explain } from './explain.ts';
+import { settingError } from './explain.ts';
 import { fields, flagName, fromText, variableName } from './fields.ts';
 import { loadConfig, type LoadedConfig } from './load.ts';
 import { configKeys, configSchema, type CompleteConfig, type ConfigKey } from './schema.ts';
@@ -63,7 +63,7 @@ export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedC
   const layers = [...fileAndVariables, layerOfFlags(sources.flags), ...(sources.overrides ?? [])];
   for (const { nameAtSource, values } of layers) {
     const issue = configSchema.safeParse(values, { reportInput: true }).error?.issues[0];
-    if (issue !== undefined) throw explain(issue, nameAtSource);
+    if (issue !== undefined) throw settingError(issue, nameAtSource);
   }
   const explicitKeys = new Set(fileAndVariables.flatMap(({ values }) => Object.keys(values)));
   // dsp extends the default timeout for a node that starts slowly, but never an explicit one. An

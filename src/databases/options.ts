@@ -3,7 +3,7 @@ import { usageError } from '../core/errors.ts';
 import { nearestHint } from '../core/text/nearest.ts';
 import type { OptionValues } from '../core/seams/system.ts';
 import { shown } from '../core/text/shown.ts';
-import { isText } from '../config/definitions/check-definition.ts';
+import { isNonEmptyString } from '../config/definitions/check-definition.ts';
 
 export type DatabaseSettings = Readonly<Record<string, string | number>>;
 
@@ -70,13 +70,13 @@ const settingsShape = 'an object of strings and numbers';
 
 /** For each option: what it must be, in words for the error, and the test of a value. */
 const rules = {
-  image: ['the name of an image', isText],
-  init: ['a path or a list of paths', (value) => [value].flat().every(isText)],
+  image: ['the name of an image', isNonEmptyString],
+  init: ['a path or a list of paths', (value) => [value].flat().every(isNonEmptyString)],
   settings: [settingsShape, (value) => isSettings(value) || typeof value === 'function'],
   arguments: ['a list of strings', (value) => Array.isArray(value) && value.every(isString)],
   port: ['a number', Number.isFinite],
-  user: ['a non-empty string', isText],
-  database: ['a non-empty string', isText],
+  user: ['a non-empty string', isNonEmptyString],
+  database: ['a non-empty string', isNonEmptyString],
   password: ['a string', isString],
   rootPassword: ['a string', isString],
 } satisfies Record<string, readonly [expected: string, test: (value: unknown) => boolean]>;

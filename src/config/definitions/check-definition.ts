@@ -13,7 +13,7 @@ export const is = <T>(expected: string, test: (value: unknown) => boolean): z.Zo
   z.custom<T>(test, expected);
 
 /** A non-empty string. */
-export const isText = (value: unknown): value is string =>
+export const isNonEmptyString = (value: unknown): value is string =>
   typeof value === 'string' && value !== '';
 export const isFunction = (value: unknown): boolean => typeof value === 'function';
 
@@ -26,7 +26,9 @@ export const isStringRecord = (value: unknown): value is Readonly<Record<string,
 
 /** Program and arguments. */
 export const isCommand = (value: unknown): value is readonly string[] =>
-  Array.isArray(value) && isText(value[0]) && value.every((word) => typeof word === 'string');
+  Array.isArray(value) &&
+  isNonEmptyString(value[0]) &&
+  value.every((word) => typeof word === 'string');
 
 export const timeoutSeconds = is(
   'a number of seconds above 0, up to 3600',
@@ -34,7 +36,8 @@ export const timeoutSeconds = is(
 ).optional();
 
 /** A schema for an optional, non-empty string. */
-export const optionalString = (expected: string) => is<string>(expected, isText).optional();
+export const optionalString = (expected: string) =>
+  is<string>(expected, isNonEmptyString).optional();
 /** A schema for a required function. */
 export const func = (expected: string) => is(expected, isFunction);
 

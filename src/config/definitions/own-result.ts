@@ -5,20 +5,20 @@
 import { z } from 'zod';
 import { shown } from '../../core/text/shown.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
-import { is, isText } from './check-definition.ts';
+import { is, isNonEmptyString } from './check-definition.ts';
 
 const verdicts =
   "{ verdict: 'valid' }, { verdict: 'invalid', kind: 'safety' or 'liveness' } or { verdict: 'unknown', reason: 'undecided' }";
-const strings = z.array(is('a string', isText), 'a list of strings');
+const strings = z.array(is('a string', isNonEmptyString), 'a list of strings');
 
 const finding = z.object(
   {
-    type: is<string>('a short name', isText),
+    type: is<string>('a short name', isNonEmptyString),
     title: z.string('a string').optional(),
     kind: z.enum(['safety', 'liveness', 'note'], "'safety', 'liveness' or 'note'"),
     // Other values are ignored, because existing checkers may have a field of this name.
     warning: z.literal(true).optional().catch(undefined),
-    summary: is<string>('a sentence', isText),
+    summary: is<string>('a sentence', isNonEmptyString),
     entries: z.array(z.int('an index').min(0, 'an index'), 'a list of indexes of the history'),
     story: z.array(z.string('a sentence'), 'a list of sentences').exactOptional(),
     details: z.unknown().optional(),
@@ -28,7 +28,7 @@ const finding = z.object(
 
 const schema = z.object(
   {
-    checker: is<string>('the name of the checker', isText).optional(),
+    checker: is<string>('the name of the checker', isNonEmptyString).optional(),
     verdict: z.discriminatedUnion(
       'verdict',
       [
@@ -44,7 +44,7 @@ const schema = z.object(
       ],
       verdicts,
     ),
-    summary: is<string>('a sentence', isText),
+    summary: is<string>('a sentence', isNonEmptyString),
     findings: z.array(finding, 'a list of findings'),
     isolation: z.object({ anomalyTypes: strings, not: strings, alsoNot: strings }).optional(),
     figures: z.record(z.string(), z.number('a number'), 'an object of numbers').optional(),

@@ -19,7 +19,7 @@ import {
   is,
   isCommand,
   isFunction,
-  isText,
+  isNonEmptyString,
   isStringRecord,
   optionalString,
   timeoutSeconds,
@@ -48,7 +48,10 @@ const probe = z
     (value) => (isProbeName(value) ? probesByName[value] : value),
     z.strictObject(
       {
-        ask: is('a string or bytes', (value) => isText(value) || value instanceof Uint8Array),
+        ask: is(
+          'a string or bytes',
+          (value) => isNonEmptyString(value) || value instanceof Uint8Array,
+        ),
         greets: is('true or false', (value) => typeof value === 'boolean').optional(),
       },
       {
@@ -111,7 +114,7 @@ const serverFields = {
     .optional(),
   dataFolder: is(
     'the absolute path of a folder',
-    (value) => isText(value) && value.startsWith('/'),
+    (value) => isNonEmptyString(value) && value.startsWith('/'),
   ).optional(),
   stopSignal: is(`a signal (${stopSignals.join(', ')})`, isStopSignal).optional(),
   stopGraceSeconds: seconds,
@@ -120,7 +123,7 @@ const serverFields = {
     "'no', 'always', 'on-failure', or { condition, attemptsMax, delaySeconds }",
     (value) =>
       value === 'no' ||
-      restartPolicy.safeParse(isText(value) ? { condition: value } : value).success,
+      restartPolicy.safeParse(isNonEmptyString(value) ? { condition: value } : value).success,
   ).optional(),
   ready: func('a function').optional(),
   status: func('a function that says who leads').optional(),
@@ -136,7 +139,10 @@ const systemFields = {
   options: z
     .record(
       z.string(),
-      is('a string, or { description, values }', (value) => isText(value) || isChoice(value)),
+      is(
+        'a string, or { description, values }',
+        (value) => isNonEmptyString(value) || isChoice(value),
+      ),
       { error: 'an object: what each option means' },
     )
     .optional(),
@@ -147,7 +153,7 @@ const systemFields = {
     .optional(),
   variedWorkloads: is(
     'a list of names of workloads',
-    (value) => Array.isArray(value) && value.every(isText),
+    (value) => Array.isArray(value) && value.every(isNonEmptyString),
   ).optional(),
   valueBytesMax: is(
     'a whole number above 0',
@@ -157,7 +163,8 @@ const systemFields = {
   calm: calmSchema,
   outside: is(
     "a list of addresses with ports, or paths of sockets: ['localhost:5432']",
-    (value) => Array.isArray(value) && value.every((each) => isText(each) && parseOutside(each)),
+    (value) =>
+      Array.isArray(value) && value.every((each) => isNonEmptyString(each) && parseOutside(each)),
   ).optional(),
   nodesMin: is('a whole number from 1 to 100', isNodeCount).optional(),
   stallSecondsMax: is(
@@ -180,14 +187,14 @@ const schema = z.strictObject({ ...systemFields, ...serverFields, ports, connect
  */
 const schemaForActions = schema.partial({ connect: true });
 
-const isNames = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+const isNames = (value: unknown): boolean => Array.isArray(value) && value.every(isNonEmptyString);
 const isNonEmptyNames = (value: unknown): boolean =>
   isNames(value) && (value as unknown[]).length > 0;
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const flag = is('true or false', (value) => typeof value === 'boolean').optional();
 
-const isFiles = (value: unknown): boolean => isText(value) || isNonEmptyNames(value);
+const isFiles = (value: unknown): boolean => isNonEmptyString(value) || isNonEmptyNames(value);
 const composeOptions = z.strictObject({
   files: z.custom(isFiles),
   profiles: z.custom(isNames).optional(),
@@ -204,7 +211,7 @@ const rolesSchema = z.strictObject(
     roles: is('an object of roles by their names', isObject).optional(),
     clients: is(
       'the name of a role, or a list of them',
-      (value) => isText(value) || isNonEmptyNames(value),
+      (value) => isNonEmptyString(value) || isNonEmptyNames(value),
     ).optional(),
     connect: connect.optional(),
     keyPrefix: flag,
@@ -257,7 +264,7 @@ const roleSchema = z.strictObject(
     build: z
       .strictObject(
         {
-          context: is('the path of a folder', isText),
+          context: is('the path of a folder', isNonEmptyString),
           dockerfile: optionalString('the path of a file'),
           args: is('an object of strings', isStringRecord).optional(),
           target: optionalString('the name of a stage'),

@@ -36,7 +36,7 @@ export function workloadFrom(
     );
   };
   return {
-    ...namedAs(configPath, name, system, definition),
+    ...commonWorkloadFields(configPath, name, system, definition),
 
     generator(context) {
       if (definition.generator !== undefined) return definition.generator(context);
@@ -84,7 +84,7 @@ export function workloadFrom(
 }
 
 /** The fields that all workloads of a configuration file share, with or without actions. */
-export const namedAs = (
+export const commonWorkloadFields = (
   configPath: string,
   name: string,
   system: string | undefined,
