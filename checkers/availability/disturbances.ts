@@ -9,7 +9,7 @@ import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { firedNames } from '../../src/core/model/assertions.ts';
 import { fields } from '../../src/core/data/fields.ts';
-import { aimOf, sidesOf } from '../../src/core/faults/fault-aim.ts';
+import { targetLabelOf, sidesOf } from '../../src/core/faults/fault-aim.ts';
 import { isCoveredExit, nodeExited, nodeRecovered } from '../unexpected-exits.ts';
 import { fieldOf } from './marks.ts';
 
@@ -73,7 +73,7 @@ function disturbanceOf(fault: Fault, nodes: readonly string[]): FaultImpact {
   const { invoke, completion } = fault.start;
   const { leader, custom } = fault.evidence;
   // What the fault targeted, such as `minority`. It becomes part of `what`.
-  const aim = aimOf({ ...fields(completion?.value), ...fields(invoke.value) });
+  const aim = targetLabelOf({ ...fields(completion?.value), ...fields(invoke.value) });
   const sides = sidesOf(completion?.value);
   return {
     source: fault,

@@ -6,7 +6,7 @@
  * A prefix shares that read's position, and only new elements are looked up.
  */
 import { itemOfList, type Lists, sizeOfList } from '../../src/core/history/lists.ts';
-import { larger } from '../../src/core/data/larger.ts';
+import { grownCopy } from '../../src/core/data/larger.ts';
 import { itemOf, type Items } from './items.ts';
 
 export interface ReadItems {
@@ -38,8 +38,8 @@ export function addValue(found: ReadItems, key: number, value: number): number {
 /** Takes a list by its number in the history, and returns the position of its first item. */
 export function addList(found: ReadItems, key: number, list: number): number {
   if (key >= found.longest.length) {
-    found.longest = larger(found.longest, key + 1);
-    found.positions = larger(found.positions, key + 1);
+    found.longest = grownCopy(found.longest, key + 1);
+    found.positions = grownCopy(found.positions, key + 1);
   }
   const { table, longest, positions } = found;
   const { lists } = table.entries;
@@ -66,7 +66,7 @@ function reserve(found: ReadItems, length: number): number {
   const { items, count } = found;
   if (count + length > items.length) {
     found.table.meter.take(4 * Math.max(items.length, length));
-    found.items = larger(items, count + length);
+    found.items = grownCopy(items, count + length);
   }
   found.count += length;
   return count;

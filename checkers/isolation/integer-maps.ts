@@ -4,7 +4,7 @@
  * one large table would not; and unlike a `Map` for each key, they cost the garbage collector
  * nothing.
  */
-import { larger } from '../../src/core/data/larger.ts';
+import { grownCopy } from '../../src/core/data/larger.ts';
 
 export interface IntegerMaps {
   /** The number of maps. */
@@ -38,7 +38,8 @@ export const integerMaps = (capacity: number): IntegerMaps => ({
 /** Adds an empty map. Maps are numbered from 0. */
 export function addMap(maps: IntegerMaps): void {
   if (maps.count === maps.begins.length)
-    for (const column of ['begins', 'bits', 'sizes'] as const) maps[column] = larger(maps[column]);
+    for (const column of ['begins', 'bits', 'sizes'] as const)
+      maps[column] = grownCopy(maps[column]);
   allocateTable(maps, maps.count++, initialBits);
 }
 
@@ -94,7 +95,7 @@ function allocateTable(maps: IntegerMaps, map: number, bits: number): void {
   maps.begins[map] = spare ?? maps.used;
   if (spare !== undefined) return;
   maps.used += 2 << bits;
-  if (maps.used > maps.slots.length) maps.slots = larger(maps.slots, maps.used);
+  if (maps.used > maps.slots.length) maps.slots = grownCopy(maps.slots, maps.used);
 }
 
 const initialBits = 4;

@@ -8,7 +8,7 @@
  */
 import type { EntryColumns } from '../../src/core/history/entry.ts';
 import { valueOf } from '../../src/core/history/lists.ts';
-import { larger } from '../../src/core/data/larger.ts';
+import { grownCopy } from '../../src/core/data/larger.ts';
 import { internedNumberOf, numbering, type Numbering } from '../../src/core/data/numbering.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
 import type { Meter } from '../meter.ts';
@@ -102,7 +102,7 @@ function growItems(items: Items): void {
   const capacity = items.count + itemsAtOnce;
   if (capacity <= items.keys.length) return;
   for (const column of ['values', 'keys', 'writer', 'writerMop'] as const)
-    items[column] = larger(items[column], capacity);
+    items[column] = grownCopy(items[column], capacity);
 }
 
 const itemsAtOnce = 64;

@@ -9,7 +9,7 @@
 import { evidenceOf } from '../core/faults/evidence.ts';
 import { type Fault, faultTimeline } from '../core/faults/timeline.ts';
 import { firedNames } from '../core/model/assertions.ts';
-import { aimOf } from '../core/faults/fault-aim.ts';
+import { targetLabelOf } from '../core/faults/fault-aim.ts';
 import { fields } from '../core/data/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { cutOf, faultEffectsOf, affectedNodes } from './fault-effects.ts';
@@ -66,7 +66,7 @@ function labelOf(request: unknown, result: unknown): string {
   const values = fields({ ...fields(request), ...fields(result), ...evidenceOf(result) });
   // Only a succession, which cuts off one leader after another, has `termsMs`.
   if (Array.isArray(values['termsMs'])) return successionLabel(values['evidence']);
-  const aim = aimOf({ ...fields(request), ...fields(result) });
+  const aim = targetLabelOf({ ...fields(request), ...fields(result) });
   const named = [aim, values['mode'], values['node']].filter(
     (word) => typeof word === 'string' && word !== '',
   );

@@ -8,7 +8,7 @@
 import { existsSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { topologyOf, type Sized } from '../core/model/topology.ts';
+import { topologyOf, type ClusterSize } from '../core/model/topology.ts';
 import { count, object, readJson } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 
@@ -20,7 +20,7 @@ interface TraceEnds {
 }
 
 /** Records the lengths when it is disposed of. All nodes must have ended by then. */
-export const traceEnds = (folder: string, plan: Sized): Disposable => ({
+export const traceEnds = (folder: string, plan: ClusterSize): Disposable => ({
   [Symbol.dispose]() {
     const path = join(folder, runFiles.traces);
     const ends: TraceEnds = {
@@ -33,7 +33,7 @@ export const traceEnds = (folder: string, plan: Sized): Disposable => ({
   },
 });
 
-function lengthsOf(folder: string, plan: Sized): Record<string, number> {
+function lengthsOf(folder: string, plan: ClusterSize): Record<string, number> {
   const paths = topologyOf(plan).nodes.map((node) => [node, tracePath(folder, node)] as const);
   const existing = paths.filter(([, path]) => existsSync(path));
   return Object.fromEntries(existing.map(([node, path]) => [node, statSync(path).size]));

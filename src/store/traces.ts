@@ -7,7 +7,7 @@
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Plan } from '../core/model/plan.ts';
-import { topologyOf, type Sized } from '../core/model/topology.ts';
+import { topologyOf, type ClusterSize } from '../core/model/topology.ts';
 import { TornTrace, type Trace, type Traced, type TraceEventName } from '../core/model/trace.ts';
 import { readTraceEnds, tracePath } from './trace-ends.ts';
 import { traceEventsIn, type StoredTrace } from './trace-events.ts';
@@ -18,7 +18,7 @@ import { traceEventsIn, type StoredTrace } from './trace-events.ts';
  */
 export function readTraces(
   folder: string,
-  plan: Sized & Pick<Plan, 'invariants'>,
+  plan: ClusterSize & Pick<Plan, 'invariants'>,
   onTorn?: OnTorn,
 ): Trace {
   // The length of each node's trace at the end of the run, if the controller recorded them.

@@ -3,7 +3,7 @@
  * meaning of error codes, and their common checks.
  */
 import type { Key } from '../../src/core/history/entry.ts';
-import type { CallTable, ReturnType } from '../../src/core/seams/calls.ts';
+import type { CallTable, CallReturnType } from '../../src/core/seams/calls.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
 import { fail, info } from '../../src/core/seams/client.ts';
 import type { Generator, OperationSpec } from '../../src/core/seams/generator.ts';
@@ -135,13 +135,13 @@ export const forms = {
   wholeNumber: { description: 'a whole number', accepts: (value) => Number.isSafeInteger(value) },
   // Go writes an empty slice as null.
   list: { description: 'a list', accepts: (value) => value === null || Array.isArray(value) },
-} satisfies Record<string, ReturnType>;
+} satisfies Record<string, CallReturnType>;
 
 /** An object whose values all have this form, or null for an empty one. */
 export const objectValidator = (
   description: string,
   accepts: (value: unknown) => boolean,
-): ReturnType => ({
+): CallReturnType => ({
   description,
   accepts: (value) =>
     typeof value === 'object' && !Array.isArray(value) && Object.values(value ?? {}).every(accepts),

@@ -1,7 +1,7 @@
 /**
  * Maelstrom's `txn-list-append` and `txn-rw-register` workloads, checked for an isolation level.
  */
-import type { ReturnType } from '../../src/core/seams/calls.ts';
+import type { CallReturnType } from '../../src/core/seams/calls.ts';
 import { once } from '../../src/core/generator/operations.ts';
 import { countOf } from './options.ts';
 import { drawnFromPool, poolOptions, poolSizeOf } from './key-pool.ts';
@@ -63,7 +63,7 @@ const transactions = (
   });
 
 /** Validates that a response repeats the requested steps, with a result in each read. */
-const completionOf = (requested: readonly Step[], write: string): ReturnType => ({
+const completionOf = (requested: readonly Step[], write: string): CallReturnType => ({
   description: `the steps of the request with ${write === 'w' ? 'a value' : 'a list'} or null in each read, as in ${JSON.stringify(requested)}`,
   accepts: (steps) =>
     Array.isArray(steps) &&

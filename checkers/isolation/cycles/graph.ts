@@ -4,7 +4,7 @@
  *
  * `meter` counts work and bytes of memory, and throws when the check's budget is spent.
  */
-import { larger } from '../../../src/core/data/larger.ts';
+import { grownCopy } from '../../../src/core/data/larger.ts';
 import type { Meter } from '../../meter.ts';
 
 /**
@@ -65,7 +65,7 @@ function add(this: GrowingEdges, from: number, to: number, kind: number): void {
 
 function grow(list: GrowingEdges): void {
   list.meter.take(list.size * bytesPerEdge);
-  for (const column of ['from', 'to', 'kind'] as const) list[column] = larger(list[column]);
+  for (const column of ['from', 'to', 'kind'] as const) list[column] = grownCopy(list[column]);
 }
 
 function toGraph(this: GrowingEdges, nodes: number): Graph {

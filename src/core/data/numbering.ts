@@ -3,7 +3,7 @@
  * values in histories, need no hash table. It uses plain data and functions instead of a class,
  * because it is called several times for each operation of a history.
  */
-import { larger } from './larger.ts';
+import { grownCopy } from './larger.ts';
 
 export interface Numbering<T> {
   /** The values, indexed by their numbers. */
@@ -33,7 +33,7 @@ export function internedNumberOf<T>(numbering: Numbering<T>, value: T): number {
 
 /** Like `internedNumberOf`, for a value that is known to be a small integer. */
 export function numberOfSmall<T>(numbering: Numbering<T>, value: T & number): number {
-  if (value >= numbering.small.length) numbering.small = larger(numbering.small, value + 1);
+  if (value >= numbering.small.length) numbering.small = grownCopy(numbering.small, value + 1);
   const numberPlusOne = numbering.small[value]!;
   if (numberPlusOne > 0) return numberPlusOne - 1;
   // Adding 0 turns -0 into 0, so that the stored value does not depend on which came first.

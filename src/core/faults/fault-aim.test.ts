@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { aimOf, sidesOf } from './fault-aim.ts';
+import { targetLabelOf, sidesOf } from './fault-aim.ts';
 
 test('an aim is a keyword, a node, or a keyword within a role', () => {
-  expect(aimOf({ target: 'one', order: ['n2', 'n1'] })).toBe('one');
-  expect(aimOf({ target: 'one', role: 'api', order: ['api-2', 'api-1'] })).toBe('api-2');
-  expect(aimOf({ shape: 'halves', role: 'etcd' })).toBe('etcd:halves');
-  expect(aimOf(null)).toBe('');
+  expect(targetLabelOf({ target: 'one', order: ['n2', 'n1'] })).toBe('one');
+  expect(targetLabelOf({ target: 'one', role: 'api', order: ['api-2', 'api-1'] })).toBe('api-2');
+  expect(targetLabelOf({ shape: 'halves', role: 'etcd' })).toBe('etcd:halves');
+  expect(targetLabelOf(null)).toBe('');
 });
 
 test('an aim is the fallback that was taken, not the role that was drawn', () => {
   const fallback = { target: 'one', role: 'db', order: ['db'] };
   const drawn = { target: 'all', role: 'api', order: ['api-1'], fallbacks: [fallback] };
-  expect(aimOf({ ...drawn, evidence: { target: 'one', role: 'db' } })).toBe('db');
-  expect(aimOf(drawn)).toBe('api:all');
+  expect(targetLabelOf({ ...drawn, evidence: { target: 'one', role: 'db' } })).toBe('db');
+  expect(targetLabelOf(drawn)).toBe('api:all');
 });
 
 test('groups are the sides of a partition only if no other node is isolated', () => {

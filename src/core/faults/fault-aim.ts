@@ -13,7 +13,7 @@ import { fields } from '../data/fields.ts';
  * `db`. Empty if the value has no target. The evidence takes precedence over the drawn target,
  * because a fault may fall back to another role.
  */
-export function aimOf(value: unknown): string {
+export function targetLabelOf(value: unknown): string {
   const drawn = fields(value);
   const { shape, target = shape, role } = fields({ ...drawn, ...evidenceOf(value) });
   const keyword = typeof target === 'string' ? target : '';

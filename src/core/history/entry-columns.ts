@@ -5,7 +5,7 @@
  *
  * Processes, functions, keys, nodes and values are numbered in the order of their first appearance.
  */
-import { larger } from '../data/larger.ts';
+import { grownCopy } from '../data/larger.ts';
 import { isSmall, numbering, type Numbering, internedNumberOf } from '../data/numbering.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { Writable } from '../data/writable.ts';
@@ -245,7 +245,7 @@ export function addTimeColumn(columns: GrowingColumns): void {
 
 function grow(columns: GrowingColumns): void {
   for (const name of ['process', 'f', 'key', 'node', 'value'] as const)
-    columns[name] = larger(columns[name]);
+    columns[name] = grownCopy(columns[name]);
   const { type, timeNs } = columns;
   columns.type = new Uint8Array(2 * type.length);
   columns.type.set(type);

@@ -6,7 +6,7 @@
  * bitwise complement of a negative one is the offset of a list in `items`, which holds the list's
  * length and then its items, encoded in the same way.
  */
-import { larger } from '../data/larger.ts';
+import { grownCopy } from '../data/larger.ts';
 
 /** All lists, one after the other. */
 export interface Lists {
@@ -55,7 +55,7 @@ export const beginList = (): number => pending.count;
 
 export function addItem(item: number): void {
   if (pending.count === pending.items.length)
-    pending.items = larger(pending.items, pending.count + 1);
+    pending.items = grownCopy(pending.items, pending.count + 1);
   pending.items[pending.count++] = item;
 }
 
@@ -95,7 +95,7 @@ function grow(lists: Lists, lengthMin: number): void {
       `the lists of the history take more than ${4 * lists.lengthMax} bytes`,
     );
   }
-  lists.items = larger(lists.items, lengthMin);
+  lists.items = grownCopy(lists.items, lengthMin);
 }
 
 /** Decodes a value; lists are rebuilt. */

@@ -1,8 +1,8 @@
 /** The size of a plan's cluster, for summaries and for the tools that change it. */
-import { serviceNodes, type Sized, topologyOf } from './topology.ts';
+import { serviceNodes, type ClusterSize, topologyOf } from './topology.ts';
 
 /** `5 nodes`, or with roles `db, 2 api`. Jobs are left out: they end before the load. */
-export function describeCluster(plan: Sized): string {
+export function describeCluster(plan: ClusterSize): string {
   if (plan.roles === undefined) return `${plan.nodes} ${plan.nodes === 1 ? 'node' : 'nodes'}`;
   return topologyOf(plan)
     .roles.filter(({ job }) => !job)
@@ -11,10 +11,10 @@ export function describeCluster(plan: Sized): string {
 }
 
 /** The number of nodes that run during the load. */
-export const nodeCount = (plan: Sized): number => serviceNodes(topologyOf(plan)).length;
+export const nodeCount = (plan: ClusterSize): number => serviceNodes(topologyOf(plan)).length;
 
 /** Whether `--nodes` changes the cluster. */
-export const followsNodes = ({ roles }: Sized): boolean =>
+export const followsNodes = ({ roles }: ClusterSize): boolean =>
   roles?.some(({ count }) => count === 'nodes') ?? true;
 
 /**

@@ -49,7 +49,7 @@ export interface RoleNodes extends Omit<PlannedRole, 'count'> {
 }
 
 /** The fields of a plan that decide its topology. Without roles, the nodes are n1 … nN. */
-export interface Sized {
+export interface ClusterSize {
   readonly nodes: number;
   readonly roles?: readonly PlannedRole[] | undefined;
   readonly firstNode?: 0;
@@ -61,7 +61,7 @@ export const roleNameForm = /^[a-zA-Z0-9][\w.-]{0,59}$/;
 /** The name of the role of a system that declares none. */
 export const soleRole = 'node';
 
-export function topologyOf({ nodes: size, roles: planned, firstNode }: Sized): Topology {
+export function topologyOf({ nodes: size, roles: planned, firstNode }: ClusterSize): Topology {
   const roles: readonly RoleNodes[] = planned?.map(({ count, ...role }) => ({
     ...role,
     nodes: namesOf(role.name, count, size) as readonly NodeId[],

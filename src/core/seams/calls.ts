@@ -13,11 +13,11 @@ export interface CallInfo {
   readonly readOnly?: true;
   /** A session may lack it; the workload then works without it. */
   readonly optional?: true;
-  readonly returns: ReturnType;
+  readonly returns: CallReturnType;
 }
 
 /** A valid return type of a call. Any other value is a bug in the client, and ends the run. */
-export interface ReturnType {
+export interface CallReturnType {
   /** Completes "… must return". */
   readonly description: string;
   accepts(value: unknown): boolean;
@@ -54,4 +54,4 @@ export const returns = {
     description: 'a number, a string or null',
     accepts: (value) => value === null || isNumber(value) || typeof value === 'string',
   },
-} satisfies Record<string, ReturnType>;
+} satisfies Record<string, CallReturnType>;

@@ -5,7 +5,7 @@
  */
 import type { HostPair, NodeId } from '../model/ids.ts';
 import type { Random } from '../random.ts';
-import type { ReturnType } from './calls.ts';
+import type { CallReturnType } from './calls.ts';
 
 /** The content of a message. */
 export interface MessageBody {
@@ -33,7 +33,7 @@ export interface StdioContext {
 }
 
 /** The fields that a successful response must have. */
-export type ResponseFields = Readonly<Record<string, ReturnType>>;
+export type ResponseFields = Readonly<Record<string, CallReturnType>>;
 
 export interface MessageCalls {
   /**

@@ -27,7 +27,7 @@ export function strictJson(text: string): string {
       copied = comment.lastIndex;
       i = copied - 1;
     } else if (character > ' ') {
-      if (character === '"') i = textEnd(text, i);
+      if (character === '"') i = jsonStringEnd(text, i);
       else if (commaPart >= 0 && ']}'.includes(character)) parts[commaPart] = '';
       const isCommaAfterValue = character === ',' && !'[{,'.includes(last);
       commaPart = -1;
@@ -43,7 +43,7 @@ export function strictJson(text: string): string {
 }
 
 /** The index of a string's closing quote, or of the line's end: JSON strings do not span lines. */
-export function textEnd(text: string, begin: number): number {
+export function jsonStringEnd(text: string, begin: number): number {
   for (let end = begin + 1; end < text.length; end++) {
     const code = text.charCodeAt(end);
     if (code === backslash) end++;

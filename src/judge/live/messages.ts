@@ -1,8 +1,8 @@
 /** The messages between the live judge's process and its parent. */
 import type { CheckerSpec } from '../../core/seams/checker.ts';
-import type { Sized } from '../../core/model/topology.ts';
+import type { ClusterSize } from '../../core/model/topology.ts';
 
-export interface LiveRequest extends Sized {
+export interface LiveRequest extends ClusterSize {
   /** The folder of a run whose load has started. */
   readonly folder: string;
   readonly checks: readonly CheckerSpec[];

@@ -7,7 +7,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type DspError, environmentError } from '../../core/errors.ts';
-import type { ReturnType } from '../../core/seams/calls.ts';
+import type { CallReturnType } from '../../core/seams/calls.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { errorLine } from '../../runtimes/error-line.ts';
 import { signalNode } from '../../runtimes/supervisor/group.ts';
@@ -73,7 +73,12 @@ export class ClientProcess {
   }
 
   /** `fields` is JSON without its braces. `onResult` is never called if the process ends first. */
-  send(call: string, fields: string, onResult: Pending['onResult'], returns?: ReturnType): void {
+  send(
+    call: string,
+    fields: string,
+    onResult: Pending['onResult'],
+    returns?: CallReturnType,
+  ): void {
     const id = ++this.#lastId;
     const line = `{"id":${id},"call":${JSON.stringify(call)},${fields}}`;
     this.#lastRequestLine = line;

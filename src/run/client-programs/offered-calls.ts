@@ -3,10 +3,10 @@
  * each accepts. A result of another type is a bug in the program and ends the run.
  */
 import { workloads } from '../../../workloads/registry.ts';
-import { type CallInfo, type ReturnType, returns } from '../../core/seams/calls.ts';
+import { type CallInfo, type CallReturnType, returns } from '../../core/seams/calls.ts';
 
 interface OfferedCall {
-  readonly returns: ReturnType;
+  readonly returns: CallReturnType;
   /** Called before the call is sent. The last argument may be an abort signal. */
   readonly onCall?: (args: readonly unknown[], closeSession: () => void) => void;
 }
@@ -36,7 +36,7 @@ function registerCalls(): [string, OfferedCall][] {
   const noteWrittenValue = (valueIndex: number) => (args: readonly unknown[]) => {
     isNumeralWritten ||= isNumeral(args[valueIndex]);
   };
-  const asWritten: ReturnType = {
+  const asWritten: CallReturnType = {
     description: 'null, or a number or a string as it was written (3 and "3" differ)',
     accepts: (value) => (isNumeral(value) ? isNumeralWritten : returns.value.accepts(value)),
   };

@@ -2,7 +2,7 @@
  * The lines between dsp and a client program (docs/guides/client-programs.md). Results are read
  * strictly: a misspelt `value` that passed for null would be a lost write in the verdict.
  */
-import type { ReturnType } from '../../core/seams/calls.ts';
+import type { CallReturnType } from '../../core/seams/calls.ts';
 import { shown } from '../../core/text/shown.ts';
 
 /** The protocol's own calls. */
@@ -12,7 +12,7 @@ export interface Request {
   readonly id: number;
   /** As it was sent, without the newline. */
   readonly line: string;
-  readonly returns: ReturnType | undefined;
+  readonly returns: CallReturnType | undefined;
 }
 
 export interface Result {

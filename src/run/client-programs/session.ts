@@ -6,7 +6,7 @@
  */
 import { SessionError } from '../../core/model/error-registry.ts';
 import { usageError } from '../../core/errors.ts';
-import type { ReturnType } from '../../core/seams/calls.ts';
+import type { CallReturnType } from '../../core/seams/calls.ts';
 import { OperationError } from '../../core/seams/client.ts';
 import type { ConnectContext, NodeAddress, Session } from '../../core/seams/system.ts';
 import type { ClientProcess } from './client-process.ts';
@@ -85,7 +85,7 @@ class OpenSession {
   };
 
   /** Sends a request and resolves to its value. `fields` is a JSON object without its braces. */
-  request(call: string, fields: string, returns?: ReturnType): Promise<unknown> {
+  request(call: string, fields: string, returns?: CallReturnType): Promise<unknown> {
     const process = this.#process;
     // The session is closed. The error must not mean `fail`, because earlier calls of the same
     // operation may have had an effect.
@@ -115,7 +115,7 @@ class OpenSession {
     this.#pool.release(process);
   }
 
-  #send(name: string, args: unknown[], returns?: ReturnType): Promise<unknown> {
+  #send(name: string, args: unknown[], returns?: CallReturnType): Promise<unknown> {
     // The signal is not needed: an operation that is abandoned closes its session.
     if (args.at(-1) instanceof AbortSignal) args.pop();
     return this.request(name, `"args":${JSON.stringify(args)}`, returns);

@@ -10,7 +10,7 @@
  */
 import { absent, type GrowingColumns, typeNumbers } from '../../core/history/entry-columns.ts';
 import { type Entry, isClient, type Key, type ProcessId } from '../../core/history/entry.ts';
-import { larger } from '../../core/data/larger.ts';
+import { grownCopy } from '../../core/data/larger.ts';
 import { knownNumberOf } from '../../core/data/numbering.ts';
 import { errorAtLine } from './foreign.ts';
 import type { ProblemLog } from './problems.ts';
@@ -113,7 +113,7 @@ export function admissionOf(
     },
     added(row) {
       const process = columns.process[row]!;
-      if (process >= openRowPlusOne.length) openRowPlusOne = larger(openRowPlusOne, process + 1);
+      if (process >= openRowPlusOne.length) openRowPlusOne = grownCopy(openRowPlusOne, process + 1);
       const isOpen = columns.type[row] === typeNumbers.invoke;
       openRowPlusOne[process] = isOpen ? row + 1 : 0;
     },

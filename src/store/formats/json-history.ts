@@ -2,7 +2,7 @@
  * Reads histories in JSON, as elle-cli takes them: one array of objects, or a sequence of objects,
  * usually one per line. The fields are those of Jepsen's operations; see `edn-history.ts`.
  */
-import { comment, strictJson, textEnd } from '../../core/text/json-comments.ts';
+import { comment, strictJson, jsonStringEnd } from '../../core/text/json-comments.ts';
 import { comparedFields, hasNameTwice, isTooDeep, parseJsonExactly } from './exact-json.ts';
 import { isSpace, type Scan } from './edn-tokens.ts';
 import { withLowerCaseFields } from './field-names.ts';
@@ -92,7 +92,7 @@ function skipObject(scan: Scan): void {
   let depth = 0;
   for (let end = from; end < text.length; end++) {
     const code = text.charCodeAt(end);
-    if (code === quote) end = textEnd(text, end);
+    if (code === quote) end = jsonStringEnd(text, end);
     else if (code === slash) end = commentEnd(scan, end);
     else if (code === openBrace || code === openBracket) depth++;
     else if ((code === closeBrace || code === closeBracket) && --depth === 0) {
