@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../checkers/check-history.ts';
 import { makeChecker } from '../checkers/registry.ts';
 import { parseHistory } from '../src/store/formats/read-history.ts';
-import { trusted } from '../src/judge/malformed.ts';
+import { limitVerdict } from '../src/judge/malformed.ts';
 
 type Row = readonly [process: number, type: string, f: string, value: number | null];
 type Form = (rows: readonly Row[]) => string;
@@ -77,7 +77,7 @@ const checker = makeChecker({ checker: 'linearizable', options: { model: 'regist
 async function verdictOf(text: string): Promise<string> {
   const history = parseHistory(text, 'file');
   const { verdict } = await checkHistory(checker, history);
-  return trusted(verdict, history.torn, history.problems).verdict.verdict;
+  return limitVerdict(verdict, history.torn, history.problems).verdict.verdict;
 }
 
 describe.each(Object.entries(forms))('%s', (_, form) => {

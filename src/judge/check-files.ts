@@ -16,7 +16,7 @@ import {
 import type { FormatChoice, ReadOptions } from '../store/formats/read-history.ts';
 import { toError } from './failure.ts';
 import { type Judge, openJudge } from './judge.ts';
-import { malformed, notesOf, trusted } from './malformed.ts';
+import { describeProblems, notesOf, limitVerdict } from './malformed.ts';
 import { withNilHint } from './nil-hint.ts';
 import type { CheckSource, Judgement } from './request.ts';
 
@@ -154,8 +154,9 @@ function toRow(file: string, { operations, torn, problems, checks }: Judgement):
   if (failure !== undefined) throw toError(failure);
   const results = checks.map(({ result }) => result);
   const combinedVerdict = combine(results.map((result) => result.verdict));
-  if (problems.count > 0 && nothingToJudge(combinedVerdict)) throw dataError(malformed(problems));
-  const { verdict, note } = trusted(combinedVerdict, torn, problems);
+  if (problems.count > 0 && nothingToJudge(combinedVerdict))
+    throw dataError(describeProblems(problems));
+  const { verdict, note } = limitVerdict(combinedVerdict, torn, problems);
   const summaries = results.map(({ summary }) => summary);
   const checkMs = checks.reduce((sum, check) => sum + check.checkMs, 0);
   return {

@@ -12,7 +12,7 @@ export interface SerializedError {
   readonly stack?: string;
 }
 
-export function toFailure(thrown: unknown): SerializedError {
+export function serializeError(thrown: unknown): SerializedError {
   if (thrown instanceof DspError) {
     const hint = thrown.hint === undefined ? {} : { hint: thrown.hint };
     return { message: thrown.message, code: thrown.code, ...hint };

@@ -15,8 +15,8 @@ import type { Workload } from '../core/seams/workload.ts';
 import { checkerOf } from '../config/definitions/own-check.ts';
 import { checkerNameOf } from '../config/definitions/own-spec.ts';
 import type { ReadHistory } from '../store/formats/history-builder.ts';
-import { toFailure } from './failure.ts';
-import { leaveLastWords } from './stories/last-words.ts';
+import { serializeError } from './failure.ts';
+import { reportUnexpectedExit } from './stories/last-words.ts';
 import { importRunReaders, type LoadedSource, loadSource } from './load-source.ts';
 import type { FromJudge, ToJudge } from './messages.ts';
 import { endWithParent } from './orphan-watch.ts';
@@ -25,7 +25,7 @@ import type { CheckSource, JudgeRequest, TimedCheck } from './request.ts';
 import { type FinishedCheck, outOfBudget, runChecks } from './run-checks.ts';
 
 // Writes the reason for an unexpected exit to stderr, where the parent reads it.
-leaveLastWords();
+reportUnexpectedExit();
 const parentWatchStarted = endWithParent();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 process.on('message', (request: ToJudge) => {
@@ -35,7 +35,7 @@ process.on('message', (request: ToJudge) => {
     .finally(flushCompileCache)
     .then(
       () => send({ kind: 'done' }),
-      (thrown: unknown) => send({ kind: 'failed', failure: toFailure(thrown) }),
+      (thrown: unknown) => send({ kind: 'failed', failure: serializeError(thrown) }),
     )
     .catch(() => process.exit());
 });
@@ -96,7 +96,7 @@ function toSendable(
 ): TimedCheck {
   if (thrown === undefined) return check;
   const error = source.kind === 'file' ? withLine(thrown, source.path, history) : thrown;
-  return { ...check, failure: toFailure(error) };
+  return { ...check, failure: serializeError(error) };
 }
 
 /** Undefined if the history does not fit into memory. */

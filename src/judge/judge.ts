@@ -13,7 +13,7 @@ import type { CheckResult } from '../core/findings/verdict.ts';
 import { checkerNameOf } from '../config/definitions/own-spec.ts';
 import { noProblems } from '../store/formats/problems.ts';
 import { type ChildHandle, startChild, type Stdin, timerMsMax } from './child.ts';
-import { toError, toFailure } from './failure.ts';
+import { toError, serializeError } from './failure.ts';
 import type { FromJudge, Loaded, ToJudge } from './messages.ts';
 import type { Judgement, JudgeRequest, TimedCheck } from './request.ts';
 import { failedCheck, noticeMs, outOfBudget } from './run-checks.ts';
@@ -98,7 +98,7 @@ export function openJudge({
           ...(outcome.kind === 'failed'
             ? {
                 result: failedCheck(checker, outcome.error, soFar),
-                failure: toFailure(outcome.error),
+                failure: serializeError(outcome.error),
               }
             : { result: outOfBudget(checker, outcome.reason, soFar) }),
         });

@@ -9,17 +9,17 @@
 import { combine, type Finding, unknown, type Verdict } from '../core/findings/verdict.ts';
 import type { Problems } from '../store/formats/problems.ts';
 
-export interface Trusted {
+export interface LimitedVerdict {
   readonly verdict: Verdict;
   /** The reason for a changed verdict, in at most one sentence. */
   readonly note: readonly string[];
 }
 
 /** The verdict that the readable part of a history justifies. */
-export function trusted(verdict: Verdict, torn: boolean, problems: Problems): Trusted {
+export function limitVerdict(verdict: Verdict, torn: boolean, problems: Problems): LimitedVerdict {
   const notes = [
     ...(torn ? ['the last line of the history was cut off'] : []),
-    ...(problems.count > 0 ? [malformed(problems)] : []),
+    ...(problems.count > 0 ? [describeProblems(problems)] : []),
   ];
   if (verdict.verdict === 'invalid' && problems.misleading > 0)
     return {
@@ -31,7 +31,7 @@ export function trusted(verdict: Verdict, torn: boolean, problems: Problems): Tr
 }
 
 /** The first problem, and the number of others. */
-export function malformed({ count, first }: Problems): string {
+export function describeProblems({ count, first }: Problems): string {
   return count === 1 ? first[0]! : `${first[0]!} (and ${count - 1} more like it)`;
 }
 

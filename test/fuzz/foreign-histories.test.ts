@@ -9,7 +9,7 @@ import { makeChecker } from '../../checkers/registry.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
 import { parseHistory } from '../../src/store/formats/read-history.ts';
 import type { FormatName } from '../../src/store/formats/registry.ts';
-import { trusted } from '../../src/judge/malformed.ts';
+import { limitVerdict } from '../../src/judge/malformed.ts';
 import { describePublicHistories, publicHistory } from '../support/public-histories.ts';
 import { damage, damaged, type Damage } from './damage.ts';
 import { fuzz, kept, told } from './fuzzing.ts';
@@ -55,7 +55,7 @@ describePublicHistories('damaged histories of other tools', () => {
         const { problems, torn, ...history } = parseHistory(text, 'file', format);
         const budget = { timeMsMax: 2000, memoryBytesMax: 2 ** 28 };
         const { verdict } = await checkHistory(checker, { ...history, torn }, budget);
-        const found = trusted(verdict, torn, problems).verdict.verdict;
+        const found = limitVerdict(verdict, torn, problems).verdict.verdict;
         return problems.first.length === 0 ? found : `${found}, with a word`;
       }, text);
     const isLoss = (how: Damage['how']) => (losses[kind] as readonly string[]).includes(how);

@@ -7,14 +7,14 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../../core/errors.ts';
-import { leaveLastWords } from '../../judge/stories/last-words.ts';
+import { reportUnexpectedExit } from '../../judge/stories/last-words.ts';
 import { endWithParent } from '../../judge/orphan-watch.ts';
 import { interceptUncaughtErrors } from '../../run/clients/uncaught-errors.ts';
 import { perform } from './perform.ts';
 import type { FromWorker, Task, ToWorker } from './task.ts';
 
 // The parent reports the last line of this process's error output if it crashes.
-leaveLastWords();
+reportUnexpectedExit();
 const ready = endWithParent().then(tuneForManyRuns);
 // Resources that a user's driver did not close may cause errors even between two runs.
 interceptUncaughtErrors();

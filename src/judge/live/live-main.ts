@@ -12,7 +12,7 @@ import { decodeEntry } from '../../core/history/codec.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import { nsPerMs, trueTimeNow } from '../../core/time.ts';
 import { runFiles } from '../../store/run-folder.ts';
-import { leaveLastWords } from '../stories/last-words.ts';
+import { reportUnexpectedExit } from '../stories/last-words.ts';
 import { endWithParent } from '../orphan-watch.ts';
 import { GrowingFile } from './growing-file.ts';
 import { growingHistory } from './growing-history.ts';
@@ -31,7 +31,7 @@ const budget = { timeMsMax: 5000, memoryBytesMax: 2 ** 28 };
 setPriority(niceness);
 // Node saves the cache at exit, but the parent kills this process.
 flushCompileCache();
-leaveLastWords();
+reportUnexpectedExit();
 const parentWatchStarted = endWithParent();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 process.on('message', (request: LiveRequest) => void follow(request));

@@ -8,7 +8,7 @@ import { userCallSiteIn } from '../../config/user-place.ts';
 import { exitStatus, messageOf } from '../../core/errors.ts';
 
 /** Stays active until this process ends. */
-export function leaveLastWords(): void {
+export function reportUnexpectedExit(): void {
   refuseExit((callSite) => `${callSite} called process.exit()`);
   process.on('uncaughtException', (thrown: unknown) => {
     const callSite = thrown instanceof Error ? userCallSiteIn(thrown.stack) : undefined;

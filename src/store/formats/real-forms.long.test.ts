@@ -6,7 +6,7 @@ import AdmZip from 'adm-zip';
 import { afterAll, describe, expect, test } from 'vitest';
 import { checkHistory } from '../../../checkers/check-history.ts';
 import { makeChecker } from '../../../checkers/registry.ts';
-import { trusted } from '../../judge/malformed.ts';
+import { limitVerdict } from '../../judge/malformed.ts';
 import { withNilHint } from '../../judge/nil-hint.ts';
 import type { ReadHistory } from './history-builder.ts';
 import { parseHistory, readHistoryFile } from './read-history.ts';
@@ -26,7 +26,7 @@ function read(files: Record<string, string | Buffer>, path = '.'): ReadHistory {
 async function judge(source: string | ReadHistory, checker: string, options = {}) {
   const history = typeof source === 'string' ? parseHistory(source, 'file') : source;
   const result = await checkHistory(makeChecker({ checker, options }), history);
-  const { verdict } = trusted(result.verdict, false, history.problems).verdict;
+  const { verdict } = limitVerdict(result.verdict, false, history.problems).verdict;
   return withNilHint({ ...result, verdict });
 }
 

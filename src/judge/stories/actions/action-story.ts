@@ -29,9 +29,9 @@ import {
   requestsText,
 } from './action.ts';
 import { commonFault } from './common-fault.ts';
-import { type Outlook, pathStory } from './path-story.ts';
+import { type LaterFaults, pathStory } from './path-story.ts';
 import { withOwners } from './reply-owners.ts';
-import { arranged, stepOfFaultHit, stepsOfHistory, stepsOfStatements } from './steps.ts';
+import { arrangeSteps, stepOfFaultHit, stepsOfHistory, stepsOfStatements } from './steps.ts';
 import { type FaultHit, faultHitsIn } from './strikes.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
 import { type Culprits, culpritsOf, othersSentence, rivalOf, withRow } from './wire/culprits.ts';
@@ -203,7 +203,7 @@ function explainFinding(context: FindingContext, culprits: Culprits | undefined)
   return {
     ...finding,
     story: [...story, caveat ?? ''].filter(Boolean).flatMap(linesOf),
-    sequence: arranged([...steps, ...faults]),
+    sequence: arrangeSteps([...steps, ...faults]),
     ...present({ interleaving }),
   };
 }
@@ -285,7 +285,7 @@ function storyOf(
  * Chooses which later faults matter. Work that a node or a worker does after the reply, or without
  * one, may be lost or repeated.
  */
-function outlookOf(type: string, actions: readonly RecordedAction[]): Outlook {
+function outlookOf(type: string, actions: readonly RecordedAction[]): LaterFaults {
   if (type === 'acknowledged-but-lost') return 'all';
   const isUnexplained = type === 'took-effect-twice' && actions[0]!.copy === undefined;
   return isUnexplained || actions.some(({ outcome }) => outcome === 'info') ? 'near' : 'none';

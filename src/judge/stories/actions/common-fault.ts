@@ -25,12 +25,12 @@ import type { Finding } from '../../../core/findings/verdict.ts';
 import type { StoryInput } from '../story-input.ts';
 import type { RecordedAction } from './action.ts';
 import type { PathStory } from './path-story.ts';
-import { asMetBy } from './reply-owners.ts';
+import { faultAsSeenBy } from './reply-owners.ts';
 import {
   endsProcess,
   familyOf,
   isOn,
-  kindOfWords,
+  requestKindOf,
   overlaps,
   hostsOnPath,
   type FaultHit,
@@ -238,7 +238,7 @@ function faultsMet(
   for (const candidate of strikes) {
     const strike =
       overlaps(candidate, callNs, returnNs + windowsNs.at(-1)!) &&
-      asMetBy(candidate, [{ id, key }]);
+      faultAsSeenBy(candidate, [{ id, key }]);
     if (!strike) continue;
     for (const kind of kindsOf(strike, path, input))
       if (!encounters.has(kind))
@@ -260,7 +260,7 @@ function kindsOf(strike: FaultHit, path: ReadonlySet<string>, { topology }: Stor
     const link = `${strike.whose ?? 'any'} ${roleOf(from)} ${roleOf(to)}`;
     // A new connection follows a lost reply, and may lose replies of its handshake. That is a
     // consequence and not a cause, so a handshake counts only for its link.
-    const isHandshake = kindOfWords(request) === 'session';
+    const isHandshake = requestKindOf(request) === 'session';
     return [...(isHandshake ? [] : [`${link} ${request.replaceAll(/\d+/g, '')}`]), link];
   }
   // Another instance may have taken the action's work from a queue, so its faults count too.

@@ -13,12 +13,12 @@ import { nsPerSecond } from '../../../core/time.ts';
 import { delayStory } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
 import { type RecordedAction, type DuplicateRequest, hasStatus, othersInFlight } from './action.ts';
-import { asMetBy } from './reply-owners.ts';
+import { faultAsSeenBy } from './reply-owners.ts';
 import {
   endsProcess,
   familyOf,
   isOn,
-  kindOfWords,
+  requestKindOf,
   overlaps,
   hostsOnPath,
   type FaultHit,
@@ -37,22 +37,22 @@ const namedMax = 2;
 const lateNs = 2 * nsPerSecond;
 
 /** Which faults after the actions may matter: all, only nearby ones of a new kind, or none. */
-export type Outlook = 'all' | 'near' | 'none';
+export type LaterFaults = 'all' | 'near' | 'none';
 
 /** Writes which faults hit the path while the actions ran, and which came first afterwards. */
 export function pathStory(
   actions: readonly RecordedAction[],
   faults: readonly FaultHit[],
-  outlook: Outlook,
+  outlook: LaterFaults,
   input: StoryInput,
 ): PathStory {
   const path = new Set(actions.flatMap((action) => Array.from(hostsOnPath(action, input))));
   const fromNs = Math.min(...actions.map((action) => action.fromNs));
   const endNs = Math.max(...actions.map((action) => action.toNs));
-  // `asMetBy` drops lost replies that are known to belong to unrelated actions.
+  // `faultAsSeenBy` drops lost replies that are known to belong to unrelated actions.
   const onPath = faults
     .filter((strike) => isOn(strike, path) && mayAffect(strike, actions))
-    .flatMap((strike) => asMetBy(strike, actions) ?? []);
+    .flatMap((strike) => faultAsSeenBy(strike, actions) ?? []);
   const during = onPath.filter((strike) => overlaps(strike, fromNs, endNs));
   // Equal faults are named once. The most important ones are chosen, and listed by time.
   const byText = Map.groupBy(during, ({ text }) => text);
@@ -117,7 +117,7 @@ function mayAffect({ connection, fromNs }: FaultHit, actions: readonly RecordedA
 function weightOf({ connection, whose }: FaultHit): number {
   if (connection === undefined) return 2;
   if (connection.request === undefined || whose === 'same key') return 0;
-  const kind = kindOfWords(connection.request);
+  const kind = requestKindOf(connection.request);
   return kind === 'commit' ? 3 : Number(kind === 'write' || kind === 'other');
 }
 
@@ -125,7 +125,7 @@ function weightOf({ connection, whose }: FaultHit): number {
  * Picks the later faults to name. Connections break hundreds of times in a run, so the next lasting
  * fault is named as well.
  */
-function firstLaterFaults(later: readonly FaultHit[], outlook: Outlook): FaultHit[] {
+function firstLaterFaults(later: readonly FaultHit[], outlook: LaterFaults): FaultHit[] {
   const first = later.find((strike) => weightOf(strike) > 0);
   const lasting = later.find(({ connection }) => connection === undefined);
   const ends = outlook === 'all' ? later.filter(endsProcess) : [];

@@ -63,7 +63,10 @@ export interface Identified {
  * them. The lost reply of another action concerns them only if that action is running on the same
  * key, because its retry may overwrite what they wrote.
  */
-export function asMetBy(strike: FaultHit, actions: readonly Identified[]): FaultHit | undefined {
+export function faultAsSeenBy(
+  strike: FaultHit,
+  actions: readonly Identified[],
+): FaultHit | undefined {
   const { connection, name } = strike;
   if (connection?.owners === undefined) return strike;
   const { owners, request } = connection;

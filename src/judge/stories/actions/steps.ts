@@ -117,7 +117,7 @@ export function stepsOfStatements(
  * Sorts the steps by time. If there are too many, it keeps those nearest to the important ones, and
  * replaces each gap with a note that counts its steps.
  */
-export function arranged(steps: readonly SequenceStep[]): SequenceStep[] {
+export function arrangeSteps(steps: readonly SequenceStep[]): SequenceStep[] {
   const sorted = steps.toSorted((a, b) => a.timeNs - b.timeNs);
   const anchors = sorted.flatMap((step, i) => (isAnchor(step) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((each) => Math.abs(each - i)));

@@ -154,7 +154,7 @@ export const endsProcess = ({ name }: FaultHit): boolean =>
  * Classifies a request by its summary, such as `COMMIT`. Logins, `PREPARE` and `a request` (bytes
  * that could not be parsed) count as `session`, which means that they only set up a connection.
  */
-export const kindOfWords = (request: string): Access['kind'] =>
+export const requestKindOf = (request: string): Access['kind'] =>
   /^(a request|login|PREPARE)\b/.test(request) ? 'session' : accessOf(undefined, request).kind;
 
 /** The first word of the fault's name, which is usually its nemesis: `kill`. */
