@@ -101,7 +101,7 @@ export async function undoFaults(
  * Whether the link has no fault of these kinds, so that there is nothing to undo. False if one of
  * the link's proxies is missing.
  */
-export const isWhole = (
+export const isFaultFree = (
   link: HostPair,
   lanes: readonly Lane[],
   kinds: readonly LinkFaultKind[],

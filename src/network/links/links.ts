@@ -18,7 +18,7 @@ import { type Lane, lanesOf, ownProxies } from './faults.ts';
 import {
   allFaultKinds,
   installFault,
-  isWhole,
+  isFaultFree,
   logRefusals,
   refusingProxy,
   undoFaults,
@@ -123,7 +123,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
       const states = await toxiproxy.proxies();
       const faulty = all.filter(
         ({ link, lanes }) =>
-          relayed?.refuses(link) === true || !isWhole(link, lanes, kinds, states),
+          relayed?.refuses(link) === true || !isFaultFree(link, lanes, kinds, states),
       );
       const outcomes = await Promise.allSettled(faulty.map(({ link }) => heal(link, kinds)));
       const failures = outcomes.filter((outcome) => outcome.status === 'rejected');

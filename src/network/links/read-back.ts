@@ -5,14 +5,14 @@ import type { ProxyState, ToxicState } from './shown.ts';
 import type { ProxySpec, ToxicSpec } from './toxics.ts';
 
 /** Throws unless the server's proxy matches the request. */
-export function mustShowProxy(wanted: ProxySpec, actual: ProxyState | undefined): void {
+export function verifyProxy(wanted: ProxySpec, actual: ProxyState | undefined): void {
   const { name, listen, upstream, enabled } = wanted;
   const expected = { name, upstream, enabled, ...(isExact(listen) ? { listen } : {}) };
   verifyFields(`proxy ${name}`, expected, actual);
 }
 
 /** Throws unless the server's toxic matches the request. */
-export function mustShowToxic(proxy: string, wanted: ToxicSpec, actual: ProxyState): void {
+export function verifyToxic(proxy: string, wanted: ToxicSpec, actual: ProxyState): void {
   const found = actual.toxics.find(({ name }) => name === wanted.name);
   verifyFields(
     `toxic ${wanted.name} of proxy ${proxy}`,
@@ -22,7 +22,7 @@ export function mustShowToxic(proxy: string, wanted: ToxicSpec, actual: ProxySta
 }
 
 /** Throws if the server still has a toxic with that name. */
-export function mustNotShowToxic(name: string, actual: ProxyState): void {
+export function verifyToxicRemoved(name: string, actual: ProxyState): void {
   if (!actual.toxics.some((toxic) => toxic.name === name)) return;
   throw harnessError(`Toxiproxy still shows toxic ${name} of ${actual.name} after its removal`);
 }

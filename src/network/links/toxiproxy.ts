@@ -11,7 +11,7 @@ import {
   Toxiproxy as Client,
 } from 'toxiproxy-node-client';
 import { apiOver } from './client-api.ts';
-import { mustNotShowToxic, mustShowProxy, mustShowToxic } from './read-back.ts';
+import { verifyToxicRemoved, verifyProxy, verifyToxic } from './read-back.ts';
 import {
   parseToxiproxyResponse,
   type ProxyStates,
@@ -69,23 +69,23 @@ export function toxiproxyAt(apiUrl: string, timeoutMs = requestMsMax): Toxiproxy
     async populate(specs) {
       await client.populate([...specs]);
       const states = await proxies();
-      for (const spec of specs) mustShowProxy(spec, states.get(spec.name));
+      for (const spec of specs) verifyProxy(spec, states.get(spec.name));
       return states;
     },
     async setEnabled(name, enabled) {
       const { listen, upstream } = await proxy(name);
       await handle(name).update({ listen, upstream, enabled });
-      mustShowProxy({ name, listen, upstream, enabled }, await proxy(name));
+      verifyProxy({ name, listen, upstream, enabled }, await proxy(name));
     },
     removeProxy: (name) => handle(name).remove(),
     async addToxic(name, toxic) {
       await handle(name).addToxic<ToxicSpec['attributes']>(toxic);
-      mustShowToxic(name, toxic, await proxy(name));
+      verifyToxic(name, toxic, await proxy(name));
     },
     async removeToxic(name, toxic) {
       const body = { ...unknownToxic, name: encodeURIComponent(toxic) };
       await new ToxicClient(client.api, handle(name).getPath(), body).remove();
-      mustNotShowToxic(toxic, await proxy(name));
+      verifyToxicRemoved(toxic, await proxy(name));
     },
     [Symbol.dispose]: () => transport[Symbol.dispose](),
   };

@@ -10,7 +10,7 @@ import type { Random } from '../../../core/random.ts';
 import { networkError } from '../errors.ts';
 import { AddressError, formatTcpAddress, resolveTcpAddress } from '../go/address.ts';
 import type { Log } from '../log.ts';
-import { join } from '../stream/connection.ts';
+import { joinSockets } from '../stream/connection.ts';
 import { createToxicChain, type ToxicChain } from './chain.ts';
 import { dialUpstream, type Dialling } from './dial.ts';
 import { listenForClients, type Listener } from './listener.ts';
@@ -56,7 +56,13 @@ export function createProxy(initial: EmbeddedProxySpec, random: Random, log: Log
         dialling.delete(dialled);
         const { toxics } = chain;
         const onClosed = () => chain.connections.delete(connection);
-        const connection = join({ client, upstream, toxics, random: forConnection, onClosed });
+        const connection = joinSockets({
+          client,
+          upstream,
+          toxics,
+          random: forConnection,
+          onClosed,
+        });
         chain.connections.add(connection);
       },
       onRefused(why) {

@@ -26,7 +26,7 @@ export interface ConnectionParts {
 }
 
 /** Connects two sockets that are open and paused. */
-export function join(parts: ConnectionParts): Connection {
+export function joinSockets(parts: ConnectionParts): Connection {
   const { client, upstream, toxics, random } = parts;
   const all = [...toxics.upstream, ...toxics.downstream];
   const closesWithReset = all.some(({ kind }) => kind.closesWithReset === true);
