@@ -1,6 +1,6 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { packColumn, running, steps, unpackColumn } from './columns.ts';
+import { packColumn, deltaDecode, deltaEncode, unpackColumn } from './columns.ts';
 
 const limit = 2 ** 51;
 
@@ -13,7 +13,7 @@ describe('a packed column', () => {
   );
 
   propertyTest.prop([fc.array(fc.integer())])('running sums undo steps', (numbers) => {
-    expect([...running(Float64Array.from(steps(numbers)))]).toEqual(numbers);
+    expect([...deltaDecode(Float64Array.from(deltaEncode(numbers)))]).toEqual(numbers);
   });
 
   test('takes one byte for each small step', () => {

@@ -41,12 +41,12 @@ export function unpackColumn(packed: string, count: number): Float64Array {
 }
 
 /** Delta-encodes numbers; `running` is the inverse. */
-export function steps(numbers: readonly number[]): number[] {
+export function deltaEncode(numbers: readonly number[]): number[] {
   return numbers.map((number, i) => number - (numbers[i - 1] ?? 0));
 }
 
 /** Decodes deltas by computing their running sum, in place. */
-export function running(numbers: Float64Array): Float64Array {
+export function deltaDecode(numbers: Float64Array): Float64Array {
   for (let i = 1; i < numbers.length; i++) numbers[i]! += numbers[i - 1]!;
   return numbers;
 }

@@ -5,7 +5,7 @@ import type {
 } from '../core/findings/counterexample.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { drawnCounterexample } from './drawn-counterexample.ts';
-import { surveyOf } from './survey.ts';
+import { summariseHistory } from './survey.ts';
 
 /** This many sequential operations of one client; entry n is at n thousand nanoseconds. */
 function historyOf(count: number) {
@@ -14,7 +14,7 @@ function historyOf(count: number) {
     return { index, timeNs: index * 1000, process: 1, type, f: 'read', value: index };
   });
   const range = { startUs: 0, endUs: 2 * count };
-  return surveyOf(entries, { range, operations: count }, new Set()).operations;
+  return summariseHistory(entries, { range, operations: count }, new Set()).operations;
 }
 
 const operationsOf = (count: number): CounterexampleOperation[] =>

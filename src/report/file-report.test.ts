@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Entry, History } from '../core/history/entry.ts';
 import { type CheckResult, type Finding, invalid } from '../core/findings/verdict.ts';
 import { makeFileReport } from './file-report.ts';
-import { unpack } from './page/operations.ts';
+import { unpackOperations } from './page/operations.ts';
 
 const steps = ['invoke', 'ok', 'invoke', 'info'] as const;
 
@@ -70,7 +70,7 @@ describe('the report of a history file', () => {
   test('of a file without times has its entries in order, a notice, and no latencies', () => {
     const { clock, operations, lanes, range, title, functions, notices } = reportOf(numbered);
     expect(clock).toBe('entries');
-    expect([...unpack(operations, lanes, range.endUs).callUs]).toEqual([0, 2000]);
+    expect([...unpackOperations(operations, lanes, range.endUs).callUs]).toEqual([0, 2000]);
     expect(title.seconds).toBeUndefined();
     expect(functions.every(({ latencyUs }) => latencyUs === undefined)).toBe(true);
     expect(notices).toEqual([expect.stringContaining('has no times')]);
@@ -79,7 +79,9 @@ describe('the report of a history file', () => {
   test('of a file with times has them', () => {
     const { clock, operations, lanes, range, functions, notices } = reportOf(timed);
     expect(clock).toBe('time');
-    expect([...unpack(operations, lanes, range.endUs).callUs]).toEqual([5_000_000, 5_004_000]);
+    expect([...unpackOperations(operations, lanes, range.endUs).callUs]).toEqual([
+      5_000_000, 5_004_000,
+    ]);
     expect(functions[0]!.latencyUs?.max).toBe(2000);
     expect(notices).toEqual([]);
   });

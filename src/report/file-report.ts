@@ -15,12 +15,12 @@ import { nsPerMs } from '../core/time.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import type { RunCounts } from '../store/verdict-file.ts';
 import { faultsOf } from './faults.ts';
-import { reportFindingsOf, namedEntries } from './findings.ts';
+import { reportFindingsOf, referencedEntries } from './findings.ts';
 import type { FunctionFigures, Report, ReportFault } from './model.ts';
 import { operationColumns } from './operation-columns.ts';
 import { toUs } from './micros.ts';
 import { fact, reportCheck, withMargin } from './parts.ts';
-import { surveyOf } from './survey.ts';
+import { summariseHistory } from './survey.ts';
 import { textOfLine } from './text-table.ts';
 
 export interface JudgedFile {
@@ -42,11 +42,11 @@ export function makeFileReport(file: JudgedFile): Report {
   const { clock, range, clients } = outlineOf(history);
   const judged = { checks: [check], findings: [...check.findings, ...notes] };
   const count = entryCount(history);
-  const survey = surveyOf(
+  const survey = summariseHistory(
     clock === 'time' ? eachEntry(history) : withTimes(history),
     // An operation has two entries, so this estimates their number.
     { range, operations: count / 2 },
-    namedEntries(judged),
+    referencedEntries(judged),
   );
   const { operations, marks } = survey;
   const faults = faultsOf(marks, [], range.endUs);

@@ -81,7 +81,7 @@ const identityOf = ({ type, summary, entries }: Finding): string =>
   JSON.stringify([type, summary, entries]);
 
 /** Every entry that a finding refers to, including its counterexample's. */
-export function namedEntries(verdict: Judged): Set<number> {
+export function referencedEntries(verdict: Judged): Set<number> {
   return new Set(verdict.findings.slice(0, findingsMax).flatMap(entriesOf));
 }
 

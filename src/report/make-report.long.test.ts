@@ -6,7 +6,7 @@ import { writeSyntheticRun } from '../../test/support/synthetic-run.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { makeReport } from './make-report.ts';
 import type { Report } from './model.ts';
-import { unpack } from './page/operations.ts';
+import { unpackOperations } from './page/operations.ts';
 import { readRun } from './read-run.ts';
 import { dataMarker, jsonForHtml, renderReport, withData } from './render.ts';
 
@@ -58,7 +58,7 @@ describe('the report of a run', () => {
       operations: 600,
     });
     const { operations, lanes, range } = await report();
-    const unpacked = unpack(operations, lanes, range.endUs);
+    const unpacked = unpackOperations(operations, lanes, range.endUs);
     const invocations = history.entries.filter(
       (entry) => typeof entry.process === 'number' && entry.type === 'invoke',
     );
@@ -83,7 +83,7 @@ describe('the report of a run', () => {
     const { findings, operations, lanes, range } = await report();
     const [finding] = findings;
     if (finding?.evidence.shape !== 'counterexample') throw new Error('no counterexample');
-    const { invokeIndex } = unpack(operations, lanes, range.endUs);
+    const { invokeIndex } = unpackOperations(operations, lanes, range.endUs);
     expect(finding.evidence.operations.map(({ operation }) => operation)).not.toContain(-1);
     expect(new Set(finding.operations)).toEqual(
       new Set(finding.evidence.operations.map(({ operation }) => operation)),

@@ -10,7 +10,7 @@ import { isFault, type Schedule } from '../core/model/schedule.ts';
 import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { faultsOf } from './faults.ts';
-import { diagramsMax, findingsMax, reportFindingsOf, namedEntries } from './findings.ts';
+import { diagramsMax, findingsMax, reportFindingsOf, referencedEntries } from './findings.ts';
 import { leaderEvents, leadersOf } from './leaders.ts';
 import { marksOf } from './marks.ts';
 import { toUs } from './micros.ts';
@@ -21,7 +21,7 @@ import type { RunOnDisk } from './read-run.ts';
 import { redactReport } from './redact-report.ts';
 import type { ShownOperations } from './shown-operations.ts';
 import type { SpaceTimeSources } from './space-time/make-space-time.ts';
-import { surveyOf } from './survey.ts';
+import { summariseHistory } from './survey.ts';
 import { textOfLine } from './text-table.ts';
 import type { TimeRange } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
@@ -35,7 +35,7 @@ export function makeReport(run: RunOnDisk): Report {
   const expected = { range, operations: verdict.counts.operations };
   // One pass over the history. `survey.marks` are the entries of nemeses and phases, while `marks`
   // below are the nodes' events for the timeline.
-  const survey = surveyOf(shownEntries(run), expected, namedEntries(verdict));
+  const survey = summariseHistory(shownEntries(run), expected, referencedEntries(verdict));
   const { operations, functions, series } = survey;
   const roles = rolesOf(plan);
   const roleNodes = roles?.flatMap(({ nodes }) => nodes);

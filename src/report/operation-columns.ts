@@ -1,5 +1,5 @@
 /** Packs operations into the report's columns, with each distinct string stored once. */
-import { packColumn, steps } from './columns.ts';
+import { packColumn, deltaEncode } from './columns.ts';
 import { assignLanes, type ClientSpan } from './lanes.ts';
 import { toUs } from './micros.ts';
 import type { OperationColumns, ReportLane } from './model.ts';
@@ -19,11 +19,11 @@ export function operationColumns(
     packColumn(operations.map(valueOf));
   const columns = {
     count: operations.length,
-    invokeIndexSteps: packColumn(steps(operations.map((each) => each.invokeIndex))),
+    invokeIndexSteps: packColumn(deltaEncode(operations.map((each) => each.invokeIndex))),
     completeIndexOffsets: column(({ completeIndex, invokeIndex }) =>
       completeIndex === undefined ? 0 : completeIndex - invokeIndex,
     ),
-    callUsSteps: packColumn(steps(operations.map((each) => toUs(each.callNs)))),
+    callUsSteps: packColumn(deltaEncode(operations.map((each) => toUs(each.callNs)))),
     durationsUs: column(({ callNs, endNs }) =>
       endNs === undefined ? -1 : toUs(endNs) - toUs(callNs),
     ),

@@ -18,7 +18,7 @@ export interface HistorySummary {
 }
 
 /** `operations` is the approximate count; `referenced` are the entries that findings refer to. */
-export function surveyOf(
+export function summariseHistory(
   entries: Iterable<Entry>,
   { range, operations }: { readonly range: TimeRange; readonly operations: number },
   referenced: ReadonlySet<number>,

@@ -5,7 +5,7 @@
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
-import { moment } from './format.ts';
+import { formatTime } from './format.ts';
 import { notableLines } from './notable-lines.ts';
 
 const linesMax = 3;
@@ -52,7 +52,9 @@ function logs({ operations, report }: Context, finding: ReportFinding): HTMLElem
   return notableLines(finding, spans, report.faults)
     .slice(0, linesMax)
     .toSorted((a, b) => a.timeUs - b.timeUs)
-    .map(({ node, timeUs, text }) => el('li', {}, `Log of ${node} at ${moment(timeUs)}: ${text}`));
+    .map(({ node, timeUs, text }) =>
+      el('li', {}, `Log of ${node} at ${formatTime(timeUs)}: ${text}`),
+    );
 }
 
 function options({ plan }: Report): HTMLElement[] {

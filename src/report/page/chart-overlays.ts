@@ -6,7 +6,7 @@ import type uPlot from 'uplot';
 import type { Report } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
 import type { Theme } from './theme.ts';
-import { fitted } from './timeline-draw.ts';
+import { fitText } from './timeline-draw.ts';
 
 /** Draws a band for each fault that was not skipped. An unconfirmed or ineffective one is paler. */
 export function drawFaults(plot: uPlot, { faults }: Report, theme: Theme): void {
@@ -37,7 +37,7 @@ export function nameFaults(plot: uPlot, { faults }: Report, theme: Theme): void 
       const name = families.length === 1 ? fault.label : `${fault.family}: ${fault.label}`;
       const line = families.indexOf(fault.family) * 12 * devicePixelRatio;
       const top = plot.bbox.top + gap + line;
-      pen.fillText(fitted(pen, name, to - from - 2 * gap), from + gap, top);
+      pen.fillText(fitText(pen, name, to - from - 2 * gap), from + gap, top);
     }
   });
 }

@@ -37,7 +37,7 @@ export function charts(context: Context): HTMLElement {
     for (const plot of plots) plot.setSize({ width: width(box), height: plot.height });
   }).observe(box);
   onThemeChange(build);
-  store.follow((now, before) => {
+  store.subscribe((now, before) => {
     if (now.window !== before.window) for (const plot of plots) plot.redraw(false);
   });
   return box;

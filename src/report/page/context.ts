@@ -5,23 +5,23 @@
  */
 import type { Report } from '../model.ts';
 import type { Mark } from '../time-model.ts';
-import { formatDuration, moment } from './format.ts';
+import { formatDuration, formatTime } from './format.ts';
 import { operationName, type PageOperations, outcomeNames, operationText } from './operations.ts';
 import type { Filter, PageStore } from './state.ts';
 import type { Tooltip } from './tooltip.ts';
-import { around, clampWindow } from './window.ts';
+import { windowAround, clampWindow } from './window.ts';
 
 export interface Context {
   readonly report: Report;
   readonly operations: PageOperations;
   /** Maps an operation's index to the indexes of the findings that refer to it. */
-  readonly findingsOf: ReadonlyMap<number, readonly number[]>;
+  readonly findingsByOperation: ReadonlyMap<number, readonly number[]>;
   readonly store: PageStore;
   readonly tooltip: Tooltip;
 }
 
 /** The lines of an operation's tooltip. */
-export function describe({ operations }: Context, index: number): string[] {
+export function describeOperation({ operations }: Context, index: number): string[] {
   const { outcome, callUs, endUs, text, isOpen } = operations;
   const node = text(index, 'nodes');
   const key = text(index, 'keys');
@@ -30,7 +30,7 @@ export function describe({ operations }: Context, index: number): string[] {
     : formatDuration(endUs[index]! - callUs[index]!);
   return [
     operationText(operations, index),
-    `${outcomeNames[outcome[index]!]} · ${latency} · at ${moment(callUs[index]!, 100)}`,
+    `${outcomeNames[outcome[index]!]} · ${latency} · at ${formatTime(callUs[index]!, 100)}`,
     [operationName(operations, index), node && `node ${node}`, key && `key ${key}`]
       .filter((part) => part !== '')
       .join(' · '),
@@ -51,7 +51,7 @@ export function matchesFilter({ operations }: Context, filter: Filter, index: nu
 }
 
 /** Selects a finding and shows all of its operations; selecting it again deselects it. */
-export function chooseFinding(context: Context, finding: number): void {
+export function toggleFinding(context: Context, finding: number): void {
   const { report, store } = context;
   if (store.get().finding === finding)
     return store.set({ finding: undefined, pointed: [], scope: 'view' });
@@ -73,7 +73,7 @@ export function zoomToFinding({ report, operations, store }: Context, finding: n
     ...faults.map((index) => report.faults[index]!),
     ...evidenceEvents(report, finding).map(({ timeUs }) => ({ startUs: timeUs, endUs: timeUs })),
   ];
-  const window = around(spans);
+  const window = windowAround(spans);
   if (window !== undefined) store.set({ window: clampWindow(window, report.range) });
 }
 
@@ -84,7 +84,7 @@ export function evidenceEvents(report: Report, finding: number | undefined): rea
 }
 
 /** Selects an operation, and moves the timeline to it if it is not in view. */
-export function chooseOperation({ operations, store }: Context, index: number): void {
+export function selectOperation({ operations, store }: Context, index: number): void {
   const { window } = store.get();
   const startUs = operations.callUs[index]!;
   const endUs = operations.endUs[index]!;

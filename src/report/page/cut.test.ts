@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { cut } from './cut.ts';
+import { truncateLabel } from './cut.ts';
 
 test('a label is truncated if enough of it remains, and dropped otherwise', () => {
-  expect(cut('append', 100)).toBe('append');
-  expect(cut('generation-entered', 61)).toBe('generatio…');
-  expect(cut('generation-entered', 20)).toBe('');
-  expect(cut('aaaaaaaa\u{1f600}aaaaaaaaaaaa', 61).isWellFormed()).toBe(true);
+  expect(truncateLabel('append', 100)).toBe('append');
+  expect(truncateLabel('generation-entered', 61)).toBe('generatio…');
+  expect(truncateLabel('generation-entered', 20)).toBe('');
+  expect(truncateLabel('aaaaaaaa\u{1f600}aaaaaaaaaaaa', 61).isWellFormed()).toBe(true);
 });

@@ -7,7 +7,7 @@ export const letterWidth = 6.1;
 export const lettersMin = 5;
 
 /** Truncates `text` to `room` pixels. Returns an empty string if too little of it would remain. */
-export function cut(text: string, room: number): string {
+export function truncateLabel(text: string, room: number): string {
   const letters = Math.floor(room / letterWidth);
   if (text.length <= letters) return text;
   return letters > lettersMin ? shortened(text, letters) : '';

@@ -8,7 +8,7 @@
 import type { Report, ReportFinding } from '../model.ts';
 import { commandRow } from './copy.ts';
 import { el } from './dom.ts';
-import { row, htmlTable } from './facts.ts';
+import { tableRow, htmlTable } from './facts.ts';
 import './styles/exploration.css';
 
 export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[] {
@@ -22,7 +22,7 @@ export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[
     head &&
       htmlTable(
         head,
-        rows.map((cells) => row(cells)),
+        rows.map((cells) => tableRow(cells)),
         'comparison',
       ),
     hints.length === 0 ? undefined : el('p', { class: 'hint' }, hints.join(' ')),
@@ -66,7 +66,7 @@ export function coverageTable({ exploration, findings }: Report): HTMLElement {
   const rows = exploration!.subjects.map(({ id, tried, result }) => {
     const findingIndex = findings.findIndex(({ trial }) => trial?.subjects.includes(id));
     const hasLink = findingIndex >= 0 && (result === 'violation' || result === 'warning');
-    const line = row([id, tried]);
+    const line = tableRow([id, tried]);
     const label = hasLink ? el('a', { href: `#finding-${findingIndex + 1}` }, result) : result;
     line.append(el('td', { 'data-result': result }, label));
     return line;

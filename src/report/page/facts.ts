@@ -4,18 +4,18 @@
 import type { Fact, Report, ReportFault } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
-import { bytes, formatCount, formatDuration, moment } from './format.ts';
+import { formatBytes, formatCount, formatDuration, formatTime } from './format.ts';
 import { faultLegend, plainName } from './glossary.ts';
-import { around, clampWindow } from './window.ts';
+import { windowAround, clampWindow } from './window.ts';
 
 export function functionTable({ functions, clock }: Report): HTMLElement | undefined {
   if (functions.length === 0) return undefined;
   const rows = functions.map(({ name, ok, fail, info, latencyUs }) => {
     const counts = [name, formatCount(ok), formatCount(fail), formatCount(info)];
-    if (clock === 'entries') return row(counts);
-    if (latencyUs === undefined) return row(counts, ['–', '–', '–', '–']);
+    if (clock === 'entries') return tableRow(counts);
+    if (latencyUs === undefined) return tableRow(counts, ['–', '–', '–', '–']);
     const { p50, p95, p99, max } = latencyUs;
-    return row(counts, [p50, p95, p99, max].map(formatDuration));
+    return tableRow(counts, [p50, p95, p99, max].map(formatDuration));
   });
   const latencies = clock === 'entries' ? [] : ['p50', 'p95', 'p99', 'max'];
   return htmlTable(
@@ -45,7 +45,7 @@ export function faultSection(context: Context): HTMLElement {
 function faultRow({ store, report }: Context, fault: ReportFault): HTMLElement {
   const evidence = fault.evidence.map(({ name, value }) => ({ name: plainName(name), value }));
   const showInTimeline = () => {
-    store.set({ window: clampWindow(around([fault])!, report.range) });
+    store.set({ window: clampWindow(windowAround([fault])!, report.range) });
     document.querySelector('.timeline')?.scrollIntoView({ block: 'nearest' });
   };
   return el(
@@ -58,10 +58,10 @@ function faultRow({ store, report }: Context, fault: ReportFault): HTMLElement {
         'button',
         {
           type: 'button',
-          'aria-label': `Show in the timeline: ${fault.family} at ${moment(fault.startUs)}`,
+          'aria-label': `Show in the timeline: ${fault.family} at ${formatTime(fault.startUs)}`,
           click: showInTimeline,
         },
-        moment(fault.startUs),
+        formatTime(fault.startUs),
       ),
     ),
     el('td', {}, fault.outcome === 'skipped' ? '–' : formatDuration(fault.endUs - fault.startUs)),
@@ -96,7 +96,7 @@ export function runFacts(report: Report): HTMLElement {
 const phaseFacts = ({ phases }: Report): Fact[] =>
   phases.map((phase) => ({
     name: phase.name,
-    value: `${moment(phase.startUs)}, for ${formatDuration(phase.endUs - phase.startUs)}`,
+    value: `${formatTime(phase.startUs)}, for ${formatDuration(phase.endUs - phase.startUs)}`,
   }));
 
 const factList = (facts: readonly Fact[]): HTMLElement =>
@@ -120,12 +120,12 @@ const fileList = (files: Report['files']): HTMLElement =>
         {},
         el('a', { href: path.split('/').map(encodeURIComponent).join('/') }, path),
         ' ',
-        el('span', { class: 'hint' }, bytes(size)),
+        el('span', { class: 'hint' }, formatBytes(size)),
       ),
     ),
   );
 
-export const row = (...cells: readonly (readonly string[])[]): HTMLElement =>
+export const tableRow = (...cells: readonly (readonly string[])[]): HTMLElement =>
   el('tr', {}, ...cells.flat().map((cell) => el('td', {}, cell)));
 
 export const htmlTable = (

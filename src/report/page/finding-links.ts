@@ -1,5 +1,5 @@
 /** Links to findings: `#finding-2` is the second one of the verdict. */
-import { chooseFinding, type Context } from './context.ts';
+import { toggleFinding, type Context } from './context.ts';
 import { copyButton } from './copy.ts';
 import { el } from './dom.ts';
 import { leadingFinding } from './story.ts';
@@ -17,7 +17,7 @@ export function openLinkedFinding(context: Context): void {
   const index = Number(/^#finding-(\d+)$/.exec(location.hash)?.[1]) - 1;
   const finding = report.findings[index];
   if (finding === undefined) return;
-  if (store.get().finding !== index) chooseFinding(context, index);
+  if (store.get().finding !== index) toggleFinding(context, index);
   const button = document.querySelector<HTMLElement>(`[data-finding="${index}"]`);
   button?.focus({ preventScroll: true });
   if (finding === leadingFinding(report)) scrollTo(0, 0);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leadersMatter, partIn, partOfTransaction } from './finding-parts.ts';
+import { leadersMatter, evidenceRole, transactionRole } from './finding-parts.ts';
 
 test.each([
   ['set-full', 'lost-element', ['wrong', 'culprit', undefined]],
@@ -8,7 +8,7 @@ test.each([
   ['total-queue', 'lost-element', ['wrong', 'culprit', 'culprit']],
   ['own', 'constructor', [undefined, undefined, undefined]],
 ])('%s, %s: the operations are %j', (checker, type, kinds) => {
-  expect([0, 1, 2].map((rank) => partIn({ checker, type }, rank)?.kind)).toEqual(kinds);
+  expect([0, 1, 2].map((rank) => evidenceRole({ checker, type }, rank)?.kind)).toEqual(kinds);
 });
 
 test.each([
@@ -25,7 +25,7 @@ test.each([
 test('a lost append marks its reader and its writer, and another cycle none', () => {
   const lost = 'lost append: T14 read key "a" without 6, which T9 had appended 6.3 s before';
   const kinds = (summary: string) =>
-    ['T14', 'T9', 'T1'].map((name) => partOfTransaction(summary, name)?.kind);
+    ['T14', 'T9', 'T1'].map((name) => transactionRole(summary, name)?.kind);
   expect(kinds(lost)).toEqual(['wrong', 'culprit', undefined]);
   expect(kinds('write skew: T14 and T9')).toEqual([undefined, undefined, undefined]);
 });

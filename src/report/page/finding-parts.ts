@@ -9,11 +9,11 @@ import type { ReportFinding } from '../model.ts';
  */
 export interface EvidenceRole {
   readonly kind: 'wrong' | 'culprit';
-  readonly words: string;
+  readonly label: string;
 }
 
-const wrong = (words: string): EvidenceRole => ({ kind: 'wrong', words: ` ✕ ${words}` });
-const culprit = (words: string): EvidenceRole => ({ kind: 'culprit', words: ` ← ${words}` });
+const wrong = (words: string): EvidenceRole => ({ kind: 'wrong', label: ` ✕ ${words}` });
+const culprit = (words: string): EvidenceRole => ({ kind: 'culprit', label: ` ← ${words}` });
 
 /** The roles for each type of finding, in the order of the operations in its evidence. */
 const rolesByType = new Map<string, readonly EvidenceRole[]>([
@@ -39,7 +39,7 @@ const rolesByType = new Map<string, readonly EvidenceRole[]>([
  * Returns an operation's role, if it has one. `rank` is its index in the finding's operations, and
  * `f` its function.
  */
-export function partIn(
+export function evidenceRole(
   { type, checker }: Pick<ReportFinding, 'type' | 'checker'>,
   rank: number,
   f?: string,
@@ -54,7 +54,7 @@ export function partIn(
 }
 
 /** The role of a transaction, such as `T6`, in a lost or missed append, parsed from the summary. */
-export function partOfTransaction(summary: string, name: string): EvidenceRole | undefined {
+export function transactionRole(summary: string, name: string): EvidenceRole | undefined {
   const [, anomaly, reader, writer] =
     /^(lost|missed) append: (T\d+) read .* which (T\d+) had appended/.exec(summary) ?? [];
   if (name === reader) return wrong('missing');

@@ -4,11 +4,11 @@
  */
 import type { ReportFinding } from '../model.ts';
 import { checkLists } from './checks.ts';
-import { chooseFinding, chooseOperation, type Context, zoomToFinding } from './context.ts';
+import { toggleFinding, selectOperation, type Context, zoomToFinding } from './context.ts';
 import { counterexampleFigure } from './counterexample/figure.ts';
 import { el, fill } from './dom.ts';
 import { findingLink } from './finding-links.ts';
-import { countWithNoun, moment } from './format.ts';
+import { countWithNoun, formatTime } from './format.ts';
 import { operationName, outcomeNames, outcomeSigns, operationText } from './operations.ts';
 import { periodsFigure } from './periods.ts';
 import { spaceTimeFigure } from './space-time/figure.ts';
@@ -37,7 +37,7 @@ export function findings(context: Context): HTMLElement {
     buttons[chosen]!.after(evidence);
     fill(evidence, findingLink(chosen), ...evidenceOf(context, report.findings[chosen]!));
   };
-  store.follow((now, before) => {
+  store.subscribe((now, before) => {
     if (now.finding !== before.finding) show();
   });
   const buttonsWithoutCheck = buttons.filter(
@@ -66,7 +66,7 @@ function findingButton(context: Context, finding: ReportFinding, i: number): HTM
       'aria-pressed': 'false',
       'aria-controls': 'evidence',
       'data-finding': i,
-      click: () => chooseFinding(context, i),
+      click: () => toggleFinding(context, i),
     },
     el('span', { class: 'type' }, `${finding.type} (${severity})`),
     el('span', { class: 'summary' }, finding.summary),
@@ -144,7 +144,7 @@ function drawingOf(context: Context, { evidence }: ReportFinding): HTMLElement |
             el(
               'tr',
               {},
-              el('td', {}, moment(event.timeUs)),
+              el('td', {}, formatTime(event.timeUs)),
               el('td', {}, event.node),
               el('td', {}, event.event),
               el('td', {}, event.description),
@@ -175,13 +175,13 @@ function operationList(
       {},
       el(
         'button',
-        { type: 'button', click: () => chooseOperation(context, index) },
+        { type: 'button', click: () => selectOperation(context, index) },
         el('span', { class: `outcome ${outcomeNames[outcome]}` }, outcomeSigns[outcome]),
         ` ${operationText(operations, index)} `,
         el(
           'span',
           { class: 'hint' },
-          `${operationName(operations, index)}, ${moment(operations.callUs[index]!)}`,
+          `${operationName(operations, index)}, ${formatTime(operations.callUs[index]!)}`,
         ),
       ),
     );

@@ -1,6 +1,13 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { afterEach, describe, expect, test } from 'vitest';
-import { bytes, countWithNoun, formatDuration, moment, setTimeUnit, ticks } from './format.ts';
+import {
+  formatBytes,
+  countWithNoun,
+  formatDuration,
+  formatTime,
+  setTimeUnit,
+  ticks,
+} from './format.ts';
 
 describe('number formatting', () => {
   test.each([
@@ -14,12 +21,12 @@ describe('number formatting', () => {
   });
 
   test('a time has the requested precision', () => {
-    expect([moment(4_128_711, 1), moment(4_128_711), moment(4e6, 1e6), moment(4e6, 5e6)]).toEqual([
-      '4.128711 s',
-      '4.129 s',
-      '4 s',
-      '4 s',
-    ]);
+    expect([
+      formatTime(4_128_711, 1),
+      formatTime(4_128_711),
+      formatTime(4e6, 1e6),
+      formatTime(4e6, 5e6),
+    ]).toEqual(['4.128711 s', '4.129 s', '4 s', '4 s']);
   });
 
   describe('in a history without times', () => {
@@ -27,7 +34,7 @@ describe('number formatting', () => {
 
     test('are entries', () => {
       setTimeUnit('entries');
-      expect([moment(0), moment(1_234_000, 1)]).toEqual(['entry 0', 'entry 1234']);
+      expect([formatTime(0), formatTime(1_234_000, 1)]).toEqual(['entry 0', 'entry 1234']);
       expect([formatDuration(1000), formatDuration(3000)]).toEqual(['1 entry', '3 entries']);
     });
   });
@@ -40,12 +47,9 @@ describe('number formatting', () => {
   });
 
   test('bytes', () => {
-    expect([bytes(0), bytes(640), bytes(12_000), bytes(3_400_000)]).toEqual([
-      '0 B',
-      '640 B',
-      '12 kB',
-      '3.4 MB',
-    ]);
+    expect([formatBytes(0), formatBytes(640), formatBytes(12_000), formatBytes(3_400_000)]).toEqual(
+      ['0 B', '640 B', '12 kB', '3.4 MB'],
+    );
   });
 });
 

@@ -17,7 +17,7 @@ export function formatDuration(us: number): string {
 }
 
 /** A moment of the run, in seconds; `stepUs` is the precision. */
-export function moment(us: number, stepUs = 1000): string {
+export function formatTime(us: number, stepUs = 1000): string {
   if (clock === 'entries') return `entry ${threeDigits(us / 1000)}`;
   // As many decimals as tell two steps apart. The 1e-9 absorbs rounding errors of the logarithm.
   const decimals = Math.max(0, Math.min(6, Math.ceil(-Math.log10(stepUs / 1e6) - 1e-9)));
@@ -31,7 +31,7 @@ export const countWithNoun = (n: number, noun: string): string =>
   `${formatCount(n)} ${noun}${n === 1 ? '' : 's'}`;
 
 /** `640 B`, `12 kB`, `3.4 MB`. */
-export function bytes(n: number): string {
+export function formatBytes(n: number): string {
   if (n < 1000) return `${n} B`;
   return n < 1e6 ? `${threeDigits(n / 1000)} kB` : `${threeDigits(n / 1e6)} MB`;
 }

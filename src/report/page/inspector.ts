@@ -2,11 +2,11 @@
  * All details of the selected operation, with the findings that refer to it. It stays visible while
  * the reader scrolls.
  */
-import { chooseFinding, type Context } from './context.ts';
+import { toggleFinding, type Context } from './context.ts';
 import { el, fill } from './dom.ts';
-import { formatDuration, moment } from './format.ts';
+import { formatDuration, formatTime } from './format.ts';
 import { outcomeNames, outcomeSigns, operationText } from './operations.ts';
-import { around, clampWindow } from './window.ts';
+import { windowAround, clampWindow } from './window.ts';
 
 export function inspector(context: Context): HTMLElement {
   const panel = el('aside', {
@@ -15,7 +15,7 @@ export function inspector(context: Context): HTMLElement {
     'aria-live': 'polite',
   });
   panel.hidden = true;
-  context.store.follow((now, before) => {
+  context.store.subscribe((now, before) => {
     if (now.operation === before.operation && now.finding === before.finding) return;
     panel.hidden = now.operation === undefined;
     if (now.operation !== undefined) fill(panel, ...contentOf(context, now.operation));
@@ -70,13 +70,13 @@ function factsOf({ operations, report }: Context, index: number): [string, strin
     ['operation', `${invokeIndex[index]} (${response})`],
     ['client', `${process[index]}${text(index, 'nodes') && `, at node ${text(index, 'nodes')}`}`],
     ['key', text(index, 'keys')],
-    ['at', `${moment(startUs, 1)}, ${durationText}`],
+    ['at', `${formatTime(startUs, 1)}, ${durationText}`],
     ['under', faults.map((fault) => `${fault.family}: ${fault.label}`).join('; ')],
   ];
 }
 
 function findingButtons(context: Context, index: number): Element {
-  const { report, findingsOf, store } = context;
+  const { report, findingsByOperation: findingsOf, store } = context;
   const findingIndexes = findingsOf.get(index) ?? [];
   if (findingIndexes.length === 0) return el('p', { class: 'hint' }, 'No finding names it.');
   return el(
@@ -94,7 +94,7 @@ function findingButtons(context: Context, index: number): Element {
           type: 'button',
           'aria-pressed': String(store.get().finding === i),
           click: () => {
-            if (store.get().finding !== i) chooseFinding(context, i);
+            if (store.get().finding !== i) toggleFinding(context, i);
             document.querySelector('#evidence')?.scrollIntoView({ block: 'nearest' });
           },
         },
@@ -105,7 +105,9 @@ function findingButtons(context: Context, index: number): Element {
 }
 
 function zoomToOperation({ operations, report, store }: Context, index: number): void {
-  const window = around([{ startUs: operations.callUs[index]!, endUs: operations.endUs[index]! }])!;
+  const window = windowAround([
+    { startUs: operations.callUs[index]!, endUs: operations.endUs[index]! },
+  ])!;
   const marginUs = (window.endUs - window.startUs) * 3;
   store.set({
     window: clampWindow(

@@ -5,7 +5,7 @@
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
 import { mainRows, rowCount } from '../../core/findings/main-rows.ts';
 import { el, fill } from './dom.ts';
-import { formatDuration, moment } from './format.ts';
+import { formatDuration, formatTime } from './format.ts';
 import { statementCell } from './statement.ts';
 import './styles/interleaving.css';
 
@@ -92,7 +92,7 @@ function tableRows(
   const originNs = (rows.find(({ column }) => column !== undefined) ?? rows[0]!).timeNs;
   const timeOf = (timeNs: number): string =>
     timeNs === originNs
-      ? moment(originNs / 1000)
+      ? formatTime(originNs / 1000)
       : `${timeNs < originNs ? '−' : '+'}${formatDuration(Math.abs(timeNs - originNs) / 1000)}`;
   // For each column, the connection of its last shown statement. A connection is named only when it
   // changes.

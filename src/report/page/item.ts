@@ -5,11 +5,11 @@
 import { svg } from './dom.ts';
 import type { Tooltip } from './tooltip.ts';
 
-export interface Item {
+export interface DiagramItem {
   /** Must stay the same when the diagram is redrawn. */
   readonly key: string;
   /** The start position along the diagram, which orders keyboard navigation. */
-  readonly at: number;
+  readonly position: number;
   readonly element: SVGGElement;
 }
 
@@ -25,11 +25,11 @@ interface ItemOptions {
   readonly pressed?: boolean;
 }
 
-export function item(
+export function diagramItem(
   tooltip: Tooltip,
   { key, at, names, lines, act, pressed }: ItemOptions,
   ...children: readonly SVGElement[]
-): Item {
+): DiagramItem {
   const element = svg(
     'g',
     {
@@ -57,5 +57,5 @@ export function item(
     },
     ...children,
   );
-  return { key, at, element };
+  return { key, position: at, element };
 }

@@ -2,7 +2,7 @@
 import type { Report } from '../model.ts';
 import { banner, figures } from './banner.ts';
 import { charts } from './charts.ts';
-import { chooseFinding, type Context } from './context.ts';
+import { toggleFinding, type Context } from './context.ts';
 import { el } from './dom.ts';
 import { faultSection, functionTable, runFacts } from './facts.ts';
 import { operationFilters } from './filters.ts';
@@ -10,7 +10,7 @@ import { openLinkedFinding } from './finding-links.ts';
 import { findings } from './findings.ts';
 import { setTimeUnit } from './format.ts';
 import { inspector } from './inspector.ts';
-import { findingsByOperation, unpack } from './operations.ts';
+import { findingsByOperation, unpackOperations } from './operations.ts';
 import { showChosenRun, withSmallPicture } from './small-run.ts';
 import { noFilter, stateStore } from './state.ts';
 import { operationTable } from './table.ts';
@@ -32,8 +32,8 @@ import './styles/narrow.css';
 function showPage(report: Report): void {
   const context: Context = {
     report,
-    operations: unpack(report.operations, report.lanes, report.range.endUs),
-    findingsOf: findingsByOperation(report.findings),
+    operations: unpackOperations(report.operations, report.lanes, report.range.endUs),
+    findingsByOperation: findingsByOperation(report.findings),
     store: stateStore({
       finding: undefined,
       operation: undefined,
@@ -53,7 +53,7 @@ function showPage(report: Report): void {
   ];
   // An invalid run opens with its most severe finding selected and the whole run in view.
   if (report.findings[0] !== undefined && report.findings[0].kind !== 'note') {
-    chooseFinding(context, 0);
+    toggleFinding(context, 0);
     context.store.set({ window: report.range });
   }
   document.body.prepend(el('main', {}, ...parts), inspector(context));

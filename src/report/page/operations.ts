@@ -4,7 +4,7 @@
  * Throughout the page, an operation is identified by its index in these arrays. That is not its
  * `invokeIndex`, the position of its invocation in the history, which is the number users see.
  */
-import { running, unpackColumn } from '../columns.ts';
+import { deltaDecode, unpackColumn } from '../columns.ts';
 import type { OperationColumns, ReportFinding, ReportLane } from '../model.ts';
 
 export interface PageOperations {
@@ -37,15 +37,15 @@ export const outcomeNames = ['ok', 'fail', 'info'] as const;
 export const outcomeSigns = ['●', '✕', '?'] as const;
 
 /** `endUs`: the end of the run, up to which operations without an end are drawn. */
-export function unpack(
+export function unpackOperations(
   columns: OperationColumns,
   lanes: readonly ReportLane[],
   endUs: number,
 ): PageOperations {
   const { count, texts } = columns;
   const column = (packed: string) => unpackColumn(packed, count);
-  const invokeIndex = running(column(columns.invokeIndexSteps));
-  const callUs = running(column(columns.callUsSteps));
+  const invokeIndex = deltaDecode(column(columns.invokeIndexSteps));
+  const callUs = deltaDecode(column(columns.callUsSteps));
   const durations = column(columns.durationsUs);
   const lane = column(columns.lanes);
   const byLane = lanes.map((): number[] => []);

@@ -3,9 +3,9 @@
  * held the same lock. The axis is the controller's time, not that of a skewed clock.
  */
 import type { DrawnPeriod, DrawnPeriods } from '../evidence-model.ts';
-import { chooseOperation, type Context } from './context.ts';
+import { selectOperation, type Context } from './context.ts';
 import { el, svg } from './dom.ts';
-import { countWithNoun, formatDuration, moment, ticks } from './format.ts';
+import { countWithNoun, formatDuration, formatTime, ticks } from './format.ts';
 
 export function periodsFigure(context: Context, found: DrawnPeriods): HTMLElement {
   const { periods, periodsLeftOut } = found;
@@ -19,7 +19,7 @@ export function periodsFigure(context: Context, found: DrawnPeriods): HTMLElemen
   const overlapBars = overlap.untilUs > overlap.fromUs ? [axis.bar(overlap, 'common')] : [];
   const caption =
     overlapBars.length > 0
-      ? `In true time. Overlap, in red: from ${moment(overlap.fromUs)} to ${moment(overlap.untilUs)}, ${formatDuration(overlap.untilUs - overlap.fromUs)}`
+      ? `In true time. Overlap, in red: from ${formatTime(overlap.fromUs)} to ${formatTime(overlap.untilUs)}, ${formatDuration(overlap.untilUs - overlap.fromUs)}`
       : 'In true time';
   return el(
     'figure',
@@ -59,7 +59,7 @@ function axisOf(spans: readonly Span[]) {
       }),
     scale(): SVGElement {
       const { stepUs, at } = ticks(from, until, ticksMax);
-      const labels = at.map((us) => svg('text', { x: `${x(us)}%`, y: 12 }, moment(us, stepUs)));
+      const labels = at.map((us) => svg('text', { x: `${x(us)}%`, y: 12 }, formatTime(us, stepUs)));
       return svg('svg', { class: 'scale', 'aria-hidden': 'true' }, ...labels);
     },
   };
@@ -69,19 +69,19 @@ const cloned = (bar: SVGElement): Node => bar.cloneNode();
 
 function row(context: Context, period: DrawnPeriod, bars: readonly Node[]): HTMLElement {
   const { operation, process, description, fromUs, untilUs } = period;
-  const until = untilUs === undefined ? 'on' : `to ${moment(untilUs)}`;
+  const until = untilUs === undefined ? 'on' : `to ${formatTime(untilUs)}`;
   return el(
     'button',
     {
       type: 'button',
       disabled: operation === -1,
-      click: () => chooseOperation(context, operation),
+      click: () => selectOperation(context, operation),
     },
     el(
       'span',
       {},
       el('strong', {}, `client ${process}`),
-      ` ${description}, from ${moment(fromUs)} ${until}`,
+      ` ${description}, from ${formatTime(fromUs)} ${until}`,
     ),
     svg('svg', { 'aria-hidden': 'true' }, ...bars),
   );

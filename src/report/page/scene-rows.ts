@@ -6,12 +6,17 @@ import { withRunTimes } from '../../core/text/timestamps.ts';
 import type { Report, ReportFault, ReportFinding } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';
-import { contradiction, type EvidenceRole, partIn, partOfTransaction } from './finding-parts.ts';
+import {
+  contradiction,
+  type EvidenceRole,
+  evidenceRole,
+  transactionRole,
+} from './finding-parts.ts';
 import { countWithNoun } from './format.ts';
 import { faultLegend } from './glossary.ts';
 import { outcomeNames, operationText } from './operations.ts';
-import { callsOf } from './space-time/calls.ts';
-import { isOf } from './transactions/layout.ts';
+import { diagramCalls } from './space-time/calls.ts';
+import { microTouchesKey } from './transactions/layout.ts';
 
 export interface SceneRow extends TimeRange {
   readonly name: string;
@@ -26,15 +31,17 @@ export interface SceneRow extends TimeRange {
  */
 export function evidenceRows(context: Context, finding: ReportFinding): SceneRow[] {
   const { operations } = context;
-  const roles = new Map(callsOf(context, finding).map(({ operation, part }) => [operation, part]));
+  const roles = new Map(
+    diagramCalls(context, finding).map(({ operation, role: part }) => [operation, part]),
+  );
   const indexes = finding.operations.filter((index) => roles.get(index) !== 'supporting');
   const roleOf = (index: number, rank: number): EvidenceRole | undefined => {
     if (roles.get(index) === 'blocked') return contradiction.blocked;
     if (finding.evidence.shape === 'counterexample')
       return indexes.length === 2 ? contradiction.other : undefined;
     return finding.evidence.shape === 'transactions'
-      ? partOfTransaction(finding.summary, `T${operations.invokeIndex[index]}`)
-      : partIn(finding, rank, operations.text(index, 'functions'));
+      ? transactionRole(finding.summary, `T${operations.invokeIndex[index]}`)
+      : evidenceRole(finding, rank, operations.text(index, 'functions'));
   };
   const calls = indexes.map((index): SceneRow => {
     const outcome = outcomeNames[operations.outcome[index] as 0 | 1 | 2];
@@ -52,7 +59,7 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
       finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[index]}` : '';
     return {
       name: `client ${operations.process[index]}${number}`,
-      text: `${text}${node && `, asked ${node}`}${outcomeLabels[outcome]}${part?.words ?? ''}`,
+      text: `${text}${node && `, asked ${node}`}${outcomeLabels[outcome]}${part?.label ?? ''}`,
       kind: part?.kind ?? outcome,
       startUs: operations.callUs[index]!,
       endUs: operations.endUs[index]!,
@@ -87,7 +94,7 @@ function transactionSteps({ evidence }: ReportFinding, index: number): string | 
   if (evidence.shape !== 'transactions') return undefined;
   const all = evidence.transactions.find(({ operation }) => operation === index)?.micros;
   const keys = evidence.dependencies.flatMap(({ key }) => key ?? []);
-  const relevant = all?.filter((micro) => keys.some((key) => isOf(micro, key))) ?? [];
+  const relevant = all?.filter((micro) => keys.some((key) => microTouchesKey(micro, key))) ?? [];
   if (relevant.length === 0 || relevant.length === all!.length) return all?.join(' · ');
   return `${relevant.join(' · ')} (and ${countWithNoun(all!.length - relevant.length, 'other step')})`;
 }

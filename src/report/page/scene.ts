@@ -8,7 +8,7 @@ import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { leadersMatter } from './finding-parts.ts';
-import { countWithNoun, moment, ticks } from './format.ts';
+import { countWithNoun, formatTime, ticks } from './format.ts';
 import { clueRows, evidenceRows, faultRows, leaderRows, type SceneRow } from './scene-rows.ts';
 
 const evidenceMax = 6;
@@ -36,7 +36,7 @@ export function scene(context: Context, finding: ReportFinding): HTMLElement | u
     100 * Math.min(1, Math.max(0, (us - range.startUs) / (range.endUs - range.startUs)));
   const { at, stepUs } = ticks(range.startUs, range.endUs, 5);
   const times = at.map((us) => {
-    const time = el('span', {}, moment(us, stepUs));
+    const time = el('span', {}, formatTime(us, stepUs));
     time.style.left = `${x(us)}%`;
     return time;
   });
@@ -70,7 +70,7 @@ const firstAndLast = (rows: readonly SceneRow[]): SceneRow[] =>
   rows.filter((_, i) => i < 2 || i >= rows.length - 2);
 
 function track({ text, kind, startUs, endUs }: SceneRow, from: number, to: number): HTMLElement {
-  const title = `from ${moment(startUs)} to ${moment(endUs)}`;
+  const title = `from ${formatTime(startUs)} to ${formatTime(endUs)}`;
   const bar = el('div', { class: 'scene-bar', role: 'img', 'aria-label': title });
   bar.style.marginLeft = `${from}%`;
   bar.style.width = `${to - from}%`;

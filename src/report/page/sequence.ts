@@ -5,7 +5,7 @@
  */
 import type { DrawnSequence, DrawnSequenceStep } from '../sequence-model.ts';
 import { el } from './dom.ts';
-import { formatDuration, moment } from './format.ts';
+import { formatDuration, formatTime } from './format.ts';
 import './styles/sequence.css';
 
 export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLElement {
@@ -23,7 +23,7 @@ export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLEleme
     el(
       'span',
       { class: 'sequence-time hint' },
-      step.untimed ? '' : step.timeUs === originUs ? moment(originUs) : offsetText(step.timeUs),
+      step.untimed ? '' : step.timeUs === originUs ? formatTime(originUs) : offsetText(step.timeUs),
     ),
     el(
       'div',

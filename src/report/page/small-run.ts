@@ -6,7 +6,7 @@ import type { Report } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { countWithNoun } from './format.ts';
-import { findingsByOperation, unpack } from './operations.ts';
+import { findingsByOperation, unpackOperations } from './operations.ts';
 import { leadingFinding, story } from './story.ts';
 import './styles/small-run.css';
 
@@ -60,8 +60,8 @@ function frameOf(original: Context): HTMLElement | undefined {
   const context: Context = {
     ...original,
     report,
-    operations: unpack(report.operations, report.lanes, report.range.endUs),
-    findingsOf: findingsByOperation(report.findings),
+    operations: unpackOperations(report.operations, report.lanes, report.range.endUs),
+    findingsByOperation: findingsByOperation(report.findings),
   };
   return el(
     'section',

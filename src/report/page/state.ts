@@ -39,7 +39,7 @@ export interface PageStore {
   get(): PageState;
   /** Calls all subscribers, in the order in which they were added. */
   set(change: Partial<PageState>): void;
-  follow(listener: (now: PageState, before: PageState) => void): void;
+  subscribe(listener: (now: PageState, before: PageState) => void): void;
 }
 
 export function stateStore(initial: PageState): PageStore {
@@ -52,6 +52,6 @@ export function stateStore(initial: PageState): PageStore {
       state = { ...state, ...change };
       for (const listener of listeners) listener(state, before);
     },
-    follow: (listener) => void listeners.push(listener),
+    subscribe: (listener) => void listeners.push(listener),
   };
 }

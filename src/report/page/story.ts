@@ -4,7 +4,7 @@ import { lineBreak } from '../../core/text/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
-import { countWithNoun, moment } from './format.ts';
+import { countWithNoun, formatTime } from './format.ts';
 import { anomalyMeaning } from './glossary.ts';
 import { interleavingTable } from './interleaving.ts';
 import { scene } from './scene.ts';
@@ -54,7 +54,7 @@ function renderSentence(sentence: string): (HTMLElement | string)[] {
 export function logLines({ logs }: ReportFinding): HTMLElement | undefined {
   if (logs.length === 0) return undefined;
   const nodes = [...new Set(logs.map(({ node }) => node))].toSorted().join(' ');
-  const lines = logs.map(({ timeUs, node, text }) => `${moment(timeUs)}  ${node}  ${text}`);
+  const lines = logs.map(({ timeUs, node, text }) => `${formatTime(timeUs)}  ${node}  ${text}`);
   return el(
     'details',
     { class: 'logs', open: true },

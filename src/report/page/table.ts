@@ -3,9 +3,9 @@
  * Only the visible rows are in the DOM, so 100,000 operations stay fast. Arrow keys move the
  * selection.
  */
-import { chooseOperation, type Context, matchesFilter } from './context.ts';
+import { selectOperation, type Context, matchesFilter } from './context.ts';
 import { el, fill } from './dom.ts';
-import { countWithNoun, formatDuration, moment } from './format.ts';
+import { countWithNoun, formatDuration, formatTime } from './format.ts';
 import { outcomeNames, outcomeSigns } from './operations.ts';
 import type { PageState } from './state.ts';
 
@@ -34,7 +34,7 @@ export function operationTable(context: Context): HTMLElement {
     scroller.setAttribute('aria-rowcount', String(rows.length));
     bringIntoView(scroller, rows, store.get().operation, draw);
   };
-  store.follow((now, before) => {
+  store.subscribe((now, before) => {
     const isSameSelection =
       now.scope === before.scope && now.filter === before.filter && now.finding === before.finding;
     if (!isSameSelection || (now.scope === 'view' && now.window !== before.window))
@@ -133,7 +133,7 @@ function rowOf(
   ];
   const cells = [
     String(invokeIndex[index]),
-    moment(callUs[index]!, 100),
+    formatTime(callUs[index]!, 100),
     String(process[index]),
     text(index, 'nodes'),
     text(index, 'keys'),
@@ -149,7 +149,7 @@ function rowOf(
       'aria-rowindex': row + 1,
       'aria-selected': String(selected),
       'data-operation': index,
-      click: () => chooseOperation(context, index),
+      click: () => selectOperation(context, index),
     },
     ...cells.map((cell, i) =>
       i === resultColumn
@@ -206,7 +206,7 @@ function onKey(context: Context, rows: readonly number[], event: KeyboardEvent):
   const { operation } = context.store.get();
   const currentRow = operation === undefined ? -1 : rows.indexOf(operation);
   const next = currentRow === -1 ? 0 : Math.max(0, Math.min(rows.length - 1, currentRow + step));
-  chooseOperation(context, rows[next]!);
+  selectOperation(context, rows[next]!);
 }
 
 const scopes = [
@@ -227,7 +227,7 @@ function scopeChoice({ store, report }: Context): HTMLElement {
         name === 'finding' && !report.findings[finding ?? -1]?.operations.length;
     }
   };
-  store.follow(show);
+  store.subscribe(show);
   queueMicrotask(show);
   return el(
     'fieldset',

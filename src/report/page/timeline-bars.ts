@@ -8,12 +8,12 @@
  * visible.
  */
 import type { PageOperations } from './operations.ts';
-import type { Ground } from './timeline-draw.ts';
+import type { TimelineCanvas } from './timeline-draw.ts';
 import { firstEndingAfter, gutter } from './timeline-geometry.ts';
 
 export interface Emphasis {
   /** Operations of the selected finding; while there are any, the others are dimmed. */
-  readonly named: ReadonlySet<number>;
+  readonly inFinding: ReadonlySet<number>;
   readonly selected: number | undefined;
   /** Operations under the pointer in another drawing of the page. */
   readonly pointed: readonly number[];
@@ -22,19 +22,23 @@ export interface Emphasis {
 
 const barWidthMin = 2.5;
 
-export function drawBars(ground: Ground, operations: PageOperations, emphasis: Emphasis): void {
+export function drawBars(
+  ground: TimelineCanvas,
+  operations: PageOperations,
+  emphasis: Emphasis,
+): void {
   const { pen, geometry } = ground;
   const style = barStyle(ground);
-  pen.globalAlpha = emphasis.named.size > 0 ? 0.35 : 1;
+  pen.globalAlpha = emphasis.inFinding.size > 0 ? 0.35 : 1;
   for (const [lane, indexes] of operations.byLane.entries()) {
     const top = geometry.lanesTop + lane * geometry.laneHeight + 1;
     drawLane(ground, operations, { indexes, top, style, isShown: emphasis.isShown });
   }
   pen.globalAlpha = 1;
-  for (const index of emphasis.named) emphasise(ground, operations, style, index);
+  for (const index of emphasis.inFinding) emphasise(ground, operations, style, index);
   for (const index of emphasis.pointed) drawFrame(ground, operations, style, index);
   if (emphasis.selected !== undefined) drawFrame(ground, operations, style, emphasis.selected);
-  for (const index of emphasis.named) drawMarker(ground, operations, index);
+  for (const index of emphasis.inFinding) drawMarker(ground, operations, index);
 }
 
 interface BarStyle {
@@ -42,7 +46,7 @@ interface BarStyle {
   readonly hatch: CanvasPattern | string;
 }
 
-function barStyle({ pen, theme, geometry }: Ground): BarStyle {
+function barStyle({ pen, theme, geometry }: TimelineCanvas): BarStyle {
   // The tile of the hatching: diagonal lines that continue across its edges.
   const tile = document.createElement('canvas');
   tile.width = 5;
@@ -69,7 +73,7 @@ interface Lane {
   readonly isShown: (index: number) => boolean;
 }
 
-function drawLane(ground: Ground, operations: PageOperations, lane: Lane): void {
+function drawLane(ground: TimelineCanvas, operations: PageOperations, lane: Lane): void {
   const { geometry } = ground;
   // For each pixel, how much of it the narrow `ok` bars cover. Each bar adds at least a quarter.
   const busy = new Float32Array(Math.ceil(geometry.width) + 1);
@@ -92,7 +96,7 @@ function drawLane(ground: Ground, operations: PageOperations, lane: Lane): void 
 /**
  * Draws the combined narrow bars in four shades. Adjacent pixels of one shade are one rectangle.
  */
-function drawBusy({ pen, theme }: Ground, busy: Float32Array, { top, style }: Lane): void {
+function drawBusy({ pen, theme }: TimelineCanvas, busy: Float32Array, { top, style }: Lane): void {
   const alpha = pen.globalAlpha;
   pen.fillStyle = theme.ok;
   const level = (x: number) => Math.ceil(Math.min(1, busy[x] ?? 0) * 4);
@@ -108,7 +112,7 @@ function drawBusy({ pen, theme }: Ground, busy: Float32Array, { top, style }: La
 }
 
 function drawBar(
-  { pen, theme, geometry }: Ground,
+  { pen, theme, geometry }: TimelineCanvas,
   operations: PageOperations,
   { top, style }: Pick<Lane, 'top' | 'style'>,
   index: number,
@@ -142,7 +146,7 @@ interface Box {
 }
 
 /** Hatched, with an edge at its start and none at its end. */
-function drawUnknown({ pen, theme }: Ground, { from, top, width, style }: Box): void {
+function drawUnknown({ pen, theme }: TimelineCanvas, { from, top, width, style }: Box): void {
   pen.fillStyle = theme.surface;
   pen.fillRect(from, top, width, style.height);
   pen.fillStyle = style.hatch;
@@ -153,7 +157,7 @@ function drawUnknown({ pen, theme }: Ground, { from, top, width, style }: Box): 
 
 /** The operation's description, if the bar is large enough. */
 function drawLabel(
-  { pen, theme }: Ground,
+  { pen, theme }: TimelineCanvas,
   operations: PageOperations,
   { from, top, width, style }: Box,
   index: number,
@@ -177,7 +181,7 @@ function drawLabel(
 
 /** Redraws an operation of the selected finding at full opacity, with an outline. */
 function emphasise(
-  ground: Ground,
+  ground: TimelineCanvas,
   operations: PageOperations,
   style: BarStyle,
   index: number,
@@ -195,7 +199,7 @@ function emphasise(
 
 /** A marker above the bar that is visible at any zoom. */
 function drawMarker(
-  { pen, theme, geometry }: Ground,
+  { pen, theme, geometry }: TimelineCanvas,
   operations: PageOperations,
   index: number,
 ): void {
@@ -211,7 +215,7 @@ function drawMarker(
 
 /** Redraws a selected or pointed operation with a frame in the accent colour. */
 function drawFrame(
-  ground: Ground,
+  ground: TimelineCanvas,
   operations: PageOperations,
   style: BarStyle,
   index: number,

@@ -4,19 +4,23 @@
  */
 import type { Report } from '../model.ts';
 import type { Mark } from '../time-model.ts';
-import { moment, ticks } from './format.ts';
+import { formatTime, ticks } from './format.ts';
 import type { Theme } from './theme.ts';
 import type { PageOperations } from './operations.ts';
 import { laneLabel, type Geometry, gutter } from './timeline-geometry.ts';
 
 /** What every function that draws on the timeline needs. */
-export interface Ground {
+export interface TimelineCanvas {
   readonly pen: CanvasRenderingContext2D;
   readonly theme: Theme;
   readonly geometry: Geometry;
 }
 
-export function drawGround(ground: Ground, report: Report, operations: PageOperations): void {
+export function drawBackground(
+  ground: TimelineCanvas,
+  report: Report,
+  operations: PageOperations,
+): void {
   const { pen, theme, geometry } = ground;
   pen.clearRect(0, 0, geometry.width, geometry.height);
   pen.font = `11px ${theme.font}`;
@@ -33,7 +37,7 @@ export function drawGround(ground: Ground, report: Report, operations: PageOpera
 }
 
 /** Draws with clipping, so that the area to the left of the lanes stays unchanged. */
-export function clipped({ pen, geometry }: Ground, draw: () => void): void {
+export function clipped({ pen, geometry }: TimelineCanvas, draw: () => void): void {
   pen.save();
   pen.beginPath();
   pen.rect(gutter, 0, geometry.width - gutter, geometry.height);
@@ -42,7 +46,7 @@ export function clipped({ pen, geometry }: Ground, draw: () => void): void {
   pen.restore();
 }
 
-function drawLanes({ pen, theme, geometry }: Ground, operations: PageOperations): void {
+function drawLanes({ pen, theme, geometry }: TimelineCanvas, operations: PageOperations): void {
   pen.textAlign = 'right';
   // A label is 12 pixels high, so with lower lanes only every n-th has one.
   const labelEvery = Math.ceil(12 / geometry.laneHeight);
@@ -61,11 +65,11 @@ function drawLanes({ pen, theme, geometry }: Ground, operations: PageOperations)
   }
 }
 
-function drawRowNames({ pen, theme, geometry }: Ground): void {
+function drawRowNames({ pen, theme, geometry }: TimelineCanvas): void {
   pen.textAlign = 'right';
   pen.fillStyle = theme.muted;
   const name = (text: string, top: number) =>
-    pen.fillText(fitted(pen, text, gutter - 12), gutter - 8, top + geometry.rowHeight / 2);
+    pen.fillText(fitText(pen, text, gutter - 12), gutter - 8, top + geometry.rowHeight / 2);
   name('phase', geometry.phasesTop);
   for (const [i, family] of geometry.families.entries())
     name(family, geometry.faultsTop + i * geometry.rowHeight);
@@ -73,7 +77,7 @@ function drawRowNames({ pen, theme, geometry }: Ground): void {
     name(geometry.nodes.length > 0 ? 'events' : 'nodes', geometry.marksTop);
 }
 
-function drawAxis({ pen, theme, geometry }: Ground): void {
+function drawAxis({ pen, theme, geometry }: TimelineCanvas): void {
   const { stepUs, at: tickTimesUs } = ticks(
     geometry.window.startUs,
     geometry.window.endUs,
@@ -85,13 +89,13 @@ function drawAxis({ pen, theme, geometry }: Ground): void {
     pen.fillStyle = theme.line;
     pen.fillRect(x, 18, 1, geometry.height - 18);
     pen.fillStyle = theme.muted;
-    const text = moment(us, stepUs);
+    const text = formatTime(us, stepUs);
     const half = pen.measureText(text).width / 2;
     pen.fillText(text, Math.min(Math.max(x, gutter + half), geometry.width - half - 2), 9);
   }
 }
 
-function drawPhases({ pen, theme, geometry }: Ground, report: Report): void {
+function drawPhases({ pen, theme, geometry }: TimelineCanvas, report: Report): void {
   pen.textAlign = 'left';
   for (const phase of report.phases) {
     const from = geometry.x(phase.startUs);
@@ -102,7 +106,7 @@ function drawPhases({ pen, theme, geometry }: Ground, report: Report): void {
     pen.fillStyle = theme.muted;
     const left = Math.max(from, gutter);
     pen.fillText(
-      fitted(pen, phase.name, to - left - 8),
+      fitText(pen, phase.name, to - left - 8),
       left + 5,
       geometry.phasesTop + geometry.rowHeight / 2,
     );
@@ -113,7 +117,7 @@ function drawPhases({ pen, theme, geometry }: Ground, report: Report): void {
  * Draws a faint, full-height band for each fault, so that operations stay readable. A fault that
  * was unconfirmed or ineffective is paler.
  */
-function drawFaultBands({ pen, theme, geometry }: Ground, report: Report): void {
+function drawFaultBands({ pen, theme, geometry }: TimelineCanvas, report: Report): void {
   for (const fault of report.faults) {
     const from = geometry.x(fault.startUs);
     const to = geometry.x(fault.endUs);
@@ -126,7 +130,7 @@ function drawFaultBands({ pen, theme, geometry }: Ground, report: Report): void 
   }
 }
 
-function drawFaultLabels({ pen, theme, geometry }: Ground, report: Report): void {
+function drawFaultLabels({ pen, theme, geometry }: TimelineCanvas, report: Report): void {
   pen.textAlign = 'left';
   for (const fault of report.faults) {
     const from = geometry.x(fault.startUs);
@@ -141,7 +145,7 @@ function drawFaultLabels({ pen, theme, geometry }: Ground, report: Report): void
     pen.setLineDash([]);
     const outcomeSuffix = fault.outcome === 'installed' ? '' : ` (${fault.outcome})`;
     pen.fillText(
-      fitted(pen, `${fault.label}${outcomeSuffix}`, to - left - 10),
+      fitText(pen, `${fault.label}${outcomeSuffix}`, to - left - 10),
       left + 5,
       top + geometry.rowHeight / 2,
     );
@@ -149,7 +153,7 @@ function drawFaultLabels({ pen, theme, geometry }: Ground, report: Report): void
 }
 
 /** A filled diamond if a node took a role, a hollow one if it lost it, a dot for all others. */
-function drawMarks({ pen, theme, geometry }: Ground, report: Report): void {
+function drawMarks({ pen, theme, geometry }: TimelineCanvas, report: Report): void {
   if (geometry.marksTop === undefined) return;
   const middle = geometry.marksTop + geometry.rowHeight / 2;
   pen.textAlign = 'left';
@@ -174,7 +178,10 @@ function drawMarks({ pen, theme, geometry }: Ground, report: Report): void {
  * The events that are evidence of the selected finding: a line through all lanes, labelled at the
  * bottom.
  */
-export function drawEvidence({ pen, theme, geometry }: Ground, events: readonly Mark[]): void {
+export function drawEvidence(
+  { pen, theme, geometry }: TimelineCanvas,
+  events: readonly Mark[],
+): void {
   pen.strokeStyle = theme.invalid;
   pen.fillStyle = theme.invalid;
   pen.lineWidth = 1.5;
@@ -209,7 +216,7 @@ function diamond(pen: CanvasRenderingContext2D, x: number, y: number): void {
 }
 
 /** The text if it fits, a shortened one if enough of it does, otherwise an empty string. */
-export function fitted(pen: CanvasRenderingContext2D, text: string, width: number): string {
+export function fitText(pen: CanvasRenderingContext2D, text: string, width: number): string {
   if (pen.measureText(text).width <= width) return text;
   const letters = Math.floor((text.length * width) / pen.measureText(text).width) - 1;
   return letters >= 3 ? `${text.slice(0, letters)}…` : '';

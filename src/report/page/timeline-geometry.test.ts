@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ShownOperation } from '../shown-operations.ts';
 import { operationColumns } from '../operation-columns.ts';
-import { unpack } from './operations.ts';
+import { unpackOperations } from './operations.ts';
 import { laneLabel } from './timeline-geometry.ts';
 
 /** One client thread, whose first client is replaced at 20 ms and again at 40. */
@@ -27,7 +27,7 @@ const operations = called.map(([ms, process], i): ShownOperation => ({
   node: undefined,
 }));
 const { columns, lanes } = operationColumns(operations, 1);
-const shown = unpack(columns, lanes, 50_000);
+const shown = unpackOperations(columns, lanes, 50_000);
 const nameIn = (startMs: number, endMs: number) =>
   laneLabel(shown, shown.byLane[0]!, { startUs: startMs * 1000, endUs: endMs * 1000 });
 

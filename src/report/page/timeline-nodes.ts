@@ -1,15 +1,18 @@
 /** The timeline's lanes of nodes, grouped by role: when each node was the target of a fault. */
 import type { Report } from '../model.ts';
 import { gutter } from './timeline-geometry.ts';
-import { fitted, type Ground } from './timeline-draw.ts';
+import { fitText, type TimelineCanvas } from './timeline-draw.ts';
 
 /** The names, a thin line below each node, and a strong one around each role. */
-export function drawNodeLanes({ pen, theme, geometry }: Ground, { roles = [] }: Report): void {
+export function drawNodeLanes(
+  { pen, theme, geometry }: TimelineCanvas,
+  { roles = [] }: Report,
+): void {
   pen.textAlign = 'right';
   pen.fillStyle = theme.muted;
   for (const [lane, node] of geometry.nodes.entries()) {
     const middle = geometry.nodesTop + (lane + 0.5) * geometry.nodeHeight;
-    pen.fillText(fitted(pen, node, gutter - 12), gutter - 8, middle);
+    pen.fillText(fitText(pen, node, gutter - 12), gutter - 8, middle);
   }
   const firstLanes = new Set(roles.map(({ nodes }) => geometry.nodes.indexOf(nodes[0]!)));
   for (let lane = 0; lane <= geometry.nodes.length && roles.length > 0; lane++) {
@@ -24,7 +27,7 @@ export function drawNodeLanes({ pen, theme, geometry }: Ground, { roles = [] }: 
   }
 }
 
-export function drawNodeFaults({ pen, theme, geometry }: Ground, { faults }: Report): void {
+export function drawNodeFaults({ pen, theme, geometry }: TimelineCanvas, { faults }: Report): void {
   pen.textAlign = 'left';
   pen.fillStyle = theme.faultInk;
   for (const [lane, node] of geometry.nodes.entries()) {
@@ -40,7 +43,7 @@ export function drawNodeFaults({ pen, theme, geometry }: Ground, { faults }: Rep
       // Faults of several families overlap; a name ends where the next fault begins.
       const left = Math.max(from, gutter);
       const right = Math.min(to, geometry.x(nodeFaults[i + 1]?.startUs ?? endUs));
-      pen.fillText(fitted(pen, family, right - left - 8), left + 5, top + geometry.nodeHeight / 2);
+      pen.fillText(fitText(pen, family, right - left - 8), left + 5, top + geometry.nodeHeight / 2);
     }
   }
 }

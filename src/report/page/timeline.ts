@@ -4,17 +4,17 @@
  */
 import type { Report } from '../model.ts';
 import {
-  chooseOperation,
+  selectOperation,
   type Context,
-  describe,
+  describeOperation,
   evidenceEvents,
   matchesFilter,
 } from './context.ts';
 import { el } from './dom.ts';
-import { formatDuration, moment } from './format.ts';
+import { formatDuration, formatTime } from './format.ts';
 import { currentTheme, onThemeChange } from './theme.ts';
 import { drawBars } from './timeline-bars.ts';
-import { clipped, drawEvidence, drawGround } from './timeline-draw.ts';
+import { clipped, drawEvidence, drawBackground } from './timeline-draw.ts';
 import { drawNodeFaults, drawNodeLanes } from './timeline-nodes.ts';
 import { geometry, type Geometry, type Hit, hitAt } from './timeline-geometry.ts';
 import { listenToTimeline } from './timeline-input.ts';
@@ -47,7 +47,7 @@ export function timeline(context: Context): HTMLElement {
       draw();
     });
   };
-  store.follow(redraw);
+  store.subscribe(redraw);
   onThemeChange(redraw);
   new ResizeObserver(redraw).observe(canvas);
   listenTo(context, canvas, { show, reset });
@@ -85,14 +85,14 @@ function createDraw(context: Context, canvas: HTMLCanvasElement): () => void {
     const pen = canvas.getContext('2d')!;
     pen.scale(scale, scale);
     const ground = { pen, theme: currentTheme(), geometry: layout };
-    drawGround(ground, report, operations);
+    drawBackground(ground, report, operations);
     drawNodeLanes(ground, report);
     const { finding, operation, pointed, filter } = store.get();
     const named = new Set(finding === undefined ? [] : report.findings[finding]!.operations);
     const isShown = (index: number) => matchesFilter(context, filter, index);
     clipped(ground, () => {
       drawNodeFaults(ground, report);
-      drawBars(ground, operations, { named, selected: operation, pointed, isShown });
+      drawBars(ground, operations, { inFinding: named, selected: operation, pointed, isShown });
       drawEvidence(ground, evidenceEvents(report, finding));
     });
   };
@@ -123,14 +123,14 @@ function listenTo(context: Context, canvas: HTMLCanvasElement, { show, reset }: 
     },
     click(x, y) {
       const target = hit(x, y);
-      if (target?.kind === 'operation') chooseOperation(context, target.index);
+      if (target?.kind === 'operation') selectOperation(context, target.index);
       else if (target === undefined) store.set({ operation: undefined });
     },
     step(by) {
       const { operation } = store.get();
       const lane = operations.byLane[operations.lane[operation ?? 0] ?? 0] ?? [];
       const next = operation === undefined ? lane[0] : lane[lane.indexOf(operation) + by];
-      if (next !== undefined) chooseOperation(context, next);
+      if (next !== undefined) selectOperation(context, next);
     },
     unselect: () => store.set({ operation: undefined }),
   });
@@ -138,14 +138,14 @@ function listenTo(context: Context, canvas: HTMLCanvasElement, { show, reset }: 
 
 function tooltipLines(context: Context, hit: Hit): string[] {
   const { report } = context;
-  if (hit.kind === 'operation') return describe(context, hit.index);
+  if (hit.kind === 'operation') return describeOperation(context, hit.index);
   if (hit.kind === 'fault') return faultLines(report.faults[hit.index]!);
   const mark = report.marks[hit.index]!;
-  return [`${mark.node}: ${mark.event}`, mark.description, `at ${moment(mark.timeUs)}`];
+  return [`${mark.node}: ${mark.event}`, mark.description, `at ${formatTime(mark.timeUs)}`];
 }
 
 const faultLines = (fault: Report['faults'][number]): string[] => [
   `${fault.family}: ${fault.label}`,
   fault.outcome,
-  `${moment(fault.startUs)} to ${moment(fault.endUs)} · ${formatDuration(fault.endUs - fault.startUs)}`,
+  `${formatTime(fault.startUs)} to ${formatTime(fault.endUs)} · ${formatDuration(fault.endUs - fault.startUs)}`,
 ];

@@ -2,17 +2,20 @@
  * Keyboard navigation in a diagram. Only one of its items is in the page's tab order, so that a
  * thousand messages are a single tab stop; arrow keys reach the others.
  */
-import type { Item } from './item.ts';
+import type { DiagramItem } from './item.ts';
 
 /**
  * Adds keyboard navigation to `scroller`. After each redraw, call `follow` with the new items, the
  * item to start at, and whether the diagram had the focus. `extraKeys` adds or overrides keys.
  */
-export function walk(scroller: HTMLElement, extraKeys: Readonly<Record<string, () => void>>) {
-  let items: readonly Item[] = [];
+export function keyboardNavigation(
+  scroller: HTMLElement,
+  extraKeys: Readonly<Record<string, () => void>>,
+) {
+  let items: readonly DiagramItem[] = [];
   let current: string | undefined;
   const currentIndex = () => items.findIndex(({ key }) => key === current);
-  const makeCurrent = (item: Item | undefined, focus: boolean) => {
+  const makeCurrent = (item: DiagramItem | undefined, focus: boolean) => {
     items[currentIndex()]?.element.setAttribute('tabindex', '-1');
     if (item === undefined) return;
     current = item.key;
@@ -48,7 +51,7 @@ export function walk(scroller: HTMLElement, extraKeys: Readonly<Record<string, (
   });
   return {
     hasFocus: () => scroller.contains(document.activeElement),
-    follow(newItems: readonly Item[], first: Item | undefined, focus: boolean): void {
+    follow(newItems: readonly DiagramItem[], first: DiagramItem | undefined, focus: boolean): void {
       items = newItems;
       makeCurrent(items[currentIndex()] ?? first, focus);
     },

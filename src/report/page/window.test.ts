@@ -1,6 +1,6 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { around, panned, clampWindow, zoomed } from './window.ts';
+import { windowAround, panned, clampWindow, zoomed } from './window.ts';
 
 const range = { startUs: 1000, endUs: 61_000 };
 const windows = fc
@@ -30,7 +30,7 @@ describe('the window', () => {
 
   test('a window around spans has a margin, and there is none without spans', () => {
     expect(
-      around([
+      windowAround([
         { startUs: 10_000, endUs: 20_000 },
         { startUs: 0, endUs: 5 },
       ]),
@@ -38,6 +38,6 @@ describe('the window', () => {
       startUs: -3000,
       endUs: 23_000,
     });
-    expect(around([])).toBeUndefined();
+    expect(windowAround([])).toBeUndefined();
   });
 });

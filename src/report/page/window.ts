@@ -27,7 +27,7 @@ export const panned = (window: TimeRange, byUs: number): TimeRange => ({
 });
 
 /** A window that shows all of `spans` with a margin. */
-export function around(spans: readonly TimeRange[]): TimeRange | undefined {
+export function windowAround(spans: readonly TimeRange[]): TimeRange | undefined {
   if (spans.length === 0) return undefined;
   const startUs = Math.min(...spans.map((span) => span.startUs));
   const endUs = Math.max(...spans.map((span) => span.endUs));

@@ -15,7 +15,7 @@ import type { Mark, TimeRange } from '../time-model.ts';
 import type { DrawnEvent, DrawnMessage, MessageKind, SpaceTime } from './model.ts';
 import { drawnOutagesOf } from './outages.ts';
 import { isRoutine } from './routine.ts';
-import { evidenceWindow, nearestInTime, touches } from './window.ts';
+import { evidenceWindow, nearestInTime, rangesOverlap } from './window.ts';
 
 /**
  * The most messages in a diagram: about as many as a reader can follow. Routine ones, such as
@@ -51,7 +51,7 @@ export function spaceTimeOf(
   const flights = sources.messages.map(toFlight);
   const range = evidenceWindow(momentsUs, flights);
   if (range === undefined) return undefined;
-  const inRange = flights.filter((flight) => touches(flight, range));
+  const inRange = flights.filter((flight) => rangesOverlap(flight, range));
   const shown = shownFlights(inRange, momentsUs);
   const marks = marksIn(range, sources);
   const lifelines = lifelinesOf(sources.nodes, shown, [...evidence, ...marks]);
@@ -65,10 +65,10 @@ export function spaceTimeOf(
     messages,
     events: shownEvents,
     outages: drawnOutagesOf(sources.marks, sources.trace, sources.originNs).filter(
-      (outage) => touches(outage, range) && lifelines.includes(outage.node),
+      (outage) => rangesOverlap(outage, range) && lifelines.includes(outage.node),
     ),
     faults: sources.faults.flatMap((fault, i) =>
-      fault.outcome !== 'skipped' && touches(fault, range) ? [i] : [],
+      fault.outcome !== 'skipped' && rangesOverlap(fault, range) ? [i] : [],
     ),
     leftOut: inRange.length - messages.length + events.length - shownEvents.length,
   };
@@ -105,7 +105,7 @@ const moment = (us: number): TimeRange => ({ startUs: us, endUs: us });
  * effects of faults.
  */
 function marksIn(range: TimeRange, { trace, marks, faults, originNs }: SpaceTimeSources): Mark[] {
-  const isIn = (timeUs: number) => touches(moment(timeUs), range);
+  const isIn = (timeUs: number) => rangesOverlap(moment(timeUs), range);
   return [
     ...[...trace.of(...eventsShownIn('diagrams'))]
       .filter(({ timeNs }) => isIn(toUs(timeNs - originNs)))
@@ -182,7 +182,7 @@ function drawnEvents(
         return Object.assign({ lifeline, evidence: i < evidence.length }, mark);
       })
       // Line 0 is the clients', which has no events, and -1 is a node without a line.
-      .filter(({ timeUs, lifeline }) => lifeline > 0 && touches(moment(timeUs), range))
+      .filter(({ timeUs, lifeline }) => lifeline > 0 && rangesOverlap(moment(timeUs), range))
       .toSorted((a, b) => a.timeUs - b.timeUs)
   );
 }

@@ -45,7 +45,7 @@ function distanceTo(sorted: readonly number[], us: number): number {
   return Math.min((sorted[next] ?? Infinity) - us, us - (sorted[next - 1] ?? -Infinity));
 }
 
-export const touches = (a: TimeRange, b: TimeRange): boolean =>
+export const rangesOverlap = (a: TimeRange, b: TimeRange): boolean =>
   a.startUs <= b.endUs && a.endUs >= b.startUs;
 
 function enclosingRange(ranges: readonly TimeRange[]): TimeRange {

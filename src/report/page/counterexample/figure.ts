@@ -4,18 +4,18 @@
  * selecting it shows it in the timeline and the table too.
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
-import { chooseOperation, type Context } from '../context.ts';
+import { selectOperation, type Context } from '../context.ts';
 import { el, fill } from '../dom.ts';
-import { walk } from '../walk.ts';
+import { keyboardNavigation } from '../walk.ts';
 import {
   axisHeight,
   layOutCounterexample,
   type CounterexampleLayout,
   stateHeight,
 } from './layout.ts';
-import { blockedIn, longestWith, partsIn, navigationOrder } from './orders.ts';
-import { names, drawCounterexample, type CounterexamplePicture } from './picture.ts';
-import { orderChoice, remarks, stepLists } from './words.ts';
+import { blockingOperation, longestOrderWith, rolesInOrder, navigationOrder } from './orders.ts';
+import { clientNames, drawCounterexample, type CounterexamplePicture } from './picture.ts';
+import { orderChoice, counterexampleNotes, stepLists } from './words.ts';
 
 /**
  * The drawing with its keyboard control, its steps in words, and its links to the rest of the page.
@@ -47,7 +47,7 @@ export function counterexampleFigure(
     ),
     drawing,
     steps,
-    ...remarks(counterexample).map((remark) => el('p', { class: 'hint' }, remark)),
+    ...counterexampleNotes(counterexample).map((remark) => el('p', { class: 'hint' }, remark)),
   );
 }
 
@@ -76,7 +76,7 @@ function createView(
   const drawn: { layout?: CounterexampleLayout; picture?: CounterexamplePicture } = {};
   const listeners: ((shown: number, chosen: number) => void)[] = [];
   const itemAt = (index: number) => drawn.picture!.items[index]!;
-  const keys = walk(drawing, {
+  const keys = keyboardNavigation(drawing, {
     ArrowUp: () => choose(Math.max(0, state.chosen - 1)),
     ArrowDown: () => choose(Math.min(counterexample.partials.length - 1, state.chosen + 1)),
     End: () => toEnd(),
@@ -85,7 +85,7 @@ function createView(
   /** Shows the order with this index, without selecting it. */
   function show(order: number): void {
     state.shown = order;
-    drawn.picture?.show(order, partsIn(counterexample, order));
+    drawn.picture?.show(order, rolesInOrder(counterexample, order));
     fill(steps, ...stepLists(counterexample, order, { point, act: select }));
     for (const listener of listeners) listener(order, state.chosen);
     highlight();
@@ -113,7 +113,7 @@ function createView(
   /** Shows the longest order that includes the hovered operation, or the selected order again. */
   function preview(index: number | undefined): void {
     const order =
-      index === undefined ? state.chosen : longestWith(counterexample, index, state.chosen);
+      index === undefined ? state.chosen : longestOrderWith(counterexample, index, state.chosen);
     if ((order ?? state.chosen) !== state.shown) show(order ?? state.chosen);
     point(index);
   }
@@ -126,21 +126,21 @@ function createView(
   }
   /** Handles a click on an operation: selects it, and the longest order that includes it. */
   function activate(index: number): void {
-    choose(longestWith(counterexample, index, state.chosen) ?? state.chosen);
+    choose(longestOrderWith(counterexample, index, state.chosen) ?? state.chosen);
     select(index);
   }
   function select(index: number): void {
     const { operation } = counterexample.operations[index]!;
-    if (operation !== -1) chooseOperation(context, operation);
+    if (operation !== -1) selectOperation(context, operation);
   }
   /** Moves the focus and the view to the operation that blocks the selected order. */
   function toEnd(): void {
     show(state.chosen);
-    keys.goTo(itemAt(blockedIn(counterexample, state.chosen)).key);
+    keys.goTo(itemAt(blockingOperation(counterexample, state.chosen)).key);
     scrollToEnd();
   }
   function scrollToEnd(): void {
-    const bar = drawn.layout?.bars[blockedIn(counterexample, state.chosen)];
+    const bar = drawn.layout?.bars[blockingOperation(counterexample, state.chosen)];
     if (bar === undefined) return;
     // Shows some empty space after the bar, so that the end of the order is recognisable.
     drawing.scrollLeft = bar.x + bar.width + namesWidth + 40 - drawing.clientWidth;
@@ -157,15 +157,15 @@ function createView(
     if (drawing.clientWidth > 0) drawn.layout = layout;
     for (const [index, { element }] of drawn.picture.items.entries())
       previewOnHover(element, index, preview);
-    fill(drawing, names(layout, namesWidth), drawn.picture.drawing);
+    fill(drawing, clientNames(layout, namesWidth), drawn.picture.drawing);
     show(state.chosen);
     const itemsInOrder = navigationOrder(counterexample, state.chosen).map(itemAt);
-    keys.follow(itemsInOrder, itemAt(blockedIn(counterexample, state.chosen)), hadFocus);
+    keys.follow(itemsInOrder, itemAt(blockingOperation(counterexample, state.chosen)), hadFocus);
     if (isFirstDraw) scrollToEnd();
   }
 
   new ResizeObserver(draw).observe(drawing);
-  context.store.follow((now, before) => {
+  context.store.subscribe((now, before) => {
     if (now.operation !== before.operation && drawing.isConnected) highlight();
   });
   drawing.style.minHeight = `${axisHeight + stateHeight}px`;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { DrawnCounterexample, DrawnPartial } from '../../evidence-model.ts';
-import { longestWith, partsIn, navigationOrder } from './orders.ts';
+import { longestOrderWith, rolesInOrder, navigationOrder } from './orders.ts';
 
 const partial = (places: readonly number[], stuck: readonly number[]): DrawnPartial => ({
   steps: places.map((place, i) => ({ number: i + 1, place, state: '' })),
@@ -29,21 +29,21 @@ const found: DrawnCounterexample = {
 
 describe('the order shown for an operation', () => {
   test('is the chosen one if that contains it', () => {
-    expect(longestWith(found, 0, 0)).toBe(0);
-    expect(longestWith(found, 0, 2)).toBe(2);
+    expect(longestOrderWith(found, 0, 0)).toBe(0);
+    expect(longestOrderWith(found, 0, 2)).toBe(2);
   });
 
   test('is otherwise the longest that contains it', () => {
-    expect(longestWith(found, 3, 0)).toBe(2);
+    expect(longestOrderWith(found, 3, 0)).toBe(2);
   });
 
   test('is undefined if none contains it', () => {
-    expect(longestWith(found, 4, 0)).toBeUndefined();
+    expect(longestOrderWith(found, 4, 0)).toBeUndefined();
   });
 });
 
 test('an operation is in the order, blocked, stuck beside it, or outside', () => {
-  expect(partsIn(found, 0)).toEqual([
+  expect(rolesInOrder(found, 0)).toEqual([
     'ordered',
     'ordered',
     'ordered',
@@ -55,7 +55,7 @@ test('an operation is in the order, blocked, stuck beside it, or outside', () =>
 
 test('where there is no order, the blocked operation is the counterexample’s', () => {
   const without = { ...found, partials: [] };
-  expect(partsIn(without, 0).map((part) => part === 'blocked')).toEqual([
+  expect(rolesInOrder(without, 0).map((part) => part === 'blocked')).toEqual([
     false,
     false,
     false,
@@ -63,7 +63,7 @@ test('where there is no order, the blocked operation is the counterexample’s',
     true,
     false,
   ]);
-  expect(longestWith(without, 0, 0)).toBeUndefined();
+  expect(longestOrderWith(without, 0, 0)).toBeUndefined();
 });
 
 test('keys go along the order, then to what cannot follow it, and leave nothing out', () => {

@@ -16,16 +16,18 @@ export type OrderRole = 'ordered' | 'blocked' | 'stuck' | 'outside';
  * The index of the operation that blocks the order. Without orders, it is the operation that blocks
  * the whole counterexample.
  */
-export const blockedIn = ({ partials, blocked }: DrawnCounterexample, order: number): number =>
-  partials[order]?.stuck[0]?.place ?? blocked;
+export const blockingOperation = (
+  { partials, blocked }: DrawnCounterexample,
+  order: number,
+): number => partials[order]?.stuck[0]?.place ?? blocked;
 
 /** The role of each operation in the order. */
-export function partsIn(counterexample: DrawnCounterexample, order: number): OrderRole[] {
+export function rolesInOrder(counterexample: DrawnCounterexample, order: number): OrderRole[] {
   const { operations, partials } = counterexample;
   const roles = operations.map((): OrderRole => 'outside');
   for (const { place } of partials[order]?.steps ?? []) roles[place] = 'ordered';
   for (const { place } of partials[order]?.stuck ?? []) roles[place] = 'stuck';
-  roles[blockedIn(counterexample, order)] = 'blocked';
+  roles[blockingOperation(counterexample, order)] = 'blocked';
   return roles;
 }
 
@@ -33,7 +35,7 @@ export function partsIn(counterexample: DrawnCounterexample, order: number): Ord
  * The longest order that contains the operation, preferably the one at `chosen`; undefined if none
  * does.
  */
-export function longestWith(
+export function longestOrderWith(
   { partials }: DrawnCounterexample,
   index: number,
   chosen: number,

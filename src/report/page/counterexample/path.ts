@@ -3,7 +3,7 @@
  * after it below, and a wall at the return that blocks it.
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
-import { cut } from '../cut.ts';
+import { truncateLabel } from '../cut.ts';
 import { svg } from '../dom.ts';
 import type { PixelPoint } from '../point.ts';
 import { axisHeight, barHeight, type Path, stateHeight } from './layout.ts';
@@ -100,6 +100,10 @@ function stateCell({ state, x, until, top, changed }: StateCell): SVGElement {
     { class: changed ? 'state changed' : 'state' },
     svg('title', {}, state),
     svg('rect', { x, y: top, width, height }),
-    svg('text', { x: x + 6, y: middle, 'dominant-baseline': 'central' }, cut(state, width - 8)),
+    svg(
+      'text',
+      { x: x + 6, y: middle, 'dominant-baseline': 'central' },
+      truncateLabel(state, width - 8),
+    ),
   );
 }

@@ -4,10 +4,10 @@
  * so that the element under the pointer is never replaced.
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
-import { type Context, describe } from '../context.ts';
+import { type Context, describeOperation } from '../context.ts';
 import { svg } from '../dom.ts';
-import { formatDuration, moment } from '../format.ts';
-import { item, type Item } from '../item.ts';
+import { formatDuration, formatTime } from '../format.ts';
+import { diagramItem, type DiagramItem } from '../item.ts';
 import { hatching } from '../shapes.ts';
 import {
   axisHeight,
@@ -24,7 +24,7 @@ const rightMargin = 26;
 export interface CounterexamplePicture {
   readonly drawing: SVGSVGElement;
   /** In the order of the operations. */
-  readonly items: readonly Item[];
+  readonly items: readonly DiagramItem[];
   /** Shows the order at that index, with the roles of the operations in it. */
   readonly show: (order: number, roles: readonly OrderRole[]) => void;
 }
@@ -88,7 +88,7 @@ function roleOf(
 }
 
 /** The clients' names, which stay visible when the drawing is scrolled. */
-export function names({ rows, height }: CounterexampleLayout, width: number): SVGSVGElement {
+export function clientNames({ rows, height }: CounterexampleLayout, width: number): SVGSVGElement {
   const totalHeight = axisHeight + height + stateHeight;
   const name = (y: number, text: string) =>
     svg('text', { x: width - 12, y, 'text-anchor': 'end', 'dominant-baseline': 'central' }, text);
@@ -126,7 +126,8 @@ function axis({ moments, height, width }: CounterexampleLayout): SVGElement[] {
     if (x - (leftward ? labelWidth : 0) < nextFreeX) return [tick];
     nextFreeX = x + labelWidth;
     const anchor = leftward ? { x: x - 3, 'text-anchor': 'end' } : { x: x + 3 };
-    const text = i === 0 ? moment(firstNs / 1000) : `+${formatDuration((timeNs - firstNs) / 1000)}`;
+    const text =
+      i === 0 ? formatTime(firstNs / 1000) : `+${formatDuration((timeNs - firstNs) / 1000)}`;
     return [tick, svg('text', { ...anchor, y: axisHeight - 10, class: 'time' }, text)];
   });
 }
@@ -137,18 +138,20 @@ function barOf(
   { bars }: CounterexampleLayout,
   index: number,
   onActivate: (index: number) => void,
-): Item {
+): DiagramItem {
   const { operation, process, description, outcome, supporting } = operations[index]!;
   const bar = bars[index]!;
   const y = axisHeight + bar.y;
-  return item(
+  return diagramItem(
     context.tooltip,
     {
       key: `operation-${index}`,
       at: bar.x,
       names: ['bar', outcome, supporting && 'supporting'],
       lines:
-        operation === -1 ? [`client ${process}: ${description}`] : describe(context, operation),
+        operation === -1
+          ? [`client ${process}: ${description}`]
+          : describeOperation(context, operation),
       act: () => onActivate(index),
       pressed: false,
     },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { remarks } from './words.ts';
+import { counterexampleNotes } from './words.ts';
 
 const found = {
   model: 'register',
@@ -14,11 +14,13 @@ const found = {
 };
 
 test('a small counterexample whose orders have all been tried needs no remark', () => {
-  expect(remarks(found)).toEqual([]);
+  expect(counterexampleNotes(found)).toEqual([]);
 });
 
 test('notes say what the budget cut short and what is not drawn', () => {
-  expect(remarks({ ...found, exhaustive: false, smallest: false, operationsLeftOut: 2 })).toEqual([
+  expect(
+    counterexampleNotes({ ...found, exhaustive: false, smallest: false, operationsLeftOut: 2 }),
+  ).toEqual([
     expect.stringContaining('before the smallest contradiction was found'),
     expect.stringContaining('there may be longer ones'),
     expect.stringContaining('2 operations more'),
@@ -26,7 +28,7 @@ test('notes say what the budget cut short and what is not drawn', () => {
 });
 
 test('without any order, the note says so and does not mention longer ones', () => {
-  expect(remarks({ ...found, partials: [], exhaustive: false })).toEqual([
+  expect(counterexampleNotes({ ...found, partials: [], exhaustive: false })).toEqual([
     expect.stringContaining('No order is shown'),
   ]);
 });

@@ -7,7 +7,7 @@ import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { el } from '../dom.ts';
 import { countWithNoun } from '../format.ts';
 
-export interface Pointing {
+export interface StepHandlers {
   /** `index` is the operation's index in the counterexample; undefined when the pointer leaves. */
   readonly point: (index: number | undefined) => void;
   readonly act: (index: number) => void;
@@ -17,7 +17,7 @@ export interface Pointing {
 export function stepLists(
   counterexample: DrawnCounterexample,
   order: number,
-  pointing: Pointing,
+  pointing: StepHandlers,
 ): HTMLElement[] {
   const { steps = [], stuck = [] } = counterexample.partials[order] ?? {};
   const textOf = (index: number) => counterexample.operations[index]!.description;
@@ -55,7 +55,7 @@ function initialItem({ initial }: DrawnCounterexample, first = 1): HTMLElement[]
 
 const stepItem = (
   index: number,
-  { point, act }: Pointing,
+  { point, act }: StepHandlers,
   attributes: { readonly class?: string },
   description: string,
   detail: string,
@@ -105,7 +105,7 @@ export function orderChoice(
 }
 
 /** Notes below the drawing. */
-export function remarks({
+export function counterexampleNotes({
   operations,
   partials,
   smallest,

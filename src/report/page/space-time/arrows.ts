@@ -4,9 +4,9 @@
 import type { DrawnMessage, SpaceTime } from '../../space-time/model.ts';
 import { svg } from '../dom.ts';
 import type { Tooltip } from '../tooltip.ts';
-import { item, type Item } from '../item.ts';
+import { diagramItem, type DiagramItem } from '../item.ts';
 import { arrowHead } from '../shapes.ts';
-import { type Spot, spotsAlong } from './labels.ts';
+import { type LabelPosition, positionsAlong } from './labels.ts';
 import type { MessageArrow, SpaceTimeLayout } from './layout.ts';
 import { describeMessage } from './tell.ts';
 
@@ -18,14 +18,18 @@ export const colourOf = ({ kinds }: SpaceTime, kind: number): string =>
   `kind-${kinds[kind]!.routine ? colours : Math.min(kind, colours)}`;
 
 /** Draws an arrow for each visible message. */
-export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: SpaceTimeLayout): Item[] {
+export function arrows(
+  tooltip: Tooltip,
+  diagram: SpaceTime,
+  layout: SpaceTimeLayout,
+): DiagramItem[] {
   return layout.arrows.flatMap((arrow, i) => {
     if (arrow === undefined) return [];
     const message = diagram.messages[i]!;
     const { x1, y1, x2, y2, end } = arrow;
     const ends = { x1, y1, x2, y2 };
     return [
-      item(
+      diagramItem(
         tooltip,
         {
           key: `message-${i}`,
@@ -45,9 +49,14 @@ export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: SpaceTimeLa
 /**
  * For each arrow, the possible positions of its label; the text is shorter if there is less room.
  */
-export function arrowSpots(diagram: SpaceTime, layout: SpaceTimeLayout): (readonly Spot[])[] {
+export function arrowSpots(
+  diagram: SpaceTime,
+  layout: SpaceTimeLayout,
+): (readonly LabelPosition[])[] {
   return layout.arrows.map((arrow, i) =>
-    arrow === undefined ? [] : spotsAlong(arrow, labelCandidates(diagram, diagram.messages[i]!)),
+    arrow === undefined
+      ? []
+      : positionsAlong(arrow, labelCandidates(diagram, diagram.messages[i]!)),
   );
 }
 

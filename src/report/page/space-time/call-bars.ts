@@ -2,32 +2,32 @@
  * Draws the operations of a finding as vertical bars in a space-time diagram, next to the clients'
  * line. They have the style of the counterexample's bars.
  */
-import { chooseOperation, type Context } from '../context.ts';
+import { selectOperation, type Context } from '../context.ts';
 import { svg } from '../dom.ts';
 import type { CallBar } from './bars.ts';
-import { item, type Item } from '../item.ts';
-import { cut } from '../cut.ts';
+import { diagramItem, type DiagramItem } from '../item.ts';
+import { truncateLabel } from '../cut.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { describeCall } from './tell.ts';
 
-export function callBars(context: Context, layout: SpaceTimeLayout): Item[] {
+export function callBars(context: Context, layout: SpaceTimeLayout): DiagramItem[] {
   const { operation } = context.store.get();
   return layout.bars.map((bar) => {
     const { call, x, y, width } = bar;
     const selected = call.operation === operation;
-    const description = cut(
-      call.part === 'blocked' ? `✕ ${call.description}` : call.description,
+    const description = truncateLabel(
+      call.role === 'blocked' ? `✕ ${call.description}` : call.description,
       width - 14,
     );
-    const clientLabel = cut(`client ${call.client}`, width - 14);
-    return item(
+    const clientLabel = truncateLabel(`client ${call.client}`, width - 14);
+    return diagramItem(
       context.tooltip,
       {
         key: `operation-${call.operation}`,
         at: y,
-        names: ['bar', call.outcome, call.part, selected && 'selected'],
+        names: ['bar', call.outcome, call.role, selected && 'selected'],
         lines: describeCall(call),
-        act: () => chooseOperation(context, call.operation),
+        act: () => selectOperation(context, call.operation),
         pressed: selected,
       },
       svg('path', { d: outline(bar), class: 'box' }),

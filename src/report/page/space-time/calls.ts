@@ -20,11 +20,11 @@ export interface DiagramCall {
    * `blocked`: no legal order can include it. `supporting`: it only shows where a value came from.
    * `evidence`: any other.
    */
-  readonly part: 'evidence' | 'supporting' | 'blocked';
+  readonly role: 'evidence' | 'supporting' | 'blocked';
 }
 
 /** Returns the finding's operations, sorted by call time. */
-export function callsOf(
+export function diagramCalls(
   { operations }: Context,
   { operations: findingOperations, evidence }: ReportFinding,
 ) {
@@ -43,7 +43,7 @@ export function callsOf(
         endUs: operations.endUs[index]!,
         open: outcome === 'info',
         outcome,
-        part:
+        role:
           drawnIndex !== -1 && drawnIndex === blocked
             ? 'blocked'
             : drawn[drawnIndex]?.supporting === true

@@ -6,15 +6,19 @@
 import type { DrawnEvent, SpaceTime } from '../../space-time/model.ts';
 import { svg } from '../dom.ts';
 import type { Tooltip } from '../tooltip.ts';
-import { item, type Item } from '../item.ts';
-import { type Spot, spotsBeside } from './labels.ts';
+import { diagramItem, type DiagramItem } from '../item.ts';
+import { type LabelPosition, positionsBeside } from './labels.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { describeEvent } from './tell.ts';
 
-export function events(tooltip: Tooltip, diagram: SpaceTime, layout: SpaceTimeLayout): Item[] {
+export function events(
+  tooltip: Tooltip,
+  diagram: SpaceTime,
+  layout: SpaceTimeLayout,
+): DiagramItem[] {
   return diagram.events.map((event, i) => {
     const [x, y] = positionOf(event, layout);
-    return item(
+    return diagramItem(
       tooltip,
       {
         key: `event-${i}`,
@@ -32,14 +36,17 @@ export function events(tooltip: Tooltip, diagram: SpaceTime, layout: SpaceTimeLa
 const labelWidthMax = 230;
 
 /** For each event, the possible positions of its label, to the right of its line. */
-export function eventSpots(diagram: SpaceTime, layout: SpaceTimeLayout): (readonly Spot[])[] {
+export function eventSpots(
+  diagram: SpaceTime,
+  layout: SpaceTimeLayout,
+): (readonly LabelPosition[])[] {
   const { width } = layout;
   return diagram.events.map((event) => {
     const [x, y] = positionOf(event, layout);
     const room = Math.min(labelWidthMax, width - x - 20);
     const fullLabel =
       event.description === '' ? event.event : `${event.event} ${event.description}`;
-    return spotsBeside(x + (event.evidence ? 13 : 9), y, [fullLabel, event.event], room);
+    return positionsBeside(x + (event.evidence ? 13 : 9), y, [fullLabel, event.event], room);
   });
 }
 

@@ -8,20 +8,20 @@ import type { SpaceTime } from '../../space-time/model.ts';
 import type { Context } from '../context.ts';
 import { el, fill } from '../dom.ts';
 import { formatCount, countWithNoun } from '../format.ts';
-import { type DiagramCall, callsOf } from './calls.ts';
+import { type DiagramCall, diagramCalls } from './calls.ts';
 import { header } from './header.ts';
-import type { Item } from '../item.ts';
+import type { DiagramItem } from '../item.ts';
 import { layOutSpaceTime, type SpaceTimeLayout } from './layout.ts';
 import { leadersIn } from './leaders.ts';
 import { drawSpaceTime } from './picture.ts';
 import { kindChoice, legend } from './tools.ts';
-import { walk } from '../walk.ts';
+import { keyboardNavigation } from '../walk.ts';
 
 /** Returns undefined if the finding has no recorded messages. */
 export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLElement | undefined {
   const { spaceTime: diagram } = finding;
   if (diagram === undefined) return undefined;
-  const calls = callsOf(context, finding);
+  const calls = diagramCalls(context, finding);
   const names = el('div', { class: 'names', 'aria-hidden': 'true' });
   const canvas = el('div', { class: 'canvas' });
   const scroller = el(
@@ -33,7 +33,7 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
   // The indexes of the kinds of messages that are visible.
   const shownKinds = new Set(initialKinds(diagram));
   let currentLayout: SpaceTimeLayout | undefined;
-  const keys = walk(scroller, {});
+  const keys = keyboardNavigation(scroller, {});
   const draw = () => {
     const isShown = (kind: number) => shownKinds.has(kind);
     const width = scroller.clientWidth - 2;
@@ -60,7 +60,7 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
     draw();
   };
   new ResizeObserver(draw).observe(scroller);
-  context.store.follow((now, before) => {
+  context.store.subscribe((now, before) => {
     if (now.operation !== before.operation && scroller.isConnected) draw();
   });
   return el(
@@ -101,17 +101,17 @@ function initialKinds({ kinds }: SpaceTime): number[] {
  * evidence.
  */
 function evidenceUs(calls: readonly DiagramCall[], { events, range }: SpaceTime): number {
-  const blocked = calls.find(({ part }) => part === 'blocked');
+  const blocked = calls.find(({ role: part }) => part === 'blocked');
   const lastEvidenceEvent = events.findLast(({ evidence }) => evidence);
   return blocked?.callUs ?? lastEvidenceEvent?.timeUs ?? calls[0]?.callUs ?? range.startUs;
 }
 
 function initialFocusItem(
-  items: readonly Item[],
+  items: readonly DiagramItem[],
   calls: readonly DiagramCall[],
   diagram: SpaceTime,
 ) {
-  const blocked = calls.find(({ part }) => part === 'blocked');
+  const blocked = calls.find(({ role: part }) => part === 'blocked');
   const event = diagram.events.findLastIndex(({ evidence }) => evidence);
   const wanted = blocked === undefined ? `event-${event}` : `operation-${blocked.operation}`;
   return items.find(({ key }) => key === wanted) ?? items[0];

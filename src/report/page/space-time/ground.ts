@@ -5,10 +5,10 @@
 import type { Report } from '../../model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';
 import { svg } from '../dom.ts';
-import { formatDuration, moment } from '../format.ts';
+import { formatDuration, formatTime } from '../format.ts';
 import type { Tooltip } from '../tooltip.ts';
-import { item, type Item } from '../item.ts';
-import { cut } from '../cut.ts';
+import { diagramItem, type DiagramItem } from '../item.ts';
+import { truncateLabel } from '../cut.ts';
 import { axisWidth, type SpaceTimeLayout, stripWidth } from './layout.ts';
 import { type Break, ticksOf } from './scale.ts';
 import { describeFault, describeOutage } from './tell.ts';
@@ -20,7 +20,7 @@ export function axis({ scale, top, width }: SpaceTimeLayout): SVGElement[] {
   const stepUs = ticks.every(({ us }) => us % 100 === 0) ? 100 : 1;
   return ticks.flatMap(({ us, y }) => [
     svg('line', { x1: axisWidth - 4, x2: width, y1: top + y, y2: top + y, class: 'tick' }),
-    svg('text', { x: axisWidth - 10, y: top + y, class: 'time' }, moment(us, stepUs)),
+    svg('text', { x: axisWidth - 10, y: top + y, class: 'time' }, formatTime(us, stepUs)),
   ]);
 }
 
@@ -65,7 +65,7 @@ export function faultStrips(
   report: Report,
   diagram: SpaceTime,
   layout: SpaceTimeLayout,
-): Item[] {
+): DiagramItem[] {
   const { y, stripsLeft, width } = layout;
   const { startUs, endUs } = diagram.range;
   return diagram.faults.map((faultIndex, i) => {
@@ -78,8 +78,8 @@ export function faultStrips(
       ...(fault.startUs >= startUs ? [top] : []),
       ...(fault.endUs <= endUs ? [bottom] : []),
     ];
-    const text = cut(`${fault.family}: ${fault.cut ?? fault.label}`, height - 12);
-    return item(
+    const text = truncateLabel(`${fault.family}: ${fault.cut ?? fault.label}`, height - 12);
+    return diagramItem(
       tooltip,
       { key: `fault-${i}`, at: top, names: ['fault', fault.outcome], lines: describeFault(fault) },
       svg('rect', { x, y: top, width: width - x, height, class: 'tint' }),
@@ -93,13 +93,17 @@ export function faultStrips(
 }
 
 /** A hatched section of a node's line while it is down, with the reason if there is room. */
-export const outages = (tooltip: Tooltip, diagram: SpaceTime, layout: SpaceTimeLayout): Item[] =>
+export const outages = (
+  tooltip: Tooltip,
+  diagram: SpaceTime,
+  layout: SpaceTimeLayout,
+): DiagramItem[] =>
   diagram.outages.map((outage, i) => {
     const { startUs, endUs } = diagram.range;
     const x = layout.xs[diagram.lifelines.indexOf(outage.node)]!;
     const top = layout.y(Math.max(outage.startUs, startUs));
     const height = Math.max(4, layout.y(Math.min(outage.endUs, endUs)) - top);
-    return item(
+    return diagramItem(
       tooltip,
       { key: `outage-${i}`, at: top, names: ['outage'], lines: describeOutage(outage) },
       svg('rect', { x: x - 9, y: top, width: 18, height, rx: 3 }),

@@ -2,7 +2,7 @@
  * Places the labels of a diagram beside its arrows and marks: as many as fit without overlapping,
  * and preferably not on an arrow. The tooltip has the text of the others.
  */
-import { cut, letterWidth, lettersMin } from '../cut.ts';
+import { truncateLabel, letterWidth, lettersMin } from '../cut.ts';
 
 export interface LabelBox {
   readonly left: number;
@@ -12,12 +12,12 @@ export interface LabelBox {
 }
 
 /** A possible position of a label; `box` is the area that it covers. */
-export interface Spot {
+export interface LabelPosition {
   readonly text: string;
   readonly x: number;
   readonly y: number;
   /** Rotation in degrees, clockwise, around the point. */
-  readonly turn: number;
+  readonly rotation: number;
   readonly box: LabelBox;
 }
 
@@ -33,9 +33,9 @@ export interface LineSegment {
  * cross, or the first of equally good ones; undefined if none is free.
  */
 export function placeLabels(
-  candidates: readonly (readonly Spot[])[],
+  candidates: readonly (readonly LabelPosition[])[],
   lines: readonly LineSegment[],
-): (Spot | undefined)[] {
+): (LabelPosition | undefined)[] {
   const taken: LabelBox[] = [];
   return candidates.map((spots) => {
     const free = spots.filter(({ box }) => !taken.some((each) => overlaps(each, box)));
@@ -56,7 +56,10 @@ const anchors = [0.5, 0.3, 0.7].flatMap((share) => [
 ]);
 
 /** Positions along an arrow: above and below its middle, then closer to its start and its end. */
-export function spotsAlong({ x1, y1, x2, y2 }: LineSegment, variants: readonly string[]): Spot[] {
+export function positionsAlong(
+  { x1, y1, x2, y2 }: LineSegment,
+  variants: readonly string[],
+): LabelPosition[] {
   const length = Math.hypot(x2 - x1, y2 - y1);
   const forward = x2 >= x1;
   // The angle is measured from left to right, so that the text is never upside down.
@@ -82,12 +85,12 @@ export function spotsAlong({ x1, y1, x2, y2 }: LineSegment, variants: readonly s
 }
 
 /** Horizontal positions next to a mark: to its right, then a line higher and a line lower. */
-export function spotsBeside(
+export function positionsBeside(
   x: number,
   y: number,
   variants: readonly string[],
   room: number,
-): Spot[] {
+): LabelPosition[] {
   return fittingVariants(variants, room).flatMap((text) =>
     [0, -lineHeight, lineHeight].map((shift) => ({
       text,
@@ -111,7 +114,7 @@ export function spotsBeside(
 function fittingVariants(variants: readonly string[], room: number): string[] {
   return variants
     .map((text, i) => {
-      const short = cut(text, room);
+      const short = truncateLabel(text, room);
       const next = variants[i + 1] ?? '';
       return short === text || short.length > next.length + lettersMin || next === '' ? short : '';
     })

@@ -33,7 +33,7 @@ const call = (client: number, callUs: number, endUs: number, open = false): Diag
   endUs,
   open,
   outcome: open ? 'info' : 'ok',
-  part: 'evidence',
+  role: 'evidence',
 });
 
 const all = { widthMin: 900, isShown: () => true };

@@ -44,7 +44,7 @@ export interface MessageArrow {
   readonly end: 'arrives' | 'lost' | 'leaves';
 }
 
-export interface Choices {
+export interface LayoutOptions {
   readonly widthMin: number;
   readonly isShown: (kind: number) => boolean;
 }
@@ -53,7 +53,7 @@ export interface Choices {
 export function layOutSpaceTime(
   diagram: SpaceTime,
   calls: readonly DiagramCall[],
-  choices: Choices,
+  choices: LayoutOptions,
 ): SpaceTimeLayout {
   const { range, messages, events, lifelines, faults } = diagram;
   const shown = messages.filter(({ kind }) => choices.isShown(kind));

@@ -9,16 +9,16 @@ import { arrowSpots, arrows, colourOf } from './arrows.ts';
 import { callBars, callLinks } from './call-bars.ts';
 import { eventSpots, events } from './events.ts';
 import { axis, breaks, faultStrips, lifelines, outages } from './ground.ts';
-import type { Item } from '../item.ts';
+import type { DiagramItem } from '../item.ts';
 import { hatching } from '../shapes.ts';
-import { placeLabels, type Spot } from './labels.ts';
+import { placeLabels, type LabelPosition } from './labels.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { leaderBands } from './leaders.ts';
 
 export interface SpaceTimePicture {
   readonly drawing: SVGSVGElement;
   /** From top to bottom. */
-  readonly items: readonly Item[];
+  readonly items: readonly DiagramItem[];
 }
 
 export function drawSpaceTime(
@@ -33,7 +33,7 @@ export function drawSpaceTime(
   const marks = events(tooltip, diagram, layout);
   const bars = callBars(context, layout);
   const items = [...strips, ...down, ...sent, ...marks, ...bars];
-  const elements = (group: readonly Item[]) => group.map(({ element }) => element);
+  const elements = (group: readonly DiagramItem[]) => group.map(({ element }) => element);
   const { width, height } = layout;
   const drawing = svg(
     'svg',
@@ -51,7 +51,7 @@ export function drawSpaceTime(
     ...elements(marks),
     ...elements(bars),
   );
-  return { drawing, items: items.toSorted((a, b) => a.at - b.at) };
+  return { drawing, items: items.toSorted((a, b) => a.position - b.position) };
 }
 
 /**
@@ -78,7 +78,7 @@ function labels(diagram: SpaceTime, layout: SpaceTimeLayout): SVGElement[] {
   ).flatMap((spot, i) => (spot === undefined ? [] : [drawLabel(spot, all[i]!.names)]));
 }
 
-const drawLabel = ({ text, x, y, turn }: Spot, classes: string): SVGElement =>
+const drawLabel = ({ text, x, y, rotation: turn }: LabelPosition, classes: string): SVGElement =>
   svg(
     'text',
     {

@@ -4,10 +4,10 @@
  */
 import type { ReportFault } from '../../model.ts';
 import type { DrawnEvent, DrawnMessage, DrawnOutage, SpaceTime } from '../../space-time/model.ts';
-import { formatDuration, moment } from '../format.ts';
+import { formatDuration, formatTime } from '../format.ts';
 import type { DiagramCall } from './calls.ts';
 
-const preciseTime = (us: number) => moment(us, 1);
+const preciseTime = (us: number) => formatTime(us, 1);
 
 /** A message: kind, ends, text and times. */
 export function describeMessage(
@@ -51,7 +51,7 @@ export const describeCall = ({
   callUs,
   endUs,
   outcome,
-  part,
+  role: part,
 }: DiagramCall): string[] => [
   `${name}: ${description}`,
   `${outcome}, ${roleLabels[part]}`,

@@ -5,12 +5,12 @@
  */
 import type { DependencyName } from '../../../core/findings/isolation.ts';
 import type { DrawnTransactions } from '../../evidence-model.ts';
-import { chooseOperation, type Context } from '../context.ts';
+import { selectOperation, type Context } from '../context.ts';
 import { el, fill } from '../dom.ts';
 import { countWithNoun } from '../format.ts';
-import { walk } from '../walk.ts';
-import { around } from '../window.ts';
-import { isOf, layOutTransactions } from './layout.ts';
+import { keyboardNavigation } from '../walk.ts';
+import { windowAround } from '../window.ts';
+import { microTouchesKey, layOutTransactions } from './layout.ts';
 import { drawTransactions, type TransactionsPicture } from './picture.ts';
 
 export function transactionsFigure(context: Context, anomaly: DrawnTransactions): HTMLElement {
@@ -53,7 +53,7 @@ const nothing: Highlight = { transactions: [], dependencies: [] };
 
 function createView(context: Context, anomaly: DrawnTransactions, drawing: HTMLElement) {
   const { transactions, dependencies } = anomaly;
-  const keys = walk(drawing, {});
+  const keys = keyboardNavigation(drawing, {});
   let drawn: TransactionsPicture | undefined;
   let highlighted = nothing;
 
@@ -119,7 +119,7 @@ function createView(context: Context, anomaly: DrawnTransactions, drawing: HTMLE
     const layout = layOutTransactions(anomaly, drawing.clientWidth);
     drawn = drawTransactions(context, anomaly, layout, (index) => {
       const { operation } = transactions[index]!;
-      if (operation !== -1) chooseOperation(context, operation);
+      if (operation !== -1) selectOperation(context, operation);
     });
     for (const [index, { element }] of drawn.items.entries())
       listen(
@@ -143,7 +143,7 @@ function createView(context: Context, anomaly: DrawnTransactions, drawing: HTMLE
   }
 
   new ResizeObserver(draw).observe(drawing);
-  context.store.follow((next, before) => {
+  context.store.subscribe((next, before) => {
     if (next.operation !== before.operation && drawing.isConnected) applyHighlight();
   });
   return { sentences };
@@ -176,14 +176,14 @@ function markMicros(
     const micro = transactions[index]!.micros[Number(line.getAttribute('data-micro'))]!;
     line.classList.toggle(
       'lit',
-      keys.some((key) => isOf(micro, key)),
+      keys.some((key) => microTouchesKey(micro, key)),
     );
   }
 }
 
 /** Moves the timeline so that all of these operations are visible. */
 function showTogether({ store, operations }: Context, indexes: readonly number[]): void {
-  const window = around(
+  const window = windowAround(
     indexes.map((index) => ({
       startUs: operations.callUs[index]!,
       endUs: operations.endUs[index]!,

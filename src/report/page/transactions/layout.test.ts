@@ -1,7 +1,7 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import type { DrawnTransactions } from '../../evidence-model.ts';
-import { type TransactionBox, isOf, labelOf, layOutTransactions } from './layout.ts';
+import { type TransactionBox, microTouchesKey, labelOf, layOutTransactions } from './layout.ts';
 
 /** A cycle of transactions with these numbers of micro-operations. */
 const cycle = (micros: readonly number[], key = '5'): DrawnTransactions => ({
@@ -95,12 +95,13 @@ describe('a cycle of transactions', () => {
 });
 
 test('a micro-operation matches its key, and not others with the same prefix', () => {
-  expect(['append 5 3', 'read 5', 'read 5 → [1]'].map((micro) => isOf(micro, '5'))).toEqual([
-    true,
-    true,
-    true,
+  expect(
+    ['append 5 3', 'read 5', 'read 5 → [1]'].map((micro) => microTouchesKey(micro, '5')),
+  ).toEqual([true, true, true]);
+  expect(['append 55 3', 'read 3 → 5'].map((micro) => microTouchesKey(micro, '5'))).toEqual([
+    false,
+    false,
   ]);
-  expect(['append 55 3', 'read 3 → 5'].map((micro) => isOf(micro, '5'))).toEqual([false, false]);
 });
 
 test('an arrow says its kind, its key and its values, as far as there is room', () => {

@@ -78,7 +78,7 @@ export function layOutTransactions(drawn: DrawnTransactions, widthMax: number): 
 }
 
 /** Whether a micro-operation's text refers to the key: `append 5 3` refers to `5`. */
-export function isOf(micro: string, key: string): boolean {
+export function microTouchesKey(micro: string, key: string): boolean {
   const operand = micro.slice(micro.indexOf(' ') + 1);
   return operand === key || operand.startsWith(`${key} `);
 }
@@ -94,7 +94,7 @@ function linesOf({ transactions, dependencies }: DrawnTransactions, index: numbe
   const keys = dependencies.flatMap(({ from, to, key }) =>
     key !== undefined && (from === index || to === index) ? [key] : [],
   );
-  const isRelevant = ({ text }: { text: string }) => keys.some((key) => isOf(text, key));
+  const isRelevant = ({ text }: { text: string }) => keys.some((key) => microTouchesKey(text, key));
   const rank = (line: { text: string }) => (isRelevant(line) ? 0 : 1);
   const shown = all
     .toSorted((a, b) => rank(a) - rank(b))

@@ -3,9 +3,9 @@
  * key.
  */
 import type { DrawnDependency, DrawnTransaction, DrawnTransactions } from '../../evidence-model.ts';
-import { type Context, describe } from '../context.ts';
+import { type Context, describeOperation } from '../context.ts';
 import { svg } from '../dom.ts';
-import { item, type Item } from '../item.ts';
+import { diagramItem, type DiagramItem } from '../item.ts';
 import { outcomeSigns, outcomeNames } from '../operations.ts';
 import { arrowHead } from '../shapes.ts';
 import {
@@ -21,7 +21,7 @@ import {
 export interface TransactionsPicture {
   readonly drawing: SVGSVGElement;
   /** One for each transaction. */
-  readonly items: readonly Item[];
+  readonly items: readonly DiagramItem[];
   /** One for each dependency. */
   readonly arrows: readonly SVGGElement[];
 }
@@ -51,12 +51,12 @@ function boxOf(
   { operation, name, process, outcome, micros }: DrawnTransaction,
   { x, y, width, height, lines }: TransactionBox,
   { index, act }: { readonly index: number; readonly act: () => void },
-): Item {
-  const details = operation === -1 ? micros : describe(context, operation).slice(1);
+): DiagramItem {
+  const details = operation === -1 ? micros : describeOperation(context, operation).slice(1);
   const sign = outcomeSigns[outcomeNames.indexOf(outcome)];
   // How many letters of 7.3 pixels fit between the box's paddings.
   const letters = Math.floor((width - 20) / 7.3);
-  return item(
+  return diagramItem(
     context.tooltip,
     {
       key: `transaction-${index}`,
