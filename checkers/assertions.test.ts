@@ -5,7 +5,7 @@ import type { AssertionReport } from '../src/core/model/assertions.ts';
 import type { Assertions } from '../src/core/seams/assertions.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
 import { recordAssertions } from '../src/run/phases/assertion-marks.ts';
-import { Collector } from '../src/runtimes/assertions/collector.ts';
+import { AssertionCollector } from '../src/runtimes/assertions/collector.ts';
 import { assertions } from './assertions.ts';
 import type { RecordedEntry } from './check-history.ts';
 import { inputOf } from './input.fixture.ts';
@@ -70,7 +70,7 @@ test('a line that cannot be read does not pass', () => {
 
 function resultOfCall(call: () => void, strictChecks = true) {
   const slot = simulatorSlot();
-  const collector = new Collector();
+  const collector = new AssertionCollector();
   const original = slot.channel;
   slot.channel = {
     isNew: firstOccurrenceFilter(),

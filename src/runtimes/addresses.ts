@@ -28,7 +28,7 @@ export function addressesByName(
 }
 
 /** Builds the members of a cluster through which clients connect, using the system's `connect`. */
-export function clientsBy(
+export function clientMembers(
   spec: Pick<ClusterSpec, 'system' | 'topology'>,
   clientAddress: (node: NodeId) => NodeAddress,
 ): Pick<AddressedCluster, 'clientAddress' | 'clientAddresses' | 'connect'> {

@@ -28,7 +28,7 @@ const firstStartRetriesMax = 2;
 
 /** An attempt at a node's first start that ended with its exit. */
 export interface EarlyExit {
-  readonly how: string;
+  readonly status: string;
   readonly error: unknown;
 }
 
@@ -87,13 +87,14 @@ export class Exits {
     for (let retries = 0; ;) {
       const exit = await attempt();
       if (exit === undefined) break;
-      if (this.#mayBeJob(node, exit.how)) {
-        this.#record(node, exit.how, undefined, 'finished');
+      if (this.#mayBeJob(node, exit.status)) {
+        this.#record(node, exit.status, undefined, 'finished');
         break;
       }
       this.#starting.set(node, 'retry');
       if (![...this.#starting.values()].includes('first-attempt')) retries += 1;
-      if (!this.#policyRestarts(node, exit.how) || retries > firstStartRetriesMax) throw exit.error;
+      if (!this.#policyRestarts(node, exit.status) || retries > firstStartRetriesMax)
+        throw exit.error;
       await sleep(this.#clock, this.delayMsOf(node) * nsPerMs);
     }
     this.#starting.delete(node);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
 import { namedPeers } from '../../test/support/named-peers.ts';
 import { nodeId } from '../core/model/ids.ts';
-import { diedAtStart, didNotRespond } from './failed-start.ts';
+import { exitedDuringStartup, didNotRespond } from './failed-start.ts';
 
 const server = { node: nodeId(1), system: namedPeers, folder: 'n1' };
 const ourProgram = { ...server, system: replicatedLog };
@@ -35,15 +35,15 @@ test('a port that accepts the probe and does not reply may use TLS; a closed por
 
 test('our own programs get no hint, nor does a server that failed for another reason', () => {
   expect(didNotRespond(ourProgram, 5, new Error('refused')).hint).toBe('see n1/stderr.log');
-  expect(diedAtStart(ourProgram, 'SIGKILL', 'EADDRINUSE').hint).toBe('see n1/stderr.log');
-  expect(diedAtStart(server, 'exit code 3', 'no disk today')).toMatchObject({
+  expect(exitedDuringStartup(ourProgram, 'SIGKILL', 'EADDRINUSE').hint).toBe('see n1/stderr.log');
+  expect(exitedDuringStartup(server, 'exit code 3', 'no disk today')).toMatchObject({
     message: 'node n1 exited during startup: exit code 3, after logging "no disk today"',
     hint: 'see n1/stderr.log',
   });
 });
 
 test('a missing package is not taken for an unknown host', () => {
-  const hintFor = (line: string) => diedAtStart(server, 'exit code 1', line).hint;
+  const hintFor = (line: string) => exitedDuringStartup(server, 'exit code 1', line).hint;
   expect(hintFor("ModuleNotFoundError: No module named 'psycopg'")).toMatch(/install its packages/);
   expect(hintFor("FileNotFoundError: 'settings.ini'")).toBe('see n1/stderr.log');
   expect(hintFor('Error: getaddrinfo ENOTFOUND db')).toMatch(/^no node has this host name/);

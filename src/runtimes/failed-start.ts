@@ -17,7 +17,7 @@ export interface FailedStart {
 }
 
 /** `status` is the exit status. `errorLine` is the line of output that explains it, if any. */
-export function diedAtStart(
+export function exitedDuringStartup(
   start: FailedStart,
   status: string,
   errorLine: string | undefined,

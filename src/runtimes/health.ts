@@ -28,7 +28,7 @@ export interface HealthChecks {
 }
 
 /** Requests the status at the nodes' addresses, with timeouts in the host's time. */
-export function atTheirAddresses(
+export function directHealthChecks(
   spec: ClusterSpec,
   addressOf?: (node: NodeId) => NodeAddress,
 ): HealthChecks {

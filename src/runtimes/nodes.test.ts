@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { clusterSpec, type SpecChanges } from '../../test/support/cluster-spec.ts';
 import { nodeIds, type NodeId } from '../core/model/ids.ts';
-import { atTheirAddresses, type HealthChecks } from './health.ts';
+import { directHealthChecks, type HealthChecks } from './health.ts';
 import { launchedNodes, nodeFolder, type NodeDisks } from './nodes.ts';
 import { openStage, type Stage } from './nodes.fixture.ts';
 
@@ -24,7 +24,7 @@ const nodesOn = (
   return launchedNodes(
     spec,
     launch,
-    { ...atTheirAddresses(spec), ...others },
+    { ...directHealthChecks(spec), ...others },
     {
       emptyDisk: async () => true,
       ...others,

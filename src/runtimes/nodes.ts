@@ -21,7 +21,7 @@ import { crashBytesMax, crashLineIn } from './crash-line.ts';
 import { relaunching, withWorkers } from './dependent-node.ts';
 import { outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
 import { Exits } from './exits.ts';
-import { diedAtStart } from './failed-start.ts';
+import { exitedDuringStartup } from './failed-start.ts';
 import {
   allowingSlowStart,
   type ReadinessProbe,
@@ -276,8 +276,9 @@ export function launchedNodes(
           // There may be no `failure`, because a node can exit while its first response is on the
           // way.
           return {
-            how: status,
-            error: failure?.error ?? diedAtStart(startupOf(node, started!), status, undefined),
+            status,
+            error:
+              failure?.error ?? exitedDuringStartup(startupOf(node, started!), status, undefined),
           };
         });
       return startInOrder(spec, startSupervised, checkGuarded);

@@ -10,7 +10,7 @@ import { errorLineIn } from './error-line.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
 import {
   didNotRespond,
-  diedAtStart,
+  exitedDuringStartup,
   type FailedStart,
   jobFailed,
   jobTimedOut,
@@ -88,7 +88,7 @@ export async function untilReady(
     signal?.throwIfAborted();
     if (exitStatus !== undefined && startup.hasFaultyDisk()) return false;
     if (exitStatus !== undefined)
-      throw diedAtStart(startup, exitStatus, errorLineIn(startup.output()));
+      throw exitedDuringStartup(startup, exitStatus, errorLineIn(startup.output()));
     if ((await started.state()) === 'paused') return false;
     if (deadline.hasPassed()) throw didNotRespond(startup, deadline.limitMs, startup.lastError());
     await deadline.pause();

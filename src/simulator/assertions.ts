@@ -15,7 +15,7 @@ import type { NodeId } from '../core/model/ids.ts';
 import type { ActiveFailpoints, Assertions } from '../core/seams/assertions.ts';
 import { nsPerMs } from '../core/time.ts';
 import { faultNodes, type Topology } from '../core/model/topology.ts';
-import { Collector } from '../runtimes/assertions/collector.ts';
+import { AssertionCollector } from '../runtimes/assertions/collector.ts';
 import type { VirtualTime } from './clock/virtual-time.ts';
 import { currentProcess } from './process/node-process.ts';
 
@@ -41,7 +41,7 @@ export interface SimulatedAssertions extends Assertions {
 }
 
 export function simulatedAssertions(time: VirtualTime, topology: Topology): SimulatedAssertions {
-  const collector = new Collector();
+  const collector = new AssertionCollector();
   const isNew = firstOccurrenceFilter();
   const eligibleNodes = faultNodes(topology);
   let activeFailpoints: ActiveFailpoints | undefined;

@@ -22,10 +22,10 @@ import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import { roleOf } from '../core/model/topology.ts';
 import { probeLink, scriptFor } from '../network/links/probe.ts';
-import { clientsBy } from '../runtimes/addresses.ts';
+import { clientMembers } from '../runtimes/addresses.ts';
 import { refuseStrays } from '../runtimes/user-databases/refuse-strays.ts';
 import { inheritedBy } from '../runtimes/user-databases/role-settings.ts';
-import { atTheirAddresses } from '../runtimes/health.ts';
+import { directHealthChecks } from '../runtimes/health.ts';
 import { launchSpec } from '../runtimes/launch-spec.ts';
 import { parseCommand } from './command/command.ts';
 import { sharedFiles } from './nodejs/fs/mounts.ts';
@@ -76,7 +76,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
       return error;
     },
   });
-  const addresses = clientsBy(spec, (node) => addressAt(node, roleAt(spec, node).ports));
+  const addresses = clientMembers(spec, (node) => addressAt(node, roleAt(spec, node).ports));
   const nodeJs = nodeJsProgram(
     (node) => commands.get(node)!,
     (env, process) =>
@@ -109,7 +109,9 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
       resources.use(enforceLimits(limitsOf(spec.options)));
     },
     // Health checks use a node's direct name, which bypasses the faults of the clients' link.
-    health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),
+    health: directHealthChecks(spec, (node) =>
+      addressAt(directName(node), roleAt(spec, node).ports),
+    ),
     members: { listeningPorts: async (node) => simulation.network.listeningPorts(node) },
     links: linksOf(spec, cluster),
   };

@@ -2,7 +2,7 @@
 import { recordedCounts } from '../../runtimes/coverage/recorded.ts';
 import { type FileCoverage, runCoverage } from '../../runtimes/coverage/run-coverage.ts';
 import { simulatedCounts } from '../../runtimes/coverage/simulated.ts';
-import { wantedOf } from '../../runtimes/coverage/wanted.ts';
+import { coverageFilterOf } from '../../runtimes/coverage/wanted.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 
@@ -13,7 +13,7 @@ export async function taskCoverage(
   folder: string | undefined,
 ): Promise<FileCoverage[]> {
   // Selects the source files that count as the system's code.
-  const wanted = wantedOf(systems[plan.system]!);
+  const wanted = coverageFilterOf(systems[plan.system]!);
   if (folder !== undefined) return runCoverage(recordedCounts(folder, wanted));
   return runCoverage(await simulatedCounts(wanted));
 }

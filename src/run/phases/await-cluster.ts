@@ -6,7 +6,7 @@ import { environmentError } from '../../core/errors.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import { errorLine } from '../../runtimes/error-line.ts';
-import { diedAtStart } from '../../runtimes/failed-start.ts';
+import { exitedDuringStartup } from '../../runtimes/failed-start.ts';
 import { nodeFolder } from '../../runtimes/nodes.ts';
 import { verifyLinks } from './open-links.ts';
 import { setUpSystem } from './set-up-system.ts';
@@ -32,7 +32,7 @@ export async function awaitCluster(
     if (outcome === 'finished') return;
     const folder = nodeFolder(runFolder, node);
     const line = errorLine(folder, { stderr: 0, stdout: 0 });
-    lastExit = diedAtStart({ node, system, folder }, how, line);
+    lastExit = exitedDuringStartup({ node, system, folder }, how, line);
     if (outcome !== 'restarted') died.abort(lastExit);
   });
   const signal = AbortSignal.any([untilLost, died.signal]);

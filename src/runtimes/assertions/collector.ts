@@ -10,7 +10,7 @@ import { readLine } from './read-line.ts';
 /** Firings beyond this number are counted, but not listed. */
 const firingsListedMax = 1000;
 
-export class Collector {
+export class AssertionCollector {
   #damaged: string | undefined;
   #buffered: AssertionReport[] = [];
   #listener: ((report: AssertionReport) => void) | undefined;

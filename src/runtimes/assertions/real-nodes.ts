@@ -13,7 +13,7 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import { faultNodes } from '../../core/model/topology.ts';
 import { nodeFolder } from '../nodes.ts';
-import { Collector } from './collector.ts';
+import { AssertionCollector } from './collector.ts';
 import { controlName, NodeFolders } from './node-folders.ts';
 import { outputName } from './node-output.ts';
 
@@ -54,7 +54,7 @@ export function withAssertions(
 export class AssertionFiles implements Assertions, Disposable {
   readonly #spec: ClusterSpec;
   readonly #clockOffsetNs: number;
-  readonly #collector = new Collector();
+  readonly #collector = new AssertionCollector();
   readonly #folders = new NodeFolders(
     (node) => assertionsFolder(this.#spec.runFolder, node),
     (line, node) => this.#collector.line(line, node),
@@ -110,7 +110,7 @@ export class AssertionFiles implements Assertions, Disposable {
 /** Takes the firings of the fault that became active at `fromNs`. */
 export function firingsSince(
   fromNs: number,
-  collector: Collector,
+  collector: AssertionCollector,
   clockOffsetNs: number,
 ): ReturnType<Assertions['deactivate']> {
   const { count, listed } = collector.takeFirings();

@@ -33,4 +33,4 @@ export interface TracerFailure {
   readonly hint: string;
 }
 
-export const otherFaults = 'leave the nemesis clock out for this system';
+export const omitClockNemesisHint = 'leave the nemesis clock out for this system';

@@ -1,6 +1,6 @@
 /** Throws an error that names the program if the clock of any process cannot be skewed. */
 import { environmentError } from '../../core/errors.ts';
-import { otherFaults, type ProcessClock } from './messages.ts';
+import { omitClockNemesisHint, type ProcessClock } from './messages.ts';
 
 export function refuseUnchangeable(all: readonly ProcessClock[]): void {
   for (const { node, name, obstacle } of all) {
@@ -11,6 +11,9 @@ export function refuseUnchangeable(all: readonly ProcessClock[]): void {
         'run dsp as root; in a container, add --cap-add SYS_PTRACE',
       );
     if (obstacle === 'foreign')
-      throw environmentError(`${cannot} ${name} is not a 64-bit program with a vDSO`, otherFaults);
+      throw environmentError(
+        `${cannot} ${name} is not a 64-bit program with a vDSO`,
+        omitClockNemesisHint,
+      );
   }
 }

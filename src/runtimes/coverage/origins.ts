@@ -5,7 +5,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { eachMapping, originalPositionFor, sourceContentFor } from '@jridgewell/trace-mapping';
-import { loadSourceMap, type Mapped, parseMap } from './source-map.ts';
+import { loadSourceMap, type LoadedSourceMap, parseMap } from './source-map.ts';
 import { columnAfter, type Insertion, lineStartsOf } from './positions.ts';
 import { readSource, withoutBom } from './text-of.ts';
 
@@ -43,7 +43,7 @@ export function originsOf(script: Script, isWanted: (path: string) => boolean): 
   if (scriptMap === undefined) return isWanted(script.path) ? [{ path: script.path, source }] : [];
   // `sourcesOfMap(map)(name)` loads a source file that a map names, once. A source of the script's
   // own map may be compiled output itself, and then has an `innerMap`.
-  const sourcesOfMap = memoized((mapped: Mapped) =>
+  const sourcesOfMap = memoized((mapped: LoadedSourceMap) =>
     memoized((name: string) => {
       const path = resolve(mapped.folder, name.startsWith('file:') ? fileURLToPath(name) : name);
       if (!isWanted(path)) return undefined;

@@ -15,7 +15,7 @@ import {
 } from './script-counter.ts';
 import { lineStartsOf } from './positions.ts';
 import { withoutBom } from './text-of.ts';
-import type { Wanted } from './wanted.ts';
+import type { CoverageFilter } from './wanted.ts';
 
 /** One line of a coverage file: V8's counts for one script. */
 interface Recorded {
@@ -32,7 +32,10 @@ const lineLengthMax = 2 ** 27;
  */
 const counters = new Map<string, ScriptCounter>();
 
-export function* recordedCounts(runFolder: string, wanted: Wanted): Generator<SourceCounts> {
+export function* recordedCounts(
+  runFolder: string,
+  wanted: CoverageFilter,
+): Generator<SourceCounts> {
   const pattern = `nodes/*/assertions/{coverage-*.jsonl,${recorderName}}`;
   for (const name of globSync(pattern, { cwd: runFolder })) {
     const path = join(runFolder, name);
@@ -44,7 +47,11 @@ export function* recordedCounts(runFolder: string, wanted: Wanted): Generator<So
 }
 
 /** Converts one line. `byUrl` holds the scripts that earlier lines of the file have introduced. */
-function countsIn(line: string, byUrl: Map<string, ScriptCounter>, wanted: Wanted): SourceCounts[] {
+function countsIn(
+  line: string,
+  byUrl: Map<string, ScriptCounter>,
+  wanted: CoverageFilter,
+): SourceCounts[] {
   let recorded: Recorded;
   try {
     recorded = JSON.parse(line) as Recorded;

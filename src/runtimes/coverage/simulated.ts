@@ -6,7 +6,7 @@ import { readSource } from './text-of.ts';
 import { type ScriptCounter, scriptCounter, type SourceCounts } from './script-counter.ts';
 import { compiledAs, takeCounts } from './session.ts';
 import { lineStartsOf } from './positions.ts';
-import type { Wanted } from './wanted.ts';
+import type { CoverageFilter } from './wanted.ts';
 
 /**
  * Converters from V8's counts to counts per source file, by system and script id. Undefined for a
@@ -21,7 +21,7 @@ const counters = new Map<string, ScriptCounter | undefined>();
 const firstCounts = new Map<string, Awaited<ReturnType<typeof takeCounts>>[number]>();
 
 /** The counts since the last call. */
-export async function simulatedCounts(wanted: Wanted): Promise<SourceCounts[]> {
+export async function simulatedCounts(wanted: CoverageFilter): Promise<SourceCounts[]> {
   const all: SourceCounts[] = [];
   for (const taken of await takeCounts()) {
     const { url, scriptId, functions } = taken;
@@ -57,7 +57,7 @@ const isWholeScript = ({
   ranges: readonly { startOffset: number }[];
 }) => functionName === '' && ranges[0]!.startOffset === 0;
 
-function scriptAt(path: string, scriptId: string, wanted: Wanted): Script | undefined {
+function scriptAt(path: string, scriptId: string, wanted: CoverageFilter): Script | undefined {
   const compiled = compiledAs(scriptId);
   if (compiled !== undefined) return wanted.has(path) ? compiled : undefined;
   // A `.js` file may be a bundle of the package that contains wanted modules.

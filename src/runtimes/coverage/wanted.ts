@@ -3,7 +3,7 @@ import type { System } from '../../core/seams/system.ts';
 import { isDspFile } from '../../core/host/origin.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 
-export interface Wanted {
+export interface CoverageFilter {
   readonly system: string;
   readonly isDemo: boolean;
   readonly has: (path: string) => boolean;
@@ -17,7 +17,7 @@ const excludedDemoFiles =
  * For one of dsp's demo systems (`usesEnv`), selects its own folder, the shared kit and its
  * patterns. For any other system, selects everything except dependencies and dsp itself.
  */
-export function wantedOf(system: System): Wanted {
+export function coverageFilterOf(system: System): CoverageFilter {
   const isDemo = usesEnv(system);
   const folders = [system.name, 'kit', ...system.patterns.map((name) => `patterns/${name}`)];
   const has = isDemo

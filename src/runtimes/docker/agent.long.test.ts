@@ -12,7 +12,7 @@ import { freePort } from '../../network/links/free-port.ts';
 import { probe, startNode } from '../../network/links/node.fixture.ts';
 import { agentAt, type Agent, type AgentConfig } from './agent.ts';
 import { containerFaults } from './host-faults.ts';
-import { proberBy } from './prober.ts';
+import { agentProber } from './prober.ts';
 
 const n1 = nodeId(1);
 const n2 = nodeId(2);
@@ -43,7 +43,7 @@ afterEach(async () => {
 
 test('the agent sees what a probe from here would see', async () => {
   const link = { from: n1, to: n2 } satisfies Link;
-  const prober = proberBy(agent, () => probe);
+  const prober = agentProber(agent, () => probe);
   await using node = await startNode();
   expect(await prober.probe(link, node.address, 5000)).toMatchObject({
     link,

@@ -13,14 +13,14 @@ import { hostedNodes, listeningPortsOf } from './connections.ts';
 import { isPodman } from './daemon.ts';
 import { dockerName, type NetworkedRun } from './docker-run.ts';
 import { startProxyContainer } from './proxy-container.ts';
-import { closeBridge, type Keepers, startKeepers } from './keepers.ts';
+import { installEgressFirewall, type Keepers, startKeepers } from './keepers.ts';
 import {
   type ContainerAddressing,
   type NodeContainers,
   addressingBehindProxy,
 } from './node-containers.ts';
 
-export interface Connected extends AsyncDisposable {
+export interface ContainerNetworking extends AsyncDisposable {
   readonly links: OpenLinks;
   /** The addresses and network settings that each node's container gets. */
   readonly addressing: ContainerAddressing;
@@ -44,7 +44,7 @@ export async function connectByProxyContainer(
   run: NetworkedRun,
   isClosed: boolean,
   signal: AbortSignal,
-): Promise<Connected> {
+): Promise<ContainerNetworking> {
   const { docker, runId, spec, images, network } = run;
   await using starting = new AsyncDisposableStack();
   // A keeper is an idle container that owns a node's network namespace, and so keeps its IP address
@@ -57,8 +57,8 @@ export async function connectByProxyContainer(
   // addresses too, because it resolves the names of containers only with an optional plugin.
   if (isClosed || (await isPodman(docker)))
     keepers = await startKeepers(run, addressing, isClosed ? ['NET_ADMIN'] : []);
-  // `closeBridge` installs the firewall that blocks connections to the outside.
-  const egress = isClosed ? starting.use(await closeBridge(run, keepers!)) : undefined;
+  // `installEgressFirewall` installs the firewall that blocks connections to the outside.
+  const egress = isClosed ? starting.use(await installEgressFirewall(run, keepers!)) : undefined;
   const links = starting.use(
     await openLinks({
       server: proxy,

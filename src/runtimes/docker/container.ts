@@ -61,7 +61,7 @@ export interface RunningContainer {
 export interface ContainerEnd {
   readonly status: number;
   /** `exit code 3`, `SIGKILL`. */
-  readonly how: string;
+  readonly description: string;
 }
 
 /** Creates and starts the container. An immediate exit does not throw; it resolves `ended`. */
@@ -88,7 +88,7 @@ export async function startContainer(
 }
 
 /** Restarts a container that has ended, on its existing disk. */
-export async function startAgain(
+export async function restartContainer(
   { container }: RunningContainer,
   spec: ContainerSpec,
 ): Promise<RunningContainer> {

@@ -16,7 +16,7 @@ import type { Assertions } from '../../core/seams/assertions.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import { tracePath } from '../../store/trace-ends.ts';
-import { Collector } from '../assertions/collector.ts';
+import { AssertionCollector } from '../assertions/collector.ts';
 import { assertionsFolder, firingsSince } from '../assertions/real-nodes.ts';
 import { recorderName, recorderSource } from '../coverage/place-recorder.ts';
 import { startContainer } from './container.ts';
@@ -45,7 +45,7 @@ export async function filesByCourier(
   await Promise.all(nodes.map((node) => createVolume(run, volumeOf(node), 'files', node)));
   const mounts = nodes.map((node) => [`${volumesMount}/${node}`, volumeOf(node)] as const);
   const courier = await startCourier(run, image, Object.fromEntries(mounts));
-  const collector = new Collector();
+  const collector = new AssertionCollector();
   // Fetches everything new: file chunks go to the run's folder, and assertion lines to the
   // collector.
   const sync = async (): Promise<void> => {
@@ -153,7 +153,7 @@ async function startCourier(
 function remoteAssertions(
   { topology }: ClusterSpec,
   api: Remote<CourierApi>,
-  collector: Collector,
+  collector: AssertionCollector,
   sync: () => Promise<void>,
   clockOffsetNs: number,
 ): Assertions {

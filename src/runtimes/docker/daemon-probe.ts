@@ -109,7 +109,7 @@ export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<D
 /** Waits until the probe prints its highest id, which also shows that it is ready. */
 async function reportedIdMax(probe: RunningContainer, log: string, image: string): Promise<number> {
   let exit: string | undefined;
-  void probe.ended.then((end) => (exit = end.how));
+  void probe.ended.then((end) => (exit = end.description));
   const deadline = AbortSignal.timeout(reportMsMax);
   while (!deadline.aborted) {
     const [, idMax] = /^id-max (\d+);/m.exec(fs.readFileSync(log, 'utf8')) ?? [];

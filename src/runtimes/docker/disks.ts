@@ -52,7 +52,7 @@ export async function emptyDiskOf(run: DockerRun, node: NodeId, since: Date): Pr
     mounts: { [folder]: diskName(run, node) },
     user: '0:0',
   });
-  const { status, how } = await ended;
+  const { status, description: how } = await ended;
   await container.remove();
   if (status !== 0 && status !== noFilesStatus)
     throw environmentError(`the disk of ${node} cannot be emptied: ${how}`);

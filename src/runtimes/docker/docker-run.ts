@@ -80,7 +80,7 @@ export const sidecarSpec = (
  * Servers listen at the wildcard address in their containers, because the network is private to the
  * run.
  */
-export const everyAddress = '0.0.0.0';
+export const wildcardAddress = '0.0.0.0';
 
 export const imageAt = ({ spec, images }: DockerRun, node: NodeId): RoleImage =>
   images.roles.get(roleOf(spec.topology, node)!.name)!;

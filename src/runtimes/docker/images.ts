@@ -15,7 +15,7 @@ export const publicImages = {
  * `--image`. An image of another `platform` is not replaced, because its tag is the user's; Docker
  * refuses to create a container from it.
  */
-export async function presentImage(
+export async function ensureImage(
   docker: Docker,
   what: string,
   image: string,
@@ -65,7 +65,7 @@ export async function volumesOf(docker: Docker, image: string): Promise<readonly
  * Follows the progress stream of a build or pull. Resolves when the daemon reports the end of its
  * work, and rejects with the error that it reports.
  */
-export const followed = (docker: Docker, stream: NodeJS.ReadableStream): Promise<void> =>
+export const awaitProgress = (docker: Docker, stream: NodeJS.ReadableStream): Promise<void> =>
   new Promise((resolve, reject) => {
     docker.modem.followProgress(stream, (error, steps: readonly { error?: string }[]) => {
       const reported = steps?.find((step) => step.error !== undefined)?.error;

@@ -51,7 +51,7 @@ export interface Keepers {
 export async function joiningKeepers(
   { docker }: DockerRun,
   keepers: ReadonlyMap<NodeId, RunningContainer>,
-): Promise<ContainerAddressing['in']> {
+): Promise<ContainerAddressing['networkSettings']> {
   // Under Docker, a container that joins a network gets its host name too, and may not set another.
   // Podman does neither, so the name must be set.
   const needsHostname = await isPodman(docker);
@@ -68,7 +68,10 @@ export async function startKeepers(
   capabilities: readonly string[],
 ): Promise<Keepers> {
   const starts = run.spec.topology.nodes.map(async (node) => {
-    const keeper = await startKeeper(run, node, { ...addressing.in(node), capabilities });
+    const keeper = await startKeeper(run, node, {
+      ...addressing.networkSettings(node),
+      capabilities,
+    });
     const { NetworkSettings } = await keeper.container.inspect();
     return { node, keeper, endpoint: NetworkSettings.Networks[run.network.name]! };
   });
@@ -83,7 +86,7 @@ export async function startKeepers(
     gateway: started[0]!.endpoint.Gateway,
     addressing: {
       ...addressing,
-      in: await joiningKeepers(run, all),
+      networkSettings: await joiningKeepers(run, all),
       address: (node) => addressing.address(node, all.get(node)!),
     },
   };
@@ -94,7 +97,7 @@ export async function startKeepers(
  * which installs a firewall. The keepers need NET_ADMIN for that, but dsp needs no privilege on
  * this host.
  */
-export function closeBridge(
+export function installEgressFirewall(
   run: NetworkedRun,
   { all, gateway, addressing }: Keepers,
 ): Promise<Egress> {

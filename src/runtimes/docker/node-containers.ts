@@ -24,7 +24,7 @@ import {
   killContainer,
   type RunningContainer,
   signalContainer,
-  startAgain,
+  restartContainer,
   startContainer,
   stateOf,
 } from './container.ts';
@@ -35,7 +35,7 @@ import { diskName, emptyDiskOf } from './disks.ts';
 import {
   type DockerRun,
   type NetworkedRun,
-  everyAddress,
+  wildcardAddress,
   dockerName,
   runFile,
   imageAt,
@@ -61,7 +61,7 @@ export interface NodeContainers {
 /** How a node's container is connected with its peers, its clients and the controller. */
 export interface ContainerAddressing {
   /** The network settings of the node's container. */
-  in(node: NodeId): Pick<ContainerSpec, 'network' | 'hostname' | 'hosts' | 'ports'>;
+  networkSettings(node: NodeId): Pick<ContainerSpec, 'network' | 'hostname' | 'hosts' | 'ports'>;
   /** The address at which a link's sender reaches its receiver, which may be itself. */
   ipAddress(link: Link): string;
   /** The address at which the controller reaches the running node, without a link. */
@@ -78,7 +78,7 @@ export function addressingBehindProxy(
   const { spec, network } = run;
   const ipAddress = (link: Link) => (link.from === link.to ? '127.0.0.1' : proxy.linkHost(link));
   return {
-    in: (node) => ({
+    networkSettings: (node) => ({
       network: network.name,
       hostname: node,
       // Docker adds the container's own name.
@@ -94,7 +94,7 @@ export function addressingBehindProxy(
 }
 
 /** The fault injectors and other services that launching a node needs. */
-export interface Equipment {
+export interface NodeSupport {
   /** Clock and disk faults, for dsp's own nodes. */
   readonly faults: ContainerFaults | undefined;
   /**
@@ -113,7 +113,7 @@ export interface Equipment {
 export function nodeContainers(
   run: DockerRun,
   addressing: ContainerAddressing,
-  support: Equipment,
+  support: NodeSupport,
 ): NodeContainers {
   const { docker, spec } = run;
   const { faults, disks, versions } = support;
@@ -154,12 +154,12 @@ export function nodeContainers(
       const started = await startOnDisk(node, () =>
         existing === undefined
           ? startContainer(docker, containerSpec)
-          : startAgain(existing, containerSpec),
+          : restartContainer(existing, containerSpec),
       );
       containers.set(node, started);
       await disks?.check(started);
       // Before the end is reported, record whether a disk fault may explain it.
-      const ended = started.ended.then(async ({ how }) => {
+      const ended = started.ended.then(async ({ description: how }) => {
         await faults?.examine(node).catch(() => {});
         return how;
       });
@@ -213,7 +213,7 @@ type NodeContainer = ContainerSpec &
 function containerOf(
   run: DockerRun,
   addressing: ContainerAddressing,
-  support: Equipment,
+  support: NodeSupport,
   node: NodeId,
   version: Version,
 ): NodeContainer {
@@ -229,7 +229,7 @@ function containerOf(
     labels: run.labels,
     image: imageAt(run, node)[version],
     ...present({ platform: imageAt(run, node).platform }),
-    ...addressing.in(node),
+    ...addressing.networkSettings(node),
     output: { stdout: log('stdout.log'), stderr: log('stderr.log') },
     ...specific,
     environment: withAssertions(spec, assertionsMount, specific.environment ?? {}),
@@ -247,7 +247,7 @@ const traceFolder = '/run/dsp';
 function demoContainer(
   module: URL,
   run: DockerRun,
-  { files, clockOffsetNs }: Equipment,
+  { files, clockOffsetNs }: NodeSupport,
   node: NodeId,
 ): Partial<ContainerSpec> {
   const { spec } = run;
@@ -256,7 +256,7 @@ function demoContainer(
   return {
     command: ['node', ...nodeFlags, pathInImage(module)],
     environment: demoEnvironment(spec, node, {
-      listen: { host: everyAddress, port },
+      listen: { host: wildcardAddress, port },
       peers: Object.fromEntries(peers),
       endsWithStdin: false,
       dataFolder: defaultDataFolder,
@@ -280,7 +280,7 @@ function serverContainer(
   const { dataFolder } = imageAt(run, node);
   const placement: NodePlacement = {
     runtime: 'docker',
-    listenHost: everyAddress,
+    listenHost: wildcardAddress,
     clientAddress: addressing.client(node),
     dataFolder,
     temporaryFolder: containerTemporaryFolder,

@@ -10,7 +10,7 @@ import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { environmentError, harnessError } from '../../core/errors.ts';
 import { daemonMessage, type Docker } from './daemon.ts';
-import { followed, imageId, presentImage } from './images.ts';
+import { awaitProgress, imageId, ensureImage } from './images.ts';
 
 /** Where the image has dsp's code. */
 const codeFolder = '/dsp';
@@ -44,7 +44,7 @@ export async function nodeImage(
   user: string,
   hasFirewall = false,
 ): Promise<string> {
-  const [baseId, context] = await Promise.all([presentImage(docker, 'base', base), contextFiles()]);
+  const [baseId, context] = await Promise.all([ensureImage(docker, 'base', base), contextFiles()]);
   const tag = `dsp-node:${digestOf(context, baseId, user)}${hasFirewall ? '-nft' : ''}`;
   if ((await imageId(docker, tag)) === undefined)
     await build(docker, context, tag, { base, user, hasFirewall });
@@ -118,7 +118,7 @@ async function build(
   try {
     const buildargs = { BASE: base, USER_OF_NODES: user, HAS_FIREWALL: String(hasFirewall) };
     const options = { t: tag, buildargs, networkmode: 'host', forcerm: true };
-    await followed(docker, await docker.buildImage(Readable.from(archive), options));
+    await awaitProgress(docker, await docker.buildImage(Readable.from(archive), options));
   } catch (cause) {
     throw environmentError(
       `the image of dsp's nodes cannot be built on ${base}: ${daemonMessage(cause)}`,

@@ -10,7 +10,7 @@ import { inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
 import { startLinks } from '../network/start-links.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
-import type { Connected } from './connected.ts';
+import type { ContainerNetworking } from './connected.ts';
 import type { RunningContainer } from './container.ts';
 import type { DockerRun } from './docker-run.ts';
 import { joiningKeepers, startKeeper } from './keepers.ts';
@@ -21,7 +21,7 @@ export async function connectDirectly(
   run: DockerRun,
   supervisor: Supervisor,
   signal: AbortSignal,
-): Promise<Connected> {
+): Promise<ContainerNetworking> {
   const { spec } = run;
   await using starting = new AsyncDisposableStack();
   const onSpawn = (pid: number, description: string) => supervisor.started(pid, description);
@@ -48,7 +48,7 @@ export async function connectDirectly(
   return {
     links,
     addressing: {
-      in: joinKeeper,
+      networkSettings: joinKeeper,
       ipAddress: ({ to }) => network.addresses.of(to),
       address: (node) => addressPlan.node(node),
       client: (node) => addressPlan.client(node),

@@ -6,7 +6,7 @@
 import { type Prober, scriptFor, type ProbeScripts } from '../../network/links/probe.ts';
 import type { Agent } from './agent.ts';
 
-export const proberBy = (agent: Agent, scripts: ProbeScripts): Prober => ({
+export const agentProber = (agent: Agent, scripts: ProbeScripts): Prober => ({
   async probe(link, address, timeoutMs, bytesMin) {
     const { greets, ask } = scriptFor(scripts, link, bytesMin);
     const askBase64 = Buffer.from(ask).toString('base64');

@@ -31,7 +31,7 @@ import { disksIn } from './disks.ts';
 import {
   type DockerRun,
   type NetworkedRun,
-  everyAddress,
+  wildcardAddress,
   publishedAt,
   runFile,
   sidecarSpec,
@@ -39,7 +39,7 @@ import {
 import { linkAddresses } from './network.ts';
 import { pathInImage } from './node-image.ts';
 import { accessPorts, ipAddressOf, publishedPorts } from './port-access.ts';
-import { proberBy } from './prober.ts';
+import { agentProber } from './prober.ts';
 
 export interface ProxyContainer extends Disposable {
   /** Toxiproxy's API, at an address that the controller can reach. */
@@ -123,7 +123,7 @@ export async function startProxyContainer(
     apiUrl: urlOf(apiPort),
     logFile: log,
     version,
-    prober: proberBy(agent, probeScripts(spec)),
+    prober: agentProber(agent, probeScripts(spec)),
     agent,
     linkHost: (link) => addresses.get(linkName(link))!,
     proxyAddresses: (link) =>
@@ -159,7 +159,7 @@ async function addLinkAddresses(
     capabilities: ['NET_ADMIN'],
     user: '0:0',
   });
-  const { status, how } = await helper.ended;
+  const { status, description: how } = await helper.ended;
   if (status !== 0) {
     throw environmentError(
       `the links' addresses cannot be set in the Toxiproxy container: ${how}`,
@@ -177,7 +177,7 @@ function startAgent(run: DockerRun, { container }: RunningContainer): Promise<Ru
   const isFaulty = usesEnv(run.spec.system) && hasHostFaults(run.spec);
   const program = new URL(`./agent-main${ownExtension}`, import.meta.url);
   const faulty = isFaulty ? { nodes, seed, disksIn: disksOfAgent } : null;
-  const config: AgentConfig = { host: everyAddress, port: agentPort, faulty };
+  const config: AgentConfig = { host: wildcardAddress, port: agentPort, faulty };
   return startContainer(run.docker, {
     ...sidecarSpec(run, 'agent'),
     image: run.images.node,
@@ -221,7 +221,7 @@ async function waitUntilReady(
   log: string,
 ): Promise<void> {
   let exit: string | undefined;
-  void container.ended.then((end) => (exit = end.how));
+  void container.ended.then((end) => (exit = end.description));
   const deadline = AbortSignal.timeout(readyMsMax);
   while (!(await responds())) {
     if (exit !== undefined) {

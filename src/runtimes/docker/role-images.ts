@@ -10,7 +10,7 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Docker } from './daemon.ts';
 import { dataFolderIn } from './data-folder.ts';
-import { presentImage, volumesOf } from './images.ts';
+import { ensureImage, volumesOf } from './images.ts';
 import type { RoleImage } from './role-image.ts';
 
 /** The image that `--image` or the role names. Undefined if it has none, or must be built. */
@@ -41,9 +41,9 @@ export async function roleImages(
     // The role's platform does not apply to an image that `--image` substitutes.
     const platform = images[name] === undefined ? system.roles[role]!.platform : undefined;
     const current = named ?? (await (build ? builtImage(role, build, platform, signal) : ownImage));
-    await presentImage(docker, name, current, platform);
+    await ensureImage(docker, name, current, platform);
     if (needs.includes('nodes.upgrade') && next?.image !== undefined)
-      await presentImage(docker, `${name}, next version`, next.image, platform);
+      await ensureImage(docker, `${name}, next version`, next.image, platform);
     const dataFolder = dataFolderIn(spec, role, module ? [] : await volumesOf(docker, current));
     return { current, next: next?.image ?? current, dataFolder, ...present({ platform }) };
   };

@@ -21,10 +21,10 @@ import type {
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults } from '../capabilities.ts';
-import { clientsBy } from '../addresses.ts';
+import { clientMembers } from '../addresses.ts';
 import { type Backend, startCluster } from '../cluster.ts';
 import { refuseStrays } from '../user-databases/refuse-strays.ts';
-import { atTheirAddresses } from '../health.ts';
+import { directHealthChecks } from '../health.ts';
 import { removeRun } from '../leftovers/leftovers.ts';
 import { recordRun, type RunRecord } from '../leftovers/run-record.ts';
 import { dataSince, nodeFolder } from '../nodes.ts';
@@ -44,7 +44,7 @@ import { type DockerRun, dockerName, type NewRun, userOfNodes } from './docker-r
 import { nodeVersions } from '../versions.ts';
 import { type ContainerFaults, containerFaults } from './host-faults.ts';
 import { hiddenProcesses, pidOf } from './pid.ts';
-import { presentImage, publicImages } from './images.ts';
+import { ensureImage, publicImages } from './images.ts';
 import { freshRunId, label, runLabels } from './labels.ts';
 import { createWatchedDisks } from './lost-volumes.ts';
 import { createNetwork, type RunNetwork } from './network.ts';
@@ -146,7 +146,7 @@ async function openBackend(
       return started;
     },
     isolated: choice !== 'host',
-    health: atTheirAddresses(spec),
+    health: directHealthChecks(spec),
     emptyDisk: (node, readyAt) => emptyDiskOf(run, node, dataSince(spec, readyAt)),
     clocks: clocks ?? programFaults?.clocks,
     disks: programFaults ?? disks,
@@ -159,7 +159,7 @@ async function openBackend(
       hasOtherStorage: !usesEnv(spec.system),
       ...connected.members(containers),
       toxiproxy: connected.toxiproxy,
-      ...clientsBy(spec, (node) => addressing.client(node)),
+      ...clientMembers(spec, (node) => addressing.client(node)),
       lost: AbortSignal.any([daemonLost, files.lost, connected.lost ?? daemonLost]),
     },
   };
@@ -175,7 +175,7 @@ async function beginRun(
   signal: AbortSignal,
 ): Promise<{ readonly newRun: NewRun; readonly daemonLost: AbortSignal }> {
   const docker = await connectDocker();
-  await presentImage(docker, 'base', baseImageOf(spec));
+  await ensureImage(docker, 'base', baseImageOf(spec));
   signal.throwIfAborted();
   const runId = freshRunId();
   const record = recordRun('docker', runId, spec.runFolder);
@@ -243,12 +243,12 @@ async function prepare(run: NewRun, choice: ChosenNetwork, signal: AbortSignal):
   const { toxiproxy = publicImages.toxiproxy } = spec.images;
   const ownImage =
     choice === 'own'
-      ? presentImage(docker, 'base', base)
+      ? ensureImage(docker, 'base', base)
       : nodeImage(docker, base, userOfNodes(daemon), choice === 'shared');
   const [node, roles] = await Promise.all([
     ownImage,
     roleImages(docker, spec, ownImage, signal),
-    choice === 'own' || presentImage(docker, 'toxiproxy', toxiproxy),
+    choice === 'own' || ensureImage(docker, 'toxiproxy', toxiproxy),
   ]);
   signal.throwIfAborted();
   return { run: { ...run, daemon, images: { node, toxiproxy, roles } }, network, unavailable };

@@ -17,7 +17,7 @@ import { undeclaredPorts } from './undeclared-ports.ts';
  * `processes` is read at each call, so it may change. Returns no checks for dsp's own demo programs
  * (`usesEnv`).
  */
-export function besideLinks(
+export function linkBypassChecks(
   { system, topology }: ClusterSpec,
   addressPlan: AddressPlan,
   processes: ReadonlyMap<NodeId, NodeProcess>,

@@ -22,18 +22,18 @@ import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
 import { hasHostFaults } from '../capabilities.ts';
 import { AssertionFiles } from '../assertions/real-nodes.ts';
-import { clientsBy } from '../addresses.ts';
+import { clientMembers } from '../addresses.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { externalLauncher } from '../external/node.ts';
 import { addressPlanWithExternal } from '../external/places.ts';
 import { type PrivateFiles, privateFilesOf } from '../files/private-files.ts';
 import { refuseStrays } from '../user-databases/refuse-strays.ts';
-import { atTheirAddresses } from '../health.ts';
+import { directHealthChecks } from '../health.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { type HostFaultInjector, injectHostFaults } from '../host-faults.ts';
 import { dataSince, nodeFolder } from '../nodes.ts';
-import { besideLinks } from './beside-links.ts';
+import { linkBypassChecks } from './beside-links.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
 import { nodeVersions } from '../versions.ts';
 import { nodeCommandOf, dataFolderOf } from './commands.ts';
@@ -159,7 +159,7 @@ async function openBackend(
     }),
     foldersOf: (node) => foldersOf(spec, supervisor, node),
     isolated,
-    health: atTheirAddresses(spec),
+    health: directHealthChecks(spec),
     emptyDisk: async (node, readyAt) => emptyDataFolder(spec, node, readyAt),
     clocks: clocks ?? programFaults?.clocks,
     disks: programFaults ?? disks,
@@ -175,9 +175,9 @@ async function openBackend(
           copies: files.layout?.binds.get(node)?.map(({ to }) => to) ?? [],
         }),
       // In a separate network, a node has no way around the links.
-      ...(network ? inOwnNetwork(network) : besideLinks(spec, addressPlan, processes)),
+      ...(network ? inOwnNetwork(network) : linkBypassChecks(spec, addressPlan, processes)),
       toxiproxy: proxy,
-      ...clientsBy(spec, (node) => addressPlan.client(node)),
+      ...clientMembers(spec, (node) => addressPlan.client(node)),
       lost: neverLost,
     },
   };

@@ -10,13 +10,13 @@
  */
 import { messageOf } from '../../../core/errors.ts';
 import { serveParent } from '../../../core/host/rpc.ts';
-import { otherFaults, type TracerApi, type TracerFailure } from '../messages.ts';
+import { omitClockNemesisHint, type TracerApi, type TracerFailure } from '../messages.ts';
 import { loadNative } from './kernel.ts';
 import { ClockTracer } from './tracer.ts';
 
 const advanceMs = 50;
 
-const fail = (why: string, hint = otherFaults): void =>
+const fail = (why: string, hint = omitClockNemesisHint): void =>
   void process.send!({ why, hint } satisfies TracerFailure, () => {});
 const onError = (error: unknown): void =>
   fail(`the clocks of servers cannot be changed: ${messageOf(error)}`);

@@ -51,7 +51,7 @@ export class TracedProcess {
   }
 
   /** Whether the process needs patching or re-armed timers before it may continue. */
-  get isDue(): boolean {
+  get hasPendingWork(): boolean {
     return this.#obstacle === undefined && (!this.#isInstalled || this.#hasStaleTimers);
   }
 
@@ -87,7 +87,8 @@ export class TracedProcess {
     // A thread with `atExit` is inside an intercepted call. An interrupted wait restarts, and its
     // deadline is then converted with the new skew.
     for (const thread of this.threads)
-      if (!this.#isWorking && !thread.held && (this.isDue || thread.atExit)) thread.interrupt();
+      if (!this.#isWorking && !thread.held && (this.hasPendingWork || thread.atExit))
+        thread.interrupt();
   }
 
   /** Returns undefined if the process has exited, or is still waiting to be patched. */
@@ -105,7 +106,7 @@ export class TracedProcess {
   /** Handles a stop that concerns only this process, and resumes the thread unless it is held. */
   onStop(thread: Thread, stop: Stop): void {
     if (stop.kind === 'trap') {
-      if (!this.isDue) return thread.leave(stop);
+      if (!this.hasPendingWork) return thread.leave(stop);
       thread.held = stop;
       return this.advance();
     }
@@ -122,13 +123,13 @@ export class TracedProcess {
       atExit(registers);
       thread.registers = registers;
     }
-    if (this.isDue) thread.interrupt();
+    if (this.hasPendingWork) thread.interrupt();
     thread.resume(stop.kind === 'signal' ? stop.signal : 0);
   }
 
   /** Starts the work that is due, if all threads are held. */
   advance(): void {
-    if (this.#isWorking || !this.isDue) return;
+    if (this.#isWorking || !this.hasPendingWork) return;
     const all = [...this.threads];
     const held = all.filter((thread) => thread.held !== undefined);
     // The work waits for every thread that is not held yet, except a main thread that has ended:
@@ -146,7 +147,7 @@ export class TracedProcess {
           thread.held = undefined;
         }
         // The work was postponed, or the skew changed meanwhile, so the threads are stopped again.
-        if (this.isDue) setTimeout(() => this.set(this.#settings), 1);
+        if (this.hasPendingWork) setTimeout(() => this.set(this.#settings), 1);
       });
   }
 

@@ -70,7 +70,7 @@ export class ClockTracer {
   /** Returns the clock of every live process, including those that cannot be traced. */
   async read(): Promise<readonly ProcessClock[]> {
     const all = [...this.#processes.values()];
-    const isSettled = () => all.every((each) => !each.isDue || each.threads.size === 0);
+    const isSettled = () => all.every((each) => !each.hasPendingWork || each.threads.size === 0);
     for (let ms = 0; ms < settleMsMax && !isSettled(); ms++) await pause(1);
     for (const pid of this.#denied.keys()) if (hasProcessExited(pid)) this.#denied.delete(pid);
     return [

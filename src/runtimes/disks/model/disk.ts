@@ -232,13 +232,13 @@ export class SimulatedDisk {
    * Flips one bit of any file. Returns its description, or undefined when no file can be damaged.
    */
   flipAnyBit(random: Random): string | undefined {
-    const files = this.#allFiles().filter(([, { damageable }]) => damageable > 0);
+    const files = this.#allFiles().filter(([, { damageableLength: damageable }]) => damageable > 0);
     if (files.length === 0) return undefined;
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const [name, file] = random.pick(files);
-      const bit = random.integer(0, file.damageable * 8 - 1);
+      const bit = random.integer(0, file.damageableLength * 8 - 1);
       // Damage in a recently overwritten sector could be mistaken for an unfinished write.
-      if (file.isFresh(bit)) continue;
+      if (file.isRecentlyOverwritten(bit)) continue;
       file.flipBit(bit);
       return describeBitIn(name)(bit);
     }

@@ -149,7 +149,7 @@ export class SimulatedFile {
    * The length of the prefix in which bits may be flipped: the bytes whose damage no program can
    * mistake for an unfinished write.
    */
-  get damageable(): number {
+  get damageableLength(): number {
     return this.#durability.settledLength;
   }
 
@@ -157,7 +157,7 @@ export class SimulatedFile {
    * Whether the bit's sector was overwritten recently. Such a bit must not be flipped: databases
    * write their log over preallocated space, and drop a damaged record at its end as unfinished.
    */
-  isFresh(bit: number): boolean {
+  isRecentlyOverwritten(bit: number): boolean {
     const sector = Math.floor(bit / 8 / sectorBytes);
     return [this.#overwritten.sectors, ...this.#recentlyOverwritten].some((sectors) =>
       sectors.has(sector),

@@ -7,7 +7,7 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError } from '../../../core/errors.ts';
 import { serveFuseRequests } from './fuse/connection.ts';
-import type { Served } from './fuse/handler.ts';
+import type { FuseContext } from './fuse/handler.ts';
 
 export interface Mount {
   /** Flushes the operating system's cache to the disk, and unmounts it. */
@@ -31,7 +31,11 @@ const releaseMsMax = 5000;
 export const unmountedStatus = 69;
 
 /** `onLost` is called if something else ends the mount. */
-export async function mount(folder: string, served: Served, onLost?: () => void): Promise<Mount> {
+export async function mount(
+  folder: string,
+  served: FuseContext,
+  onLost?: () => void,
+): Promise<Mount> {
   const device = openSync('/dev/fuse', 'r+');
   // The request loop starts first, because mounting may request the folder's attributes.
   const unmounted = serveFuseRequests(device, served).finally(() => closeSync(device));

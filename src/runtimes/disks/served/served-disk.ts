@@ -8,7 +8,7 @@ import { type Random, seededRandom } from '../../../core/random.ts';
 import type { DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/host-faults.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
-import type { Served } from './fuse/handler.ts';
+import type { FuseContext } from './fuse/handler.ts';
 import { OperationError } from './fuse/protocol.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
 import { mount, type Mount } from './mount.ts';
@@ -141,7 +141,7 @@ export class ServedDisk {
 }
 
 /** Builds the state that the FUSE handlers of one mount share. */
-function servedFrom(volume: Volume, syncWatch: SyncWatch): Served {
+function servedFrom(volume: Volume, syncWatch: SyncWatch): FuseContext {
   // For each delayed sync, by request id, the function that aborts it.
   const pendingSyncs = new Map<bigint, (error: Error) => void>();
   return {

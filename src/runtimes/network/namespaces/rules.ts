@@ -18,7 +18,7 @@ import { type NetworkAddresses, probeSource } from './addresses.ts';
 export const firewallTable = 'dsp';
 
 /** A link with the proxies through which its connections are led. */
-export interface LedLink {
+export interface ProxiedLink {
   readonly link: Link;
   readonly proxies: readonly ProxyAddresses[];
 }
@@ -31,7 +31,7 @@ export interface LedLink {
 export function hubRules(
   addresses: NetworkAddresses,
   nodes: readonly NodeId[],
-  links: readonly LedLink[],
+  links: readonly ProxiedLink[],
 ): string {
   const { hub, subnet } = addresses;
   // Map elements for the first step: sender, receiver and port give the proxy's address.

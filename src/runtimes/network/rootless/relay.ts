@@ -10,7 +10,7 @@ import { environmentError } from '../../../core/errors.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import { nodeFlags } from '../../node-flags.ts';
 
-export interface Relay {
+export interface GatewayRelay {
   /** Its process, which also keeps the clients' namespace open. */
   readonly pid: number;
   /** Hands over a connection from which nothing has been read. */
@@ -23,7 +23,7 @@ const program = fileURLToPath(new URL(`./relay-main${extname(import.meta.url)}`,
 export async function startGatewayRelay(
   prefix: readonly string[],
   onSpawn: (pid: number) => void,
-): Promise<Relay> {
+): Promise<GatewayRelay> {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
   const child = spawn(file, args, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], detached: true });
   let stderr = '';

@@ -2,7 +2,7 @@
 import { read, writevSync } from 'node:fs';
 import { DiskError } from '../../model/disk.ts';
 import { CachedPages } from './cached-pages.ts';
-import type { Operation, Served } from './handler.ts';
+import type { Operation, FuseContext } from './handler.ts';
 import { allOperations, withoutReply, writeBytesMax } from './operations.ts';
 import {
   decodeRequest,
@@ -20,7 +20,7 @@ const bufferBytes = writeBytesMax + 4096;
 const mountPollMs = 1;
 
 /** Resolves when the file system has been unmounted. */
-export async function serveFuseRequests(device: number, served: Served): Promise<void> {
+export async function serveFuseRequests(device: number, served: FuseContext): Promise<void> {
   const buffer = Buffer.allocUnsafeSlow(bufferBytes);
   const cached = new CachedPages(device, served.volume);
   for (;;) {
@@ -49,7 +49,7 @@ function nextRequest(device: number, buffer: Buffer): Promise<number | 'unmounte
 /** Runs the request's handler, and sends its result or error to the kernel. */
 function handleRequest(
   device: number,
-  served: Served,
+  served: FuseContext,
   cached: CachedPages,
   request: FuseRequest,
 ): void {
@@ -82,7 +82,7 @@ function handleRequest(
  * page is dirty.
  */
 function runWatched(
-  { volume: { disk }, syncWatch }: Served,
+  { volume: { disk }, syncWatch }: FuseContext,
   request: FuseRequest,
   run: () => ReturnType<Operation>,
 ): ReturnType<Operation> {

@@ -7,7 +7,7 @@ import { constants, statfsSync } from 'node:fs';
 import type { Inode } from '../../model/inodes.ts';
 import { allocateFile, resizeFile, writeFile } from '../file-changes.ts';
 import { attributesReply, decodeChanges } from './attributes.ts';
-import type { Operations, Served } from './handler.ts';
+import type { Operations, FuseContext } from './handler.ts';
 import { isMappedWrite, OperationError, uint64, writeUint64 } from './protocol.ts';
 
 /** The mode flags of `fallocate`. */
@@ -104,7 +104,7 @@ export const fileOperations = {
   },
 } satisfies Operations;
 
-function markModified({ nowMs }: Served, { attributes }: Inode): void {
+function markModified({ nowMs }: FuseContext, { attributes }: Inode): void {
   attributes.modifiedMs = nowMs();
   attributes.changedMs = attributes.modifiedMs;
 }

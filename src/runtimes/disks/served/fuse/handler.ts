@@ -4,14 +4,14 @@ import type { Volume } from '../volume.ts';
 import type { OperationName, FuseRequest } from './protocol.ts';
 
 /** Returns the body of the reply, or throws an `OperationError`. */
-export type Operation = (served: Served, request: FuseRequest) => Reply | Promise<Reply>;
+export type Operation = (served: FuseContext, request: FuseRequest) => Reply | Promise<Reply>;
 
 export type Operations = Partial<Readonly<Record<OperationName, Operation>>>;
 
 type Reply = Uint8Array | void;
 
 /** The state of one mounted file system, which is passed to every handler. */
-export interface Served {
+export interface FuseContext {
   readonly volume: Volume;
   readonly syncWatch: SyncWatch;
   /** The names in each open folder, by its handle. */

@@ -10,7 +10,7 @@
 import { constants } from 'node:fs';
 import type { FolderInode, Inode } from '../../model/inodes.ts';
 import { entryReply } from './attributes.ts';
-import type { Operation, Operations, Served } from './handler.ts';
+import type { Operation, Operations, FuseContext } from './handler.ts';
 import { OperationError, stringsAt, uint64 } from './protocol.ts';
 
 const { S_IFMT, S_IFIFO, S_IFREG, S_IFSOCK, S_IFLNK } = constants;
@@ -85,7 +85,7 @@ export const nameOperations = {
 
 /** Gives a new inode its owner and its name. */
 function add(
-  { volume, nowMs }: Served,
+  { volume, nowMs }: FuseContext,
   { inode, uid, gid }: Parameters<Operation>[1],
   name: string,
   created: Inode,
@@ -100,7 +100,10 @@ function add(
   return entryReply(created);
 }
 
-function remove({ volume, nowMs }: Served, { inode, body }: Parameters<Operation>[1]): undefined {
+function remove(
+  { volume, nowMs }: FuseContext,
+  { inode, body }: Parameters<Operation>[1],
+): undefined {
   const folder = volume.folder(inode);
   const name = stringsAt(body, 0)[0]!;
   refuseNonEmptyFolder(folder.entries.get(name));
@@ -108,7 +111,7 @@ function remove({ volume, nowMs }: Served, { inode, body }: Parameters<Operation
 }
 
 function rename(
-  { volume, nowMs }: Served,
+  { volume, nowMs }: FuseContext,
   inode: number,
   body: Buffer,
   { namesAt, flags }: { readonly namesAt: number; readonly flags: number },
