@@ -159,7 +159,7 @@ function openBackend(
   simulation.network.onDelivery = options.onDelivery;
   simulation.network.hasWireLayer = rulesOf(spec).wireLayer;
   programs.join(simulation, resources);
-  resources.defer(() => simulation.network.over());
+  resources.defer(() => simulation.network.releaseResources());
   resources.use(handleUncaughtErrors());
   // Repeats `beforeStop` at disposal, because a failed start skips it.
   resources.defer(turnOfEventLoop);

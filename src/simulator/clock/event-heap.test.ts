@@ -1,12 +1,12 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { EventHeap, nowhere, type ScheduledEvent } from './event-heap.ts';
+import { EventHeap, notInHeap, type ScheduledEvent } from './event-heap.ts';
 
 const event = (atMs: number, sequence: number): ScheduledEvent => ({
   atMs,
   sequence,
   run: () => {},
-  heapIndex: nowhere,
+  heapIndex: notInHeap,
 });
 
 function takeAll(heap: EventHeap): ScheduledEvent[] {

@@ -14,7 +14,7 @@ export interface ScheduledEvent {
   heapIndex: number;
 }
 
-export const nowhere = -1;
+export const notInHeap = -1;
 
 export class EventHeap {
   readonly #heap: ScheduledEvent[] = [];
@@ -26,8 +26,8 @@ export class EventHeap {
   /** Cancels an event; does nothing if it has run or was already cancelled. */
   cancel(event: ScheduledEvent): void {
     const { heapIndex: index } = event;
-    if (index === nowhere) return;
-    event.heapIndex = nowhere;
+    if (index === notInHeap) return;
+    event.heapIndex = notInHeap;
     const last = this.#heap.pop()!;
     // Removing the event leaves a gap. The gap sinks to a leaf, where the heap's last event fills
     // it and then rises to its correct position.

@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
-import { nowhere } from './event-heap.ts';
+import { notInHeap } from './event-heap.ts';
 import { EventQueue, type QueuedEvent } from './event-queue.ts';
 
 const step = fc.record({
@@ -20,7 +20,7 @@ test.prop([fc.array(step, { minLength: 100, maxLength: 300 })])(
     for (const [sequence, { action, atMs }] of steps.entries()) {
       if (action === 'take') take();
       else {
-        const event = { atMs, sequence, run: () => {}, place: nowhere, next: undefined };
+        const event = { atMs, sequence, run: () => {}, place: notInHeap, next: undefined };
         queue[action](event);
         pending.push(event);
       }

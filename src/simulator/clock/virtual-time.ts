@@ -9,7 +9,7 @@ import { AsyncResource } from 'node:async_hooks';
 // Imported, because dsp wraps the global `setImmediate` to report nodes that use real timers.
 import { setImmediate } from 'node:timers';
 import { type Cancel, type Clock, nsPerMs, type TrueTimeNs } from '../../core/time.ts';
-import { nowhere, type ScheduledEvent } from './event-heap.ts';
+import { notInHeap, type ScheduledEvent } from './event-heap.ts';
 import { EventQueue, type QueuedEvent } from './event-queue.ts';
 
 /**
@@ -58,7 +58,7 @@ export class VirtualTime {
 
   #eventAfter(delayMs: number, run: () => void): QueuedEvent {
     const atMs = toWholeNs(this.#nowMs + Math.max(0, delayMs));
-    return { atMs, sequence: this.#scheduled++, run, heapIndex: nowhere, next: undefined };
+    return { atMs, sequence: this.#scheduled++, run, heapIndex: notInHeap, next: undefined };
   }
 
   cancel(event: ScheduledEvent): void {

@@ -12,7 +12,7 @@ import type { InjectedReset } from '../../core/model/simulated-record.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { toWholeNs, type VirtualTime } from '../clock/virtual-time.ts';
 import type { SimulatedConnection } from './connection.ts';
-import { requestWords } from './describe-bytes.ts';
+import { summarizeRequestPart } from './describe-bytes.ts';
 import type { SimulatedLink } from './link.ts';
 
 const msPerHour = 3_600_000;
@@ -58,7 +58,7 @@ export class ConnectionLosses {
    * would replace that connection for the program, and hide that it fails to do so itself.
    */
   readonly #break = (connection: SimulatedConnection): void => {
-    if (!this.isActive || connection.isUseless) {
+    if (!this.isActive || connection.needsReplacement) {
       this.release(connection);
       return this.schedule(connection);
     }
@@ -66,7 +66,7 @@ export class ConnectionLosses {
     const { process, state } = connection.dialler;
     if (from !== 'controller' && process.isProbe !== true && state !== 'closed') {
       const atNs = Math.round(this.#time.nowMs * nsPerMs);
-      const unanswered = connection.unanswered && requestWords(connection.unanswered);
+      const unanswered = connection.unanswered && summarizeRequestPart(connection.unanswered);
       this.resets.push({ atNs, from, to, ...present({ unanswered }) });
     }
     connection.break('reset');

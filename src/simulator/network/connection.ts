@@ -90,7 +90,7 @@ export class SimulatedConnection {
    * Whether the connection is silently dead or read-only, so that the program must replace it. A
    * random reset would do that for the program, and hide the bug.
    */
-  get isUseless(): boolean {
+  get needsReplacement(): boolean {
     return this.#halfOpen?.mode === 'silent' || this.liveTap?.isReadOnly === true;
   }
 
@@ -216,7 +216,7 @@ export class SimulatedConnection {
   }
 
   /** Frees what both ends hold, when the simulation is over. */
-  over(): void {
+  releaseResources(): void {
     for (const endpoint of [this.dialler, this.#acceptor]) release(endpoint?.events);
   }
 }

@@ -31,7 +31,7 @@ export function describeBytes(part: StreamPart, isPrivate: boolean): FrameDescri
 }
 
 /** A request in a few words, without its values. */
-export function requestWords(part: StreamPart): string {
+export function summarizeRequestPart(part: StreamPart): string {
   const http = parseHttpStart(part.bytes);
   return http ? briefOf('http', http.kind) : briefOfChunk(part) || firstWord(part.bytes);
 }

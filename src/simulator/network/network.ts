@@ -212,8 +212,8 @@ export class SimulatedNetwork {
   }
 
   /** Frees what connections hold outside of the simulation, when it is over. */
-  over(): void {
-    for (const connection of this.#connections) connection.over();
+  releaseResources(): void {
+    for (const connection of this.#connections) connection.releaseResources();
   }
 
   /** Removes a connection whose endpoints are both closed. */

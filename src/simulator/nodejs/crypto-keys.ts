@@ -147,7 +147,7 @@ type Generated = webcrypto.CryptoKey | webcrypto.CryptoKeyPair;
  * A seeded Web Crypto key with the algorithm and usages of `real`. Generating `real` has already
  * validated the program's arguments.
  */
-export function likeGenerated(source: KeySource, real: Generated): Generated {
+export function seededCryptoKey(source: KeySource, real: Generated): Generated {
   const like = (key: KeyObject, { algorithm, extractable, usages }: webcrypto.CryptoKey) =>
     key.toCryptoKey(algorithm, extractable, usages);
   if (!('privateKey' in real)) {

@@ -6,7 +6,7 @@ import crypto from 'node:crypto';
 import { promisify } from 'node:util';
 import { clientsHost } from '../../core/model/ids.ts';
 import type { Random } from '../../core/random.ts';
-import { generateKeyPair, type KeySource, likeGenerated, setPrivateKey } from './crypto-keys.ts';
+import { generateKeyPair, type KeySource, seededCryptoKey, setPrivateKey } from './crypto-keys.ts';
 import type { NodeJsHost } from './host.ts';
 import { refusing } from './refusing.ts';
 import { codedError } from './system-error.ts';
@@ -39,8 +39,8 @@ export function cryptoOf(host: NodeJsHost): Readonly<Record<string, unknown>> {
     refuse: (what) => host.refuse(what),
     bytes: (n) => random.randomBytes(n)!,
   };
-  const subtle = waitedFor(host, crypto.webcrypto.subtle, {
-    generateKey: (key) => likeGenerated(source, key as never),
+  const subtle = withAwaitedMethods(host, crypto.webcrypto.subtle, {
+    generateKey: (key) => seededCryptoKey(source, key as never),
   });
   const { getRandomValues, randomUUID } = random;
   const threaded = threadPoolFunctions.flatMap((name) => {
@@ -181,7 +181,7 @@ export const withCallback =
  * Wraps an object's async methods, so that virtual time stops until each call settles. `changes`
  * transforms the results of some methods.
  */
-export function waitedFor<T extends object>(
+export function withAwaitedMethods<T extends object>(
   host: Pick<NodeJsHost, 'await'>,
   methods: T,
   changes: Readonly<Record<PropertyKey, (result: unknown) => unknown>> = {},

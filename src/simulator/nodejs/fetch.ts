@@ -6,7 +6,7 @@
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
-import { outside, type NodeJsHost } from './host.ts';
+import { describeOutsideConnection, type NodeJsHost } from './host.ts';
 import { decodeBody } from './decoded.ts';
 import type { SimulatedHttp } from './http.ts';
 import { withoutTrace } from './system-error.ts';
@@ -40,7 +40,7 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
     const { protocol, hostname } = URL.parse(url) ?? {};
     if (protocol === 'https:') host.refuse(`fetch of ${url}`);
     if (hostname !== undefined && host.network.resolve(hostname) === undefined)
-      host.refuse(outside(hostname));
+      host.refuse(describeOutsideConnection(hostname));
   };
   /** Sends the request and follows redirects. `redirectCount` counts those followed so far. */
   const send = (fetchRequest: Outgoing, redirectCount: number): Promise<Response> =>

@@ -69,7 +69,8 @@ export interface HostNetwork {
 }
 
 /** Describes a connection to a host outside the simulation, as the argument of `refuse`. */
-export const outside = (name: string): string => `a connection out of the cluster, to ${name},`;
+export const describeOutsideConnection = (name: string): string =>
+  `a connection out of the cluster, to ${name},`;
 
 export interface HostDatagrams {
   /** Returns a function that closes the port. */

@@ -1,6 +1,6 @@
 /** `node:http` on a simulated host: Node.js's own code, with simulated sockets and clocks. */
 import http, { type ClientRequest, type RequestOptions } from 'node:http';
-import { noteFrames } from './calls/cause.ts';
+import { captureFrames } from './calls/cause.ts';
 import { enterRequest } from './calls/tracing.ts';
 import type { NodeJsHost } from './host.ts';
 import { callable } from './net.ts';
@@ -37,7 +37,7 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
   function ClientRequest(this: unknown, ...args: readonly unknown[]): unknown {
     const { url, options, callback } = requestArguments(args);
     // If the run is traced, this remembers the application's stack frames for the request.
-    noteFrames();
+    captureFrames();
     const withAgent = { _defaultAgent: module.globalAgent, ...options } as RequestOptions;
     const realArgs = url === undefined ? [withAgent, callback] : [url, withAgent, callback];
     if (this instanceof http.ClientRequest)

@@ -31,12 +31,12 @@ const workarounds: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-export const wayAround = (feature: string): string | undefined =>
+export const workaroundFor = (feature: string): string | undefined =>
   workarounds.find(([pattern]) => pattern.test(feature))?.[1];
 
 /** Call this while the refused call is on the stack, because the message names its location. */
 export function refusalError(feature: string, prefix = ''): DspError {
-  const workaround = wayAround(feature);
+  const workaround = workaroundFor(feature);
   const hint = workaround === undefined ? insteadHint : `${workaround}; or ${insteadHint}`;
   return usageError(`${prefix}${feature} is not simulated${userCallSite()}`, hint);
 }

@@ -13,7 +13,7 @@ import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkConnection } from '../network/medium.ts';
 import { isStreamPart, type StreamEvents, type StreamPart } from '../network/stream-part.ts';
 import { type SocketWatch, watchAccepted, watchDialled } from './calls/tracing.ts';
-import { type NodeJsHost, outside } from './host.ts';
+import { type NodeJsHost, describeOutsideConnection } from './host.ts';
 import { freeParser, type WithParser } from './http-parser.ts';
 import { readInto } from './onread.ts';
 import { Segments } from './segments.ts';
@@ -94,7 +94,7 @@ export class SimulatedSocket extends Duplex {
     if (typeof options.path === 'string') host.refuse(`a Unix socket, ${options.path}`);
     const name = options.host || 'localhost';
     const port = validPort(options.port);
-    const to = host.network.resolve(name) ?? host.refuse(outside(name));
+    const to = host.network.resolve(name) ?? host.refuse(describeOutsideConnection(name));
     if (callback !== undefined) this.once('connect', callback);
     if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy();
     this.connecting = true;

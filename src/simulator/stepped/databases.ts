@@ -17,7 +17,7 @@ import type { Random } from '../../core/random.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { holdPolicy } from '../../network/wire/holds.ts';
 import { legacyHolds } from '../network/legacy-wire.ts';
-import { steppingTools, wayOut } from '../stepping/build.ts';
+import { steppingTools, processRuntimeHint } from '../stepping/build.ts';
 import { Conductor, serverFolderPath } from '../stepping/conductor.ts';
 import { refuseUnsteppable } from '../stepping/steppable.ts';
 import { launchSpec } from '../../runtimes/launch-spec.ts';
@@ -133,5 +133,5 @@ function launchOf(spec: ClusterSpec, node: NodeId) {
 function withProgramPath([program = '', ...words]: readonly string[]): readonly string[] {
   const [path] = program.includes('/') ? [resolve(program)] : installedPaths(program);
   if (path !== undefined && existsSync(path)) return [path, ...words];
-  throw usageError(`--runtime sim: the program ${program} is not installed`, wayOut);
+  throw usageError(`--runtime sim: the program ${program} is not installed`, processRuntimeHint);
 }

@@ -9,8 +9,8 @@ import type { ConnectionEvents } from '../../../nodes/sdk/network.ts';
 import { DspError, usageError } from '../../core/errors.ts';
 import type { SteppedServer } from '../../core/seams/role.ts';
 import type { Cancel } from '../../core/time.ts';
-import { requestWords } from '../network/describe-bytes.ts';
-import { wayOut } from '../stepping/build.ts';
+import { summarizeRequestPart } from '../network/describe-bytes.ts';
+import { processRuntimeHint } from '../stepping/build.ts';
 import type { Conductor, Request, ServerEvent } from '../stepping/conductor.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkConnection } from '../network/medium.ts';
@@ -184,13 +184,15 @@ export class ServerProcess {
     const { version, busySeconds } = this.#database;
     const server = `--runtime sim: ${this.#env.node} (${version})`;
     const during =
-      kind === 'data' && this.#lastRequest ? `, for ${requestWords(this.#lastRequest)}` : '';
+      kind === 'data' && this.#lastRequest
+        ? `, for ${summarizeRequestPart(this.#lastRequest)}`
+        : '';
     return action === undefined
       ? usageError(
           `${server} has computed for ${busySeconds} s without a pause${during}`,
-          `no timeout ends a query here, because computing takes no virtual time; raise --option sim.busy-seconds, or ${wayOut}`,
+          `no timeout ends a query here, because computing takes no virtual time; raise --option sim.busy-seconds, or ${processRuntimeHint}`,
         )
-      : usageError(`${server} ${action}${during}, which is not simulated`, wayOut);
+      : usageError(`${server} ${action}${during}, which is not simulated`, processRuntimeHint);
   }
 }
 

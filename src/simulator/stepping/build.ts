@@ -19,7 +19,8 @@ export interface SteppingTools {
   readonly conductor: string;
 }
 
-export const wayOut = '--runtime process runs the same system without stepping its databases';
+export const processRuntimeHint =
+  '--runtime process runs the same system without stepping its databases';
 
 const sourceFolder = fileURLToPath(new URL('.', import.meta.url));
 
@@ -52,7 +53,7 @@ export async function compileInto(folder: string): Promise<string> {
   if (compiler === undefined)
     throw environmentError(
       '--runtime sim needs a C compiler, once, to run databases, and there is no cc',
-      `apt-get install gcc libc6-dev; or ${wayOut}`,
+      `apt-get install gcc libc6-dev; or ${processRuntimeHint}`,
     );
   mkdirSync(folder, { recursive: true });
   const { library, conductor } = toolsIn(folder);
@@ -68,7 +69,7 @@ export async function compileInto(folder: string): Promise<string> {
     const line = /^.*error.*$/m.exec(stderr)?.[0] ?? message ?? '';
     throw environmentError(
       `--runtime sim cannot compile its library for databases: ${shortened(line, 300)}`,
-      `it needs glibc 2.30 or later with its headers (libc6-dev); or ${wayOut}`,
+      `it needs glibc 2.30 or later with its headers (libc6-dev); or ${processRuntimeHint}`,
     );
   };
   // Waits for both compilers even if one fails, so that none is left running.

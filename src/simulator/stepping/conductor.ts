@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
-import { type SteppingTools, wayOut } from './build.ts';
+import { type SteppingTools, processRuntimeHint } from './build.ts';
 
 // On the wire, a kind is its index in these lists, so their order must match `conductor.h`.
 const requestKinds = [
@@ -108,7 +108,7 @@ export class Conductor implements AsyncDisposable {
       return new Conductor(child, ended, folder);
     throw environmentError(
       `--runtime sim cannot start a database on this host: ${errors.trim() || 'no output'}`,
-      `${launcher.length > 0 ? 'run dsp as a user other than root; or ' : ''}${wayOut}`,
+      `${launcher.length > 0 ? 'run dsp as a user other than root; or ' : ''}${processRuntimeHint}`,
     );
   }
 
@@ -182,7 +182,7 @@ export class Conductor implements AsyncDisposable {
     this.#isClosed = true;
     throw environmentError(
       '--runtime sim: the process that steps a database has ended',
-      `it needs Linux 5.3 or later, and may have been killed for lack of memory; ${wayOut}`,
+      `it needs Linux 5.3 or later, and may have been killed for lack of memory; ${processRuntimeHint}`,
     );
   }
 }

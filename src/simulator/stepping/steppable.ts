@@ -5,7 +5,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
-import { wayOut } from './build.ts';
+import { processRuntimeHint } from './build.ts';
 
 /** The ELF header and the program headers are at the start of the file. */
 const headBytes = 4096;
@@ -19,7 +19,7 @@ export function refuseUnsteppable(program: string): void {
   if (reason !== undefined)
     throw environmentError(
       `--runtime sim cannot step ${program}, because ${reason}`,
-      `install Debian's or conda-forge's build; or ${wayOut}`,
+      `install Debian's or conda-forge's build; or ${processRuntimeHint}`,
     );
 }
 

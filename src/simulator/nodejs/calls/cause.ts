@@ -30,7 +30,7 @@ export interface Cause extends CallOwner {
 export const causes = new AsyncLocalStorage<Cause>();
 
 /** Stores the application's current frames, if any, in the async context, and returns the cause. */
-export function noteFrames(): Cause | undefined {
+export function captureFrames(): Cause | undefined {
   const cause = causes.getStore();
   const frames = cause && framesOnStack(cause);
   if (frames !== undefined) causes.enterWith({ ...cause!, frames });

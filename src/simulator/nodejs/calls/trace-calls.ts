@@ -9,7 +9,7 @@
 import { promiseHooks } from 'node:v8';
 import { present } from '../../../core/data/present.ts';
 import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
-import { causes, noteFrames, type Tracer } from './cause.ts';
+import { causes, captureFrames, type Tracer } from './cause.ts';
 import type { TracedCall, CallOwner } from './conversation.ts';
 import { ApplicationFrames } from './frames.ts';
 
@@ -67,7 +67,7 @@ function watchPromises(tracer: Tracer): Disposable {
   const stop = promiseHooks.createHook({
     init(promise) {
       if (causes.getStore()?.tracer !== tracer) return;
-      const { action, frames } = noteFrames()!;
+      const { action, frames } = captureFrames()!;
       owners.set(promise, { action, frames, number: ++tracer.promises });
     },
     settled(promise) {

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { pathArgument } from './arguments.ts';
-import { cached, type FsOperation } from './operation.ts';
+import { pageCacheWork, type FsOperation } from './operation.ts';
 import type { Storage } from './storage.ts';
 
 interface CopyOptions {
@@ -35,7 +35,7 @@ function* copy(
   const { recursive = false, force = true, errorOnExist = false, filter } = options;
   const { paths: places, disk } = storage;
   if (filter?.(from, to) === false) return;
-  yield cached;
+  yield pageCacheWork;
   const { inode } = places.existing(from, { syscall: 'lstat', path: from });
   if (inode.kind === 'folder') {
     if (!recursive) throw copyError('EISDIR', `${from} is a directory (not copied)`);

@@ -1,6 +1,6 @@
 /** The character devices in `/dev`. The random ones draw from the seed. */
 import type { Random } from '../../../core/random.ts';
-import { failed } from './places.ts';
+import { syscallError } from './places.ts';
 
 export interface Device {
   /** Fills the buffer. If this is absent, reads return end of file. */
@@ -29,5 +29,5 @@ export function devicesOf(
 }
 
 function noSpace(): never {
-  throw failed('ENOSPC', { syscall: 'write' });
+  throw syscallError('ENOSPC', { syscall: 'write' });
 }

@@ -22,7 +22,7 @@ import { pathResolverFor } from './places.ts';
 import { specialCallbacks } from './special-callbacks.ts';
 import type { Storage } from './storage.ts';
 import { streamsBy } from './streams.ts';
-import { callbackOf, synchronous, withBuffers, withCallbacks, withNative } from './styles.ts';
+import { splitCallback, synchronous, withBuffers, withCallbacks, withNative } from './styles.ts';
 import { watchFileCalls } from './watch-file.ts';
 import { watchCalls } from './watch.ts';
 import { wholeFileCalls } from './whole-files.ts';
@@ -122,7 +122,7 @@ function storageOf(
 /** `fs.exists`. Its callback has no error argument, so it needs a custom promisified form. */
 function existsBy(existsSync: (path: unknown) => boolean, host: HostOfFs): object {
   const exists = (...args: readonly unknown[]): void => {
-    const [[path], callback] = callbackOf(args);
+    const [[path], callback] = splitCallback(args);
     host.after(0, () => callback(existsSync(path)));
   };
   const promised = (path: unknown) => new Promise((resolve) => exists(path, resolve));

@@ -10,8 +10,8 @@ import { millisecondsOf, optionsOf, pathArgument } from './arguments.ts';
 import { notifyModified } from './file-events.ts';
 import { FolderReader } from './folder-reader.ts';
 import { permissionsOf } from './open-file-calls.ts';
-import { cached, type FsOperation } from './operation.ts';
-import { failed } from './places.ts';
+import { pageCacheWork, type FsOperation } from './operation.ts';
+import { syscallError } from './places.ts';
 import { direntOf, statsOf } from './stats.ts';
 import type { Storage } from './storage.ts';
 
@@ -20,13 +20,13 @@ export const lookUpCalls = (storage: Storage) => ({
   lstat: (path: unknown, options?: unknown) => stat(storage, 'lstat', path, options),
   *access(path: unknown): FsOperation<void> {
     const call = { syscall: 'access', path: pathArgument(path) };
-    yield cached;
+    yield pageCacheWork;
     storage.paths.existing(call.path, call);
   },
   *readdir(path: unknown, options?: unknown): FsOperation<readonly unknown[]> {
     const { withFileTypes, recursive, encoding } = optionsOf(options);
     const call = { syscall: 'scandir', path: pathArgument(path) };
-    yield cached;
+    yield pageCacheWork;
     const folder = storage.paths.folder(call.path, call);
     const found = [...entriesOf(storage, folder, call.path, recursive === true)];
     if (withFileTypes === true) return found;
@@ -35,22 +35,22 @@ export const lookUpCalls = (storage: Storage) => ({
   },
   *opendir(path: unknown, options?: unknown): FsOperation<FolderReader> {
     const call = { syscall: 'opendir', path: pathArgument(path) };
-    yield cached;
+    yield pageCacheWork;
     const folder = storage.paths.folder(call.path, call);
     const isRecursive = optionsOf(options).recursive === true;
     return new FolderReader(call.path, [...entriesOf(storage, folder, call.path, isRecursive)]);
   },
   *realpath(path: unknown): FsOperation<string> {
     const call = { syscall: 'realpath', path: pathArgument(path) };
-    yield cached;
+    yield pageCacheWork;
     return storage.paths.existing(call.path, call).realPath;
   },
   *readlink(path: unknown): FsOperation<never> {
     const call = { syscall: 'readlink', path: pathArgument(path) };
-    yield cached;
+    yield pageCacheWork;
     // The simulated tree has no symbolic links, so an existing path is never one.
     storage.paths.existing(call.path, call);
-    throw failed('EINVAL', call);
+    throw syscallError('EINVAL', call);
   },
   utimes: (path: unknown, accessed: unknown, modified: unknown) =>
     changeAttributes(storage, 'utime', path, (attributes) => {
@@ -74,7 +74,7 @@ function* stat(
 ): FsOperation<object | undefined> {
   const { bigint, throwIfNoEntry } = optionsOf(options);
   const call = { syscall, path: pathArgument(path) };
-  yield cached;
+  yield pageCacheWork;
   const toleratedCodes = throwIfNoEntry === false ? (['ENOENT', 'ENOTDIR'] as const) : [];
   const entry = places.existingOr(toleratedCodes, call.path, call);
   return entry && statsOf(entry.inode, bigint);
@@ -87,7 +87,7 @@ function* changeAttributes(
   change: (attributes: Attributes) => void,
 ): FsOperation<void> {
   const call = { syscall, path: pathArgument(path) };
-  yield cached;
+  yield pageCacheWork;
   const entry = places.existing(call.path, call);
   change(entry.inode.attributes);
   notifyModified(entry.inode, entry);

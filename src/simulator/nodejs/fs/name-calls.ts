@@ -6,8 +6,8 @@
 import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { modeOf, optionsOf, pathArgument } from './arguments.ts';
 import { notifyEntry, notifyMoved } from './file-events.ts';
-import { cached, type FsOperation } from './operation.ts';
-import { type SyscallInfo, failed, type PathEntry } from './places.ts';
+import { pageCacheWork, type FsOperation } from './operation.ts';
+import { type SyscallInfo, syscallError, type PathEntry } from './places.ts';
 import { type Storage, touch } from './storage.ts';
 
 type Name = Pick<PathEntry, 'folder' | 'name'>;
@@ -21,50 +21,50 @@ export const nameCalls = (storage: Storage, randomSuffix: () => string) => ({
         : { mode: optionsOrMode as number };
     const call = { syscall: 'mkdir', path: pathArgument(path) };
     const mode = modeOf(options.mode, 0o777);
-    yield cached;
+    yield pageCacheWork;
     if (options.recursive === true) return makeFolders(storage, call, mode);
     makeFolder(storage, call, mode);
     return undefined;
   },
   *mkdtemp(prefix: unknown): FsOperation<string> {
     const path = `${pathArgument(prefix)}${randomSuffix()}`;
-    yield cached;
+    yield pageCacheWork;
     makeFolder(storage, { syscall: 'mkdtemp', path }, 0o700);
     return path;
   },
   *rename(from: unknown, to: unknown): FsOperation<void> {
     const call = { syscall: 'rename', path: pathArgument(from), dest: pathArgument(to) };
-    yield cached;
+    yield pageCacheWork;
     rename(storage, call);
   },
   *link(from: unknown, to: unknown): FsOperation<void> {
     const call = { syscall: 'link', path: pathArgument(from), dest: pathArgument(to) };
-    yield cached;
+    yield pageCacheWork;
     const { inode } = storage.paths.existing(call.path, call);
     const target = storage.paths.find(call.dest, call);
-    if (target.inode !== undefined) throw failed('EEXIST', call);
-    if (inode.kind === 'folder') throw failed('EPERM', call);
+    if (target.inode !== undefined) throw syscallError('EEXIST', call);
+    if (inode.kind === 'folder') throw syscallError('EPERM', call);
     setEntry(storage, target, inode);
   },
   *unlink(path: unknown): FsOperation<void> {
     const call = { syscall: 'unlink', path: pathArgument(path) };
-    yield cached;
+    yield pageCacheWork;
     const entry = storage.paths.existing(call.path, call);
-    if (entry.inode.kind === 'folder') throw failed('EISDIR', call);
+    if (entry.inode.kind === 'folder') throw syscallError('EISDIR', call);
     setEntry(storage, entry, undefined);
   },
   *rmdir(path: unknown): FsOperation<void> {
     const call = { syscall: 'rmdir', path: pathArgument(path) };
-    yield cached;
+    yield pageCacheWork;
     const entry = storage.paths.existing(call.path, call);
-    if (entry.inode.kind === 'file') throw failed('ENOTDIR', call);
+    if (entry.inode.kind === 'file') throw syscallError('ENOTDIR', call);
     requireEmpty(storage, entry.inode, call);
     setEntry(storage, entry, undefined);
   },
   *rm(path: unknown, options?: unknown): FsOperation<void> {
     const { recursive, force } = optionsOf(options);
     const call = { syscall: 'lstat', path: pathArgument(path) };
-    yield cached;
+    yield pageCacheWork;
     const entry = storage.paths.existingOr(force === true ? ['ENOENT'] : [], call.path, call);
     if (entry === undefined) return;
     if (entry.inode.kind === 'folder' && recursive !== true) throw folderError(call.path);
@@ -86,7 +86,7 @@ function setEntry(
 
 function makeFolder(storage: Storage, call: PathCall, mode: number): void {
   const entry = storage.paths.find(call.path, call);
-  if (entry.inode !== undefined) throw failed('EEXIST', call);
+  if (entry.inode !== undefined) throw syscallError('EEXIST', call);
   setEntry(storage, entry, storage.disk.tree.newFolder(storage.nowMs(), mode));
 }
 
@@ -99,7 +99,7 @@ function makeFolders(storage: Storage, call: PathCall, mode: number): string | u
     const path = `/${names.slice(0, depth).join('/')}`;
     const entry = places.find(path, call);
     if (entry.inode?.kind === 'file')
-      throw failed(depth === names.length ? 'EEXIST' : 'ENOTDIR', call);
+      throw syscallError(depth === names.length ? 'EEXIST' : 'ENOTDIR', call);
     if (entry.inode !== undefined) continue;
     setEntry(storage, entry, storage.disk.tree.newFolder(storage.nowMs(), mode));
     first ??= path;
@@ -111,15 +111,15 @@ function rename(storage: Storage, call: Required<SyscallInfo>): void {
   const { disk, paths: places, nowMs } = storage;
   const from = places.find(call.path, call);
   const to = places.find(call.dest, call);
-  if (from.inode === undefined) throw failed('ENOENT', call);
+  if (from.inode === undefined) throw syscallError('ENOENT', call);
   if (from.inode === to.inode) return;
   if (from.inode.kind === 'folder') {
     // A folder cannot be moved into itself.
     if (`${places.absolute(call.dest)}/`.startsWith(`${places.absolute(call.path)}/`))
-      throw failed('EINVAL', call);
-    if (to.inode?.kind === 'file') throw failed('ENOTDIR', call);
+      throw syscallError('EINVAL', call);
+    if (to.inode?.kind === 'file') throw syscallError('ENOTDIR', call);
     if (to.inode !== undefined) requireEmpty(storage, to.inode, call);
-  } else if (to.inode?.kind === 'folder') throw failed('EISDIR', call);
+  } else if (to.inode?.kind === 'folder') throw syscallError('EISDIR', call);
   // Both entries change in one call, because a rename is atomic.
   disk.tree.change(
     { folder: from.folder, name: from.name, inode: undefined },
@@ -131,7 +131,7 @@ function rename(storage: Storage, call: Required<SyscallInfo>): void {
 }
 
 function requireEmpty({ disk }: Storage, folder: FolderInode, call: SyscallInfo): void {
-  if (disk.tree.names(folder).length > 0) throw failed('ENOTEMPTY', call);
+  if (disk.tree.names(folder).length > 0) throw syscallError('ENOTEMPTY', call);
 }
 
 /** Removes one entry per step, so a crash can leave a folder partly removed. */
@@ -140,7 +140,7 @@ function* removeAll(storage: Storage, entry: Name): FsOperation<void> {
   const inode = tree.child(entry.folder, entry.name);
   if (inode?.kind === 'folder')
     for (const name of tree.names(inode)) yield* removeAll(storage, { folder: inode, name });
-  yield cached;
+  yield pageCacheWork;
   setEntry(storage, entry, undefined);
 }
 

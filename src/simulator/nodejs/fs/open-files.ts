@@ -9,9 +9,9 @@ import type { FileInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { flagsOf, invalidType, modeOf, pathArgument } from './arguments.ts';
 import type { Device } from './devices.ts';
 import { notifyEntry, rememberEntry } from './file-events.ts';
-import { cached, type FsOperation } from './operation.ts';
-import { type SyscallInfo, failed } from './places.ts';
-import { attempt, type Storage, touch } from './storage.ts';
+import { pageCacheWork, type FsOperation } from './operation.ts';
+import { type SyscallInfo, syscallError } from './places.ts';
+import { withDiskErrors, type Storage, touch } from './storage.ts';
 
 interface OpenFile {
   readonly inode: Inode;
@@ -36,13 +36,13 @@ export class OpenFiles {
   *open(path: unknown, flagsArgument?: unknown, mode?: unknown): FsOperation<number> {
     const call = { syscall: 'open', path: pathArgument(path) };
     const flags = flagsOf(flagsArgument);
-    yield cached;
+    yield pageCacheWork;
     const { devices, paths: places, disk, nowMs } = this.#storage;
     const device = devices?.get(places.absolute(call.path));
     const inode = device
       ? disk.tree.newFile(nowMs(), constants.S_IFCHR | 0o666)
       : inodeFor(this.#storage, call, flags, modeOf(mode, 0o666));
-    if (inode.kind === 'folder' && isWritable(flags)) throw failed('EISDIR', call);
+    if (inode.kind === 'folder' && isWritable(flags)) throw syscallError('EISDIR', call);
     if (inode.kind === 'file' && (flags & constants.O_TRUNC) !== 0 && inode.size > 0)
       this.#resize(inode, 0, call);
     let fd = firstDescriptor;
@@ -53,7 +53,7 @@ export class OpenFiles {
 
   *close(fd: unknown): FsOperation<void> {
     validateDescriptor(fd);
-    yield cached;
+    yield pageCacheWork;
     this.#fileOf(fd, 'close');
     this.#files.delete(fd as number);
   }
@@ -64,8 +64,8 @@ export class OpenFiles {
     yield this.#workOn(fd);
     const file = this.#fileOf(fd, 'read');
     const { inode, flags } = file;
-    if (inode.kind === 'folder') throw failed('EISDIR', call);
-    if ((flags & accessMode) === constants.O_WRONLY) throw failed('EBADF', call);
+    if (inode.kind === 'folder') throw syscallError('EISDIR', call);
+    if ((flags & accessMode) === constants.O_WRONLY) throw syscallError('EBADF', call);
     if (file.device?.read !== undefined) {
       file.device.read(bytes);
       return bytes.length;
@@ -85,7 +85,7 @@ export class OpenFiles {
     }
     const file = this.#fileOf(fd, 'write');
     const { inode, flags } = file;
-    if (inode.kind === 'folder' || !isWritable(flags)) throw failed('EBADF', call);
+    if (inode.kind === 'folder' || !isWritable(flags)) throw syscallError('EBADF', call);
     if (file.device !== undefined) {
       file.device.write?.(bytes);
       return bytes.length;
@@ -93,7 +93,7 @@ export class OpenFiles {
     const content = inode.content();
     const isAppending = (flags & constants.O_APPEND) !== 0;
     const start = isAppending ? content.size : (position ?? file.position);
-    attempt(call, () => this.#storage.disk.write(content, start, bytes));
+    withDiskErrors(call, () => this.#storage.disk.write(content, start, bytes));
     touch(inode, this.#storage.nowMs());
     if (position === undefined) file.position = start + bytes.length;
     if ((flags & constants.O_SYNC) !== 0) yield* this.sync(fd, 'write');
@@ -105,8 +105,8 @@ export class OpenFiles {
     // `beginSync` returns how long the sync takes.
     yield { ...this.#workOn(fd), ms: disk.beginSync() };
     const { inode, device } = this.#fileOf(fd, syscall);
-    if (device !== undefined) throw failed('EINVAL', { syscall });
-    attempt({ syscall }, () =>
+    if (device !== undefined) throw syscallError('EINVAL', { syscall });
+    withDiskErrors({ syscall }, () =>
       inode.kind === 'file' ? disk.sync(inode.content()) : disk.syncNames(inode),
     );
   }
@@ -115,13 +115,13 @@ export class OpenFiles {
     const call = { syscall: 'ftruncate' };
     yield this.#workOn(fd);
     const { inode, flags } = this.#fileOf(fd, 'ftruncate');
-    if (inode.kind === 'folder' || !isWritable(flags)) throw failed('EINVAL', call);
+    if (inode.kind === 'folder' || !isWritable(flags)) throw syscallError('EINVAL', call);
     this.#resize(inode, Math.max(0, length), call);
   }
 
   *inode(fd: unknown, syscall: string): FsOperation<Inode> {
     validateDescriptor(fd);
-    yield cached;
+    yield pageCacheWork;
     return this.#fileOf(fd, syscall).inode;
   }
 
@@ -129,26 +129,26 @@ export class OpenFiles {
   remaining(fd: unknown): number {
     const { inode, device, position } = this.#fileOf(fd, 'read');
     // `readFile` of an endless device such as `/dev/zero` would exhaust the memory of Node.js.
-    if (device?.read !== undefined) throw failed('ENOMEM', { syscall: 'read' });
-    if (inode.kind === 'folder') throw failed('EISDIR', { syscall: 'read' });
+    if (device?.read !== undefined) throw syscallError('ENOMEM', { syscall: 'read' });
+    if (inode.kind === 'folder') throw syscallError('EISDIR', { syscall: 'read' });
     return Math.max(0, inode.size - position);
   }
 
   #fileOf(fd: unknown, syscall: string): OpenFile {
     const file = this.#files.get(fd as number);
-    if (file === undefined) throw failed('EBADF', { syscall });
+    if (file === undefined) throw syscallError('EBADF', { syscall });
     return file;
   }
 
   #resize(inode: FileInode, length: number, call: SyscallInfo): void {
-    attempt(call, () => this.#storage.disk.resize(inode.content(), length));
+    withDiskErrors(call, () => this.#storage.disk.resize(inode.content(), length));
     touch(inode, this.#storage.nowMs());
   }
 
   /** The disk work of one step on this descriptor. Steps on the same file run in sequence. */
   #workOn(fd: unknown): { readonly ms: number; readonly file: SimulatedFile | undefined } {
     const inode = this.#files.get(validateDescriptor(fd))?.inode;
-    return { ...cached, file: inode?.kind === 'file' ? inode.content() : undefined };
+    return { ...pageCacheWork, file: inode?.kind === 'file' ? inode.content() : undefined };
   }
 }
 
@@ -170,11 +170,11 @@ function inodeFor(
   const { folder, name, inode } = storage.paths.find(call.path, call);
   const creates = (flags & constants.O_CREAT) !== 0;
   if (inode !== undefined) {
-    if (creates && (flags & constants.O_EXCL) !== 0) throw failed('EEXIST', call);
+    if (creates && (flags & constants.O_EXCL) !== 0) throw syscallError('EEXIST', call);
     rememberEntry(inode, { folder, name });
     return inode;
   }
-  if (!creates) throw failed('ENOENT', call);
+  if (!creates) throw syscallError('ENOENT', call);
   const { tree } = storage.disk;
   const nowMs = storage.nowMs();
   const created = tree.newFile(nowMs, mode);

@@ -18,7 +18,7 @@ export type FsOperation<T> = Generator<Work, T, undefined>;
 type Done<T> = (error: unknown, value?: T) => void;
 
 /** The duration of a step that only changes what the operating system has cached. */
-export const cached: Work = { ms: 0.02 };
+export const pageCacheWork: Work = { ms: 0.02 };
 
 /** Runs an operation to its end without waiting. `spend` gets the duration of each step. */
 export function runAtOnce<T>(operation: FsOperation<T>, spend?: (ms: number) => void): T {

@@ -24,7 +24,7 @@ export interface SyscallInfo {
   readonly dest?: string;
 }
 
-export const failed = (
+export const syscallError = (
   code: ErrnoCode,
   { syscall, path, dest }: SyscallInfo,
 ): NodeJS.ErrnoException => fileError(code, syscall, path, dest);
@@ -47,22 +47,22 @@ export interface PathResolver {
 export function pathResolverFor(tree: FileTree, cwd: () => string): PathResolver {
   const absolute = (path: string): string => resolve(cwd(), path);
   const find = (path: string, call: SyscallInfo): PathEntry => {
-    if (path === '') throw failed('ENOENT', call);
+    if (path === '') throw syscallError('ENOENT', call);
     const names = absolute(path).split(sep).filter(Boolean);
     let entry: PathEntry = { folder: tree.root, name: '', inode: tree.root, realPath: '/' };
     for (const name of names) {
-      if (entry.inode === undefined) throw failed('ENOENT', call);
-      if (entry.inode.kind === 'file') throw failed('ENOTDIR', call);
+      if (entry.inode === undefined) throw syscallError('ENOENT', call);
+      if (entry.inode.kind === 'file') throw syscallError('ENOTDIR', call);
       const inode = tree.child(entry.inode, name);
       const realPath = inode?.real ?? join(entry.realPath, name);
       entry = { folder: entry.inode, name, inode, realPath };
     }
-    if (path.endsWith(sep) && entry.inode?.kind === 'file') throw failed('ENOTDIR', call);
+    if (path.endsWith(sep) && entry.inode?.kind === 'file') throw syscallError('ENOTDIR', call);
     return entry;
   };
   const existing = (path: string, call: SyscallInfo): ExistingPathEntry => {
     const { inode, ...entry } = find(path, call);
-    if (inode === undefined) throw failed('ENOENT', call);
+    if (inode === undefined) throw syscallError('ENOENT', call);
     return { ...entry, inode };
   };
   const existingOr: PathResolver['existingOr'] = (codes, path, call) => {
@@ -80,7 +80,7 @@ export function pathResolverFor(tree: FileTree, cwd: () => string): PathResolver
     existing,
     folder(path, call) {
       const { inode } = existing(path, call);
-      if (inode.kind === 'file') throw failed('ENOTDIR', call);
+      if (inode.kind === 'file') throw syscallError('ENOTDIR', call);
       return inode;
     },
   };

@@ -3,7 +3,7 @@
  * stops during its asynchronous calls, so that their real duration does not affect the run.
  */
 import fs from 'node:fs';
-import { waitedFor, withCallback } from '../crypto.ts';
+import { withAwaitedMethods, withCallback } from '../crypto.ts';
 import type { NodeJsHost } from '../host.ts';
 import { streamsBy } from './streams.ts';
 
@@ -15,5 +15,10 @@ export function realFsOn(host: Pick<NodeJsHost, 'await'>): object {
       .filter((name) => `${name}Sync` in fs)
       .map((name) => [name, withCallback(host, functions[name]!)]),
   );
-  return { ...fs, ...callbacks, ...streamsBy(callbacks), promises: waitedFor(host, fs.promises) };
+  return {
+    ...fs,
+    ...callbacks,
+    ...streamsBy(callbacks),
+    promises: withAwaitedMethods(host, fs.promises),
+  };
 }

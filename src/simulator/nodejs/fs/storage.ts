@@ -3,7 +3,7 @@ import { DiskError, type SimulatedDisk } from '../../../runtimes/disks/model/dis
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import type { Device } from './devices.ts';
 import { notifyModified } from './file-events.ts';
-import { type SyscallInfo, failed, type PathResolver } from './places.ts';
+import { type SyscallInfo, syscallError, type PathResolver } from './places.ts';
 
 export interface Storage {
   readonly disk: SimulatedDisk;
@@ -18,11 +18,11 @@ export interface Storage {
 }
 
 /** Runs `work`, and turns an injected disk error into the system error of this call. */
-export function attempt<T>(call: SyscallInfo, work: () => T): T {
+export function withDiskErrors<T>(call: SyscallInfo, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw error instanceof DiskError ? failed(error.code, call) : error;
+    throw error instanceof DiskError ? syscallError(error.code, call) : error;
   }
 }
 

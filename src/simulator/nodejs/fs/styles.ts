@@ -52,7 +52,7 @@ export const withCallbacks = (calls: Calls, { start }: Scheduler): object =>
   mapCalls(calls, (name, call) => [
     name,
     (...allArgs: Args) => {
-      const [args, callback] = callbackOf(allArgs);
+      const [args, callback] = splitCallback(allArgs);
       start(invoke(call, args), (error, value) =>
         value === undefined ? callback(error) : callback(error, value),
       );
@@ -68,7 +68,7 @@ export const withBuffers = (calls: Calls, { start }: Scheduler): object =>
     const countKey = name.startsWith('read') ? 'bytesRead' : 'bytesWritten';
     const bufferKey = name.endsWith('v') ? 'buffers' : 'buffer';
     const run = (...allArgs: Args): void => {
-      const [[fd, ...others], callback] = callbackOf(allArgs);
+      const [[fd, ...others], callback] = splitCallback(allArgs);
       const args = name === 'read' ? slotArguments(others) : others;
       start(invoke(call, [fd, ...args]), (error, value) => callback(error, value ?? 0, args[0]));
     };
@@ -93,7 +93,7 @@ function slotArguments(args: Args): Args {
 }
 
 /** Splits the trailing callback from the other arguments. */
-export function callbackOf(args: Args): readonly [args: Args, callback: Callback] {
+export function splitCallback(args: Args): readonly [args: Args, callback: Callback] {
   const callback = args.at(-1);
   if (typeof callback !== 'function') throw invalidType('cb', 'of type function', callback);
   return [args.slice(0, -1), callback as Callback];

@@ -1,7 +1,7 @@
 /** `fs.watchFile` and `fs.unwatchFile`, which poll a path in virtual time. */
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { invalidType, type FsOptions, optionsOf, pathArgument } from './arguments.ts';
-import { cached } from './operation.ts';
+import { pageCacheWork } from './operation.ts';
 import { statsOf } from './stats.ts';
 import type { Storage } from './storage.ts';
 import { Watcher, type WatcherHost } from './watcher.ts';
@@ -63,7 +63,7 @@ class StatWatcher extends Watcher {
       lastFound = statsOf(inode, options.bigint);
       if (previousVersion !== undefined) this.emit('change', lastFound, previous);
     };
-    this.schedule(cached.ms, poll);
+    this.schedule(pageCacheWork.ms, poll);
   }
 
   stop(): void {

@@ -6,7 +6,7 @@ import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { throwIfAborted } from '../system-error.ts';
 import { type FsOptions, optionsOf, pathArgument, textOrBytes } from './arguments.ts';
 import { type FileEventType, subscribe } from './file-events.ts';
-import { cached } from './operation.ts';
+import { pageCacheWork } from './operation.ts';
 import type { Storage } from './storage.ts';
 import { Watcher, type WatcherHost } from './watcher.ts';
 
@@ -99,7 +99,7 @@ class FSWatcher extends Watcher {
     // inotify merges a modification with an identical one that is still unread.
     if (type === 'change' && last?.type === type && last.name === name) return;
     const event = (this.#lastQueued = { type, name });
-    this.schedule(cached.ms, () => {
+    this.schedule(pageCacheWork.ms, () => {
       if (this.#lastQueued === event) this.#lastQueued = undefined;
       const { ignore, encoding } = this.#options;
       if ([ignore ?? []].flat().some((pattern) => matches(name, pattern))) return;

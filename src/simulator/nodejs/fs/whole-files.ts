@@ -7,9 +7,9 @@ import { constants } from 'node:fs';
 import { bytesOf, optionsOf, pathArgument, textOrBytes } from './arguments.ts';
 import { notifyEntry, rememberEntry } from './file-events.ts';
 import type { OpenFiles } from './open-files.ts';
-import { cached, type FsOperation } from './operation.ts';
-import { failed } from './places.ts';
-import { attempt, type Storage, touch } from './storage.ts';
+import { pageCacheWork, type FsOperation } from './operation.ts';
+import { syscallError } from './places.ts';
+import { withDiskErrors, type Storage, touch } from './storage.ts';
 
 /** Throws if the signal is aborted. */
 type CheckSignal = (signal: AbortSignal | undefined) => void;
@@ -38,7 +38,7 @@ export const wholeFileCalls = (storage: Storage, files: OpenFiles, check?: Check
     withFile(files, file, { flag: 'r+' }, (fd) => files.resize(fd, Number(length ?? 0))),
   *copyFile(from: unknown, to: unknown, mode: unknown = 0): FsOperation<void> {
     const call = { syscall: 'copyfile', path: pathArgument(from), dest: pathArgument(to) };
-    yield cached;
+    yield pageCacheWork;
     copy(storage, call, (Number(mode) & constants.COPYFILE_EXCL) !== 0);
   },
 });
@@ -59,7 +59,7 @@ function* withFile<T>(
 ): FsOperation<T> {
   if (check !== undefined && signal?.aborted === true) {
     // An error before the first step would be thrown instead of passed to the callback.
-    yield cached;
+    yield pageCacheWork;
     check(signal);
   }
   if (typeof file === 'number') return yield* use(file);
@@ -97,8 +97,8 @@ interface CopyCall {
 function copy({ disk, paths: places, nowMs }: Storage, call: CopyCall, mustBeNew: boolean): void {
   const { inode } = places.existing(call.path, call);
   const { folder, name, inode: existing } = places.find(call.dest, call);
-  if (inode.kind === 'folder' || existing?.kind === 'folder') throw failed('EISDIR', call);
-  if (existing !== undefined && mustBeNew) throw failed('EEXIST', call);
+  if (inode.kind === 'folder' || existing?.kind === 'folder') throw syscallError('EISDIR', call);
+  if (existing !== undefined && mustBeNew) throw syscallError('EEXIST', call);
   if (existing === inode) return;
   const target = existing ?? disk.tree.newFile(nowMs(), inode.attributes.mode & 0o7777);
   if (existing === undefined) {
@@ -106,7 +106,7 @@ function copy({ disk, paths: places, nowMs }: Storage, call: CopyCall, mustBeNew
     notifyEntry({ folder, name });
   }
   rememberEntry(target, { folder, name });
-  attempt(call, () => {
+  withDiskErrors(call, () => {
     disk.resize(target.content(), 0);
     // The first `content()` returns the simulated file, and the second its bytes.
     disk.write(target.content(), 0, inode.content().content());
