@@ -2,7 +2,7 @@
  * Handles files of transactions without invocations, as in Elle's README. Each transaction gets a
  * separate client and overlaps all others, so that the order of the file implies nothing.
  */
-import type { InProgress } from './in-progress.ts';
+import type { HistoryInProgress } from './in-progress.ts';
 import type { HeldCompletion } from './uninvoked.ts';
 
 /** One step of a transaction ("mop"), such as `['r', key, value]`. */
@@ -13,7 +13,10 @@ export const isBareTransaction = ({ fields: { f, value } }: HeldCompletion): boo
   isTransaction(value) && (value.length > 0 || f === 'txn');
 
 /** Adds invocations for all transactions first, and then all completions. */
-export function addBareTransactions(held: readonly HeldCompletion[], { add }: InProgress): void {
+export function addBareTransactions(
+  held: readonly HeldCompletion[],
+  { add }: HistoryInProgress,
+): void {
   for (const [process, { fields, line }] of held.entries()) {
     const value = withoutResults(fields.value as MicroOperation[]);
     add({ process, type: 'invoke', f: fields.f, value }, line);

@@ -6,11 +6,11 @@ import { isProse } from './prose.ts';
 import { type FormatName, formatNames } from './registry.ts';
 
 /**
- * `head` is the file's text, or its first `lookedAtMax` bytes. Throws a `data` error for an unknown
+ * `head` is the file's text, or its first `detectionBytesMax` bytes. Throws a `data` error for an unknown
  * format.
  */
 export function detectFormat(head: string, source: string): FormatName {
-  const start = head.slice(0, lookedAtMax).trimStart();
+  const start = head.slice(0, detectionBytesMax).trimStart();
   if (start === '') throw dataError(`${source}: is empty`);
   const lines = start.split('\n');
   // The order matters: the more specific formats are tried first.
@@ -75,4 +75,4 @@ const isKvLine = (line: string): boolean =>
   line.includes(':key ') && /:f\s+:(?:get|put|append)\b/.test(line);
 
 /** How many bytes detection reads. Logs may begin with many lines of other loggers. */
-export const lookedAtMax = 64 * 1024;
+export const detectionBytesMax = 64 * 1024;

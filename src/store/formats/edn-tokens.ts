@@ -1,9 +1,9 @@
 /**
- * Reads the tokens of EDN, Clojure's data notation: numbers, names and strings. `nameAt` returns an
+ * Reads the tokens of EDN, Clojure's data notation: numbers, names and strings. `internedSlice` returns an
  * interned substring, and `copyOfText` a copy that does not keep the whole input in memory.
  */
 import { dataError } from '../../core/errors.ts';
-import { copyOfText, nameAt } from './names.ts';
+import { copyOfText, internedSlice } from './names.ts';
 
 /** A reader's position in its input. */
 export interface Scan {
@@ -28,7 +28,7 @@ export const scanOf = (text: string, source: string, line = 1): Scan => ({
 });
 
 /** A `data` error at the reader's position. */
-export const broken = (scan: Scan, problem: string) =>
+export const ednSyntaxError = (scan: Scan, problem: string) =>
   dataError(`${scan.source}:${scan.line}: ${problem}`);
 
 const newline = 10;
@@ -66,11 +66,11 @@ export function readToken(scan: Scan): null | boolean | number | string {
   if (small !== undefined) return small;
   const end = tokenEnd(text, at);
   const isKeyword = text.charCodeAt(at) === colon;
-  const name = nameAt(text, isKeyword ? at + 1 : at, end);
-  if (end === at) throw broken(scan, `unexpected ${JSON.stringify(text[at])}`);
+  const name = internedSlice(text, isKeyword ? at + 1 : at, end);
+  if (end === at) throw ednSyntaxError(scan, `unexpected ${JSON.stringify(text[at])}`);
   scan.at = end;
   if (isKeyword) {
-    if (name === '') throw broken(scan, 'expected a name after the colon');
+    if (name === '') throw ednSyntaxError(scan, 'expected a name after the colon');
     return name;
   }
   if (name === 'nil') return null;
@@ -116,7 +116,7 @@ function numberOf(token: string, scan: Scan): number | string {
   }
   // A ratio, such as `1/3`.
   if (/^[-+]?[0-9]+\/[0-9]+$/.test(token)) return token;
-  throw broken(scan, `${token} is not a number`);
+  throw ednSyntaxError(scan, `${token} is not a number`);
 }
 
 /** Reads a string literal. The position must be at its opening quote. */
@@ -131,7 +131,9 @@ export function readEdnString(scan: Scan): string {
     else if (code === quote) {
       scan.at = at + 1;
       if (parts.length > 0) return parts.join('') + copyOfText(text.slice(uncopiedFrom, at));
-      return at - begin < shortMax ? nameAt(text, begin, at) : copyOfText(text.slice(begin, at));
+      return at - begin < shortMax
+        ? internedSlice(text, begin, at)
+        : copyOfText(text.slice(begin, at));
     } else if (code === backslash) {
       const escaped = escapeAt(scan, at + 1);
       parts.push(text.slice(uncopiedFrom, at), escaped.text);
@@ -140,7 +142,7 @@ export function readEdnString(scan: Scan): string {
     }
   }
   scan.line = firstLine;
-  throw broken(scan, `the string that begins on line ${firstLine} is not closed`);
+  throw ednSyntaxError(scan, `the string that begins on line ${firstLine} is not closed`);
 }
 
 /** Longer strings seldom repeat, so they are not interned. */
@@ -153,7 +155,7 @@ function escapeAt(scan: Scan, at: number): { text: string; length: number } {
   if (simple !== undefined) return { text: simple, length: 1 };
   const digits = scan.text.slice(at + 1, at + 5);
   if (character !== 'u' || !/^[0-9a-fA-F]{4}$/.test(digits))
-    throw broken(scan, `unknown escape \\${character}`);
+    throw ednSyntaxError(scan, `unknown escape \\${character}`);
   return { text: String.fromCharCode(Number.parseInt(digits, 16)), length: 5 };
 }
 
@@ -171,13 +173,14 @@ const escapes: ReadonlyMap<string, string> = new Map([
 export function readCharacter(scan: Scan): string {
   const from = scan.at + 1;
   const end = Math.max(tokenEnd(scan.text, from), Math.min(from + 1, scan.text.length));
-  const name = nameAt(scan.text, from, end);
-  if (name === '') throw broken(scan, 'expected a character after \\');
+  const name = internedSlice(scan.text, from, end);
+  if (name === '') throw ednSyntaxError(scan, 'expected a character after \\');
   scan.at = end;
   if (/^u[0-9a-fA-F]{4}$/.test(name))
     return String.fromCharCode(Number.parseInt(name.slice(1), 16));
   const named = characterNames.get(name);
-  if (named === undefined && !/^.$/su.test(name)) throw broken(scan, `unknown character \\${name}`);
+  if (named === undefined && !/^.$/su.test(name))
+    throw ednSyntaxError(scan, `unknown character \\${name}`);
   return named ?? name;
 }
 

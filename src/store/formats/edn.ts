@@ -8,7 +8,7 @@
  * data silently.
  */
 import {
-  broken,
+  ednSyntaxError,
   isSpace,
   readCharacter,
   readEdnString,
@@ -32,7 +32,7 @@ export function readValue(scan: Scan): EdnValue {
   const character = scan.text[scan.at];
   switch (character) {
     case undefined:
-      throw broken(scan, 'unexpected end: expected a value');
+      throw ednSyntaxError(scan, 'unexpected end: expected a value');
     case '(':
       return readSequence(scan, ')');
     case '[':
@@ -48,7 +48,7 @@ export function readValue(scan: Scan): EdnValue {
     case ')':
     case ']':
     case '}':
-      throw broken(scan, `unexpected ${character}`);
+      throw ednSyntaxError(scan, `unexpected ${character}`);
     default:
       return readToken(scan);
   }
@@ -73,7 +73,7 @@ export function skipEdnSpace(scan: Scan): void {
       nested(scan, readValue);
     } else if (code === hash && scan.at + 1 === text.length) {
       // The next piece of the file may complete a discard, `#_`.
-      throw broken(scan, 'expected a set, a tag or a discard after #');
+      throw ednSyntaxError(scan, 'expected a set, a tag or a discard after #');
     } else if (isSpace(code)) {
       scan.at++;
     } else {
@@ -99,7 +99,8 @@ const depthMax = 200;
 
 /** Bounds the nesting, so that no input can exhaust the stack. */
 function nested<T>(scan: Scan, read: (scan: Scan) => T): T {
-  if (++scan.depth > depthMax) throw broken(scan, `values are nested more than ${depthMax} deep`);
+  if (++scan.depth > depthMax)
+    throw ednSyntaxError(scan, `values are nested more than ${depthMax} deep`);
   const result = read(scan);
   scan.depth--;
   return result;
@@ -115,12 +116,13 @@ let itemCount = 0;
 function readSequence(scan: Scan, close: string): EdnValue[] {
   const from = scan.line;
   const base = itemCount;
-  if (++scan.depth > depthMax) throw broken(scan, `values are nested more than ${depthMax} deep`);
+  if (++scan.depth > depthMax)
+    throw ednSyntaxError(scan, `values are nested more than ${depthMax} deep`);
   scan.at++;
   try {
     while (!take(scan, close)) {
       if (scan.at >= scan.text.length)
-        throw broken(scan, `missing ${close} for the bracket on line ${from}`);
+        throw ednSyntaxError(scan, `missing ${close} for the bracket on line ${from}`);
       const item = readValue(scan);
       itemStack[itemCount++] = item;
     }
@@ -135,11 +137,12 @@ function readMap(scan: Scan): EdnValue {
   const from = scan.line;
   const items = readSequence(scan, '}');
   if (items.length % 2 !== 0)
-    throw broken(scan, `the map of line ${from} has a key without a value`);
+    throw ednSyntaxError(scan, `the map of line ${from} has a key without a value`);
   const pairs = new Map<string, EdnValue>();
   for (let i = 0; i < items.length; i += 2) {
     const key = keyText(items[i]!);
-    if (pairs.has(key)) throw broken(scan, `the map of line ${from} has the key ${key} twice`);
+    if (pairs.has(key))
+      throw ednSyntaxError(scan, `the map of line ${from} has the key ${key} twice`);
     pairs.set(key, items[i + 1]!);
   }
   return Object.fromEntries([...pairs].toSorted(([a], [b]) => compareStrings(a, b)));
@@ -154,7 +157,8 @@ function readSet(scan: Scan): EdnValue {
       : compareStrings(a.text, b.text),
   );
   const twice = sorted.find(({ text }, i) => text === sorted[i + 1]?.text);
-  if (twice !== undefined) throw broken(scan, `the set of line ${from} has ${twice.text} twice`);
+  if (twice !== undefined)
+    throw ednSyntaxError(scan, `the set of line ${from} has ${twice.text} twice`);
   return sorted.map(({ item }) => item);
 }
 
@@ -173,7 +177,7 @@ function readDispatch(scan: Scan): EdnValue {
   if (scan.text[scan.at] === '{') return readSet(scan);
   const end = tokenEnd(scan.text, scan.at);
   const tag = scan.text.slice(scan.at, end);
-  if (tag === '') throw broken(scan, 'expected a set, a tag or a discard after #');
+  if (tag === '') throw ednSyntaxError(scan, 'expected a set, a tag or a discard after #');
   scan.at = end;
   if (tag.startsWith('#')) return scan.text.slice(begin, end);
   return nested(scan, readValue);

@@ -5,12 +5,12 @@
  */
 import { typeNumbers, valueAt } from '../../core/history/entry-columns.ts';
 import { errorAtLine } from './foreign.ts';
-import type { InProgress } from './in-progress.ts';
+import type { HistoryInProgress } from './in-progress.ts';
 import type { ProblemLog } from './problems.ts';
 
 /** Makes the outcome of such polls unknown, and notes them. */
 export function weakenPollsWithoutRecords(
-  { columns, lines }: InProgress,
+  { columns, lines }: HistoryInProgress,
   source: string,
   log: ProblemLog,
 ): void {

@@ -8,7 +8,7 @@
  */
 import type { ProcessId } from '../../core/history/entry.ts';
 import { errorAtLine, type OperationFields, isKey } from './foreign.ts';
-import type { InProgress } from './in-progress.ts';
+import type { HistoryInProgress } from './in-progress.ts';
 import type { Independent } from './independent.ts';
 import type { ProblemLog } from './problems.ts';
 import { renamed, type Renames } from './rename.ts';
@@ -20,7 +20,7 @@ import type { HeldCompletion } from './uninvoked.ts';
  */
 export function addExcerpt(
   completions: readonly HeldCompletion[],
-  { add }: InProgress,
+  { add }: HistoryInProgress,
   {
     source,
     log,

@@ -7,7 +7,7 @@ import {
   type ProcessId,
 } from '../../core/history/entry.ts';
 import { entryTypes } from '../../core/history/entry-columns.ts';
-import { copyOfText, nameAt } from './names.ts';
+import { copyOfText, internedSlice } from './names.ts';
 
 export interface RawOperation {
   readonly type?: unknown;
@@ -105,7 +105,7 @@ function functionName(f: unknown, source: string, line: number): string {
   const name = plainName(f);
   if (typeof name !== 'string')
     throw errorAtLine(source, line, `f is ${shortJson(f)}: expected a name`);
-  return nameAt(name, 0, name.length);
+  return internedSlice(name, 0, name.length);
 }
 
 /** Keywords that were exported to JSON may still have their colon. */
@@ -117,7 +117,7 @@ function errorText(error: unknown): string {
   const text = typeof error === 'string' ? error : jsonOf(error);
   return text.length > errorCharactersMax
     ? copyOfText(`${text.slice(0, errorCharactersMax)}…`)
-    : nameAt(text, 0, text.length);
+    : internedSlice(text, 0, text.length);
 }
 
 /** Longer errors are truncated. */

@@ -35,7 +35,7 @@ import {
   type RawOperation,
   toFields,
 } from './foreign.ts';
-import { type InProgress, inProgress, type Room } from './in-progress.ts';
+import { type HistoryInProgress, historyInProgress, type ColumnCapacity } from './in-progress.ts';
 import { type Independent, splitIfKeyed, splitPair } from './independent.ts';
 import { needsValue } from './needed-values.ts';
 import { problemLog, type ProblemLog, type Problems } from './problems.ts';
@@ -56,7 +56,7 @@ export interface HistoryBuilder {
   /** Applied by `finish`; a reader that has applied them itself clears them. */
   rename: Renames;
   /** The entries so far, for the quick reader. Undefined if it must not add entries directly. */
-  readonly entries: InProgress | undefined;
+  readonly entries: HistoryInProgress | undefined;
   /** Adds an operation of another tool, or notes it as a problem. */
   addRaw(operation: RawOperation, line: number): void;
   /** Adds an entry of dsp's own history. */
@@ -72,7 +72,7 @@ export interface HistoryBuilder {
   finish(): ReadHistory;
 }
 
-export interface BuilderOptions extends Room {
+export interface BuilderOptions extends ColumnCapacity {
   /** Throws at the first problem. */
   readonly strict: boolean;
   /** Whether values are `[key value]` pairs, as `jepsen.independent` writes them. */
@@ -83,7 +83,7 @@ export interface BuilderOptions extends Room {
 export function historyBuilder(source: string, options: BuilderOptions): HistoryBuilder {
   const { strict, independent, rename = {} } = options;
   const log = problemLog(strict);
-  const entries = inProgress(source, log, independent, options);
+  const entries = historyInProgress(source, log, independent, options);
   const { columns, admission, lines, add } = entries;
   let header: HistoryHeader = foreignHeader;
   let isDspHistory = false;
@@ -158,7 +158,7 @@ export function historyBuilder(source: string, options: BuilderOptions): History
 /** Applies the rules that need the whole file, and returns its header. */
 function finishForeign(
   builder: HistoryBuilder,
-  entries: InProgress,
+  entries: HistoryInProgress,
   header: HistoryHeader,
   independent: Independent,
   uninvoked: readonly HeldCompletion[],
@@ -181,7 +181,11 @@ function finishForeign(
 }
 
 /** Notes an index that is out of order: an unsorted file would silently get a wrong verdict. */
-function noteOrder(entries: InProgress, index: unknown, note: (problem: string) => void): void {
+function noteOrder(
+  entries: HistoryInProgress,
+  index: unknown,
+  note: (problem: string) => void,
+): void {
   if (typeof index !== 'number') return;
   if (index <= entries.lastIndex) note(`index is ${index}, after ${entries.lastIndex}`);
   entries.lastIndex = index;

@@ -18,7 +18,7 @@ import { type LineNumbers, lineNumbers } from './line-numbers.ts';
 import type { ProblemLog } from './problems.ts';
 import { noTime } from './times.ts';
 
-export interface InProgress {
+export interface HistoryInProgress {
   readonly columns: GrowingColumns;
   readonly admission: Admission;
   readonly lines: LineNumbers;
@@ -31,7 +31,7 @@ export interface InProgress {
 }
 
 /** Initial capacities and the memory limit of the columns. */
-export interface Room {
+export interface ColumnCapacity {
   /** About how many entries there will be, and how many numbers in their lists. */
   readonly room?: number;
   readonly listRoom?: number;
@@ -39,21 +39,21 @@ export interface Room {
   readonly memoryBytesMax?: number;
 }
 
-export function inProgress(
+export function historyInProgress(
   source: string,
   log: ProblemLog,
   independent: Independent,
-  { room, listRoom, memoryBytesMax }: Room,
-): InProgress {
+  { room, listRoom, memoryBytesMax }: ColumnCapacity,
+): HistoryInProgress {
   const columns = growingColumns(room, listRoom, memoryBytesMax);
   addTimeColumn(columns);
   const lines = lineNumbers();
-  const add: InProgress['add'] = (fields, line, timeNs = noTime) => {
+  const add: HistoryInProgress['add'] = (fields, line, timeNs = noTime) => {
     const row = pushEntry(columns, fields, numberOfValue(columns, fields.value), timeNs);
     lines.add(row, line);
     admission.added(row);
   };
-  const abandon: InProgress['abandon'] = (invocation, line) => {
+  const abandon: HistoryInProgress['abandon'] = (invocation, line) => {
     const process = columns.processes[columns.process[invocation]!]!;
     const f = columns.functions[columns.f[invocation]!]!;
     const timeNs = columns.timeNs?.[columns.length - 1];

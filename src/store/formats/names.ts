@@ -6,7 +6,7 @@
  */
 
 /** The interned substring from `from` up to `to`. */
-export function nameAt(text: string, from: number, to: number): string {
+export function internedSlice(text: string, from: number, to: number): string {
   let hash = 0;
   for (let at = from; at < to; at++) hash = (Math.imul(hash, 31) + text.charCodeAt(at)) | 0;
   const slot = (hash ^ (hash >>> 10)) & (slots - 1);

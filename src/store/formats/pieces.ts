@@ -40,7 +40,7 @@ const neverNotified = new Int32Array(new SharedArrayBuffer(4));
 const retryMs = 5;
 
 /** Drops the byte order mark that some editors write. */
-export function* withoutMark(pieces: Pieces): Pieces {
+export function* withoutByteOrderMark(pieces: Pieces): Pieces {
   const first = firstBytes(pieces, mark.length);
   const isMarked = first.subarray(0, mark.length).equals(mark);
   yield isMarked ? first.subarray(mark.length) : first;

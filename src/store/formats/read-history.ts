@@ -3,7 +3,7 @@ import { closeSync, openSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { DspError, dataError, messageOf, usageError } from '../../core/errors.ts';
 import { nearest, nearestHint } from '../../core/text/nearest.ts';
-import { detectFormat, lookedAtMax } from './detect.ts';
+import { detectFormat, detectionBytesMax } from './detect.ts';
 import { detectUnpaired } from './detect-unpaired.ts';
 import {
   binaryRefusal,
@@ -15,7 +15,7 @@ import {
 } from './folders.ts';
 import { historyBuilder, type ReadHistory } from './history-builder.ts';
 import type { Independent } from './independent.ts';
-import { peek, type Pieces, piecesOfFile, piecesOfText, withoutMark } from './pieces.ts';
+import { peek, type Pieces, piecesOfFile, piecesOfText, withoutByteOrderMark } from './pieces.ts';
 import { type FormatName, formatNames, formats } from './registry.ts';
 import type { Renames } from './rename.ts';
 import { DamagedArchive, unpacked } from './unpack.ts';
@@ -99,7 +99,7 @@ function readPieces(
   }: ReadOptions,
   { bytes, remark }: Origin = { bytes: 0, remark: undefined },
 ): ReadHistory {
-  const { head, all } = peek(withoutMark(pieces), lookedAtMax);
+  const { head, all } = peek(withoutByteOrderMark(pieces), detectionBytesMax);
   const room = capacityFor(bytes, bytesPerEntry, roomMax);
   const listRoom = capacityFor(bytes, bytesPerItem, listRoomMax);
   const builder = historyBuilder(source, {

@@ -4,7 +4,7 @@
  */
 import { isClient } from '../../core/history/entry.ts';
 import type { OperationFields } from './foreign.ts';
-import type { InProgress } from './in-progress.ts';
+import type { HistoryInProgress } from './in-progress.ts';
 
 export interface HeldCompletion {
   readonly fields: OperationFields;
@@ -19,7 +19,7 @@ export interface Uninvoked {
 }
 
 /** Once an invocation arrives, the held completions are noted as lacking their invocations. */
-export function uninvokedOf({ columns, admission }: InProgress): Uninvoked {
+export function uninvokedOf({ columns, admission }: HistoryInProgress): Uninvoked {
   const held: HeldCompletion[] = [];
   let scannedRows = 0;
   let isInvoked = false;

@@ -11,10 +11,10 @@ import { beginList, dropLists } from '../../../core/history/lists.ts';
 import { internedNumberOf } from '../../../core/data/numbering.ts';
 import { isSpace } from '../edn-tokens.ts';
 import { leftOut } from '../admission.ts';
-import type { InProgress } from '../in-progress.ts';
+import type { HistoryInProgress } from '../in-progress.ts';
 import { needsValue } from '../needed-values.ts';
 import { noTime } from '../times.ts';
-import { bits, noRecord, type QuickRecord, readQuickRecord, tablesOf } from './record.ts';
+import { bits, emptyQuickRecord, type QuickRecord, readQuickRecord, tablesOf } from './record.ts';
 import { textNumbers } from './text-numbers.ts';
 import { codes, type ByteCursor } from './values.ts';
 
@@ -38,7 +38,7 @@ export interface QuickReader {
 }
 
 /** If `entries` is undefined, the reader reads nothing and leaves all to the complete reader. */
-export function quickReader(entries: InProgress | undefined, form: QuickForm): QuickReader {
+export function quickReader(entries: HistoryInProgress | undefined, form: QuickForm): QuickReader {
   if (entries === undefined) return { line: 0, read: (_, from) => from };
   const { columns } = entries;
   const cursor: ByteCursor = {
@@ -50,7 +50,7 @@ export function quickReader(entries: InProgress | undefined, form: QuickForm): Q
     texts: textNumbers(columns.numberings.values, true),
   };
   const tables = tablesOf(columns);
-  const record = noRecord();
+  const record = emptyQuickRecord();
   /** Adds the operation at the cursor. Returns false, and adds no entry, if it is not simple. */
   const readOne = (line: number): boolean => {
     const { length: listsLengthBefore } = columns.lists;
@@ -104,7 +104,12 @@ function endsLine(cursor: ByteCursor): boolean {
 /**
  * Adds a client's entry. Returns false if it may have a problem, which the complete reader notes.
  */
-function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: number): boolean {
+function add(
+  entries: HistoryInProgress,
+  form: QuickForm,
+  record: QuickRecord,
+  line: number,
+): boolean {
   const { columns, admission } = entries;
   // `has` is a bit set of the fields that the record has; `bits` has the bit of each field.
   const { has, type, process, f, index } = record;

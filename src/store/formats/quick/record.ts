@@ -25,9 +25,9 @@ import {
   isConstant,
   isInKeyword,
   unusual,
-  valueHere,
+  readQuickValue,
   readWholeNumber,
-  wordHere,
+  readQuickWord,
 } from './values.ts';
 
 /** Fields of an operation; others are skipped. */
@@ -102,7 +102,7 @@ export function tablesOf({ numberings }: GrowingColumns): Tables {
   };
 }
 
-export const noRecord = (): QuickRecord => ({
+export const emptyQuickRecord = (): QuickRecord => ({
   has: 0,
   type: 0,
   process: 0,
@@ -174,7 +174,7 @@ function findField(
   if (isBegin) skipTag(cursor);
   if (isBegin && cursor.bytes[cursor.at++] !== codes.openBrace) return unknownField;
   for (let isFirst = isBegin; !closes(cursor, codes.closeBrace, isFirst); isFirst = false) {
-    const field = wordHere(cursor, tables.fields);
+    const field = readQuickWord(cursor, tables.fields);
     if (field < 0 || field > fieldsMax || (record.has & (1 << field)) !== 0) return unknownField;
     if (!skipToValue(cursor)) return unknownField;
     record.has |= 1 << field;
@@ -219,17 +219,17 @@ function readField(
   if (name === undefined) return skipValue(cursor);
   switch (name) {
     case 'type':
-      return (record.type = wordHere(cursor, tables.types)) >= 0;
+      return (record.type = readQuickWord(cursor, tables.types)) >= 0;
     case 'process':
       return (record.process = readClient(cursor)) >= 0;
     case 'f':
-      return (record.f = wordHere(cursor, tables.functions)) >= 0;
+      return (record.f = readQuickWord(cursor, tables.functions)) >= 0;
     case 'key':
       return (record.key = readKey(cursor, tables.keys)) !== unusual;
     case 'value':
-      return (record.value = valueHere(cursor)) !== unusual;
+      return (record.value = readQuickValue(cursor)) !== unusual;
     case 'error': {
-      const error = wordHere(cursor, tables.errors);
+      const error = readQuickWord(cursor, tables.errors);
       if (error === unusual) return false;
       record.error = tables.errors.numbering.values[error] as string;
       return record.error.length <= errorCharactersMax;
@@ -239,7 +239,7 @@ function readField(
     case 'timeNs':
       return !Number.isNaN((record.timeNs = readWholeNumber(cursor)));
     case 'node':
-      return (record.node = wordHere(cursor, tables.nodes)) >= 0;
+      return (record.node = readQuickWord(cursor, tables.nodes)) >= 0;
     case 'time':
       return !Number.isNaN((record.time = readWholeNumber(cursor)));
   }
@@ -248,7 +248,9 @@ function readField(
 /** Skips a value that is not a list. */
 function skipValue(cursor: ByteCursor): boolean {
   return (
-    wordHere(cursor) !== unusual || !Number.isNaN(readWholeNumber(cursor)) || isConstant(cursor)
+    readQuickWord(cursor) !== unusual ||
+    !Number.isNaN(readWholeNumber(cursor)) ||
+    isConstant(cursor)
   );
 }
 
@@ -259,7 +261,7 @@ function readClient(cursor: ByteCursor): number {
 }
 
 function readKey(cursor: ByteCursor, keys: TextNumbers): number {
-  const text = wordHere(cursor, keys);
+  const text = readQuickWord(cursor, keys);
   if (text !== unusual) return text;
   const key = readWholeNumber(cursor);
   return isSmall(key) ? numberOfSmall(cursor.columns.numberings.keys, key) : unusual;

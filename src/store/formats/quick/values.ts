@@ -57,12 +57,12 @@ for (let code = codes.space; code < 127; code++) {
 export const isInKeyword = (code: number): boolean => inKeyword[code] === 1;
 
 /** Reads the value at the cursor and moves past it. */
-export function valueHere(cursor: ByteCursor, depth = 0): number {
+export function readQuickValue(cursor: ByteCursor, depth = 0): number {
   const { bytes, at, columns } = cursor;
   const code = bytes[at]!;
   if (code === codes.openBracket) return depth === depthMax ? unusual : readList(cursor, depth);
   if (code === codes.quote || (code === codes.colon && !cursor.isJson))
-    return wordHere(cursor, cursor.texts);
+    return readQuickWord(cursor, cursor.texts);
   if (code === codes.minus || isDigit(code)) {
     const number = readWholeNumber(cursor);
     if (Number.isNaN(number)) return unusual;
@@ -80,7 +80,7 @@ const depthMax = 16;
  * Reads a string, or in EDN also a keyword, and returns its number in `table`. Returns `unusual` if
  * it is neither, or has no number. Without a table it is only skipped.
  */
-export function wordHere(cursor: ByteCursor, table?: TextNumbers): number {
+export function readQuickWord(cursor: ByteCursor, table?: TextNumbers): number {
   const { bytes, at } = cursor;
   const isQuoted = bytes[at] === codes.quote;
   if (!isQuoted && (cursor.isJson || bytes[at] !== codes.colon)) return unusual;
@@ -142,7 +142,7 @@ function readList(cursor: ByteCursor, depth: number): number {
   cursor.at++;
   const begin = beginList();
   for (let isFirst = true; !closes(cursor, codes.closeBracket, isFirst); isFirst = false) {
-    const item = valueHere(cursor, depth + 1);
+    const item = readQuickValue(cursor, depth + 1);
     if (item === unusual) return unusual;
     addItem(item);
   }
