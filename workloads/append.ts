@@ -8,7 +8,7 @@
 import type { Workload } from '../src/core/seams/workload.ts';
 import { fromFunction } from '../src/core/generator/operations.ts';
 import {
-  claimed,
+  claimedLevel,
   drawKeys,
   transaction,
   transactional,
@@ -47,5 +47,5 @@ export const append = {
       ]),
     ),
 
-  checks: (options) => [{ checker: 'list-append', options: claimed(options) }],
+  checks: (options) => [{ checker: 'list-append', options: claimedLevel(options) }],
 } satisfies Workload<TransactionCalls>;

@@ -10,7 +10,7 @@ import type { Workload } from '../src/core/seams/workload.ts';
 import { fromFunction, inOrder, once } from '../src/core/generator/operations.ts';
 import type { Random } from '../src/core/random.ts';
 import type { OperationSpec } from '../src/core/seams/generator.ts';
-import { claimed, promising, type TransactionCalls } from './transactions.ts';
+import { claimedLevel, withIsolationLevel, type TransactionCalls } from './transactions.ts';
 
 interface Transfer {
   readonly from: string;
@@ -32,7 +32,7 @@ export const bank = {
   name: 'bank',
   description: 'money moved between accounts, whose total must stay the same at the promised level',
   // The option `consistency`, for the promised isolation level, and the call `transact`.
-  ...promising,
+  ...withIsolationLevel,
   // Clients keep no state between operations, so their sessions may be replaced at any time.
   poolsSessions: true,
 
@@ -67,6 +67,6 @@ export const bank = {
   }),
 
   checks: (options) => [
-    { checker: 'bank', options: { total: 0, negativeBalances: true, ...claimed(options) } },
+    { checker: 'bank', options: { total: 0, negativeBalances: true, ...claimedLevel(options) } },
   ],
 } satisfies Workload<TransactionCalls>;

@@ -12,7 +12,7 @@ import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { operationsOnKeys, readEveryKey, recoveryAttempts, recoveryKey } from './objects.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
-import { claimed } from './transactions.ts';
+import { claimedLevel } from './transactions.ts';
 
 export interface ScanCalls extends Pick<RegisterCalls, 'put'> {
   /** Resolves to all keys from `from` up to but excluding `to`, with their values, in order. */
@@ -87,5 +87,5 @@ export const scan = {
     },
   }),
 
-  checks: (options) => [{ checker: 'scans', options: claimed(options) }],
+  checks: (options) => [{ checker: 'scans', options: claimedLevel(options) }],
 } satisfies Workload<ScanCalls>;

@@ -11,7 +11,7 @@ import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { operationsOnKeys, readEveryKey, recoveryAttempts } from './objects.ts';
-import { promising, type TransactionCalls } from './transactions.ts';
+import { withIsolationLevel, type TransactionCalls } from './transactions.ts';
 
 export interface SnapshotRead {
   readonly time: number;
@@ -29,7 +29,7 @@ export interface SnapshotCalls extends TransactionCalls {
 }
 
 const calls: CallTable<SnapshotCalls> = {
-  ...promising.calls,
+  ...withIsolationLevel.calls,
   'read-snapshot': {
     takes: 'keys, time',
     description:

@@ -43,14 +43,14 @@ const calls: CallTable<TransactionCalls> = {
  * The part that all transactional workloads share: the option for the promised isolation level, and
  * the call.
  */
-export const promising = {
+export const withIsolationLevel = {
   options: { consistency: 'the isolation level that is promised [strict-serializable]' },
   calls,
 } satisfies Partial<Workload<TransactionCalls>>;
 
 /** For workloads with one operation, `txn`, which the isolation checkers read. */
 export const transactional = {
-  ...promising,
+  ...withIsolationLevel,
   keysOf: ({ value }) => (value as readonly Step[]).map(([, key]) => key),
   finalReads: ({ random }, keys) => readKeys(random, keys),
   client: (session) => ({
@@ -59,7 +59,7 @@ export const transactional = {
 } satisfies Partial<Workload<TransactionCalls>>;
 
 /** The level that a run claims, as an option of the isolation checkers. */
-export const claimed = ({
+export const claimedLevel = ({
   consistency,
 }: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   consistency === undefined ? {} : { consistency };
@@ -78,7 +78,9 @@ export const writesFollowReads = {
       transaction(readThenWrite('register-recovery', uniqueValue(n * concurrency + thread, 0))),
     ),
 
-  checks: (options) => [{ checker: 'rw-register', options: { keys: 'wfr', ...claimed(options) } }],
+  checks: (options) => [
+    { checker: 'rw-register', options: { keys: 'wfr', ...claimedLevel(options) } },
+  ],
 } satisfies Partial<Workload<TransactionCalls>>;
 
 export const readThenWrite = (key: string, value: number): readonly Step[] => [
