@@ -22,8 +22,9 @@ export type CheckCaller = (
 ) => Promise<unknown>;
 
 /**
- * Also logs in, if there is no session yet or this call got a 401. It does not renew a session
- * beforehand, because a check that reads only the database must work while the service is down.
+ * Returns a caller that also logs in, if there is no session yet or the check got a 401. It does
+ * not renew a session beforehand, because a check that reads only the database must work while the
+ * service is down.
  */
 export function loggedInCall(state: RunState): CheckCaller {
   const call = checkCall(state);
@@ -32,6 +33,7 @@ export function loggedInCall(state: RunState): CheckCaller {
     const { node } = context;
     if (state.session(internalClient, node) !== undefined) {
       const first = call(check, context, exchanges);
+      // Wait for the attempt to settle. Unless it got a 401, its result or error is passed on.
       await first.catch(() => {});
       if (!exchanges.some(({ reply }) => reply === '401')) return first;
       exchanges.length = 0;
@@ -55,6 +57,7 @@ export const checkCall =
     try {
       const http = connections.http({ headers, signal, exchanges, rules, session, onRequest });
       const checkContext = { ...common, http, user: session.user, prepared, operations, signal };
+      // `strictChecks` is off for plans recorded by older versions, so that they replay unchanged.
       if (!rules.strictChecks) return await check(checkContext);
       const result = await call.run(() => check(checkContext));
       if (exchanges.some(({ reply }) => reply === 'no reply'))
@@ -63,7 +66,8 @@ export const checkCall =
       if (reported !== undefined) throw reported;
       return result;
     } catch (thrown) {
-      // A response with errors lacks its data, which explains whatever the check then threw.
+      // A 2xx response with GraphQL or JSON-RPC errors lacks its data, so the check may have
+      // crashed on it. Throw that response's error instead, unless an assertion failed.
       const reported = reportedError(exchanges);
       throw reported === undefined || failedAssertionOf(thrown) !== undefined ? thrown : reported;
     } finally {

@@ -28,6 +28,11 @@ import { bugOrWrongQueryOf, failedAssertionOf, isUserError, withOrigin } from '.
 /** Names the action in the logs of the service, and in the simulator's record of its calls. */
 export const actionHeader = 'x-dsp-action';
 
+/**
+ * Creates the function that performs one client's operations. `session` comes from the system's
+ * `connect`. `note` writes a mark, an entry that is not an operation, to the history. Each of the
+ * `rules` is off for plans recorded by older versions, so that they replay unchanged.
+ */
 export function actionsClient(state: RunState, session: object, context: ClientContext): Perform {
   const { actions, headers, checks = [] } = state.definition;
   const { node, note } = context;
@@ -35,6 +40,7 @@ export function actionsClient(state: RunState, session: object, context: ClientC
   const rules = rulesOf(context);
   const connections = new HttpConnections(context.nodes[node], state.surroundings);
   const randoms = seededRandom(context.seed).fork('actions');
+  // The requests of the current operation, for `describeRequests`.
   let exchanges: Pick<HttpExchange, 'request' | 'reply'>[] = [];
   context.onClose(() => connections.close());
   context.describeRequests(() => exchanges.map(({ request, reply }) => `${request} → ${reply}`));
@@ -98,7 +104,10 @@ export function actionsClient(state: RunState, session: object, context: ClientC
   };
 }
 
-/** Codes of the error registry, so that an outage does not count as a response. */
+/**
+ * Maps the code of a failed hook to the error of the action that was therefore not sent. These are
+ * codes of dsp's error registry, so that an outage does not count as a response.
+ */
 const notSentErrors = {
   timeout: 'timeout',
   unavailable: 'not-connected',
@@ -140,7 +149,8 @@ function noteUnasserted(
   note: NoteMark,
 ): void {
   const writes = exchanges.filter(({ isRead }) => !isRead);
-  // A 202 promises no effect yet.
+  // A read-back is a final read after writes that all succeeded. A 202 does not count, because it
+  // promises no effect yet.
   const isReadBack =
     writes.length > 0 &&
     exchanges.at(-1)!.isRead &&
@@ -175,7 +185,10 @@ function outcomeOf(error: HttpError, exchanges: readonly HttpExchange[]): Operat
   return Object.assign((isDefinite ? fail : info)(code), { cause: error });
 }
 
-/** A result that grows with every action would make the history grow quadratically. */
+/**
+ * The longest JSON of a result that is recorded. A result that grows with every action would make
+ * the history grow quadratically.
+ */
 const resultLengthMax = 16_384;
 
 /**

@@ -15,6 +15,7 @@ export class ConnectionPool {
   readonly #now: () => number;
   /** Whether the server is known to keep connections open. */
   #keepsOpen = false;
+  /** When the last pooled response without `Connection: keep-alive` ended. */
   #idleSinceMs: number | undefined;
 
   constructor(newAgent: (keepAlive: boolean) => Agent, now: () => number) {
@@ -23,7 +24,11 @@ export class ConnectionPool {
     this.#now = now;
   }
 
-  /** The agent for the next request. */
+  /**
+   * Returns the agent for the next request. While it is unknown whether the server keeps
+   * connections open, an idle one is left unused as a probe, and requests get connections of their
+   * own. If the probe survives `keptAliveMs`, the pool is used from then on.
+   */
   agent(): Agent {
     const hasIdle = Object.keys(this.#pooled.freeSockets).length > 0;
     if (this.#keepsOpen || this.#idleSinceMs === undefined || !hasIdle) return this.#pooled;

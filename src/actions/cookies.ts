@@ -45,6 +45,7 @@ export class Cookies {
       const { Cookie, CookieJar } = library();
       const cookie = Cookie.parse(line);
       if (cookie === undefined) continue;
+      // The jar compares expiry with the local clock, so store either "long ago" or "never".
       const expires = cookie.TTL(Date.parse(date)) <= 0 ? new Date(1) : 'Infinity';
       Object.assign(cookie, { expires, maxAge: null, domain: null });
       (this.#jar ??= new CookieJar()).setCookieSync(cookie, origin + path, { ignoreError: true });
@@ -61,7 +62,10 @@ export class WebSession {
   /** Set by a 401 response, so that the client logs in again. */
   isExpired = false;
 
-  /** Leaves `isExpired` as it is: a token stays expired when the databases are rolled back. */
+  /**
+   * Copies the cookies, headers and user, for example to restore a checkpoint. It leaves
+   * `isExpired` as it is, because a token stays expired when the databases are rolled back.
+   */
   copyFrom(other: WebSession): this {
     this.cookies.copyFrom(other.cookies);
     this.headers = { ...other.headers };

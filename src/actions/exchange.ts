@@ -45,6 +45,7 @@ export const isNotFound = (thrown: unknown): thrown is HttpError =>
 export const reportedError = (exchanges: readonly HttpExchange[]): HttpError | undefined =>
   exchanges.find(({ reply }) => reply.endsWith(withErrors))?.error;
 
+/** The suffix of `reply` for a 2xx response whose body has GraphQL or JSON-RPC errors. */
 export const withErrors = ' with errors';
 
 /** Completes the error and the record for a request that got no response. */
@@ -68,6 +69,9 @@ export function recordNoResponse(
 /**
  * Completes the error and the record for an unsuccessful response. A 4xx means that the request had
  * no effect, except that a proxy may send 408 or 499 after it has passed the request on.
+ *
+ * `isStrict` is false for plans recorded by older versions. They count a 499 as having no effect,
+ * and do not redact the excerpt.
  */
 export function recordRejection(
   error: HttpError,

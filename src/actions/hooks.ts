@@ -51,7 +51,7 @@ export class Hooks {
     return this.#slowestMs.has(hook);
   }
 
-  /** Rejects with a `HookError`. */
+  /** Calls a hook with `context` and an `http` for the node. Rejects with a `HookError`. */
   async call(hook: Hook, node: NodeId, session: WebSession, context: object): Promise<unknown> {
     const { clock, nodes, rules, note } = this.#run;
     const call = new StrictCall((problem) =>
@@ -100,6 +100,9 @@ export class Hooks {
   }
 
   /**
+   * Returns the operation timeout, plus time for all clients to queue up with the slowest call so
+   * far. A hook that has not yet succeeded gets the upper limit.
+   *
    * A call that hangs in a partition should not block its client for long. But after a restart all
    * clients may log in at once, and queue for the CPU that hashes their passwords.
    */
@@ -127,6 +130,7 @@ export class Hooks {
   }
 }
 
+/** Classifies what a hook threw. A request without a response counts as a 503. */
 function codeOf(thrown: unknown): HookError['code'] {
   if (thrown instanceof HttpError) {
     const { status = 503 } = thrown;

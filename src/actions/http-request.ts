@@ -36,10 +36,12 @@ const redirectsMax = 10;
 export function targetOf({ call, path, body, options }: HttpCall): string {
   if (typeof path !== 'string' || !path.startsWith('/'))
     throw new TypeError(`http.${call} takes a path that begins with /, and got ${path}`);
-  const known = [...(call === 'send' ? ['body'] : []), 'headers', 'allowErrors', 'follow'];
-  const unknown = Object.keys(options ?? {}).find((name) => !known.includes(name));
+  const allowedOptions = [...(call === 'send' ? ['body'] : []), 'headers', 'allowErrors', 'follow'];
+  const unknown = Object.keys(options ?? {}).find((name) => !allowedOptions.includes(name));
   if (unknown !== undefined)
-    throw new TypeError(`http.${call} has no option ${unknown}; it takes { ${known.join(', ')} }`);
+    throw new TypeError(
+      `http.${call} has no option ${unknown}; it takes { ${allowedOptions.join(', ')} }`,
+    );
   if (call === 'graphql' && body !== undefined && typeof fields(body)['query'] !== 'string')
     throw new TypeError('http.graphql takes a path, and then the query as a string');
   const { pathname, search } = new URL(`http://node${path}`);
@@ -48,7 +50,8 @@ export function targetOf({ call, path, body, options }: HttpCall): string {
 
 /**
  * Merges the headers, with the more specific ones last. The default `host` is `localhost`, which
- * frameworks accept without configuration, unlike the address of a link.
+ * frameworks accept without configuration, unlike the address of a link (dsp's proxy in front of a
+ * node). Plans recorded by older versions have `webClients` off, and lack this default.
  */
 export function headersOf(
   request: HttpCall,
@@ -84,7 +87,9 @@ export function exchangeOf(request: HttpCall, bytes: Uint8Array | undefined): Ht
 
 /** The first field of a GraphQL query: `buy` for `mutation { result: buy(n: 1) { id } }`. */
 export function firstField(query: string): string | undefined {
+  // Remove strings, comments and argument lists, which may contain braces.
   const bare = query.replaceAll(/"(?:\\.|[^"\\])*"|#.*/g, '').replaceAll(/\([^()]*\)/g, '');
+  // Match the optional `query` or `mutation` head, its brace, an optional alias, and the field.
   return /(?:^|\})\s*(?:(?:query|mutation)\b[^{}]*)?\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(bare)?.[1];
 }
 

@@ -41,6 +41,7 @@ import {
 export interface HttpUse {
   readonly headers: Readonly<Record<string, string>>;
   readonly signal: AbortSignal;
+  /** Switches that are off for plans recorded by older versions, so that they replay unchanged. */
   readonly rules: Rules;
   readonly session: WebSession;
   readonly onRequest: () => void;
@@ -121,6 +122,10 @@ export class HttpConnections {
     this.#pool.close();
   }
 
+  /**
+   * Sends one request, records it in `use.exchanges`, and follows a redirect if asked to. `error`
+   * is blank, and is filled in and thrown if the request fails.
+   */
   async #send(call: HttpCall, use: HttpUse, error: HttpError): Promise<unknown> {
     if (this.#address === undefined) throw new TypeError('this system has no HTTP address');
     const { method, body } = call;
@@ -166,6 +171,7 @@ function resultOf(
   const hasErrors = isSuccess && (lacksData || reportsErrors(exchange.request, body));
   if (status >= 500 || hasErrors)
     onServerError?.({ request: exchange.request, status, body: excerptOf(body, strictChecks) });
+  // A 3xx is an error too, except for `http.send`, which returns it.
   if (!isSuccess && (call !== 'send' || status >= 400)) {
     recordRejection(error, exchange, response, strictChecks);
     const hint = options?.follow ? '' : ', or pass { follow: true }';
@@ -174,6 +180,7 @@ function resultOf(
     throw error;
   }
   if (hasErrors && strictChecks && options?.allowErrors !== true) {
+    // Only `http.graphql` throws here. Otherwise the caller finds the error in the record.
     exchange.reply += withErrors;
     recordRejection(error, exchange, response, strictChecks);
     if (call === 'graphql') throw error;
@@ -183,6 +190,7 @@ function resultOf(
   return exchange.body;
 }
 
+/** Reads and parses a body. With `decodes`, it is decompressed and large integers stay exact. */
 function readResponse(
   message: IncomingMessage,
   decodes: boolean,

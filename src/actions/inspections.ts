@@ -20,13 +20,13 @@ import type { RunState } from './run-state.ts';
 
 export function inspectionsOf(state: RunState): readonly Inspection[] {
   const { once = {}, invariants = {} } = state.definition;
-  const anonymous = checkCall(state);
-  const loggedIn = loggedInCall(state);
+  const callWithoutLogin = checkCall(state);
+  const callWithLogin = loggedInCall(state);
   return [
     ...Object.entries(once).map(([action, read]) =>
       typeof read === 'string'
-        ? onceInspection(action, onceQuery(state, action, read), anonymous)
-        : onceInspection(action, read!, loggedIn),
+        ? onceInspection(action, onceQuery(state, action, read), callWithoutLogin)
+        : onceInspection(action, read!, callWithLogin),
     ),
     ...Object.entries(invariants).map(([title, invariant]) => {
       const { check, during = false } =
@@ -36,10 +36,10 @@ export function inspectionsOf(state: RunState): readonly Inspection[] {
             title,
             invariantQuery(state, title, check),
             during,
-            anonymous,
+            callWithoutLogin,
             check,
           )
-        : new InvariantInspection(title, check, during, loggedIn);
+        : new InvariantInspection(title, check, during, callWithLogin);
     }),
   ];
 }
@@ -47,8 +47,9 @@ export function inspectionsOf(state: RunState): readonly Inspection[] {
 function onceInspection(action: string, listIds: CheckFunction, call: CheckCaller): Inspection {
   /** The ids that each instance returned before the first action, such as seed data. */
   const idsAtStart = new Map<string, readonly number[]>();
-  // If the function builds its list from `operations`, the list lacks the actions that never
-  // returned. The getter below detects that.
+  // Whether the user's function has read `operations`, which the getter below detects. A list that
+  // is built from `operations` lacks the actions that never returned, so it cannot be required to
+  // be complete.
   let readsOutcomes = false;
   const read: CheckFunction = (context) =>
     listIds({
@@ -75,6 +76,8 @@ function onceInspection(action: string, listIds: CheckFunction, call: CheckCalle
       const problem = wrongShapeOf(returned);
       if (problem !== undefined) return { state: 'mistaken', problem };
       const seeded = idsAtStart.get(context.node) ?? idsAtStart.values().next().value ?? [];
+      // Whether the ids must also include actions that failed only when they read their write back.
+      // `strictChecks` is off for plans recorded by older versions.
       const coversReadBacks = context.rules.strictChecks && !readsOutcomes;
       return inspectEffects(
         action,
@@ -86,7 +89,11 @@ function onceInspection(action: string, listIds: CheckFunction, call: CheckCalle
   };
 }
 
-/** Reports the worst mismatch between the listed ids and the performed actions. */
+/**
+ * Reports the worst mismatch between the listed ids and the performed actions. An id may be
+ * `repeated`, `refused` (listed although its action failed), `foreign` (of no action) or `missing`.
+ * The state `late` may still pass on a later call, and `broken` cannot.
+ */
 function inspectEffects(
   action: string,
   ids: number[],
@@ -99,7 +106,8 @@ function inspectEffects(
     operations,
     coversReadBacks,
   );
-  // A saga may refuse an action first, and undo its steps later.
+  // The id of a failed action may yet disappear: a saga may refuse an action first, and undo its
+  // steps later. So such an id is only `late`.
   const awaitsUndo = rules.alwaysInspects && refused.length > 0 && foreign.length === 0;
   const settings = {
     ...(coversReadBacks && { coversReadBacks }),

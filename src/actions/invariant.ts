@@ -1,7 +1,11 @@
 /**
- * Checks one invariant of a service, and classifies what the user's function returned or threw. A
- * failed assertion breaks the invariant. A returned violation is a bug in the check, which must use
- * `assert`. Any other error means that the data could not be read.
+ * Checks one invariant of a service, and classifies what the user's function returned or threw.
+ *
+ * A failed assertion is a violation: `late` if it may still pass on a later call, or else `broken`.
+ * A returned violation is a bug in the check (`mistaken`), which must use `assert`. Any other error
+ * means that the data could not be read (`unread`).
+ *
+ * Each of the `rules` is off for plans recorded by older versions, so that they replay unchanged.
  */
 import { routeOf } from '../../checkers/actions/read-backs.ts';
 import { present } from '../core/data/present.ts';
@@ -73,11 +77,14 @@ export class InvariantInspection implements Inspection {
     const asserts = hasAssertions(this.#check);
     if (!asserts && returned instanceof Error) return `the error ${shown(returned.message)}`;
     const bodies = new Set(exchanges.map(({ body }) => body));
-    // `Promise.all(orders.map(read))` is a valid check by statuses, and also starts out empty.
+    // A list of response bodies is not a list of violations, even if it starts out empty:
+    // `Promise.all(orders.map(read))` is a valid check, which throws on a bad status.
     if (Array.isArray(returned) && returned.every((each) => bodies.has(each))) return undefined;
-    const mayCheck = asserts || bodies.has(returned);
-    if (!mayCheck && this.#wasBlankAtFirst) return shown(returned);
-    if (this.#wasBlankAtFirst || !mayCheck)
+    const mayBeValidCheck = asserts || bodies.has(returned);
+    // There are two signs of returned violations: the result was empty at first, and the function
+    // seems to check nothing else. Both together are an error, and one alone is a warning.
+    if (!mayBeValidCheck && this.#wasBlankAtFirst) return shown(returned);
+    if (this.#wasBlankAtFirst || !mayBeValidCheck)
       warn('ignored-result', 'returned a value, which is ignored: assert on it, or return nothing');
     return undefined;
   }

@@ -3,9 +3,9 @@
  * which ids. Now and then a burst starts several clients on one key at the same instant, because at
  * a modest rate random arrivals would hardly ever overlap.
  *
- * Ids stay small, because users store them as amounts and add them up. The trials of the set-up and
- * the recovery get the multiples of ten, and the load all other numbers, so that a shrunk load
- * never collides with a trial.
+ * Ids stay small, because users store them as amounts and add them up. A trial performs every
+ * action once, during the set-up and the recovery. Trials get the multiples of ten as ids, and the
+ * load all other numbers, so that a shrunk load never collides with a trial.
  */
 import type { Key } from '../core/history/entry.ts';
 import type { Random } from '../core/random.ts';
@@ -25,10 +25,14 @@ const freshKeys = 3;
 const actionsPerFreshKey = 6;
 /** The load opens with a burst on each fixed key, for at most this many keys. */
 const openingBurstsMax = 20;
+/** The most keys that are prepared before the load. */
 const firstKeysMax = 100;
 
 export function actionLoad(mix: Mix, random: Random): Generator {
-  /** `n` counts operations, `round` counts single actions and bursts, and `due` ends a burst. */
+  /**
+   * `n` counts the operations so far, and `round` the single actions and bursts. `due` holds the
+   * operations of the current burst that have not started.
+   */
   const generatorFrom = (n: number, round: number, due: readonly OperationSpec[]): Generator => {
     let operations = due;
     const self: Generator = {
@@ -97,7 +101,10 @@ function drawRound(mix: Mix, random: Random, n: number, round: number): readonly
   }));
 }
 
-/** Half of the bursts take the next key, which is still unused, to race a check with an insert. */
+/**
+ * Draws from a window of `freshKeys` keys, which slides as the operation count `n` grows. Half of
+ * the bursts take the still unused key just beyond it, to race a check with an insert.
+ */
 const freshKey = (random: Random, n: number, isBurst: boolean): number =>
   loadNumber(
     Math.floor(n / actionsPerFreshKey) +
@@ -115,6 +122,7 @@ const fixedKey = ({ keys }: Mix, index: number): Key =>
 const weightOf = ({ weights = {} }: Mix, name: string): number =>
   (Object.hasOwn(weights, name) ? weights[name] : undefined) ?? 1;
 
+/** Draws an action with a probability in proportion to its weight. */
 function drawAction(mix: Mix, random: Random): string {
   const names = weightedActions(mix);
   let left = random.fraction() * names.reduce((sum, name) => sum + weightOf(mix, name), 0);

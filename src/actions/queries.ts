@@ -42,7 +42,8 @@ export const settledQuery = (state: RunState, query: string): CheckFunction =>
   queryCheck(state, ['explore', 'settled'], query, ({ rows }) => {
     const [value, ...others] = rows.flat();
     if (rows.length !== 1 || others.length > 0) return rows.length === 0;
-    // MySQL's true is 1, which may also be the id of the last pending job.
+    // MySQL's true is 1, which may also be the id of the last pending job. So a number counts as a
+    // boolean only if the query starts with `SELECT NOT` or `SELECT count(…) = 0`.
     if (/^\s*select[\s(]+(not\b|count\([^)]*\)\s*=\s*0)/i.test(query)) return Boolean(value);
     if (value === 0 && /^\s*select\s+count\(/i.test(query))
       throw new TypeError('a count is always one row: use SELECT count(*) = 0');

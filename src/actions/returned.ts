@@ -41,8 +41,12 @@ export const hasAssertions = (code: (context: never) => unknown): boolean =>
 const isFailedAssertion = (value: unknown): value is Error =>
   value instanceof Error && value.name === 'AssertionError';
 
+/** Recognises the object that Chai's `expect(…)` returns, by its internal field. */
 const isChaiAssertion = (value: unknown): boolean => ownField(value, '__flags') !== undefined;
 
-/** Chai's objects throw when an unknown property is read. */
+/**
+ * Reads an own property through its descriptor, because Chai's objects throw when an unknown
+ * property is read.
+ */
 const ownField = (value: unknown, name: string): unknown =>
   Object.getOwnPropertyDescriptor(value ?? {}, name)?.value;

@@ -32,7 +32,10 @@ export class RunState {
   /** The actions that have sent a request with `http`. */
   readonly httpActions = new Set<string>();
   readonly sessions = new Map<string, WebSession>();
-  /** In a sweep, how many clients could log in, if the service refused more. */
+  /**
+   * How many clients could log in, if the service refused more. It is set only in a sweep, a series
+   * of runs whose settings dsp chooses.
+   */
   clientLimit: number | undefined;
   readonly #run: WorkloadRunContext;
   readonly #hooks: Hooks;
@@ -115,7 +118,8 @@ export class RunState {
 
   async prepare(key: Key, node: NodeId): Promise<void> {
     if (!this.needsPrepare(key)) return;
-    // An attempt that lost its reply may have taken effect, so a later one is rightly refused.
+    // Only a refusal of the first attempt is remembered as an error. An attempt that lost its reply
+    // may have taken effect, so a later one is rightly refused.
     const isFirst = !this.#triedKeys.has(key);
     this.#triedKeys.add(key);
     const attempt = async (mayRepeat: boolean): Promise<void> => {
@@ -135,8 +139,9 @@ export class RunState {
   }
 
   /**
-   * Reports hooks that were refused until the end. Otherwise, the actions that were never sent
-   * would look like those of a service that is sold out.
+   * Reports a workload error for each hook that was refused and never worked again. The actions
+   * that needed it were never sent. Without this error they would look like legitimate refusals,
+   * such as those of a shop that is sold out.
    */
   reportRefusals(): void {
     for (const message of this.#refusals.values())
@@ -195,6 +200,7 @@ export class RunState {
         if (code !== 'unavailable' && code !== 'timeout') throw thrown;
         // The hook's code has worked before, and the first action that needs it will try again.
         if (this.#hooks.hasWorked(hook)) return;
+        // A `setUp` that may have written something is not safe to repeat.
         const isHalfDone = hook === 'setUp' && (mayHaveChanged || this.databases.queries > 0);
         if (isHalfDone || clock.now() >= deadlineNs) throw thrown;
       }

@@ -21,6 +21,8 @@ export function locatedAt(error: Error, definition: object, path: readonly strin
   if (file === undefined) return Object.assign(error, { stack: '' });
   const lines = linesOf(file);
   let index = Number(start) - 1;
+  // For each name of the path, move down to the next line that has it as a key or a method. Stay on
+  // the current line if there is none.
   for (const name of path) {
     const hasField = (line: string): boolean =>
       line.split(name).some((afterName, part) => part > 0 && /^['"]?\s*[:(,]/.test(afterName));

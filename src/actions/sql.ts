@@ -27,14 +27,19 @@ const changesSession =
   /(^|;)\s*(begin|start|set|lock|use|create|prepare|declare)\b|_lock\(|set_config/i;
 
 export class SqlDatabases {
-  /** Only an exploration turns this on. Under faults, an idle connection may be silently dead. */
+  /**
+   * Whether connections are kept between queries. Only `dsp explore` turns this on, because under
+   * faults an idle connection may be silently dead.
+   */
   reusesConnections = false;
   /** How many queries have been started. */
   queries = 0;
   readonly #cluster: Cluster;
   readonly #surroundings: Surroundings;
   readonly #packages = new Map<string, Promise<object>>();
+  /** The connections that are running a query. */
   readonly #open = new Set<SqlConnection>();
+  /** The connections that wait for reuse, by node. */
   readonly #idle = new Map<string, SqlConnection[]>();
   #isClosed = false;
 
@@ -77,6 +82,8 @@ export class SqlDatabases {
       return tables;
     } catch (thrown) {
       if (reuses) connection?.destroy();
+      // `mysql2` has a `sqlState`. `pg` has it in `code`, if the error is the server's, which
+      // `severity` shows.
       const { code, severity, sqlState = severity === undefined ? '' : code } = fields(thrown);
       throw Object.assign(error, { message: messageOf(thrown), code, sqlState });
     } finally {

@@ -11,6 +11,7 @@ import { bugOf, failedAssertionOf, isUserAssertion, isUserError } from './thrown
 
 export class StrictCall {
   readonly #onMistake: (problem: string) => void;
+  /** The enclosing handler of uncaught errors. It gets those that are not from the user's code. */
   readonly #outerSink = currentErrorSink();
   /** Failures that were left unhandled while the function ran. It may still await them. */
   readonly #unhandled: unknown[] = [];

@@ -1,6 +1,9 @@
 /**
  * Classifies what a user's function has thrown. A failed assertion is a finding about the service,
  * a bug in the function is an error of the workload, and anything else counts as an outage.
+ *
+ * `originOf` names where an error was thrown: `file:line` for the user's code, or else a package.
+ * So `/:\d+$/` tests for the user's code.
  */
 import { stripVTControlCharacters } from 'node:util';
 import { amountColumn, type FailedAssertion } from '../core/model/action-marks.ts';
@@ -87,6 +90,7 @@ export const notFoundFailure = (error: Error, request: string): FailedAssertion 
   rows: [numbersIn(request).slice(0, atomsMax)],
 });
 
+/** Limits on what a failed assertion records: rows, and atoms (numbers and strings) in each. */
 const rowsMax = 10;
 const atomsMax = 20;
 

@@ -15,7 +15,10 @@ import { actionLoad, actionTrial, firstKeys } from './load.ts';
 import { ActionRequests } from './requests/requests.ts';
 import { RunState } from './run-state.ts';
 
-/** The parameters are those of `workloadFrom`. */
+/**
+ * `path` locates the definition in error messages, and `system` names the system that it is bound
+ * to, if any. `surroundings` supplies the network and the clock, which a simulation replaces.
+ */
 export function actionsWorkloadFrom(
   path: string,
   name: string,
@@ -33,7 +36,8 @@ export function actionsWorkloadFrom(
   return {
     ...commonWorkloadFields(path, name, system, definition),
     generator: ({ random }) => actionLoad(definition, random),
-    // Only plans with the rules version 1 use `recovery`, and those have no actions.
+    // `recovery` is required, but never used here: only plans of rules version 1 call it, and those
+    // have no actions. Later plans use `trial`, which performs every action once.
     recovery: () => nothing,
     trial: ({ random }, _unique, _phase, ordinal = 0) => actionTrial(definition, random, ordinal),
     refusalsMayLast: true,

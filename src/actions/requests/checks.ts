@@ -1,4 +1,9 @@
-/** Calls `once`, the invariants and `settled` between the trials of an exploration. */
+/**
+ * Calls a workload's checks (`once`, the invariants and `settled`) for `dsp explore`, between its
+ * trials. A trial sends requests under one disturbance, such as a cut connection. An inspection
+ * wraps one check. Its state is `unread` if the data could not be read, and `mistaken` if the check
+ * has a bug.
+ */
 import { rootCauseOf } from '../../core/errors.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import type { Inspection, InspectionResult } from '../../core/seams/inspection.ts';
@@ -12,7 +17,10 @@ import { locatedAt } from '../source-lines.ts';
 import { bugOrWrongQueryOf } from '../thrown.ts';
 import { userCodeMsMax, withTimeout } from './with-timeout.ts';
 
-/** After a cut, the service may need a few requests to replace its connections. */
+/**
+ * The waits before retrying an unreadable check. After a connection was cut, the service may need a
+ * few requests to replace its connections.
+ */
 const retryDelaysMs = [10, 100, 500];
 
 /** Returns the problem of each inspection that fails, by its name. Throws if one cannot be read. */

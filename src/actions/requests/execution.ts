@@ -30,7 +30,9 @@ export interface ActionScope {
   readonly run: WorkloadRunContext;
   readonly sessions: SystemSessions;
   readonly call: ActionCall;
+  /** The client's cookies, headers and logged-in user. */
   readonly web: WebSession;
+  /** What the workload's `prepare` returned for the call's key. */
   readonly prepared: unknown;
 }
 
@@ -75,6 +77,7 @@ export class ActionExecution implements Disposable {
   readonly #scope: ActionScope;
   readonly #abandoned = new AbortController();
   readonly #performed: PerformedAction;
+  /** Wakes `reaches` when the action makes a request or ends. */
   #onProgress = (): void => {};
 
   /** Starts the action. With `onQuery` it is paused at each request, and otherwise runs freely. */
@@ -162,6 +165,7 @@ export class ActionExecution implements Disposable {
     return recordable(result);
   }
 
+  /** Queues a request instead of sending it. Resolves when `respond` supplies its response. */
   #hold(request: EncodedRequest, onCookies: OnCookies): Promise<ReceivedResponse['response']> {
     return new Promise((resolve) => {
       const respond = ({ response, cookies }: ReceivedResponse): void => {
@@ -175,6 +179,8 @@ export class ActionExecution implements Disposable {
 
   #outcomeOf(thrown: unknown): OperationError {
     if (isOperationError(thrown)) return thrown;
+    // `outcomeOfThrown` reports bugs and failed assertions as marks for the history. Keep their
+    // messages in this object instead.
     const note: NoteMark = (name, mark) => {
       if ('message' in mark) this[name === 'workload-error' ? 'bug' : 'assertion'] = mark.message;
     };

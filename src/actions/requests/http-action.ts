@@ -25,9 +25,15 @@ import {
 import { replyOf, timedOut } from './reply.ts';
 import { withTimeout } from './with-timeout.ts';
 
-/** An action with these calls is not replayed, because a replay would make them again. */
+/**
+ * Matches source code that calls `fetch` or the system's session. Such an action is not replayed,
+ * because a replay would really make those calls again.
+ */
 const otherCalls = /\bfetch\(|\bsession(\.\w+)+\(/;
-/** The assertions of an action that reads the clock are ignored. */
+/**
+ * Matches source code that reads the clock. A replay runs at another time than the original, so the
+ * assertions of such an action are ignored.
+ */
 const clockReads = /\b(Date|performance)\.now\b|\bnew Date\(\)|\bhrtime\b/;
 
 /** What the replays of all actions have shown. */
@@ -39,6 +45,7 @@ export interface Replays {
 }
 
 export class HttpAction implements PausedAction {
+  /** The request that the action is paused at, such as `POST /orders`. Undefined at its end. */
   line: string | undefined;
   isRead = false;
   readonly #scope: ActionScope;
@@ -77,6 +84,10 @@ export class HttpAction implements PausedAction {
     throw new Error(`the action ${this.#scope.call.action} neither ended nor sent a request`);
   }
 
+  /**
+   * Sends the captured request, and lets a replay judge the response. The original stays paused.
+   * The replay is trusted only if it made the same requests and the action keeps no state.
+   */
   async send(timeoutMs: number, node = this.#scope.call.node): Promise<Reply> {
     const index = this.#responses.length;
     using replay = await this.#replay(index);
@@ -87,14 +98,18 @@ export class HttpAction implements PausedAction {
     if (isTrusted) replay.throwIfBuggy();
     const assertion = isTrusted && !clockReads.test(this.#source) ? replay.assertion : undefined;
     const reply = { ...replyOf(this.line!, received, index, replay), ...present({ assertion }) };
-    // Only the first send counts. In a trial, a 401 may come from a failed lookup of the session.
+    // A 401 expires the login only on the first send. Later sends run under injected faults, where
+    // a 401 may come from a failed lookup of the session.
     if (!this.#wasSent && reply.status === '401') this.#scope.web.isExpired = true;
     this.#wasSent = true;
     this.#performed.set(reply, { ...(isTrusted ? replay : this.#original).performed(), node });
     return reply;
   }
 
-  /** Repeats of one read count as one request, so that polling does not renumber later requests. */
+  /**
+   * Sends the request, and lets the original run up to its next one. Repeats of one read count as
+   * one request, so that polling does not renumber later requests.
+   */
   async advance(timeoutMs: number): Promise<Reply> {
     const { state, call } = this.#scope;
     const original = this.#original;

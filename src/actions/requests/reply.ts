@@ -9,7 +9,10 @@ import type { ActionExecution, ReceivedResponse } from './execution.ts';
 
 export const timedOut = new Error('timeout');
 
-/** `seenBy` is an execution of the action that got this response to its request number `index`. */
+/**
+ * Classifies the response to the request `line`, such as `POST /orders`. `seenBy` is an execution
+ * of the action that got this response to its request number `index`.
+ */
 export function replyOf(
   line: string,
   { response }: ReceivedResponse,
@@ -20,12 +23,15 @@ export function replyOf(
     return { outcome: response === timedOut ? 'timeout' : 'failed', status: 'no reply' };
   const code = String(response.status);
   if (response.status >= 400)
+    // A 4xx is a refusal, except that a proxy may send 408 or 499 after passing the request on.
     return { outcome: /^(5..|408|499)$/.test(code) ? 'failed' : 'refused', status: code };
+  // `status` is the code, followed by " with errors" if the body has GraphQL or JSON-RPC errors.
   const status =
     seenBy?.exchanges[index]!.reply ??
     code + (reportsErrors(line, response.body) ? withErrors : '');
   const error = seenBy?.ending?.error;
   if (error?.type === 'fail') return { outcome: 'refused', status: `${code} ${reasonOf(error)}` };
+  // A failed assertion or a bug in the action does not mean that the request has failed.
   const hasFailed = error !== undefined && (seenBy?.assertion ?? seenBy?.bug) === undefined;
   return { outcome: hasFailed || status !== code ? 'failed' : 'accepted', status };
 }

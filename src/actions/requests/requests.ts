@@ -52,7 +52,9 @@ export class ActionRequests implements Requests {
   async ready(call: ActionCall): Promise<void> {
     const { definition } = this.#state;
     const { clientNodes } = this.#run;
-    // The checks cannot log in by themselves: the reset after each trial would undo their login.
+    // Log in the internal client, which runs the checks and `prepare`. The checks cannot do that
+    // later, because the databases are reset after each trial (one disturbed run of the requests),
+    // which would undo their login.
     if (hasCheckFunctions(definition) || typeof definition.explore?.settled === 'function')
       for (const node of clientNodes) await this.#state.logIn(internalClient, node);
     else if (definition.prepare) await this.#state.logIn(internalClient, clientNodes[0]!);
@@ -82,6 +84,7 @@ export class ActionRequests implements Requests {
       .map(({ reply, response }) => ({ status: reply, body: response?.body ?? null }));
   }
 
+  /** Saves the logins, cookies and prepared keys, and returns a function that restores them. */
   checkpoint(): () => void {
     const { sessions, prepared } = this.#state;
     const logOuts = this.#logOuts;

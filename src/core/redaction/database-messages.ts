@@ -24,7 +24,7 @@ export interface Hiders {
   readonly conceal: (value: string) => string;
 }
 
-/** The result has the same line breaks. */
+/** Hides the quoted values of every database message in `text`. The line breaks stay the same. */
 export function hideDatabaseValues(text: string, hiders: Hiders): string {
   if (!hasDatabaseMessage(text)) return text;
   let result = '';
@@ -39,6 +39,7 @@ export function hideDatabaseValues(text: string, hiders: Hiders): string {
 /** At most eight digits: nine may be a social security number, and more a card number. */
 const number = String.raw`[-+$]?\d{1,8}(?:\.\d{1,20})?`;
 const time = String.raw`\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d(?::\d\d)?)?`;
+/** Numbers, ranges, dates, times, and constants such as `t`, `NaN` or COPY's `\N`. */
 const harmless = new RegExp(
   String.raw`^(?:${number}(?:-\d{1,8})?|\d{4}-\d\d-\d\d(?:[ T]${time})?|${time}|[[(]${number},${number}[\])]|` +
     String.raw`[tf]|NaN|-?Infinity|DEFAULT|\[object Object\]|\{\}|\[\]|\\{1,2}N)$`,
@@ -57,6 +58,10 @@ const mapValues = (parts: string[], change: (value: string, index: number) => st
 const areHarmless = (values: string, { separator }: MessageForm): boolean =>
   split(values, separator).every((part, i) => i % 2 === 1 || isHarmless(part));
 
+/**
+ * Returns the redacted values of one message. `groups` has the key, columns or table that the
+ * message names. Values without a column are concealed unless they are harmless.
+ */
 function hideValues(text: string, found: QuotedValues, hiders: Hiders): string {
   const { form, start, end, groups } = found;
   const { names, hide, conceal } = hiders;
@@ -82,13 +87,14 @@ function hideValues(text: string, found: QuotedValues, hiders: Hiders): string {
     names,
   );
   const parts = split(values, form.separator);
+  // `parts` alternates values and separators, so this means one value for each column.
   if (parts.length === 2 * columns.length - 1)
     return mapValues(parts, (value, i) => hideNamed(value, columns[i]));
   if (!columns.some(Boolean)) return values;
   // The counts differ if a value has a comma or the list is truncated. So everything from the
   // position of the first secret column on is hidden.
-  const kept = 2 * columns.findIndex(Boolean);
-  return parts.slice(0, kept).join('') + byLine(parts.slice(kept).join(''), concealLine);
+  const keptParts = 2 * columns.findIndex(Boolean);
+  return parts.slice(0, keptParts).join('') + byLine(parts.slice(keptParts).join(''), concealLine);
 }
 
 /** Changes the text between a literal's quotes. The closing quote may be missing. */

@@ -1,8 +1,11 @@
 /**
- * Redacts the marks of an exploration. The checker reads them from the history and compares their
- * values, so equal values must stay equal and different ones different. The redactor alone does not
- * ensure that: it learns secrets over time, and gives all encodings of a secret the same
- * placeholder.
+ * Redacts the marks (history entries) that `dsp explore` writes. They hold observations: the
+ * statements, replies and changed rows of an undisturbed reference run, or of a trial under one
+ * disturbance.
+ *
+ * The checker reads the marks and compares their values, so equal values must stay equal and
+ * different ones different. The redactor alone does not ensure that: it learns secrets over time,
+ * and gives all encodings of a secret the same placeholder.
  */
 import { hash } from 'node:crypto';
 import { present } from '../data/present.ts';
@@ -69,7 +72,8 @@ export function exploreRedactor(): Redact {
   const marks: { [Name in keyof ExploreMarks]: (mark: ExploreMarks[Name]) => ExploreMarks[Name] } =
     {
       'explore-subject': ({ subject, references, ...rest }) => {
-        // Nothing is compared across this mark, so memory stays bounded.
+        // A new subject starts here, and values are compared only within one. So the caches are
+        // dropped, which bounds memory.
         values = new ValueRedactor();
         [references.nothing, ...references.alone, ...references.serial]
           .flat()
@@ -102,8 +106,10 @@ export function exploreRedactor(): Redact {
 
 /** Redacts values consistently. If two would get the same text, the later one gets a suffix. */
 class ValueRedactor {
+  /** The text chosen for each value so far, separately for visible and for hidden values. */
   readonly #plain = new Map<string, string>();
   readonly #hidden = new Map<string, string>();
+  /** How many values have wanted each text, for the suffix. */
   readonly #uses = new Map<string, number>();
 
   /** Redacts the values of an object. Its keys name columns, actions or invariants, and stay. */
@@ -134,7 +140,8 @@ class ValueRedactor {
 
   #scalar(value: string | number, secrecy: Secrecy): string {
     const text = String(value);
-    // A serialised session has spaces, so it does not look random.
+    // A long value under an ambiguous name is always hidden. It may be a serialised session, which
+    // has spaces and so does not look random.
     const isHidden = isSecret(
       text,
       secrecy && text.length >= sessionLengthMin ? 'always' : secrecy,
@@ -143,7 +150,9 @@ class ValueRedactor {
     // Times are not compared, and the checker cannot mask the times inside a value that is hidden.
     const compared = isHidden || isLong || hasDatabaseMessage(text) ? withoutTimes(text) : text;
     const key = `${typeof value} ${isLong ? hash('sha256', compared) : compared}`;
-    // The PIN 1234 is hidden in its column, and an amount of 1234 elsewhere is not.
+    // There are two caches, because one value may be treated both ways: the PIN 1234 is hidden in
+    // its column, and an amount of 1234 elsewhere is not. If both give the same text, it gets no
+    // suffix.
     const [cache, otherCache] = isHidden
       ? [this.#hidden, this.#plain]
       : [this.#plain, this.#hidden];
@@ -191,6 +200,8 @@ const secrecyIn = (table: string, column: string): Secrecy =>
  */
 function learnSecrets({ rows, reads }: Observation): void {
   const inRow = (table: string, row: Row = {}): void => {
+    // In a table of settings, one column names the setting and another holds its value, as in
+    // ('smtp_password', '…'). The name then decides how secret the value is.
     const names = Object.values(row).filter((value) => typeof value === 'string');
     const ofSetting = settingSecrecy(names);
     for (const [name, value] of Object.entries(row)) {

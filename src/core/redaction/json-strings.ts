@@ -12,12 +12,16 @@ export function jsonStringFinder(text: string): (position: number) => number | u
   return (position) => {
     while (after < position) {
       const match = edges.exec(text);
+      // A match of two characters is an escape sequence, and is skipped.
       if (match === null || match[0].length === 1) {
         before = after;
         after = match?.index ?? text.length;
       }
     }
     if (text[before] !== '"' || text[after] !== '"') return undefined;
+    // The two quotes might also end one string and start the next. So the first must follow a
+    // delimiter, and the second must precede one. A ` +` at the end of the line does not count:
+    // Node.js continues a printed string that way.
     const opens = /(?:^|[\n:=,[{])\s*$/.test(text.slice(Math.max(0, before - 40), before));
     const closes = /^(?! \+(?:\r?\n|$))(?:[\s,:}\]]|$)/.test(text.slice(after + 1, after + 5));
     return opens && closes ? after : undefined;

@@ -43,6 +43,10 @@ export class KnownValues {
     return this.#secretsByForm.get(form);
   }
 
+  /**
+   * Replaces every known form in `text`. `hash` covers the `prefixLength` characters that end at
+   * `i`, and `copied` is the offset up to which `text` is already in the result.
+   */
   replaceIn(text: string, replace: (form: string) => string): string {
     if (this.#buckets.size === 0) return text;
     let result = '';
@@ -59,7 +63,11 @@ export class KnownValues {
     return result + text.slice(copied);
   }
 
-  /** Messages are shortened before they are stored, so a secret may end early, at an ellipsis. */
+  /**
+   * Finds the longest form at the start of `rest`, and how many characters it covers. Messages are
+   * shortened before they are stored, so a form may also end early, at an ellipsis. If several
+   * forms fit such a start, the start itself is returned.
+   */
   #match(rest: string, { lengths, samples }: Bucket): { form: string; length: number } | undefined {
     for (const length of lengths) {
       const form = rest.slice(0, length);

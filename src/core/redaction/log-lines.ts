@@ -20,6 +20,8 @@ export function* redactLines(
   let chars = 0;
   for (const line of lines) {
     if (chars > (line.startsWith('\t') ? blockCharsMax : blockChars)) {
+      // The block is full. Hide its multi-line values, keep its last `overlapChars` characters as
+      // the start of the next block, and yield the lines before them.
       block = logRedactor.acrossLines(block);
       let overlapStart = block.length;
       for (chars = 0; overlapStart > 0 && chars + block[overlapStart - 1]!.length < overlapChars;)

@@ -2,7 +2,7 @@
  * The messages in which databases and their drivers quote values. The wording is that of
  * PostgreSQL 15, MariaDB 10.11, SQLite 3 and Redis 7 in English.
  *
- * The patterns may use the groups `quote`, `columns` and `table`. In `end`, `%q` stands for the
+ * The patterns may use the groups `quote`, `columns`, `key` and `table`. In `end`, `%q` is the
  * quote exactly as `start` has matched it, which shows how often the message has been escaped.
  */
 
@@ -30,6 +30,7 @@ const inDouble = `(?<quote>${double})`;
 const inSingle = `(?<quote>${single})`;
 const columnList = String.raw`\((?<columns>[^=\n]{1,500}?)\)`;
 const qualifiedColumn = String.raw`(?<columns>[^\s,]{1,200}) at row`;
+/** Leads up to the next quoted parameter in `$1 = NULL, $2 = 'x'`, skipping the nulls. */
 const nextParameter = String.raw`(?:\$\d+ = NULL, ){0,1000}\$\d+ = `;
 
 const separatedBy = (...patterns: string[]): RegExp => new RegExp(`(${patterns.join('|')})`);

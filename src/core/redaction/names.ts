@@ -11,10 +11,15 @@ export const strictest = (all: readonly Secrecy[]): Secrecy =>
 export const contentColumn =
   /^\W?(?:id|(?:\w+_)?(?:key|value|data|payload|content|hash|digest|sha\d*|code))\W?$/i;
 
-// The bounds keep backtracking over a long name cheap.
+// These patterns match names in snake case with a leading `_`. `forms` matches up to three suffixes
+// that say how a secret is stored, such as `_hash`. The bound keeps backtracking cheap.
 const forms = `(?:_?${words.formWord}(?!\\d)){0,3}`;
-/** PostgreSQL folds an unquoted `passwordHash` to one word, but `secretary` is another word. */
+/**
+ * Matches the end of a word, after an optional plural and form words. PostgreSQL folds an unquoted
+ * `passwordHash` to one word, which must match, whereas `secretary` must not.
+ */
 const wordEnd = `s?(?:${words.formWord}(?!\\d)){0,3}(?=_|$)`;
+/** Rejects a name whose last word only describes the secret, as in `password_changed_at`. */
 const notMetadata = `(?!.*_${words.metadataWord}s?$)`;
 
 const atEnd = (word: string): string => `${word}s?${forms}$`;
@@ -45,6 +50,7 @@ export class SecretNames {
   readonly #added = new Set<string>();
   readonly #cache = new Map<string, Secrecy>();
   #addedPattern: RegExp | undefined;
+  /** Matches fragments of which every secret name has at least one. */
   #stems = new RegExp(words.stems, 'i');
 
   /** Adds names that the user has declared secret. */

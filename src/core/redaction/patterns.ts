@@ -5,6 +5,7 @@ import { looksGenerated } from './values.ts';
 /** Returns a placeholder, or the value itself if it is not secret. */
 export type Hide = (value: string, secrecy: Secrecy) => string;
 
+// Each of these four patterns captures the text before a secret, and then the secret.
 const urlPassword = /(:\/\/[^\s:/@"]{0,100}:)([^\s/"]{1,500}(?=@)|(?!\d+…)[^\s/"@]{1,500}(?=…))/g;
 const credentials = /\b((?:[Bb]earer|Basic|(?<=rization\W{1,4})\w{3,10}) )([\w.~+/=-]{7,})/g;
 const cookies = /(cookie\\?["']?: ?\[? ?\\?["']?)([^\r\n"'\\]+)/gi;
@@ -36,7 +37,11 @@ export function hideFormats(text: string, hide: Hide): string {
 }
 
 const colour = String.raw`(?:\x1b\[[\d;]{1,12}m){0,3}`;
-/** `name=`, `"name": `, `\"name\":`, `user[name]=`, `/name/`, `<name>` and `--name `. */
+/**
+ * Matches what introduces a value: `name=`, `"name": `, `\"name\":`, `user[name]=`, `/name/`,
+ * `<name>` and `--name `. Its groups are the name, the quote or bracket that closes the name, the
+ * sign, and the `[` that opens a list of strings.
+ */
 const label = new RegExp(
   String.raw`(?<![\w-])([\w-]{2,64})(\\{0,3}["'\x60]|\]|%5D)?${colour}( ?(?:=>|[:=])\s{0,8}|[/>]|(?<=--[\w-]{2,64}) )(\[ ?(?=\\?["']))?${colour}`,
   'g',
@@ -47,7 +52,9 @@ const strings = [
   /(')((?:[^'\\\n…]|\\.|''){0,16384})/y,
   /(\\{1,3}")((?:[^"\\\n…]|(?!\1)\\.){0,16384})/y,
 ];
+/** An unquoted value. The empty first group stands for the quote, as in `strings`. */
 const bare = /()((?![[{(])(?:\[secret-\d+\]|[^\s\p{Cc}"'\\&,;)\]}<…]){1,16384})/uy;
+/** One segment of a URL's path. */
 const segment = /()([\w.~%-]+)/y;
 
 /** Hides the values of secret names in JSON, queries, forms, headers, flags and log lines. */
@@ -57,11 +64,14 @@ export function hideNamed(text: string, names: SecretNames, hide: Hide): string 
   for (const { 0: all, 1: name, 2: closing, 3: sign, 4: list, index } of text.matchAll(label)) {
     const secrecy = index < copied ? undefined : names.secrecyOf(name!);
     let start = secrecy === undefined ? undefined : index + all.length;
+    // The loop is skipped for a name that is not secret. It runs once for a single value, and once
+    // for each item of a list.
     while (start !== undefined) {
       const [, quote = '', value = ''] = valueAt(text, start, sign === '/') ?? [];
       const isJsonNumber = quote === '' && closing?.endsWith('"') === true && sign!.startsWith(':');
       // "cannot read password: permission denied" has no secret, nor has the path /password/reset.
       const isData = quote !== '' || isJsonNumber || sign === '=' || sign === '>';
+      // Outside of data, a value that starts like `12/…` or `//…` is left visible.
       const isHarmless =
         sign === '/' ? !looksGenerated(value) : /^\d+\/|^\/\//.test(value) && !isData;
       const hidden = isHarmless ? value : hide(value, isData ? secrecy : 'if-random');
@@ -69,6 +79,7 @@ export function hideNamed(text: string, names: SecretNames, hide: Hide): string 
       // Searching inside every long value would take quadratic time on `token:token:…`.
       if (hidden !== value || (quote === '' && value.length > 200)) {
         result += text.slice(copied, start + quote.length);
+        // A placeholder for a JSON number is put in quotes, so that the JSON stays valid.
         result += isJsonNumber && hidden !== value ? closing + hidden + closing : hidden;
         copied = end;
       }

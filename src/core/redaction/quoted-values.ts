@@ -43,6 +43,8 @@ export function* quotedValues(
   let consumed = 0;
   for (const [i, match] of matches.entries()) {
     if (match.index < consumed) continue;
+    // `allStarts` has one group for each form, and only the matching form's group is set. Its
+    // pattern is then run again alone, to get the named groups.
     const formIndex = match.indexOf(match[0], 1) - 1;
     const form = messageForms[formIndex]!;
     const pattern = starts[formIndex]!;
@@ -91,17 +93,20 @@ function endOfValues({ rest, next, end, isComplete }: Search): End {
   const message = rest.slice(0, next);
   const line = firstLine(message);
   const [first] = line.matchAll(end);
-  // What follows hidden values is not part of them, even if it has quotes.
+  // Accept the first end if no word continues it and the values before it are harmless, for example
+  // already hidden. What follows such values is not part of them, even if it has quotes.
   if (first && !/\w/.test(line.charAt(first.index + first[0].length)))
     if (isComplete(line.slice(0, first.index))) return first;
   // In a shortened message, what looks like the end may be part of a value.
   if (line.endsWith('…')) return { index: line.length - 1 };
   const inLine = lastMatch(line, end) ?? lastMatch(line, ellipsis);
   if (inLine) return inLine;
-  // A value may itself be a message, as in a table of failed jobs.
+  // Search on past the start of the next message, because a value may itself be a message, as in a
+  // table of failed jobs.
   const whole = firstLine(rest);
   const beyond = lastMatch(whole, end) ?? lastMatch(whole, ellipsis);
   if (beyond) return beyond;
+  // Finally, find the first later line that has an end, and take its last one.
   const following = message.slice(0, whole.length + lookaheadCharsMax);
   const [later] = following.matchAll(end);
   if (later === undefined) return { index: whole.length };
@@ -109,8 +114,12 @@ function endOfValues({ rest, next, end, isComplete }: Search): End {
   return lastMatch(following.slice(0, toLineEnd), end) ?? later;
 }
 
-/** PostgreSQL's log continues after a tab, and so does Java's with frames. Node.js uses ` +`. */
+/**
+ * Matches a line break that ends a log entry. A tab after it continues the entry in PostgreSQL's
+ * log, unless a Java frame (`at …`) follows. Node.js continues a string with ` +` before it.
+ */
 const lineEnd = /(?<!['"`] \+|\r)\r?\n(?!\t(?!at ))/;
+/** Also matches an escaped `\n` before a stack frame or a `^` marker. */
 const escapedLineEnd = new RegExp(String.raw`${lineEnd.source}|(?<!\\)\\n(?= +(?:at |\^))`);
 /** dsp ends a shortened message with an ellipsis. */
 const ellipsis = /…/g;

@@ -24,13 +24,17 @@ type Variables = Readonly<Record<string, string | undefined>>;
 
 const depthMax = 200;
 const wireSecretsMax = 20_000;
-/** PostgreSQL continues an entry on lines that begin with a tab. Java's frames do too. */
+/**
+ * Matches the line break that ends a log entry. A line that begins with a tab continues the entry,
+ * as in PostgreSQL's log, unless it is a Java stack frame.
+ */
 const entryEnd = /\n(?!\t(?!at ))/;
 const scheme = /^(?:bearer|basic) /i;
 
 export class Redactor {
   readonly names = new SecretNames();
   readonly #known = new KnownValues();
+  /** The number in each secret's placeholder. */
   readonly #numbers = new Map<string, number>();
   readonly #public = new Set<string>();
   readonly #knownOnWire = new KnownValues();
@@ -38,9 +42,10 @@ export class Redactor {
   #lastNumber = 0;
 
   /**
-   * Runs `redact` in the mode for wire traffic. Secrets learned in this mode are searched for only
-   * in other traffic, so the history is redacted alike whether or not links are read. To bound
-   * memory, secrets beyond a limit share the placeholder number 0.
+   * Runs `redact` in the mode for wire traffic, the requests that dsp reads on the links between
+   * nodes. Secrets learned in this mode are searched for only in other traffic, so the history is
+   * redacted alike whether or not links are read. To bound memory, secrets beyond a limit share the
+   * placeholder number 0.
    */
   onWire<T>(redact: () => T): T {
     this.#isOnWire = true;
@@ -106,6 +111,7 @@ export class Redactor {
       this.#lastNumber = Math.max(this.#lastNumber, Number(found.replaceAll(/\D/g, '')));
   }
 
+  /** Replaces a value with its placeholder if it is secret. A `Bearer` or `Basic` prefix stays. */
   readonly hide: Hide = (whole, secrecy) => {
     if (secrecy === undefined) return whole;
     const value = whole.replace(scheme, '');
@@ -172,17 +178,22 @@ export class Redactor {
     return this.names.secrecyOf(name) ?? (outer === 'always' ? 'if-random' : undefined);
   }
 
+  /** Hides the values that a database message, a format, quoted SQL or a name marks as secret. */
   #hideByContext(text: string, hide: Hide, conceal: (value: string) => string): string {
     const partlyHidden = hideFormats(
       hideDatabaseValues(text, { names: this.names, hide, conceal }),
       hide,
     );
+    // Skip the slower searches if there is neither a secret name nor SQL's `IDENTIFIED BY`.
     if (!this.names.mayOccurIn(partlyHidden) && !/identified/i.test(partlyHidden))
       return partlyHidden;
     return hideNamed(hideQuotedSql(partlyHidden, this.names, hide), this.names, hide);
   }
 
-  /** Adds only random-looking values, or `{"password":"is required"}` would hide those words. */
+  /**
+   * Registers a secret for hiding everywhere, and returns it unchanged. It registers only
+   * random-looking values, or `{"password":"is required"}` would hide those words.
+   */
   readonly #remember: Hide = (value, secrecy) => {
     if (secrecy === undefined || !looksRandom(value)) return value;
     if (value.includes('%')) this.addSecret(unescape(value));

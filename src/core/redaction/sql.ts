@@ -27,7 +27,7 @@ const endsExpression =
 export function redactSql(sql: string, dialect: Dialect, names: Names, redact: Hide): RedactedSql {
   const tokens = sqlTokens(dialect === logDialect ? withoutEscapedSpace(sql) : sql, dialect);
   const words = tokens.map((token) => token.text);
-  const positional = byPosition(words, names);
+  const secrecyByTokenIndex = byPosition(words, names);
   const parameters = new Map<number, Secrecy>();
   const aliases = new Map<string, Secrecy>();
   let text = '';
@@ -49,7 +49,9 @@ export function redactSql(sql: string, dialect: Dialect, names: Names, redact: H
     const before = words[i - 1] ?? '';
     const after = words[i + 1];
     if (word === '.' || (after === '.' && (kind === 'name' || kind === 'word'))) continue;
-    const secrecy = positional.get(i) ?? nameSecrecy ?? comparedWith(words, i, names);
+    const secrecy = secrecyByTokenIndex.get(i) ?? nameSecrecy ?? comparedWith(words, i, names);
+    // A token in double quotes may be a name or a string. If the dialect allows both, it counts as
+    // a string where a secret value is expected, or else if it is more than one word.
     const isString =
       word[0] === '"'
         ? dialect.hasDoubleQuotedStrings &&
@@ -60,6 +62,7 @@ export function redactSql(sql: string, dialect: Dialect, names: Names, redact: H
         : kind === 'string';
     if (word === '(') depth++;
     else if (word === ')') namedDepth = Math.min(namedDepth, --depth);
+    // The secret name's expression ends at a keyword, or at a comma that is not nested deeper.
     else if (word === ',' ? depth <= namedDepth : endsExpression.test(word))
       nameSecrecy = undefined;
     else if (kind === 'parameter') {
@@ -70,9 +73,9 @@ export function redactSql(sql: string, dialect: Dialect, names: Names, redact: H
       (kind === 'number' && (dialect === logDialect || !Number.isNaN(Number(word))))
     ) {
       rewrite(start, end, secrecy);
-      // As in `set_config('app.secret', 'x')`.
+      // A string may name the argument after it, as in `set_config('app.secret', 'x')`.
       if (nameSecrecy === undefined && after === ',' && /^'[\w.]+'$/.test(word))
-        positional.set(i + 2, positional.get(i + 2) ?? names.secrecyOf(word));
+        secrecyByTokenIndex.set(i + 2, secrecyByTokenIndex.get(i + 2) ?? names.secrecyOf(word));
     } else if (nameSecrecy !== undefined && /^as$/i.test(before))
       aliases.set(word.replaceAll(/["`]/g, '').toLowerCase(), nameSecrecy);
     else if (
@@ -97,7 +100,10 @@ export function hideLiteral(literal: string, secrecy: Secrecy, hide: Hide): stri
   return open! + hide(value!, secrecy) + close!;
 }
 
-/** The secrecy of the column to the right of a value, as in `$1 = users.token`. */
+/**
+ * The secrecy of the column to the right of token `i`, as in `$1 = token`. In `$1 = users.token`,
+ * the table and its dot are skipped.
+ */
 const comparedWith = (words: readonly string[], i: number, names: Names): Secrecy =>
   words[i + 1] === '=' && !words[i]!.startsWith('"')
     ? names.secrecyOf(words[words[i + 3] === '.' ? i + 4 : i + 2] ?? '')
@@ -106,34 +112,42 @@ const comparedWith = (words: readonly string[], i: number, names: Names): Secrec
 /** Pairs values with a preceding list of columns. Returns their secrecy by token index. */
 function byPosition(words: readonly string[], names: Names): Map<number, Secrecy> {
   const found = new Map<number, Secrecy>();
-  for (let i = 0, open = 0; i < words.length; i++) {
-    if (words[i] === '(') open = i;
+  for (let i = 0, openIndex = 0; i < words.length; i++) {
+    if (words[i] === '(') openIndex = i;
     if (words[i] !== ')') continue;
-    const close = i;
-    // As in `WITH t (a, b) AS (VALUES`.
+    const closeIndex = i;
+    // Skip the `AS (` of `WITH t (a, b) AS (VALUES`.
     if (/^as\(values$/i.test(words.slice(i + 1, i + 4).join(''))) i += 2;
+    // The parentheses hold columns only if values follow them, and they are not a subquery.
     if (!/^(?:values?|select|overriding|=|in)$/i.test(words[i + 1] ?? '')) continue;
-    if (/^select$/i.test(words[open + 1]!)) continue;
-    const list = words.slice(open + 1, close).join('');
+    if (/^select$/i.test(words[openIndex + 1]!)) continue;
+    const list = words.slice(openIndex + 1, closeIndex).join('');
     const columns = list.split(',').map((name) => names.secrecyOf(name));
-    const ofAny = strictest(columns);
-    open = i;
-    if (ofAny === undefined) continue;
+    const strictestOfColumns = strictest(columns);
+    openIndex = i;
+    if (strictestOfColumns === undefined) continue;
     // Where rows are computed, any value may end up in the secret column.
     const isComputed = !/^(?:values?|=)$/i.test(words[++i]!);
     const isQuery = isComputed && !/^in$/i.test(words[i]!);
+    // Walk through the rows of values. `column` is the index within the current row, and only
+    // commas at depth 1 advance it.
     for (let depth = 0, column = 0; ++i < words.length && words[i] !== ';';) {
       const word = words[i]!;
       if (word === '(' || word === '[') column = depth++ === 0 ? 0 : column;
       else if (word === ')' || word === ']') depth--;
       else if (word === ',') column += Number(depth === 1);
       else if (depth <= 0 && !isQuery) break;
-      else if (!isComputed || word[0] !== '"') found.set(i, isComputed ? ofAny : columns[column]);
+      else if (!isComputed || word[0] !== '"')
+        found.set(i, isComputed ? strictestOfColumns : columns[column]);
     }
   }
   return found;
 }
 
+/**
+ * Matches the start of a statement that may write a secret, or the position after a prefix with
+ * which PostgreSQL logs any statement.
+ */
 const statementStart =
   /\b(?:(?:insert|replace) (?:ignore )?into|(?:create|alter) (?:user|role)|update \S{1,100} set|set password)\b|(?<=(?:STATEMENT|QUERY): {2}|LOG: {2}(?:duration: \S{1,20} ms {2})?(?:statement|execute \S{1,100}): |SQL statement \\?")/gi;
 const firstTable = /\b(?:into|update|from)\s+([\w."`\\]{1,200})/i;

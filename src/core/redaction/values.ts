@@ -9,7 +9,10 @@ export const isSecret = (value: string, secrecy: Secrecy): boolean =>
     ? !/^(?:null|nil|none|undefined|true|false|[?_]|\$\d+|\**|…|\[secret-\d+\]…?)$/i.test(value)
     : secrecy === 'if-random' && looksRandom(value);
 
-/** False for a word, a number, a date, a host with its port, and the name of an error. */
+/**
+ * Whether a value has letters together with digits, mixed case or 16 lowercase letters in a row.
+ * False for a word, a number, a date, a host with its port, and the name of an error.
+ */
 export const looksRandom = (value: string): boolean =>
   value.length >= 7 &&
   !/\s|^\d{4}-\d\d-\d\d|^[a-z]+[-_:]\d{1,5}$|(?:Error|Exception):?$/.test(value) &&
@@ -55,9 +58,11 @@ export function encodingsOf(value: string): ReadonlySet<string> {
  * Returns the parts of a secret that also occur alone: credentials, cookies, the lines of a key.
  */
 export function partsOf(value: string): string[] {
+  // Try the form `Scheme credentials`. Anything else is split at cookie names and line breaks.
   const [, scheme, credentials] = /^(\w+) (\S+)$/.exec(value) ?? [];
   if (credentials === undefined)
     return value.split(/(?:^|; )[\w.-]+=(?=[^=])|\r?\n|;/).filter(looksRandom);
+  // Basic credentials are `user:password` in base64.
   const login = /^basic$/i.test(scheme!) ? Buffer.from(credentials, 'base64').toString() : '';
   return [credentials, login.slice(login.indexOf(':') + 1)];
 }

@@ -40,17 +40,18 @@ export function attribute(
   const hasDistinctId = ({ action, id, returnNs }: PerformedAction): boolean =>
     sendsId.has(action) && (firstUseNsByKey.get(String(id)) ?? Infinity) >= returnNs + lingerNs;
   const undecided: Choice[] = [];
-  for (const [transaction, open] of withSpans(untagged, spansOf(all, performed))) {
-    const spans = open.filter((span) => !isOnOtherKey(transaction, span, firstUseNsByKey));
-    const named = spans.filter(
+  for (const [transaction, activeSpans] of withSpans(untagged, spansOf(all, performed))) {
+    const spans = activeSpans.filter((span) => !isOnOtherKey(transaction, span, firstUseNsByKey));
+    const spansWithSentId = spans.filter(
       ({ action }) =>
         action &&
         hasDistinctId(action) &&
         transaction.some((each) => hasValue(valuesOf(each).sent, action.id)),
     );
-    if (new Set(named.map(({ action }) => action)).size === 1)
-      assign(transaction, named[0]!, false);
-    else if (spans.length > 0) undecided.push([transaction, named.length > 0 ? named : spans]);
+    if (new Set(spansWithSentId.map(({ action }) => action)).size === 1)
+      assign(transaction, spansWithSentId[0]!, false);
+    else if (spans.length > 0)
+      undecided.push([transaction, spansWithSentId.length > 0 ? spansWithSentId : spans]);
   }
   for (const [transaction, span] of guessRequests(undecided)) assign(transaction, span, true);
 }
@@ -72,7 +73,11 @@ function spreadTags(transaction: Transaction): void {
     transaction.forEach((each, index) => (each.action = tags[index] ?? first));
 }
 
-/** Lists the periods in which nodes served requests. The history supplies those not in the log. */
+// A span is the period in which a node served one request.
+/**
+ * Lists the spans: the periods in which a node served a request. They come from the logged
+ * requests, and from the history for actions that have none in the log.
+ */
 function spansOf(
   all: readonly LoggedStatement[],
   performed: readonly PerformedAction[],

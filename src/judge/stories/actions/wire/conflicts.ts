@@ -24,8 +24,10 @@ export function overlapOf(statement: LoggedStatement, write: LoggedStatement): n
   if (statement.to !== write.to || !write.access.writes.some(isShared)) return 0;
   if (isKeyValue(write.protocol) || isServiceCall(write.protocol)) return 2;
   const { rows, returned } = valuesOf(statement);
+  // The values that identify the written rows, by column.
   const written = Map.groupBy(valuesOf(write).rows, ([column]) => column);
-  // In a join, an `id` is usually that of the first table.
+  // In a join, an `id` is usually that of the first table. So if the write is to another table, its
+  // `id` is compared as `<table>_id`.
   if (!write.access.writes.includes(writes[0] ?? reads[0]!) && written.has('id'))
     written.set(`${write.access.writes[0]!.toLowerCase()}_id`, written.get('id')!).delete('id');
   // For each of the write's identifying columns that `cells` has too: do the values agree?
@@ -37,7 +39,8 @@ export function overlapOf(statement: LoggedStatement, write: LoggedStatement): n
     });
   const byCondition = agreementWith(rows, (a, b) => a === b);
   if (byCondition.length > 0) return byCondition.every(Boolean) ? 2 : 0;
-  // An inserted row cannot be in the read's result, but an updated one would be.
+  // The conditions share no column, so compare with the rows that the statement returned. That
+  // works only for an update: an inserted row cannot be in the read's result.
   const byResult = write.access.assigns?.length ? agreementWith(returned, isColumn) : [];
   return byResult.length === 0 ? 1 : byResult.every(Boolean) ? 2 : 0;
 }

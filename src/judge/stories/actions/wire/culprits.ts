@@ -2,6 +2,10 @@
  * Picks the actions that most likely caused a finding, among those that wrote the rows that it is
  * about (its subject). It prefers two actions that raced, then one that a fault interrupted, and
  * then the last writers. The choice only shapes the story, never the verdict.
+ *
+ * A miss is a read that did not see another action's write. `overlapOf` is 2 if two statements
+ * touch the same row. A strike is a period in which a fault was active. `keyMatch` is the score of
+ * a value that identifies the subject's row. All weights are heuristic.
  */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
@@ -68,6 +72,7 @@ export function culpritsOf(
   const interrupted =
     writers.findLast(({ statements }) => statements.some(wasHitByFault)) ??
     writers.findLast(({ action }) => action.outcome === 'info');
+  // Pair each writer with the next few, and score the pairs that overlapped and missed a write.
   const races = allWriters.flatMap((one, index) =>
     allWriters.slice(index + 1, index + 1 + partnersMax).flatMap((other) => {
       if (one.action.outcome !== 'info' && other.action.callNs > one.action.returnNs) return [];
@@ -137,6 +142,8 @@ function writersOf(
     return hasTables || match > 0 ? { action, statements, match } : [];
   });
   const best = writers.reduce((most, { match }) => Math.max(most, match), 0);
+  // A writer is close if it matches as many whole keys as the best one. If none matches a key, 60%
+  // of the best score is enough.
   const closeThreshold = best < keyMatch ? 0.6 * best : best - (best % keyMatch);
   return writers
     .filter(({ match }) => match >= Math.min(closeThreshold, 1))
@@ -159,6 +166,7 @@ export function rivalOf(
   const withId = ownStatements.filter(
     (each) => tookEffect(each) && hasValue(valuesOf(each).sent, id),
   );
+  // The statements whose rows a rival must have written.
   const exposed = orWriter || withId.length === 0 ? ownStatements : withId;
   const scored = [...traffic.actions.values()]
     .filter((other) => other.id !== id && other.callNs <= returnNs)
@@ -171,6 +179,8 @@ export function rivalOf(
         .findLast((write) => exposed.some((each) => overlapOf(each, write) === 2));
       const hasRaced = haveRaced(ownStatements, statements);
       const lastNs = exposed.findLast((each) => shared && overlapOf(each, shared) === 2)?.arrivedNs;
+      // `shared` is the other action's last write to such a row, and `lastNs` is when this action
+      // last touched that row.
       const isLater = shared !== undefined && shared.arrivedNs > lastNs!;
       const hasOverwritten =
         isLater &&
@@ -182,6 +192,7 @@ export function rivalOf(
         Number(orWriter && shared !== undefined && !isLater);
       return { id: other.id, score, gapNs: Math.abs((shared?.arrivedNs ?? 0) - (lastNs ?? 0)) };
     });
+  // The highest score wins, and on a tie the write that is closest in time.
   return scored
     .toSorted((a, b) => a.score - b.score || b.gapNs - a.gapNs)
     .findLast(({ score }) => score > 0)?.id;

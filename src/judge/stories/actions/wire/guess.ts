@@ -31,6 +31,7 @@ export type Choice = readonly [Transaction, candidates: readonly RequestSpan[]];
 
 /** Yields each transaction with its likeliest request. The caller adds it to `transactions`. */
 export function* guessRequests(choices: readonly Choice[]): Generator<[Transaction, RequestSpan]> {
+  // A copy is a word of a request that a transaction wrote to a column: see `copiesOf`.
   const copies = usualCopies(choices);
   // For each value, the actions whose transactions contained it.
   const seenBy = new Map<string, Set<unknown>>();
@@ -56,6 +57,7 @@ export function* guessRequests(choices: readonly Choice[]): Generator<[Transacti
  */
 function usualCopies(choices: readonly Choice[]): Set<string> {
   const counts = new Map<string, number>();
+  // Count how often each column is written, and how often it gets each word of a request.
   for (const [transaction, spans] of choices) {
     const columns = writtenCells(transaction).map(([column]) => column);
     for (const each of new Set([
@@ -131,10 +133,13 @@ function likeliest(
     const isRepeat = earlier.some(
       (each) => shapeOf(each[0]!) === shapeOf(first) && each[1]?.text === transaction[1]?.text,
     );
+    // Whether this reads a row that an already assigned, but later, transaction touches.
     const precedesWrite =
       first.access.kind === 'read' &&
       earlier.some(([each]) => each!.arrivedNs > endNs(last) && overlapOf(first, each!) === 2);
     const hasToken = token !== undefined && earlier.some(([each]) => each!.text.includes(token));
+    // The weights are heuristic. The last two penalties are for a write by a request that got a
+    // 4xx, and for a statement that arrived after the request had ended normally.
     return (
       3 * Math.min(sharedValues, 3) +
       3 * Math.min(copied, 2) +
@@ -152,7 +157,9 @@ function likeliest(
   return scored.toSorted((a, b) => b.score - a.score || a.span.toNs - b.span.toNs)[0]!.span;
 }
 
+/** What a repeated statement has in common: its text, or a key-value command with its key. */
 const shapeOf = ({ protocol, text }: LoggedStatement): string =>
   isKeyValue(protocol) ? text.split(' ', 2).join(' ') : text;
 
+/** How many of a request's latest transactions are compared. */
 const recentMax = 50;

@@ -47,13 +47,18 @@ export function interleavingOf(focus: Focus, traffic: AttributedTraffic): Interl
     statements.flatMap((ofColumn, index) => ofColumn.map((each) => [each, index] as const)),
   );
   const assigned = central.flatMap(({ access }) => access.assigns ?? []);
-  const wanted = [...assigned, ...subject.columns].map((name) => name.toLowerCase());
+  const resultColumnsToKeep = [...assigned, ...subject.columns].map((name) => name.toLowerCase());
   const rowsOf = (statement: LoggedStatement): InterleavingRow[] => {
     const column = columnOf.get(statement);
     if (column === undefined) return [];
     const { action, from = 'another client' } = holderOf(statement, traffic) ?? {};
     const holder = action === undefined ? from : actionLabel(traffic, action);
-    return statementRows(statement, { column, relevance: ranked.get(statement)! }, holder, wanted);
+    return statementRows(
+      statement,
+      { column, relevance: ranked.get(statement)! },
+      holder,
+      resultColumnsToKeep,
+    );
   };
   const ofRequests = columns.flatMap(({ requests = [] }, column) =>
     requests.flatMap((request) => {
@@ -61,6 +66,7 @@ export function interleavingOf(focus: Focus, traffic: AttributedTraffic): Interl
       const best = statements[column]!.filter(
         (each) => arrivedNs <= each.arrivedNs && each.arrivedNs <= endedNs,
       ).reduce((most, each) => Math.max(most, ranked.get(each)!), 0);
+      // A request ranks higher if it is the action's only one, or frames a central statement.
       const isFrame =
         requests.length === 1 || best === relevanceRanks.central || central.includes(request);
       return requestRows(request, {
@@ -138,6 +144,8 @@ export function mostRelevantRows(
     .toSorted((a, b) => byRelevance(a, b) || distance(a) - distance(b))
     .slice(0, rowsMax)
     .toSorted((a, b) => a - b);
+  // Emit each kept row with the gap before it. `rows.length` is a sentinel for the last gap. A gap
+  // of one row is shown as that row, since a count would be no shorter.
   return [...kept, rows.length].flatMap((index, i) => {
     const from = (kept[i - 1] ?? -1) + 1;
     const omitted = index - from;

@@ -56,12 +56,13 @@ function nothingWritten(performed: readonly PerformedAction[], wire: WireLog): F
   const first = writers[0];
   const last = writers.at(-1);
   if (first === undefined || last === undefined) return [];
-  const unseen = new Set(writers.map(({ id }) => id));
+  const idsWithoutLoggedRequest = new Set(writers.map(({ id }) => id));
   let hasDatabase = false;
+  // Scan the log from the first writer on. The last step reaches to the end of the log.
   for (let fromNs = first.callNs; fromNs < Infinity;) {
     const toNs = fromNs > last.returnNs ? Infinity : fromNs + stepNs;
     for (const each of statementsOf(wire.between(fromNs, toNs))) {
-      if (isRequest(each)) unseen.delete(each.action!);
+      if (isRequest(each)) idsWithoutLoggedRequest.delete(each.action!);
       else if (each.access.kind === 'write' || each.access.kind === 'other') return [];
       else hasDatabase ||= !isServiceCall(each.protocol);
     }
@@ -69,7 +70,7 @@ function nothingWritten(performed: readonly PerformedAction[], wire: WireLog): F
   }
   hasDatabase ||= wire.between(0, first.callNs).some(({ protocol }) => !isServiceCall(protocol));
   // A log that lacks requests may lack writes too.
-  if (!hasDatabase || unseen.size > 0) return [];
+  if (!hasDatabase || idsWithoutLoggedRequest.size > 0) return [];
   const summary = `${counted(writers.length, 'action')} succeeded (${last.requests.at(-1)}), but dsp saw no write to a database: check the login and the responses`;
   return [{ ...note('nothing-written', summary), title: '', warning: true, entries: [last.index] }];
 }

@@ -1,7 +1,10 @@
 /**
- * Ranks the statements in a finding's picture, so that the best ten of several hundred show the
- * bug. A miss is a read that did not see another action's write (`conflicts.ts`), and the subject
- * is the data that the finding is about (`subject.ts`).
+ * Ranks the statements in a finding's picture, a table with one column for each action, so that the
+ * best ten of several hundred show the bug. A miss is a read that did not see another action's
+ * write (`conflicts.ts`), and the subject is the data that the finding is about (`subject.ts`).
+ *
+ * An overlap of 2 means that two statements touch the same row. `matchOf` reaches `keyMatch` if a
+ * statement identifies the subject's row. All weights are heuristic.
  */
 import { isKeyValue } from '../../../../core/protocols/registry.ts';
 import { foldedText } from '../../../../core/wire/folded.ts';
@@ -34,6 +37,7 @@ export function weightOf(
 ): number {
   const { read, write, overlap, isCertain } = miss;
   const { writes, assigns = [] } = write.access;
+  // The misses in the opposite direction, on the same table.
   const mutual = all.filter(
     (reverse) =>
       reverse.write.action === read.action && reverse.write.access.writes[0] === writes[0],
@@ -84,7 +88,9 @@ export function leadingMisses(
   const onKey = onSameRow.filter(({ read }) => matchOf([read], subject) >= keyMatch);
   const [best, ...more] = onKey.length > 0 ? onKey : onSameRow;
   if (best === undefined || more.length > 0) return leading;
-  // Both passed the same check, and only one of them changed the row, as when a limit is reached.
+  // Only one action has a miss on the row. Look for the writer's identical read, and report it as
+  // the second miss: both passed the same check, and only one changed the row, as when a limit is
+  // reached.
   const twin = (one.includes(best.write) ? one : other).findLast(
     (each) => each.arrivedNs <= best.write.arrivedNs && isSameRead(each, best.read),
   );
@@ -128,6 +134,8 @@ export function rankStatements(
       if (each.waitedFor || each.isError || each.isReplyLost) raise(each, relevanceRanks.related);
       if (wasHitByFault(each)) raise(each, relevanceRanks.evidence);
     }
+    // The two writes that fit the subject best are evidence. If its tables are unknown, `MIN_VALUE`
+    // excludes writes that do not match at all.
     const writes = column.filter(
       (each) => tookEffect(each) && (subject.tables.length === 0 || isOnTables(each, subject)),
     );
@@ -136,6 +144,8 @@ export function rankStatements(
     for (const each of writes.filter((_, index) => matches[index] === best).slice(0, 2))
       raise(each, relevanceRanks.evidence);
   }
+  // Raise each central statement, what led up to it, the write that overwrote it, and the start and
+  // end of its transaction.
   for (const each of central) {
     raise(each, relevanceRanks.central);
     for (const earlier of leadingUpTo(each, columns)) raise(earlier, relevanceRanks.evidence);

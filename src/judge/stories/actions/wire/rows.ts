@@ -12,6 +12,7 @@ import { framesOf } from './wire-story.ts';
 
 type Position = Required<Pick<InterleavingRow, 'column' | 'relevance'>>;
 
+/** Length limits. The folded one is for the details of a row of low relevance. */
 const textLengthMax = 4000;
 const foldedLengthMax = 600;
 const resultLengthMax = 80;
@@ -114,6 +115,7 @@ function shortenResult(
   wanted: readonly string[],
 ): string {
   const bare = (name: string): string => name.toLowerCase().replaceAll('_', '');
+  // Turn `Order_state=` into `state=`. `prefixLength` counts the parts that spell the table.
   const plain = result.replaceAll(/(?<=^|[,;:] )\w+(?==)/g, (name) => {
     const parts = name.split('_');
     const prefixLength = parts.findIndex(
@@ -133,5 +135,6 @@ function shortenResult(
     .toSorted((a, b) => weight(b) - weight(a))
     .slice(0, 3)
     .map((cell) => `${shortened(cell.join('='), resultLengthMax)}, `);
+  // Keep the leading labels of the result, which each end in a colon.
   return `${/^([\w ]+: )*/.exec(plain)![0]}${kept.join('')}…`;
 }

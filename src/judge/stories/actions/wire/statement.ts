@@ -1,4 +1,7 @@
-/** Turns the exchanges of the wire log into statements, which know their effect and transaction. */
+/**
+ * Turns the exchanges (requests with their replies) that dsp logged between nodes into statements,
+ * which also record what they access and their transaction.
+ */
 import { isServiceCall } from '../../../../core/protocols/registry.ts';
 import { type Access, accessOf } from '../../../../core/wire/access.ts';
 import { briefOf } from '../../../../core/wire/brief.ts';
@@ -8,6 +11,7 @@ export interface LoggedStatement extends Exchange {
   readonly access: Access;
   /** The statements of its transaction in order, or only itself if it is outside of one. */
   readonly transaction: readonly LoggedStatement[];
+  /** The id of the action that caused the statement. */
   action?: number;
   /** Set if `action` was guessed from the statement's values, node and time. */
   isGuess?: true;
@@ -15,15 +19,15 @@ export interface LoggedStatement extends Exchange {
 
 /** Leaves out logins and other session commands, unless they are inside a transaction. */
 export function statementsOf(exchanges: readonly Exchange[]): LoggedStatement[] {
-  const open = new Map<number, LoggedStatement[]>();
+  const openByConnection = new Map<number, LoggedStatement[]>();
   return exchanges.flatMap((exchange) => {
     const { text, connection, protocol } = exchange;
     const access = accessOf(protocol, text);
-    const transaction = open.get(connection) ?? [];
+    const transaction = openByConnection.get(connection) ?? [];
     // Within a transaction, a `SET` may choose the isolation level.
     if (access.kind === 'session' && transaction.length === 0) return [];
-    if (access.transaction === 'open') open.set(connection, transaction);
-    if (access.transaction === 'closed') open.delete(connection);
+    if (access.transaction === 'open') openByConnection.set(connection, transaction);
+    if (access.transaction === 'closed') openByConnection.delete(connection);
     const statement = { ...exchange, access, transaction };
     transaction.push(statement);
     return statement;
@@ -38,7 +42,10 @@ export const endNs = ({ arrivedNs, endedNs = arrivedNs }: Exchange): number => e
 export const brief = ({ protocol, text }: Exchange): string =>
   protocol === undefined ? text : briefOf(protocol, text);
 
-/** Whether the statement is a write that may have changed something and was not rolled back. */
+/**
+ * Whether the statement is a write that may have changed something and was not rolled back. If dsp
+ * replaced the real reply with an error (`replacedStatus`), the write counts despite that error.
+ */
 export const tookEffect = ({
   access,
   isError,

@@ -29,6 +29,8 @@ export function findingSubjectsOf({ details }: Finding, history: History): Findi
     typeof query === 'string'
       ? accessOf(query.includes('`') ? 'mysql' : 'postgresql', query).reads
       : [];
+  // The assertion's message shows rows as JSON, so its keys are the columns. Amounts do not
+  // identify a row.
   const names = new Set(String(message).match(/\w+(?=":)/g));
   const columns = [...names].filter((name) => !amountColumn.test(name));
   const rejected: unknown[][] = Array.isArray(rows) ? rows.filter(Array.isArray) : [];
@@ -77,6 +79,8 @@ export function matchOf(
     const keys = rows.filter((cell) => cell[1] === value);
     if (keys.some(isNamed)) return keyMatch;
     const isFound = hasValue(sent, value) || hasValue(returned, value);
+    // A value in any other column is weak evidence. The row's first value counts four times as much
+    // as the later ones.
     return (Number(isFound) + Number(keys.length > 0)) / (index === 0 ? 2 : 8);
   };
   return values

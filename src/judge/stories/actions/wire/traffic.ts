@@ -61,7 +61,9 @@ function trafficOf(
   withOnce: readonly string[],
 ): AttributedTraffic {
   const requests = Map.groupBy(all.filter(isRequest), ({ action }) => action);
-  // An action that does not send its id could only match a serial number by chance.
+  // Collect the names of the actions that send their id: those with a `once` check, and those whose
+  // requests contain it in over 80% of the calls. For any other action, an id could only match a
+  // serial number by chance.
   const sendsId = new Set(withOnce);
   for (const [name, sameName] of Map.groupBy(performed, ({ action }) => action)) {
     const sent = sameName.flatMap(
@@ -83,15 +85,15 @@ function trafficOf(
       const { action = '', callNs = 0, returnNs = 0 } = actions.get(id) ?? {};
       if (!sendsId.has(action)) return [];
       // A background job on a node that also serves requests may have been attributed to one.
-      const isLate = (each: LoggedStatement): boolean =>
+      const isMisattributed = (each: LoggedStatement): boolean =>
         each.isGuess === true &&
         each.action !== id &&
         each.arrivedNs > returnNs &&
         !keys.has(String(id)) &&
         hasValue(valuesOf(each).rows, id);
-      // Queues in Redis number their jobs, and those numbers look like ids.
+      // Skip key-value stores: queues in Redis number their jobs, and those numbers look like ids.
       const found = internal
-        .filter((each) => each.action === undefined || isLate(each))
+        .filter((each) => each.action === undefined || isMisattributed(each))
         .filter((each) => each.arrivedNs >= callNs && !isKeyValue(each.protocol))
         .filter((each) => each.access.kind === 'write' && hasValue(valuesOf(each).sent, id));
       return [...new Set(found.map(({ transaction }) => transaction))].slice(0, mentionsMax).flat();

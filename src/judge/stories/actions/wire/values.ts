@@ -44,6 +44,7 @@ export const wordsIn = (text: string): Cell[] =>
 function parse({ protocol, text, parameters, result = '' }: Exchange): StatementValues {
   const dialect = dialectOf(protocol);
   if (dialect === undefined) {
+    // This is not SQL, so use the words. The command or method and an HTTP status are dropped.
     const sent = wordsIn([text, ...parameters].join(' ')).slice(1);
     return { sent, rows: [], returned: wordsIn(result).slice(isServiceCall(protocol) ? 1 : 0) };
   }
@@ -87,6 +88,8 @@ function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } 
   const sent: Slot[] = [];
   const rows: Slot[] = [];
   const insertedColumns: string[] = [];
+  // The state of the scan: the current clause's keyword, the last name, the column that the next
+  // value is compared with or assigned to, and the index within a row of `VALUES`.
   let clause = '';
   let lastName = '';
   let column = '';

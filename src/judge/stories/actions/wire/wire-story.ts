@@ -1,6 +1,7 @@
 /**
  * Writes the sentences that explain a finding by its statements: a race, a lost reply or a repeated
- * write. A strike is one period in which a fault was active.
+ * write. A strike is one period in which a fault was active. A miss is a read that did not see
+ * another action's write. A statement's brief is its short description.
  */
 import { clientsHost } from '../../../../core/model/ids.ts';
 import { durationText } from '../../../../core/text/duration.ts';
@@ -69,15 +70,15 @@ export function doubtStory(
     4 * Number(repetitionOf(each, statements) !== undefined) +
     2 * Number(each.access.kind === 'commit') +
     Number(each.from !== clientsHost);
-  const [lost] = statements.filter(wasHitByFault).toSorted((a, b) => weight(b) - weight(a));
-  if (lost === undefined) return undefined;
-  const sender = lost.from === clientsHost ? 'The client' : lost.from;
-  const whose = lost.isGuess ? ', probably for this action' : '';
-  const first = `${sender} sent ${shortBrief(lost)} to ${lost.to}${whose}, and ${fateOf(lost, strikes)}.`;
-  const retry = repetitionOf(lost, statements);
+  const [affected] = statements.filter(wasHitByFault).toSorted((a, b) => weight(b) - weight(a));
+  if (affected === undefined) return undefined;
+  const sender = affected.from === clientsHost ? 'The client' : affected.from;
+  const whose = affected.isGuess ? ', probably for this action' : '';
+  const first = `${sender} sent ${shortBrief(affected)} to ${affected.to}${whose}, and ${fateOf(affected, strikes)}.`;
+  const retry = repetitionOf(affected, statements);
   return retry === undefined
-    ? { sentences: [first], named: [lost] }
-    : { sentences: [first, retrySentence(lost, retry)], named: [lost, retry] };
+    ? { sentences: [first], named: [affected] }
+    : { sentences: [first, retrySentence(affected, retry)], named: [affected, retry] };
 }
 
 /** Describes a write of the action's id that took effect twice, regardless of its replies. */
@@ -134,6 +135,7 @@ export function fateOf(statement: LoggedStatement, strikes: readonly FaultHit[])
     return `dsp ${injection} (${injectedBy} ${from} → ${to})`;
   }
   const strike = strikeAt(statement, strikes);
+  // A fault on this very connection caused the loss. Any other fault only coincided with it.
   const during = strike?.connection === undefined ? 'during ' : '';
   const lost = during === '' ? 'the reply was lost' : 'never got the reply';
   const replied = isReplyLost ? lost : `the reply was ${result?.split(' ', 1)[0]}`;
