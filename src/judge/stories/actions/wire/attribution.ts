@@ -73,7 +73,6 @@ function spreadTags(transaction: Transaction): void {
     transaction.forEach((each, index) => (each.action = tags[index] ?? first));
 }
 
-// A span is the period in which a node served one request.
 /**
  * Lists the spans: the periods in which a node served a request. They come from the logged
  * requests, and from the history for actions that have none in the log.
