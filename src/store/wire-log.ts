@@ -1,6 +1,7 @@
 /**
- * Reads `wire.jsonl` by period, through a small index of its blocks. No verdict depends on the log,
- * so damaged lines are skipped, and an unreadable file counts as absent.
+ * Reads `wire.jsonl`, a run's log of requests and their results (exchanges), by period, through a
+ * small index of its blocks. No verdict depends on the log, so damaged lines are skipped, and an
+ * unreadable file counts as absent.
  *
  * To save space, a line may refer to repeated pieces of its text by number. Each such part is
  * defined by an earlier line.
@@ -52,6 +53,9 @@ interface Block {
 export const readWireLog = (folder: string): WireLog | undefined =>
   attempt(() => openLog(join(folder, runFiles.wire))) ?? convertedLog(folder);
 
+/**
+ * Scans the file once to index its blocks. Exchanges are parsed only when `between` asks for them.
+ */
 function openLog(path: string): WireLog | undefined {
   if (!statSync(path).isFile()) return undefined;
   const blocks: Block[] = [];
@@ -84,6 +88,7 @@ function headOf(line: string): [key: string | undefined, value: number] {
   return [head?.[1], Number(head?.[2])];
 }
 
+/** Parses the exchanges that arrived in the period, from only the blocks that overlap it. */
 function readPeriod(path: string, blocks: Block[], fromNs: number, toNs: number): Exchange[] {
   const file = openSync(path, 'r');
   using _ = { [Symbol.dispose]: () => closeSync(file) };
@@ -92,6 +97,7 @@ function readPeriod(path: string, blocks: Block[], fromNs: number, toNs: number)
     return bytes.subarray(0, readSync(file, bytes, 0, length, offset));
   };
   const parts = new Map<number, string>();
+  // Resolves a part number to its text, from the block that defines it.
   const partOf = (part: string | number): string => {
     if (typeof part === 'string') return part;
     if (!parts.has(part)) {
@@ -160,6 +166,7 @@ function ofCall(call: z.infer<typeof callSchema>, index: number): Exchange {
   const sent = { action, from, to, place, arrivedNs, text: call.request, parameters: [] };
   return ofStatement({
     ...sent,
+    // The file has no connection numbers, so each call gets a negative one of its own.
     connection: -1 - index,
     ...(answeredNs !== undefined && { endedNs: answeredNs, result: reply }),
     ...(answeredNs !== undefined && end !== 'replied' && { isReplyLost: true }),

@@ -1,6 +1,9 @@
 /**
  * Everything that dsp knows about one wire protocol. Each protocol implements this interface in its
  * own folder, and other code asks the object instead of comparing protocol names.
+ *
+ * The tap is the part of dsp's relay that reads the traffic between processes. A story is the
+ * account of a failure in a report, and a role is one kind of process in the tested system.
  */
 import type { ProtocolName, Sent } from '../wire/exchange.ts';
 import type { Access } from '../wire/sql-access.ts';

@@ -17,6 +17,10 @@ export const briefOf = (protocol: ProtocolName | undefined, text: string): strin
     charsMax,
   );
 
+/**
+ * For SQL, the shortened statement with `?` for its strings. Otherwise the command or method, and
+ * its first key or path.
+ */
 function wordsOf(protocol: Protocol, text: string): string {
   if (protocol.dialect) return foldedSql(sqlTokens(text, protocol.dialect).map(masked), []);
   const { reads, writes } = protocol.classify(text);

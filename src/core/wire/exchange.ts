@@ -1,4 +1,7 @@
-/** One request on a link and its reply: a SQL statement, a Redis command or an HTTP call. */
+/**
+ * One request on a link and its reply: a SQL statement, a Redis command or an HTTP call. A link is
+ * the network path from one host of the tested system to another.
+ */
 import type { LockWait } from '../findings/statements.ts';
 
 /** The `name` of a protocol in `src/core/protocols/registry.ts`, such as `postgresql`. */
@@ -34,7 +37,10 @@ export interface Exchange extends Sent {
   readonly isError?: true;
   /** The sender never got the result. */
   readonly isReplyLost?: true;
-  /** The nemesis that injected its error or, if there is no result, reset its connection. */
+  /**
+   * The nemesis (fault injector) that injected its error or, if there is no result, reset its
+   * connection.
+   */
   readonly injectedBy?: string;
   /** The HTTP status that the receiver had responded with, before dsp replaced it. */
   readonly replacedStatus?: number;

@@ -1,6 +1,9 @@
 /**
  * Shortens (folds) the SQL of ORMs to what a person would have written. Each step blanks some
  * tokens, and `…` marks missing content. No `WHERE` condition and no assignment is ever dropped.
+ *
+ * A token's `key` is its keyword in upper case, or its sign. `endOf` finds the index at which a
+ * clause or a parenthesis ends, and `listAt` splits a comma-separated list into its items.
  */
 import { protocolOfRequest } from '../protocols/registry.ts';
 import { shortened } from '../text/visible-text.ts';
@@ -16,6 +19,7 @@ interface Piece extends Token {
   isKept: boolean;
 }
 
+/** Column lists, joins, inserted rows and string values are folded if they exceed these lengths. */
 const listCharsMax = 44;
 const joinsCharsMax = 70;
 const rowCharsMax = 110;
@@ -47,15 +51,16 @@ export function foldedSql(tokens: readonly Token[], parameters: readonly string[
   return textOf(pieces);
 }
 
+/** Makes the pieces: unquotes simple names, fills in parameters, and shortens long strings. */
 function piecesOf(tokens: readonly Token[], parameters: readonly string[]): Piece[] {
-  let position = 0;
+  let nextParameterIndex = 0;
   let keptUntil = 0;
   return tokens.map(({ kind, text, key, start, isSpaced }, i) => {
     if (key === 'WHERE' && i >= keptUntil) keptUntil = endOf(tokens, i + 1, conditionEnds);
     const isKept = i < keptUntil;
     let shown = kind === 'name' && /^(.)\w+\1$/.test(text) ? unquoted(text) : text;
     if (kind === 'parameter')
-      shown = parameters[text === '?' ? position++ : Number(text.slice(1)) - 1] ?? text;
+      shown = parameters[text === '?' ? nextParameterIndex++ : Number(text.slice(1)) - 1] ?? text;
     if (!isKept && shown[0] === "'" && shown.length > valueCharsMax)
       // The end is kept, because that is where growing lists differ.
       shown = shortened(shown, valueCharsMax - 14) + shown.slice(-14).toWellFormed();
@@ -66,6 +71,9 @@ function piecesOf(tokens: readonly Token[], parameters: readonly string[]): Piec
 /** `IS DISTINCT FROM` does not end a condition. */
 const conditionEnds = clauses.difference(keywords('FROM'));
 
+/**
+ * Joins the pieces with their original spacing, but with no space after `(` or before `,` and `)`.
+ */
 function textOf(pieces: readonly Piece[]): string {
   let text = '';
   let last = '(';
@@ -96,6 +104,8 @@ function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void 
   const byAlias = Map.groupBy(uses, ({ name, alias }) => alias ?? name);
   const main = uses.filter(({ clause }) => clause !== 'JOIN');
   const mainTable = main.length === 1 ? main[0] : undefined;
+  // First drop each table's schema and alias. `qualifiers` maps a dropped alias to the table's
+  // name.
   const qualifiers = new Map<string, string>();
   for (const use of uses) {
     const { name, alias = name, start, nameIndex: at, end } = use;
@@ -106,6 +116,8 @@ function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void 
     replace(pieces.slice(at + 1, end));
     qualifiers.set(alias, pieces[at]!.shown);
   }
+  // Then rewrite each `qualifier.`. It is dropped if it is a schema, or if it names the main table
+  // outside of the joins.
   const [joinsStart, joinsEnd] = mainTable
     ? [mainTable.end, endOf(pieces, mainTable.end, clauses)]
     : [0, 0];
@@ -124,11 +136,13 @@ function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void 
 function foldColumns(pieces: readonly Piece[], start: number): void {
   const items = listAt(pieces, start);
   const isLong = textOf(items.flat()).length > listCharsMax;
+  // First drop `AS name`: everywhere in a long list, and otherwise where it repeats the column.
   for (const item of items)
     if (item.at(-2)?.key === 'AS' && (isLong || item.at(-1)!.text === item.at(-3)?.text))
       fold(item.slice(-2), '');
   if (textOf(items.flat()).length <= listCharsMax) return;
   const computed = items.find((item) => item.some(({ key }) => key === '('));
+  // Each run of dropped columns becomes one `…`.
   let isFolding = false;
   for (const [i, item] of items.entries()) {
     const isLeading = i === 0 && !/^created_?at$/i.test(textOf(item));
@@ -201,6 +215,8 @@ function foldRows(pieces: readonly Piece[], start: number): void {
   const columns = listAt(pieces, start + 1);
   const values = listAt(pieces, keyword + 2);
   if (!hasColumns || columns.length !== values.length) return;
+  // Keep the shortest non-empty values that fit, in their order. Each costs 4 characters of
+  // separators.
   const names = columns.map(itemText);
   const texts = values.map(itemText);
   let chars = 0;

@@ -19,11 +19,15 @@ export interface Access {
   readonly locks?: true;
 }
 
+/** The kinds, strongest first. */
 const byEffect = ['write', 'commit', 'rollback', 'other', 'read', 'begin', 'session'] as const;
 
 const memoizedAccess = memoizeSql(sqlAccess);
 
-/** Classifies SQL. Tags differ for each action, so they are removed before the cache look-up. */
+/**
+ * Classifies SQL, with a cache. Comments around the statement (tags) differ for each action, so
+ * they are removed before the look-up.
+ */
 export const cachedSqlAccess = (sql: string, dialect: Dialect): Access =>
   memoizedAccess(splitTags(sql)[1], dialect);
 
@@ -72,6 +76,7 @@ const writeKeywords = verbs.union(
 );
 const lockFunction = /^(PG_(TRY_)?ADVISORY_\w+|(GET|RELEASE)_LOCK)$/;
 const writeFunctions = keywords('NEXTVAL SETVAL PG_NOTIFY');
+/** Functions that match this or are in `harmlessFunctions` do not write. Any other function may. */
 const builtInFunction =
   /^((PG|CURRENT|JSONB?|TO|TXID|GEN|GENERATE|DATE|ARRAY|UTC)_\w+|\w+_TIMESTAMP|SET_CONFIG|CONVERT_TZ)$/;
 const harmlessFunctions =
@@ -81,6 +86,7 @@ const harmlessFunctions =
 
 function statementAccess(tokens: readonly Token[]): Access {
   const first = tokens[0]!.key;
+  // MariaDB's `SET STATEMENT … FOR statement` is classified by its inner statement.
   if (first === 'SET' && tokens[1]?.key === 'STATEMENT') {
     const inner = tokens.slice(endOf(tokens, 0, keywords('FOR')) + 1);
     if (inner[0] && inner[0].key !== 'SET') return statementAccess(inner);
@@ -96,6 +102,7 @@ function statementAccess(tokens: readonly Token[]): Access {
   const isImport = first === 'COPY' && endOf(tokens, 0, keywords('FROM')) < tokens.length;
   const reads: string[] = [];
   const writes: string[] = [];
+  // Sort the tables into written and read. A DELETE may name its table by an alias.
   for (const { name, alias = name, clause } of uses)
     if (clause === 'DELETE') writes.push(uses.find((use) => use.alias === name)?.name ?? name);
     else if (verbs.has(clause) || clause === 'INTO' || isImport) writes.push(name);
@@ -127,8 +134,11 @@ interface Scanned {
   /** The names that `WITH` defines. */
   readonly temporary: ReadonlySet<string>;
   readonly targets: readonly Target[];
+  /** Whether it has a locking clause such as `FOR UPDATE`, or calls a lock function. */
   readonly locks: boolean;
+  /** Whether it calls one of `writeFunctions`. */
   readonly callsWriter: boolean;
+  /** Whether it selects from a function that is not known to be harmless. */
   readonly callsUnknown: boolean;
 }
 
@@ -146,6 +156,8 @@ function scan(tokens: readonly Token[]): Scanned {
     const before = tokens[i - 1]?.key;
     const after = tokens[i + 1]?.key ?? '';
     isUpdate ||= key === 'UPDATE';
+    // In order: the names that WITH defines, the assignments of `UPDATE … SET` or `ON DUPLICATE KEY
+    // UPDATE`, locking clauses, and function calls.
     if (key === 'WITH')
       for (const [one, two] of listAt(tokens, i + (after === 'RECURSIVE' ? 2 : 1)))
         temporary.add(one && two ? nameOf(one.key === ',' ? two : one) : '');

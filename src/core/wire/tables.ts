@@ -20,9 +20,12 @@ export const joins = keywords('JOIN LEFT RIGHT INNER FULL CROSS NATURAL OUTER ST
 const reserved = clauses
   .union(joins)
   .union(keywords('ON USING WITH DEFAULT OVERRIDING VALUE USE FORCE LOCK IN TO TABLE STDIN'));
+/** Words that may stand between a keyword and its table. */
 const modifiers = keywords('ONLY LATERAL IGNORE LOW_PRIORITY DELAYED INTO IF NOT EXISTS TABLE');
 export const verbs = keywords('INSERT REPLACE UPDATE DELETE MERGE TRUNCATE');
+/** The keywords, besides `verbs`, that a table may follow. */
 const sources = keywords('FROM JOIN STRAIGHT_JOIN USING TABLE COPY INTO');
+/** A verb starts a statement only after one of these, unlike the UPDATE in `FOR UPDATE`. */
 const beforeVerb = keywords('( ) ; ANALYZE VERBOSE');
 
 export const nameOf = ({ kind, text }: Token): string =>
@@ -31,6 +34,12 @@ export const nameOf = ({ kind, text }: Token): string =>
 const isName = (token: Token | undefined): token is Token =>
   token?.kind === 'word' ? !reserved.has(token.key) : /^["`]/.test(token?.text ?? '');
 
+/**
+ * Lists the tables in order. For each token it decides whether a table may follow, and if so sets
+ * `clause` and reads the table. A comma continues the current clause, as in `FROM a, b`. FROM
+ * introduces no table in `extract(day FROM d)` and `IS DISTINCT FROM`. After a keyword that takes
+ * no tables, the current clause is recorded as `SELECT`.
+ */
 export function tablesIn(tokens: readonly Token[]): TableUse[] {
   const uses: TableUse[] = [];
   /** The current clause at each depth of parentheses. It is empty in `extract(day FROM d)`. */

@@ -27,6 +27,7 @@ export function actionOfTraceparent(traceparent: string): number | undefined {
 /** Splits off the comments at both ends. They vary by request, so caches key on the middle part. */
 export function splitTags(sql: string): [before: string, statement: string, after: string] {
   if (!sql.includes('/*')) return ['', sql, ''];
+  // Skip the leading comments, then move `end` back over one trailing comment at a time.
   const start = /^(?:\s*\/\*(?:(?!\/\*).){0,4096}?\*\/)*/s.exec(sql)![0].length;
   let end = sql.length;
   while (/\*\/[\s;]*$/.test(sql.slice(Math.max(start, end - 16), end))) {
@@ -37,9 +38,11 @@ export function splitTags(sql: string): [before: string, statement: string, afte
   return [sql.slice(0, start), sql.slice(start, end), sql.slice(end)];
 }
 
+/** One tag. The groups are its key, and its quoted or its bare value. */
 const pair = /(?:\/\*|,)\s?([\w.-]+)[=:](?:'((?:[^'\\]|\\.)*)'|((?:(?!\*\/)[^,])*))/g;
 const frameCharsMax = 200;
 
+/** Finds the workload's action and the code locations in a statement's tags. */
 export function tagsOf(sql: string): Tags {
   const [before, , after] = splitTags(sql);
   if (before === '' && after === '') return { frames: [] };

@@ -76,6 +76,7 @@ export function sqlTokens(sql: string, dialect: Dialect): Token[] {
   for (let match, end = 0; (match = pattern.exec(sql)) !== null;) {
     const { 0: text, index: start } = match;
     if (text === '/*') pattern.lastIndex = commentEnd(sql, start, dialect.nestsComments);
+    // Group 1 is a string. Groups 3 and up are `kinds[1]` and up. A comment matches no group.
     const kind = match[1] === undefined ? kinds[match.indexOf(text, 3) - 2] : 'string';
     if (kind === undefined) continue;
     const key = kind === 'word' || kind === 'sign' ? text.toUpperCase() : '';
@@ -93,6 +94,7 @@ function commentEnd(sql: string, start: number, nests: boolean): number {
   return sql.length;
 }
 
+/** Makes a set of the words in `list`. Its type allows looking up the key of a missing token. */
 export const keywords = (list: string): ReadonlySet<string | undefined> =>
   new Set(list.trim().split(/\s+/));
 

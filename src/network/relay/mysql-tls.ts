@@ -38,6 +38,7 @@ export class MysqlTls {
   accept(link: Link, ends: Ends, next: Handover): void {
     relayGreeting(ends, (greeting, sent) => {
       const decrypts = tlsRequestIn(sent) === true && !ends.receiver.destroyed;
+      // Put back the bytes that the next reader needs: all of them, or those after the SSLRequest.
       const unread = decrypts ? sent.subarray(tlsRequestBytes) : sent;
       if (unread.length > 0) ends.sender.unshift(unread);
       if (decrypts) {

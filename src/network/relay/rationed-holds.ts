@@ -28,6 +28,8 @@ export class RationedHolds implements Policy {
     const wanted = nowNs < this.#nextHoldAtNs ? undefined : this.#policy?.request?.(request);
     if (wanted === undefined) return undefined;
     const ms = Math.min(wanted.ms, this.#msMax);
+    // The bucket is kept as a time. Idle time earns credit for at most one longest hold, and this
+    // hold then moves the time forward by its cost.
     this.#nextHoldAtNs =
       Math.max(this.#nextHoldAtNs, nowNs - this.#msMax * refillNsPerMs) + ms * refillNsPerMs;
     return { kind: 'hold', ms };

@@ -34,7 +34,7 @@ export interface RelayRoute {
   readonly link: Link;
   readonly listen: Address;
   readonly proxy: Address;
-  /** What dsp's probes send on the link, in Base64. */
+  /** What dsp's probes, its own test connections, send on the link, in Base64. */
   readonly probe: string;
   /** Whether to terminate the TLS of MySQL's clients. */
   readonly decrypts?: boolean;
@@ -43,9 +43,11 @@ export interface RelayRoute {
 export interface RelayApi extends Connections, Errors, Replies, Pick<Wire, 'record' | 'hold'> {
   /** Listens for all routes, or rejects and listens for none. `reads` turns protocol reading on. */
   open(routes: readonly RelayRoute[], seed: string, reads: boolean): Promise<void>;
+  /** Stops listening for the link, so that new connections are refused, or listens again. */
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
   /** The relay's clock, which gives the times of lost replies and exchanges. */
   nowNs(): Promise<number>;
+  /** Returns and clears what has been recorded since the last call. */
   take(): Promise<ReturnType<ExchangeBacklog['take']>>;
   tlsFailures(): Promise<readonly TlsFailure[]>;
   /** Calls a method of `StatementScheduler`. */

@@ -5,7 +5,8 @@
  * Data passes the tap, which reads it and may inject an error or lose a reply, then the scheduler
  * of an exploration, and then its direction's lane, which may delay it. If the host at one end
  * vanishes, the connection becomes half open: data is dropped, and the other end sees no close.
- * dsp's probes of the link are exempt from the tap's faults, the scheduler and the delays.
+ * dsp's probes, the connections with which it tests a link, are exempt from the tap's faults, the
+ * scheduler and the delays.
  */
 import type { Socket } from 'node:net';
 import { clientsHost, type HostId, type HostPair, type Link } from '../../core/model/ids.ts';
@@ -70,6 +71,8 @@ export class RelayedConnection {
     let sentBytes = 0;
     let hasReceiverSent = false;
     sender.on('data', (bytes: Buffer) => {
+      // The first byte that differs from a probe's shows real traffic, so faults apply from then
+      // on.
       if (
         this.#isProbe &&
         bytes.some((byte, i) => byte !== probe[(sentBytes + i) % probe.length])
@@ -86,6 +89,7 @@ export class RelayedConnection {
       hasReceiverSent = true;
       if (!this.#dropsDataFrom(receiver)) this.#fromReceiver(bytes, backward.pass);
     });
+    // These wrap the action that passes on a close or a reset, so that it waits behind held data.
     const senderEnded = (act: () => void) => () =>
       this.#hidesEnd(sender) || releaseAfterHeld(this.#channel?.requests, () => forward.next(act));
     const receiverEnded = (act: () => void) => () => {
@@ -169,9 +173,10 @@ export class RelayedConnection {
     else if (this.#tap.fromReceiver(bytes)) pass(this.#tap.editedReply ?? bytes);
   }
 
+  /** Resets the sender's side, and closes the receiver's side in order. */
   #cut(): void {
     resetSocket(this.#sender);
-    // A reset could overtake the end of the request.
+    // The receiver gets no reset, because that could overtake the end of the request.
     this.#receiver.end().resume();
   }
 
@@ -215,6 +220,7 @@ export class RelayedConnection {
     return this.#halfOpen !== undefined;
   }
 
+  /** Resets both sides. Returns false, which callers pass on as "not half open". */
   #reset(): false {
     for (const socket of [this.#sender, this.#receiver]) resetSocket(socket);
     this.#state.open.delete(this);
@@ -226,6 +232,7 @@ export class RelayedConnection {
    * runs an action in order with the data, so that not even a close overtakes a delayed chunk.
    */
   #lane(from: Socket, to: Socket, pair: HostPair) {
+    // The actions that wait behind a delayed chunk. Undefined while nothing is delayed.
     let queued: (() => void)[] | undefined;
     const next = (act: () => void): void => void (queued ? queued.push(act) : act());
     const write = (bytes: Uint8Array): void => {
@@ -257,6 +264,7 @@ export class RelayedConnection {
       next(() => {
         if (chunk !== undefined && !this.#tap.deliver(chunk, chunk.holdMs)) return;
         if (chunk?.edited?.length !== 0) write(chunk?.edited ?? bytes);
+        // For a forged response, close the receiver's side and act as if it had sent the response.
         if (chunk?.response) to.end().emit('data', chunk.response);
       });
     };

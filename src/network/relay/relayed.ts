@@ -19,6 +19,7 @@ import type { TlsFailure } from './tls-failures.ts';
 
 export interface RelayOptions {
   readonly api: RelayApi;
+  /** By link, what dsp's test connections (probes) send. The relay exempts those from faults. */
   readonly scripts: ProbeScripts;
   readonly seed: string;
   /** Whether the relay reads the protocols on the links. */
@@ -52,7 +53,8 @@ export async function openRoutes(
     decrypts: decrypts?.(port.link) ?? false,
   }));
   await api.open(routes, seed, reads);
-  // The relay has this host's clock, unless it runs in a container.
+  // Adding this offset converts the relay's times to ours. The clocks differ only if it runs in a
+  // container.
   const offsetNs = await clockOffsetNs(() => api.nowNs());
   const refused = new Map<string, boolean>();
   return {
@@ -64,7 +66,8 @@ export async function openRoutes(
     connections: api,
     errors: api,
     scheduler: remote<StatementScheduler>(({ method, args }) =>
-      // The origin in `begin` is the only point in time that the scheduler receives.
+      // Convert the run's start time, the first argument of `begin`, to the relay's clock. The
+      // scheduler receives no other point in time.
       api.scheduler({
         method,
         args: method === 'begin' ? args.with(0, Number(args[0]) - offsetNs) : args,

@@ -47,7 +47,8 @@ export class TlsFailures {
       record.hasWorked = true;
       record.closes = 0;
     }
-    // A pool may drop connections that it has never used.
+    // A close after the login does not count on a link that has worked, because a pool may drop
+    // connections that it has never used.
     else if (outcome.type === 'closed-before-login' || !record.hasWorked) record.closes += 1;
   }
 }

@@ -1,6 +1,8 @@
 /**
- * Observes the taps of all connections and summarises each link: its traffic, its idle
- * transactions, and the consumers that poll or listen on it. The leak checks of a sweep use this.
+ * Observes the taps, which each read one connection, and summarises each link: its traffic, its
+ * idle transactions, and the consumers that poll or listen on it. A sweep, which tries one fault
+ * after another, uses this to find damage that outlasts a fault. A claim is a request that takes a
+ * job from a queue.
  */
 import type { Writable } from '../../core/data/writable.ts';
 import { type Link, linkName } from '../../core/model/ids.ts';
@@ -24,8 +26,12 @@ interface LinkTotals extends Link {
   protocol?: ProtocolName | undefined;
   requests: number;
   writes: number;
+  /** The requests that commit, or that write outside of a transaction. */
   durable?: number;
-  /** By the request's shape (see `shapeOf`), the least recently used first. */
+  /**
+   * By the request's text without its values, the least recently used first. `last` is the latest
+   * request with its values.
+   */
   readonly polls: Map<string, Writable<Consumer> & { last?: string }>;
 }
 
@@ -42,12 +48,16 @@ export class Activity implements TapObserver {
   readonly #sessions = new WeakMap<Tap, Session>();
   /** Counting starts with the first `view`, since most runs need not classify every request. */
   #isCounting = false;
+  /**
+   * Gives a transaction a new id with each statement, so an unchanged id means that it was idle.
+   */
   #statements = 0;
 
   delivered(tap: Tap, { requests }: Chunk): void {
     const { totals } = this.#sessionOf(tap);
     if (requests.length > 0) totals.protocol = tap.protocol;
     if (!this.#isCounting) return;
+    // A chunk of an unknown protocol counts as one request that writes.
     const unread = tap.protocol === undefined ? 1 : 0;
     totals.requests += unread + requests.length;
     totals.writes += unread + requests.filter(({ access }) => access.kind === 'write').length;
@@ -62,6 +72,7 @@ export class Activity implements TapObserver {
     else {
       const { kind, locks = false } = request.access;
       const earlier = request.isInTransaction ? session.transaction : undefined;
+      // Show the first statement that took locks, or else the latest one.
       const shown = earlier?.hasLocks ? earlier : { text, hasLocks: kind === 'write' || locks };
       session.transaction = { ...shown, id: ++this.#statements };
     }
@@ -140,6 +151,7 @@ function countPoll(
   // A worker that looks up one new id after another also finds nothing, but does not poll.
   if (isEmpty && (kind === 'claim' || values === poll.last)) poll.emptyReplies += 1;
   poll.last = values;
+  // Move the entry to the end of the map, and evict the oldest if the map is too large.
   polls.delete(shape);
   if (polls.set(shape, poll).size > pollsMax) polls.delete(polls.keys().next().value!);
 }

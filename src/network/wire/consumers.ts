@@ -9,9 +9,14 @@ type Request = Pick<Exchange, 'protocol' | 'text'>;
 export const isBlockingPop = ({ protocol, text }: Request): boolean =>
   protocolOfRequest(protocol, text).isBlockingPop?.(text) ?? false;
 
+/** Whether a request takes a job from a queue. */
 export const isClaim = ({ protocol, text }: Request): boolean =>
   protocolOfRequest(protocol, text).isClaim?.(text) ?? false;
 
+/**
+ * Whether a result shows that nothing was found: no SQL rows, a nil or empty Redis reply, or an
+ * HTTP 204 or empty JSON list.
+ */
 export const isEmptyResult = (result: string): boolean =>
   /(^|; )((no|0) rows|(UPDATE|DELETE) 0|nil|\[\])($|; )|^204\b|^200\b.* \[\]$/.test(result);
 
@@ -35,6 +40,7 @@ export function updateSubscriptions(subscriptions: Set<string>, { text }: Reques
   const commands = text.matchAll(/(?:^|;|\*\/)\s*([PS]?)(UN)?(LISTEN|SUBSCRIBE)\b([^;]*)/gi);
   for (const [, prefix, unsubscribes, name, channels] of commands) {
     const verb = `${prefix}${name}`.toUpperCase();
+    // Unsubscribing without a channel, or from `*`, ends all subscriptions of that kind.
     const named = (channels!.match(/[^\s'"]+/g) ?? ['*']).map((channel) => `${verb} ${channel}`);
     if (unsubscribes === undefined) for (const each of named) subscriptions.add(each);
     else

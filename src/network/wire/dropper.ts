@@ -54,6 +54,8 @@ export class ReplyDropper implements Policy {
 
   reply(reply: WireReply): ReplyDecision | undefined {
     if (this.#fault === undefined) return undefined;
+    // Some requests lose their replies at a separate rate: commits, or all durable requests if the
+    // fault sets `durableShare`.
     const isChosen = this.#fault.durableShare === undefined ? commits : isDurable;
     const isCommit = reply.requests.values().some(isChosen);
     return this.loses(reply, isCommit) ? { kind: 'lose' } : undefined;

@@ -1,4 +1,8 @@
-/** The policy of `error-reply` and `failover`: decides which requests fail, and counts them. */
+/**
+ * Decides which requests fail, and counts them, for two faults. `error-reply` fails a random share
+ * of the requests on some links. `failover` makes the connections that existed when it began behave
+ * as if their server had become a read-only replica (was demoted).
+ */
 import { type Link, linkName } from '../../core/model/ids.ts';
 import type { ServerErrorCode } from '../../core/protocols/protocol.ts';
 import { isServiceCall, protocolNamed } from '../../core/protocols/registry.ts';
@@ -42,6 +46,7 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
     };
   }
 
+  // Each status is injected before or after the server does the work, but 429 only before.
   const httpErrors = ({ statuses = errorStatuses, moments = errorMoments }: ErrorFault) =>
     statuses.flatMap((status) =>
       moments
@@ -60,6 +65,8 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
       refusals.add(link, request);
       return decide('failover', code);
     }
+    // One draw decides twice. Scaled by the share, a value below 1 fails the request and picks its
+    // error.
     const fraction = isFailing(link) ? world.fraction(link) / fault.share : 1;
     if (fraction >= 1) return undefined;
     const possible = isServiceCall(protocol)

@@ -20,6 +20,7 @@ export const holdPolicy = (random: Random, share: number): Policy => ({
     const fraction = random.fractionAt(Math.round(arrivedNs / 1000));
     if (fraction >= share || isServiceCall(protocol)) return undefined;
     if (!request.isInTransaction && request.access.kind !== 'write') return undefined;
+    // The same draw gives the duration, which is log-uniform between the two limits.
     return { kind: 'hold', ms: holdMsMin * (holdMsMax / holdMsMin) ** (fraction / share) };
   },
 });

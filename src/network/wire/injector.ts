@@ -21,6 +21,7 @@ export class Injector implements ErrorInjector {
   readonly #policies: readonly Policy[];
   #errors: ProtocolErrors | undefined;
   #conflicts: ConflictTracker | undefined;
+  /** The latest request, to which `decide` applies. */
   #request: OpenExchange | undefined;
   #hasInjected = false;
 
@@ -30,7 +31,10 @@ export class Injector implements ErrorInjector {
     this.#policies = policies;
   }
 
-  /** Whether incomplete messages must be held back. An injection may outlast its fault. */
+  /**
+   * Whether incomplete messages must be held back, so that they can still be replaced. It stays
+   * true after an injection, whose reply may arrive after the fault has ended.
+   */
   get isActive(): boolean {
     return (
       this.#hasInjected ||
@@ -47,6 +51,10 @@ export class Injector implements ErrorInjector {
     this.#conflicts?.follow(request);
   }
 
+  /**
+   * Asks the policies whether the latest request, which begins at the offset `start`, should fail.
+   * Returns undefined if not, if it is too late to replace it, or if the connection is to be reset.
+   */
   decide(start: number, mayRollBack = true): Injection | undefined {
     const errors = this.#errors;
     if (errors === undefined || !this.isActive) return undefined;
@@ -68,6 +76,7 @@ export class Injector implements ErrorInjector {
     if (!isAfter && !this.requests.canReplaceFrom(start)) return undefined;
     if (rollsBack && !mayRollBack) return undefined;
     this.#hasInjected = true;
+    // The error is recorded and counted only when the reader sends it.
     const inject = (replacedStatus?: number): Buffer => {
       const { text, bytes } = errors.encode(code, exchange.text);
       exchange.injectedBy = by;

@@ -1,6 +1,7 @@
 /**
- * A policy decides whether a tap holds a request, fails it or loses its reply. Without a decision,
- * the exchange passes unchanged.
+ * A tap reads the requests and replies of one connection. It asks policies whether to hold (delay)
+ * a request, fail it or lose its reply. Without a decision, the exchange passes unchanged. An
+ * unread link is one whose protocol dsp cannot parse.
  */
 import type { Writable } from '../../core/data/writable.ts';
 import type { Link } from '../../core/model/ids.ts';

@@ -51,6 +51,7 @@ class ConnectionReader implements Reader {
         bytes = Buffer.concat([this.#opening, bytes]);
         this.#opening = Buffer.from(bytes.subarray(0, openingBytes));
         if (bytes.length < openingBytes) return;
+        // A TLS handshake record starts with the type 0x16 and the major version 3.
         if (isClient && bytes[0] === 0x16 && bytes[1] === 3) throw new Unreadable('TLS');
         this.protocol ??= detectProtocol(this.#opening, isClient);
         this.#reader = protocolNamed(this.protocol).createReader(this.#listener);

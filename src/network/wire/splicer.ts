@@ -21,29 +21,34 @@ export class Splicer {
     this.#edits.push({ start, end, bytes });
   }
 
-  /** Returns the bytes to send. Those from `holdFrom` on wait, as their message may be replaced. */
+  /**
+   * Takes the next chunk, and returns the bytes to send with all edits applied. Those from the
+   * offset `holdFrom` on wait, as their message may still be replaced.
+   */
   pass(bytes: Uint8Array, holdFrom = Infinity): Uint8Array {
     const isUnchanged = this.#edits.length === 0 && this.#forwardedTo === this.#received;
     const received = (this.#received += bytes.length);
-    const holds = holdFrom >= this.#forwardedTo && received - holdFrom <= heldBytesMax;
-    const upTo = holds ? Math.min(holdFrom, received) : received;
-    if (isUnchanged && upTo === received) {
+    const canHold = holdFrom >= this.#forwardedTo && received - holdFrom <= heldBytesMax;
+    const sendUpTo = canHold ? Math.min(holdFrom, received) : received;
+    // The usual case: nothing is edited or held, so the chunk passes without a copy.
+    if (isUnchanged && sendUpTo === received) {
       this.#forwardedTo = this.#heldFrom = received;
       return bytes;
     }
     this.#held.push(bytes);
-    if (upTo === this.#heldFrom) return Buffer.alloc(0);
+    if (sendUpTo === this.#heldFrom) return Buffer.alloc(0);
     const buffered = Buffer.concat(this.#held);
     const from = this.#heldFrom;
     const parts = [] as Uint8Array[];
+    // Emit the original bytes before each edit, then its replacement, and at last the remainder.
     for (const edit of this.#edits.splice(0)) {
       parts.push(buffered.subarray(this.#forwardedTo - from, edit.start - from), edit.bytes);
       this.#forwardedTo = edit.end;
     }
-    parts.push(buffered.subarray(this.#forwardedTo - from, upTo - from));
-    this.#held = upTo < received ? [buffered.subarray(upTo - from)] : [];
-    this.#forwardedTo = Math.max(this.#forwardedTo, upTo);
-    this.#heldFrom = upTo;
+    parts.push(buffered.subarray(this.#forwardedTo - from, sendUpTo - from));
+    this.#held = sendUpTo < received ? [buffered.subarray(sendUpTo - from)] : [];
+    this.#forwardedTo = Math.max(this.#forwardedTo, sendUpTo);
+    this.#heldFrom = sendUpTo;
     return Buffer.concat(parts);
   }
 }

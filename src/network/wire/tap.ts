@@ -58,6 +58,7 @@ export interface Chunk {
   readonly edited?: Uint8Array | undefined;
   /** An injected error that does not come from the receiver. The connection closes after it. */
   readonly response?: Uint8Array | undefined;
+  /** Whether delivering the chunk resets the connection instead. */
   readonly resets?: boolean;
 }
 
@@ -80,9 +81,11 @@ export class Tap {
   readonly #options: TapOptions;
   readonly #injector: Injector;
   #reader: Reader | undefined;
+  /** The requests found so far in the chunk that is being read. */
   #chunkRequests: OpenExchange[] = [];
   /** The last request, until the server reports the state of the transaction after it. */
   #lastRequest: OpenExchange | undefined;
+  /** Describes the login step or `PREPARE` in that chunk, if it has one. */
   #preamble: Chunk['brief'];
   #isInTransaction = false;
   /** The last chunk that was delivered since the receiver sent data. */
@@ -121,6 +124,7 @@ export class Tap {
     return this.#reader?.protocol;
   }
 
+  /** Whether the sender awaits a reply. If the protocol is not read, any unreplied chunk counts. */
   get isWaiting(): boolean {
     // Some messages get no reply, such as the one that closes a prepared statement of MySQL.
     const chunk = this.#awaitingReply;
@@ -132,6 +136,7 @@ export class Tap {
     return this.protocol !== undefined && this.open.size === 0 && this.isWaiting;
   }
 
+  /** Whether a transaction is open. A pending request that ends it counts as done already. */
   get isInTransaction(): boolean {
     return (
       this.#isInTransaction &&
@@ -195,6 +200,7 @@ export class Tap {
     this.open.clear();
   }
 
+  /** Applies the injector's edits to one side's data. Returns undefined if it passes unchanged. */
   #edited(data: Uint8Array, isClient: boolean): Uint8Array | undefined {
     const { requests, replies, isActive } = this.#injector;
     const mayHold = isActive && this.#isProtocolConfirmed();
@@ -203,13 +209,20 @@ export class Tap {
     return bytes === data ? undefined : bytes;
   }
 
-  /** A connection that was misdetected would wait forever for the rest of a message. */
+  /**
+   * Whether the detected protocol is certain. Bytes are held back only then, because a misdetected
+   * connection would wait forever for the rest of a message.
+   */
   #isProtocolConfirmed(): boolean {
     if (this.protocol === undefined) return false;
     return this.session !== undefined || !protocolNamed(this.protocol).isConfirmedBySession;
   }
 
-  /** Returns whether to reset. A reset may close the tap, so it waits until the reply is read. */
+  /**
+   * Asks the policies whether the reply is lost, and returns whether the caller must reset the
+   * connection. A reset may close the tap, so one that is asked for now waits until the reply is
+   * read.
+   */
   #decideReply(chunk: Chunk): boolean {
     const { link, policies, reset } = this.#options;
     let isDeciding = true;
@@ -243,6 +256,7 @@ export class Tap {
     this.#lastRequest = undefined;
   }
 
+  /** Opens an exchange for a request that the reader found. Returns the function that ends it. */
   #onRequest(sent: Sent, endOffset: number, identity?: CallIdentity): (result: WireResult) => void {
     const { link, connection, ended } = this.#options;
     const protocol = this.#reader!.protocol!;
@@ -262,6 +276,8 @@ export class Tap {
     this.#chunkRequests.push(request);
     this.#injector.onRequest(request);
     return (parsed) => {
+      // After an injection the reader has parsed the substitute's reply, so report the injected
+      // error.
       const injected = exchange.injectedBy && exchange.result;
       const result = injected ? { ...parsed, text: injected, isError: true } : parsed;
       this.isReadOnly ||= exchange.injectedBy === 'failover';

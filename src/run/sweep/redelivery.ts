@@ -1,10 +1,17 @@
-/** Decides how long a sweep waits for the effects of a step, which a job queue may delay. */
+/**
+ * Decides how long a sweep waits for the effects of a step, which injects one fault into one
+ * target. If the fault interrupts a job, its effect appears only when the queue hands the job out
+ * again.
+ */
 import { defaultRecoveryBoundSeconds, type Plan } from '../../core/model/plan.ts';
 import type { SweepStep } from '../../core/model/sweep.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
 import type { UsedLink } from './leaks/leaks.ts';
 
-/** BullMQ hands out an interrupted job again after its lock of 30 s and two checks 30 s apart. */
+/**
+ * The wait if a job may have been interrupted. BullMQ hands out such a job again after its lock of
+ * 30 s and two checks 30 s apart.
+ */
 const redeliverySeconds = 100;
 
 /** Extends the default bound if the step may interrupt a job. A bound that the user set stays. */

@@ -26,6 +26,7 @@ type NotTried = SweepMarks['sweep-planned']['notTried'];
 /** `why` is the reason why the step cannot run, if there is one. */
 type Candidate = PlannedStep & { readonly why: string | undefined };
 
+/** The first step of a sweep. It has no fault, and shows which links carry traffic. */
 export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
 
 /** Plans the steps after the calm one. A step in `sweep.only` runs even if its link was idle. */
@@ -42,6 +43,7 @@ export function stepsOf(
     used.filter((link) => link.from === from && link.to === to),
   );
   const all = candidates(plan, resolved, topology, links);
+  // For `sweep.only`, prefer the step as planned from the real traffic, and else assume traffic.
   const chosen = only
     ? candidates(plan, resolved, topology, possible)
         .filter(({ step }) => only.includes(step.id))
@@ -49,11 +51,11 @@ export function stepsOf(
     : all;
   const whyUnavailable = ({ family }: Fault): string | undefined =>
     nemeses[family].needs.map((need) => unavailable[need]).find((why) => why !== undefined);
-  const check = (each: (typeof chosen)[number]): typeof each => {
+  const withUnavailability = (each: (typeof chosen)[number]): typeof each => {
     const why = each.why ?? whyUnavailable(each);
     return why === undefined ? each : { ...each, why };
   };
-  const checked = chosen.map(check);
+  const checked = chosen.map(withUnavailability);
   return {
     steps: checked.filter(({ why }) => why === undefined),
     notTried: [
@@ -99,6 +101,7 @@ function possibleLinks({ roles }: Topology): UsedLink[] {
   }));
 }
 
+/** Lists every step for these links in the order of the sweep, including those that cannot run. */
 function candidates(
   plan: Plan,
   resolved: ResolvedPlan,
@@ -108,8 +111,8 @@ function candidates(
   const roles = topology.roles.filter(({ job }) => !job);
   const stores = roles.filter(({ name }) => isDatabase(resolved.system.roles[name]!));
   const services = roles.filter((role) => !stores.includes(role));
-  const inner = links.filter(({ from }) => from !== clientsHost);
-  const outer = links.filter(({ from }) => from === clientsHost);
+  const internalLinks = links.filter(({ from }) => from !== clientsHost);
+  const clientLinks = links.filter(({ from }) => from === clientsHost);
   const whyNot = obstacles(plan, resolved, topology);
   const hostsOf = (name: string): readonly string[] =>
     roles.find((role) => role.name === name)?.nodes ?? [name];
@@ -138,19 +141,20 @@ function candidates(
     step: { id: name, fault: name, target: clientsHost },
     why,
   });
-  const slowed = [inner, outer]
+  // The `give-up` step slows the internal links that allow it, or else those of the clients.
+  const slowed = [internalLinks, clientLinks]
     .map((group) => group.filter(({ from, to }) => !whyNot(giveUp, from, to)))
     .find((group) => group.length > 0);
   return [
     ...onRoles('restart', services),
     ...onRoles('kill', services),
-    ...onLinks('lost-reply', inner),
+    ...onLinks('lost-reply', internalLinks),
     onClients('duplicate', duplicate),
-    ...onLinks('error-reply', inner),
+    ...onLinks('error-reply', internalLinks),
     onClients('give-up', aimAt(giveUp, slowed ?? []), slowed ? undefined : 'no link allows faults'),
-    ...onLinks('slow', inner),
-    ...onLinks('reset', inner),
-    ...onLinks('lost-reply', outer),
+    ...onLinks('slow', internalLinks),
+    ...onLinks('reset', internalLinks),
+    ...onLinks('lost-reply', clientLinks),
     ...onRoles('kill', stores),
     ...onRoles('pause', [...services, ...stores]),
     ...onRoles('restart', stores),
@@ -187,6 +191,7 @@ function whyNoErrors({ protocol, writes }: UsedLink): string | undefined {
   return writes > 0 ? undefined : 'the link carried no write';
 }
 
+/** Lists the roles that listen but had no traffic, so that their links get no steps. */
 const idleRoles = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =>
   roles
     .filter(({ job, listens }) => listens && !job)

@@ -1,12 +1,16 @@
 /**
  * Decides whether the system's state can no longer change. A failing invariant then cannot become
- * true, so the calm step of a sweep need not wait for it.
+ * true, so the fault-free first step of a sweep need not wait for it. An inspection is a read of
+ * the system's state for checking the invariants.
  */
 import { clientsHost } from '../../core/model/ids.ts';
 import { isSql } from '../../core/protocols/registry.ts';
 import type { LinkActivity } from '../../core/seams/activity.ts';
 
-/** `hasUsedService` says that the inspections called the service instead of querying a database. */
+/**
+ * Called after each inspection, and after each pause between two. `hasUsedService` says that the
+ * inspections called the service instead of querying a database.
+ */
 export type IsStill = (after: 'inspection' | 'pause', hasUsedService?: boolean) => Promise<boolean>;
 
 /**
@@ -22,10 +26,12 @@ export function watchStillness(activity: () => Promise<readonly LinkActivity[]>)
     );
     const total = used.reduce((sum, { requests }) => sum + requests, 0);
     // The service's traffic must grow exactly when an inspection has called it.
-    const isExpected = previousTotal === undefined || total > previousTotal === hasUsedService;
+    const isTrafficExpected =
+      previousTotal === undefined || total > previousTotal === hasUsedService;
     const isBusy = after === 'pause' && used.some(({ waiting }) => waiting > 0);
     const usesOnlySql = used.every(({ protocol }) => isSql(protocol));
     previousTotal = total;
-    return (isStill &&= total > 0 && usesOnlySql && isExpected && !isBusy);
+    // Once false, the result stays false.
+    return (isStill &&= total > 0 && usesOnlySql && isTrafficExpected && !isBusy);
   };
 }

@@ -2,7 +2,10 @@
 import { truncateAtWord } from './literals.ts';
 import { Unreadable } from './reader.ts';
 
-/** The rest of a longer message is skipped, even if it has arrived in one chunk. */
+/**
+ * Only this many bytes of a message are read. The rest is skipped, even if it has arrived in one
+ * chunk.
+ */
 const keptBytesMax = 256 * 1024;
 
 export interface Framing {
@@ -11,6 +14,11 @@ export interface Framing {
   sizeOf(bytes: Buffer, start: number): number;
 }
 
+/**
+ * Takes chunks of any size, and calls `handle` for each complete message. `handle` gets a buffer,
+ * the message's position in it and its full size, which may exceed what was kept. Offsets count
+ * bytes from the start of the connection.
+ */
 export class Frames {
   /** The offset at which the last complete message ends. */
   offset = 0;
@@ -22,6 +30,7 @@ export class Frames {
    * The start of a message that spans chunks. Until the size is known, it holds only the header.
    */
   #kept: Buffer | undefined;
+  /** The full size of that message, once its header has arrived. */
   #size: number | undefined;
   /** How many bytes of that message have arrived. */
   #arrived = 0;
@@ -34,6 +43,7 @@ export class Frames {
   add(bytes: Buffer): void {
     for (let position = 0; position < bytes.length;) {
       const hasHeader = this.#arrived === 0 && position + this.#framing.headerBytes <= bytes.length;
+      // An unknown size counts as infinite, which sends the bytes to `#addPart`.
       const size = hasHeader ? this.#framing.sizeOf(bytes, position) : Infinity;
       if (position + size > bytes.length) position += this.#addPart(bytes, position);
       else {
@@ -53,6 +63,7 @@ export class Frames {
     if (this.#arrived < keptBytesMax)
       bytes.copy(this.#kept, this.#arrived, position, position + taken);
     this.#arrived += taken;
+    // The header is complete: grow the buffer to the size of the part that will be kept.
     if (this.#arrived === headerBytes) {
       this.#size = this.#framing.sizeOf(this.#kept, 0);
       this.#kept = Buffer.concat([this.#kept], Math.min(this.#size, keptBytesMax));
@@ -76,6 +87,7 @@ export class FieldCursor {
   position: number;
   /** The end of the part of the message that was kept. */
   readonly end: number;
+  /** Whether the message is longer than the part that was kept. */
   readonly isCut: boolean;
 
   constructor(bytes: Buffer, start: number, size: number) {
@@ -110,6 +122,10 @@ export class FieldCursor {
     return bytes.toString('utf8', at, end);
   }
 
+  /**
+   * Reads the remaining bytes as text. In a cut message the last word may be partial, so it is
+   * dropped.
+   */
   rest(): string {
     const text = this.bytes.toString('utf8', this.position, this.end);
     this.position = this.end;

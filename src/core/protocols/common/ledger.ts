@@ -12,7 +12,10 @@ export interface Delta<Table> {
   readonly image: string;
   /** The number of rows with this image that were added, or removed if it is negative. */
   readonly count: number;
-  /** Parses the image. Absent if the row is restored but not compared between trials. */
+  /**
+   * Parses the image. Absent if the row is only restored, and not compared between trials (the runs
+   * of `dsp explore`, which each start from a checkpoint).
+   */
   readonly row?: () => Row;
 }
 
@@ -55,6 +58,7 @@ export const parseExactly = (json: string): unknown =>
   JSON.parse(json, (_, value: unknown, context?: { source: string }) => {
     if (typeof value !== 'number') return value;
     const { source } = context!;
+    // `source` is the number as the JSON spells it. If its digits differ, parsing has rounded it.
     const isSafe = Math.abs(value) <= Number.MAX_SAFE_INTEGER;
     return isSafe && digitsOf(source) === digitsOf(String(value)) ? value : source;
   });

@@ -3,9 +3,15 @@
  * unambiguous.
  */
 
-/** Long enough to show an action's id in the JSON of a job or an event. */
+/**
+ * A value is truncated to this length, which is enough to show the id of a workload's action in the
+ * JSON of a job or an event.
+ */
 const valueCharsMax = 250;
-/** Readers decode at most this many bytes of a value. */
+/**
+ * Readers decode at most this many bytes of a value. A UTF-8 character has up to four, and one
+ * extra character shows that the value is too long.
+ */
 export const valueBytesMax = 4 * valueCharsMax + 4;
 
 /** Shows a number as it is, other text in quotes, and binary data by its size. */
@@ -18,7 +24,10 @@ export function literalOf(bytes: Buffer, start = 0, size = bytes.length): string
 export const stringLiteralOf = (text: string): string =>
   `'${truncateAtWord(text, valueCharsMax).replaceAll("'", "''")}'`;
 
-/** The last character of a truncated string is ignored, because the cut may have split it. */
+/**
+ * Whether decoded text has control characters or invalid UTF-8. If it was truncated (`isCut`), its
+ * last character is ignored, because the cut may have split it.
+ */
 export const isBinary = (text: string, isCut: boolean): boolean =>
   // oxlint-disable-next-line no-control-regex -- these are what makes a string binary
   /[\u0000-\u0008\u000e-\u001f\ufffd]/.test(isCut ? text.slice(0, -1) : text);
@@ -34,6 +43,7 @@ export function truncateAtWord(text: string, charsMax: number): string {
 /** Stands for a value in the part of a message that was skipped. */
 export const skippedLiteral = "'…'";
 
+/** Formats a 32-bit float with the seven digits that it can hold. */
 export const float32Text = (value: number): string => String(Number(value.toPrecision(7)));
 
 /** Formats microseconds like `03:04:05.25`. The hours may exceed 24. */

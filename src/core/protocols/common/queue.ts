@@ -4,6 +4,7 @@
  */
 import { Unreadable } from './reader.ts';
 
+/** With more pending requests than this, `push` throws and the connection is no longer read. */
 const lengthMax = 250_000;
 
 export class Queue<Item> {

@@ -1,4 +1,11 @@
-/** The types and helpers that the protocols' `redact` functions share. */
+/**
+ * The types and helpers that the protocols' `redact` functions share. Those remove secrets from
+ * requests and results before they are recorded.
+ *
+ * `redactor()` is the current run's redactor, which knows the names that indicate a secret. A
+ * `Secrecy` says when to hide a value: `always`, or `if-random` (only if it looks random). It is
+ * undefined if no name indicates a secret.
+ */
 import { redactor } from '../../redaction/current.ts';
 import { type Secrecy, strictest } from '../../redaction/names.ts';
 import type { Redactor } from '../../redaction/redactor.ts';
@@ -12,7 +19,10 @@ export interface Redacted {
   readonly parameters: readonly string[];
   /** Redacts the request's result, unless that is an error. */
   readonly redactResult: (result: string) => string;
-  /** Pairs of a literal and its replacement. An error may quote a literal without its column. */
+  /**
+   * Pairs of a literal and its replacement, for redacting an error message. An error may quote a
+   * literal without the column name that showed it to be secret.
+   */
   readonly hidden: readonly (readonly [string, string])[];
 }
 
@@ -28,7 +38,10 @@ export function perRedactor<T>(create: () => T): () => T {
   };
 }
 
-/** In a table of settings, one value may be a secret's name and another the secret itself. */
+/**
+ * Returns `if-random` if any of the values is the name of a secret. In a table of settings, one
+ * value of a row may be that name and another the secret itself.
+ */
 export const settingSecrecy = (values: readonly string[]): Secrecy =>
   values.some((value) => keySecrecy(value) === 'always') ? 'if-random' : undefined;
 

@@ -1,4 +1,8 @@
-/** Redacts a SQL statement, its parameters and its rows by the names of their columns. */
+/**
+ * Redacts a SQL statement, its parameters and its rows by the names of their columns. A `Secrecy`
+ * says when a value is hidden: always, or only if it looks random. `redactor()` is the current
+ * run's redactor, which knows the secret names and values.
+ */
 import { redactor } from '../../redaction/current.ts';
 import { contentColumn, type Secrecy } from '../../redaction/names.ts';
 import { type RedactedSql, redactSql } from '../../redaction/sql.ts';
@@ -22,20 +26,37 @@ const statementCache = perRedactor(() => memoizeSql(redactStatement));
 /** A `column=value` pair of a result, or text that has none. */
 const resultField = new RegExp(`([^=]*)=(${literalPattern}|[^,;]*)|[^=]+`, 'g');
 
+/** Redacts one request, and returns with it a function that redacts its result. */
 export function redactSqlExchange(sent: Redactable, dialect: Dialect): Redacted {
+  // Tags are comments around the statement. Without them, repeated statements hit the cache.
   const [before, sql, after] = splitTags(sent.text);
-  const { text, hidden, aliases, secrecyOf, parameters: byIndex } = statementCache()(sql, dialect);
-  // A table of settings has the name in one value and the secret in another.
-  let ofSetting = settingSecrecy(sent.parameters);
+  const {
+    text,
+    hidden,
+    aliases,
+    secrecyOf,
+    parameters: secrecyByParameter,
+  } = statementCache()(sql, dialect);
+  // A table of settings has a secret's name in one value and the secret in another. So once a
+  // parameter or a result value is such a name, the other values become suspect.
+  let secrecyFromSetting = settingSecrecy(sent.parameters);
   const parameters = sent.parameters.map((value, i) =>
-    redactor().literal(value, byIndex.get(i) ?? (settingSecrecy([value]) ? undefined : ofSetting)),
+    redactor().literal(
+      value,
+      secrecyByParameter.get(i) ?? (settingSecrecy([value]) ? undefined : secrecyFromSetting),
+    ),
   );
   const redactField = (field: string, label?: string, value?: string): string => {
     if (label === undefined || value === undefined) return redactText(field);
+    // The label includes the text since the previous value, such as `, ` or `7 rows: `.
     const name = label.replace(/^.*[,;:] /s, '');
-    const ofColumn = name === '?' ? 'always' : (secrecyOf(name) ?? aliases.get(name.toLowerCase()));
-    const secrecy = ofColumn ?? (ofSetting && contentColumn.test(name) ? ofSetting : undefined);
-    ofSetting ??= settingSecrecy([value]);
+    // `?` is a column whose name is unknown, so it could hold anything.
+    const columnSecrecy =
+      name === '?' ? 'always' : (secrecyOf(name) ?? aliases.get(name.toLowerCase()));
+    const secrecy =
+      columnSecrecy ??
+      (secrecyFromSetting && contentColumn.test(name) ? secrecyFromSetting : undefined);
+    secrecyFromSetting ??= settingSecrecy([value]);
     return `${redactor().knownValues(label)}=${redactor().literal(value, secrecy)}`;
   };
   return {
@@ -48,6 +69,7 @@ export function redactSqlExchange(sent: Redactable, dialect: Dialect): Redacted 
 
 const none = new Map<never, never>();
 
+/** Redacts the literals in a statement, and finds which parameters and aliases are secret. */
 function redactStatement(sql: string, dialect: Dialect): RedactedStatement {
   const { names } = redactor();
   // A fast path: drivers that inline parameters defeat the cache, and most SQL names no secret.

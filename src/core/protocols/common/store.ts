@@ -1,5 +1,6 @@
 /**
- * What a protocol implements so that `dsp explore` can compare and restore a server's data.
+ * What a protocol implements so that `dsp explore` can compare and restore a server's data. That
+ * command runs many trials, each from the same saved state of the data (a checkpoint).
  * `src/explore/state` combines the stores of all servers.
  */
 import type { TableShape } from '../../model/explore.ts';
@@ -38,7 +39,10 @@ export interface Origin {
   readonly paths: readonly string[];
 }
 
-/** Must not change the server. If `needsPaths` is false, `paths` may be empty. */
+/**
+ * Asks a server for its `Origin`, without changing it. If `needsPaths` is false, `paths` may be
+ * empty.
+ */
 export type ReadOrigin = (url: string, needsPaths: boolean) => Promise<Origin>;
 
 /** A table as its store knows it. The values of `references` are table ids, not names. */

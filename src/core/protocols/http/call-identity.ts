@@ -9,12 +9,17 @@ const keyField =
   /(idempoten[a-z]{1,2}|dedup[a-z]{0,8}|client_?(request_?)?token)[_-]?(key|id|token)?("\s*:\s*("[^"]|\d)|=[^&\s])/i;
 /** A field may span two chunks, so this much of the previous chunk is searched again. */
 const overlapChars = 80;
-/** Without a salt, anyone who has the run's files could test guesses of a password in a body. */
+/**
+ * The random key of every digest in this process. Without it, anyone who has the run's files could
+ * test guesses of a password in a body.
+ */
 let salt: Buffer | undefined;
 
+/** Hashes one call's method, target, idempotency headers and body. */
 export class CallHasher {
   readonly #hash = createHmac('sha256', (salt ??= randomBytes(16)));
   #hasKey: boolean;
+  /** The last `overlapChars` of the body so far. */
   #tail = '';
 
   /** `headers` alternates names and values. */

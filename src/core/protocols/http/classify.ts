@@ -2,11 +2,15 @@
 import type { Access } from '../../wire/sql-access.ts';
 import { keywords } from '../../wire/tokens.ts';
 
-/** Changing this list changes the outcomes of an action's `http` calls, and so simulated runs. */
+/**
+ * The methods that count as reads. The list also decides the outcomes of the `http` calls of a
+ * workload's actions, so changing it changes simulated runs.
+ */
 const safeMethods = keywords('GET HEAD OPTIONS');
 
 export function classifyHttp(text: string): Access {
-  // A request to a proxy names the whole URL.
+  // Take the method and the path without its query. A request to a proxy names the whole URL, so a
+  // scheme and host are skipped.
   const [, method, path] = /^(\S*) ?(?:\w+:\/\/[^/\s]*)?([^\s?#]*)/.exec(text)!;
   return safeMethods.has(method)
     ? { kind: 'read', reads: [path!], writes: [] }

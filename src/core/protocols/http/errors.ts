@@ -8,6 +8,10 @@ const reasonPhrases: Readonly<Record<ServerErrorCode, string>> = {
   '503': 'Service Unavailable',
 };
 
+/**
+ * Any call can fail in two ways: with a 503 without reaching the server, or with a 500 that
+ * replaces the response after the server has done the work (`500 after`).
+ */
 export const httpErrors: ProtocolErrors = { encode, outagesOf: () => ['503', '500 after'] };
 
 function encode(code: ServerErrorCode, request: string): ErrorReply {
@@ -18,7 +22,8 @@ function encode(code: ServerErrorCode, request: string): ErrorReply {
     `HTTP/1.1 ${text}`,
     'Content-Type: application/json',
     `Content-Length: ${body.length}`,
-    // The two ends no longer agree on the state of the connection, or on how long it was idle.
+    // Make the client close the connection. After a forged response the two ends no longer agree on
+    // its state, or on how long it was idle.
     'Connection: close',
     ...(code === '429' ? ['Retry-After: 1'] : []),
     '',

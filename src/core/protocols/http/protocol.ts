@@ -13,6 +13,7 @@ export const http: Protocol = {
   detect(opening, isClient) {
     if (!isClient) return false;
     const text = opening.toString('latin1');
+    // The first six bytes of HTTP/2's connection preface.
     if (text === 'PRI * ') throw new Unreadable('HTTP/2');
     return HttpReader.canStartWith(text);
   },

@@ -1,4 +1,11 @@
-/** Reads requests and responses of HTTP/1.1. Of the headers, only an action's id is recorded. */
+/**
+ * Reads requests and responses of HTTP/1.1, and reports them to a listener. Of the headers, only
+ * the id of the workload's action that caused the call is recorded.
+ *
+ * If the listener has an `injector`, the reader also carries out injected errors. It either
+ * withholds the request and responds itself, or lets the request pass and replaces the response
+ * (`isAfter`).
+ */
 import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
 import { actionOfTraceparent } from '../../wire/tags.ts';
 import {
@@ -17,20 +24,23 @@ type Head = Parameters<OnHeadersCompleteParser>[0];
 const bodyBytesMax = 1000;
 const targetCharsMax = 1000;
 
+/** A request that awaits its response. */
 interface Pending {
   readonly method: string;
+  /** Reports the result to the listener. Undefined if that was done early. */
   finish?: ((result: WireResult) => void) | undefined;
+  /** The error that will replace a successful response. */
   injection?: Injection;
 }
 
 export class HttpReader implements ProtocolReader {
   readonly #listener: ReaderListener;
   readonly #pending = new Queue<Pending>();
-  readonly #client = new MessageParser('REQUEST', () => this.#request(true));
+  readonly #client = new MessageParser('REQUEST', () => this.#reportRequest(true));
   readonly #server = new MessageParser(
     'RESPONSE',
-    () => this.#response(),
-    (head) => this.#hasBody(head),
+    () => this.#reportResponse(),
+    (head) => this.#onResponseHead(head),
   );
 
   static canStartWith(text: string): boolean {
@@ -62,12 +72,14 @@ export class HttpReader implements ProtocolReader {
     this.#server.end();
   }
 
-  #request(isComplete = false): void {
+  /** Reports the current request, unless that was done already, and may inject an error into it. */
+  #reportRequest(isComplete = false): void {
     const { head, body, start, offset, hasher } = this.#client;
     if (head === undefined) return;
     this.#client.head = this.#client.hasher = undefined;
     const method = HTTPParser.methods[head.method]!;
-    // A request to a proxy names the whole URL, which may have a password.
+    // Drop the scheme and host: a request to a proxy names the whole URL, which may have a
+    // password.
     const text = `${method} ${truncateAtWord(head.url.replace(/^\w+:\/\/[^/]*/, '') || '/', targetCharsMax)}`;
     const id = headerOf(head, 'x-dsp-action');
     const action = /^\d{1,15}$/.test(id)
@@ -78,20 +90,26 @@ export class HttpReader implements ProtocolReader {
     const pending: Pending = { method, finish };
     this.#pending.push(pending);
     const { injector } = this.#listener;
+    // An error is injected only if no earlier request still awaits its response.
     const mayFail = isComplete && pending === this.#pending.first && method !== 'CONNECT';
     const injection = mayFail ? injector?.decide(start) : undefined;
     if (injection?.isAfter) pending.injection = injection;
     else if (injection) {
-      // After `Connection: close` a server processes no further request.
+      // Drop this request and all later bytes. The forged response has `Connection: close`, after
+      // which a real server would process no further request.
       injector!.requests.replace(start, Infinity);
       injection.respond();
     }
   }
 
-  #hasBody({ statusCode }: Head): boolean {
+  /**
+   * Called when a response's headers are complete. Replaces the response if an injected error is
+   * due, and returns whether a body follows.
+   */
+  #onResponseHead({ statusCode }: Head): boolean {
     if (statusCode < 200) return false;
     // A server may respond before the request is complete, as with 413.
-    if (this.#pending.first === undefined) this.#request();
+    if (this.#pending.first === undefined) this.#reportRequest();
     const { first, last } = this.#pending;
     // The error is injected without waiting for the body, which may be an endless stream.
     if (first?.injection && first === last && statusCode < 300) {
@@ -103,11 +121,12 @@ export class HttpReader implements ProtocolReader {
     return !isEmpty && this.#pending.first?.method !== 'HEAD';
   }
 
+  /** Whether the response switches the connection to another protocol. */
   #isTunnel(status: number): boolean {
     return status === 101 || (this.#pending.first?.method === 'CONNECT' && status < 300);
   }
 
-  #response(): void {
+  #reportResponse(): void {
     const { head, body } = this.#server;
     const status = head!.statusCode;
     if (status < 200 && status !== 101) return;
@@ -124,7 +143,10 @@ function headerOf({ headers }: Head, name: string): string {
   return '';
 }
 
-/** The parser counts all of a chunk towards its limit for headers, so it gets small ones. */
+/**
+ * Chunks are fed to the parser in slices of this size, because it counts all of a chunk towards its
+ * limit for headers.
+ */
 const sliceBytes = 8192;
 
 /** Parses the messages of one direction. */
@@ -133,6 +155,7 @@ class MessageParser {
   /** Where the current message begins. */
   start = 0;
   isInBody = false;
+  /** Says whether to compute a digest of the next message, for which `hasher` is then created. */
   isHashed: (() => boolean) | undefined;
   hasher: CallHasher | undefined;
   /** The type adds the fields that the library's declarations leave out. */
@@ -142,8 +165,10 @@ class MessageParser {
     trailers?: string[];
     isChunked?: boolean;
   };
+  /** The start of the current body. `#bodyBytes` counts all of it. */
   readonly #body = Buffer.alloc(bodyBytesMax);
   #bodyBytes = 0;
+  /** The number of bytes before the slice that is being parsed. */
   #bytesBefore = 0;
 
   constructor(
@@ -164,6 +189,7 @@ class MessageParser {
       this.#bodyBytes = 0;
       // The parser misses `gzip, chunked`, and chunks beside the upgrade that Java's client offers.
       this.#parser.isChunked = /chunked$/i.test(headerOf(head, 'transfer-encoding'));
+      // Returning 1 makes the parser expect no body.
       return hasBody?.(head) === false ? 1 : 0;
     };
     this.#parser[HTTPParser.kOnBody] = (chunk, _, length) => {

@@ -43,13 +43,16 @@ export const mysqlErrors: ProtocolErrors = {
 /** The query that the server gets in place of a failed statement. Its reply is one packet. */
 export function mysqlSubstitute(hasAttributes: boolean, rollsBack: boolean): Buffer {
   const sql = rollsBack ? 'ROLLBACK AND NO CHAIN NO RELEASE' : 'DO 0';
+  // 0x03 is COM_QUERY. If query attributes were negotiated, it has two counts: 0 attributes, 1 set.
   return packet(0, `\x03${hasAttributes ? '\0\x01' : ''}${sql} /* ${errorMarker} */`);
 }
 
+/** A packet's header: the payload's length in three little-endian bytes, and a sequence number. */
 export const mysqlHeader = (length: number, sequence = 0): Buffer =>
   Buffer.from([length, length >> 8, length >> 16, sequence]);
 
 function encode(code: ServerErrorCode): ErrorReply {
+  // An ERR packet: 0xFF, two bytes for the code (written below), `#`, the SQLSTATE and the message.
   const bytes = packet(1, `\xFF\0\0#${sqlStates[code]}${messages[code]}`);
   bytes.writeUInt16LE(Number(code), 5);
   return { text: `${code}: ${messages[code]}`, bytes };

@@ -13,6 +13,7 @@ import { columnName } from '../common/rows.ts';
 
 /** The size of a binary integer, by the code of its type. */
 const integerBytes: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };
+/** The codes of the other column types that need special decoding. */
 const types = {
   float: 4,
   double: 5,
@@ -23,6 +24,7 @@ const types = {
   datetime: 12,
   bit: 16,
 };
+/** A header is three bytes of payload length and one of sequence number. */
 const framing = {
   headerBytes: 4,
   sizeOf: (bytes: Buffer, start: number) => 4 + bytes.readUIntLE(start, 3),
@@ -51,9 +53,13 @@ export class Packet extends FieldCursor {
   /** The payload's first byte, which shows the packet's type. */
   readonly mark = this.position < this.end ? this.bytes[this.position] : undefined;
   readonly isError = this.mark === 0xff;
-  /** A row that begins with a value of 16 MB starts with the same byte as EOF, but is truncated. */
+  /**
+   * Whether this is an error or EOF packet. A row that begins with a value of 16 MB starts with the
+   * same byte as EOF, but is long enough to be cut.
+   */
   readonly endsRows = this.isError || (this.mark === 0xfe && !this.isCut);
 
+  /** Reads a little-endian integer of `length` bytes. Only the lower six count. */
   integer(length: number): number {
     return this.bytes.readUIntLE(this.skip(length), Math.min(length, 6));
   }
@@ -62,15 +68,20 @@ export class Packet extends FieldCursor {
   count(): number {
     const first = this.byte();
     if (first <= 0xfb) return first === 0xfb ? -1 : first;
+    // 0xfc, 0xfd and 0xfe announce an integer of 2, 3 and 8 bytes.
     return this.integer([2, 3, 8][first - 0xfc] ?? 8);
   }
 
-  /** Reads the NULL bitmap that precedes binary values. A row's bitmap starts at bit 2. */
+  /**
+   * Reads the NULL bitmap that precedes `count` binary values, and returns a test for whether a
+   * value is NULL. A row's bitmap starts at bit 2.
+   */
   nulls(count: number, firstBit: number): (index: number) => boolean {
     const at = this.skip((count + firstBit + 7) >> 3);
     return (i) => (this.bytes[at + ((i + firstBit) >> 3)]! & (1 << ((i + firstBit) & 7))) !== 0;
   }
 
+  /** Reads the types of `length` parameters. With query attributes a name follows each type. */
   types(length: number, haveNames: boolean): ValueType[] {
     return Array.from({ length: Math.min(length, 0xff_ff) }, () => {
       const type = { code: this.byte(), isUnsigned: this.byte() >= 0x80 };
@@ -79,11 +90,14 @@ export class Packet extends FieldCursor {
     });
   }
 
+  /** Reads a column definition. */
   column(): MysqlColumn {
     // Skip the catalogue, the schema, the table's alias and its name.
     for (let i = 0; i < 4; i++) this.skip(this.count());
     const { bytes, end } = this;
     const name = columnName(bytes.toString('utf8', this.skip(this.count()), this.position));
+    // The packet ends with the type (1 byte), flags (2, 0x20 is UNSIGNED), decimals (1) and filler
+    // (2).
     return { name, code: bytes[end - 6]!, isUnsigned: (bytes[end - 5]! & 0x20) !== 0 };
   }
 
@@ -95,6 +109,7 @@ export class Packet extends FieldCursor {
     return { text, isError: true, transaction: code === 1213 ? 'closed' : undefined };
   }
 
+  /** Reads a length-prefixed value as a SQL literal. The length takes up to 9 bytes. */
   textValue(code?: number): string {
     if (this.lacks(9 + valueBytesMax)) return skippedLiteral;
     const size = this.count();
@@ -103,6 +118,7 @@ export class Packet extends FieldCursor {
     return size === -1 ? 'NULL' : literalOf(this.bytes, this.skip(size), size);
   }
 
+  /** Reads a value of the binary protocol, which prepared statements use, as a SQL literal. */
   binaryValue(type: ValueType | undefined): string {
     if (type === undefined || this.lacks(9 + valueBytesMax)) return skippedLiteral;
     const { code, isUnsigned } = type;
@@ -117,16 +133,23 @@ export class Packet extends FieldCursor {
     if (code === types.null) return 'NULL';
     if (code !== types.timestamp && (code < types.date || code > types.datetime))
       return this.textValue(code);
-    // Trailing parts that are zero are not sent.
-    return `'${temporalText(code, Buffer.concat([bytes.subarray(this.skip(this.byte()), this.position)], 12))}'`;
+    // A date or time has a length byte. Trailing parts that are zero are not sent, so pad to 12
+    // bytes.
+    const sent = bytes.subarray(this.skip(this.byte()), this.position);
+    return `'${temporalText(code, Buffer.concat([sent], 12))}'`;
   }
 }
 
+/**
+ * Formats a binary date or time. A TIME is a sign (1 byte), days (4) and a time of day. The others
+ * are a year (2), month (1), day (1) and a time of day. A time of day is hours, minutes and seconds
+ * (1 each) and microseconds (4).
+ */
 function temporalText(code: number, bytes: Buffer): string {
-  const usAt = (at: number): number =>
+  const microsecondsOfDayAt = (at: number): number =>
     (bytes[at]! * 3600 + bytes[at + 1]! * 60 + bytes[at + 2]!) * 1e6 + bytes.readUInt32LE(at + 3);
   if (code === types.time)
-    return timeText((bytes[0] ? -1 : 1) * (bytes.readUInt32LE(1) * 864e8 + usAt(5)));
+    return timeText((bytes[0] ? -1 : 1) * (bytes.readUInt32LE(1) * 864e8 + microsecondsOfDayAt(5)));
   const date = `${padded(bytes.readUInt16LE(), 4)}-${padded(bytes[2]!, 2)}-${padded(bytes[3]!, 2)}`;
-  return code === types.date ? date : `${date} ${timeText(usAt(4))}`;
+  return code === types.date ? date : `${date} ${timeText(microsecondsOfDayAt(4))}`;
 }

@@ -1,8 +1,11 @@
 /**
  * Reads statements and their results from the protocol of MySQL and MariaDB.
  *
- * The server replies in order. Each command adds a `ReplyParser` to a queue, and the first one
- * consumes the server's packets until its reply is complete.
+ * The server replies in order. Each command adds a `ReplyParser`, a generator that is fed packets,
+ * to a queue. The first one consumes the server's packets until its reply is complete.
+ *
+ * To inject an error, the reader sends the server a harmless substitute for the statement, and
+ * replaces the reply to that with the error.
  */
 import { sqlTokens } from '../../wire/tokens.ts';
 import {
@@ -36,6 +39,7 @@ const commands = {
 };
 /** MariaDB's drivers use this id for the last prepared statement, before they know its real id. */
 const lastPrepared = 0xff_ff_ff_ff;
+/** The error code that marks a progress report of MariaDB. */
 const progressCode = 0xff_ff;
 
 interface Prepared extends MysqlStatement {
@@ -56,7 +60,9 @@ export class MysqlReader implements ProtocolReader {
   readonly #session = new MysqlSession();
   readonly #prepared = new StatementCache<number, Prepared>();
   readonly #replies = new Queue<ReplyParser>();
+  /** Whether the server's greeting has been read. */
   #hasGreeted = false;
+  /** Whether the client's first packet, which has its capabilities, has been read. */
   #hasAccepted = false;
   /** In the current packet, the position of the new-types flag and the end of the types. */
   #typesRange: readonly [number, number] | undefined;
@@ -84,11 +90,14 @@ export class MysqlReader implements ProtocolReader {
       session.accept(packet);
       this.#expect(session.login());
     }
+    // An empty packet ends a LOAD DATA LOCAL file. Otherwise sequence number 0 starts a command,
+    // and any other packet is a step of a login.
     if (session.isSendingFile) session.isSendingFile = packet.mark !== undefined;
     else if (packet.sequence === 0) this.#expect(this.#command(packet));
     else this.#listener.login?.();
   }
 
+  /** Runs a parser up to its first `yield`, and queues it for the server's packets. */
   #expect(reply: ReplyParser | undefined): void {
     if (reply?.next().done === false) this.#replies.push(reply);
   }
@@ -118,6 +127,8 @@ export class MysqlReader implements ProtocolReader {
     switch (command) {
       case commands.query:
         if (this.#session.has('attributes')) {
+          // Skip the query attributes. Their count is followed by the number of sets, which is
+          // unused.
           const [count] = [packet.count(), packet.count()];
           this.#values({ types: [] }, count, packet);
         }
@@ -133,7 +144,8 @@ export class MysqlReader implements ProtocolReader {
           command === commands.bulk
             ? firstOfBatch(prepared, packet)
             : this.#parameters(prepared, packet);
-        // The server would keep streamed values for the next execution.
+        // Inject no error if values were streamed ahead: the server would keep them for the next
+        // execution.
         const mayFail = prepared.streamed === undefined;
         prepared.streamed = undefined;
         const shown = values.slice(0, Math.min(prepared.count, parametersMax));
@@ -168,14 +180,17 @@ export class MysqlReader implements ProtocolReader {
     this.#listener.prepared?.(sql);
     const reply = yield;
     if (reply.isError) return;
+    // The reply has a status byte, the statement's id, and the numbers of columns and parameters.
     const [, id, columns, count] = [1, 4, 2, 2].map((size) => reply.integer(size));
     this.#prepared.set(id!, prepared).count = count!;
     yield* this.#session.definitions(count!);
     prepared.columns = yield* this.#session.definitions(columns!);
   }
 
+  /** Reads the parameters of an execution as SQL literals. */
   #parameters(prepared: Prepared, packet: Packet): string[] {
     if (!prepared.count) return [];
+    // Skip the flags (1 byte) and the iteration count (4).
     packet.skip(5);
     return this.#values(
       prepared,
@@ -184,6 +199,10 @@ export class MysqlReader implements ProtocolReader {
     );
   }
 
+  /**
+   * Reads a NULL bitmap, the types if they are new, and `count` values. Stores new types in
+   * `owner`.
+   */
   #values(owner: Pick<Prepared, 'types' | 'streamed'>, count: number, packet: Packet): string[] {
     if (count === 0) return [];
     const isNull = packet.nulls(count, 0);
@@ -195,6 +214,7 @@ export class MysqlReader implements ProtocolReader {
     );
   }
 
+  /** Reports a statement to the listener, lets `inject` fail it, and returns its reply's parser. */
   #run(
     statement: MysqlStatement,
     parameters: readonly string[],
@@ -218,6 +238,7 @@ export class MysqlReader implements ProtocolReader {
     finish(result);
   }
 
+  /** Asks whether the current command should fail, and if so replaces it with the substitute. */
   #inject(): Injection | undefined {
     const { injector } = this.#listener;
     const { start, offset } = this.#client;
@@ -229,7 +250,9 @@ export class MysqlReader implements ProtocolReader {
   }
 
   /**
-   * Saves the types of an execution that was replaced, and adds them to the next one without any.
+   * Keeps the server's parameter types up to date. A client sends them only once, so the server
+   * misses them if that execution was replaced by an error. This saves them, and adds them to the
+   * next execution that has none. `packetAt` is where the packet begins in `bytes`.
    */
   #keepTypes(prepared: Prepared, { bytes }: Packet, packetAt: number, isReplaced: boolean): void {
     if (this.#typesRange === undefined) return;
@@ -243,6 +266,7 @@ export class MysqlReader implements ProtocolReader {
     const { start, offset } = this.#client;
     // The packet is too large to edit, and without the types the server would misread it.
     if (!injector.requests.canReplaceFrom(start)) return void (injector.response = 'reset');
+    // The new payload excludes the header (4 bytes), and the saved types replace the flag (1).
     const header = mysqlHeader(offset - start - 5 + unsentTypes.length);
     const head = Buffer.concat([header, bytes.subarray(packetAt + 4, from), unsentTypes]);
     injector.requests.replace(start, start + to - packetAt, head);
@@ -262,6 +286,7 @@ function* ignoredReply(hasRows: boolean): ReplyParser {
  * or else NULL, DEFAULT or IGNORE.
  */
 function firstOfBatch(prepared: Prepared, packet: Packet): string[] {
+  // The flag 0x80 means that the types follow.
   if (packet.integer(2) & 0x80) prepared.types = packet.types(prepared.count!, false);
   return prepared.types.map((type) => {
     const indicator = packet.lacks(1) ? 0 : packet.byte();

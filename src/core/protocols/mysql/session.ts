@@ -30,7 +30,9 @@ const capabilities = {
 };
 /** One of MariaDB's extended capabilities. */
 const cachedColumns = 1 << 4;
+/** The status flags of an OK or EOF packet. */
 const status = { inTransaction: 0x01, moreResults: 0x08, cursor: 0x40 };
+/** The first bytes of an OK packet, and of the server's request for a LOAD DATA LOCAL file. */
 const okMark = 0x00;
 const fileMark = 0xfb;
 const tableColumnsMax = 0xff_ff;
@@ -49,7 +51,9 @@ export function tlsRequestIn(bytes: Buffer): boolean | undefined {
 export class MysqlSession {
   /** True during LOAD DATA LOCAL, whose packets may have the sequence number of a command. */
   isSendingFile = false;
+  /** The flags that the server offers, and after `accept` those that both sides support. */
   #capabilities = 0;
+  /** The same for MariaDB's extended capabilities. */
   #extended = 0;
 
   has(capability: keyof typeof capabilities): boolean {
@@ -59,6 +63,8 @@ export class MysqlSession {
   /** Reads the greeting, and returns the server's number for the connection. */
   offer(packet: Packet): number {
     packet.string();
+    // After the server's version come: the id, salt and filler, the lower capabilities, character
+    // set and status, the upper capabilities, and the salt's length with reserved bytes.
     const [id, , lower, , upper] = [4, 9, 2, 3, 2, 7].map((size) => packet.integer(size));
     this.#capabilities = lower! | (upper! << 16);
     this.#extended = this.has('mysql') ? 0 : packet.integer(4);
@@ -71,10 +77,12 @@ export class MysqlSession {
     // The login after the TLS handshake has the flag too. It is visible if the relay decrypts.
     if (this.has('tls') && packet.sequence === 1) throw new Unreadable('TLS');
     if (this.has('zlib') || this.has('zstd')) throw new Unreadable('compression');
+    // Skip the maximum packet size (4 bytes), the character set (1) and reserved bytes (19).
     packet.skip(24);
     this.#extended &= packet.integer(4);
   }
 
+  /** Consumes the server's packets until the login has succeeded or failed. */
   *login(): ReplyParser {
     for (let packet = yield; packet.mark !== okMark && !packet.isError;) packet = yield;
   }
@@ -86,6 +94,7 @@ export class MysqlSession {
     return columns;
   }
 
+  /** Parses the reply to a statement, which may have several results, into a summary. */
   *result(statement: MysqlStatement, isBinary: boolean): ReplyParser<WireResult> {
     const results = new ResultSummary();
     for (;;) {
@@ -119,7 +128,7 @@ export class MysqlSession {
     return columns;
   }
 
-  /** Returns the packet after the last row. */
+  /** Reads one result set into `results`. Returns the packet after the last row. */
   *#rows(
     first: Packet,
     statement: MysqlStatement,
@@ -128,9 +137,12 @@ export class MysqlSession {
   ): ReplyParser<Packet> {
     const count = first.count();
     const mayOmit = this.has('optionalColumns') || (this.#extended & cachedColumns) !== 0;
+    // If the definitions may be omitted, a byte says whether they follow.
     if (!mayOmit || first.byte() === 1) statement.columns = yield* this.#columns(count);
     const { columns } = statement;
     if (!this.has('noEof')) {
+      // An EOF packet ends the definitions: a mark (1 byte), warnings (2) and status flags (2). If
+      // the flags show a cursor, no rows follow.
       const eof = yield;
       if (!eof.endsRows || eof.end - eof.position < 5) throw new Unreadable();
       if (eof.isError || eof.bytes[eof.position + 3]! & status.cursor) return eof;
@@ -147,6 +159,7 @@ export class MysqlSession {
   }
 }
 
+/** The result of a statement that returns no rows: the number that it changed, or `OK`. */
 const changedText = (sql: string, count: number): string =>
   count > 0 || cachedSqlAccess(sql, mysqlDialect).kind === 'write'
     ? `${count} row${count === 1 ? '' : 's'}`

@@ -51,10 +51,17 @@ function encode(code: ServerErrorCode, request: string): ErrorReply {
   const verb = /\b(INSERT|UPDATE|DELETE|MERGE)\b/i.exec(request)?.[0].toUpperCase();
   const template = messages[code]!;
   const message = code === readOnly && verb ? template.replace('this statement', verb) : template;
+  // Each field starts with its type: S and V severity, C code, M message, D detail.
   const fields = `SERROR\0VERROR\0C${code}\0M${message}\0D${errorMarker}\0\0`;
   return { text: `${code}: ${message}`, bytes: frame('E', fields) };
 }
 
+/**
+ * The errors that a concurrent transaction could cause. A plain COMMIT can fail only in a
+ * serializable transaction that has written. A statement that waits for row locks can deadlock. It
+ * can also fail to serialize: always under SERIALIZABLE, and under REPEATABLE READ if it changes or
+ * locks existing rows, which may have changed since the snapshot.
+ */
 function conflictsOf(
   { exchange, access }: ClassifiedRequest,
   session: SqlSession,

@@ -7,13 +7,16 @@ import { columnName, columnsMax } from '../common/rows.ts';
 
 export interface PostgresColumn {
   readonly name: string;
+  /** The OID of the column's type. */
   readonly type: number;
+  /** 0 for text, 1 for binary. */
   readonly format: number;
 }
 
 /**
- * `types` lists the valid type bytes. A client's startup messages have no type, so their first byte
- * is the zero of their length.
+ * Says how to split one direction into messages. A header is a type byte and a 32-bit length that
+ * excludes that byte. `types` lists the valid type bytes. A client's startup messages have no type,
+ * so their first byte is the zero of their length.
  */
 export const framingOf = (types: string): Framing => ({
   headerBytes: 5,
@@ -49,6 +52,9 @@ export class PostgresMessage extends FieldCursor {
     return integers;
   }
 
+  /**
+   * Reads a length-prefixed value as a SQL literal. `type` and `format` are as in `PostgresColumn`.
+   */
   value(type: number | undefined, format: number | undefined): string {
     if (this.lacks(4 + valueBytesMax)) return skippedLiteral;
     const size = this.int32();
@@ -62,16 +68,23 @@ export class PostgresMessage extends FieldCursor {
     return isBool ? String(/t/i.test(literal)) : literal;
   }
 
+  /** Reads a RowDescription. */
   columns(): PostgresColumn[] {
     const columns: PostgresColumn[] = [];
     for (let left = Math.min(this.int16(), columnsMax); left > 0; left--) {
       const name = columnName(this.string());
+      // After the name: table (4 bytes), column number (2), type (4), size (2), modifier (4),
+      // format (2).
       const at = this.skip(18);
       columns.push({ name, type: this.bytes.readInt32BE(at + 6), format: this.bytes[at + 17]! });
     }
     return columns;
   }
 
+  /**
+   * Reads an ErrorResponse. Its fields are C code, M message, D detail, V severity and S localised
+   * severity.
+   */
   error(): { error: WireResult; isFatal: boolean } {
     const fields = new Map<string, string>();
     for (let field; !this.lacks(1) && (field = this.string()) !== '';)

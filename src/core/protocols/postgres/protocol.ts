@@ -16,8 +16,10 @@ export const postgres: Protocol = {
   detect: (opening, isClient) =>
     isClient && opening.readUInt16BE(0) === 0 && startupCodes.has(opening.readUInt16BE(4)),
   createReader: (listener) => new PostgresReader(listener),
-  // Kafka can begin with the same bytes.
+  // Kafka can begin with the same bytes, so the match is certain only once the server sends a
+  // session id.
   isConfirmedBySession: true,
+  // The fallback for a request that was stored without its protocol.
   resembles: () => true,
   driverPackage: 'pg',
   errors: postgresErrors,

@@ -8,6 +8,9 @@
  * E Execute, C Close, S Sync, F FunctionCall, p password. From the server: Z ReadyForQuery,
  * C CommandComplete, E ErrorResponse, D DataRow, T RowDescription, n NoData,
  * t ParameterDescription, K BackendKeyData, G CopyInResponse, W CopyBothResponse.
+ *
+ * To inject an error, the reader sends the server a failing substitute for the statement. The
+ * server's error then quotes `errorMarker`, and is replaced with the injected one.
  */
 import { errorMarker } from '../common/error-marker.ts';
 import {
@@ -42,8 +45,11 @@ interface Portal {
 
 /** A message that the server will respond to: a Describe, a lone Sync, or one that runs SQL. */
 interface Pending {
+  /** The statement to which the server's descriptions of parameters and columns apply. */
   readonly statement?: Statement | undefined;
+  /** Present if the message runs SQL. `finish` reports the result to the listener. */
   readonly run?: { portal: Portal; results: ResultSummary; finish: (result: WireResult) => void };
+  /** Whether the reply ends with ReadyForQuery, as after a simple query or a Sync. */
   endsWithReady: boolean;
   injection?: Injection | undefined;
 }
@@ -69,8 +75,10 @@ export class PostgresReader implements ProtocolReader {
   readonly #pending = new Queue<Pending>();
   /** The server replies to a request for encryption with a single byte. */
   #awaitsOneByte = false;
+  /** The first error since the last ReadyForQuery. */
   #error: WireResult | undefined;
   #isInTransaction = false;
+  /** Whether the open transaction has failed. */
   #isAborted = false;
   /** How many statements have no result yet. */
   #running = 0;
@@ -111,6 +119,7 @@ export class PostgresReader implements ProtocolReader {
     else if (type === 'S') this.#sync();
     else if (type === 'P') this.#parse(message);
     else if (type === 'D' || type === 'C') {
+      // The first byte is P (0x50) for a portal, or S for a prepared statement.
       const isPortal = message.byte() === 0x50;
       const name = message.string();
       if (type === 'C') return (isPortal ? this.#portals : this.#prepared).delete(name);
@@ -120,6 +129,7 @@ export class PostgresReader implements ProtocolReader {
     } else if (type === 'F') this.#pending.push({ endsWithReady: true });
     else if (type === 'p') this.#listener.login?.();
     else if (type === '\0') {
+      // A startup message, which has no type byte.
       this.#awaitsOneByte = encryptionRequests.has(message.int32());
       if (!this.#awaitsOneByte) this.#pending.push({ endsWithReady: true });
       this.#listener.login?.();
@@ -127,6 +137,7 @@ export class PostgresReader implements ProtocolReader {
     if (type === 'Q' || type === 'E') this.#inject(type === 'Q');
   }
 
+  /** Asks whether the Query or Execute that was just read should fail, and if so substitutes it. */
   #inject(isSimple: boolean): void {
     const { injector } = this.#listener;
     const { start, offset } = this.#client;
@@ -136,21 +147,25 @@ export class PostgresReader implements ProtocolReader {
     injector!.requests.replace(start, offset, postgresSubstitute(isSimple, injection.rollsBack));
   }
 
+  /**
+   * Records a prepared statement. It inherits types and columns from an earlier one with its SQL.
+   */
   #parse(message: PostgresMessage): void {
     const name = message.string();
     const sql = message.string();
     const declaredTypes = message.integers(4);
     const previous = this.#prepared.get(name);
-    const known = this.#described.get(sql) ?? (previous?.sql === sql ? previous : undefined);
-    const types = known?.types.map((type, i) => declaredTypes[i] || type) ?? [];
+    const earlier = this.#described.get(sql) ?? (previous?.sql === sql ? previous : undefined);
+    const types = earlier?.types.map((type, i) => declaredTypes[i] || type) ?? [];
     this.#prepared.set(name, {
       sql,
       types: types.concat(declaredTypes.slice(types.length)),
-      columns: known?.columns ?? [],
+      columns: earlier?.columns ?? [],
     });
     this.#listener.prepared?.(sql);
   }
 
+  /** Records a portal with its parameters. A single format code applies to all values. */
   #bind(message: PostgresMessage): void {
     const name = message.string();
     const statement = this.#prepared.get(message.string());
@@ -179,6 +194,10 @@ export class PostgresReader implements ProtocolReader {
     });
   }
 
+  /**
+   * Handles a Sync. It ends the last pending message if that has no Sync yet. If it commits a write
+   * whose result is already reported, it is reported as a COMMIT of its own.
+   */
   #sync(): void {
     const { last } = this.#pending;
     if (last?.endsWithReady === false) last.endsWithReady = true;
@@ -196,6 +215,7 @@ export class PostgresReader implements ProtocolReader {
     if (first?.injection?.rollsBack && !this.#error && (type === 'C' || type === 'Z'))
       this.#listener.injector!.replies.replace(start, offset);
     else if (type === 'Z') {
+      // The status is I if idle, T in a transaction, and E in a failed one.
       const status = String.fromCodePoint(message.byte());
       this.#isAborted = status === 'E';
       this.#ready(status === 'I' ? 'closed' : 'open');
@@ -235,6 +255,7 @@ export class PostgresReader implements ProtocolReader {
     results.complete(
       isRead ? results.rows : results.rowCount === 0 ? tag : `${tag}: ${results.rows}`,
     );
+    // `#ready` finishes a statement that a Sync follows. Any other is finished here.
     if (pending.endsWithReady) return;
     this.#isInTransaction ||= tag === 'BEGIN' || tag === 'START TRANSACTION';
     this.#isCommitDue = !this.#isInTransaction && (this.#isCommitDue || !isRead);

@@ -54,6 +54,7 @@ function timestampText(bytes: Buffer, zone: string): string {
   return date.endsWith('infinity') ? date : `${date} ${timeText(Number(ofDay))}${zone}`;
 }
 
+/** An interval is microseconds (8 bytes), days (4) and months (4). */
 function intervalText(bytes: Buffer): string {
   const days = bytes.readInt32BE(8);
   const months = bytes.readInt32BE(12);
@@ -61,13 +62,18 @@ function intervalText(bytes: Buffer): string {
   return [months && `${months} mons`, days && `${days} days`, time].filter(Boolean).join(' ');
 }
 
+/** By the first byte of a numeric's sign field. There, 0x40 means a negative number. */
 const specialNumerics: Readonly<Record<number, string>> = {
   0xc0: 'NaN',
   0xd0: 'Infinity',
   0xf0: '-Infinity',
 };
 
-/** The digits are in base 10,000, and `weight` is the exponent of the first. */
+/**
+ * Formats a NUMERIC. Its header has four 16-bit fields: the number of digits, the weight, the sign
+ * and the scale (the number of decimals). The 16-bit digits follow. They are in base 10,000, and
+ * `weight` is the exponent of the first: 12345.6 is [1, 2345, 6000] with weight 1.
+ */
 function numericText(bytes: Buffer): string {
   const count = bytes.readUInt16BE();
   const weight = bytes.readInt16BE(2);
@@ -84,7 +90,14 @@ function numericText(bytes: Buffer): string {
 /** Bounds the work on one value. A literal is truncated before it shows this many. */
 const elementsMax = 128;
 
-/** Recognises an array by its header, since an enum's array has another OID in each database. */
+/**
+ * Formats an array, or returns undefined if the bytes are not one. It is recognised by its header,
+ * since an enum's array has another OID in each database.
+ *
+ * The header has three 32-bit fields: the number of dimensions (at most 6), a has-NULL flag and the
+ * elements' type. Then each dimension has 8 bytes, its length and lower bound. Each element is a
+ * 32-bit size, negative for NULL, and its bytes.
+ */
 function arrayLiteral(bytes: Buffer): string | undefined {
   if (bytes.length < 12 || bytes.readUInt32BE() > 6 || bytes.readUInt32BE(4) > 1) return undefined;
   const dimensions = bytes.readUInt32BE();
@@ -92,18 +105,19 @@ function arrayLiteral(bytes: Buffer): string | undefined {
   if (dimensions === 0) return bytes.length === 12 ? "'{}'" : undefined;
   const decode = decoders.get(type) ?? literalOf;
   let position = 12 + 8 * dimensions;
-  let count = 0;
+  let itemsRead = 0;
   const element = (): string => {
     const size = bytes.readInt32BE(position);
     position += 4;
     const literal = size < 0 ? 'NULL' : decode(bytes.subarray(position, (position += size)));
     if (!literal.startsWith("'")) return literal;
+    // Inside an array, a string has double quotes, and only if it would be ambiguous without them.
     const text = literal.slice(1, -1).replaceAll("''", "'");
     return /[\s,"{}\\]|^(?:null)?$/i.test(text) ? JSON.stringify(text) : text;
   };
   const list = (depth: number): string => {
     const items: string[] = [];
-    while (items.length < bytes.readInt32BE(12 + 8 * depth) && count++ < elementsMax)
+    while (items.length < bytes.readInt32BE(12 + 8 * depth) && itemsRead++ < elementsMax)
       items.push(depth + 1 < dimensions ? list(depth + 1) : element());
     return `{${items.join(',')}}`;
   };

@@ -10,6 +10,7 @@ export const classifyCommand = memoize(classify);
 const sqlLookalike =
   /^(SELECT|COPY|REPLACE|DISCARD ALL|SET (\w+ ?=|\S+ TO |@|(LOCAL|SESSION|NAMES|TRANSACTION|TIME) ))/i;
 
+/** Whether a text starts with the upper-case name of a Redis command, and is not SQL. */
 export const resemblesCommand = (text: string): boolean =>
   !sqlLookalike.test(text) && exists(/^[A-Z_]*/.exec(text)![0].toLowerCase());
 
@@ -34,12 +35,17 @@ const moduleRead = /\.(m?get|m?exists|m?range|search|aggregate|query|info|type|\
 function classify(text: string): Access {
   const [first = '', ...values] = commandWords(text).map(unquoted);
   const name = first.toLowerCase();
+  // The table is a plain object, so `exists` is also true for names such as `constructor`.
   const isKnown = exists(name) && !(name in Object.prototype);
+  // A module's command has a dot in its name, and is assumed to have its key first.
   if (!isKnown && !name.includes('.'))
     return { kind: name === 'login' ? 'session' : 'other', reads: [], writes: [] };
   // The library loops up to the number of keys that a command claims to have, so limit numbers.
-  const bounded = values.map((value) => (Number(value) > values.length ? values.length : value));
-  const keys = (isKnown ? getKeyIndexes(name, bounded) : [0])
+  const cappedValues = values.map((value) =>
+    Number(value) > values.length ? values.length : value,
+  );
+  // `…` stands for arguments that the reader left out.
+  const keys = (isKnown ? getKeyIndexes(name, cappedValues) : [0])
     .map((index) => values[index] ?? '…')
     .filter((key) => key !== '…');
   const isWrite = isKnown
@@ -47,8 +53,12 @@ function classify(text: string): Access {
     : !moduleRead.test(name);
   if (isWrite) {
     // A command such as SUNIONSTORE writes its first key and reads the others.
-    const written = /.store$/.test(name) ? 1 : keys.length;
-    return { kind: 'write', reads: keys.slice(written), writes: keys.slice(0, written) };
+    const writtenKeyCount = /.store$/.test(name) ? 1 : keys.length;
+    return {
+      kind: 'write',
+      reads: keys.slice(writtenKeyCount),
+      writes: keys.slice(0, writtenKeyCount),
+    };
   }
   const kind = !isKnown || hasFlag(name, 'readonly') ? 'read' : 'session';
   return { kind, reads: keys, writes: [], ...transactionCommands.get(name) };

@@ -14,7 +14,8 @@ export const redis: Protocol = {
     isClient && /^(?:\*\d+\r|PING\r\n)/i.test(opening.toString('latin1')),
   createReader: (listener) => new RedisReader(listener),
   classify: classifyCommand,
-  // The command's name decides, and unlike the whole text it is usually in the cache.
+  // Classify only the command's name. It decides the transaction's state, and unlike the whole text
+  // it is usually in the cache.
   transactionAfter: (text) => classifyCommand(text.split(' ', 1)[0]!).transaction,
   resembles: resemblesCommand,
   isClaim: (text) => /^(B?[LRSZ]M?POP|B?LMOVE|XREAD)/.test(text),

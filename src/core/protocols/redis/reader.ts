@@ -1,4 +1,8 @@
-/** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
+/**
+ * Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. Replies come in the
+ * order of the commands, but pub/sub messages and MONITOR output may come in between. A value's
+ * type is its first byte: `*` an array, `>` a push message, `-` and `!` errors.
+ */
 import {
   type Injection,
   type ReaderListener,
@@ -14,14 +18,16 @@ import { type Collection, formatValue, RespParser } from './values.ts';
 const publicWords = new Map(
   Object.entries({ AUTH: 1, HELLO: 1, MIGRATE: 1, ACL: 2, CONFIG: 2, SENTINEL: 2 }),
 );
+/** Always empty: a command's arguments are part of its text. */
 const parameters: readonly string[] = [];
 
 interface Pending {
   readonly name: string;
   readonly finish: (result: WireResult) => void;
+  /** Whether the reply may contain a password, so that only its first word is recorded. */
   readonly isPrivate: boolean;
   readonly injection: Injection | undefined;
-  /** SUBSCRIBE and its relatives get a confirmation for each argument. */
+  /** The confirmations still due. SUBSCRIBE and its relatives get one for each argument. */
   unconfirmed: number;
 }
 
@@ -64,15 +70,19 @@ export class RedisReader implements ProtocolReader {
     const { items, length } = value;
     const name = (items[0] = items[0]!.toUpperCase());
     if (name === 'PSYNC' || name === 'SYNC') throw new Unreadable('replication');
-    const words = publicWords.get(name);
-    const isPrivate = words !== undefined || (name === 'EXEC' && this.#hasQueuedPrivate);
+    const recordedWordCount = publicWords.get(name);
+    const isPrivate =
+      recordedWordCount !== undefined || (name === 'EXEC' && this.#hasQueuedPrivate);
     this.#hasQueuedPrivate = name !== 'MULTI' && (this.#hasQueuedPrivate || isPrivate);
-    const text = (words === undefined ? items : items.slice(0, words)).join(' ');
+    const text = (recordedWordCount === undefined ? items : items.slice(0, recordedWordCount)).join(
+      ' ',
+    );
     if (name === 'CLIENT' && /^CLIENT REPLY (?:OFF|SKIP)/i.test(text))
       throw new Unreadable('requests without replies');
     const finish = this.#listener.onRequest({ text, parameters }, this.#client.offset);
     const { injector } = this.#listener;
     const injection = injector?.decide(start);
+    // To inject an error, send a command that the server rejects. `#reply` replaces the rejection.
     if (injection) injector!.requests.replace(start, this.#commandEnd, redisSubstitute);
     this.#pending.push({ name, finish, isPrivate, injection, unconfirmed: length - 1 });
   }
@@ -81,6 +91,7 @@ export class RedisReader implements ProtocolReader {
     const start = this.#replyEnd;
     this.#replyEnd = this.#server.offset;
     const isEvent =
+      // A line of MONITOR output starts with a timestamp.
       typeof value === 'string'
         ? this.#isMonitor && /^\d+\.\d+ \[/.test(value)
         : this.#readEvent(value);
@@ -113,7 +124,8 @@ export class RedisReader implements ProtocolReader {
     if (name === undefined || name.endsWith('message')) return name !== undefined;
     const counts = this.#subscriptions;
     const kind = prefix as '' | 'p' | 's';
-    // The server counts channels and patterns together.
+    // The third item is the number of subscriptions. The server counts channels and patterns
+    // together, so subtract the other kind.
     counts[kind] = Number(items[2]) - { '': counts.p, p: counts[''], s: 0 }[kind];
     this.#arraysAreMessages = type === '*' && counts[''] + counts.p + counts.s > 0;
     if (first?.name !== name.toUpperCase()) return true;

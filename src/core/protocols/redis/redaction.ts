@@ -1,4 +1,8 @@
-/** Redacts a Redis command and its reply by the names of its keys and hash fields. */
+/**
+ * Redacts a Redis command and its reply by the names of its keys and hash fields. Such a name gives
+ * a `Secrecy`, which says whether a value is hidden always or only if it looks random. If several
+ * names apply to a value, the strictest wins.
+ */
 import { redactor } from '../../redaction/current.ts';
 import { type Secrecy, strictest } from '../../redaction/names.ts';
 import { literalPattern, unquoted } from '../../wire/tokens.ts';
@@ -14,6 +18,7 @@ import { classifyCommand, commandWords } from './classify.ts';
 
 /** Any argument of these commands may be a password. */
 const passwordCommand = /^(?:AUTH|HELLO \d AUTH|MIGRATE|ACL|CONFIG|SENTINEL)\b/i;
+/** Matches the values in a formatted reply: quoted strings, sizes of binary data, and numbers. */
 const literals = new RegExp(String.raw`${literalPattern}|(?<![\w-])-?\d[\d.]*`, 'g');
 
 /** By connection, the secrecy of the queued commands, whose replies come in the reply to `EXEC`. */
@@ -23,31 +28,34 @@ export function redactCommand({ text, connection, result }: Redactable): Redacte
   const words = commandWords(text);
   const { kind, transaction, reads, writes } = classifyCommand(text);
   const keys = [...writes, ...reads];
-  const ofCommand = passwordCommand.test(text) ? 'always' : undefined;
-  const ofKeys = strictest(keys.map(keySecrecy));
-  const ofWords = words.map(keySecrecy);
+  const commandSecrecy = passwordCommand.test(text) ? 'always' : undefined;
+  const keysSecrecy = strictest(keys.map(keySecrecy));
+  const wordSecrecies = words.map(keySecrecy);
+  // Redact the command. An argument is secret if the command, a key or the word before it says so.
   const shown = words.map((word, i) => {
     if (i === 0) return redactText(word);
-    if (keys.includes(unquoted(word))) return ofWords[i] ? redactKey(word) : redactText(word);
+    if (keys.includes(unquoted(word))) return wordSecrecies[i] ? redactKey(word) : redactText(word);
     // A script's hash and its number of keys are not secret.
     if (i <= 2 && /^(?:EVAL|FCALL)/.test(text)) return redactText(word);
-    return redactor().literal(word, strictest([ofCommand, ofWords[i - 1], ofKeys]));
+    return redactor().literal(word, strictest([commandSecrecy, wordSecrecies[i - 1], keysSecrecy]));
   });
 
+  // Decide how secret the reply is. Inside MULTI, carry that over to the reply of EXEC.
   const queued = queuedSecrecy();
   const isQueued = result === 'QUEUED';
   const ofQueued = isQueued || kind === 'commit' ? queued.get(connection) : undefined;
-  const ofReply = strictest([ofCommand, ofQueued, ...ofWords]);
+  const replySecrecy = strictest([commandSecrecy, ofQueued, ...wordSecrecies]);
   if (transaction === 'closed') queued.delete(connection);
-  else if (isQueued && ofReply) queued.set(connection, ofReply);
+  else if (isQueued && replySecrecy) queued.set(connection, replySecrecy);
 
+  // A write's one-character reply is a count, such as that of the fields added, and stays visible.
   const isCount = kind === 'write' && result?.length === 1;
-  let ofPrevious: Secrecy;
+  let previousValueSecrecy: Secrecy;
   const redactValue = (value: string): string => {
     // The value of a hash's field follows its name.
-    const secrecy = strictest([ofPrevious, ofReply]);
-    ofPrevious = keySecrecy(value);
-    return ofPrevious && !secrecy ? redactKey(value) : redactor().literal(value, secrecy);
+    const secrecy = strictest([previousValueSecrecy, replySecrecy]);
+    previousValueSecrecy = keySecrecy(value);
+    return previousValueSecrecy && !secrecy ? redactKey(value) : redactor().literal(value, secrecy);
   };
   return {
     text: shown.join(' '),

@@ -1,6 +1,10 @@
 /**
  * Parses one direction of RESP2 or RESP3 into values. It keeps only the start of each long string
  * or collection, which is all that the log shows.
+ *
+ * A value's first byte is its type. Strings with a length: `$` bulk, `=` verbatim, `!` error.
+ * Collections: `*` array, `%` map, `~` set, `>` push, `|` attribute. Single lines: `+` status, `-`
+ * error, `:` integer, `,` double, `#` boolean, `(` big number, `_` null.
  */
 import { literalOf, valueBytesMax } from '../common/literals.ts';
 import { Unreadable } from '../common/reader.ts';
@@ -20,7 +24,9 @@ type Handle = (type: string, value: string | Collection) => void;
 /** A line has the limit that Redis has for inline commands. */
 const lineCharsMax = 65_536;
 const depthMax = 1000;
+/** An item whose text is longer than this is shown as `[…]`. */
 const innerCharsMax = 2000;
+/** How many words of a command, and how many items of a reply's collection, are kept. */
 const wordsMax = 41;
 const itemsMax = 8;
 
@@ -32,6 +38,7 @@ export class RespParser {
   /** The collections that enclose `#open`, which is the one being read. */
   readonly #outer: Collection[] = [];
   #open: Collection | undefined;
+  /** The number of bytes received so far. */
   #arrived = 0;
   /** The start of a line or of a string that spans chunks. */
   #incomplete = '';
@@ -44,6 +51,7 @@ export class RespParser {
   }
 
   add(bytes: Buffer): void {
+    // Skip what remains of a long string, which may be the whole chunk.
     const start = this.#longString ? this.offset - this.#arrived : 0;
     this.#arrived += bytes.length;
     if (start > bytes.length) return;
@@ -77,6 +85,10 @@ export class RespParser {
     return next - position;
   }
 
+  /**
+   * Reads a string whose length line is at `position` and whose content is at `start`. Returns its
+   * full size, which may reach beyond `text`, or 0 if the part to show has not arrived.
+   */
   #string(text: string, position: number, start: number): number {
     const length = lengthIn(text, position, start);
     const shownEnd = start + Math.min(length, valueBytesMax);
@@ -90,6 +102,10 @@ export class RespParser {
     return end - position;
   }
 
+  /**
+   * Formats a string, given its start and full length. A command's plain words and a reply's
+   * numbers stay bare. Short printable text without a quote takes a fast path.
+   */
   #literal(start: string, length: number): string {
     if (this.#isClient) {
       if (length === start.length && /^[\w:./{}[\]-]+$/.test(start)) return start;
@@ -99,6 +115,7 @@ export class RespParser {
       : literalOf(Buffer.from(start, 'latin1'), 0, length);
   }
 
+  /** Reads an inline command, a line of possibly quoted words, as if it were an array. */
   #inline(line: string): void {
     const words = Array.from(
       line.matchAll(/"((?:[^"\\]|\\.)*)"?|'([^']*)'?|\S+/g),
@@ -108,6 +125,7 @@ export class RespParser {
     for (const word of words) this.#complete('$', this.#literal(word, word.length));
   }
 
+  /** Opens a collection. The `count` of a map or an attribute is in pairs. */
   #begin(type: string, count: number): void {
     if (count <= 0) return this.#complete(type, count < 0 ? 'nil' : '[]');
     if (this.#open && this.#outer.push(this.#open) > depthMax) throw new Unreadable();
@@ -119,6 +137,7 @@ export class RespParser {
     return this.#open?.items.length === (this.#isClient ? wordsMax : itemsMax);
   }
 
+  /** Adds a finished value to the open collection, or passes it to `handle` if none is open. */
   #complete(type: string, value: string | Collection): void {
     // An attribute annotates the value that follows it.
     if (type === '|') return;

@@ -37,7 +37,8 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
   const calmKeys = new Set(consumersOf(await viewLinks(context)).map(({ key }) => key));
   return async () => {
     const active = new Map<string, LinkConsumer>();
-    const countOf = (baseline: LinkConsumer): number => {
+    // Counts the instances on which a consumer of the baseline is active again.
+    const activeInstancesOf = (baseline: LinkConsumer): number => {
       // A restarted instance may choose a new name for its channel or queue.
       const isRenamed = (each: LinkConsumer): boolean =>
         (each.isListening || (isKeyValue(each.link.protocol) && each.emptyReplies > 0)) &&
@@ -48,12 +49,15 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
       return new Set(same.map(({ link }) => link.from)).size;
     };
     const missing = () =>
-      [...expected.values()].filter((instances) => countOf(instances[0]!) < instancesOf(instances));
+      [...expected.values()].filter(
+        (instances) => activeInstancesOf(instances[0]!) < instancesOf(instances),
+      );
     const activeIn = activeSinceLastCall('replies');
     const isComplete = (links: readonly LinkView[]): boolean => {
       for (const each of activeIn(links)) active.set(each.id, each);
       return missing().length === 0;
     };
+    // Wait for `boundSeconds` in three parts. Traffic during the last shows whether a role is busy.
     const thirdMs = (context.boundSeconds * 1000) / 3;
     if (await watchUntil(context, thirdMs, isComplete)) return [];
     // Some consumers only start when there is work.
@@ -64,7 +68,8 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
     const after = await viewLinks(context);
     return missing().map((instances) => {
       const { key, link, kind, text } = instances[0]!;
-      const count = countOf(instances[0]!);
+      const count = activeInstancesOf(instances[0]!);
+      // Lower the baseline, so that later checks do not report the same loss.
       expected.delete(key);
       if (count > 0) expected.set(key, instances.slice(0, count));
       const { from, to } = link.roles;
@@ -91,6 +96,8 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
 
 /** Observes the idle system, and returns the consumers that keep listening or polling in vain. */
 async function calmConsumers(context: WatchContext): Promise<LinkConsumer[]> {
+  // By consumer id, `firstMs` is when it first polled in vain or listened, and `lastMs` when it was
+  // last active. It is `found` once that has gone on for `spanMsMin`.
   const firstMs = new Map<string, number>();
   const found = new Map<string, LinkConsumer>();
   const activeIn = activeSinceLastCall('emptyReplies');

@@ -21,7 +21,10 @@ export interface UsedLink {
   readonly takesJobs?: boolean;
 }
 
-/** `baseline` and `check` require idle clients, and send bursts of actions themselves. */
+/**
+ * `baseline` and `check` require idle clients, and send bursts of actions themselves. `usedLinks`
+ * divides the traffic so far by `actions`, the number of actions that caused it.
+ */
 export interface LeftoverWatcher {
   usedLinks(actions: number): Promise<UsedLink[]>;
   baseline(): Promise<void>;
@@ -31,6 +34,7 @@ export interface LeftoverWatcher {
 
 /** Starts to count traffic, and returns the watcher. */
 export async function watchLeftovers(context: WatchContext): Promise<LeftoverWatcher> {
+  // The first view of the links starts their counters.
   await viewLinks(context);
   const checks: (() => Promise<Leftover[]>)[] = [];
   // An abort is not an error here, so that an interrupted run still heals and shuts down.

@@ -23,7 +23,10 @@ interface Pool {
   usual: readonly PoolUsage[];
 }
 
-/** No longer than dsp holds a statement, so it triggers no timeout that the calm step would not. */
+/**
+ * The delay of replies during a measurement. It equals dsp's longest hold of a statement, so it
+ * triggers no timeout that the sweep's fault-free step would not.
+ */
 const delay = { kind: 'delay', latencyMs: 200, jitterMs: 0 } as const;
 /** A measurement ends when the count has not grown for this long, or longer to confirm a loss. */
 const steadyMs = 150;
@@ -35,6 +38,7 @@ const pauses = [0, 0, 0.1, 0.3, 0.6];
 /** Measures each pool's size, and returns a check that none has become smaller. */
 export async function watchPools(context: WatchContext): Promise<() => Promise<Leftover[]>> {
   const used = (await viewLinks(context)).filter(({ requests }) => requests > 0);
+  // Only a host that both receives and sends requests can be measured by a burst.
   const serving = used.filter(
     ({ from }) => from !== clientsHost && used.some(({ to }) => to === from),
   );
@@ -56,6 +60,10 @@ export async function watchPools(context: WatchContext): Promise<() => Promise<L
   };
 }
 
+/**
+ * Measures a pool up to once for each of `pauses`. Reports it only if every measurement finds fewer
+ * slots than the baseline although there was demand for them.
+ */
 async function checkPool(context: WatchContext, pool: Pool): Promise<Leftover[]> {
   const { links, usual } = pool;
   const isShort = ({ slots, demand }: PoolUsage, i: number): boolean =>
@@ -69,6 +77,7 @@ async function checkPool(context: WatchContext, pool: Pool): Promise<Leftover[]>
     if (total(uses) >= total(usual) || !uses.some(isShort)) return [];
     rounds.push(uses);
   }
+  // The smaller size becomes the baseline, so that the loss is reported once.
   const last = (pool.usual = rounds.at(-1)!);
   // A pool has a fixed limit. A count that varies follows the mix of actions, or is still growing.
   const index = last.findIndex(({ slots }, i) =>
@@ -82,7 +91,8 @@ async function checkPool(context: WatchContext, pool: Pool): Promise<Leftover[]>
 }
 
 /**
- * Sends a burst with delayed replies. The delay ends as soon as `enough` connections are in use.
+ * Sends a burst with delayed replies, and returns each instance's peak use of its pool. The delay
+ * ends once `enough` connections are in use, or their number has not grown for `patienceMs`.
  */
 async function measure(
   context: WatchContext,
@@ -100,7 +110,7 @@ async function measure(
   const replies = links.map(({ from, to }) => ({ from: to, to: from }));
   const before = await viewLinks(context);
   await Promise.all(replies.map((pair) => context.cluster.links.install(pair, delay)));
-  let grewMs = Infinity;
+  let lastGrowthMs = Infinity;
   let isOver = false;
   const counting = watchUntil(context, burstMsMax, (all, elapsedMs) => {
     for (const use of uses) {
@@ -109,10 +119,10 @@ async function measure(
       if (slots > use.slots) {
         use.slots = slots;
         use.demand = 0;
-        grewMs = elapsedMs;
+        lastGrowthMs = elapsedMs;
       } else if (slots === use.slots) use.demand = Math.max(use.demand, demand);
     }
-    return isOver || total(uses) >= enough || elapsedMs - grewMs >= patienceMs;
+    return isOver || total(uses) >= enough || elapsedMs - lastGrowthMs >= patienceMs;
   });
   const heal = () =>
     Promise.all(replies.map((pair) => context.cluster.links.heal(pair, ['delay'])));

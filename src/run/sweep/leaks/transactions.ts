@@ -5,6 +5,7 @@ import { type LinkView, formatRequest, type WatchContext, watchUntil } from './v
 
 type IdleOnLink = IdleTransaction & { readonly link: LinkView };
 
+/** A transaction that stays idle this long before any fault belongs to the baseline. */
 const calmIdleMs = 1000;
 
 /** Records the idle transactions that are normal, and returns a check for new ones. */
@@ -12,6 +13,8 @@ export async function watchTransactions(context: WatchContext): Promise<() => Pr
   // A leader may hold its lock in a transaction, and some drivers leave one open after any read.
   const baseline = await stayingIdle(context, calmIdleMs, () => true);
   const reported = new Set<number>();
+  // The baseline excuses a transaction between the same roles if it has the same statement or no
+  // locks.
   const isNew = ({ id, link, shape, hasLocks }: IdleOnLink): boolean =>
     !reported.has(id) &&
     !baseline.some((each) => each.link.route === link.route && (each.shape === shape || !hasLocks));

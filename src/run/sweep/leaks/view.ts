@@ -1,4 +1,7 @@
-/** Helpers for the leak checks: a snapshot of the links with their roles, and polling of it. */
+/**
+ * Helpers for the checks that find leftovers, damage that outlasts a fault: a snapshot of the
+ * network links with the roles (kinds of process) at their ends, and polling of it.
+ */
 import { redactExchange } from '../../../core/redaction/exchange.ts';
 import type { LinkActivity } from '../../../core/seams/activity.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
