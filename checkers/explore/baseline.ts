@@ -1,7 +1,10 @@
 /**
- * Turns a subject's references, its undisturbed executions, into a form that trials can be compared
- * with. It also decides how far they can be trusted: each reference ran twice, and what differs
- * between the two runs is masked, left out, or makes the subject inconclusive.
+ * Prepares the expected outcomes that the checker of `dsp explore` compares trials with.
+ *
+ * A subject is one request or a pair, and an actor is the index (0 or 1) of a request in it. A
+ * trial runs the subject with a race or an injected failure. The references are its undisturbed
+ * executions. Each reference ran twice, to show how far it can be trusted: what differs between the
+ * two runs is masked (replaced with a placeholder), left out, or makes the subject inconclusive.
  */
 import type { Observation, References, Subject } from '../../src/core/model/explore.ts';
 import { essential, type RowFact, FactReader, subtractFacts } from './facts.ts';
@@ -10,6 +13,7 @@ import { isBookkeepingColumn, isLabel, delimitedWords } from './names.ts';
 
 /** An observation whose rows and reads have their varying values masked. */
 export interface MaskedObservation extends Observation {
+  /** One fact for each inserted row, deleted row and updated cell. */
   readonly facts: readonly RowFact[];
   /** The same facts, grouped by the cell or table that they are about. */
   readonly byLabel: ReadonlyMap<string, readonly RowFact[]>;
@@ -26,7 +30,7 @@ export class ReferenceBaseline {
   readonly serial: readonly MaskedObservation[];
   /**
    * The executions that a user may really cause. One request sent twice is not among them, because
-   * that breaks any `once`.
+   * that breaks any `once`, the user's check that an action takes effect only once.
    */
   readonly expected: readonly MaskedObservation[];
   /** Why the references cannot be used, if their repetitions disagree. */
@@ -45,32 +49,39 @@ export class ReferenceBaseline {
     this.#readMasks = new Masks(
       observed.map((group) => group.map(({ reads }) => Object.entries(reads))),
     );
+    // One group for each reference, with its repetitions. The first repetition represents it.
     const groups = observed.map((group) => group.map((each) => this.mask(each)));
     const firsts = groups.map(([first]) => first!);
     // For a single request, the serial group has the request twice, which is not expected.
-    const expectedEnd = alone.length === 1 ? 2 : undefined;
+    const expectedEndIndex = alone.length === 1 ? 2 : undefined;
     this.nothing = firsts[0]!;
     this.alone = firsts.slice(1, 1 + alone.length);
     this.serial = firsts.slice(1 + alone.length);
-    this.expected = firsts.slice(1, expectedEnd);
-    const required = groups.slice(0, expectedEnd);
-    this.instability = required.map((group) => this.#instabilityOf(group)).find(Boolean);
-    const checks = new Set(required.flat().flatMap(({ broken }) => Object.keys(broken)));
+    this.expected = firsts.slice(1, expectedEndIndex);
+    const expectedGroups = groups.slice(0, expectedEndIndex);
+    this.instability = expectedGroups.map((group) => this.#instabilityOf(group)).find(Boolean);
+    const failedChecks = new Set(
+      expectedGroups.flat().flatMap(({ broken }) => Object.keys(broken)),
+    );
     this.leftOut = {
+      // A read is the result of a read-only action. It is unusable if it varies without any request
+      // (tokens aside), or if it still varies after masking.
       reads: Object.keys(this.nothing.reads).filter(
         (name) =>
           varies(nothing, ({ reads }) =>
             this.#normalize(new Masks([]).apply(name, withoutTokens(reads[name]))),
-          ) || required.some((group) => varies(group, ({ reads }) => reads[name])),
+          ) || expectedGroups.some((group) => varies(group, ({ reads }) => reads[name])),
       ),
-      checks: [...checks].filter(
+      // A check is unusable if it fails without any request, or in only some repetitions.
+      checks: [...failedChecks].filter(
         (name) =>
           name in this.nothing.broken ||
-          required.some((group) => varies(group, ({ broken }) => name in broken)),
+          expectedGroups.some((group) => varies(group, ({ broken }) => name in broken)),
       ),
     };
   }
 
+  /** Converts an execution's rows to facts, and masks the values that varied in the references. */
   mask(observed: Observation): MaskedObservation {
     const facts = this.#reader.factsOf(observed.rows);
     const reads = Object.entries(observed.reads).map(
@@ -106,14 +117,16 @@ export class ReferenceBaseline {
     const cause = 'the service may keep state that survives the reset, such as a cache';
     if (varies(group, statusesOf))
       return `two serial runs of ${id} got ${group.map(statusesOf).join(', then ')}; ${cause}`;
-    // A quantity that varies has been masked, which would hide each lost update of it.
-    const drifting = group[0]!.facts.filter(
+    // Look for quantities that were masked because they vary. The mask would hide each lost update
+    // of such a quantity, so the references cannot be used.
+    const maskedQuantities = group[0]!.facts.filter(
       (fact) => fact.value === anyValue && !fact.isIncidental && this.isQuantity(fact, fact.before),
     );
     const unequal = group.flatMap((each) => differingFacts(group[0]!, each));
-    // Bookkeeping often depends on timers, and counts only if the requests change nothing else.
+    // Incidental facts are bookkeeping, such as an audit log, and `essential` drops them. They
+    // often depend on timers, so they count only if the requests change nothing else.
     const isAllIncidental = this.alone.every((each) => essential(each.facts).length === 0);
-    const facts = [...drifting, ...(isAllIncidental ? unequal : essential(unequal))];
+    const facts = [...maskedQuantities, ...(isAllIncidental ? unequal : essential(unequal))];
     if (facts.length === 0) return undefined;
     return `two serial runs of ${id} differ in ${namesOf(facts).join(', ')}; ${cause}. If that is harmless, add ${ignoreLineOf(facts)}`;
   }
@@ -122,14 +135,19 @@ export class ReferenceBaseline {
   isQuantity({ table, column }: RowFact, value: unknown): boolean {
     const shape = this.references.tables[table];
     const isId = shape?.references[column] !== undefined || shape?.generated.includes(column);
-    return /^"?-?\d+(\.\d+)?"?$/.test(json(value)) && !isId && !isLabel(column);
+    const isNumeric = /^"?-?\d+(\.\d+)?"?$/.test(json(value));
+    return isNumeric && !isId && !isLabel(column);
   }
 }
 
+/** Whether `valueOf` gives different JSON for any two of the items. */
 export const varies = <T>(all: readonly T[], valueOf: (each: T) => unknown): boolean =>
   new Set(all.map((each) => json(valueOf(each)))).size > 1;
 
-/** Request ids and CSRF tokens differ in each response, whatever the state. */
+/**
+ * Masks the strings that look like tokens or redacted secrets. Request ids and CSRF tokens differ
+ * in each response, whatever the state.
+ */
 const withoutTokens = (value: unknown): unknown =>
   JSON.parse(json(value), (_, item: unknown) =>
     typeof item === 'string' ? item.replace(/^([\w+/=.-]{16,}|\[secret-\d+\])$/, anyValue) : item,
@@ -158,5 +176,6 @@ export const onePerLabel = (facts: readonly RowFact[]): RowFact[] => [
 export const namesOf = (facts: readonly RowFact[]): string[] =>
   [...new Set(facts.map(({ name }) => name))].toSorted();
 
+/** The line of configuration that would exclude these facts from the comparison. */
 export const ignoreLineOf = (facts: readonly RowFact[]): string =>
   `explore: { ignore: ['${namesOf(facts).join("', '")}'] }`;

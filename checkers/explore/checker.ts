@@ -1,8 +1,12 @@
 /**
- * The checker of `dsp explore`. It reads the marks that the exploration (`src/explore`) left in the
- * history, and judges each trial again with the oracle. A difference becomes a finding only if a
- * repetition confirmed it, and each bug is reported once, however many trials showed it. Whatever
- * the exploration could not test makes the verdict `unknown`.
+ * The checker of `dsp explore`. It turns the marks (history entries) that the exploration in
+ * `src/explore` recorded into findings and a verdict.
+ *
+ * A subject is one request or a pair. A trial runs it with an injected failure or a race, and the
+ * oracle compares the result with the subject's references, its undisturbed runs. The checker
+ * judges each recorded trial again. A difference becomes a finding only if a repetition confirmed
+ * it; for a violation, that must follow a restart of the service. Each bug is reported once,
+ * however many trials showed it. Whatever could not be tested makes the verdict `unknown`.
  */
 import { describeCoverage, type ExploreDetails, plural } from '../../src/core/findings/explore.ts';
 import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
@@ -46,9 +50,11 @@ interface Occurrence {
 
 const isViolation = ({ difference }: Occurrence): boolean => difference.grade === 'violation';
 
+/** How many subjects with unfinished trials a note names. */
 const listedMax = 6;
-const unproven = 'a violation was suspected, but the recorded trials do not confirm it';
+const unprovenMessage = 'a violation was suspected, but the recorded trials do not confirm it';
 
+/** Collects the marks in the order of the history, and then computes the result. */
 class ExplorationReview {
   readonly #occurrences: Occurrence[] = [];
   /** The reasons for an `unknown` verdict. */
@@ -56,8 +62,9 @@ class ExplorationReview {
   /** Notes about reads, checks and tables that were not compared. */
   readonly #omissions = new Map<string, Finding>();
   /**
-   * The restarts for which no violation has been confirmed. Redaction may have hidden the values
-   * that the exploration saw, so such a subject must not pass.
+   * The subject marks that follow a restart for which no violation has been confirmed. A restart
+   * means that the exploration suspected a bug. Redaction may have hidden the values that it saw
+   * from this checker, so such a subject must not pass.
    */
   readonly #unexplainedRestarts = new Set<{ readonly subject: Subject }>();
   /** The latest `explore-subject` mark. The trials that follow are compared with its references. */
@@ -100,6 +107,7 @@ class ExplorationReview {
     };
   }
 
+  /** Switches to a new set of references, and records what they show without any trial. */
   #startSubject(mark: ExploreMarks['explore-subject'], index: number): void {
     const { subject, references, isRestarted } = mark;
     const oracle = new Oracle(subject, references);
@@ -118,11 +126,12 @@ class ExplorationReview {
     }
   }
 
+  /** Records the trial's difference from the current references, if it has one. */
   #judgeTrial(mark: ExploreMarks['explore-trial'], index: number): void {
-    const actors = mark.disturbance.kind === 'race' ? 2 : 1;
+    const requestCount = mark.disturbance.kind === 'race' ? 2 : 1;
     if (
-      this.#current?.subject.requests.length !== actors ||
-      mark.observed.replies.length !== actors
+      this.#current?.subject.requests.length !== requestCount ||
+      mark.observed.replies.length !== requestCount
     )
       return this.#markDamaged();
     const { subject, oracle, isRestarted } = this.#current;
@@ -150,16 +159,20 @@ class ExplorationReview {
       this.#occurrences,
       ({ difference }) => `${difference.type} ${difference.title}`,
     );
-    // After a restart, the same trial may break another rule.
-    const proven = new Set(
+    // The trials with a confirmed violation. After a restart the same trial may break another rule,
+    // so its first violation is not reported as unconfirmed.
+    const provenTrials = new Set(
       this.#occurrences
         .filter((each) => each.isConfirmed && isViolation(each))
         .map(({ trial }) => trial),
     );
     const findings = [...bugs.values()].flatMap((occurrences) => {
       const violations = occurrences.filter(isViolation);
+      // The occurrence to report: a confirmed one, and a violation if possible.
       const proof = [...violations, ...occurrences].find(({ isConfirmed }) => isConfirmed);
-      const suspect = violations.find(({ trial }) => trial === undefined || !proven.has(trial));
+      const suspect = violations.find(
+        ({ trial }) => trial === undefined || !provenTrials.has(trial),
+      );
       if (suspect && proof?.difference.grade !== 'violation') {
         const why = `not confirmed on restarted instances: ${suspect.difference.summary}`;
         this.#markInconclusive('undecided', 'not-repeated', why, suspect.subject.id);
@@ -174,7 +187,7 @@ class ExplorationReview {
   /** Checks that the exploration finished, wrote something, and ran all of its trials. */
   #checkEnd(): void {
     for (const { subject } of this.#unexplainedRestarts)
-      this.#markInconclusive('undecided', 'not-repeated', unproven, subject.id);
+      this.#markInconclusive('undecided', 'not-repeated', unprovenMessage, subject.id);
     if (this.#end === undefined)
       return this.#markInconclusive(
         this.#inconclusive.size > 0 ? 'undecided' : 'torn',
@@ -195,7 +208,8 @@ class ExplorationReview {
     );
     if (unfinished.length > listedMax)
       listed.splice(listedMax, Infinity, `and those of ${unfinished.length - listedMax} more`);
-    // An interruption, or the reason why a subject was given up, makes the better headline.
+    // Unfinished trials count as an exhausted time budget, unless an interruption or an abandoned
+    // subject explains them. That cause then makes the better headline.
     const givenUp = new Set(this.#inconclusive.values().map((each) => each.note.title));
     const isInterrupted = this.#inconclusive
       .values()

@@ -1,6 +1,9 @@
 /**
- * The oracle's rules that apply to both races and failures. Each returns a ruling for the kind of
- * bug that it recognises in a trial, or nothing.
+ * The rules of `dsp explore` that apply to both kinds of trial: a race of two requests, and a
+ * request with an injected failure. Each rule compares the trial (`run`) with undisturbed runs of
+ * the same requests (the references, in `baseline`). It returns a ruling for the kind of bug that
+ * it recognises, or nothing. `ruling(grade, type, title, summary)` builds one, and `violationIf`
+ * grades it as a violation or else as a warning. `ruling.ts` describes the evidence.
  */
 import { coveredByPolicy, type Observation, type Statement } from '../../src/core/model/explore.ts';
 import { isServiceCall } from '../../src/core/protocols/registry.ts';
@@ -18,16 +21,21 @@ import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } fro
 
 export const livenessTypes = ['crash', 'open-transaction', 'hang', 'no-recovery'];
 
-/** Finds a crash, a leaked transaction, a hang, or a service that did not recover. */
+/**
+ * Finds a crash, a leaked transaction, a hang, or a service that did not recover. `unrecovered` is
+ * the last undisturbed attempt after the trial, if the request never worked again.
+ */
 export function findOutage(
-  { baseline, run, retry: again, when }: TrialEvidence,
+  { baseline, run, retry, when }: TrialEvidence,
   unrecovered?: Observation,
 ): Ruling | undefined {
   const { id, requests } = baseline.subject;
-  const crash = run.crash ?? again?.crash;
+  const crash = run.crash ?? retry?.crash;
   if (crash !== undefined) {
+    // A crash that the role's restart policy allows is only a warning.
     const grade = violationIf(!crash.endsWith(coveredByPolicy));
-    // One missing `catch` ends with another message for each kind of failure.
+    // The title is the subject and not the message, so that one missing `catch` is one finding
+    // although each kind of failure gives another message.
     return ruling(grade, 'crash', id, `a node crashed ${when}: ${shortened(crash, 200)}`);
   }
   if (run.openTransaction && !baseline.expected.some((each) => each.openTransaction))
@@ -46,7 +54,11 @@ export function findOutage(
   );
 }
 
-/** Reports the user's checks that fail: `once`, invariants and the assertions of actions. */
+/**
+ * Reports the user's checks that fail: `once` (an action takes effect only once), invariants and
+ * the assertions of actions. A failed `once` or invariant is a violation only if `isFinal`, which
+ * means that no background work can still repair it.
+ */
 export function findBrokenChecks(
   { subject, leftOut }: ReferenceBaseline,
   run: MaskedObservation,
@@ -60,7 +72,7 @@ export function findBrokenChecks(
         violationIf(isFinal),
         'broken-check',
         name,
-        `${name} fails ${when}: ${problem.startsWith('fails: ') ? problem.slice(7) : `it ${problem}`}`,
+        `${name} fails ${when}: ${problem.startsWith('fails: ') ? problem.slice('fails: '.length) : `it ${problem}`}`,
       ),
     );
   const assertions = subject.requests.flatMap(({ id }, actor) => {
@@ -112,6 +124,8 @@ export function findWrongReads({
       return [
         ruling('warning', 'wrong-read', name, `${name} returns what no serial run gives ${when}`),
       ];
+    // The read shows an earlier state. That is a violation only if the change was certainly made. A
+    // redirect without changed rows may be a form that was rejected.
     const isStored = run.facts.length > 0 || !hasRedirect(run);
     const grade = violationIf(isFinal && isStored && !succeeded.includes(false));
     return [
@@ -145,12 +159,15 @@ function effectiveCalls({ statements }: MaskedObservation): Map<string, Statemen
   const calls = statements
     .filter(({ protocol, text }) => isServiceCall(protocol) && /^(POST|PATCH) /.test(text))
     .filter(({ replacedStatus, result }) => String(replacedStatus ?? result).startsWith('2'))
+    // Key the calls so that the Map below merges those with an idempotency key and equal digests.
     .map((call) => [call.hasIdempotencyKey ? call.digest : call, call] as const);
   return Map.groupBy(new Map(calls).values(), ({ to, text }) => {
+    // Replace ids with `_`: path segments that have a digit or are long, except versions like `v2`.
     const route = briefOf('http', text).replaceAll(
       /(?<=\/)(?!v\d\b)([^/]*\d[^/]*|[^/]{20,})/g,
       '_',
     );
+    // Use the role instead of the node: `payments-2` becomes `payments`.
     return `${to.replace(/-\d+$/, '')} ${route}`;
   });
 }

@@ -1,6 +1,10 @@
 /**
- * Describes a finding for the report: as a table that shows the trial beside its references, and as
- * one sentence about what differs.
+ * Describes a finding of `dsp explore` for the report, as a table and as one sentence. Both
+ * contrast a trial (`run`, an execution with a race or a failure) with its references (`baseline`,
+ * the undisturbed executions).
+ *
+ * Outcomes are compared by facts: inserted rows, deleted rows and updated cells. Facts about the
+ * same cell or table share a label, and `essential` keeps those that are not bookkeeping.
  */
 import { fields } from '../../src/core/data/fields.ts';
 import { type TrialComparison, plural } from '../../src/core/findings/explore.ts';
@@ -18,7 +22,11 @@ import { anyTime, anyValue, json } from './masks.ts';
 const rowsMax = 20;
 const cellLengthMax = 240;
 
-/** The table has a row for each reply, and for each cell or read that differs between columns. */
+/**
+ * Builds the table. Its columns are the trial, under `heading`, and the references. It has a row
+ * for each reply, and for each cell or read that differs between columns. The facts in `changed`
+ * come first, so that the limit on rows does not cut them off.
+ */
 export function comparisonTable(
   baseline: ReferenceBaseline,
   run: MaskedObservation,
@@ -70,27 +78,32 @@ function cellFormatter(
   outcomes: readonly MaskedObservation[],
 ): (outcome: MaskedObservation) => string {
   if (fact.kind === 'update') return (outcome) => cellIn(outcome, fact);
-  const all = outcomes.flatMap((each) => factsAt(each, fact));
-  const sample = fields(fact.value);
-  const varying = Object.keys(sample).filter((name) =>
-    varies(all, ({ value }) => fields(value)[name]),
+  const factsOfAllOutcomes = outcomes.flatMap((each) => factsAt(each, fact));
+  const sampleRow = fields(fact.value);
+  const varying = Object.keys(sampleRow).filter((name) =>
+    varies(factsOfAllOutcomes, ({ value }) => fields(value)[name]),
   );
-  const informative = Object.keys(sample).filter(
-    (name) => ![anyTime, anyValue, null, ''].includes(sample[name] as string),
+  const informative = Object.keys(sampleRow).filter(
+    (name) => ![anyTime, anyValue, null, ''].includes(sampleRow[name] as string),
   );
   const columns = varying.length > 0 ? varying : informative.slice(0, 4);
+  // A deleted row's value is already a description of its key.
   const describe = ({ value }: RowFact): string =>
     typeof value === 'string'
       ? value
       : columns.map((name) => `${name} = ${formatValue(fields(value)[name])}`).join(', ');
   return (outcome) => {
     const rows = factsAt(outcome, fact).map((each) => `(${describe(each)})`);
+    // If no column is worth showing, the cell has only the number of rows.
     if (rows[0] === '()') return String(rows.length);
     return rows.length === 0 ? 'none' : `${rows.length}: ${rows.toSorted().join(' ')}`;
   };
 }
 
-/** Long values are shown from just before their first difference. */
+/**
+ * Shortens values to `lengthMax`. The excerpts of long values are centred on their first
+ * difference.
+ */
 function excerpts(values: readonly string[], lengthMax: number): string[] {
   const long = values.filter(({ length }) => length > lengthMax);
   const firstDifference =
@@ -101,12 +114,19 @@ function excerpts(values: readonly string[], lengthMax: number): string[] {
   );
 }
 
+/** Formats a value as JSON, without the quotes around placeholders such as `<time>`. */
 const formatValue = (value: unknown): string => json(value).replaceAll(/"(<[^"<>]+>)"/g, '$1');
 
+/**
+ * The value of an updated cell in this outcome, which is the old one if the outcome left it alone.
+ */
 const cellIn = (outcome: MaskedObservation, fact: RowFact): string =>
   formatValue((factsAt(outcome, fact)[0] ?? { value: fact.before }).value);
 
-/** `products.stock is 4 instead of 3, and orders has 2 new rows instead of 1`. */
+/**
+ * Describes up to two differences from the nearest reference: `products.stock is 4 instead of 3,
+ * and orders has 2 new rows instead of 1`.
+ */
 export function describeEffect(
   run: MaskedObservation,
   nearest: MaskedObservation,

@@ -1,6 +1,8 @@
 /**
- * Turns changed rows into facts, which can be compared between executions. A fact is one inserted
- * row, deleted row or updated cell, with its times and other varying values masked.
+ * Turns changed database rows into facts, which `dsp explore` can compare between executions. A
+ * fact is one inserted row, deleted row or updated cell, with its times and other varying values
+ * masked, that is, replaced with a placeholder. Which values vary is learned from the references:
+ * repeated, undisturbed executions of the subject, the one or two requests under test.
  *
  * Sequences are not reset, so new ids always differ. A mask would hide a row under the wrong
  * parent, so a new id becomes a symbol such as `<new orders 2>`. Its number depends on the content
@@ -63,6 +65,7 @@ export class FactReader {
           group.map(({ rows }) => samplesOf(rows)),
         ),
       );
+    // Learning takes two passes, because `#cellsOf` needs the first to recognise new ids.
     this.#varying = learn((rows) =>
       rows.flatMap((row) =>
         writtenColumns(row).map(([name, value]) => [`${row.table}.${name}`, value]),
@@ -73,10 +76,16 @@ export class FactReader {
     );
   }
 
+  /**
+   * Converts the changed rows of one execution. A row lacks `before` if it was inserted, and
+   * `after` if it was deleted.
+   */
   factsOf(rows: readonly RowChange[]): RowFact[] {
     const cells = this.#cellsOf(rows);
     const ranks = this.#ranksOf(cells);
     const valueOf = ({ path, value, target }: Cell): unknown => {
+      // Ranks count from 0. The first keeps the plain symbol `<new orders>` that `#cellsOf` gave
+      // it.
       const rank = target && !this.#masks.has(path) && ranks.get(target);
       return rank ? `<new ${target.table} ${rank + 1}>` : this.#masks.apply(path, value);
     };
@@ -86,21 +95,22 @@ export class FactReader {
         return [this.#fact('insert', table, '', `new rows of ${table}`, row)];
       }
       const { key = [], times = [] } = this.#references.tables[table] ?? {};
-      const id = (key.length > 0 ? key : Object.keys(before))
+      const keyText = (key.length > 0 ? key : Object.keys(before))
         .map((column) => `${column} = ${json(before[column])}`)
         .join(', ');
       if (after === undefined)
-        return [this.#fact('delete', table, '', `deleted rows of ${table}`, id)];
+        return [this.#fact('delete', table, '', `deleted rows of ${table}`, keyText)];
       return rowCells.flatMap((cell) => {
         const { column, path } = cell;
-        const old = noMasks.apply(
+        const oldValue = noMasks.apply(
           path,
           before[column] && times.includes(column) ? anyTime : before[column],
         );
         // A change of only a time is ignored, because it depends on the clock's resolution.
-        if (withoutLifetime(old) === withoutLifetime(noMasks.apply(path, cell.value))) return [];
-        const fact = this.#fact('update', table, column, `${path} (${id})`, valueOf(cell));
-        return [{ ...fact, before: old }];
+        if (withoutLifetime(oldValue) === withoutLifetime(noMasks.apply(path, cell.value)))
+          return [];
+        const fact = this.#fact('update', table, column, `${path} (${keyText})`, valueOf(cell));
+        return [{ ...fact, before: oldValue }];
       });
     });
   }
@@ -133,11 +143,14 @@ export class FactReader {
     const cellOf = (row: RowChange, column: string, raw: unknown): Cell => {
       const shape = tables[row.table];
       const path = `${row.table}.${column}`;
+      // The table whose id this column holds: a foreign key's target, or the row's own table if the
+      // column is its primary key.
       const parent =
         shape?.references[column] ?? (json(shape?.key) === json([column]) ? row.table : undefined);
       const target = newIds
         .get(typeof raw === 'string' ? raw : json(raw))
         ?.find(({ table }) => (parent ? table === parent : isNamedAfter(column, table)));
+      // Replace what differs in each execution: new ids, times, generated values and signed tokens.
       let value = raw;
       if (target) value = `<new ${target.table}>`;
       else if (raw !== null && shape?.times.includes(column)) value = anyTime;
@@ -155,7 +168,10 @@ export class FactReader {
     );
   }
 
-  /** Without a primary key, an update arrives as a delete and an insert. */
+  /**
+   * Rejoins the two halves of an update. In a table without a primary key, an update arrives as a
+   * delete and an insert. They are paired only if they are the table's only changes.
+   */
   #withKeylessUpdates(rows: readonly RowChange[]): RowChange[] {
     return [...Map.groupBy(rows, ({ table }) => table)].flatMap(([table, changes]) => {
       const before = changes.find((row) => !row.after)?.before;
@@ -174,11 +190,13 @@ export class FactReader {
   #ranksOf(cells: ReadonlyMap<RowChange, readonly Cell[]>): Map<RowChange, number> {
     const contentOf = (row: RowChange): unknown =>
       cells.get(row)?.map(({ path, value }) => this.#masks.apply(path, value));
+    // Step 1: list the cells that hold the id of a new row.
     const pointers = [...cells]
       .filter(([{ table }]) => !this.#isIncidental(table))
       .flatMap(([row, rowCells]) =>
         rowCells.flatMap(({ path, target }) => (target ? [{ row, path, target }] : [])),
       );
+    // Step 2: give each such new row a signature, which does not depend on ids.
     const targets = Array.from(
       Map.groupBy(pointers, ({ target }) => target),
       ([target, from]) => ({
@@ -189,6 +207,7 @@ export class FactReader {
         ]),
       }),
     );
+    // Step 3: a row's rank is the index of its signature among the sorted ones of its table.
     const ranks = new Map<RowChange, number>();
     for (const tableTargets of Map.groupBy(targets, ({ target }) => target.table).values()) {
       const equal = Map.groupBy(tableTargets, ({ signature }) => signature);
@@ -205,25 +224,35 @@ export class FactReader {
  */
 function mainTablesOf({ requests }: Subject, { alone }: References): Set<string> {
   const main = requests.flatMap(({ line }, actor) => {
+    // The tables in which the request, sent alone, changes more than bookkeeping.
     const tables = (alone[actor]?.[0]?.rows ?? [])
       .filter(
         (row) => !row.after || writtenColumns(row).some(([name]) => !isBookkeepingColumn(name)),
       )
       .map(({ table }) => table)
       .filter((table) => !isBookkeepingTable(table));
+    // Whether the request line has the last word of the table's name: `POST /tasks` names
+    // `board_tasks`. `delimitedWords` gives `_board_tasks_`, so that word is at -2.
     const isNamed = (table: string): boolean =>
       delimitedWords(line).includes(delimitedWords(table).split('_').at(-2) ?? '');
-    const hasNoOther = !line.startsWith('GET ') && tables.every(isMessageTable);
-    return hasNoOther ? tables : tables.filter(isNamed);
+    // A writing request that changes only tables like queues or events must be about those.
+    const writesOnlyMessages = !line.startsWith('GET ') && tables.every(isMessageTable);
+    return writesOnlyMessages ? tables : tables.filter(isNamed);
   });
   return new Set(main);
 }
 
 const noMasks = new Masks([]);
 
-/** express-session derives this field from the clock, so it is off by a millisecond at times. */
+/**
+ * Returns a value's JSON without `originalMaxAge`. express-session derives that field from the
+ * clock, so it is off by a millisecond at times.
+ */
 const withoutLifetime = (value: unknown): string => json(value).replace(/"originalMaxAge":\d+/, '');
 
+/**
+ * All columns of an inserted row, or the changed columns of an updated one, with their new values.
+ */
 const writtenColumns = ({ before, after = {} }: RowChange): [string, unknown][] =>
   Object.entries(after).filter(
     ([column, value]) => !before || json(before[column]) !== json(value),

@@ -1,6 +1,7 @@
 /**
- * Reads the marks of an exploration from a history. The history comes from a file that may be
- * damaged, so a mark with the wrong shape is returned as `damaged`.
+ * Reads the marks of `dsp explore` from a history. A mark is an entry in which the exploration
+ * recorded its data: `f` names the kind of mark, and `value` is the payload. The history comes from
+ * a file that may be damaged, so a mark with the wrong shape is returned as `damaged`.
  */
 import { z } from 'zod';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
@@ -8,6 +9,7 @@ import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import type { ExploreMarks } from '../../src/core/model/explore.ts';
 import { protocolNames } from '../../src/core/protocols/registry.ts';
 
+/** A union with one member for each kind of mark. `index` is its position in the history. */
 export type ExploreMark = { readonly index: number } & (
   | {
       [F in keyof ExploreMarks]: { readonly f: F; readonly value: ExploreMarks[F] };
@@ -15,6 +17,7 @@ export type ExploreMark = { readonly index: number } & (
   | { readonly f: 'damaged' }
 );
 
+/** The schema of each kind of mark, built on first use. */
 let schemas: Record<string, z.ZodType> | undefined;
 
 export function exploreMarksIn(history: History): ExploreMark[] {
@@ -41,6 +44,7 @@ function markSchemas(): Record<string, z.ZodType> {
     .object({ outcome, status: string, assertion: optionalString })
     .nullable()
     .array();
+  // What one execution of the requests ended with.
   const observed = z.object({
     replies,
     rows: z.object({ table: string, before: row.optional(), after: row.optional() }).array(),
@@ -53,6 +57,8 @@ function markSchemas(): Record<string, z.ZodType> {
   });
   const repetitions = observed.array().min(1);
   const requests = z.object({ id: string, line: string }).array().min(1).max(2);
+  // The undisturbed executions that trials are compared with: of no request, of each request alone,
+  // and of each serial order.
   const references = z.object({
     nothing: repetitions,
     alone: repetitions.array(),
@@ -66,11 +72,13 @@ function markSchemas(): Record<string, z.ZodType> {
     isOpenEnded: flag,
   });
   return {
+    // Starts a subject, the one or two requests under test.
     'explore-subject': z
       .object({ subject: z.object({ id: string, requests }), references, isRestarted: flag })
       .refine(({ subject, references: { alone, serial } }) =>
         [alone, serial].every(({ length }) => length === subject.requests.length),
       ),
+    // One execution of the current subject with a race or a failure.
     'explore-trial': z.object({
       disturbance: z.object({
         kind: z.enum(['race', 'cut', 'lost-reply', 'error']),
@@ -81,6 +89,7 @@ function markSchemas(): Record<string, z.ZodType> {
       unrecovered: observed.optional(),
       isRepetition: flag,
     }),
+    // A reason why the result is inconclusive.
     'explore-doubt': z.object({ subject: optionalString, type: string, why: string }),
     'explore-ended': z.object({
       coverage: z

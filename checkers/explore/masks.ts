@@ -34,6 +34,7 @@ export class Masks {
     return this.#paths.has(path);
   }
 
+  /** Copies the value at `path`, with placeholders for its times and its masked leaves. */
   apply(path: string, value: unknown): unknown {
     return mapLeaves(path, value, (leafPath, leaf) => (this.has(leafPath) ? anyValue : leaf));
   }
@@ -44,6 +45,7 @@ function leavesOf(samples: readonly Sample[]): Map<string, string[]> {
   const leaves = new Map<string, string[]>();
   for (const [path, value] of samples)
     mapLeaves(path, value, (leafPath, leaf) => {
+      // `mapLeaves` only serves to visit the leaves here. Its copy is discarded.
       if (!leaves.has(leafPath)) leaves.set(leafPath, []);
       return leaves.get(leafPath)!.push(json(leaf));
     });
@@ -68,12 +70,14 @@ function mapLeaves(
       ? ([String(map(`${path}{}`, name)), mapLeaves(`${path}.*`, item, map)] as const)
       : ([name, mapLeaves(`${path}.${name}`, item, map)] as const),
   );
-  // Masked names must stay distinct, or the object would lose entries.
+  // Masked keys are all `<varies>`, so each gets its index appended. Otherwise the object would
+  // lose entries. Sorting first makes the indexes independent of the keys' order.
   return Object.fromEntries(
     sortedByJson(entries).map(([name, item], i) => [name.includes('<') ? name + i : name, item]),
   );
 }
 
+/** Matches a key that starts with a digit, has two digits, or has a digit after a separator. */
 const looksLikeId = /^\d|\d.*\d|[-_:]\d/;
 
 export const sortedByJson = <T>(items: readonly T[]): T[] =>
@@ -82,7 +86,10 @@ export const sortedByJson = <T>(items: readonly T[]): T[] =>
     .toSorted((a, b) => Number(a.text > b.text) - Number(a.text < b.text))
     .map(({ item }) => item);
 
-/** ORMs often store JSON in a text column. */
+/**
+ * Parses a string that holds a JSON object or array, because ORMs often store JSON in a text
+ * column.
+ */
 function parsedIfJson(value: unknown): unknown {
   try {
     return typeof value === 'string' && /^[[{]/.test(value) ? JSON.parse(value) : value;
@@ -92,8 +99,9 @@ function parsedIfJson(value: unknown): unknown {
 }
 
 /**
- * Masks times by their format. Comparing the references would miss some, because two executions can
- * fall into the same second.
+ * Masks times by their format. Comparing repetitions would miss some, because two executions can
+ * fall into the same second. A number that looks like a Unix time is kept if the name of its field
+ * suggests an amount, such as `balance`.
  */
 function withoutTimes(path: string, value: unknown): unknown {
   const text = String(value);

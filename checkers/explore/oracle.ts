@@ -1,5 +1,8 @@
 /**
- * Judges a trial of `dsp explore` by its references, the undisturbed runs of the same requests.
+ * Judges a trial of `dsp explore`: one execution of a subject (a request or a pair) with an
+ * injected failure or a race. The standard is the subject's references, the undisturbed runs of the
+ * same requests. Runs are compared by their facts (inserted rows, deleted rows and updated cells),
+ * of which the `essential` ones are those that are not bookkeeping.
  *
  * The oracle picks the references that fit the trial's replies, and finds the nearest of them. The
  * rules in the `*-rules.ts` files then classify what differs. Strict equality fails every real
@@ -40,10 +43,14 @@ export interface TrialDifference
 export class Oracle {
   /** Why the references cannot be used, with the `ignore` line if one would help. */
   readonly instability: string | undefined;
-  /** An invariant, `once` or assertion that fails in a serial run. */
+  /**
+   * A check of the user's, such as an invariant or an assertion, that fails even in a serial run.
+   */
   readonly serialViolation: TrialDifference | undefined;
+  /** The reads and checks that are too unstable to be compared. */
   readonly leftOut: ReferenceBaseline['leftOut'];
   readonly #baseline: ReferenceBaseline;
+  /** All checks that fail in a serial run, including those that are only warnings. */
   readonly #brokenSerially: readonly TrialDifference[];
 
   constructor(subject: Subject, references: References) {
@@ -83,11 +90,11 @@ export class Oracle {
     const evidence = this.#evidenceOf(trial);
     const { baseline, run, allowed, changed, isFinal, when } = evidence;
     const isRace = trial.disturbance.kind === 'race';
-    const byReplies = isRace ? findBothAccepted(evidence) : undefined;
+    const replyRuling = isRace ? findBothAccepted(evidence) : undefined;
     const judgeRows = isRace ? judgeRace : judgeFailure;
-    let byRows: Ruling | undefined;
-    if (essential(changed).length > 0) byRows = judgeRows(evidence);
-    else if (changed.length > 0) byRows = judgeIncidentalChange(evidence);
+    let rowRuling: Ruling | undefined;
+    if (essential(changed).length > 0) rowRuling = judgeRows(evidence);
+    else if (changed.length > 0) rowRuling = judgeIncidentalChange(evidence);
     const rulings = [
       findOutage(evidence, trial.unrecovered),
       // A check that also fails serially is reported for the serial run, and not for each trial.
@@ -97,8 +104,8 @@ export class Oracle {
           Object.assign(each, { title: `${each.title} (${isRace ? 'race' : 'failure'})` }),
         ),
       ...findRepeatedCalls(evidence),
-      byReplies,
-      byRows,
+      replyRuling,
+      rowRuling,
       ...findWrongReads(evidence),
       isRace ? findRaceError(evidence) : undefined,
       run.isUnsettled &&
@@ -111,17 +118,19 @@ export class Oracle {
     ];
     const [worst] = grades.flatMap((grade) => rulings.filter((each) => each?.grade === grade));
     if (worst === undefined) return undefined;
-    const named = changed.filter(({ name }) => name === worst.title);
-    // If the reply is what is wrong, an `ignore` line would hide the request's whole effect.
+    // The facts that the ruling is about come first in the report.
+    const titleFacts = changed.filter(({ name }) => name === worst.title);
+    // Suggest an `explore.ignore` line only for a ruling about rows. If the reply is what is wrong,
+    // that line would hide the request's whole effect.
     const isAboutRows =
       changed.length > 0 &&
       worst.type !== 'refused-but-applied' &&
-      (worst === byRows || worst === byReplies);
+      (worst === rowRuling || worst === replyRuling);
     return {
       ...withKey(worst),
-      effect: describeEffect(run, allowed[0]!, [...named, ...changed]),
+      effect: describeEffect(run, allowed[0]!, [...titleFacts, ...changed]),
       comparison: comparisonTable(baseline, run, isRace ? 'race' : 'after the failure', [
-        ...named,
+        ...titleFacts,
         ...changed,
       ]),
       ...(isAboutRows && { ignoreLine: ignoreLineOf(changed) }),
@@ -132,12 +141,15 @@ export class Oracle {
   #evidenceOf(trial: Trial): TrialEvidence {
     const baseline = this.#baseline;
     const run = baseline.mask(trial.observed);
+    // By actor, the index of a request: whether it was accepted, with a status that it also gets
+    // undisturbed.
     const succeeded = run.replies.map(
       (reply, actor) =>
         reply?.outcome === 'accepted' &&
         baseline.expected.some(({ replies }) => replies[actor]?.status === reply.status),
     );
-    // After an error a request may have taken effect or not; after a refusal it must not have.
+    // A reference fits if it accepts each request that succeeded in the trial, and none that was
+    // refused. After an error, a request may have taken effect or not, so any reference fits.
     const fits = ({ replies }: MaskedObservation): boolean =>
       run.replies.every((reply, actor) =>
         succeeded[actor]
@@ -166,6 +178,7 @@ export class Oracle {
   }
 }
 
+/** The most severe grade is first. */
 const grades = ['violation', 'warning', 'note'] as const;
 
 const withKey = (found: Ruling): Ruling & { key: string } => ({
@@ -173,10 +186,14 @@ const withKey = (found: Ruling): Ruling & { key: string } => ({
   key: `${found.grade} ${found.type} ${found.title}`,
 });
 
+/** Orders two lists of differences: fewer essential ones first, and then fewer in total. */
 const byDistance = (a: readonly RowFact[], b: readonly RowFact[]): number =>
   essential(a).length - essential(b).length || a.length - b.length;
 
-/** `when buy races restock`, or `after a lost reply to COMMIT`. */
+/**
+ * Describes the disturbance for the end of a summary: `when buy races restock`, or `after a lost
+ * reply to COMMIT`.
+ */
 function circumstanceOf({ requests }: Subject, { disturbance, observed }: Trial): string {
   if (disturbance.kind === 'race') return `when ${requests.map(({ id }) => id).join(' races ')}`;
   const { protocol, text } =
@@ -184,6 +201,7 @@ function circumstanceOf({ requests }: Subject, { disturbance, observed }: Trial)
   let statement = 'a statement';
   if (text !== undefined) {
     const { writes, reads } = accessOf(protocol, text);
+    // The statement's first word, after any leading comment.
     const verb = /\w+/.exec(text.replace(/^\s*\/\*.*?\*\//s, ''))?.[0].toUpperCase() ?? '';
     statement = shortened(`${verb} ${writes[0] ?? reads[0] ?? ''}`.trim(), 40);
   }

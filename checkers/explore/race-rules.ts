@@ -1,7 +1,13 @@
 /**
- * The oracle's rules for a race. Two concurrent requests must end as if one had run after the
- * other. The rules recognise the known ways to fail that: lost updates, duplicate rows and values,
- * and two successes where only one is possible.
+ * The rules of `dsp explore` for a race. Two concurrent requests must end as if one had run after
+ * the other. The rules recognise the known ways to fail that: lost updates, duplicate rows and
+ * values, and two successes where only one is possible.
+ *
+ * The race (`run`) is compared with undisturbed references: each request by itself
+ * (`baseline.alone`) and both orders (`baseline.serial`). An actor is the index of a request, 0 or
+ * 1. A fact is an inserted row, a deleted row or an updated cell. `factsAt` finds an outcome's
+ * facts about the same cell or table, and `essential` drops those that are bookkeeping. `ruling.ts`
+ * describes the evidence.
  */
 import { fields } from '../../src/core/data/fields.ts';
 import { accessOf } from '../../src/core/wire/access.ts';
@@ -35,6 +41,7 @@ export function judgeRace(evidence: TrialEvidence): Ruling {
     name,
     `an acknowledged change of ${name} is missing ${when}`,
   );
+  // Case 1: a request did not succeed. Either nothing at all was stored, or the loser left changes.
   const loser = succeeded.indexOf(false);
   if (loser !== -1) {
     if (run.facts.length === 0) return lostWrite;
@@ -42,6 +49,7 @@ export function judgeRace(evidence: TrialEvidence): Ruling {
     const summary = `${id} gets ${run.replies[loser]?.status} but leaves changes ${when}`;
     return ruling('warning', 'loser-left-changes', id, summary);
   }
+  // Case 2: both succeeded. Look for the known shapes of bugs, and otherwise only warn.
   const found = findDuplicates(evidence) ?? findWrongCell(evidence);
   if (found) return found;
   // If the rows are those of one request alone, the other request's insert was lost.
@@ -65,23 +73,29 @@ export function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   );
   if (succeeded.includes(false) || refusals.includes(undefined)) return undefined;
   const [first, second] = baseline.alone as [MaskedObservation, MaskedObservation];
-  const shared = essential(first.facts).filter((fact) => factsAt(second, fact).length > 0);
-  // The rows can look serial: the last owner of a seat wins, or both spend the same balance.
-  const isContested = shared.some(
+  const sharedFacts = essential(first.facts).filter((fact) => factsAt(second, fact).length > 0);
+  // The rows can look serial although harm was done. That is so if both requests set one cell to
+  // different values (the last owner of a seat wins), or if their only shared change lowers an
+  // amount (both spend the same balance).
+  const isContested = sharedFacts.some(
     (fact) =>
       fact.kind === 'update' &&
       (fact.text !== factsAt(second, fact)[0]!.text ||
-        (isAmount(fact.column) && Number(fact.value) < Number(fact.before) && shared.length === 1)),
+        (isAmount(fact.column) &&
+          Number(fact.value) < Number(fact.before) &&
+          sharedFacts.length === 1)),
   );
-  // A difference in something that neither request writes may come from a timer.
+  // Otherwise harm shows as a difference in something that a request writes. Any other difference
+  // may come from a timer.
   const writtenByEither = namesOf([...first.facts, ...second.facts]);
-  const harmed = namesOf(essential(changed)).find((name) => writtenByEither.includes(name));
-  const isHarmful = isContested || harmed !== undefined;
-  if (!isHarmful && shared.every(({ kind }) => kind === 'delete')) return undefined;
+  const harmedName = namesOf(essential(changed)).find((name) => writtenByEither.includes(name));
+  const isHarmful = isContested || harmedName !== undefined;
+  // Two deletes of the same rows may both succeed.
+  if (!isHarmful && sharedFacts.every(({ kind }) => kind === 'delete')) return undefined;
   return ruling(
     violationIf(isHarmful),
     'both-accepted',
-    namesOf(shared)[0] ?? harmed!,
+    namesOf(sharedFacts)[0] ?? harmedName!,
     `${bothSucceeded(evidence)}, but one after the other the second gets ${refusals[0]?.status}`,
   );
 }
@@ -94,6 +108,7 @@ export function findRaceError({
   changed,
   when,
 }: TrialEvidence): Ruling | undefined {
+  // Finds a request that failed in `outcome`, but in none of the references.
   const findNewFailure = (
     outcome: MaskedObservation | undefined,
     referenceReplies: readonly MaskedObservation['replies'][],
@@ -106,15 +121,17 @@ export function findRaceError({
       );
   const serial = baseline.serial.map(({ replies }) => replies);
   const failsOnRetry = findNewFailure(again, [...serial, ...baseline.references.later]);
-  const hasError = ({ reads }: MaskedObservation, name: string): boolean =>
+  const hasServerError = ({ reads }: MaskedObservation, name: string): boolean =>
     [reads[name]].flat().some((response) => String(fields(response)['status']).startsWith('5'));
-  const broken =
+  // The name of a retried request or a read-only action that fails after the race.
+  const brokenAction =
     failsOnRetry?.id ??
     Object.keys(run.reads).find(
-      (name) => hasError(run, name) && !baseline.expected.some((each) => hasError(each, name)),
+      (name) =>
+        hasServerError(run, name) && !baseline.expected.some((each) => hasServerError(each, name)),
     );
-  if (broken !== undefined && changed.length > 0) {
-    const summary = `${when}, they leave rows that make each later ${broken} fail`;
+  if (brokenAction !== undefined && changed.length > 0) {
+    const summary = `${when}, they leave rows that make each later ${brokenAction} fail`;
     return ruling('violation', 'broken-afterwards', namesOf(changed)[0]!, summary);
   }
   const failsInRace = findNewFailure(run, serial);
@@ -132,7 +149,10 @@ export function findRaceError({
 const bothSucceeded = ({ baseline }: TrialEvidence): string =>
   `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
 
-/** Many services accept that concurrent edits mix, or that the last one wins. */
+/**
+ * Whether these actors' requests are all PUT or PATCH. Such edits are judged leniently, because
+ * many services accept that they mix, or that the last one wins.
+ */
 const areEdits = ({ baseline }: TrialEvidence, actors: readonly number[] = [0, 1]): boolean =>
   actors.every((actor) => /^(PUT|PATCH) /.test(baseline.subject.requests[actor]!.line));
 
@@ -141,16 +161,19 @@ function findDuplicates(evidence: TrialEvidence): Ruling | undefined {
   const { baseline, run, changed } = evidence;
   for (const fact of sortedByName(changed)) {
     if (fact.kind !== 'insert' || isDisposable(fact.name)) continue;
+    // Only tables into which each request inserts by itself can have duplicates.
     if (baseline.alone.some((each) => factsAt(each, fact).length === 0)) continue;
-    const exceeds = (count: (rows: readonly RowFact[]) => number): boolean =>
+    const exceedsSerial = (count: (rows: readonly RowFact[]) => number): boolean =>
       baseline.serial.every((each) => count(factsAt(run, fact)) > count(factsAt(each, fact)));
-    const repeats = (valueOf: (row: RowFact) => string): boolean =>
-      exceeds((rows) => rows.length - new Set(rows.map(valueOf)).size);
-    if (exceeds((rows) => rows.length)) {
+    const hasMoreRepeats = (valueOf: (row: RowFact) => string): boolean =>
+      exceedsSerial((rows) => rows.length - new Set(rows.map(valueOf)).size);
+    if (exceedsSerial((rows) => rows.length)) {
+      // Two requests that each replace a set of rows may leave both sets. That is only a warning,
+      // unless rows are repeated.
       const isMerge = areEdits(evidence) || run.byLabel.has(`deleted rows of ${fact.table}`);
       const summary = `${bothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
       return ruling(
-        violationIf(!isMerge || repeats(contentOf)),
+        violationIf(!isMerge || hasMoreRepeats(contentOf)),
         'duplicate-rows',
         fact.name,
         summary,
@@ -158,7 +181,7 @@ function findDuplicates(evidence: TrialEvidence): Ruling | undefined {
     }
     const column = columnsOf(fact)
       .filter(isMeantUnique)
-      .find((name) => repeats(({ value }) => json(fields(value)[name])));
+      .find((name) => hasMoreRepeats(({ value }) => json(fields(value)[name])));
     if (column === undefined) continue;
     const name = `${fact.table}.${column}`;
     const summary = `${bothSucceeded(evidence)} with the same ${name}, which differs one after the other`;
@@ -181,17 +204,23 @@ function findWrongCell(evidence: TrialEvidence): Ruling | undefined {
       const value = valueIn(run, cell);
       const hasSameValue = (other: MaskedObservation): boolean =>
         json(valueIn(other, cell)) === json(value);
+      // Skip a value that a serial order gives, and a placeholder such as `<time>`.
       if (baseline.serial.some(hasSameValue) || json(value).startsWith('"<')) return [];
       const writers = [0, 1].filter((actor) => factsAt(baseline.alone[actor]!, cell).length > 0);
       const isQuantity = baseline.isQuantity(cell, value);
+      // The value is conclusive if no background work can still correct it.
       const isConclusive = writers.length > 0 && (isFinal || haveBothWritten(run, cell.table));
       if (!baseline.alone.some(hasSameValue)) {
+        // Neither request alone gives the value. That is certainly wrong only for a quantity that
+        // is an amount, or that both orders agree on.
         const isCommutative = !varies(baseline.serial, (each) => valueIn(each, cell));
         const summary = `${bothSucceeded(evidence)}, but ${name} has a value that neither order gives`;
         const isWrong = isConclusive && isQuantity && (isCommutative || isAmount(cell.column));
         return isWrong ? [ruling('violation', 'wrong-value', name, summary)] : [];
       }
       const isEdit = areEdits(evidence, writers);
+      // One update was lost. With two writers, updates should accumulate in a quantity, a list, or
+      // any value but a flag outside an edit. With one writer, they should only in an amount.
       const accumulates =
         writers.length === 2
           ? isQuantity || Array.isArray(value) || (!isEdit && typeof value !== 'boolean')
@@ -216,6 +245,7 @@ function cellsOf({ baseline, run }: TrialEvidence, fact: RowFact): RowFact[] {
   }));
 }
 
+/** The cell's final value in an outcome, which is the old value if the outcome did not write it. */
 function valueIn(outcome: MaskedObservation, cell: RowFact): unknown {
   const [fact] = factsAt(outcome, cell);
   if (fact === undefined) return cell.before;
@@ -229,7 +259,10 @@ const columnsOf = ({ value }: RowFact): string[] =>
 const sortedByName = (facts: readonly RowFact[]): RowFact[] =>
   onePerLabel(essential(facts)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
-/** If both did, an update was overwritten, and is not merely waiting for a worker. */
+/**
+ * Whether both requests wrote to the table before they responded. If so, a missing update was
+ * overwritten, and is not merely waiting for a worker.
+ */
 const haveBothWritten = ({ statements }: MaskedObservation, table: string): boolean =>
   [0, 1].every((writer) =>
     statements.some(

@@ -1,8 +1,13 @@
-/** The input and the output of the oracle's rules: the evidence of a trial, and a ruling on it. */
+/**
+ * The input and the output of the rules that judge a trial of `dsp explore`. A trial runs one or
+ * two requests with an injected failure or a race. Its references are undisturbed runs of the same
+ * requests, an actor is the index of a request, and a fact is a changed row or cell.
+ */
 import type { ReferenceBaseline, MaskedObservation } from './baseline.ts';
 import type { RowFact } from './facts.ts';
 
 export interface TrialEvidence {
+  /** The references, prepared for comparison. */
   readonly baseline: ReferenceBaseline;
   /** How the trial ended. */
   readonly run: MaskedObservation;
@@ -21,10 +26,14 @@ export interface TrialEvidence {
 }
 
 export interface Ruling {
+  /** A violation fails the run, a warning is only reported, and a note is dropped. */
   readonly grade: 'violation' | 'warning' | 'note';
   /** The kind of bug, such as `lost-update`. */
   readonly type: string;
-  /** Part of the fingerprint: names of tables, columns, requests or checks, and no values. */
+  /**
+   * What the bug is about. It identifies the bug across runs, so it has names of tables, columns,
+   * requests or checks, and no values.
+   */
   readonly title: string;
   readonly summary: string;
 }
@@ -39,6 +48,9 @@ export const ruling = (
 export const violationIf = (isCertain: boolean): Ruling['grade'] =>
   isCertain ? 'violation' : 'warning';
 
-/** A form redirects after an error too, so a redirect does not prove a success. */
+/**
+ * Whether any reply is a redirect. A form redirects after an error too, so such a reply does not
+ * prove a success.
+ */
 export const hasRedirect = ({ replies }: MaskedObservation): boolean =>
   replies.some((reply) => reply?.status.startsWith('3'));

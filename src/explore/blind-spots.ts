@@ -1,6 +1,7 @@
 /**
- * Finds the reasons why a request's trials could miss a bug, from what the survey saw. Each reason
- * makes the request inconclusive, so that it cannot pass without having been tested.
+ * Finds the reasons why `dsp explore` could miss a bug in a request. They come from the survey, the
+ * first phase, which sends each request without any fault. Each reason makes the request
+ * inconclusive, so that it cannot pass without having been tested.
  */
 import { isServiceCall } from '../core/protocols/registry.ts';
 import { bareName, statementAccess } from './footprint.ts';
@@ -9,8 +10,10 @@ import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
 type BlindSpot = readonly [type: string, why: string];
 
 /**
- * Applies to every request of the selected actions, even one that is part of no subject.
- * `backgroundWrites` lists the tables and columns that change while the service is idle.
+ * Lists the blind spots of one request. It applies to every request of the selected actions, even
+ * one for which no race or failure is planned. `backgroundWrites` lists the tables and columns that
+ * change while the service is idle. `hasReaders` says whether the workload has a read-only action,
+ * whose result could show a change in Redis.
  */
 export function blindSpotsOf(
   request: SurveyedRequest,
@@ -28,11 +31,15 @@ export function blindSpotsOf(
       'background-work',
       'its work continues after the response: add explore.settled to the workload',
     ]);
-  const hidden = backgroundWrites.find((name) => writesTo(request, name));
-  if (hidden !== undefined) {
-    const why = `it writes ${hidden}, which also changes while the service is idle`;
-    spots.push(['not-compared', `${why}: stop that job, or add '${hidden}' to explore.ignore`]);
+  const uncomparedName = backgroundWrites.find((name) => writesTo(request, name));
+  if (uncomparedName !== undefined) {
+    const why = `it writes ${uncomparedName}, which also changes while the service is idle`;
+    spots.push([
+      'not-compared',
+      `${why}: stop that job, or add '${uncomparedName}' to explore.ignore`,
+    ]);
   }
+  // A write that is neither to a row nor a call to another service went to Redis.
   const callsRole = observed.statements.some(({ protocol }) => isServiceCall(protocol));
   if (writes && !isRead && !changesRows && !callsRole && !hasReaders)
     spots.push([
@@ -46,6 +53,7 @@ export const describeUnreadLink = (link: string): string => `dsp cannot read the
 
 /** Whether a statement of the request itself writes `name`, a table or a `table.column`. */
 function writesTo({ observed }: SurveyedRequest, name: string): boolean {
+  // A statement without an actor came from a worker. `assigns` lists the columns that it sets.
   const accesses = observed.statements
     .filter(({ actor }) => actor !== undefined)
     .map(statementAccess);

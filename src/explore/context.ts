@@ -1,6 +1,8 @@
 /**
- * Everything that an exploration needs from outside. `src/run/exploration` builds the context from
- * a real cluster, and the tests build it from an in-memory service on a virtual clock.
+ * Everything that an exploration needs from outside. An exploration runs trials: executions of a
+ * subject, one request or a pair, with an injected failure or a race. `src/run/exploration` builds
+ * the context from a real cluster, and the tests build it from an in-memory service on a virtual
+ * clock.
  */
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { ExploreMarks, ExploreSettings } from '../core/model/explore.ts';
@@ -23,7 +25,9 @@ export interface ExploreContext {
   readonly clock: Clock;
   /** The workload, as single requests that can be sent many times. */
   readonly requests: Requests;
+  /** Shows and undoes the changes in the databases. */
   readonly state: State;
+  /** Records, orders and fails the statements that the service sends. */
   readonly scheduler: Scheduler;
   /** The instances of the service that clients send their requests to. */
   readonly instances: readonly NodeId[];
@@ -35,7 +39,7 @@ export interface ExploreContext {
   readonly restart: () => Promise<void>;
   /** If a node has exited since the last call, waits until it is ready, and describes the exit. */
   readonly takeCrash: () => Promise<string | undefined>;
-  /** Redacts a mark, and records it in the history. */
+  /** Records a mark, a history entry that the checker judges later, with its secrets redacted. */
   readonly note: <Name extends keyof ExploreMarks>(name: Name, value: ExploreMarks[Name]) => void;
   readonly onProgress: (progress: ExploreProgress) => void;
   /** Called once for each confirmed finding. The summary is not redacted. */

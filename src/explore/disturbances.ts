@@ -1,7 +1,10 @@
 /**
- * Derives the trials of a subject from the statements that its requests send undisturbed: where to
- * inject a failure, and where to preempt a request in a race. Each trial gets a rank, by how likely
- * it is to find a bug.
+ * Plans the trials of `dsp explore`. A trial runs one or two requests with a disturbance: a failure
+ * of one statement, or a race in which one request is preempted (paused before a statement while
+ * the other runs). The candidates come from the statements that the requests send undisturbed. Each
+ * trial gets a rank, by how likely it is to find a bug.
+ *
+ * A statement's `actor` is the index of the request that sent it, and is undefined for a worker.
  */
 import type { Disturbance, Observation, Race, Statement } from '../core/model/explore.ts';
 import { isKeyValue } from '../core/protocols/registry.ts';
@@ -19,7 +22,10 @@ export interface PlannedTrial {
   readonly rank: number;
 }
 
-/** Each further preemption of a race ranks it behind all of these. */
+/**
+ * The ranks of failures and of races with one preemption. Each further preemption adds a penalty
+ * that ranks the race behind all of these.
+ */
 export const trialRanks = { likeliest: 0, likely: 1, other: 2 } as const;
 
 /**
@@ -31,11 +37,15 @@ export function commonStatements(runs: readonly Pick<Observation, 'statements'>[
   return runs.at(-1)!.statements.filter(({ id }) => idsByRun.every((ids) => ids.has(id)));
 }
 
-/** For each statement: its possible errors, a cut, and a lost reply if it may commit. */
+/**
+ * Plans the failures of each statement: each error that it can get, a cut (a connection reset
+ * before it arrives), and a lost reply if it may commit. A lost reply ranks one step ahead.
+ */
 export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
   return statements.flatMap((target): PlannedTrial[] => {
     const { kind } = statementAccess(target);
-    // A job queue's own Redis commands vary with its timers. The sweep tests those.
+    // Skip a worker's Redis commands, because those of a job queue vary with its timers. The fault
+    // sweep, another mode of dsp, tests them. `isSpared` marks statements that must not be failed.
     const isQueueCommand = target.actor === undefined && isKeyValue(target.protocol);
     if (kind === 'session' || isQueueCommand || target.isSpared) return [];
     const rank = kind === 'write' || kind === 'commit' ? trialRanks.likely : trialRanks.other;
@@ -51,7 +61,10 @@ export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
   });
 }
 
-/** If a statement commits nothing, losing its reply has the same effect as a cut. */
+/**
+ * Whether the statement may make a change permanent. If it cannot, losing its reply has the same
+ * effect as a cut, and needs no trial.
+ */
 function mayCommit(statement: Statement): boolean {
   const { kind, reads, transaction } = statementAccess(statement);
   const isFunctionCall = kind === 'read' && reads.length === 0 && statement.text.includes('(');
@@ -80,11 +93,12 @@ export function racesOf(
   let hasTouchedSharedData = false;
   for (const statement of turn) {
     const { kind } = statementAccess(statement);
+    // A late statement is one that was sent after the request's response.
     if (statement.actor === undefined || statement.isLate) continue;
     if (kind === 'session' || kind === 'begin' || kind === 'rollback') continue;
     const footprint = footprintOf({ statements: [statement], rows: [] }, schema);
-    const matters = kind === 'commit' || canConflict(footprint, other);
-    if (matters && hasTouchedSharedData) {
+    const isWorthPreempting = kind === 'commit' || canConflict(footprint, other);
+    if (isWorthPreempting && hasTouchedSharedData) {
       const isCheckThenAct = !footprint.writes.isDisjointFrom(tablesRead);
       const rankByKind = kind === 'read' ? trialRanks.other : trialRanks.likely;
       trials.push({
@@ -93,7 +107,7 @@ export function racesOf(
       });
     }
     // Any statement of a transaction may take the transaction's snapshot.
-    hasTouchedSharedData ||= matters || statement.isInTransaction;
+    hasTouchedSharedData ||= isWorthPreempting || statement.isInTransaction;
     if (kind === 'read') for (const table of footprint.reads) tablesRead.add(table);
   }
   return trials;
@@ -101,6 +115,7 @@ export function racesOf(
 
 /** The statements that ran after a race's last switch, until their request ended or had to wait. */
 export function lastTurnOf({ switches }: Race, statements: readonly Statement[]): Statement[] {
+  // A turn is a run of consecutive statements of one request. Each switch starts a new one.
   const turns: Statement[][] = [];
   for (const statement of statements.filter(({ actor }) => actor !== undefined)) {
     const turn = turns.at(-1);

@@ -1,10 +1,12 @@
 /**
  * The entry point of `dsp explore`, which tries the races of two requests and the failures of
- * single statements. README.md follows an example through this folder, and defines the terms.
+ * single statements. README.md follows an example through this folder.
  *
- * An exploration watches the idle service, surveys each request, derives the subjects from the
- * survey, and runs each subject's trials. It reaches no verdict: it records marks in the history,
- * which `checkers/explore` judges afterwards.
+ * An exploration watches the idle service, and then surveys each request of the workload's actions:
+ * it sends the request undisturbed to learn what it does. From that it derives the subjects, each a
+ * request or a pair, and runs their trials, each one execution with a failure or a race. It reaches
+ * no verdict: it records marks (entries) in the history, which `checkers/explore` judges
+ * afterwards.
  */
 import { clockMs } from '../core/time.ts';
 import { blindSpotsOf } from './blind-spots.ts';
@@ -49,6 +51,7 @@ class Explorer {
     note('explore-ended', {
       coverage: this.#queues.map(({ coverage }) => coverage),
       seconds: Number(this.#elapsedSeconds().toFixed(1)),
+      // A read such as a GET counts as writing only if it changed rows.
       hasWritten: this.#surveyed.some((each) => (each.isRead ? each.changesRows : each.writes)),
       restless: this.#backgroundWrites,
     });
@@ -66,6 +69,7 @@ class Explorer {
     for (const action of requests.actions) await this.#survey(action, schema);
 
     const byAction = Map.groupBy(this.#surveyed, ({ action }) => action);
+    // The read-only actions run after each execution, to show what clients would see.
     const readers = requests.actions.filter((name) => byAction.get(name)?.every(isReadOnly));
     for (const request of this.#surveyed.filter(({ action }) => this.#isSelected(action)))
       for (const [type, why] of blindSpotsOf(request, this.#backgroundWrites, readers.length > 0))

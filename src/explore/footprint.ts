@@ -1,7 +1,7 @@
 /**
  * A footprint is the set of tables and servers that a request, or one statement, reads and writes.
- * Two requests can race only if one writes what the other reads or writes, so footprints decide
- * which pairs and which preemption points are worth a trial.
+ * Two requests can race only if one writes what the other reads or writes. So `dsp explore` uses
+ * footprints to decide which pairs to race, and before which statements to pause a request.
  */
 import type { Observation, RowChange, Statement, TableShape } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
@@ -19,7 +19,7 @@ export interface Footprint {
   readonly writes: ReadonlySet<string>;
 }
 
-/** A view or a function may read anything. */
+/** Stands for the reads of a view or a function, whose tables are unknown. */
 const anything = '*';
 
 export const statementAccess = ({ protocol, text }: Statement): Access => accessOf(protocol, text);
@@ -28,6 +28,7 @@ export const statementAccess = ({ protocol, text }: Statement): Access => access
 export const bareName = (table: string): string =>
   table.split('.').at(-1)!.replaceAll(/["`]/g, '').toLowerCase();
 
+/** Combines the tables that the statements name with those in which rows really changed. */
 export function footprintOf(
   { statements, rows }: Pick<Observation, 'statements' | 'rows'>,
   { tables }: DatabaseSchema,
@@ -59,6 +60,7 @@ export function footprintOf(
 
 export const canConflict = (a: Footprint, b: Footprint): boolean => affects(a, b) || affects(b, a);
 
+/** Whether the first footprint writes something that the other reads or writes. */
 const affects = ({ writes }: Footprint, other: Footprint): boolean =>
   writes
     .values()

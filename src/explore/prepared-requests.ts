@@ -1,9 +1,11 @@
 /**
  * One or two requests that are ready to be sent, any number of times, from the same database state.
+ * An actor is the index of a request, 0 or 1.
  *
  * `execute` is the basic step of an exploration. It resets the databases, sends the requests
- * through the scheduler, and observes the replies, the statements and the changed rows. The survey,
- * the references and the trials are all made of such executions.
+ * through the scheduler, and observes the replies, the statements and the changed rows. The
+ * scheduler may add a disturbance, which is a race of the two requests or the failure of one
+ * statement.
  */
 import { present } from '../core/data/present.ts';
 import type { PerformedAction } from '../core/history/performed-actions.ts';
@@ -18,7 +20,10 @@ import { awaitSettled } from './settle.ts';
 export interface Participants {
   /** By actor: an action, paused before its request. A duplicate is the same action twice. */
   readonly actors: readonly { readonly action: PausedAction; readonly node: NodeId }[];
-  /** The finished actions whose effects are in the databases. `once` and invariants need them. */
+  /**
+   * The finished actions whose effects are in the databases. The user's checks need them: the
+   * invariants, and `once`, which says that an action takes effect only once.
+   */
   readonly earlier: readonly PerformedAction[];
   /** The read-only actions that run after each execution, to show what clients would see. */
   readonly readers: readonly ActionCall[];
@@ -69,6 +74,7 @@ export class PreparedRequests {
 
     await scheduler.begin(disturbance);
     const replies = this.participants.actors.map((): Reply | null => null);
+    // The requests of one batch are in flight together.
     const batches = disturbance?.kind === 'race' ? [order] : order.map((actor) => [actor]);
     let isSettled = true;
     for (const batch of batches) {
@@ -80,6 +86,7 @@ export class PreparedRequests {
     for (const link of unread) this.unreadLinks.add(link);
 
     const crash = await takeCrash();
+    // The checks are skipped after a crash too.
     const effects = await this.#observeEffects(replies, options.skipsChecks ?? crash !== undefined);
     signal.throwIfAborted();
     const flags = { ...present({ crash }), ...(!isSettled && { isUnsettled: true as const }) };
@@ -95,6 +102,7 @@ export class PreparedRequests {
     return { ...observed, ...effects, ...present({ crash }) };
   }
 
+  /** Sends one batch. An undisturbed batch has one request, whose duration is remembered. */
   async #send(actors: readonly Actor[], isUndisturbed: boolean): Promise<Reply[]> {
     const { clock, scheduler, boundMs } = this.#context;
     const startMs = clockMs(clock);
@@ -110,6 +118,7 @@ export class PreparedRequests {
     return replies;
   }
 
+  /** Reads the changed rows, the results of the readers, and which of the user's checks fail. */
   async #observeEffects(
     replies: Observation['replies'],
     skipsChecks: boolean,
@@ -138,6 +147,7 @@ export class PreparedRequests {
       const repliesToAction = replies
         .filter((_, actor) => actions[actor] === action)
         .filter((reply) => reply !== null);
+      // The reply with the earliest outcome in this list stands for the action.
       const [decisive] = ['accepted', 'failed', 'timeout', 'refused'].flatMap((outcome) =>
         repliesToAction.filter((reply) => reply.outcome === outcome),
       );

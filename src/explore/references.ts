@@ -1,6 +1,8 @@
 /**
- * Collects the references of a subject: its undisturbed executions, which define what a trial may
- * end with. Each execution runs twice, so that the oracle can tell which values vary by themselves.
+ * Collects the references of a subject, the one or two requests that `dsp explore` is testing.
+ * References are undisturbed executions, which define how a trial (an execution with a race or a
+ * failure) may end. Each runs twice, so that the oracle, which compares them with the trials, can
+ * tell which values vary by themselves.
  */
 import type { Oracle } from '../../checkers/explore/oracle.ts';
 import type { Actor, Observation, References } from '../core/model/explore.ts';
@@ -12,7 +14,9 @@ import type { PlannedSubject } from './subjects.ts';
 export const outsideStateHint =
   'it depends on state that dsp cannot reset, such as a cache in the service';
 
-/** Executes no request, each request alone, and each serial order. */
+/**
+ * Executes no request, each request alone, and each serial order. An actor is a request's index.
+ */
 export async function collectReferences(
   prepared: PreparedRequests,
   { requests }: PlannedSubject,
@@ -24,6 +28,7 @@ export async function collectReferences(
   const nothing = [await run([])];
   const alone: Observation[][] = [];
   const serial: Observation[][] = [];
+  // For a pair, the replies to sending both again after each order: how a retry normally ends.
   const later: Observation['replies'][] = [];
   for (const actor of actors) alone.push([await run([actor]), await run([actor])]);
   for (const first of actors) {
@@ -49,10 +54,12 @@ export function requireUsableReferences(
   if (runs.some(({ isUnsettled }) => isUnsettled))
     throw new Unexplorable('unsettled', 'explore.settled does not come true, even without a fault');
   if (instability !== undefined) throw new Unexplorable('unstable', instability);
-  // Under a rate limit, every trial would agree with its references.
+  // Some request must succeed. If all are refused, as under a rate limit, every trial would agree
+  // with its references.
   const replies = references.alone.map(([run], actor) => run!.replies[actor]!);
   if (replies.every(({ outcome }) => outcome !== 'accepted'))
     throw new Unexplorable('never-succeeds', `it gets ${replies[0]!.status} even undisturbed`);
+  // Requests that changed rows in the survey, the first phase of the exploration, must still do so.
   const changedRowsInSurvey = requests.every(({ changesRows, isRead }) => changesRows && !isRead);
   const changesRowsNow = runs.some(({ rows }) => changedNames(rows, references).length > 0);
   if (changedRowsInSurvey && !changesRowsNow)

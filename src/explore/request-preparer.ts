@@ -38,8 +38,9 @@ export interface RequestSetup {
 /** The limit on the requests of one action, because an action that polls may never end. */
 export const requestsMax = 50;
 /**
- * A service may remember the ids of actions, so each preparation uses new ones. This step keeps
- * `id % n` the same for small n, so an action that branches on its id takes the same path.
+ * The distance between the action ids of two preparations. A service may remember ids, so each
+ * preparation uses new ones. This step keeps `id % n` the same for small n, so an action that
+ * branches on its id takes the same path.
  */
 const idStep = 120;
 
@@ -65,10 +66,14 @@ export class RequestPreparer {
     const { paths, isDuplicate, fillsCaches, quietMs } = setup;
     const ordinal = this.#preparations++;
     const usedKeys = warmUp.map((action) => action.key);
-    // All actors use one key, so that their requests touch the same rows.
+    // A key names the data that an action works on, such as one account. All actors use the same
+    // key, so that their requests touch the same rows.
     const key = requests.key(ordinal, usedKeys);
+    // An actor is the index of a request under test. Each has its own client, and its own instance
+    // if there are enough.
     const nodeOf = (actor: Actor) => instances[actor % instances.length]!;
     // `slot` is 0 for the action under test, and counts from 1 for the actions before it.
+    // The id is unique within the preparation: the tens are the slot, and the units the actor.
     const callOf = (action: string, actor: Actor, slot = 0): ActionCall => {
       const id = ordinal * idStep + 10 * slot + actor + 1;
       return { action, client: actor + 1, node: nodeOf(actor), key, id };
@@ -80,6 +85,7 @@ export class RequestPreparer {
         await orGiveUp(requests.ready(callOf(action, actor)));
     });
     return this.#withRollback(async () => {
+      // Run the prerequisite actions to their end, and then each action up to its request.
       const earlier: PerformedAction[] = [...warmUp];
       for (const [actor, { after }] of paths.entries())
         for (const [index, name] of after.entries()) {
@@ -89,6 +95,8 @@ export class RequestPreparer {
       const actions: PausedAction[] = [];
       for (const [actor, { action, index }] of paths.entries())
         actions.push(await this.#advance(callOf(action, actor), index));
+      // `line` is an action's next request, such as `POST /orders`, and is undefined once it has
+      // ended.
       const hasEndedEarly = actions.some(({ line }) => line === undefined);
       if (hasEndedEarly) return undefined;
       if (isDuplicate) actions.push(actions[0]!);
@@ -115,7 +123,10 @@ export class RequestPreparer {
     return action;
   }
 
-  /** The scheduler records the step only so that it can tell when the service is quiet again. */
+  /**
+   * Runs `work`, and waits until the service has finished what it caused. The scheduler records the
+   * statements only so that it can tell when the service is quiet again.
+   */
   async #runAndSettle(work: () => Promise<unknown>): Promise<void> {
     const { scheduler, boundMs, signal } = this.#context;
     signal.throwIfAborted();

@@ -1,7 +1,7 @@
 /**
  * The interfaces through which an exploration touches the cluster: `State` for the databases
- * (`state/`), and `Scheduler` for the links (`scheduler/`). Both, like the rest of this folder,
- * throw `Unexplorable` to give up on a subject.
+ * (`state/`), and `Scheduler` for the links between nodes (`scheduler/`). Both, like the rest of
+ * this folder, throw `Unexplorable` to give up on a subject, the request or pair under test.
  */
 import { messageOf } from '../core/errors.ts';
 import type { Disturbance, Reply, RowChange, TableShape } from '../core/model/explore.ts';
@@ -36,7 +36,10 @@ export interface SendableRequest extends AnnouncedRequest {
 export interface Scheduler {
   /** Watches the idle service for `ms`. What it sends is never held, failed or recorded later. */
   learnBackground(ms: number): Promise<void>;
-  /** Starts to record. A failure stays armed until `end`, so it can also hit a worker. */
+  /**
+   * Starts to record, with the race or the failure to cause, if any. A failure stays armed until
+   * `end`, so it can also hit a worker.
+   */
   begin(disturbance?: Disturbance): Promise<void>;
   /** Sends one request, or two that race. May be called again before `end`. */
   send(requests: readonly SendableRequest[]): Promise<Reply[]>;

@@ -6,8 +6,9 @@ import { orGiveUp } from './seams.ts';
 const pollMs = 10;
 
 /**
- * Waits for `quietMs` without a statement, and for the workload's `explore.settled` if it has one.
- * Resolves to false if `settled` does not return true in time.
+ * Waits for `quietMs` without a database statement. If the workload has `explore.settled`, the
+ * user's test for finished background jobs, it then polls that and waits for silence again.
+ * Resolves to false if `settled` does not return true within the context's `boundMs`.
  */
 export async function awaitSettled(context: ExploreContext, quietMs: number): Promise<boolean> {
   const { clock, scheduler, requests, boundMs, signal } = context;

@@ -1,5 +1,8 @@
 /**
- * Runs one round of a subject's trials, and confirms what they find.
+ * Runs one round of a subject's trials, and confirms what they find. A subject is one request or a
+ * pair. A trial runs it with a disturbance (a failure or a race), and a difference is how the
+ * result departs from the references, the undisturbed runs. A difference is graded as a violation
+ * or a warning. The first of the two rounds runs mainly the likeliest trials.
  *
  * The work is divided into passes. A pass prepares the requests, collects their references, and
  * runs trials from the queue. A new violation might come from what earlier trials left in the
@@ -86,6 +89,7 @@ export class SubjectRunner {
     }
   }
 
+  /** Runs a pass, and starts it again if its references disagree with each other. */
   async #runPassWithRetries(): Promise<NextStep> {
     for (let attempt = 1; ; attempt++)
       try {
@@ -100,6 +104,7 @@ export class SubjectRunner {
   async #runPass(): Promise<NextStep> {
     const { preparer, readers } = this.#shared;
     const { requests, isDuplicate } = this.#queue.subject;
+    // A duplicate is the first request sent again, so it needs no preparation of its own.
     const paths = isDuplicate ? requests.slice(0, 1) : requests;
     const quietMs = Math.max(...requests.map((request) => request.quietMs));
     const fillsCaches = !requests.some(({ isRead }) => isRead);
@@ -119,6 +124,9 @@ export class SubjectRunner {
     return 'continue';
   }
 
+  /**
+   * The body of a pass: collects references, confirms a pending suspicion, and works off the queue.
+   */
   async #runTrials(prepared: PreparedRequests): Promise<NextStep> {
     const { context, schema, reported, isOutOfTime } = this.#shared;
     const runner = await TrialRunner.open(context, prepared, this.#queue.subject, schema);
@@ -127,6 +135,7 @@ export class SubjectRunner {
     if (this.#suspicion !== undefined && (await this.#confirmSuspicion(runner)) === 'restart')
       return 'restart';
 
+    // The argument says whether the trials that follow confirm a suspicion after a restart.
     runner.recordReferences(false);
     const { serialViolation } = runner.oracle;
     if (serialViolation !== undefined && !reported.has(serialViolation.key)) {
@@ -138,6 +147,7 @@ export class SubjectRunner {
       if (disturbance === undefined) break;
       if ((await this.#runNextTrial(runner, disturbance)) === 'restart') return 'restart';
     }
+    // The trials prove nothing if the undisturbed requests no longer end like their references.
     await runner.checkDrift();
     return 'continue';
   }
@@ -171,6 +181,7 @@ export class SubjectRunner {
     let outcome: TrialOutcome | undefined = first;
     for (let repetitions = 0; outcome !== undefined; repetitions++) {
       const { trial, difference, isRepetition }: TrialOutcome = outcome;
+      // `isRepetition` means that this run has reproduced the difference of the previous one.
       if (isRepetition) this.#report(difference!);
       if (difference === undefined || reported.has(difference.key))
         return needsRestart(trial) ? 'restart' : 'continue';

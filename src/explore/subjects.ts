@@ -10,7 +10,7 @@ import type { SurveyedRequest } from './survey.ts';
 
 export interface PlannedSubject {
   readonly id: string;
-  /** By actor. */
+  /** One or two requests. An index into this list is called an actor. */
   readonly requests: readonly SurveyedRequest[];
   /** The second request is a copy of the first, as when a client retries: `buy+duplicate`. */
   readonly isDuplicate: boolean;
@@ -24,7 +24,11 @@ const subjectOf = (requests: readonly SurveyedRequest[], isDuplicate = false): P
   isDuplicate,
 });
 
-/** The subjects of all requests that write, with the likeliest to have a bug first. */
+/**
+ * Lists the subjects of all requests that write, with the likeliest to have a bug first. `surveyed`
+ * describes what each request did undisturbed, `idempotent` names the actions that may be sent
+ * twice, and `only` has the patterns of `--only`.
+ */
 export function planSubjects(
   surveyed: readonly SurveyedRequest[],
   idempotent: readonly string[],
@@ -33,7 +37,8 @@ export function planSubjects(
 ): PlannedSubject[] {
   const writers = surveyed.filter(({ writes }) => writes);
   const footprints = new Map(writers.map((each) => [each, footprintOf(each.observed, schema)]));
-  // A regression test names its pair, and must still run if the fix has removed the conflict.
+  // Two requests are raced if one writes what the other touches, or if `--only` names the pair. A
+  // regression test does that, and must still run if the fix has removed the conflict.
   const isPair = (a: SurveyedRequest, b: SurveyedRequest): boolean =>
     canConflict(footprints.get(a)!, footprints.get(b)!) || only.includes(`${a.id}+${b.id}`);
   const pairs = writers.flatMap((a, index) =>
@@ -44,6 +49,8 @@ export function planSubjects(
   );
   const repeatable = writers.filter(({ action }) => idempotent.includes(action));
   return [
+    // Races of each request with itself from another client, then with its duplicate, then each
+    // request's failures, and last the races of different requests.
     ...writers.map((each) => subjectOf([each, each])),
     ...repeatable.map((each) => subjectOf([each, each], true)),
     ...writers.map((each) => subjectOf([each])),
@@ -75,7 +82,10 @@ export function selectSubjects(
 export const namesAction = (pattern: string, action: string): boolean =>
   pattern.split('+').some((name) => name === action || name.replace(/\.\d+$/, '') === action);
 
-/** Uses the id and not the position, because two machines may not find exactly the same pairs. */
+/**
+ * Returns a subject's shard, counted from 1. It hashes the id and does not use the position,
+ * because two machines may not find exactly the same pairs.
+ */
 const shardOf = (id: string, count: number): number =>
   (createHash('sha256').update(id).digest().readUInt32BE() % count) + 1;
 

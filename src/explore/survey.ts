@@ -1,6 +1,10 @@
 /**
  * The first phase of an exploration. It watches the idle service, and then sends each request of
  * each action undisturbed, to learn what the request needs, what it writes and when it is done.
+ *
+ * An action is a function of the user's workload that sends requests. The service handles a request
+ * with statements to its databases. A statement is late if it follows the response, and has no
+ * `actor` if a background worker sent it.
  */
 import type { Observation, Statement } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
@@ -27,11 +31,12 @@ export interface SurveyedRequest extends RequestPath {
   readonly isOpenEnded: boolean;
   /** The service counts as done with the request after this long without a statement. */
   readonly quietMs: number;
+  /** The links that the request used, and whose traffic dsp cannot decode. */
   readonly unreadLinks: readonly string[];
 }
 
 const idleWatchMs = 700;
-/** The silence that ends a request, by what follows its response. */
+/** How many milliseconds without a statement end a request, by what follows its response. */
 const quietMsAfter = { nothing: 2, promptWrites: 25, backgroundWork: 300 };
 
 /**
@@ -84,8 +89,9 @@ export function isAcceptedInSurvey({ observed }: Pick<SurveyedRequest, 'observed
 }
 
 /**
- * The method alone does not decide, because JSON-RPC reads with POST. Nor do the rows, because a
- * write may happen to change nothing.
+ * Whether a request only reads: by its method, or because it succeeded without any write. The
+ * method alone does not decide, because JSON-RPC reads with POST. Nor do the rows, because a write
+ * may happen to change nothing.
  */
 export const isReadOnly = (request: SurveyedRequest): boolean =>
   request.isRead ||
@@ -117,6 +123,9 @@ async function surveyActionAfter(
   );
 }
 
+/**
+ * Sends one request, and derives what it writes and how long to wait for it in later executions.
+ */
 async function surveyRequest(
   prepared: PreparedRequests,
   { requests }: ExploreContext,
@@ -131,10 +140,13 @@ async function surveyRequest(
     runs.push((await prepared.execute([0], options)).observed);
 
   const deferredByRun = runs.map(({ statements }) => ({ statements: deferredOf(statements) }));
+  // Deferred statements that occur in every run, and that no `explore.settled` of the user waits
+  // for.
   const unawaited = requests.isSettled === undefined ? commonStatements(deferredByRun) : [];
   let quietMs = quietMsAfter.nothing;
   if (commonStatements(runs).some(isTrailing)) quietMs = quietMsAfter.promptWrites;
-  // A job that only reads here may write for another client, and must not reach the next trial.
+  // Wait long even for a job that only reads here. It may write for another client, and must not
+  // run into the next execution.
   if (unawaited.length > 0) quietMs = quietMsAfter.backgroundWork;
 
   const changesRows = changedNames(observed.rows, schema).length > 0;
@@ -157,7 +169,7 @@ async function surveyRequest(
 const isTrailing = ({ isLate, actor }: Statement): boolean =>
   isLate === true || actor === undefined;
 
-/** A write to ignored tables does not count. */
+/** Whether the statement writes anything other than ignored tables. */
 function isWrite(statement: Statement, { ignore }: DatabaseSchema): boolean {
   const { kind, writes } = statementAccess(statement);
   const ignored = new Set(ignore.map(bareName));
@@ -172,12 +184,14 @@ function isWrite(statement: Statement, { ignore }: DatabaseSchema): boolean {
  */
 function deferredOf(statements: readonly Statement[]): Statement[] {
   const promptNs = quietMsAfter.promptWrites * nsPerMs;
+  // The end of the last statement before the response approximates the time of the response.
   const respondedNs = statements.findLast(({ isLate }) => !isLate)?.endedNs ?? 0;
-  const firstDeferred = statements.findIndex(({ isLate, arrivedNs }, index) => {
+  const firstDeferredIndex = statements.findIndex(({ isLate, arrivedNs }, index) => {
     const followsSilence = arrivedNs > (statements[index - 1]?.endedNs ?? 0) + promptNs;
     return isLate && (followsSilence || arrivedNs > respondedNs + 3 * promptNs);
   });
   return statements.filter(
-    ({ actor }, index) => actor === undefined || (firstDeferred >= 0 && index >= firstDeferred),
+    ({ actor }, index) =>
+      actor === undefined || (firstDeferredIndex >= 0 && index >= firstDeferredIndex),
   );
 }

@@ -1,9 +1,13 @@
 /**
- * The trials of one subject that remain to be run, with the likeliest to find a bug first.
+ * The trials of one subject that remain to be run, with the likeliest to find a bug first. A
+ * subject is one request or a pair, and an actor is the index of a request in it. A trial runs the
+ * subject with a disturbance: a failed statement, or a race that pauses (preempts) a request at
+ * planned statements. Each subject gets a short first round, and a second one for the rest.
  *
- * The queue is planned from the statements of undisturbed executions: first from the survey, and
- * again from each new set of references. It remembers the finished trials, so that replanning does
- * not repeat them. With `--preemptions` above 1, each finished race adds its deeper races.
+ * The queue is planned from the statements of undisturbed executions: first from the initial
+ * survey, and again from each new set of references, the runs that trials are compared with. It
+ * remembers the finished trials, so that replanning does not repeat them. With `--preemptions`
+ * above 1, each finished race adds its deeper races.
  */
 import type { Coverage, Disturbance, Observation, References } from '../core/model/explore.ts';
 import {
@@ -28,13 +32,14 @@ const shortQueueLength = 12;
 export class TrialQueue {
   readonly subject: PlannedSubject;
   readonly #schema: DatabaseSchema;
+  /** The most preemptions that one race may have. */
   readonly #preemptions: number;
   /** The finished trials, by the JSON of their disturbance, and whether it fired. */
   readonly #done = new Map<string, boolean>();
   /** The ids of the statements that finished failure trials have targeted. */
   readonly #failedStatements = new Set<string>();
   #remaining: PlannedTrial[] = [];
-  /** By actor. */
+  /** By actor, the tables and servers that the request reads and writes. */
   #footprints: Footprint[] = [];
 
   constructor(subject: PlannedSubject, schema: DatabaseSchema, preemptions: number) {
@@ -72,8 +77,8 @@ export class TrialQueue {
       return footprintOf({ rows, statements: all }, this.#schema);
     });
     // A request and its duplicate are identical, so only one of them needs to go first.
-    const firstActors = alone.slice(0, this.subject.isDuplicate ? 1 : 2);
-    const trials = firstActors.flatMap((runs, first) => {
+    const runsByFirstActor = alone.slice(0, this.subject.isDuplicate ? 1 : 2);
+    const trials = runsByFirstActor.flatMap((runs, first) => {
       const statements = commonStatements(runs);
       if (alone.length === 1) return failuresOf(statements);
       const other = this.#footprints[1 - first]!;
@@ -102,6 +107,7 @@ export class TrialQueue {
     if (disturbance.kind !== 'race') {
       this.#failedStatements.add(disturbance.statement);
     } else if (observed !== undefined && disturbance.switches.length < this.#preemptions) {
+      // Plan one more preemption, within the statements that ran after the race's last one.
       const lastTurn = lastTurnOf(disturbance, observed.statements);
       const other = this.#footprints[1 - (lastTurn[0]?.actor ?? 0)]!;
       this.#remaining.push(...racesOf(disturbance, lastTurn, other, this.#schema));

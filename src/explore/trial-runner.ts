@@ -1,9 +1,10 @@
 /**
  * Runs single trials against one set of references, and records both in the history.
  *
- * A trial is one execution with a disturbance. The oracle compares it with the references at once,
- * because a difference calls for more evidence: whether the service repairs it, and what a retry
- * does. After a failure, the runner also checks that the service recovers.
+ * A trial is one execution of the subject (a request or a pair) with a disturbance (a race or a
+ * failed statement). The references are its undisturbed executions. The oracle compares the two at
+ * once, because a difference calls for more evidence: whether the service repairs it, and what a
+ * retry does. After a failure, the runner also checks that the service recovers.
  */
 import { type TrialDifference, Oracle } from '../../checkers/explore/oracle.ts';
 import type {
@@ -43,6 +44,7 @@ export class TrialRunner {
   readonly #context: ExploreContext;
   readonly #prepared: PreparedRequests;
   readonly #subject: Subject;
+  /** The indexes of the subject's requests: `[0]` or `[0, 1]`. */
   readonly #allActors: readonly Actor[];
 
   /** Collects the references. Rejects with an `Unexplorable` if they cannot be used. */
@@ -76,9 +78,13 @@ export class TrialRunner {
     this.#allActors = [...subject.requests.keys()];
   }
 
-  /** The checker compares the trials that follow this mark with these references. */
+  /**
+   * Records the references in the history, where the checker compares the following trials with
+   * them. `isRestarted` says that those trials are to confirm a suspicion after a restart.
+   */
   recordReferences(isRestarted: boolean): void {
     const { alone, serial } = this.references;
+    // All statements are kept only if the references themselves show a bug, which the report draws.
     const compact = (runs: readonly Observation[]) =>
       this.oracle.serialViolation ? runs : runs.map(withOnlyHttpCalls);
     const references = {
@@ -101,10 +107,12 @@ export class TrialRunner {
     const observed = await this.#executeUntilFired(disturbance);
     if (observed === undefined) return undefined;
     let trial: Trial = { disturbance, observed };
-    const initial = this.#judge(trial);
-    if (initial && !reported.has(initial.key) && !needsRestart(trial))
+    const initialDifference = this.#judge(trial);
+    // A new difference may be temporary, so the service gets time to repair it.
+    if (initialDifference && !reported.has(initialDifference.key) && !needsRestart(trial))
       trial = await this.#afterRepair(trial);
-    if (initial && this.#judge(trial) && !needsRestart(trial)) {
+    // If the difference remains, see what a client's retry does on top of it.
+    if (initialDifference && this.#judge(trial) && !needsRestart(trial)) {
       const retry = await this.#executeUndisturbed({ skipsReset: true });
       trial = { ...trial, again: withOnlyHttpCalls(retry) };
     }
@@ -142,6 +150,7 @@ export class TrialRunner {
     throw new Unexplorable('unstable', why);
   }
 
+  /** Repeats the execution until the disturbance happens as planned, or the attempts run out. */
   async #executeUntilFired(disturbance: Disturbance): Promise<Observation | undefined> {
     for (const ms of retryPausesMs) {
       await this.#pause(ms);

@@ -1,15 +1,18 @@
 /**
- * The calls with which `dsp explore` controls the statement scheduler.
+ * The calls with which the controller, dsp's main process, drives the statement scheduler during
+ * `dsp explore`.
  *
- * The scheduler (`src/network/scheduler`) runs in the relay, between a service and its databases.
- * It records their statements, orders those of two racing requests, and injects failures. The
- * relay may be another process, so all arguments and results are JSON.
+ * The scheduler (`src/network/scheduler`) runs in the relay, the proxy between a service and its
+ * databases. It records their statements, orders those of two racing requests, and injects
+ * failures. Such a race or failure is called a disturbance. The relay may be another process, so
+ * all arguments and results are JSON.
  */
 import type { Actor, Disturbance, Statement } from '../model/explore.ts';
 import type { NodeId } from '../model/ids.ts';
 
 /** A client request that the controller is about to send to the service. */
 export interface AnnouncedRequest {
+  /** Which of the two requests under test this is: 0 or 1. */
   readonly actor: Actor;
   /** The instance of the service that receives the request. */
   readonly node: NodeId;
@@ -39,7 +42,7 @@ export interface RaceStep {
 /** What the scheduler saw between `begin` and `end`. */
 export interface RecordedTraffic {
   readonly statements: readonly Statement[];
-  /** Whether the failure was injected, or each switch of the race was made. */
+  /** Whether the failure was injected, or the race switched requests at each planned point. */
   readonly hasFired: boolean;
   /** A statement of a transaction that stayed open. Its connection has been reset. */
   readonly openTransaction?: string;
@@ -49,7 +52,10 @@ export interface RecordedTraffic {
 
 /** Calls may overlap. A call that waits returns within a second, and the controller repeats it. */
 export interface StatementScheduler {
-  /** While learning is on, the scheduler treats all statements as background traffic. */
+  /**
+   * While learning is on, the scheduler notes each statement as background traffic: something that
+   * the idle service sends, and that later recordings leave out.
+   */
   learn(isOn: boolean): Promise<void>;
   /** Starts to record one execution. The times of its statements count from `originNs`. */
   begin(originNs: number, disturbance: Disturbance | null): Promise<void>;

@@ -1,7 +1,9 @@
 /**
- * The controller's half of the scheduler. The other half (`src/network/scheduler`) runs in the
- * relay, where it holds and releases statements. This half does what the relay cannot: it sends the
- * client requests when they are due, and asks the databases which statements wait for a lock.
+ * The controller's half of the scheduler, with which `dsp explore` orders and fails a service's
+ * database statements. The controller is dsp's main process. The other half
+ * (`src/network/scheduler`) runs in the relay, the proxy between the nodes, where it holds and
+ * releases statements. This half does what the relay cannot: it sends the client requests when they
+ * are due, and asks the databases which statements wait for a lock.
  */
 import { environmentError } from '../../core/errors.ts';
 import type { Reply } from '../../core/model/explore.ts';
@@ -72,6 +74,8 @@ export function openScheduler(
     async send(requests) {
       const announced = requests.map(({ actor, node, usualMs }) => ({ actor, node, usualMs }));
       const first = await relay.announce(announced);
+      // `first` is null unless the requests race. In a race, the relay decides when the second is
+      // due.
       if (first === null) return Promise.all(requests.map(sendOne));
       const secondDue = Promise.withResolvers<void>();
       const sent = requests.map((request) =>
@@ -84,6 +88,8 @@ export function openScheduler(
     async end(timeoutMs) {
       await waitInSteps(timeoutMs, (callMs) => relay.awaitTransactions(callMs));
       const traffic = await relay.end();
+      // Mark the statements of roles that the user excluded from faults, so that none is made to
+      // fail.
       for (const statement of traffic.statements)
         if (nodesWithoutFaults.has(statement.from) || nodesWithoutFaults.has(statement.to))
           Object.assign(statement, { isSpared: true });

@@ -1,10 +1,11 @@
 /**
- * Combines the databases of a cluster into one `State`. An exploration uses it to see which rows a
- * trial changed, and to undo those changes before the next trial.
+ * Combines the databases of a cluster into one `State`. An exploration uses it to see which rows an
+ * execution of its requests changed, and to undo those changes before the next one.
  *
  * The work is done by stores, which each protocol implements in its folder of `src/core/protocols`.
- * This module forwards each call to all stores, gives their tables unique names, and turns their
- * errors into `Unexplorable`.
+ * A SQL store has a ledger, whose deltas count the rows added and removed since the last
+ * checkpoint. This module forwards each call to all stores, gives their tables unique names, and
+ * turns their errors into `Unexplorable`, which makes the requests under test inconclusive.
  */
 import assert from 'node:assert';
 import { messageOf } from '../../core/errors.ts';
@@ -35,6 +36,7 @@ export async function openState(servers: readonly Server[]): Promise<State> {
     for (const { node, store } of stores) await orUnexplorable(node, async () => work(store));
   };
   let addedCheckpoints = 0;
+  // Opening has succeeded, so the connections now live until the state is disposed of.
   const connections = stack.move();
   return {
     tables: Object.fromEntries(stores.flatMap(({ store }) => tableShapes(store.tables, names))),
@@ -134,11 +136,14 @@ const collator = new Intl.Collator('en', { numeric: true });
  */
 function rowChanges(deltas: readonly Delta<Table>[], names: TableNames): RowChange[] {
   const changes = new Map<string, RowChange>();
+  // `expandDeltas` lists each removed (-1) or added (1) row. A materialized view's delta has no
+  // row.
   for (const delta of [...expandDeltas(deltas, -1), ...expandDeltas(deltas, 1)]) {
     const row = delta.row?.();
     if (row === undefined) continue;
     const table = names.get(delta.table)!;
     const key = delta.table.key.map((column) => row[column]);
+    // Without a key, `changes.size` makes the id unique.
     const id = JSON.stringify([table, key.length > 0 ? key : [row, changes.size]]);
     const side = delta.count < 0 ? 'before' : 'after';
     changes.set(id, { table, ...changes.get(id), [side]: row });

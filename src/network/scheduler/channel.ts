@@ -1,9 +1,10 @@
 /**
- * The scheduler's data: connections, the data held on them, statements and client requests.
+ * The data of the statement scheduler, which orders and fails statements for `dsp explore`:
+ * connections, the data held on them, statements and client requests.
  *
  * A client request, such as `POST /deposits`, makes the service send statements, such as `SELECT`
  * and `UPDATE`. Statements and their replies cross a channel in chunks, which the scheduler holds
- * or releases as a whole.
+ * or releases as a whole. An exchange is the wire layer's record of a statement and its result.
  */
 import type { Writable } from '../../core/data/writable.ts';
 import type { Statement } from '../../core/model/explore.ts';
@@ -35,7 +36,7 @@ export interface TrackedStatement {
   readonly facts: Writable<Omit<Statement, keyof Exchange>>;
   /**
    * On the first statement of a transaction, the id of its BEGIN. The BEGIN has passed before its
-   * owner was known, so a disturbance that aims at it acts on this statement instead.
+   * owner was known, so a planned failure or pause that aims at it acts on this statement instead.
    */
   beginId?: string;
   /** Whether the scheduler has released the statement to its receiver. */
@@ -52,6 +53,7 @@ export interface HeldChunk {
 
 /** One connection between two roles, with a queue of held chunks for each direction. */
 export class ScheduledChannel {
+  /** Decodes the connection's protocol, and tracks its open statements and transaction. */
   readonly tap: Tap;
   readonly requests: HeldChunk[] = [];
   readonly replies: HeldChunk[] = [];

@@ -1,5 +1,8 @@
 /**
- * The scheduler's state during one execution, from `begin` to `end`.
+ * The state of the statement scheduler during one execution: one run of the client requests that
+ * `dsp explore` tests. It may have a disturbance, which is a race of two requests or the failure of
+ * one statement. A channel is a connection from the service to a server, and its tap decodes the
+ * protocol. An actor is the index of a client request, 0 or 1.
  *
  * Every chunk of data takes the same path. The recorder identifies its statements, an armed failure
  * may drop it, and then it joins its channel's queue. It leaves the queue at once, unless a race is
@@ -17,7 +20,10 @@ import { type PreemptionPoint, RaceScheduler } from './race-scheduler.ts';
 import { StatementRecorder } from './statement-recorder.ts';
 import type { TrafficProfile } from './traffic-profile.ts';
 
-/** A worker may retry a failed statement after a pause, which would disturb the next trial. */
+/**
+ * The silence to wait for after a worker's statement was failed. The worker may retry it after a
+ * pause, which would disturb the next execution.
+ */
 const workerRetryMs = 1000;
 
 export class ScheduledExecution {
@@ -26,9 +32,12 @@ export class ScheduledExecution {
   race: RaceScheduler | undefined;
   readonly #clock: Clock;
   readonly #channels: ReadonlyMap<number, ScheduledChannel>;
+  /** What earlier executions have shown about the service's traffic. */
   readonly #profile: TrafficProfile;
   readonly #disturbance: Disturbance | null;
+  /** The failure to inject, if that is the disturbance. */
   readonly #armed: ArmedFailure | undefined;
+  /** The links that were used, and whose traffic the taps cannot decode. */
   readonly #unreadLinks = new Set<string>();
   /** The transactions that were open when the controller started to wait for them. */
   #awaitedTransactions: ReadonlySet<TrackedStatement> | undefined;
@@ -98,11 +107,13 @@ export class ScheduledExecution {
     if (tap.unreadReason)
       this.#unreadLinks.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
     for (const each of requests) recorder.track(channel, each, this.#armed?.failure.statement);
-    // A request that logs in on a new connection sends no statement, but is making progress.
+    // A chunk with a description (`brief`) but no statement is something like a login on a new
+    // connection. The current request is then making progress.
     if (brief && requests.length === 0 && tap.link.from === recorder.current?.node)
       recorder.current.activeMs = clockMs(this.#clock);
     const statements = recorder.trackedOf(requests);
-    // To fail a COMMIT, the injector rolls back. It cannot do that behind unfinished statements.
+    // A COMMIT is failed by sending a rollback instead. That is impossible behind unfinished
+    // statements, so such a COMMIT can get no error.
     for (const { request, facts } of statements)
       if (request.access.kind === 'commit' && (tap.open.size > 0 || request !== requests[0]))
         facts.possibleErrors = [];
@@ -158,12 +169,17 @@ export class ScheduledExecution {
     }
   }
 
+  /** Whether no recorded transaction is open. The first call remembers those that are. */
   haveTransactionsEnded(): boolean {
     const { openTransactions } = this.recorder;
     this.#awaitedTransactions ??= new Set(openTransactions);
     return openTransactions.length === 0;
   }
 
+  /**
+   * Releases all data, resets leaked transactions, and returns the recording, with its times
+   * counted from `originNs`. An undisturbed execution also updates the profile.
+   */
   end(originNs: number): RecordedTraffic {
     if (this.race) this.race.isOver = true;
     this.releaseChunks();
@@ -187,7 +203,11 @@ export class ScheduledExecution {
     };
   }
 
-  /** Only requests on the same instance can share a connection. */
+  /**
+   * Turns the race's planned switches, which are statement ids, into the points at which to pause a
+   * request. On a shared Redis connection the pause must come earlier, at the reply to the
+   * preceding command. Only requests on the same instance can share a connection.
+   */
   #preemptionPointsOf({ switches }: Race, isSameNode: boolean): PreemptionPoint[] {
     const profiles = isSameNode ? [...this.#profile.requests.values()] : [];
     return switches.map((before) => ({
@@ -201,13 +221,14 @@ export class ScheduledExecution {
    * transaction that a job began during the controller's wait is too young to count as a leak.
    */
   #cutOpenTransactions(): TrackedStatement[] {
-    const open = this.recorder.openTransactions.filter(
+    const leaked = this.recorder.openTransactions.filter(
       (each) => each.channel.tap.isInTransaction && this.#awaitedTransactions?.has(each) !== false,
     );
-    for (const { channel } of open) channel.cut();
-    return open;
+    for (const { channel } of leaked) channel.cut();
+    return leaked;
   }
 
+  /** Releases chunks from the front of the queue, until the race holds one. */
   #drain(queue: HeldChunk[], isReply: boolean): void {
     while (queue.length > 0) {
       if (this.race && !this.race.admit(queue[0]!, isReply)) return;

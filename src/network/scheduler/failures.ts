@@ -1,6 +1,10 @@
 /**
- * Failures of single statements: which errors a statement can get, and the injection of the one
- * failure that a trial has planned.
+ * Failures of single statements for `dsp explore`: which errors a statement can get, and the
+ * injection of the one failure that is planned for an execution.
+ *
+ * There are three kinds. An `error` replaces the statement's result, a `cut` resets the connection
+ * before the statement arrives, and a `lost-reply` resets it after the statement has run. An error
+ * is named by its code. The suffix in `500 after` means that the receiver does the work first.
  */
 import type { Failure, Statement } from '../../core/model/explore.ts';
 import type { ServerErrorCode } from '../../core/protocols/protocol.ts';
@@ -19,6 +23,7 @@ export const outageErrorsOf = (request: OpenExchange): string[] =>
 export function injectableErrors(statement: Statement): readonly string[] {
   const { protocol, result = '', isError, possibleErrors } = statement;
   if (!isServiceCall(protocol)) return isError || result === 'ROLLBACK' ? [] : possibleErrors;
+  // An HTTP call can fail after its work only if that work succeeded.
   return possibleErrors.filter((error) => result.startsWith('2') || !error.endsWith('after'));
 }
 
@@ -52,8 +57,9 @@ export class ArmedFailure {
   }
 
   /**
-   * Returns true if the data just read from the server must be dropped. The connection is reset
-   * only when the target has its result, so that the statement has certainly run.
+   * Returns true if the data just read from the server must be dropped. `awaited` lists the
+   * statements that were waiting for it. The connection is reset only when the target has its
+   * result, so that the statement has certainly run.
    */
   tryLoseReply(channel: ScheduledChannel, awaited: readonly TrackedStatement[]): boolean {
     if (this.failure.kind !== 'lost-reply' || this.#target?.channel !== channel) return false;
@@ -66,7 +72,10 @@ export class ArmedFailure {
     return true;
   }
 
-  /** Returns true the first time that the failure's statement is among these. */
+  /**
+   * Stores the failure's statement as the target if it is among these, and returns true that one
+   * time. The first statement of a transaction stands in for its BEGIN.
+   */
   #acquireTarget(statements: readonly TrackedStatement[]): boolean {
     if (this.#target !== undefined) return false;
     const id = this.failure.statement;

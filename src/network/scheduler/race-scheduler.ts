@@ -1,10 +1,11 @@
 /**
- * Interleaves two racing requests deterministically, by letting one of them run at a time.
+ * Interleaves two racing requests deterministically for `dsp explore`, by letting one run at a
+ * time. It sits between the service and its databases, and holds chunks of their traffic.
  *
  * The current request has the turn: its statements and replies pass, while those of the other
  * request are held. The turn passes to the other request when the current one
  *
- * - reaches the next preemption point, which the trial has planned;
+ * - reaches the next preemption point, a statement at which the race's plan pauses it;
  * - waits for a database lock, or is queued behind the other request on a shared connection;
  * - has responded, and has nothing more to send, which also ends the race; or
  * - makes no progress for too long, as when it waits for a mutex inside the service.
@@ -23,6 +24,8 @@ import type { StatementRecorder } from './statement-recorder.ts';
 const parallelGraceMs = 25;
 /** Most statements end sooner than this, so it is not worth asking about their locks earlier. */
 const lockQueryDelayMs = 2;
+/** Lock queries are at least this fraction of the current silence apart. */
+const lockQueryBackoff = 1 / 4;
 /**
  * The silence after which a request counts as stuck. It is shorter on one instance, because only
  * there can two requests wait for each other without a statement.
@@ -54,6 +57,7 @@ export class RaceScheduler {
   /** Once the race is over, all data passes. */
   isOver = false;
   readonly #clock: Clock;
+  /** Knows each statement's owner (the request that caused it), and which request has the turn. */
   readonly #recorder: StatementRecorder;
   readonly #channels: ReadonlyMap<number, ScheduledChannel>;
   readonly #remainingPoints: PreemptionPoint[];
@@ -64,6 +68,7 @@ export class RaceScheduler {
   /** The chunk at which the current request was preempted, until the turn passes. */
   #preemptedAt: HeldChunk | undefined;
   #hasPreempted = false;
+  /** How many turns have timed out. */
   #timeouts = 0;
   /** The statements that wait for a lock. Cleared whenever a lock may have been released. */
   readonly #blocked = new Set<TrackedStatement>();
@@ -127,10 +132,14 @@ export class RaceScheduler {
     this.#queried = [];
   }
 
-  /** The statements to ask the databases about now. The longer they run, the rarer the queries. */
+  /**
+   * Returns the running statements for which the databases should now be asked whether they wait
+   * for a lock. The longer they run, the rarer the queries.
+   */
   dueLockQueries(): LockQuery[] {
     const nowMs = clockMs(this.#clock);
-    const intervalMs = Math.max(lockQueryDelayMs, (nowMs - this.#recorder.activeMs) / 4);
+    const silentMs = nowMs - this.#recorder.activeMs;
+    const intervalMs = Math.max(lockQueryDelayMs, silentMs * lockQueryBackoff);
     const lastMs = Math.max(this.#queriedMs, this.#current.activeMs);
     if (!this.#other.isSent || nowMs - lastMs < intervalMs) return [];
     this.#queried = [this.#current, this.#other].flatMap((each) => this.#executingSql(each));
@@ -162,6 +171,7 @@ export class RaceScheduler {
     const silenceLimitMs =
       silenceMsMax[current.node === other.node ? 'sameNode' : 'otherNode'] + slackMs;
     const isRunning = this.#isRunning(current);
+    // A request that sends statements in parallel gets a grace period before it counts as idle.
     const isIdle = !isRunning && silentMs >= (current.isConcurrent ? parallelGraceMs : 0);
 
     if (this.#preemptedAt) {
@@ -193,7 +203,10 @@ export class RaceScheduler {
     this.#turnStartMs = clockMs(this.#clock);
   }
 
-  /** Setting `isSent` makes the controller send the second request at its first turn. */
+  /**
+   * Gives the turn to the other request. Setting `isSent` makes dsp's main process send the second
+   * request at its first turn.
+   */
   #passTurn(): void {
     const next = this.#other;
     this.#other = this.#current;
@@ -204,6 +217,10 @@ export class RaceScheduler {
     next.activeMs = this.#turnStartMs;
   }
 
+  /**
+   * Whether a request that has responded still has an open transaction or statement, or has yet to
+   * reach the first preemption point.
+   */
   #mayHaveMoreToSend(request: ClientRequest): boolean {
     const { openTransactions, pending } = this.#recorder;
     const isFirstPointAhead = !this.#other.isSent && this.#remainingPoints.length > 0;
@@ -233,6 +250,8 @@ export class RaceScheduler {
   /** The request's SQL statements that a server is executing, and that are not known to wait. */
   #executingSql(request: ClientRequest): TrackedStatement[] {
     return this.#recorder.pendingOf(request).filter((each) => {
+      // Only SQL connections have a session, and a server executes only their oldest open
+      // statement.
       const { session, open } = each.channel.tap;
       const [oldest] = open;
       return session !== undefined && oldest === each.request && !this.#blocked.has(each);
@@ -243,6 +262,7 @@ export class RaceScheduler {
   #isQueuedBehindOther(): boolean {
     const isOfCurrent = ({ statements }: HeldChunk) =>
       statements.some(({ owner }) => owner === this.#current);
+    // The current request's data is stuck if it is behind the head of a queue, or is a held reply.
     return this.#channels
       .values()
       .some(

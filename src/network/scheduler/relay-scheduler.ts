@@ -1,9 +1,10 @@
 /**
- * The statement scheduler of `dsp explore`, as the relay sees it. `src/explore/README.md` has an
- * overview.
+ * The statement scheduler of `dsp explore`, which records, orders and fails the statements that a
+ * service sends. `src/explore/README.md` has an overview.
  *
- * The relay passes the data of each connection between two roles through this class, and the
- * controller drives it through `api`. Outside an execution, which lasts from `begin` to `end`, data
+ * The relay, dsp's proxy between nodes, passes the data of each connection through this class. Such
+ * a connection is a channel, and its tap decodes the protocol. The controller, dsp's main process,
+ * drives the class through `api`. Outside an execution, which lasts from `begin` to `end`, data
  * passes at once. All decisions are local, so a statement costs no call to the controller.
  */
 import { isServiceCall } from '../../core/protocols/registry.ts';
@@ -25,6 +26,7 @@ export class RelayScheduler {
   readonly #channels = new Map<number, ScheduledChannel>();
   readonly #profile = new TrafficProfile();
   #execution: ScheduledExecution | undefined;
+  /** Whether the service is idle, so that its statements are learned as background traffic. */
   #isLearning = false;
   #originNs = 0;
 
@@ -113,13 +115,20 @@ export class RelayScheduler {
     this.#execution?.statementEnded(channel, request);
   }
 
-  /** An HTTP long poll may outlast the whole learning period, and so never end within it. */
+  /**
+   * Learns the HTTP calls that are still open as background traffic. A long poll may outlast the
+   * whole learning period, and so never end within it.
+   */
   #learnLongPolls(): void {
     for (const { tap } of this.#channels.values())
       for (const { exchange } of tap.open)
         if (isServiceCall(exchange.protocol)) this.#profile.learnBackground(exchange);
   }
 
+  /**
+   * Steps the race until the controller must act: to send the second request, to ask about locks,
+   * or because the race is over. `blocked` has the ids of the statements that wait for a lock.
+   */
   async #advance(blocked: readonly string[]): Promise<RaceStep> {
     const execution = this.#execution;
     let step: RaceStep = { isSecondDue: false, isOver: true, queries: [] };

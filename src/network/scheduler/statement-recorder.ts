@@ -1,12 +1,13 @@
 /**
- * Records the statements of one execution, and gives each an owner and an id.
+ * Records the statements of one execution of `dsp explore`, and gives each an owner and an id.
  *
  * The owner is the client request that caused the statement, or none for a worker's statement.
  * Statements carry no tag of their request, so the owner is inferred, mainly from the sending node
  * and from which request has the turn.
  *
- * An id such as `0:3fa9c1d2e4#2` means the second statement of actor 0 with this template. It is
- * the same in each execution, so a trial can name a statement that an earlier execution recorded.
+ * An id such as `0:3fa9c1d2e4#2` means the second statement of actor 0 (the first of the client
+ * requests) with this template (a digest of the text without its values). It is the same in each
+ * execution, so a race or a failure can aim at a statement that an earlier execution recorded.
  * Background traffic and a driver's housekeeping vary, and are not recorded.
  *
  * Requests, pollers and a pool's health checks all send the same BEGIN. So a transaction is
@@ -30,6 +31,10 @@ interface Transaction {
 export class StatementRecorder {
   /** The client requests that have been announced. */
   readonly requests: ClientRequest[] = [];
+  /**
+   * The recorded statements. An `OpenExchange`, named `request` below, is a statement as decoded
+   * from the wire, and not a client request.
+   */
   readonly tracked = new Map<OpenExchange, TrackedStatement>();
   /** The recorded statements that are held or running. */
   readonly pending = new Set<TrackedStatement>();
@@ -44,6 +49,7 @@ export class StatementRecorder {
   readonly #transactions = new Map<ScheduledChannel, Transaction>();
   /** How many statements have been recorded with each id prefix. */
   readonly #counts = new Map<string, number>();
+  /** The statements that `track` has decided on, whether it recorded them or not. */
   readonly #seen = new WeakSet<OpenExchange>();
   /** The nodes whose poll has found a job. */
   readonly #nodesWithWork = new Set<string>();
@@ -62,7 +68,10 @@ export class StatementRecorder {
     });
   }
 
-  /** Also true if none was announced: the requests that prepare a subject run unannounced. */
+  /**
+   * Whether a client request may be in progress. That is also true if none was announced, because
+   * the requests that prepare the data for a test run unannounced.
+   */
   get #mayRequestBeOpen(): boolean {
     const { requests } = this;
     return requests.length === 0 || requests.some((each) => each.respondedMs === undefined);
@@ -80,8 +89,9 @@ export class StatementRecorder {
     if (this.#seen.has(request)) return this.tracked.get(request);
     this.#seen.add(request);
     const { exchange } = request;
-    const continues = request.isInTransaction || exchange.text === 'COMMIT /* implicit */';
-    const transaction = (continues ? this.#transactions.get(channel) : undefined) ?? {};
+    const continuesTransaction =
+      request.isInTransaction || exchange.text === 'COMMIT /* implicit */';
+    const transaction = (continuesTransaction ? this.#transactions.get(channel) : undefined) ?? {};
     this.#transactions.set(channel, transaction);
     if (isHousekeeping(exchange)) return undefined;
     const isBackground = this.#profile.isBackground(exchange, this.#mayRequestBeOpen);
@@ -126,6 +136,10 @@ export class StatementRecorder {
     if (owner) owner.activeMs = this.activeMs;
   }
 
+  /**
+   * Records a later statement of a transaction for the same owner, unless it shows that another
+   * user has taken over the connection.
+   */
   #continueTransaction(
     first: TrackedStatement,
     request: OpenExchange,
@@ -151,7 +165,8 @@ export class StatementRecorder {
     const owner = this.#inferOwner(request);
     // A BEGIN is recorded later, with the next statement, unless it is the one that must fail.
     if (isBegin(request) && this.#nextId(request, owner) !== targetId) return undefined;
-    // This is a poller whose interval is too long for the learning period to have seen it.
+    // A statement that claims a job while no request is open comes from a poller. Its interval was
+    // too long for it to be seen while the service was idle, so it is learned now.
     if (!owner && !this.#mayRequestBeOpen && isClaim(request.exchange)) {
       this.#profile.learnBackground(request.exchange);
       return undefined;
@@ -179,16 +194,20 @@ export class StatementRecorder {
     if (this.requests.length === 0) return undefined;
     const sender = request.exchange.from;
     const candidates = this.#requestsAt(sender);
-    const open = candidates.filter((each) => each.respondedMs === undefined);
-    const state: RequestState = open.length > 0 ? 'open' : candidates.length > 0 ? 'ended' : 'none';
+    const unresponded = candidates.filter((each) => each.respondedMs === undefined);
+    const state: RequestState =
+      unresponded.length > 0 ? 'open' : candidates.length > 0 ? 'ended' : 'none';
     if (this.#profile.isFromWorker(request.exchange, state, this.#nodesWithWork.has(sender)))
       return undefined;
+    // By default the owner is the request that has the turn, or else the latest one at this node.
     const likely = candidates.find((each) => each === this.current) ?? candidates.at(-1)!;
     // A request that waited inside the service, as for a mutex, can resume out of turn. It gets
     // the statement if that fits its undisturbed execution better, or the other request is done.
-    const resumed = open.find((each) => each !== likely && !this.#awaitsReplyAt(each, sender));
+    const resumed = unresponded.find(
+      (each) => each !== likely && !this.#awaitsReplyAt(each, sender),
+    );
     if (resumed === undefined || this.#isExpectedOf(request, likely)) return likely;
-    return !open.includes(likely) || this.#isExpectedOf(request, resumed) ? resumed : likely;
+    return !unresponded.includes(likely) || this.#isExpectedOf(request, resumed) ? resumed : likely;
   }
 
   /** The requests that were sent to this node, or that are calling it from another node. */
@@ -215,6 +234,7 @@ export class StatementRecorder {
     return usual?.statementIds.has(this.#nextId(request, owner)) === true;
   }
 
+  /** Adds a statement to the recording. It is late if its owner has already responded. */
   #add(
     channel: ScheduledChannel,
     request: OpenExchange,

@@ -14,10 +14,15 @@ type Request = Pick<Exchange, 'protocol' | 'text'>;
 /** A part of a Redis key or URL path is a value if it has a digit, is long, or looks random. */
 const looksLikeValue = /\d|.{20}|([A-Z].*){3}/;
 
-/** Returns a digest and not the text, because statement ids contain it and are not redacted. */
+/**
+ * Returns a statement's template as a digest. The text is not used, because statement ids contain
+ * the template and are not redacted.
+ */
 export function templateOf({ protocol, text }: Request): string {
   const dialect = dialectOf(protocol);
+  // `splitTags` separates the tags in a SQL comment from the statement itself.
   if (dialect) return sqlTemplate(splitTags(text)[1], dialect);
+  // For Redis and HTTP, the template is the command or method with its keys or path.
   const { reads, writes } = accessOf(protocol, text);
   const names = [...writes, ...reads].map((name) =>
     name.replaceAll(/[^:/.{}]+/g, (part) => (looksLikeValue.test(part) ? '?' : part)),
@@ -31,6 +36,7 @@ const digest = (text: string): string => hash('sha1', text).slice(0, 10);
 const sqlTemplate = memoizeSql((sql, dialect) =>
   digest(
     sqlTokens(sql, dialect)
+      // Keep keywords, punctuation and names, and turn each value into `?`.
       .map(({ kind, key, text }) => key || (kind === 'name' ? text : '?'))
       .join(' ')
       // Drivers generate the names of savepoints and cursors.

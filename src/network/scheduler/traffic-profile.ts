@@ -1,5 +1,6 @@
 /**
- * What the scheduler learns about a service's traffic, and keeps across executions.
+ * What the statement scheduler of `dsp explore` learns about a service's traffic, and keeps across
+ * executions of the requests under test. An exchange is one statement with its result.
  *
  * Nothing on the wire says why a statement was sent. The profile helps to tell three sources apart:
  * background traffic, such as polls and health checks, which the idle service also sends; workers,
@@ -32,16 +33,20 @@ interface BackgroundStatement {
 export type RequestState = 'none' | 'open' | 'ended';
 
 export class TrafficProfile {
+  /** By actor, the index of a client request. */
   readonly requests = new Map<Actor, RequestProfile>();
+  /** By `keyOf`, as is `#sources`. */
   readonly #background = new Map<string, BackgroundStatement>();
   /** Who sent each statement before. `late` is a request that had already responded. */
   readonly #sources = new Map<string, 'request' | 'late' | 'worker'>();
 
+  /** Notes a statement as one that the idle service sends. */
   learnBackground(exchange: Exchange): void {
     const key = keyOf(exchange);
     const values = withoutTimes(exchange);
     const known = this.#background.get(key) ?? { isPoll: false, values };
     known.isPoll ||= hasEmptyResult(exchange);
+    // From now on any values match if they have changed, or if the statement claims a job.
     if (known.values !== values || isClaim(exchange)) known.values = undefined;
     this.#background.set(key, known);
   }
@@ -59,7 +64,10 @@ export class TrafficProfile {
     });
   }
 
-  /** `mayBeRequest` is false if no client request is in progress. */
+  /**
+   * Whether the statement is background traffic. A blocking pop, such as BLPOP, always is.
+   * `mayBeRequest` is false if no client request is in progress.
+   */
   isBackground(exchange: Exchange, mayBeRequest: boolean): boolean {
     if (isBlockingPop(exchange)) return true;
     const known = this.#background.get(keyOf(exchange));
@@ -84,22 +92,31 @@ export class TrafficProfile {
    * found a job. If both a request and a job are at the sender, either may have sent it. So the
    * profile remembers the source in the clear cases, and uses it in the unclear ones.
    */
-  isFromWorker(exchange: Exchange, request: RequestState, hasWork: boolean): boolean {
+  isFromWorker(exchange: Exchange, requestState: RequestState, hasWork: boolean): boolean {
     const key = keyOf(exchange);
-    const known = this.#sources.get(key);
-    if (request === 'open') {
+    const knownSource = this.#sources.get(key);
+    // While a request is in progress, only a statement known from a worker with a job is a
+    // worker's.
+    if (requestState === 'open') {
       if (!hasWork) this.#sources.set(key, 'request');
-      return hasWork && known === 'worker';
+      return hasWork && knownSource === 'worker';
     }
-    if (known === 'request') return request === 'none' || hasWork;
+    // No request is in progress. A statement known from requests is a late one, unless no request
+    // was here or a job is running.
+    if (knownSource === 'request') return requestState === 'none' || hasWork;
+    // Otherwise it is a worker's if no request was here. If one was, keep the earlier decision or
+    // guess.
     const guess = hasWork ? 'worker' : 'late';
-    const source = request === 'none' ? 'worker' : (known ?? guess);
+    const source = requestState === 'none' ? 'worker' : (knownSource ?? guess);
     this.#sources.set(key, source);
     return source === 'worker';
   }
 }
 
-/** The commands of a pipelined batch all have the predecessor of the batch's first command. */
+/**
+ * Maps each Redis command to the one that ended before it on its connection. The commands of a
+ * pipelined batch all have the predecessor of the batch's first command.
+ */
 function predecessorsOf(statements: readonly TrackedStatement[]): RequestProfile['predecessors'] {
   const predecessors = new Map<string, string | undefined>();
   for (const [index, { request, facts, channel }] of statements.entries()) {
@@ -111,10 +128,16 @@ function predecessorsOf(statements: readonly TrackedStatement[]): RequestProfile
   return predecessors;
 }
 
-/** The key has the role and not the node, because `api-1` and `api-2` behave alike. */
+/**
+ * Identifies a statement by its sender and its text without values. The key has the role and not
+ * the node, because `api-1` and `api-2` behave alike.
+ */
 const keyOf = (exchange: Exchange): string =>
   `${exchange.from.replace(/-?\d+$/, '')} ${templateOf(exchange)}`;
 
-/** The Lua scripts of job queues return zeros when there is no job. */
+/**
+ * A result of only zeros counts as empty too: the Lua scripts of job queues return that when there
+ * is no job.
+ */
 const hasEmptyResult = ({ result = '' }: Exchange): boolean =>
   isEmptyResult(result) || /^[[\]0, ]*$/.test(result);

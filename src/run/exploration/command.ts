@@ -4,10 +4,15 @@ import { present } from '../../core/data/present.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { flagsOf, flagValues } from '../plan/setting-flags.ts';
 
-/** An exploration always needs its configuration file, so that file's settings are left out. */
+/**
+ * Returns the command line. It has the flags of `dsp explore` itself, and those of the settings
+ * that the user overrode. An exploration always needs its configuration file, so that file's
+ * settings are left out.
+ */
 export function exploreCommand(settings: Settings): string {
   const { overrides, only = [], preemptions, shard, timeLimitSeconds } = settings.explore!;
-  const valuesOf = {
+  // For each setting that a flag can override, a function that returns the flag's values.
+  const flagValueReaders = {
     ...flagValues,
     nodes: () => [`${settings.nodes}`],
     seed: () => [settings.seed],
@@ -22,13 +27,16 @@ export function exploreCommand(settings: Settings): string {
   return [
     'npx dsp explore',
     ...Object.entries(exploreFlags).flatMap(([key, value]) => flagsOf(key, [String(value)])),
-    ...Object.entries(valuesOf).flatMap(([key, valuesIn]) =>
+    ...Object.entries(flagValueReaders).flatMap(([key, valuesIn]) =>
       overrides.includes(key) ? flagsOf(key, valuesIn(settings)) : [],
     ),
   ].join(' ');
 }
 
-/** The plan that explores all of this subject, and no other. */
+/**
+ * Returns the plan without its shard and time limit, and restricted to the subject `id` (a request
+ * or a pair, such as `buy+restock`) if there is one.
+ */
 export function withOnlySubject(plan: Plan, id: string | undefined): Plan {
   const { shard: _, timeLimitSeconds: __, ...explore } = plan.explore!;
   return { ...plan, explore: { ...explore, ...(id !== undefined && { only: [id] }) } };

@@ -1,4 +1,7 @@
-/** Decides on which links an exploration terminates TLS. */
+/**
+ * Decides on which links between nodes `dsp explore` terminates TLS with its own certificate. It
+ * must read a service's statements in order to hold and fail them.
+ */
 import { clientsHost, type Link, type NodeId } from '../../core/model/ids.ts';
 import { type Deployment, roleAt } from '../../core/model/roles.ts';
 import { roleOf } from '../../core/model/topology.ts';
@@ -10,6 +13,7 @@ import { isStore, storeProtocolOf } from './refusals.ts';
  * statements are not explored, stay encrypted.
  */
 export function decryptedLinks(deployment: Deployment): (link: Link) => boolean {
+  // A job runs once, like a migration. A store is a database whose data dsp can restore.
   const isService = (node: NodeId): boolean =>
     !roleOf(deployment.topology, node)!.job && !isStore(roleAt(deployment, node));
   return ({ from, to }) =>

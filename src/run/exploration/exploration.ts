@@ -1,4 +1,9 @@
-/** Connects the explorer to a run: its databases, links, requests and history. */
+/**
+ * Runs `dsp explore` on a started cluster. It performs the workload's set-up, connects the explorer
+ * (`src/explore`) to the run's databases, links, requests and history, and lets it run its trials:
+ * executions of requests with a race or an injected failure. An `Unexplorable` error becomes an
+ * `explore-doubt` entry in the history, which makes the verdict inconclusive.
+ */
 import { asUserCode } from '../../core/host/user-code.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import { clientNodes } from '../../core/model/topology.ts';
@@ -28,23 +33,28 @@ export async function runExploration(run: ActiveRun): Promise<void> {
   const redact = exploreRedactor();
   const note: ExploreContext['note'] = (name, value) => interpreter.note(name, redact(name, value));
   await using resources = new AsyncDisposableStack();
-  let early: { readonly state: State; readonly forget: () => void } | undefined;
-  // The warm-up may use up the only key, such as the last item in stock, so it is undone.
+  // Present if tracking began before the warm-up: the databases' state, and a function that
+  // restores the clients' sessions.
+  let warmUpCheckpoint: { readonly state: State; readonly forget: () => void } | undefined;
+  // The warm-up runs the actions before any trial. If the workload has only one key to work on,
+  // that may use it up, such as the last item in stock. So a checkpoint is made, to undo the
+  // warm-up.
   const beforeWarmUp = async (): Promise<void> => {
     if (!resolved.workload.hasOneKey) return;
     await untilSettled(run, requests);
-    early = { state: resources.use(await stateOf(run)), forget: requests.checkpoint() };
+    warmUpCheckpoint = { state: resources.use(await stateOf(run)), forget: requests.checkpoint() };
   };
   try {
     await setUp(run, beforeWarmUp);
     const mayBegin = !hasEndedInSetUp(run) && (await usesDatabases(run, interpreter));
     if (signal.aborted) return;
+    // Throws if a client has rejected the certificate with which dsp reads TLS connections.
     await cluster.links.wire?.requireDecrypted();
     if (!mayBegin) return;
     await untilSettled(run, requests);
-    await early?.state.reset();
-    early?.forget();
-    const state = early?.state ?? resources.use(await stateOf(run));
+    await warmUpCheckpoint?.state.reset();
+    warmUpCheckpoint?.forget();
+    const state = warmUpCheckpoint?.state ?? resources.use(await stateOf(run));
     const restarts = restartsOf(run);
     const noteStrayCrash = async (): Promise<void> => {
       const crash = signal.aborted ? undefined : await restarts.takeCrash();
@@ -62,7 +72,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
         cluster.links.wire!,
       ),
       instances: clientNodes(cluster.topology),
-      warmUp: early ? [] : [...log.actions],
+      warmUp: warmUpCheckpoint ? [] : [...log.actions],
       boundMs: plan.operationTimeoutMs,
       ...restarts,
       note,
@@ -74,6 +84,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
     await noteStrayCrash();
   } catch (thrown) {
     if (signal.aborted) return;
+    // A rejected certificate may be the cause of the error, and is then the better report.
     await cluster.links.wire?.requireDecrypted();
     // An error in the workload's code is in the history already.
     if (interpreter.progress().phase === 'load' && run.actions!.hasProblem()) return;
@@ -82,16 +93,20 @@ export async function runExploration(run: ActiveRun): Promise<void> {
   }
 }
 
-/** A trial in which dsp's certificate broke a connection says nothing about the service. */
+/**
+ * Wraps the scheduler so that an execution throws if dsp's certificate broke a connection. Such a
+ * trial says nothing about the service.
+ */
 const whileDecrypted = (scheduler: Scheduler, wire: Wire): Scheduler => ({
   ...scheduler,
-  async end(patienceMs) {
-    const traffic = await scheduler.end(patienceMs);
+  async end(timeoutMs) {
+    const traffic = await scheduler.end(timeoutMs);
     await wire.requireDecrypted();
     return traffic;
   },
 });
 
+/** Checks that each database belongs to this run, and starts to track its data. */
 async function stateOf({ cluster, resolved: { system }, guard }: ActiveRun): Promise<State> {
   const { topology, nodes } = cluster;
   const stores = nodes.ids.filter((node) => isStore(roleAt({ system, topology }, node)));
@@ -105,7 +120,10 @@ async function stateOf({ cluster, resolved: { system }, guard }: ActiveRun): Pro
   );
 }
 
-/** Unfinished jobs would become part of the state, and run again after each reset. */
+/**
+ * Waits until the workload's `explore.settled` reports that no background job is left. Unfinished
+ * jobs would become part of the saved state, and run again after each reset.
+ */
 async function untilSettled(
   { plan, cluster: { clock }, signal }: ActiveRun,
   requests: Requests,

@@ -17,7 +17,10 @@ import { isStore } from './refusals.ts';
 /** Allows for servers that round their uptime or their start time to whole seconds. */
 const uptimeSlackSeconds = 2;
 
-/** Call this just before the cluster starts: uptimes are compared with the time of the call. */
+/**
+ * Returns the check that runs on each database node when it starts, and again after the set-up.
+ * Call this just before the cluster starts: uptimes are compared with the time of the call.
+ */
 export function ownDataGuard(deployment: Deployment): StartGuard {
   const { system, topology } = deployment;
   const startMs = performance.now();
@@ -34,7 +37,7 @@ export function ownDataGuard(deployment: Deployment): StartGuard {
       try {
         origin = await readOrigin(url, guarded.foreignPath !== undefined);
       } catch (cause) {
-        // A job or `setUp` may still create the account.
+        // A job or `setUp` may still create the account, so only the later check fails.
         if (when === 'at-start') return;
         throw originUnreadable(guarded.node, cause);
       }
@@ -49,6 +52,10 @@ export function ownDataGuard(deployment: Deployment): StartGuard {
   };
 }
 
+/**
+ * Throws if the server keeps data outside the run. `foreignPath` returns such a path among those
+ * given, and is absent if the node's paths need no check.
+ */
 function refuseForeignFiles(
   { node, foreignPath }: GuardedNode,
   role: string,

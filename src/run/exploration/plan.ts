@@ -1,4 +1,7 @@
-/** Builds the plan of an exploration from a configuration that also serves `dsp test`. */
+/**
+ * Builds the plan of `dsp explore`, the complete description of its run, from a configuration that
+ * also serves `dsp test`. Settings that do not apply to an exploration are replaced.
+ */
 import type { ResolvedConfig } from '../../config/resolve.ts';
 import { settingsFromConfig } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
@@ -19,6 +22,9 @@ export function explorationPlan(
       'dsp explore needs a service and its actions, and this folder has no dsp.config.ts',
       'dsp init writes one, and --config names one elsewhere',
     );
+  // An exploration needs real processes. If only the file chose the simulator, that choice is
+  // replaced, and the file's simulator options are dropped. An explicit flag stays, and is refused
+  // later.
   const isSimulatedByFile =
     traitsOf(config.runtime).isVirtual && !explore.overrides.includes('runtime');
   const options = Object.entries(config.option).filter(
@@ -28,11 +34,13 @@ export function explorationPlan(
     ...config,
     runtime: isSimulatedByFile ? 'process' : config.runtime,
     option: Object.fromEntries(options),
+    // An exploration injects its own failures, and has at most two requests in flight.
     nemesis: [],
     concurrency: 2,
     // Shards must send the same requests.
     seed: config.seed ?? '1',
     timeLimit: explore.timeLimitSeconds ?? config.timeLimit,
+    // This one limit also bounds how long the service may take to recover.
     operationTimeoutMs: Math.max(
       config.operationTimeoutMs,
       Math.ceil(config.recoveryBoundSeconds * 1000),

@@ -21,7 +21,8 @@ import { nearestHint } from '../../core/text/nearest.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { readsLinks } from '../plan/wire-options.ts';
 
-const sample = { host: 'node.invalid', port: 1 };
+/** A made-up address to pass to a role's `url` function, to see what kind of URL it builds. */
+const sampleAddress = { host: 'node.invalid', port: 1 };
 const storePorts = new Set(restorableProtocols.map(({ state }) => state.defaultPort));
 const urlHint = 'url: ({ host, port }) => `postgres://USER:PASSWORD@${host}:${port}/DATABASE`';
 
@@ -29,7 +30,7 @@ const urlHint = 'url: ({ host, port }) => `postgres://USER:PASSWORD@${host}:${po
 export const isStore = (role: Role): boolean => storeProtocolOf(role) !== undefined;
 
 export const storeProtocolOf = (role: Role): RestorableProtocol | undefined =>
-  restorableProtocolOfUrl(role.url?.(sample) ?? '');
+  restorableProtocolOfUrl(role.url?.(sampleAddress) ?? '');
 
 export function validateExploration(plan: Plan, resolved: ResolvedPlan): void {
   const { system, workload, runtime } = resolved;
@@ -57,7 +58,9 @@ export function validateExploration(plan: Plan, resolved: ResolvedPlan): void {
   for (const id of plan.explore?.only ?? []) validateSubject(id, workload.actions);
 }
 
+/** Requires that dsp can restore each database that the service uses, and fail its statements. */
 function validateStores(plan: Plan, system: System): void {
+  // `outside` lists the addresses beyond the cluster that the service may connect to.
   const foreign = system.outside?.find((address) =>
     'path' in address
       ? productIn(address.path.replace('mysqld', 'mysql')) !== undefined
@@ -72,17 +75,20 @@ function validateStores(plan: Plan, system: System): void {
   const stores = services.filter(({ name }) => isStore(system.roles[name]!));
   for (const { name } of services) {
     const role = system.roles[name]!;
+    // A role on a database's port that depends on a store is taken for a connection pooler.
     const isPooler = stores.some((store) => role.dependsOn?.includes(store.name));
-    if (isStore(role) ? !hasOwnUrl(role) : storePorts.has(role.ports?.client ?? 0) && !isPooler)
+    const looksLikeStore = storePorts.has(role.ports?.client ?? 0) && !isPooler;
+    const lacksUsableUrl = isStore(role) ? !hasOwnUrl(role) : looksLikeStore;
+    if (lacksUsableUrl)
       throw usageError(
         `dsp explore cannot restore the database ${name}: it has no url with the host and port that dsp gives it`,
         `in its role, for example ${urlHint}${role.adminUrl ? ', and likewise adminUrl' : ''}`,
       );
   }
-  const spared = stores.find(({ faults, linkFaults }) => !faults && !linkFaults);
-  if (spared !== undefined)
+  const storeWithoutFaults = stores.find(({ faults, linkFaults }) => !faults && !linkFaults);
+  if (storeWithoutFaults !== undefined)
     throw usageError(
-      `dsp explore holds and fails the statements sent to ${spared.name}, which has faults: false`,
+      `dsp explore holds and fails the statements sent to ${storeWithoutFaults.name}, which has faults: false`,
       "faults: 'links' allows that, and still leaves its nodes alone",
     );
   // Without any database, the calls to another role can still be explored.
@@ -100,15 +106,23 @@ function validateStores(plan: Plan, system: System): void {
     );
 }
 
-/** A fixed address could be that of the developer's own database. */
+/**
+ * Whether the role's URLs use exactly the host and port that dsp passes in. A fixed address could
+ * be that of the developer's own database.
+ */
 function hasOwnUrl(role: Role): boolean {
-  return [role.url!(sample), role.adminUrl?.(sample)].every((url) => {
+  return [role.url!(sampleAddress), role.adminUrl?.(sampleAddress)].every((url) => {
     if (url === undefined) return true;
     const addresses = databaseAddresses('url', url).map(({ address }) => address);
-    return isDeepStrictEqual(addresses, [sample]);
+    return isDeepStrictEqual(addresses, [sampleAddress]);
   });
 }
 
+/**
+ * Requires that a pattern of `--only` names known actions. It looks like `buy`, `checkout.3` (the
+ * action's third request), `buy+restock` or `buy+duplicate`. It cannot be split reliably if an
+ * action's name has a `+`, and then passes.
+ */
 function validateSubject(id: string, actions: readonly string[]): void {
   const isKnown = (part: string): boolean =>
     actions.includes(part) || actions.includes(part.replace(/\.\d+$/, ''));

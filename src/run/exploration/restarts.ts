@@ -17,23 +17,29 @@ export type Restarts = Pick<ExploreContext, 'restart' | 'takeCrash'>;
 
 export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunContext): Restarts {
   const { nodes, topology, clock } = cluster;
+  /** The nodes that have crashed and are not yet restarted, each with a description of its exit. */
   const crashes = new Map<NodeId, string>();
   // The listener is first called for the exits that happened while the cluster started.
   let isFromStartup = true;
-  nodes.onUnexpectedExit((node, how, error, outcome) => {
+  nodes.onUnexpectedExit((node, exitStatus, error, outcome) => {
+    // It is not a crash if a job finishes, a periodic node exits, or a node was restarted during
+    // startup.
     if (outcome === 'finished' || nodes.supervision?.isPeriodic(node)) return;
     if (isFromStartup && outcome === 'restarted') return;
     const policy = outcome === 'restarted' ? coveredByPolicy : '';
-    crashes.set(node, `${node} exited with ${how}${error ? `: ${error}` : ''}${policy}`);
+    crashes.set(node, `${node} exited with ${exitStatus}${error ? `: ${error}` : ''}${policy}`);
   });
   isFromStartup = false;
 
+  // Kills and starts the nodes, and waits until the cluster is ready.
   const restart = async (targets: readonly NodeId[]): Promise<void> => {
     await Promise.all(targets.map((node) => nodes.kill(node)));
     const starts = await Promise.allSettled(targets.map((node) => nodes.restart(node)));
     const failed = starts.find((start) => start.status === 'rejected');
     if (failed) throw new Unexplorable('not-restarted', messageOf(failed.reason));
     const boundSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
+    // `settle` resolves to undefined once the cluster is ready. If it is not, a node's restart
+    // policy may be starting it again, so wait for that and check once more.
     if ((await settle(cluster, system, boundSeconds, signal)) === undefined) return;
     await untilRestarted(nodes, clock, signal);
     const unsettled = await settle(cluster, system, 0, signal);
@@ -44,11 +50,14 @@ export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunC
   const isStateless = (node: NodeId): boolean => {
     const role = roleAt({ system, topology }, node);
     const { faults, servesClients } = topology.roles.find((each) => each.nodes.includes(node))!;
-    // A mock without faults may hold what `setUp` has created.
+    // A role that is excluded from faults is not restarted either, unless it serves clients. It may
+    // be a mock that holds what `setUp` has created.
     return (faults || servesClients) && !isDatabase(role) && !isStore(role);
   };
   return {
     restart: () => restart(nodes.ids.filter(isStateless)),
+    // Restarts all crashed nodes, including any that crash meanwhile, and describes the first
+    // crash.
     async takeCrash() {
       const [first] = crashes.values();
       while (crashes.size > 0) {

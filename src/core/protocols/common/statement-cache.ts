@@ -1,9 +1,12 @@
 /**
- * Remembers the prepared statements of a connection. A client may never close them, so the cache
- * has two generations: when the newer one is full, the older one is dropped.
+ * Remembers the prepared statements of a database connection, so that their SQL is known when the
+ * client executes them. A client may never close them, so the cache bounds its size with two
+ * generations: when the newer one is full, the older one is dropped. Reading an entry copies it to
+ * the newer generation, so statements in use survive.
  */
 
 const generationCharsMax = 4_000_000;
+/** The overhead that each entry is charged in addition to its SQL, in characters. */
 const entryChars = 500;
 
 /**
@@ -15,6 +18,7 @@ export const unknownStatement = 'a prepared statement';
 export class StatementCache<Key, Value extends { readonly sql: string }> {
   #newer = new Map<Key, Value>();
   #older = new Map<Key, Value>();
+  /** The size of the newer generation. */
   #chars = 0;
 
   get(key: Key): Value | undefined {

@@ -1,22 +1,29 @@
 /**
- * Keeps a copy of all rows of a MySQL server in memory. Cascades and TRUNCATE fire no triggers, so
- * only a copy can show what they removed.
+ * Keeps a copy of all rows of a MySQL server in memory, so that `dsp explore` can undo changes.
+ * Cascades and TRUNCATE fire no triggers, so only a copy can show what they removed.
  *
- * The store marks the rows that may have changed. `refresh` reads those again, and adds their
- * differences from the copy to the ledger.
+ * The store (`state.ts`) marks the rows that may have changed. `refresh` reads those again, and
+ * adds their differences from the copy to the ledger, the net count of added and removed rows. A
+ * row is identified there by its image, its values as one string.
  */
 import { Ledger } from '../common/ledger.ts';
 import { rowOf, select, type MysqlTable, type Query, type StoredRow } from './state-sql.ts';
 
 /** The key that stands for a whole table. All rows of a table without a primary key have it. */
 export const allRows = '';
+/** With more marked keys than this, a table is read as a whole. */
+const markedKeysMax = 1000;
 
 export class Mirror {
   readonly ledger = new Ledger<MysqlTable>();
   /** The copy, by table and primary key. */
   readonly #rows = new Map<MysqlTable, Map<string, readonly StoredRow[]>>();
-  /** For each foreign key token (see `StoredRow`), the keys of the child rows that have it. */
+  /**
+   * For each foreign key token, the keys of the child rows that have it. A token is a string that a
+   * parent row shares with the rows that refer to it.
+   */
   readonly #childKeys = new Map<string, Set<string>>();
+  /** By table, the keys of the rows that the next `refresh` must read. */
   readonly #marked = new Map<MysqlTable, Set<string>>();
 
   mark(table: MysqlTable, key: string): void {
@@ -25,6 +32,8 @@ export class Mirror {
 
   /** Marks the rows that a cascade from this row would reach, directly or through other rows. */
   markDescendants(table: MysqlTable, key: string): void {
+    // A breadth-first search over rows and their tables: iterating a Map also visits what is added
+    // meanwhile. A row's `children` has one token for each entry of its table's `children`.
     const queue = new Map(
       this.#rows
         .get(table)
@@ -53,24 +62,32 @@ export class Mirror {
   /** Reads the marked rows and records their changes. A table's first read is not a change. */
   async refresh(query: Query): Promise<void> {
     for (const [table, marked] of this.#marked) {
-      const isWhole = marked.has(allRows) || marked.size > 1000;
+      const isWhole = marked.has(allRows) || marked.size > markedKeysMax;
       const rows = await query<StoredRow>(select(table, isWhole ? [allRows] : [...marked]));
       this.#marked.delete(table);
-      const found = Map.groupBy(rows, ({ rowKey }) => rowKey);
+      const currentRows = Map.groupBy(rows, ({ rowKey }) => rowKey);
       const isFirstRead = !this.#rows.has(table);
       if (isFirstRead) this.#rows.set(table, new Map());
-      const known = this.#rows.get(table)!;
-      for (const key of new Set([...(isWhole ? known.keys() : marked), ...found.keys()])) {
-        if (!found.has(key)) this.markDescendants(table, key);
-        for (const row of known.get(key) ?? []) this.#record(table, row, -1, isFirstRead);
-        for (const row of found.get(key) ?? []) this.#record(table, row, 1, isFirstRead);
-        if (found.has(key)) known.set(key, found.get(key)!);
-        else known.delete(key);
+      const copiedRows = this.#rows.get(table)!;
+      for (const key of new Set([
+        ...(isWhole ? copiedRows.keys() : marked),
+        ...currentRows.keys(),
+      ])) {
+        // A row that has gone may have cascaded. The outer loop also visits the tables that this
+        // marks.
+        if (!currentRows.has(key)) this.markDescendants(table, key);
+        // Record the old row as removed and the current one as added. Equal rows cancel out.
+        for (const row of copiedRows.get(key) ?? []) this.#record(table, row, -1, isFirstRead);
+        for (const row of currentRows.get(key) ?? []) this.#record(table, row, 1, isFirstRead);
+        if (currentRows.has(key)) copiedRows.set(key, currentRows.get(key)!);
+        else copiedRows.delete(key);
       }
     }
   }
 
-  /** Records that a row was added (`count` 1) or removed (-1). */
+  /**
+   * Records that a row was added (`count` 1) or removed (-1), in the ledger and in `#childKeys`.
+   */
   #record(
     table: MysqlTable,
     { rowKey, image, parents }: StoredRow,

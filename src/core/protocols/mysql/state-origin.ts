@@ -1,4 +1,7 @@
-/** Asks MySQL or MariaDB when it started, and where it writes its data. */
+/**
+ * Asks MySQL or MariaDB when it started, and where it writes its data. `dsp explore` rewrites rows,
+ * so it first uses this to check that the server belongs to the run.
+ */
 import { dirname, resolve } from 'node:path';
 import { connectMysql } from './state-connection.ts';
 import type { Query } from './state-sql.ts';
@@ -24,6 +27,7 @@ const folderVariables = [
   'aria_log_dir_path',
 ];
 
+/** The absolute paths of the folders and files in which the server keeps data. */
 async function pathsOf(query: Query): Promise<string[]> {
   const rows = await query<Variable>('SHOW GLOBAL VARIABLES');
   const variables = new Map(rows.map((row) => [row.Variable_name, row.Value]));
@@ -43,7 +47,10 @@ async function pathsOf(query: Query): Promise<string[]> {
   return paths.flatMap((path) => (path ? [resolve(variables.get('datadir')!, path)] : []));
 }
 
-/** MariaDB before 10.6 lacks the column, and a server may have disabled the table's plugin. */
+/**
+ * Treats a catalog of files that cannot be queried as empty. MariaDB before 10.6 lacks the column,
+ * and a server may have disabled the table's plugin.
+ */
 function ignoreMissingCatalog(error: unknown): [] {
   const unknownColumn = 1054;
   const unknownTable = 1109;

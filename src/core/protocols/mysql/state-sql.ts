@@ -34,6 +34,7 @@ interface Cascade {
   readonly columns: readonly Column[];
 }
 
+/** Lets a restored row keep an id of 0 or an invalid date. */
 const sqlMode = "sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'";
 
 /** Configures dsp's session and creates the log. Triggers do nothing while `@dsp_undo` is set. */
@@ -68,20 +69,23 @@ export async function readTables(query: Query): Promise<MysqlTable[]> {
     USING (CONSTRAINT_SCHEMA, TABLE_NAME, CONSTRAINT_NAME) WHERE REFERENCED_COLUMN_NAME IS NOT NULL`);
   const tables = new Map<string, MysqlTable & { references: Record<string, string> }>();
   for (const [id, columns] of Map.groupBy(allColumns, ({ db, owner }) => quoted(db, owner))) {
-    const names = (field: 'role' | 'type' | 'extra', pattern: RegExp): string[] =>
+    // A column with a random or sequence default counts as generated: the query above appends
+    // `auto_increment` to its `extra`.
+    const columnsMatching = (field: 'role' | 'type' | 'extra', pattern: RegExp): string[] =>
       columns.filter((column) => pattern.test(column[field])).map(({ name }) => name);
     tables.set(id, {
       id,
       columns,
       path: [columns[0]!.db, '', columns[0]!.owner],
-      key: names('role', /PRI/),
-      times: names('type', /datetime|timestamp/),
-      generated: names('extra', /auto_increment/),
+      key: columnsMatching('role', /PRI/),
+      times: columnsMatching('type', /datetime|timestamp/),
+      generated: columnsMatching('extra', /auto_increment/),
       references: {},
       parents: [],
       children: [],
     });
   }
+  // Link the tables. Each foreign key is a reference, but only some rules make it a cascade.
   const foreignKeys = Map.groupBy(foreignKeyColumns, ({ db, owner, id }) => quoted(db, owner, id));
   for (const [index, parts] of [...foreignKeys.values()].entries()) {
     const { db, owner, toDb, toTable, rules } = parts[0]!;
@@ -143,8 +147,9 @@ export async function guardTriggers(query: Query): Promise<void> {
 }
 
 /**
- * Returns the statements that create a table's logging triggers. An update is logged as `MOVE` if
- * it changes a column that a cascading foreign key refers to.
+ * Returns the statements that create a table's logging triggers. `index` is the table's position in
+ * the list from `readTables`, and identifies it in the log. An update is logged as `MOVE` if it
+ * changes a column that a cascading foreign key refers to.
  */
 export function watch(table: MysqlTable, index: number): string[] {
   const referenced = table.children.flatMap(({ columns }) => columns);
@@ -164,17 +169,22 @@ export function watch(table: MysqlTable, index: number): string[] {
   );
 }
 
-/** Returns a SQL expression that writes a column's value as a literal, alike in every session. */
+/**
+ * Returns a SQL expression that writes a column's value as a literal, alike in every session.
+ * Inside a trigger, `row` is the prefix `OLD.` or `NEW.`.
+ */
 function literalOf({ name, type }: Column, row = ''): string {
   const value = row + quoted(name);
   if (/^(float|double)/.test(type)) return `${value} + 0e0`;
   if (/^((tiny|small|medium|big)?int|decimal|bit|year)$/.test(type)) return `${value} + 0`;
   if (/binary|blob|geom|point|linestring|polygon|vector/.test(type))
     return `CONCAT('X''', HEX(${value}), '''')`;
+  // A TIMESTAMP is shown in the session's time zone, so it is converted to UTC.
   const utc = `IF(${value} = 0, '0000-00-00', TIMESTAMP '1970-01-01 00:00:00' + INTERVAL UNIX_TIMESTAMP(${value}) SECOND)`;
   return `CONCAT('_utf8mb4 X''', HEX(CONVERT(${type === 'timestamp' ? utc : value} USING utf8mb4)), '''')`;
 }
 
+/** Returns a SQL expression that joins the values of these expressions, with `NULL` for a null. */
 const joined = (parts: readonly string[], separator = ','): string =>
   parts.length === 0
     ? "''"
@@ -198,6 +208,7 @@ export type StoredRow = Readonly<Record<'rowKey' | 'image' | 'parents' | 'childr
 
 /** Selects the `StoredRow`s with these keys. The empty key selects all rows. */
 export function select(table: MysqlTable, keys: readonly string[]): string {
+  // WEIGHT_STRING gives the same bytes for strings that the collation treats as equal.
   const weight = (column: Column): string =>
     column.collation ? `HEX(WEIGHT_STRING(RTRIM(${quoted(column.name)})))` : literalOf(column);
   const tokens = (cascades: readonly Cascade[]): string =>
@@ -224,13 +235,17 @@ export const keyIn = ({ columns }: MysqlTable, image: string): string =>
     .filter((_, i) => columns[i]!.role === 'PRI')
     .join();
 
+/** Returns the statement that deletes one row: by its primary key, or else by its whole image. */
 export function remove(table: MysqlTable, image: string): string {
   const where =
     keyCondition(table, keyIn(table, image)) || `${imageOf(table.columns)} = "${image}"`;
   return `DELETE FROM ${table.id} WHERE ${where} LIMIT 1`;
 }
 
-/** Generated columns are left out, because they cannot be assigned. */
+/**
+ * Returns the statement that inserts a row. Generated columns are left out, because they cannot be
+ * assigned.
+ */
 export function insert({ id, columns }: MysqlTable, image: string): string {
   const assignments = image.split(',').map((value, i) => `${quoted(columns[i]!.name)} = ${value}`);
   return `INSERT INTO ${id} SET ${assignments.filter((_, i) => !/VIRTUAL|STORED/.test(columns[i]!.extra)).join()}`;
@@ -241,6 +256,10 @@ export const rowOf = ({ columns }: MysqlTable, image: string): Row =>
     image.split(',').map((literal, i) => [columns[i]!.name, valueOf(literal, columns[i]!)]),
   );
 
+/**
+ * Decodes a literal from `literalOf`: a number or NULL, `X'…'` for bytes, or `_utf8mb4 X'…'` for
+ * text. `parseExactly` parses JSON without rounding large numbers.
+ */
 function valueOf(literal: string, { type, collation }: Column): unknown {
   const [prefix, hex] = literal.split("'");
   if (hex === undefined) return parseExactly(literal.toLowerCase());

@@ -2,8 +2,10 @@
  * Tracks and restores the data of a MySQL or MariaDB server for `dsp explore`.
  *
  * Triggers write the key of each changed row to a log table. `sync` empties the log, and the
- * mirror, an in-memory copy of all rows, finds what changed. `reset` deletes the added rows and
- * inserts the removed ones, in one transaction.
+ * mirror, an in-memory copy of all rows, finds what changed. The ledger holds the result as deltas:
+ * the net count of each row that was added or removed since the last checkpoint, by the row's image
+ * (its values as text). `reset` deletes the added rows and inserts the removed ones, in one
+ * transaction.
  */
 import { expandDeltas, type Delta } from '../common/ledger.ts';
 import { connectMysql } from './state-connection.ts';
@@ -23,13 +25,16 @@ const retriedErrors = { duplicate: 1062, lockTimeout: 1205, deadlock: 1213 };
 const attemptsMax = 30;
 /** Limits the passes of an undo, since a background job may insert rows as fast as they go. */
 const passesMax = 5;
+const statementsPerBatch = 50;
 
 class MysqlStore implements Store {
   readonly tables: readonly sql.MysqlTable[];
   readonly #mirror = new Mirror();
   readonly ledger = this.#mirror.ledger;
   readonly #query: sql.Query;
+  /** The schema at the first sync, one line for each object. It must not change. */
   #schema: Set<string> | undefined;
+  /** The server's counts of DDL statements at the last check, as lines of name and value. */
   #ddlCounters = new Set<string>();
 
   constructor(query: sql.Query, tables: readonly sql.MysqlTable[]) {
@@ -47,14 +52,17 @@ class MysqlStore implements Store {
   checkpoint = (): void => this.ledger.checkpoint();
   dropCheckpoint = (): void => this.ledger.dropCheckpoint();
 
-  /** Avoids INNODB_TRX, which is a cache that stays stale for as long as it is polled. */
+  /**
+   * Whether the session waits for a row, table or user lock. This parses InnoDB's status text,
+   * because INNODB_TRX is a cache that stays stale for as long as it is polled.
+   */
   async isBlocked(session: number): Promise<boolean> {
     const [engine, waiting] = await this.#query<{ Status: string }>(`SHOW ENGINE INNODB STATUS;
       SELECT 1 FROM information_schema.PROCESSLIST WHERE ID = ${session} AND STATE RLIKE '^(User|Waiting for .*) lock'`);
-    const current = engine!.Status.split('LIST OF TRANSACTIONS').at(-1)!;
+    const transactionList = engine!.Status.split('LIST OF TRANSACTIONS').at(-1)!;
     return (
       waiting !== undefined ||
-      new RegExp(`^LOCK WAIT .*\n\\w+ thread id ${session},`, 'm').test(current)
+      new RegExp(`^LOCK WAIT .*\n\\w+ thread id ${session},`, 'm').test(transactionList)
     );
   }
 
@@ -93,11 +101,13 @@ class MysqlStore implements Store {
         mark(deltas);
         await this.#drainLog();
       }
+      // Later writes of other sessions may remain, but no row of the first pass may still differ.
       const undone = new Set(passes[0]!.map(({ table, image }) => table.id + image));
       const stuck = this.ledger.deltas.find(({ table, image }) => undone.has(table.id + image));
       if (stuck) throw new Error(`${stuck.table.id} differs after it was restored`);
       await this.#query('COMMIT');
     } catch (error) {
+      // The rollback changes these rows back, so the mirror must read them again.
       mark(passes.flat());
       await this.#query('ROLLBACK');
       throw error;
@@ -113,6 +123,7 @@ class MysqlStore implements Store {
     for (const { source, rowKey, event } of entries) {
       const table = this.tables[source]!;
       this.#mirror.mark(table, rowKey);
+      // The triggers log `MOVE` for an update of a column that a cascading foreign key refers to.
       if (event === 'MOVE') this.#mirror.markDescendantTables(table);
       // An insert may replace a row that a cascade has removed, with its children.
       else if (event !== 'UPDATE') this.#mirror.markDescendants(table, rowKey);
@@ -127,16 +138,18 @@ class MysqlStore implements Store {
     const counters = await this.#queryLines(
       "SHOW GLOBAL STATUS WHERE Variable_name RLIKE '^Com_(truncate|alter|create|drop|rename)'",
     );
-    const changed = [...counters.difference(this.#ddlCounters)].join();
-    if (changed) {
+    const changedCounters = [...counters.difference(this.#ddlCounters)].join();
+    if (changedCounters) {
       await sql.guardTriggers(this.#query);
       const schema = await this.#queryLines(sql.schema);
       requireSameSchema((this.#schema ??= schema), schema);
     }
     this.#ddlCounters = counters;
-    // Other engines have no rollback, so a write may remain although its log entry is gone.
+    // Read whole tables again where the log cannot be trusted: after TRUNCATE or ALTER TABLE, and
+    // for engines other than InnoDB. Those have no rollback, so a write may remain although its log
+    // entry is gone.
     for (const table of this.tables)
-      if (/truncate|alter_table/.test(changed) || table.columns[0]!.engine !== 'InnoDB')
+      if (/truncate|alter_table/.test(changedCounters) || table.columns[0]!.engine !== 'InnoDB')
         this.#mirror.mark(table, allRows);
   }
 
@@ -152,7 +165,8 @@ class MysqlStore implements Store {
       if (!Object.values(retriedErrors).includes(errno) || attempt === attemptsMax) throw error;
       const leaked = `SELECT trx_mysql_thread_id FROM information_schema.INNODB_TRX WHERE ${blockerCondition}
         AND trx_state = 'RUNNING' AND trx_started < CONVERT_TZ(NOW(), '+00:00', 'SYSTEM') - INTERVAL 1 SECOND`;
-      for (const id of errno === retriedErrors.lockTimeout ? await this.#queryLines(leaked) : [])
+      const blockerIds = errno === retriedErrors.lockTimeout ? await this.#queryLines(leaked) : [];
+      for (const id of blockerIds)
         // The session may have ended in the meantime.
         await this.#query(`KILL ${id}`).catch(() => {});
       await this.#retry(work, blockerCondition, attempt + 1);
@@ -160,8 +174,8 @@ class MysqlStore implements Store {
   }
 
   async #inBatches(statements: readonly string[]): Promise<void> {
-    for (let i = 0; i < statements.length; i += 50)
-      await this.#query(statements.slice(i, i + 50).join(';'));
+    for (let i = 0; i < statements.length; i += statementsPerBatch)
+      await this.#query(statements.slice(i, i + statementsPerBatch).join(';'));
   }
 
   /** Returns each row of a query as one line, with tabs between its values. */

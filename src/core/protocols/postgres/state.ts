@@ -2,10 +2,14 @@
  * Tracks and restores the data of a PostgreSQL server for `dsp explore`, with one store for each of
  * its databases.
  *
- * Triggers log the image and the ctid (physical address) of each written row, and `sync` moves the
- * log into the ledger. `reset` deletes the added rows by ctid, which needs no key and no scan, and
- * inserts the removed ones. These writes are logged too, so an empty ledger proves that the data is
- * restored.
+ * Triggers log the image (the row as text) and the ctid (physical address) of each written row.
+ * `sync` drains the log into the ledger, which holds deltas: the net count of each image that was
+ * added or removed since the last checkpoint. `reset` deletes the added rows by ctid, which needs
+ * no key and no scan, and inserts the removed ones. These writes are logged too, so an empty ledger
+ * proves that the data is restored.
+ *
+ * A table's `kind` is `r` if it holds rows, `p` if it is partitioned, and `m` for a materialized
+ * view.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'pg';
@@ -29,7 +33,8 @@ export const openStores: OpenStores = async (url, stack) => {
     return client;
   };
   const main = await connect();
-  // With so short a timeout, the victim is always the transaction that closes the cycle.
+  // Make deadlocks repeatable: with so short a timeout, the victim is always the transaction that
+  // closes the cycle.
   await main.query("ALTER SYSTEM SET deadlock_timeout = '1ms'");
   await main.query('SELECT pg_reload_conf()');
   const stores: Store[] = [];
@@ -42,7 +47,10 @@ export const openStores: OpenStores = async (url, stack) => {
 
 const errors = { unknownDatabase: '3D000', startingUp: '57P03' };
 const startupPollMs = 100;
+/** The SQLSTATEs of `lock_not_available` and `deadlock_detected`. */
+const conflictErrors = ['55P03', '40P01'];
 
+/** Asks the server for its uptime and its data folders, and waits while it is starting up. */
 export const readOrigin: ReadOrigin = async (url) => {
   await using stack = new AsyncDisposableStack();
   let database: string | undefined;
@@ -78,10 +86,16 @@ async function connectTo(
   return client;
 }
 
-/** The first attempts use NOWAIT, since waiting could make a background job a deadlock's victim. */
+/**
+ * How many attempts to lock tables use NOWAIT before later ones wait. Waiting could make a
+ * background job of the service the victim of a deadlock.
+ */
 const attemptsWithoutWait = 10;
 const attemptsMax = 20;
-/** A trigger that is enabled ALWAYS also fires during an undo, so its writes need another pass. */
+/**
+ * Limits the passes of one undo. A user's trigger that is enabled ALWAYS also fires during an undo,
+ * so its writes need another pass.
+ */
 const passesMax = 5;
 
 class PostgresStore implements Store {
@@ -136,12 +150,17 @@ class PostgresStore implements Store {
     await this.#record(await this.#query('EXECUTE drain'));
   }
 
+  /**
+   * Restores the last checkpoint in one transaction: it locks the changed tables, and undoes the
+   * ledger's deltas until none is left. Each drain sets a savepoint, so that an error rolls back
+   * only the step that failed.
+   */
   async reset(): Promise<void> {
     await this.sync();
     if (this.#byId.size === 0) return;
     await this.#retry(async (mayWait) => {
       // The lock on the log waits for all uncommitted writes, and holds back new ones.
-      const lock = (): string => {
+      const lockStatement = (): string => {
         const tables = this.ledger.deltas
           .map(({ table }) => table)
           .filter(({ kind }) => kind === 'r');
@@ -153,13 +172,13 @@ class PostgresStore implements Store {
           await this.#query([...statements, 'EXECUTE drain; SAVEPOINT drained'].join(';')),
         );
       try {
-        await runAndDrain(['BEGIN; SAVEPOINT drained', lock()]);
+        await runAndDrain(['BEGIN; SAVEPOINT drained', lockStatement()]);
         for (let pass = 0; this.ledger.deltas.length + this.#resetStatements.size > 0; pass++) {
           const byTable = Map.groupBy(this.ledger.deltas, ({ table }) => table);
           if (pass === passesMax)
             throw new Error(`${[...byTable.keys()][0]?.name} differs after it was restored`);
           await runAndDrain([
-            lock(),
+            lockStatement(),
             ...this.#resetStatements,
             ...[...byTable].flatMap((each) => this.#undoStatements(...each)),
           ]);
@@ -174,17 +193,18 @@ class PostgresStore implements Store {
 
   /** Returns the statements that undo one table's changes. */
   #undoStatements(table: sql.PostgresTable, deltas: readonly Delta<sql.PostgresTable>[]): string[] {
-    const images = expandDeltas(deltas, -1).map(({ image }) => image);
-    if (table.kind === 'm') return [sql.refill(table, images[0]!)];
-    const ctids = deltas.flatMap(({ image, count }) =>
+    const removedImages = expandDeltas(deltas, -1).map(({ image }) => image);
+    if (table.kind === 'm') return [sql.refill(table, removedImages[0]!)];
+    // For each added image, delete as many copies as were added, the latest ones.
+    const addedCtids = deltas.flatMap(({ image, count }) =>
       count > 0 ? [...this.#ctids.get(table.id + image)!].slice(-count) : [],
     );
     const array = (items: string[]): string => `ARRAY[${items.map(sql.literal).join()}]`;
     return [
-      ctids.length > 0
-        ? `DELETE FROM ONLY ${table.name} WHERE ctid = ANY (${array(ctids)}::tid[])`
+      addedCtids.length > 0
+        ? `DELETE FROM ONLY ${table.name} WHERE ctid = ANY (${array(addedCtids)}::tid[])`
         : '',
-      images.length > 0 ? sql.insert(table, array(images)) : '',
+      removedImages.length > 0 ? sql.insert(table, array(removedImages)) : '',
     ];
   }
 
@@ -209,8 +229,11 @@ class PostgresStore implements Store {
         );
       else if (kind === 'full') this.#resetStatements.add('TRUNCATE _dsp.log');
       else if (kind === 'table_rewrite') this.#unrestorable ??= table?.name;
-      else if (kind !== 'databases') this.#hasSeenDdl = true;
-      else if (image !== (this.#databases ??= image)) this.#unrestorable = 'a database';
+      else if (kind === 'databases') {
+        // The first drain saves the list of databases, and each later one must match it.
+        this.#databases ??= image;
+        if (image !== this.#databases) this.#unrestorable = 'a database';
+      } else this.#hasSeenDdl = true;
     }
     if (this.#unrestorable !== undefined) throw new SchemaChanged(this.#unrestorable);
     if (this.#hasSeenDdl) requireSameSchema(this.#schema, await this.#readSchema());
@@ -223,8 +246,9 @@ class PostgresStore implements Store {
     try {
       await work(mayWait);
     } catch (error) {
-      const isConflict = ['55P03', '40P01'].includes((error as { code: string }).code);
+      const isConflict = conflictErrors.includes((error as { code: string }).code);
       if (!isConflict || attempt === attemptsMax) throw error;
+      // An early attempt backs off by one more millisecond each time.
       await (mayWait ? this.#query(sql.endLeaked) : sleep(attempt));
       await this.#retry(work, attempt + 1);
     }

@@ -1,14 +1,18 @@
 /**
  * Tracks and restores the data of a Redis or Valkey server for `dsp explore`.
  *
- * Client tracking reports the keys that change. A checkpoint saves their dumps, and `reset`
+ * Redis's client tracking reports the keys that change. A checkpoint saves their dumps, and `reset`
  * restores or deletes them. Other keys, scripts and blocked clients are left alone, so an idle
- * worker notices nothing. The data is not compared between trials, so the store has no ledger.
+ * worker notices nothing. Unlike SQL data, this data is only restored and never compared, so the
+ * store lists no tables or changes.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ChainableCommander, Redis } from 'ioredis';
 import { statementMsMax, type OpenStores, type ReadOrigin, type Store } from '../common/store.ts';
+
+/** Limits the passes of one reset. */
+const passesMax = 3;
 
 export const openStores: OpenStores = async (url, stack) => {
   const client = await connect(url, stack);
@@ -17,7 +21,10 @@ export const openStores: OpenStores = async (url, stack) => {
   return [await new RedisStore(client, await connect(url, stack)).open()];
 };
 
-/** A dump that does not exist yet is not listed, because `openStores` turns snapshots off. */
+/**
+ * Asks the server for its uptime and the paths of its data. A dump that does not exist yet is not
+ * listed, because `openStores` turns snapshots off.
+ */
 export const readOrigin: ReadOrigin = async (url, needsPaths) => {
   await using stack = new AsyncDisposableStack();
   const client = await connect(url, stack);
@@ -59,13 +66,17 @@ interface SavedKey {
 class RedisStore implements Store {
   readonly tables = [];
   readonly #client: Redis;
+  /** A second connection, which receives the notifications about changed keys. */
   readonly #listener: Redis;
   /** For each checkpoint, the dumps of the keys that changed since the previous checkpoint. */
   readonly #checkpoints: Map<string, SavedKey[]>[] = [];
+  /** The keys that held a stream at a checkpoint. */
   readonly #streams = new Set<string>();
+  /** The indexes of the databases in which keys have been seen. */
   readonly #databases = new Set<number>();
   /** The keys that may differ from the newest checkpoint. */
   #dirtyKeys = new Set<string>();
+  /** The output of INFO at the last sync. */
   #stats: string | undefined;
 
   constructor(client: Redis, listener: Redis) {
@@ -79,12 +90,16 @@ class RedisStore implements Store {
     this.#listener.on('messageBuffer', (_, keys: unknown) => {
       if (Array.isArray(keys)) this.#markDirty(keys as Buffer[]);
     });
+    // BCAST reports all keys, and NOLOOP leaves out the store's own writes.
     await this.#client.call('CLIENT', 'TRACKING', 'ON', 'REDIRECT', id, 'BCAST', 'NOLOOP');
     await this.sync();
     await this.checkpoint();
     return this;
   }
 
+  /**
+   * Brings `#dirtyKeys` up to date. The first call marks all keys, as it has no counts to compare.
+   */
   async sync(): Promise<void> {
     // The reply to PING arrives after all earlier notifications.
     await this.#listener.ping();
@@ -104,18 +119,20 @@ class RedisStore implements Store {
   }
 
   async checkpoint(): Promise<void> {
-    const level = new Map(this.#takeDirtyKeys().map((key) => [key, [] as SavedKey[]]));
-    this.#checkpoints.push(level);
+    const savedByKey = new Map(this.#takeDirtyKeys().map((key) => [key, [] as SavedKey[]]));
+    this.#checkpoints.push(savedByKey);
     for (const database of this.#databases) {
       const reads = this.#client.multi().select(database);
-      for (const key of level.keys().map(bytesOf)) reads.dumpBuffer(key).pttl(key).type(key);
+      for (const key of savedByKey.keys().map(bytesOf)) reads.dumpBuffer(key).pttl(key).type(key);
       const replies = await execAll(reads);
-      for (const [i, [key, saved]] of [...level].entries()) {
+      for (const [i, [key, saved]] of [...savedByKey].entries()) {
+        // The first reply is that of SELECT. Each key then has three: DUMP, PTTL and TYPE.
         const [dump, ttlMs, type] = replies.slice(3 * i + 1, 3 * i + 4) as [
           Buffer | null,
           number,
           string,
         ];
+        // PTTL returns -1 for no expiry, which RESTORE spells as 0. So a real 0 must become 1.
         if (dump) saved.push({ database, dump, ttlMs: ttlMs === -1 ? 0 : Math.max(ttlMs, 1) });
         if (type === 'stream') this.#streams.add(key);
       }
@@ -126,9 +143,12 @@ class RedisStore implements Store {
     this.#markDirty(this.#checkpoints.pop()!.keys());
   }
 
-  /** A worker's script that runs just before a pass is undone only in part, so passes repeat. */
+  /**
+   * Restores each dirty key from the newest checkpoint that has it, or else deletes it. A worker's
+   * script that runs just before a pass is undone only in part, so passes repeat.
+   */
   async reset(): Promise<void> {
-    for (let pass = 0; pass < 3; pass++) {
+    for (let pass = 0; pass < passesMax; pass++) {
       await this.sync();
       if (this.#dirtyKeys.size === 0) return;
       const writes = this.#client.multi();
