@@ -53,7 +53,7 @@ export class RecoveryProgress {
   }
 
   get anyGotResponse(): boolean {
-    return this.#threads.values().some(({ gotResponse: isAnswered }) => isAnswered);
+    return this.#threads.values().some(({ gotResponse }) => gotResponse);
   }
 
   /** Returns the thread's latest failure of each kind that has not recovered for it yet. */

@@ -30,7 +30,7 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   const objects = lastResults(pair(entries).operations.toReversed(), (index) => nodeOf.get(index));
   const differs = (results: Parameters<typeof compareNodeResults>[0]): boolean =>
     !['alike', 'reordered'].includes(compareNodeResults(results, anyOrder));
-  const differing = objects.findLast(({ results: answers }) => differs(answers));
+  const differing = objects.findLast(({ results }) => differs(results));
   if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
   // Show the first node's result and one that differs from it.
   const [one] = differing.results as [(typeof differing.results)[number]];

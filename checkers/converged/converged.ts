@@ -44,9 +44,7 @@ export function convergedFrom(options: RawCheckerOptions): NamedChecker {
         object,
         agreement: compareNodeResults(object.results, anyOrder),
       }));
-      const responders = new Set(
-        objects.flatMap(({ results: answers }) => answers.map(({ node }) => node)),
-      );
+      const responders = new Set(objects.flatMap(({ results }) => results.map(({ node }) => node)));
       const found: FinalReadSummary = {
         objects,
         silent: silentNodes(objects, nodes.length > 0 ? servingAmong(nodes, entries) : responders),
@@ -145,7 +143,7 @@ const finalMark = (entries: readonly Entry[]): Entry | undefined =>
 
 const silentNodes = (objects: readonly ReadObject[], nodes: Iterable<NodeId>): NodeId[] =>
   [...nodes].filter(
-    (node) => !objects.every(({ results: answers }) => answers.some((each) => each.node === node)),
+    (node) => !objects.every(({ results }) => results.some((each) => each.node === node)),
   );
 
 /** Whether a run ended before its nodes had the full time to agree. */
@@ -164,11 +162,11 @@ const toFinding = (object: ReadObject): Finding => ({
 });
 
 /** `key 3: n1 returns 45, n2 and n3 return 47` */
-function describeDifference({ key, results: answers }: ReadObject): string {
-  const groups = Map.groupBy(answers, ({ value }) => truncatedJson(value));
+function describeDifference({ key, results }: ReadObject): string {
+  const groups = Map.groupBy(results, ({ value }) => truncatedJson(value));
   const descriptions = Array.from(groups, ([value, group]) => `${describeNodes(group)} ${value}`);
   const prefix = key === undefined ? '' : `key ${key}: `;
-  return `${prefix}at the end ${differenceOf(answers) ?? descriptions.join(', ')}`;
+  return `${prefix}at the end ${differenceOf(results) ?? descriptions.join(', ')}`;
 }
 
 const describeNodes = (results: readonly LastResult[]): string =>

@@ -167,7 +167,7 @@ function judgeTransactions(
     // The rest decides whether the level holds under some order of the unordered versions.
     // `openKeys` does that with the next three functions. `tried` looks for cycles, assuming that
     // versions follow this order of their writers.
-    const tried = (order: Int32Array): OrderAttempt | undefined => {
+    const tryOrder = (order: Int32Array): OrderAttempt | undefined => {
       const data = edgeList(meter, dependencies);
       const earlierOf = inspection.addDataEdgesInOrder(data, order);
       if (earlierOf === undefined) return undefined;
@@ -194,7 +194,7 @@ function judgeTransactions(
         graph,
         txns,
         variantOf(level),
-        { ...inspection, unordered, isRefuted, implied, tryOrder: tried },
+        { ...inspection, unordered, isRefuted, implied, tryOrder },
         meter,
       );
   } catch (thrown) {

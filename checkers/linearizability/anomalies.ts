@@ -29,10 +29,10 @@ export interface Anomaly {
 /** In the order of their returns. Empty for a model without effects. */
 export function anomaliesIn({ effects, events, readOnly, model, size }: Problem): Anomaly[] {
   if (effects === undefined) return [];
-  const { needs, leaves, undeclared: unsaid, values } = effects;
+  const { needs, leaves, undeclared, values } = effects;
   // The extra value stands for calls without a declared effect, which may write anything.
   const written = (operation: number): number =>
-    unsaid[operation] === 1 && readOnly[operation] === 0 ? values : leaves[operation]!;
+    undeclared[operation] === 1 && readOnly[operation] === 0 ? values : leaves[operation]!;
   // By value: how many writes of it are in progress, and the event at which the last one returned.
   const openWrites = new Int32Array(values + 1);
   const lastWriteReturn = new Int32Array(values + 1).fill(-1);
@@ -116,9 +116,9 @@ function latestObservations({ needs, leaves }: CallEffects, calledAt: Int32Array
  * (`relax.ts`): call and result (`kept`), only the call (`forgotten`), or nothing.
  */
 export function proofOf(problem: Problem, { operation, event, witness }: Anomaly): Retention {
-  const { needs, leaves, undeclared: unsaid } = problem.effects!;
+  const { needs, leaves, undeclared } = problem.effects!;
   const mayWrite = (each: number): boolean =>
-    leaves[each] === needs[operation] || (unsaid[each] === 1 && problem.readOnly[each] === 0);
+    leaves[each] === needs[operation] || (undeclared[each] === 1 && problem.readOnly[each] === 0);
   return upTo(problem, event).map((retained, each) =>
     retained !== kept || each === operation || each === witness || mayWrite(each)
       ? retained

@@ -111,8 +111,8 @@ function judge(
 function unexplained(decided: Decided): CheckResult {
   const { parts, violations } = decided;
   // The earliest violation. Its `partIndex` is the index of its object in `parts`.
-  const { partIndex: place } = violations.reduce((a, b) => (entryOf(b) < entryOf(a) ? b : a));
-  const summary = `${onKey(parts[place]!.key)}no order of the operations explains all results`;
+  const { partIndex } = violations.reduce((a, b) => (entryOf(b) < entryOf(a) ? b : a));
+  const summary = `${onKey(parts[partIndex]!.key)}no order of the operations explains all results`;
   const finding = { type: 'not-linearizable', kind: 'safety', summary, entries: [] } as const;
   return violatedResult(decided, violations.length, [finding]);
 }

@@ -33,12 +33,12 @@ export function callEffectsOf(
     return known ?? numbers.size - 1;
   };
   const effects = noEffects(calls.length);
-  let anyUnsaid = false;
+  let anyUndeclared = false;
   for (let number = 0; number < calls.length; number++) {
     const effect = model.effect(calls[number]);
     if (effect === undefined) {
       effects.unsaid[number] = 1;
-      anyUnsaid = true;
+      anyUndeclared = true;
       continue;
     }
     if ('needs' in effect) effects.needs[number] = numberOf(effect.needs);
@@ -46,7 +46,7 @@ export function callEffectsOf(
     if ('leaves' in effect && readOnly[number] === 0)
       effects.leaves[number] = numberOf(effect.leaves);
   }
-  return { ...effects, values: numbers.size, anyUndeclared: anyUnsaid };
+  return { ...effects, values: numbers.size, anyUndeclared };
 }
 
 const noEffects = (length: number) => ({
@@ -59,14 +59,14 @@ const noEffects = (length: number) => ({
 /** The effects of the operations with these numbers, in this order. */
 export function effectsAt(effects: CallEffects, numbers: Int32Array): CallEffects {
   const picked = noEffects(numbers.length);
-  let anyUnsaid = false;
+  let anyUndeclared = false;
   for (let i = 0; i < numbers.length; i++) {
     const number = numbers[i]!;
     picked.needs[i] = effects.needs[number]!;
     picked.forbids[i] = effects.forbids[number]!;
     picked.leaves[i] = effects.leaves[number]!;
     picked.unsaid[i] = effects.undeclared[number]!;
-    if (effects.undeclared[number] === 1) anyUnsaid = true;
+    if (effects.undeclared[number] === 1) anyUndeclared = true;
   }
-  return { ...picked, values: effects.values, anyUndeclared: anyUnsaid };
+  return { ...picked, values: effects.values, anyUndeclared };
 }

@@ -59,11 +59,7 @@ export function explainer(
   sharers = findingsMax,
 ): (violation: PartViolation) => Finding {
   // The general case: shrinks the problem by repeated searches.
-  const bySearch = ({
-    partIndex: place,
-    problem,
-    furthestEvent: reached,
-  }: PartViolation): Finding => {
+  const bySearch = ({ partIndex, problem, furthestEvent: reached }: PartViolation): Finding => {
     const stepsMax = shrinkStepsMax + shrinkStepsPerOperation * problem.size;
     const shrinking = { ...limits, stepsMax };
     const stepsInAll = stepsForAllFindings / sharers;
@@ -72,7 +68,7 @@ export function explainer(
       engine === 'dsp'
         ? furthestEventOf(attemptsOf(engines.dsp, shrinking, stepsInAll), problem, reached)
         : reached;
-    const { key } = parts[place]!;
+    const { key } = parts[partIndex]!;
     if (!counterexamples && problem.model.isOwn !== true)
       return withoutCounterexample(key, problem, furthest);
     const findingLimits = {
@@ -91,19 +87,16 @@ export function explainer(
   };
   // For a queue with unique values: first reduces the problem to its core, the few elements that
   // the violation needs. Undefined for other problems.
-  const byQueueCore = ({
-    partIndex: place,
-    problem: whole,
-  }: PartViolation): Finding | undefined => {
+  const byQueueCore = ({ partIndex, problem: whole }: PartViolation): Finding | undefined => {
     const problem = engine === 'dsp' ? queueCoreOf(whole, limits.deadlineMs) : undefined;
     if (problem === undefined) return undefined;
-    const { key } = parts[place]!;
+    const { key } = parts[partIndex]!;
     if (problem.size > searchedCoreSizeMax) return findingOfAll(key, problem);
     const outcome = wgl(problem, { ...limits, stepsMax: shrinkStepsMax });
     if (outcome.kind === 'exhausted') return findingOfAll(key, problem);
     if (outcome.kind === 'linearizable')
       return disagreement(engine, key, problem.operations[0]!.invokeIndex);
-    return bySearch({ partIndex: place, problem, furthestEvent: outcome.furthestEvent });
+    return bySearch({ partIndex, problem, furthestEvent: outcome.furthestEvent });
   };
   // For etcd. Undefined for other models.
   const byRevisions = ({ problem }: PartViolation): Finding | undefined =>

@@ -52,14 +52,14 @@ export function findingsOfOtherTitles(
   };
   let stepsLeft = stepsInAll;
   const objects = [...violations, ...undecided.map((each) => ({ ...each, problem: undefined }))];
-  for (const { partIndex: place, problem = parts[place]!.problem() } of objects) {
+  for (const { partIndex, problem = parts[partIndex]!.problem() } of objects) {
     if (performance.now() > limits.deadlineMs) break;
     // Step 1: the first anomaly of each new title.
     const anomalies = anomaliesIn(problem);
     for (const [title, [first]] of Map.groupBy(anomalies, (anomaly) => anomaly.title)) {
       if (titles.has(title)) continue;
       const proof = relax(problem, proofOf(problem, first!)).problem;
-      attempt(title, { partIndex: place, problem: proof, furthestEvent: proof.events.length - 1 });
+      attempt(title, { partIndex, problem: proof, furthestEvent: proof.events.length - 1 });
     }
     // Step 2: search without those results. Each violation found is ignored in the next round.
     stepsLeft += stepsPerOperation * problem.size;
@@ -71,7 +71,7 @@ export function findingsOfOtherTitles(
       if (outcome.kind !== 'not-linearizable') break;
       const { furthestEvent } = outcome;
       const [blocked] = attempt(unclassified, {
-        partIndex: place,
+        partIndex,
         problem: weakened,
         furthestEvent,
       })!.entries;

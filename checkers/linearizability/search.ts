@@ -61,23 +61,23 @@ export function searchAll(
       stepsMax: pending.length === 1 ? Number.POSITIVE_INFINITY : stepsMax,
     };
     const unfinished: PendingProblem[] = [];
-    for (const { place, make, outcome: before } of pending) {
+    for (const { place: partIndex, make, outcome: before } of pending) {
       if (performance.now() > budget.deadlineMs) {
-        stopped.push({ place, outcome: { ...before, by: 'time' } });
+        stopped.push({ place: partIndex, outcome: { ...before, by: 'time' } });
         continue;
       }
       const problem = make();
       const outcome = engine(problem, limits);
       steps += outcome.steps;
       if (outcome.kind === 'not-linearizable')
-        violations.push({ partIndex: place, problem, furthestEvent: outcome.furthestEvent });
+        violations.push({ partIndex, problem, furthestEvent: outcome.furthestEvent });
       else if (outcome.kind === 'linearizable') {
         // The engine's order is verified independently.
-        if (!isLinearization(problem, outcome.order)) refuted.push(place);
+        if (!isLinearization(problem, outcome.order)) refuted.push(partIndex);
       } else if (outcome.by === 'steps') {
-        unfinished.push({ place, make: () => problem, outcome });
+        unfinished.push({ place: partIndex, make: () => problem, outcome });
       } else {
-        stopped.push({ place, outcome });
+        stopped.push({ place: partIndex, outcome });
       }
     }
     const continues = violations.length === 0 && performance.now() < budget.deadlineMs;

@@ -17,11 +17,11 @@ export function twins(
 ): Int32Array {
   const twin = new Int32Array(count).fill(-1);
   if (effects === undefined || required === count) return twin;
-  const { needs, forbids, leaves, undeclared: unsaid, values } = effects;
+  const { needs, forbids, leaves, undeclared, values } = effects;
   const last = new Map<number, number>();
   for (let number = required; number < count; number++) {
     // Calls with an undeclared effect, or that forbid a value, are never twins.
-    if (unsaid[number] === 1 || forbids[number]! >= 0) continue;
+    if (undeclared[number] === 1 || forbids[number]! >= 0) continue;
     // Packs the two value numbers into one key.
     const effectKey = needs[number]! * (values + 1) + leaves[number]!;
     twin[number] = last.get(effectKey) ?? -1;

@@ -19,12 +19,12 @@ export function usefulOperations(
   required: number,
 ): Int32Array {
   if (effects === undefined || required === numbers.length) return numbers;
-  const { needs, forbids, leaves, undeclared: unsaid } = effects;
+  const { needs, forbids, leaves, undeclared } = effects;
   // By value, how many of the remaining operations need it. -1 in an effect means no value.
   const needed = new Int32Array(effects.values);
   for (let i = 0; i < numbers.length; i++) {
     const number = numbers[i]!;
-    if (unsaid[number] === 1 || forbids[number]! >= 0) return numbers;
+    if (undeclared[number] === 1 || forbids[number]! >= 0) return numbers;
     if (needs[number]! >= 0) needed[needs[number]!]!++;
   }
   let useful = numbers;

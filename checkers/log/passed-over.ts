@@ -17,7 +17,7 @@ import type { LogOfKey, Poll } from './records.ts';
  */
 export function skippedRecords(
   key: string,
-  { sends, polls, firstLostResponse: firstLostAnswer }: LogOfKey,
+  { sends, polls, firstLostResponse }: LogOfKey,
   meter: Meter,
 ): ReadonlyMap<number, Finding> {
   // By offset: the first poll that returned it, and the send that was acknowledged with it.
@@ -34,7 +34,7 @@ export function skippedRecords(
   const findings = new Map<number, Finding>();
   for (const { after, before, operation, isShared } of gapsIn(polls)) {
     // Another member of the group may have got these records in a response that was lost.
-    if (isShared && firstLostAnswer < operation.completeIndex!) continue;
+    if (isShared && firstLostResponse < operation.completeIndex!) continue;
     const expected = isShared ? unpolled : usedOffsets;
     for (let i = firstAbove(expected, after); i < expected.length && expected[i]! < before; i++) {
       meter.step();

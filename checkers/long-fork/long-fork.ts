@@ -35,7 +35,7 @@ interface FirstSeen {
 function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
   const { reads, findings } = appearancesIn(operations);
   const betweenWrites = reads.filter(
-    ({ present: there, missing }) => there.length > 0 && missing.length > 0,
+    ({ present, missing }) => present.length > 0 && missing.length > 0,
   );
   const figures = { readsOk: reads.length, readsBetweenWrites: betweenWrites.length };
   if (betweenWrites.length === 0)
@@ -50,8 +50,8 @@ function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
 /** Which write was seen before which, without duplicates. */
 function ordersIn(reads: readonly Appearances[], meter: Meter): FirstSeen[] {
   const orders = new Map<string, FirstSeen>();
-  for (const { operation, present: there, missing } of reads)
-    for (const older of there)
+  for (const { operation, present, missing } of reads)
+    for (const older of present)
       for (const newer of missing) {
         meter.step();
         const name = JSON.stringify([older, newer]);

@@ -90,8 +90,8 @@ export function neverAddedElements(reads: readonly SetRead[], elements: Elements
   });
 }
 
-const wasAdded = (element: Element | undefined, { completedAt: answeredAt }: SetRead): boolean =>
-  element?.added !== undefined && element.added.invokeIndex < answeredAt;
+const wasAdded = (element: Element | undefined, { completedAt }: SetRead): boolean =>
+  element?.added !== undefined && element.added.invokeIndex < completedAt;
 
 function unexpected(name: Atom, element: Element | undefined, read: SetRead): Finding {
   const { added, failed } = element ?? {};

@@ -47,8 +47,7 @@ function inferredRound(operations: readonly Operation[], reads: readonly SetRead
   const lastInvoked = reads.at(-1)?.operation.invokeIndex ?? Infinity;
   const lastByClient = new Map(operations.map((each) => [each.process, each]));
   const last = reads.filter(
-    ({ operation, completedAt: answeredAt }) =>
-      operation.invokeIndex > addsEnd && answeredAt > lastInvoked,
+    ({ operation, completedAt }) => operation.invokeIndex > addsEnd && completedAt > lastInvoked,
   );
   return {
     reads: last.length > 1 ? last : [],

@@ -22,8 +22,8 @@ export function agreedReads({ history: { entries }, nodes }: CheckInput): Agreed
   );
   // Every node must have responded, with the same values in any order.
   const agreed = reads.filter(
-    ({ results: answers }) =>
-      answers.length >= Math.max(1, all.length) && compareNodeResults(answers, true) === 'alike',
+    ({ results }) =>
+      results.length >= Math.max(1, all.length) && compareNodeResults(results, true) === 'alike',
   );
-  return new Map(agreed.map(({ key, results: answers }) => [key, answers[0]!.entry]));
+  return new Map(agreed.map(({ key, results }) => [key, results[0]!.entry]));
 }

@@ -61,21 +61,23 @@ function judge(
   meter: Meter,
 ): ClaimJudgement {
   const history = historyOfKey(operations);
-  const { writes, responses: answers, ambiguous } = history;
+  const { writes, responses, ambiguous } = history;
   const acknowledged = writes.filter(({ operation }) => operation.outcome === 'ok');
   const figures = {
     valuesAcknowledged: acknowledged.filter(({ value }) => value !== undefined).length,
-    siblingsMax: Math.max(0, ...answers.map((response) => response.writes.length)),
+    siblingsMax: Math.max(0, ...responses.map((response) => response.writes.length)),
   };
   if (ambiguous !== undefined) {
     const vacuous = `${describeAtom(ambiguous)} was written twice, so reads cannot be matched to writes`;
     return { findings: [], figures, vacuous };
   }
   // The key's final read, if all nodes agreed on it.
-  const last = answers.find(({ operation }) => operation.invokeIndex === agreed.get(operation.key));
+  const last = responses.find(
+    ({ operation }) => operation.invokeIndex === agreed.get(operation.key),
+  );
   const findings = [
-    ...answers.flatMap(unwrittenIn),
-    ...answers.flatMap((response) => replacedIn(response, meter)),
+    ...responses.flatMap(unwrittenIn),
+    ...responses.flatMap((response) => replacedIn(response, meter)),
     ...(last === undefined ? [] : checkFinalValues(history, acknowledged, last, meter)),
   ];
   if (writes.length === 0) return { findings, figures, vacuous: 'nothing was written' };
@@ -123,7 +125,7 @@ const replacedFinding = (read: Operation, write: Write, by: Write): Finding =>
  * nodes.
  */
 function checkFinalValues(
-  { writes, responses: answers }: KeyHistory,
+  { writes, responses }: KeyHistory,
   acknowledged: readonly Write[],
   last: SiblingsResponse,
   meter: Meter,
@@ -143,7 +145,7 @@ function checkFinalValues(
   const lost = acknowledged.filter(
     (write) => write.value !== undefined && !survives(write) && !explained.has(write),
   );
-  const most = answers.reduce((max, response) => Math.max(max, response.writes.length), 0);
+  const most = responses.reduce((max, response) => Math.max(max, response.writes.length), 0);
   const story = `Concurrent writes must be kept side by side; reads of this key had at most ${counted(most, 'value')} at once.`;
   return [
     ...resurrected.map((write) => replacedFinding(last.operation, write, replaced.get(write)!)),

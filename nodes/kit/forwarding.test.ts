@@ -20,7 +20,7 @@ function followerAndLeader() {
         peer: nodeId(2),
         incarnation,
         batch: { itemsMax: 1, lingerMs: 0 },
-        pipeline: { inFlightMax: 1, answerMsMax: 1000 },
+        pipeline: { inFlightMax: 1, replyMsMax: 1000 },
         send(message: Forward<ClientCall>) {
           const service = {
             serve: (_: unknown, caller: ReplyCallbacks) => void asked.push(caller),

@@ -58,7 +58,7 @@ export interface ForwarderOptions<C extends ClientCall> {
   /** A batch is sent when it has `itemsMax` requests, or its first has waited for `lingerMs`. */
   readonly batch: { readonly itemsMax: number; readonly lingerMs: number };
   /** How many batches may await their reply, and after how long one is given up as lost. */
-  readonly pipeline: { readonly inFlightMax: number; readonly answerMsMax: number };
+  readonly pipeline: { readonly inFlightMax: number; readonly replyMsMax: number };
   /** Sends if the connection is open; returns false if nothing was sent. */
   readonly send: (message: Forward<C>) => boolean;
 }
@@ -80,14 +80,14 @@ export function forwarder<C extends ClientCall>(
     peer,
     incarnation,
     batch: limits,
-    pipeline: { inFlightMax, answerMsMax },
+    pipeline: { inFlightMax, replyMsMax },
     send,
   }: ForwarderOptions<C>,
 ): Forwarder<C> {
   const pipeline: RequestPipeline<Forwarded['results']> = tracedPipeline(
     env,
     parts.requestPipeline,
-    { peer, inFlightMax, answerMsMax },
+    { peer, inFlightMax, replyMsMax },
   );
   const batches: RequestBatch<ClientRequest<C>, ClientReply> = tracedBatch(
     env,

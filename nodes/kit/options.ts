@@ -35,9 +35,8 @@ export function wholeNumberOptions<Name extends string>(
       Object.entries<WholeNumber>(table).map(([name, option]) => [name, valueOf(option, name)]),
     ) as Record<Name, T>;
   return {
-    samples: Object.entries<WholeNumber>(table).flatMap(
-      ([name, { samples, togetherWith: beside }]) =>
-        samples.map((value) => ({ ...beside, [name]: String(value) })),
+    samples: Object.entries<WholeNumber>(table).flatMap(([name, { samples, togetherWith }]) =>
+      samples.map((value) => ({ ...togetherWith, [name]: String(value) })),
     ),
     help: byName(({ description, default: value }) => `${description} (default ${value})`),
     read: (given) => byName((option, name) => wholeNumber(name, given[name], option)),

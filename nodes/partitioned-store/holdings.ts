@@ -67,11 +67,11 @@ export function holdings(
 
   const knownStateOf = ({ start }: Assigned): Assigned | undefined =>
     map.find((each) => each.start === start);
-  const isNews = (partition: Assigned): boolean =>
+  const isNewer = (partition: Assigned): boolean =>
     partition.change > (knownStateOf(partition)?.change ?? 0);
   /** Puts a newer state of a partition into the map, and installs or discards its values. */
   const assign = (partition: Assigned): void => {
-    if (!isNews(partition)) return;
+    if (!isNewer(partition)) return;
     const { start, change, owner } = partition;
     const before = knownStateOf(partition);
     map = withPartition(map, partition);
@@ -91,7 +91,7 @@ export function holdings(
       return map;
     },
     splitting,
-    isNewer: isNews,
+    isNewer,
     isSplitting: ({ start }) =>
       splitting.values().some((at) => partitionAt(map, at)?.start === start),
     hasGiven: ({ start, change }) => handedOver.get(start) === change,

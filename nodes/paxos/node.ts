@@ -56,7 +56,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const storage = await openStorage(env, parts, options, { ...state, failed });
   const peers = connectPeers(env, others, {
     incarnation,
-    answerMsMax: options['request-expiry-ms'],
+    replyMsMax: options['request-expiry-ms'],
     connected: (to) => log.leader === to && clients.leaderReached(),
   });
   const send = (to: NodeId, message: PaxosMessage<Command>): void =>
@@ -70,7 +70,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
       catchingUp: catchingUp<Command>(env, {
         ...storage,
         state: state.replicated,
-        answerMsMax: options['election-timeout-ms-max'],
+        replyMsMax: options['election-timeout-ms-max'],
         send,
       }),
       send,

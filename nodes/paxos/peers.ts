@@ -24,7 +24,7 @@ export interface Peer {
 export interface PeerSettings {
   readonly incarnation: number;
   /** How long forwarded requests wait for a reply. */
-  readonly answerMsMax: number;
+  readonly replyMsMax: number;
   /** Called for each new connection to the peer. */
   readonly connected: (to: NodeId) => void;
 }
@@ -39,7 +39,7 @@ export const connectPeers = (
 function connectPeer(
   env: Env,
   peer: NodeId,
-  { incarnation, answerMsMax, connected }: PeerSettings,
+  { incarnation, replyMsMax, connected }: PeerSettings,
 ): Peer {
   const channel = singleSocketChannel<PeerMessage>(env, peer, incarnation, channelLimits, {
     opened() {
@@ -55,7 +55,7 @@ function connectPeer(
       peer,
       incarnation,
       batch: { itemsMax: 64, lingerMs: 0 },
-      pipeline: { inFlightMax: 16, answerMsMax },
+      pipeline: { inFlightMax: 16, replyMsMax },
       send: (message) => channel.datagram(message),
     },
   );

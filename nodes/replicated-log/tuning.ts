@@ -44,7 +44,7 @@ export function replicaLimits(options: Options): ReplicaLimits {
 
 export const appendPipeline = (options: Options) => ({
   inFlightMax: options['requests-in-flight-max'],
-  answerMsMax: options['election-timeout-ms-max'],
+  replyMsMax: options['election-timeout-ms-max'],
 });
 
 /**
@@ -55,6 +55,6 @@ export const forwardingLimits = (options: Options) => ({
   batch: { itemsMax: options['request-batch-max'], lingerMs: options['request-linger-ms'] },
   pipeline: {
     inFlightMax: options['requests-in-flight-max'],
-    answerMsMax: options['request-expiry-ms'],
+    replyMsMax: options['request-expiry-ms'],
   },
 });

@@ -57,7 +57,7 @@ export function cellsOf(
   definitions: Definitions,
   isFree?: IsFree,
 ): CampaignCell[] {
-  const { workloadSource: workloadIs, defaultOptions: usualOptions = {}, without = [] } = entries;
+  const { workloadSource, defaultOptions = {}, without = [] } = entries;
   // Step 1: make each cell's plan, and note the families that its system and workload support.
   const entryPlans = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
@@ -75,7 +75,7 @@ export function cellsOf(
         workloadDefinition,
         custom,
       ).filter((family) => !without.includes(family));
-      const planOf = (nemeses: readonly string[], defaults = usualOptions): Plan => {
+      const planOf = (nemeses: readonly string[], defaults = defaultOptions): Plan => {
         const cellSettings = { ...settings, system, workload, nemeses };
         return makePlan(
           { ...cellSettings, options: withDefaultOptions(cellSettings, defaults, definitions) },
@@ -83,7 +83,7 @@ export function cellsOf(
         );
       };
       const plans = entries.nemeses
-        .flatMap((mix) => mixesOf(mix, families, workloadIs !== undefined, definitions))
+        .flatMap((mix) => mixesOf(mix, families, workloadSource !== undefined, definitions))
         .map((mix) => planOf(mix));
       // A system with bounds for calm periods gets one more cell, without faults, to test them.
       const isAll = entries.nemeses.some((mix) => mix.includes(allNemeses));
@@ -91,10 +91,10 @@ export function cellsOf(
       if (
         isAll &&
         lacksCalm &&
-        workloadIs !== undefined &&
+        workloadSource !== undefined &&
         hasCalmBounds(plans[0], systemDefinition)
       )
-        plans.push(planOf([], { ...usualOptions, 'sim.conditions': 'calm' }));
+        plans.push(planOf([], { ...defaultOptions, 'sim.conditions': 'calm' }));
       return plans.map((plan) => ({ plan, families }));
     });
   });
@@ -107,14 +107,14 @@ export function cellsOf(
     const base = variationOf(plan, isFree, definitions);
     const pairs = explicitMixes.has(plan.nemeses.join()) ? [] : pairsFor(plan.nemeses, families);
     const mayBeBrief = isFree('timeLimit') && base.stability !== undefined;
-    if (workloadIs !== undefined)
+    if (workloadSource !== undefined)
       return {
         name,
         plan,
         variation: wideVariation(
           plan,
           base,
-          { place, workloadSource: workloadIs, mayBeBrief, pairs, defaultOptions: usualOptions },
+          { place, workloadSource, mayBeBrief, pairs, defaultOptions },
           definitions,
         ),
       };

@@ -13,7 +13,7 @@ import { memoryMegabytesOf } from './runtime.ts';
 /** Returns a source of rows that executes the campaign's missing runs on this many workers. */
 export const localRuns =
   (workers: number): RowSource =>
-  ({ campaign, missing, record, stopStarting: noMore, ...options }) => {
+  ({ campaign, missing, record, stopStarting, ...options }) => {
     const { stopNow } = options;
     const perform = async (run: number, worker: Worker): Promise<void> => {
       const row = await executeRun(plannedRun(campaign, run), worker, { ...campaign, ...options });
@@ -21,7 +21,7 @@ export const localRuns =
       if (row !== undefined && !stopNow.aborted) record(row);
     };
     const open = (): Worker => openWorkerFor(campaign);
-    return workThrough(missing, perform, { workers, open, signal: noMore, stopNow });
+    return workThrough(missing, perform, { workers, open, signal: stopStarting, stopNow });
   };
 
 /**

@@ -189,14 +189,14 @@ function correctSystemsCampaign(
     settings.bugs.length === 0 || settings.bugs.some((bug) => bug.startsWith(`${pattern}/`));
   const cellsOfPattern = (name: string): readonly CampaignCell[] => {
     const pattern = patternNamed(name)!;
-    const { system, options: usualOptions = {} } = pattern;
+    const { system, options: defaultOptions = {} } = pattern;
     if (!systems.has(system) || !isHunted(name)) return [];
     const cells = cellsOf(
       { ...settings, bugs: [] },
       {
         systems: new Map([[system, [workload ?? pattern.workload]]]),
         nemeses: [[allNemeses]],
-        defaultOptions: usualOptions,
+        defaultOptions,
       },
       definitions,
       isFree,

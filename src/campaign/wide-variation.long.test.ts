@@ -29,10 +29,8 @@ test('the cells of one seed share the workloads, and draw different options', ()
 
 test('a workload that was given, or that a planted bug needs, stays', () => {
   const nemeses = [['kill']];
-  for (const workloadIs of ['chosen', 'configured'] as const)
-    expect(workloadsOf(drawn({ nemeses, workloadSource: workloadIs }, 20))).toEqual(
-      new Set(['register']),
-    );
+  for (const workloadSource of ['chosen', 'configured'] as const)
+    expect(workloadsOf(drawn({ nemeses, workloadSource }, 20))).toEqual(new Set(['register']));
   expect(workloadsOf(drawn({ nemeses }, 20, { bug: ['quorum/half-is-enough'] })).size).toBe(1);
 });
 

@@ -54,7 +54,7 @@ const readOnlySecondsMin = 8;
 export function wideVariation(
   plan: Plan,
   base: Variation,
-  { place, workloadSource: workloadIs, mayBeBrief, pairs, defaultOptions: usualOptions }: Widening,
+  { place, workloadSource, mayBeBrief, pairs, defaultOptions }: Widening,
   definitions: Definitions,
 ): Variation {
   const { system } = resolvePlan(plan, definitions);
@@ -62,7 +62,7 @@ export function wideVariation(
   // Options that the plan sets are not drawn.
   const free = rare.filter(([name]) => !Object.hasOwn(plan.options, name));
   // The options of a fault family are named `FAMILY.OPTION`.
-  const familyOptions = Object.entries(usualOptions).filter(([name]) => name.includes('.'));
+  const familyOptions = Object.entries(defaultOptions).filter(([name]) => name.includes('.'));
   const options = { ...Object.fromEntries(familyOptions), ...plan.options };
   const cellWorkload = drawnWorkload({ ...plan, options }, definitions);
   const isListed = system.variedWorkloads?.includes(plan.workload) === true;
@@ -70,8 +70,9 @@ export function wideVariation(
   // The workload varies if a third-party server lists it as varied (`usesEnv` means dsp's own demo
   // programs), or if it is only the default and the run is long enough.
   const mayVaryWorkload =
-    workloadIs !== 'chosen' &&
-    ((isListed && !usesEnv(system)) || (workloadIs === 'default' && operations >= operationsMin));
+    workloadSource !== 'chosen' &&
+    ((isListed && !usesEnv(system)) ||
+      (workloadSource === 'default' && operations >= operationsMin));
   const others = mayVaryWorkload && plan.bugs.length === 0 ? otherWorkloads(plan, definitions) : [];
   return {
     ...base,

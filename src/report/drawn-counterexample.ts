@@ -73,9 +73,9 @@ function drawnOperation(
     description,
     supporting,
   }: CounterexampleOperation,
-  { shown, indexOfEntry: placeOf }: ShownOperations,
+  { shown, indexOfEntry }: ShownOperations,
 ): DrawnOperation {
-  const operation = placeOf(invokeIndex) ?? -1;
+  const operation = indexOfEntry(invokeIndex) ?? -1;
   const inReport = shown[operation];
   return {
     operation,

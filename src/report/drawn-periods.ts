@@ -30,10 +30,10 @@ export function drawnPeriods(
  */
 function drawnPeriod(
   { invokeIndex, process, description, fromNs, untilNs }: Period,
-  { shown, indexOfEntry: placeOf }: ShownOperations,
+  { shown, indexOfEntry }: ShownOperations,
 ): DrawnPeriod {
   // The operation's index in `shown`, the report's operations; -1 if it is not among them.
-  const operation = placeOf(invokeIndex) ?? -1;
+  const operation = indexOfEntry(invokeIndex) ?? -1;
   const scale = fromNs > 0 ? (shown[operation]?.endNs ?? fromNs) / fromNs : 1;
   return {
     operation,

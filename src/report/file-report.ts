@@ -37,7 +37,7 @@ export interface JudgedFile {
 }
 
 export function makeFileReport(file: JudgedFile): Report {
-  const { path, check, notes, options: asked, recheck, versions } = file;
+  const { path, check, notes, options, recheck, versions } = file;
   const { history } = file;
   const { clock, range, clients } = outlineOf(history);
   const judged = { checks: [check], findings: [...check.findings, ...notes] };
@@ -91,7 +91,7 @@ export function makeFileReport(file: JudgedFile): Report {
     }),
     marks: [],
     leaders: [],
-    plan: Object.entries(asked).map(([name, value]) => fact(name, value)),
+    plan: Object.entries(options).map(([name, value]) => fact(name, value)),
     versions: Object.entries(versions).map(([name, value]) => fact(name, value)),
     files: [],
     notices:

@@ -28,12 +28,12 @@ describe('the operations shown', () => {
 
   test.each([31, 100, 1000])('beyond it keep what is named and rare, of %d', (operations) => {
     const named = new Set([2 * 23 + 1]);
-    const { count, shown, indexOfEntry: placeOf } = sampleOf(reads(operations), named, 30);
+    const { count, shown, indexOfEntry } = sampleOf(reads(operations), named, 30);
     expect(count).toBe(operations);
     expect(shown).toHaveLength(30);
     const failed = shown.filter((each) => each.outcome === 'fail').length;
     expect(failed).toBe(Math.min(15, Math.ceil(operations / 10)));
-    expect(shown[placeOf(2 * 23)!]?.invokeIndex).toBe(2 * 23);
+    expect(shown[indexOfEntry(2 * 23)!]?.invokeIndex).toBe(2 * 23);
     expect(shown.map((each) => each.invokeIndex)).toEqual(
       shown.map((each) => each.invokeIndex).toSorted((a, b) => a - b),
     );
@@ -47,8 +47,8 @@ describe('the operations shown', () => {
   });
 
   test('are found by the entry of their invocation and by that of their completion', () => {
-    const { indexOfEntry: placeOf } = sampleOf(reads(5), new Set());
-    expect([placeOf(6), placeOf(7), placeOf(99)]).toEqual([3, 3, undefined]);
+    const { indexOfEntry } = sampleOf(reads(5), new Set());
+    expect([indexOfEntry(6), indexOfEntry(7), indexOfEntry(99)]).toEqual([3, 3, undefined]);
   });
 
   test('know when the client gave up, though the end of the operation is unknown', () => {

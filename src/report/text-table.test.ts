@@ -3,16 +3,16 @@ import { textOfFact, textOfValue, textTable } from './text-table.ts';
 
 describe('the string table of a report', () => {
   test('stores each string once, with the empty one first', () => {
-    const { intern: place, texts } = textTable();
-    expect([place('a'), place(''), place('b'), place('a')]).toEqual([1, 0, 2, 1]);
+    const { intern, texts } = textTable();
+    expect([intern('a'), intern(''), intern('b'), intern('a')]).toEqual([1, 0, 2, 1]);
     expect(texts).toEqual(['', 'a', 'b']);
   });
 
   test('is bounded in total size, and omitted strings point to the history', () => {
-    const { intern: place, texts } = textTable();
-    for (let i = 0; i < 70_000; i++) place(`${i}`.padEnd(100, '.'));
+    const { intern, texts } = textTable();
+    for (let i = 0; i < 70_000; i++) intern(`${i}`.padEnd(100, '.'));
     expect(texts.join('').length).toBeLessThan(6_100_000);
-    expect(texts[place('one more')]).toContain('history.jsonl');
+    expect(texts[intern('one more')]).toContain('history.jsonl');
   });
 });
 

@@ -159,8 +159,8 @@ export class Simulation {
    */
   replaceDisk(node: NodeId): boolean {
     const host = this.#host(node);
-    const { normalSyncMs: usualSyncMs, syncMs, writes } = host.disk;
-    host.disk = new SimulatedDisk(usualSyncMs);
+    const { normalSyncMs, syncMs, writes } = host.disk;
+    host.disk = new SimulatedDisk(normalSyncMs);
     host.disk.syncMs = syncMs;
     return writes > 0;
   }

@@ -44,10 +44,10 @@ export interface WeakFound {
 }
 
 export function weakResult(found: WeakFound): CheckResult {
-  const { checker, level, txns, anomalies, cycles: circles, spent } = found;
+  const { checker, level, txns, anomalies, cycles, spent } = found;
   const present = new Set<string>([
     ...anomalies.counts.keys(),
-    ...Array.from(circles.keys(), cycleAnomalyOf),
+    ...Array.from(cycles.keys(), cycleAnomalyOf),
   ]);
   const anomalyTypes = (Object.keys(excludes) as WeakAnomaly[]).filter((name) => present.has(name));
   const rankOf = (each: WeakLevel) => weakLevels.indexOf(each);
@@ -77,7 +77,7 @@ export function weakResult(found: WeakFound): CheckResult {
   };
 }
 
-function findingsOf({ level, txns, words, anomalies, cycles: circles }: WeakFound): Finding[] {
+function findingsOf({ level, txns, words, anomalies, cycles }: WeakFound): Finding[] {
   const kindOf = (name: WeakAnomaly) =>
     weakLevels.indexOf(excludes[name]) <= weakLevels.indexOf(level) ? 'safety' : 'note';
   const ofSimple = anomalies.kept.map(({ name, transactions, description, meaning }): Finding => ({
@@ -87,7 +87,7 @@ function findingsOf({ level, txns, words, anomalies, cycles: circles }: WeakFoun
     entries: transactions.map((t) => invocationOf(txns, t)),
     details: { transactions: transactions.map(words.transaction) },
   }));
-  const ofCycles = [...circles].flatMap(([cycleLevel, cycles]) =>
+  const ofCycles = [...cycles].flatMap(([cycleLevel, cycles]) =>
     cycles.map((cycle): Finding => {
       const details = describeCommitCycle(cycle, txns, words);
       const readers = cycle.because.flatMap((because) =>

@@ -95,28 +95,28 @@ function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => 
   const candidatesFor = candidatesByRevision(calls, failed);
   // The failed requests that may make the next revision. Those numbered below `begun` have been
   // called, so `size` stands for none.
-  const failedWrites = ({ store, failedCalledEnd: begun }: Position): Move[] => {
+  const failedWrites = ({ store, failedCalledEnd }: Position): Move[] => {
     const next = store.revision + 1;
     if (sightings.isTaken(next)) return [];
     const moves: Move[] = [];
     for (const equalRequests of candidatesFor(next)) {
       // A failed request stays open once it has started, so equal ones are interchangeable.
       const number = equalRequests.find((each) => !walk.isPlaced(each)) ?? size;
-      const after = number < begun ? storeAfter(store, calls[number]!) : undefined;
+      const after = number < failedCalledEnd ? storeAfter(store, calls[number]!) : undefined;
       if (after?.revision === next && sightings.allow(store, after))
         moves.push({ number, store: after });
     }
     return moves;
   };
   return (position) => {
-    const { store, open, failedCalledEnd: begun, leftAtRevision } = position;
+    const { store, open, failedCalledEnd, leftAtRevision } = position;
     // The revision may advance only after all responses at the current one are placed.
     const moves = leftAtRevision === 0 ? failedWrites(position) : [];
     // A failed grant may have created a lease that does not exist yet.
     const grants = [...failedGrants]
       .filter(([lease]) => !store.leases.includes(lease))
       .map(([, numbers]) => numbers.find((number) => !walk.isPlaced(number)) ?? size)
-      .filter((number) => number < begun);
+      .filter((number) => number < failedCalledEnd);
     for (const number of [...grants, ...open]) {
       const { revision = store.revision } = calls[number]!;
       if (revision > store.revision + Number(leftAtRevision === 0)) continue;

@@ -61,12 +61,12 @@ export function revisionWalk(problem: Problem): RevisionWalk {
   };
   // Advances to the first return of an unplaced request, and registers the calls on the way.
   const enterCalls = (position: Position): Position => {
-    let { event, failedCalledEnd: begun } = position;
+    let { event, failedCalledEnd } = position;
     const open = [...position.open];
     for (; event < events.length && (events[event]! >= 0 || placed[~events[event]!] === 1); event++)
-      if (events[event]! >= required) begun++;
+      if (events[event]! >= required) failedCalledEnd++;
       else if (events[event]! >= 0) open.push(events[event]!);
-    return { ...position, event, failedCalledEnd: begun, open };
+    return { ...position, event, failedCalledEnd, open };
   };
   // Places every open request that fits the current revision and changes no key.
   const placeForced = (from: Position): Position => {
@@ -103,8 +103,8 @@ export function revisionWalk(problem: Problem): RevisionWalk {
       return placeForced(append(from, number, store));
     },
     isPlaced: (number) => placed[number] === 1,
-    nameOf: ({ store, event, open, failedCalledEnd: begun }) =>
-      JSON.stringify([store, event, open]) + placed.toString('latin1', required, begun),
+    nameOf: ({ store, event, open, failedCalledEnd }) =>
+      JSON.stringify([store, event, open]) + placed.toString('latin1', required, failedCalledEnd),
   };
 }
 

@@ -31,15 +31,15 @@ export const decree = ({ staleReads = false }: ModelOptions = {}): Model<Atom, D
       returned: outcome === 'ok' ? atom(output) : undefined,
     };
   },
-  step(chosen, { proposed, returned: answer }) {
-    if (staleReads && proposed === null && answer === null) return chosen;
+  step(chosen, { proposed, returned }) {
+    if (staleReads && proposed === null && returned === null) return chosen;
     const after = chosen ?? proposed;
-    return answer === undefined || answer === after ? after : illegal;
+    return returned === undefined || returned === after ? after : illegal;
   },
   readOnly: ({ proposed }) => proposed === null,
-  describeCall({ proposed, returned: answer }) {
+  describeCall({ proposed, returned }) {
     const request = proposed === null ? 'read' : `propose ${describeAtom(proposed)}`;
-    return `${request} → ${answer === undefined ? '?' : describeAtom(answer)}`;
+    return `${request} → ${returned === undefined ? '?' : describeAtom(returned)}`;
   },
   describeState: describeAtom,
 });

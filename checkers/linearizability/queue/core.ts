@@ -20,7 +20,7 @@ import { orderOf } from './order.ts';
 export function queueCoreOf(problem: Problem, deadlineMs: number): Problem | undefined {
   const history = queueHistoryOf(problem);
   if (history === undefined) return undefined;
-  const { unknownDequeues: unanswered } = history;
+  const { unknownDequeues } = history;
   const received = history.groups.filter(({ dequeues }) => dequeues.length > 0);
   // Received groups go first, so that they are adjacent and can be removed in large chunks: the
   // proof of a lost element needs few of them.
@@ -32,7 +32,7 @@ export function queueCoreOf(problem: Problem, deadlineMs: number): Problem | und
   // Keeps the smaller list if it still has no legal order.
   const tryReduceTo = (fewer: readonly ElementGroup[]): void => {
     workLeft -= fewer.length;
-    if (orderOf({ groups: fewer, unknownDequeues: unanswered }) === undefined) groups = fewer;
+    if (orderOf({ groups: fewer, unknownDequeues }) === undefined) groups = fewer;
   };
   // First try without any unreceived element. A proof that uses them is long: it takes more of them
   // than there are unknown dequeues, each of which could have removed one.
@@ -50,7 +50,7 @@ export function queueCoreOf(problem: Problem, deadlineMs: number): Problem | und
   // Keep the remaining groups, and one unknown dequeue for each enqueue. The earliest are enough,
   // because they can do whatever later ones can. Operations of unknown outcome keep only their
   // call.
-  for (const { number } of [...enqueues, ...dequeues, ...unanswered.slice(0, enqueues.length)])
+  for (const { number } of [...enqueues, ...dequeues, ...unknownDequeues.slice(0, enqueues.length)])
     retention[number] = number < problem.required ? kept : forgotten;
   return relax(problem, retention).problem;
 }

@@ -40,13 +40,13 @@ export function queueHistoryOf(problem: Problem): QueueHistory | undefined {
   const { returnedAt } = momentsOf(problem.events, problem.size);
   const byValue = new Map<Atom, ElementGroup>();
   const groups: ElementGroup[] = [];
-  const unanswered: OperationSpan[] = [];
+  const unknownDequeues: OperationSpan[] = [];
   for (const [call, number] of problem.events.entries()) {
     if (number < 0) continue;
     const span = { number, call, end: number < problem.required ? returnedAt[number]! : Infinity };
     const { kind, element } = problem.calls[number] as QueueCall;
     if (kind === 'dequeue-unknown') {
-      unanswered.push(span);
+      unknownDequeues.push(span);
       continue;
     }
     let group = byValue.get(element);
@@ -59,7 +59,7 @@ export function queueHistoryOf(problem: Problem): QueueHistory | undefined {
     else if (group.enqueue === undefined) group.enqueue = span;
     else return undefined;
   }
-  return { groups: groups.filter(isCertain), unknownDequeues: unanswered };
+  return { groups: groups.filter(isCertain), unknownDequeues };
 }
 
 /**

@@ -61,7 +61,7 @@ interface Placed {
 const never: OperationSpan = { number: -1, call: 2 ** 31, end: Infinity };
 
 /** Undefined if rule 1 is broken. */
-function elementsOf({ groups, unknownDequeues: unanswered }: QueueHistory): Element[] | undefined {
+function elementsOf({ groups, unknownDequeues }: QueueHistory): Element[] | undefined {
   const elements: Element[] = [];
   const unreceived: OperationSpan[] = [];
   for (const { isEmpty, enqueue, dequeues } of groups) {
@@ -73,7 +73,7 @@ function elementsOf({ groups, unknownDequeues: unanswered }: QueueHistory): Elem
     else elements.push(narrowed(enqueue, dequeue));
   }
   for (const [i, enqueue] of sortedBy(unreceived, ({ end }) => end).entries())
-    elements.push(narrowed(enqueue, unanswered[i] ?? never));
+    elements.push(narrowed(enqueue, unknownDequeues[i] ?? never));
   return elements;
 }
 

@@ -64,7 +64,7 @@ export class LeaderTerm<Command> {
     });
     this.#snapshots = snapshotSender(env, {
       snapshots: member.snapshots,
-      answerMsMax: member.timing.election.timeoutMsMax,
+      replyMsMax: member.timing.election.timeoutMsMax,
       send: (to, chunk) => member.send(to, { ...chunk, generation }, 'stream'),
     });
     this.#leadership = member.leadership(env, {

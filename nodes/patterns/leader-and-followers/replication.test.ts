@@ -33,7 +33,7 @@ async function leaderOfTwo({ entriesBefore = 0, inFlightMax = 1 }: Settings = {}
     log,
     followers: [n2],
     batch: { entriesMax: 3, bytesMax: 1_000_000 },
-    pipelineTo: (peer) => requestPipeline(env, { peer, inFlightMax, answerMsMax: 500 }),
+    pipelineTo: (peer) => requestPipeline(env, { peer, inFlightMax, replyMsMax: 500 }),
     send: (_, number, before, entries) => {
       if (taken.yes) sent.push([number, before.index, ...entries.map((entry) => entry.index)]);
       return taken.yes;

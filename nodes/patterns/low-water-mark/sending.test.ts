@@ -16,7 +16,7 @@ function sendingThreeChunks() {
   const sent: number[] = [];
   const sender = snapshotSender(env(), {
     snapshots: { newest: { at, state: 'x'.repeat(300_000) } },
-    answerMsMax: 1000,
+    replyMsMax: 1000,
     send: (_, chunk) => sent.push(chunk.from) > 0,
   });
   sender.send(follower, 1);

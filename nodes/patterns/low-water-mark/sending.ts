@@ -28,7 +28,7 @@ export interface SnapshotSender {
 export interface SnapshotSenderOptions {
   readonly snapshots: Pick<Snapshots, 'newest'>;
   /** How long a chunk waits for its reply before it may be sent again. */
-  readonly answerMsMax: number;
+  readonly replyMsMax: number;
   readonly send: (to: NodeId, chunk: SnapshotChunk) => boolean;
 }
 
@@ -43,7 +43,7 @@ interface Transfer {
 
 export function snapshotSender(
   env: Pick<Env, 'monotonicNow'>,
-  { snapshots, answerMsMax, send }: SnapshotSenderOptions,
+  { snapshots, replyMsMax, send }: SnapshotSenderOptions,
 ): SnapshotSender {
   const transfers = new Map<NodeId, Transfer>();
   const sendChunk = (to: NodeId, transfer: Transfer): boolean => {
@@ -59,7 +59,7 @@ export function snapshotSender(
       const current = transfers.get(to);
       if (current !== undefined) current.number = number;
       // The chunk in flight still has time for its reply.
-      if (current !== undefined && env.monotonicNow() - current.sentAt < answerMsMax) return true;
+      if (current !== undefined && env.monotonicNow() - current.sentAt < replyMsMax) return true;
       const snapshot = snapshots.newest;
       if (snapshot === undefined) return false;
       // If the follower has nothing of an older snapshot yet, the newest is sent instead.

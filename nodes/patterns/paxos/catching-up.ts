@@ -32,7 +32,7 @@ export interface CatchingUpOptions<Command> {
   readonly chosen: ChosenLog<Command>;
   readonly state: ReplicatedState;
   /** How long a chunk of a snapshot waits for its reply before it may be sent again. */
-  readonly answerMsMax: number;
+  readonly replyMsMax: number;
   /** Makes the member's current state durable. */
   readonly compact: () => Promise<void>;
   readonly send: (to: NodeId, message: PaxosMessage<Command>) => void;
@@ -49,10 +49,10 @@ const transferNumber = 0;
 
 export function catchingUp<Command>(
   env: Pick<Env, 'monotonicNow' | 'log'>,
-  { acceptor, chosen, state, answerMsMax, compact, send }: CatchingUpOptions<Command>,
+  { acceptor, chosen, state, replyMsMax, compact, send }: CatchingUpOptions<Command>,
 ): CatchingUp<Command> {
   const sender = snapshotSender(env, {
-    answerMsMax,
+    replyMsMax,
     snapshots: {
       get newest() {
         const at = { index: chosen.mark, generation: noGeneration };

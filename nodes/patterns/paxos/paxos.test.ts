@@ -46,7 +46,7 @@ function member() {
         acceptor: one,
         chosen,
         state: { save: () => null, load: () => {} },
-        answerMsMax: 1000,
+        replyMsMax: 1000,
         compact: async () => {},
         send,
       }),

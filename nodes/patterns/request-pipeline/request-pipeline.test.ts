@@ -10,7 +10,7 @@ import { tracedPipeline } from './traced-pipeline.ts';
 /** A pipeline for two requests in flight. Each request has a name, and `log` has its outcome. */
 function pipelineOfTwo(part: MakeRequestPipeline = requestPipeline) {
   const { env, simulation } = simulatedNode();
-  const options = { peer: nodeId(2), inFlightMax: 2, answerMsMax: 100 };
+  const options = { peer: nodeId(2), inFlightMax: 2, replyMsMax: 100 };
   const pipeline = tracedPipeline<string>(env(), part, options);
   const log: string[] = [];
   const numbers: number[] = [];

@@ -31,7 +31,7 @@ export interface PipelinedRequest<Response> {
   /** Called once, unless the request is cancelled. */
   readonly receive: (response: Response) => void;
   /**
-   * Called each time the request has been in flight for another `answerMsMax`. It stays in flight
+   * Called each time the request has been in flight for another `replyMsMax`. It stays in flight
    * until it gets its reply or is cancelled.
    */
   readonly overdue: (number: number) => void;
@@ -40,7 +40,7 @@ export interface PipelinedRequest<Response> {
 export interface RequestPipelineOptions {
   readonly peer: NodeId;
   readonly inFlightMax: number;
-  readonly answerMsMax: number;
+  readonly replyMsMax: number;
 }
 
 export type MakeRequestPipeline = typeof requestPipeline;
@@ -52,7 +52,7 @@ interface InFlight<Response> {
 
 export function requestPipeline<Response>(
   env: Pick<Env, 'after' | 'monotonicNow'>,
-  { inFlightMax, answerMsMax }: RequestPipelineOptions,
+  { inFlightMax, replyMsMax }: RequestPipelineOptions,
 ): RequestPipeline<Response> {
   /**
    * By number, in the order of `dueAt`: all have the same timeout, and a Map keeps insertion order.
@@ -64,7 +64,7 @@ export function requestPipeline<Response>(
 
   /** Starts or restarts a request's timeout. Deleting it first moves it to the end of the map. */
   const add = (number: number, request: PipelinedRequest<Response>): void => {
-    const dueAt = (env.monotonicNow() + answerMsMax) as MonotonicTimeMs;
+    const dueAt = (env.monotonicNow() + replyMsMax) as MonotonicTimeMs;
     inFlight.delete(number);
     inFlight.set(number, { request, dueAt });
   };

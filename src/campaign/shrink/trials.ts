@@ -47,18 +47,11 @@ export async function measureFailureRate(
 export async function tryCandidate(
   candidate: ScheduledPlan,
   often: FailureRate,
-  {
-    worker,
-    failure,
-    trials,
-    signal,
-    smallest = candidate,
-    extraSeeds: seedsMore = 4,
-  }: CandidateTrials,
+  { worker, failure, trials, signal, smallest = candidate, extraSeeds = 4 }: CandidateTrials,
 ): Promise<ScheduledPlan | undefined> {
   const simulated = traitsOf(candidate.runtime).isVirtual;
   const mode = simulated ? 'simulate' : 'run';
-  const others = isWorthMoreSeeds(candidate, smallest) ? otherSeeds(candidate, seedsMore) : [];
+  const others = isWorthMoreSeeds(candidate, smallest) ? otherSeeds(candidate, extraSeeds) : [];
   const plans = simulated ? [candidate, ...others] : Array<ScheduledPlan>(trials).fill(candidate);
   const needed = simulated || often === 'once' ? 1 : Math.floor(trials / 2) + 1;
   let failures = 0;

@@ -21,12 +21,12 @@ export interface CampaignProgress extends ProgressSnapshot {
  * process started, because the duration of runs varies widely.
  */
 export function manyRunsLine(_: CampaignProgress | undefined, now: CampaignProgress): string {
-  const { finished: made, finishedNow: madeNow, planned, failed, elapsedSeconds } = now;
-  const perSecond = elapsedSeconds > 0 ? madeNow / elapsedSeconds : 0;
+  const { finished, finishedNow, planned, failed, elapsedSeconds } = now;
+  const perSecond = elapsedSeconds > 0 ? finishedNow / elapsedSeconds : 0;
   const secondsLeft =
-    planned === undefined || madeNow === 0 ? undefined : (planned - made) / perSecond;
+    planned === undefined || finishedNow === 0 ? undefined : (planned - finished) / perSecond;
   return [
-    planned === undefined ? `${made} runs` : `${made} of ${planned} runs`,
+    planned === undefined ? `${finished} runs` : `${finished} of ${planned} runs`,
     `${Math.round(perSecond * 60)} a minute`,
     `${failed} not valid`,
     ...(now.active === undefined ? [] : [`${now.active} in progress`]),

@@ -17,8 +17,8 @@ import type { ProjectSurvey } from './survey.ts';
 import type { WrittenExample } from './write-example.ts';
 
 /** The project's files that could not be read, each with its error. */
-export const brokenRows = ({ parseErrors: broken }: ProjectSurvey): readonly InitRow[] =>
-  broken.map(({ from, value }) => ['broken', `${from}, left out`, value]);
+export const brokenRows = ({ parseErrors }: ProjectSurvey): readonly InitRow[] =>
+  parseErrors.map(({ from, value }) => ['broken', `${from}, left out`, value]);
 
 /** What was found in a project without a Compose system. `stock` lists well-known databases. */
 export function foundRows({ name, findings, stock }: ProjectSurvey): readonly InitRow[] {

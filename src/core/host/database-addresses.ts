@@ -168,19 +168,19 @@ function inKeywords(value: string, productPort: number | undefined): DatabaseAdd
  * Parses comma-separated entries: `host`, `[ipv6]` or a socket's path, each with an optional
  * `:port`. An entry without a port gets `port`, or else `usualPort`.
  */
-const inHostList = (list: string, usualPort: number, port?: string): DatabaseAddress[] =>
+const inHostList = (list: string, defaultPort: number, port?: string): DatabaseAddress[] =>
   list.split(',').flatMap((entry): DatabaseAddress[] => {
     const written = entry.trim().replace(/^::1$/, '[::1]');
     if (written.startsWith('/'))
-      return [{ address: { path: written.replace(/:\d+$/, '') }, defaultPort: usualPort }];
+      return [{ address: { path: written.replace(/:\d+$/, '') }, defaultPort }];
     const [, ipv6, name, explicitPort] =
       /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*))(?::(\d*))?$/i.exec(written) ?? [];
     const host = (ipv6 ?? name)?.toLowerCase();
     if (host === undefined) return [];
     return [
       {
-        address: { host, port: Number(explicitPort ?? port) || usualPort },
-        defaultPort: usualPort,
+        address: { host, port: Number(explicitPort ?? port) || defaultPort },
+        defaultPort,
       },
     ];
   });

@@ -96,8 +96,8 @@ function mostVaried(faults: readonly FaultImpact[]): FaultImpact[] {
 
 const familyOf = ({ what }: FaultImpact): string => what.split(' ', 1)[0]!;
 
-const callName = ({ invoke, completion: answer }: CompletedCall): string =>
-  `client ${invoke.process}'s ${invoke.f}${answer.node === undefined ? '' : ` at ${answer.node}`}`;
+const callName = ({ invoke, completion }: CompletedCall): string =>
+  `client ${invoke.process}'s ${invoke.f}${completion.node === undefined ? '' : ` at ${completion.node}`}`;
 
 /**
  * `disk error of n1 n2 (n2: one sync fails)`, with the effect on one of `involved`. A power loss

@@ -30,10 +30,10 @@ export function servingNodeStory(
   events: readonly Traced[],
   originNs: number,
 ): string[] {
-  const { invoke, completion: answer } = call;
+  const { invoke, completion } = call;
   // Up to three nodes take part: the client began at `firstTarget`, got its response from
   // `reached`, and that may have forwarded the response of the leader, `servedBy`.
-  const reached = answer.node ?? invoke.node;
+  const reached = completion.node ?? invoke.node;
   if (reached === undefined) return [];
   const servedBy = relayedFrom(call, events, originNs) ?? reached;
   const firstTarget = invoke.node ?? reached;
@@ -47,7 +47,7 @@ export function servingNodeStory(
     only(events, ...roleEvents),
     servedBy,
     fromNs,
-    originNs + answer.timeNs,
+    originNs + completion.timeNs,
   );
   if (leadership === undefined) return [`${intro}.`];
   const { leader, successor } = leadership;
@@ -66,17 +66,18 @@ export function servingNodeStory(
  * those of the traces.
  */
 export function relayedFrom(
-  { invoke, completion: answer }: CompletedCall,
+  { invoke, completion }: CompletedCall,
   events: readonly Traced[],
   originNs: number,
 ): string | undefined {
   const indexAfter = (timeNs: number) =>
     firstWhere(0, events.length, (i) => events[i]!.timeNs > originNs + timeNs);
   return only(
-    events.slice(indexAfter(invoke.timeNs), indexAfter(answer.timeNs)),
+    events.slice(indexAfter(invoke.timeNs), indexAfter(completion.timeNs)),
     'answer-relayed',
-  ).findLast(({ node, request }) => node === answer.node && request.includes(`/${invoke.process}@`))
-    ?.leader;
+  ).findLast(
+    ({ node, request }) => node === completion.node && request.includes(`/${invoke.process}@`),
+  )?.leader;
 }
 
 /** Undefined unless `node` believed in one leader from `fromNs` to `toNs`, in true time. */

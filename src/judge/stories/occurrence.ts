@@ -50,7 +50,7 @@ export function occurrenceOf(finding: Finding, history: History): Occurrence | u
     (index) => eachEntry(history, index).next().value ?? [],
   );
   const completed = entries.flatMap((entry) => callOf(entry, history) ?? []);
-  const calls = completed.filter(({ completion: answer }) => answer.type === 'ok');
+  const calls = completed.filter(({ completion }) => completion.type === 'ok');
   // If the evidence begins with a successful operation, a client has observed the violation.
   if (calls.length > 0 && calls[0]!.invoke === entries[0])
     return ofCalls(finding, calls, completed);
@@ -108,7 +108,7 @@ function ofCalls(
   // second call of the evidence is a candidate.
   const earlier = calls
     .slice(1, type === 'lost-element' || earlierFirst.has(type) ? 2 : undefined)
-    .filter(({ completion: answer }) => answer.index < observer.invoke.index)
+    .filter(({ completion }) => completion.index < observer.invoke.index)
     .toSorted((a, b) => b.completion.index - a.completion.index);
   // For a repeated effect, `missed` is the other operation, even an unsuccessful one: it was often
   // retried after it got no response. Otherwise it is the latest earlier write, or else read.
@@ -116,7 +116,7 @@ function ofCalls(
     duplicates.has(type) || type === 'counter-too-high'
       ? (calls[1] ?? completed[1])
       : (earlier.find(({ invoke }) => !invoke.f.includes('read')) ?? earlier[0]);
-  const nodes = calls.flatMap(({ completion: answer }) => answer.node ?? []);
+  const nodes = calls.flatMap(({ completion }) => completion.node ?? []);
   return {
     calls,
     missed,
@@ -129,6 +129,6 @@ function ofCalls(
 
 function callOf(invoke: Entry, history: History): CompletedCall | undefined {
   if (invoke.type !== 'invoke' || !isClient(invoke.process)) return undefined;
-  const answer = completionOfInvocation(invoke, history);
-  return answer && { invoke, completion: answer };
+  const completion = completionOfInvocation(invoke, history);
+  return completion && { invoke, completion };
 }

@@ -42,10 +42,10 @@ export function describeOperation({ operations }: Context, index: number): strin
  * in the table of strings.
  */
 export function matchesFilter({ operations }: Context, filter: Filter, index: number): boolean {
-  const { outcome, functionId: functionPlace, keyId: keyPlace } = operations;
+  const { outcome, functionId, keyId } = operations;
   if (!filter.outcomes[outcome[index] as 0 | 1 | 2]) return false;
-  if (filter.functionId !== undefined && functionPlace[index] !== filter.functionId) return false;
-  if (filter.keyId !== undefined && keyPlace[index] !== filter.keyId) return false;
+  if (filter.functionId !== undefined && functionId[index] !== filter.functionId) return false;
+  if (filter.keyId !== undefined && keyId[index] !== filter.keyId) return false;
   const text = () => `${operationName(operations, index)}: ${operationText(operations, index)}`;
   return filter.text === '' || text().toLowerCase().includes(filter.text);
 }

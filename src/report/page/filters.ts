@@ -16,10 +16,8 @@ export function operationFilters(context: Context): HTMLElement {
       submit: (event: Event) => event.preventDefault(),
     },
     ...outcomeNames.map((name, i) => outcomeBox(context, name, i)),
-    dropdown(context, 'function', operations.functionId, (functionPlace) =>
-      change({ functionId: functionPlace }),
-    ),
-    dropdown(context, 'key', operations.keyId, (keyPlace) => change({ keyId: keyPlace })),
+    dropdown(context, 'function', operations.functionId, (functionId) => change({ functionId })),
+    dropdown(context, 'key', operations.keyId, (keyId) => change({ keyId })),
     el('input', {
       type: 'search',
       placeholder: 'value, error or number',

@@ -76,8 +76,8 @@ function factsOf({ operations, report }: Context, index: number): [string, strin
 }
 
 function findingButtons(context: Context, index: number): Element {
-  const { report, findingsByOperation: findingsOf, store } = context;
-  const findingIndexes = findingsOf.get(index) ?? [];
+  const { report, findingsByOperation, store } = context;
+  const findingIndexes = findingsByOperation.get(index) ?? [];
   if (findingIndexes.length === 0) return el('p', { class: 'hint' }, 'No finding names it.');
   return el(
     'div',

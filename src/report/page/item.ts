@@ -27,7 +27,7 @@ interface ItemOptions {
 
 export function diagramItem(
   tooltip: Tooltip,
-  { key, at, names, lines, act, pressed }: ItemOptions,
+  { key, at: position, names, lines, act, pressed }: ItemOptions,
   ...children: readonly SVGElement[]
 ): DiagramItem {
   const element = svg(
@@ -57,5 +57,5 @@ export function diagramItem(
     },
     ...children,
   );
-  return { key, position: at, element };
+  return { key, position, element };
 }

@@ -42,7 +42,7 @@ export function unpackOperations(
   lanes: readonly ReportLane[],
   endUs: number,
 ): PageOperations {
-  const { count, texts } = columns;
+  const { count, texts: strings } = columns;
   const column = (packed: string) => unpackColumn(packed, count);
   const invokeIndex = deltaDecode(column(columns.invokeIndexSteps));
   const callUs = deltaDecode(column(columns.callUsSteps));
@@ -73,8 +73,8 @@ export function unpackOperations(
     outcome: column(columns.outcomes),
     functionId: stringIds.functions,
     keyId: stringIds.keys,
-    text: (index, name) => texts[stringIds[name][index]!] ?? '',
-    strings: texts,
+    text: (index, name) => strings[stringIds[name][index]!] ?? '',
+    strings,
     byLane,
   };
 }

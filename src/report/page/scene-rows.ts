@@ -32,7 +32,7 @@ export interface SceneRow extends TimeRange {
 export function evidenceRows(context: Context, finding: ReportFinding): SceneRow[] {
   const { operations } = context;
   const roles = new Map(
-    diagramCalls(context, finding).map(({ operation, role: part }) => [operation, part]),
+    diagramCalls(context, finding).map(({ operation, role }) => [operation, role]),
   );
   const indexes = finding.operations.filter((index) => roles.get(index) !== 'supporting');
   const roleOf = (index: number, rank: number): EvidenceRole | undefined => {

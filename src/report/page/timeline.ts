@@ -88,11 +88,11 @@ function createDraw(context: Context, canvas: HTMLCanvasElement): () => void {
     drawBackground(ground, report, operations);
     drawNodeLanes(ground, report);
     const { finding, operation, pointed, filter } = store.get();
-    const named = new Set(finding === undefined ? [] : report.findings[finding]!.operations);
+    const inFinding = new Set(finding === undefined ? [] : report.findings[finding]!.operations);
     const isShown = (index: number) => matchesFilter(context, filter, index);
     clipped(ground, () => {
       drawNodeFaults(ground, report);
-      drawBars(ground, operations, { inFinding: named, selected: operation, pointed, isShown });
+      drawBars(ground, operations, { inFinding, selected: operation, pointed, isShown });
       drawEvidence(ground, evidenceEvents(report, finding));
     });
   };

@@ -19,14 +19,14 @@ export interface FaultTarget extends Omit<FaultContext, 'random'> {
 
 /** The command that a step runs; undefined if the step is a function. */
 export function commandOfStep(
-  { configPath: place, definition }: DefinedNemesis,
+  { configPath, definition }: DefinedNemesis,
   stepName: 'start' | 'stop',
   faultTarget: FaultTarget,
 ): Command | undefined {
   const step = definition[stepName];
   if (typeof step === 'function') return undefined;
   const make = () => step.command(contextOf(faultTarget));
-  return checkedCommand(`${place}.${stepName}.command`, faultTarget.node.id, make);
+  return checkedCommand(`${configPath}.${stepName}.command`, faultTarget.node.id, make);
 }
 
 const contextOf = ({ seed, ...nodes }: FaultTarget): FaultContext => ({
@@ -43,7 +43,7 @@ export function customFault(
   faultTarget: FaultTarget,
   ledger: FaultLedger,
 ): ExternalFault {
-  const { configPath: place, name, definition } = defined;
+  const { configPath, name, definition } = defined;
   const timeoutMs = Math.ceil((definition.timeoutSeconds ?? timeoutSecondsDefault) * 1000);
   const labelOf = (stepName: string) => `${stepName} of ${name} at ${faultTarget.node.id}`;
   /** Calls a step that is a function, and gives it `run` for commands of its own. */
@@ -53,7 +53,7 @@ export function customFault(
         signal.throwIfAborted();
         if (isCommand(command)) return ledger.run(labelOf(stepName), command, timeoutMs);
         throw usageError(
-          `${place}.${stepName}: run takes a list of strings, not ${shown(command)}`,
+          `${configPath}.${stepName}: run takes a list of strings, not ${shown(command)}`,
         );
       };
       return code({ ...contextOf(faultTarget), run, signal });
@@ -73,16 +73,18 @@ export function customFault(
     // What the user must do by hand if dsp cannot undo the fault.
     undoneBy:
       commandOfStep(defined, 'stop', faultTarget) ??
-      `what ${place}.stop does at ${faultTarget.node.host} (targets: ${targets})`,
+      `what ${configPath}.stop does at ${faultTarget.node.host} (targets: ${targets})`,
     async isActive() {
       const result = await call('verify', (context) => definition.verify(context));
       if (typeof result === 'boolean') return result;
-      throw usageError(`${place}.verify must return true or false, and returned ${shown(result)}`);
+      throw usageError(
+        `${configPath}.verify must return true or false, and returned ${shown(result)}`,
+      );
     },
     noEffect: (step, lastError) =>
       environmentError(
         `${labelOf(step === 'apply' ? 'start' : 'stop')} had no effect within ${timeoutMs / 1000} s: ${lastError === undefined ? `verify returns ${step === 'undo'}` : messageOf(lastError)}`,
-        `check ${place}; dsp.log has the output of its commands`,
+        `check ${configPath}; dsp.log has the output of its commands`,
       ),
   };
 }

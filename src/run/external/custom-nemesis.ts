@@ -26,8 +26,8 @@ import { commandOfStep, customFault, type FaultTarget } from './custom-fault.ts'
 type DrawnFault = TargetedFault & { readonly seed: string };
 
 export function customNemesis(defined: DefinedNemesis): Nemesis {
-  const { configPath: place, name: family, system, definition } = defined;
-  const { description = `a nemesis of ${place.split(':')[0]}`, role, target } = definition;
+  const { configPath, name: family, system, definition } = defined;
+  const { description = `a nemesis of ${configPath.split(':')[0]}`, role, target } = definition;
   return {
     family,
     description,
@@ -39,7 +39,7 @@ export function customNemesis(defined: DefinedNemesis): Nemesis {
         const faultTarget = faultTargetAt(node, [node], 'preview', topology, addressOf);
         return (['start', 'stop'] as const).map((which) => {
           const command = commandOfStep(defined, which, faultTarget);
-          return `${which}: ${command ? commandLine(command) : `the function ${place}.${which}`}`;
+          return `${which}: ${command ? commandLine(command) : `the function ${configPath}.${which}`}`;
         });
       },
     },

@@ -90,12 +90,10 @@ export async function readAtEveryNode(
 function divergentObjects(entries: readonly Entry[], anyOrder?: boolean): readonly ReadObject[] {
   const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
   const objects = lastResults(pair(entries).operations, (entry) => nodeOf.get(entry));
-  const responding = new Set(
-    objects.flatMap(({ results: answers }) => answers.map(({ node }) => node)),
-  );
-  return objects.filter(({ results: answers }) => {
-    const comparison = compareNodeResults(answers, anyOrder);
+  const responding = new Set(objects.flatMap(({ results }) => results.map(({ node }) => node)));
+  return objects.filter(({ results }) => {
+    const comparison = compareNodeResults(results, anyOrder);
     const isDifferent = comparison === 'contradicting' || comparison === 'changing';
-    return isDifferent || answers.length < responding.size;
+    return isDifferent || results.length < responding.size;
   });
 }

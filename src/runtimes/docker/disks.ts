@@ -52,10 +52,10 @@ export async function emptyDiskOf(run: DockerRun, node: NodeId, since: Date): Pr
     mounts: { [folder]: diskName(run, node) },
     user: '0:0',
   });
-  const { status, description: how } = await ended;
+  const { status, description } = await ended;
   await container.remove();
   if (status !== 0 && status !== noFilesStatus)
-    throw environmentError(`the disk of ${node} cannot be emptied: ${how}`);
+    throw environmentError(`the disk of ${node} cannot be emptied: ${description}`);
   return status === 0;
 }
 

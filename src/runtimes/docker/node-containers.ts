@@ -159,9 +159,9 @@ export function nodeContainers(
       containers.set(node, started);
       await disks?.check(started);
       // Before the end is reported, record whether a disk fault may explain it.
-      const ended = started.ended.then(async ({ description: how }) => {
+      const ended = started.ended.then(async ({ description }) => {
         await faults?.examine(node).catch(() => {});
-        return how;
+        return description;
       });
       const checkHealth = healthCheck && (() => runHealthCheck(started.container, healthCheck));
       return {

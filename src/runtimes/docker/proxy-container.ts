@@ -159,10 +159,10 @@ async function addLinkAddresses(
     capabilities: ['NET_ADMIN'],
     user: '0:0',
   });
-  const { status, description: how } = await helper.ended;
+  const { status, description } = await helper.ended;
   if (status !== 0) {
     throw environmentError(
-      `the links' addresses cannot be set in the Toxiproxy container: ${how}`,
+      `the links' addresses cannot be set in the Toxiproxy container: ${description}`,
       `the helper needs the capability NET_ADMIN in its own network; see ${runFile(run.spec, 'docker.log')}`,
     );
   }

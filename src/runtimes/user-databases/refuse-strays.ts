@@ -92,16 +92,16 @@ function howToFix(system: System, strays: readonly Found[]): string {
 const key = (name: string): string => (/^[a-z_]\w*$/i.test(name) ? name : `'${name}'`);
 
 /** An expression for the matching role's address, without a password; `''` if no role matches. */
-function replacement({ roles }: System, { value, defaultPort: usualPort, address }: Found): string {
+function replacement({ roles }: System, { value, defaultPort, address }: Found): string {
   // Choose the database role with the stray's port. `usualPort` is the default port of its product,
   // or 0 if that is unknown, in which case PostgreSQL, MySQL or any database is taken.
-  const wanted = usualPort || ('port' in address && address.port);
+  const wanted = defaultPort || ('port' in address && address.port);
   const databases = Object.keys(roles).filter((name) => isDatabase(roles[name]!));
   const databaseWithPort = (...ports: readonly unknown[]): string | undefined =>
     databases.find((name) => ports.includes(roles[name]!.ports!.client));
   const host =
     databaseWithPort(wanted) ??
-    (usualPort === 0 ? (databaseWithPort(5432, 3306) ?? databases[0]) : undefined);
+    (defaultPort === 0 ? (databaseWithPort(5432, 3306) ?? databases[0]) : undefined);
   if (host === undefined) return "''";
   const port = roles[host]!.ports!.client;
   // The suggestion has the form of the value. First, a plain host, with or without a port.

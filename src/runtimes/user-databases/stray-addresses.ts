@@ -38,9 +38,9 @@ export function strayAddresses(
     databaseAddresses(variable, value, all)
       .filter(({ address }) => !('host' in address && names.has(address.host)))
       .filter(({ address }) => !isAllowed(spec, address))
-      .map(({ address, defaultPort: usualPort }) => ({
+      .map(({ address, defaultPort }) => ({
         address,
-        usualPort,
+        usualPort: defaultPort,
         variable,
         value,
         source,

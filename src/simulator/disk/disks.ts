@@ -46,8 +46,8 @@ export function simulatedDisks(
       disk.syncMs = disk.normalSyncMs;
     },
     async read(node) {
-      const { syncMs, normalSyncMs: usualSyncMs, errors, isFull, damage } = simulation.disk(node);
-      return { syncMs, usualSyncMs, errors, isFull, damage };
+      const { syncMs, normalSyncMs, errors, isFull, damage } = simulation.disk(node);
+      return { syncMs, usualSyncMs: normalSyncMs, errors, isFull, damage };
     },
     async activity(node) {
       // `hits` counts the operations that each fault has affected.

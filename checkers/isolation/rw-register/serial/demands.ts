@@ -72,9 +72,9 @@ export function orderConstraintsOf(
 ): OrderConstraints {
   meter.room(txns.count * 20 + txns.itemCount * 16 + reads.count * 8);
   const latest = latestCommitsOf(txns, reads);
-  const line = onlyKnown(inCommitOrder(latest), known);
+  const commitOrder = onlyKnown(inCommitOrder(latest), known);
   const rank = new Int32Array(txns.count);
-  for (let i = 0; i < line.length; i++) rank[line[i]!] = i;
+  for (let i = 0; i < commitOrder.length; i++) rank[commitOrder[i]!] = i;
   const isRealtime = variants[variant] === '-realtime';
   const lastEarliest = new Int32Array(txns.itemCount).fill(-1);
   const earliest = earliestCommitsOf(txns, reads);
@@ -86,7 +86,7 @@ export function orderConstraintsOf(
     }
   meter.step(txns.count + reads.count + txns.mopKind.length);
   return {
-    commitOrder: line,
+    commitOrder,
     rank,
     latest,
     previous: variants[variant] === '-process' ? previousOf(txns, known) : new Int32Array(0),
@@ -95,7 +95,7 @@ export function orderConstraintsOf(
     lastEarliest,
     isRealtime,
     forced: forcedOf(txns, reads, meter),
-    ...writersOf(txns, line, isVersion),
+    ...writersOf(txns, commitOrder, isVersion),
   };
 }
 
@@ -174,14 +174,14 @@ function readersOf(
   for (let i = 1; i < offsets.length; i++) offsets[i]! += offsets[i - 1]!;
   const next = offsets.slice(0, offsets.length - 1);
   const members = new Int32Array(offsets.at(-1)!);
-  const placeOfRead = new Int32Array(mopKey.length).fill(members.length);
+  const readerSlot = new Int32Array(mopKey.length).fill(members.length);
   for (let read = 0; read < reads.count; read++) {
     if (isOwn(read)) continue;
     const slot = next[versionOf(read)]!++;
     members[slot] = reads.transaction[read]!;
-    placeOfRead[reads.mop[read]!] = slot;
+    readerSlot[reads.mop[read]!] = slot;
   }
-  return { readers: { offsets, members }, readerSlot: placeOfRead };
+  return { readers: { offsets, members }, readerSlot };
 }
 
 /** Groups the writers of versions by key with a counting sort, which keeps the order of `line`. */
@@ -196,13 +196,13 @@ function writersOf(
   for (let key = 0; key < keyNames.length; key++) offsets[key + 1]! += offsets[key]!;
   const next = offsets.slice(0, keyNames.length);
   const members = new Int32Array(offsets[keyNames.length]!);
-  const placeOf = new Int32Array(itemCount);
+  const writerSlot = new Int32Array(itemCount);
   for (const t of line)
     for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
       const item = mopAt[mop]!;
       if (mopKind[mop] !== mopKinds.write || isVersion[item] === 0) continue;
-      placeOf[item] = next[itemKeys[item]!]!++;
-      members[placeOf[item]] = t;
+      writerSlot[item] = next[itemKeys[item]!]!++;
+      members[writerSlot[item]] = t;
     }
-  return { writers: { offsets, members }, writerSlot: placeOf };
+  return { writers: { offsets, members }, writerSlot };
 }

@@ -48,18 +48,10 @@ export function placement(
   // `line` lists the transactions by their `latest` possible commit, and `rank` is its inverse.
   // `readers` has a list for each version, and `writers` one for each key, in the order of `line`.
   // `placeOfRead` and `placeOf` give the index of a read and of a version in those lists.
-  const {
-    commitOrder: line,
-    rank,
-    latest,
-    readers,
-    readerSlot: placeOfRead,
-    writers,
-    writerSlot: placeOf,
-  } = demands;
+  const { commitOrder, rank, latest, readers, readerSlot, writers, writerSlot } = demands;
   const keys = keyNames.length;
-  meter.room((line.length + txns.count + 2 * (itemCount + keys)) * 4);
-  const order = new Int32Array(line.length);
+  meter.room((commitOrder.length + txns.count + 2 * (itemCount + keys)) * 4);
+  const order = new Int32Array(commitOrder.length);
   const positions = new Int32Array(txns.count).fill(noTransaction);
   const current = new Int32Array(keys);
   for (let key = 0; key < keys; key++) current[key] = itemCount + key;
@@ -84,10 +76,10 @@ export function placement(
       const key = mopKey[mop]!;
       if (mopKind[mop] === mopKinds.read) {
         const version = versionRead(txns, mop);
-        nextReader[version] = Math.min(nextReader[version]!, placeOfRead[mop]!);
+        nextReader[version] = Math.min(nextReader[version]!, readerSlot[mop]!);
       } else if (mopKind[mop] === mopKinds.write && isVersion[mopAt[mop]!] === 1) {
         current[key] = replaced[mopAt[mop]!]!;
-        nextWriter[key] = Math.min(nextWriter[key]!, placeOf[mopAt[mop]!]!);
+        nextWriter[key] = Math.min(nextWriter[key]!, writerSlot[mopAt[mop]!]!);
       }
     }
   };
@@ -98,8 +90,8 @@ export function placement(
     isPlaced,
     positionOf: (t) => positions[t]!,
     front() {
-      while (isPlaced(line[atFront]!)) atFront++;
-      return line[atFront]!;
+      while (isPlaced(commitOrder[atFront]!)) atFront++;
+      return commitOrder[atFront]!;
     },
     current: (key) => current[key]!,
     unplacedReader(version, t) {

@@ -118,19 +118,19 @@ function callCode(method: string, target: string, values: Literal[], indent: str
 
 /** Chooses a parameter's value: a unique id, a prepared value, the key, or a sample. */
 function valueOf(document: ApiDocument, parameter: Parameter, linked: LinkedValues): Scalar {
-  const { name, location: place } = parameter;
+  const { name, location } = parameter;
   const schema = flattenSchema(document, parameter.schema);
   const isUnique =
     carriesIdempotencyKey(parameter) || /^(x-)?(request|correlation)-?id$/i.test(name);
   if (isUnique)
     return fromVariable('id', schema, name) ?? new VariableCode('id', 'uuid', 'uuid(id)');
-  const isKey = place === 'path' || name === 'id' || isReference(name);
+  const isKey = location === 'path' || name === 'id' || isReference(name);
   const value =
     linked(name) ??
     (isKey ? fromVariable('key', schema, name) : undefined) ??
     new Sampler(document, linked).value(schema, name);
   // Nothing is known about this path parameter, so `key` is as good a guess as any.
-  const isGuess = place === 'path' && value === defaultSampleString;
+  const isGuess = location === 'path' && value === defaultSampleString;
   return isGuess ? new VariableCode('key', 'number', 'key') : scalarIn(value);
 }
 
@@ -158,7 +158,7 @@ function pathParts(
   const parts = segments.map((segment, index) => {
     if (index % 2 === 0) return encodedPath(segment);
     const declared = parameters.find(
-      ({ name, location: place }) => place === 'path' && name === segment,
+      ({ name, location }) => location === 'path' && name === segment,
     );
     return urlEncoded(
       valueOf(

@@ -79,7 +79,7 @@ export function readApi(path: string, folder: string): Api {
     for (const scheme of operation.security) schemes.add(scheme);
     const inQuery = operation.security
       .map((scheme) => credentialOf(document, scheme))
-      .filter(({ location: place }) => place === 'query')
+      .filter(({ location }) => location === 'query')
       .map(({ name, value }) => [name, value] as const);
     const takenNames = actions.map(({ name }) => name);
     return actionOf(document, operation, takenNames, new Map(inQuery), linked, collides);

@@ -164,7 +164,7 @@ function swaggerBodyOf(
     const type = preferredType(consumes) ?? 'application/json';
     return { type, kind: kindOf(type), schema: body['schema'], example: undefined };
   }
-  const fields = parameters.filter(({ location: place }) => place === 'formdata');
+  const fields = parameters.filter(({ location }) => location === 'formdata');
   if (fields.length === 0) return undefined;
   const isMultipart =
     fields.some(({ schema }) => schema['type'] === 'file') ||

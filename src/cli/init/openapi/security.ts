@@ -23,7 +23,7 @@ export const headerName = (name: string): string =>
 export function credentialOf({ root, resolved }: ApiDocument, scheme: string): Credential {
   const schemes = root['securitydefinitions'] ?? resolved(root['components'])['securitySchemes'];
   const definition = resolved(objectFields(resolved(schemes))[scheme]);
-  const [type, place, name = '', httpScheme] = ['type', 'in', 'name', 'scheme'].map((key) =>
+  const [type, location, name = '', httpScheme] = ['type', 'in', 'name', 'scheme'].map((key) =>
     scalarString(definition[key]),
   );
   const header = (field: string, value: string): Credential => ({
@@ -36,7 +36,8 @@ export function credentialOf({ root, resolved }: ApiDocument, scheme: string): C
     const isBasic = type === 'basic' || httpScheme?.toLowerCase() === 'basic';
     return header('authorization', `${isBasic ? 'Basic' : 'Bearer'} ${credentialPlaceholder}`);
   }
-  if (place === 'query') return { scheme, location: place, name, value: credentialPlaceholder };
-  if (place === 'cookie') return header('cookie', `${headerName(name)}=${credentialPlaceholder}`);
+  if (location === 'query') return { scheme, location, name, value: credentialPlaceholder };
+  if (location === 'cookie')
+    return header('cookie', `${headerName(name)}=${credentialPlaceholder}`);
   return header(headerName(name).toLowerCase(), credentialPlaceholder);
 }

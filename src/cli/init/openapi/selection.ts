@@ -45,8 +45,8 @@ export const isIdempotencyKey = (name: string): boolean =>
   /^(x[-_]?)?idempoten(cy|ce|t)[-_]?(key|token|id)$/i.test(name);
 
 /** Whether the parameter takes an idempotency key. */
-export const carriesIdempotencyKey = ({ name, location: place }: Parameter): boolean =>
-  (place === 'header' || place === 'query') && isIdempotencyKey(name);
+export const carriesIdempotencyKey = ({ name, location }: Parameter): boolean =>
+  (location === 'header' || location === 'query') && isIdempotencyKey(name);
 
 /** Ranks writes by how likely they race: with an idempotency key, as a POST, or on one object. */
 const rankOf = ({ method, path, parameters }: ApiOperation): number =>

@@ -114,12 +114,12 @@ export class FieldCursor {
 
   /** Reads a string that ends with a zero byte. */
   string(): string {
-    const { bytes, position: at } = this;
-    const end = bytes[at] === 0 ? at : bytes.indexOf(0, at);
+    const { bytes, position } = this;
+    const end = bytes[position] === 0 ? position : bytes.indexOf(0, position);
     if (this.isCut && (end === -1 || end >= this.end)) return this.rest();
     if (end === -1) throw new Unreadable();
-    this.skip(end + 1 - at);
-    return bytes.toString('utf8', at, end);
+    this.skip(end + 1 - position);
+    return bytes.toString('utf8', position, end);
   }
 
   /**

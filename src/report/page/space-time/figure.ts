@@ -101,7 +101,7 @@ function initialKinds({ kinds }: SpaceTime): number[] {
  * evidence.
  */
 function evidenceUs(calls: readonly DiagramCall[], { events, range }: SpaceTime): number {
-  const blocked = calls.find(({ role: part }) => part === 'blocked');
+  const blocked = calls.find(({ role }) => role === 'blocked');
   const lastEvidenceEvent = events.findLast(({ evidence }) => evidence);
   return blocked?.callUs ?? lastEvidenceEvent?.timeUs ?? calls[0]?.callUs ?? range.startUs;
 }
@@ -111,7 +111,7 @@ function initialFocusItem(
   calls: readonly DiagramCall[],
   diagram: SpaceTime,
 ) {
-  const blocked = calls.find(({ role: part }) => part === 'blocked');
+  const blocked = calls.find(({ role }) => role === 'blocked');
   const event = diagram.events.findLastIndex(({ evidence }) => evidence);
   const wanted = blocked === undefined ? `event-${event}` : `operation-${blocked.operation}`;
   return items.find(({ key }) => key === wanted) ?? items[0];

@@ -78,13 +78,13 @@ function labels(diagram: SpaceTime, layout: SpaceTimeLayout): SVGElement[] {
   ).flatMap((spot, i) => (spot === undefined ? [] : [drawLabel(spot, all[i]!.names)]));
 }
 
-const drawLabel = ({ text, x, y, rotation: turn }: LabelPosition, classes: string): SVGElement =>
+const drawLabel = ({ text, x, y, rotation }: LabelPosition, classes: string): SVGElement =>
   svg(
     'text',
     {
       class: `words ${classes}`,
       'aria-hidden': 'true',
-      transform: `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${turn.toFixed(2)})`,
+      transform: `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${rotation.toFixed(2)})`,
     },
     text,
   );

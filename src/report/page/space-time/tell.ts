@@ -51,10 +51,10 @@ export const describeCall = ({
   callUs,
   endUs,
   outcome,
-  role: part,
+  role,
 }: DiagramCall): string[] => [
   `${name}: ${description}`,
-  `${outcome}, ${roleLabels[part]}`,
+  `${outcome}, ${roleLabels[role]}`,
   `from ${preciseTime(callUs)} to ${preciseTime(endUs)}, ${formatDuration(endUs - callUs)}`,
 ];
 

@@ -232,7 +232,7 @@ export class SimulatedDisk {
    * Flips one bit of any file. Returns its description, or undefined when no file can be damaged.
    */
   flipAnyBit(random: Random): string | undefined {
-    const files = this.#allFiles().filter(([, { damageableLength: damageable }]) => damageable > 0);
+    const files = this.#allFiles().filter(([, { damageableLength }]) => damageableLength > 0);
     if (files.length === 0) return undefined;
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const [name, file] = random.pick(files);

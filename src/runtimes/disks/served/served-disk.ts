@@ -115,8 +115,8 @@ export class ServedDisk {
   }
 
   read(): DiskReading {
-    const { syncMs, normalSyncMs: usualSyncMs, errors, isFull, damage } = this.#volume.disk;
-    return { syncMs, usualSyncMs, errors, isFull, damage };
+    const { syncMs, normalSyncMs, errors, isFull, damage } = this.#volume.disk;
+    return { syncMs, usualSyncMs: normalSyncMs, errors, isFull, damage };
   }
 
   activity(): DiskActivity {

@@ -33,10 +33,10 @@ function* copy(
   options: CopyOptions,
 ): FsOperation<void> {
   const { recursive = false, force = true, errorOnExist = false, filter } = options;
-  const { paths: places, disk } = storage;
+  const { paths, disk } = storage;
   if (filter?.(from, to) === false) return;
   yield pageCacheWork;
-  const { inode } = places.existing(from, { syscall: 'lstat', path: from });
+  const { inode } = paths.existing(from, { syscall: 'lstat', path: from });
   if (inode.kind === 'folder') {
     if (!recursive) throw copyError('EISDIR', `${from} is a directory (not copied)`);
     yield* steps.mkdir(to, { recursive: true });
@@ -45,7 +45,7 @@ function* copy(
     return;
   }
   yield* steps.mkdir(join(to, '..'), { recursive: true });
-  const isNew = places.find(to, { syscall: 'lstat', path: to }).inode === undefined;
+  const isNew = paths.find(to, { syscall: 'lstat', path: to }).inode === undefined;
   if (isNew || force) yield* steps.copyFile(from, to);
   else if (errorOnExist) throw copyError('CP_EEXIST', `${to} already exists`);
 }

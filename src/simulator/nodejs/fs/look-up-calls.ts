@@ -67,7 +67,7 @@ export const lookUpCalls = (storage: Storage) => ({
 });
 
 function* stat(
-  { paths: places }: Storage,
+  { paths }: Storage,
   syscall: string,
   path: unknown,
   options: unknown,
@@ -76,19 +76,19 @@ function* stat(
   const call = { syscall, path: pathArgument(path) };
   yield pageCacheWork;
   const toleratedCodes = throwIfNoEntry === false ? (['ENOENT', 'ENOTDIR'] as const) : [];
-  const entry = places.existingOr(toleratedCodes, call.path, call);
+  const entry = paths.existingOr(toleratedCodes, call.path, call);
   return entry && statsOf(entry.inode, bigint);
 }
 
 function* changeAttributes(
-  { paths: places }: Storage,
+  { paths }: Storage,
   syscall: string,
   path: unknown,
   change: (attributes: Attributes) => void,
 ): FsOperation<void> {
   const call = { syscall, path: pathArgument(path) };
   yield pageCacheWork;
-  const entry = places.existing(call.path, call);
+  const entry = paths.existing(call.path, call);
   change(entry.inode.attributes);
   notifyModified(entry.inode, entry);
 }

@@ -92,12 +92,12 @@ function makeFolder(storage: Storage, call: PathCall, mode: number): void {
 
 /** Creates a folder and its missing parents. Returns the first folder that it created. */
 function makeFolders(storage: Storage, call: PathCall, mode: number): string | undefined {
-  const { paths: places } = storage;
-  const names = places.absolute(call.path).split('/').filter(Boolean);
+  const { paths } = storage;
+  const names = paths.absolute(call.path).split('/').filter(Boolean);
   let first: string | undefined;
   for (let depth = 1; depth <= names.length; depth++) {
     const path = `/${names.slice(0, depth).join('/')}`;
-    const entry = places.find(path, call);
+    const entry = paths.find(path, call);
     if (entry.inode?.kind === 'file')
       throw syscallError(depth === names.length ? 'EEXIST' : 'ENOTDIR', call);
     if (entry.inode !== undefined) continue;
@@ -108,14 +108,14 @@ function makeFolders(storage: Storage, call: PathCall, mode: number): string | u
 }
 
 function rename(storage: Storage, call: Required<SyscallInfo>): void {
-  const { disk, paths: places, nowMs } = storage;
-  const from = places.find(call.path, call);
-  const to = places.find(call.dest, call);
+  const { disk, paths, nowMs } = storage;
+  const from = paths.find(call.path, call);
+  const to = paths.find(call.dest, call);
   if (from.inode === undefined) throw syscallError('ENOENT', call);
   if (from.inode === to.inode) return;
   if (from.inode.kind === 'folder') {
     // A folder cannot be moved into itself.
-    if (`${places.absolute(call.dest)}/`.startsWith(`${places.absolute(call.path)}/`))
+    if (`${paths.absolute(call.dest)}/`.startsWith(`${paths.absolute(call.path)}/`))
       throw syscallError('EINVAL', call);
     if (to.inode?.kind === 'file') throw syscallError('ENOTDIR', call);
     if (to.inode !== undefined) requireEmpty(storage, to.inode, call);

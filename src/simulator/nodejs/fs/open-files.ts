@@ -37,8 +37,8 @@ export class OpenFiles {
     const call = { syscall: 'open', path: pathArgument(path) };
     const flags = flagsOf(flagsArgument);
     yield pageCacheWork;
-    const { devices, paths: places, disk, nowMs } = this.#storage;
-    const device = devices?.get(places.absolute(call.path));
+    const { devices, paths, disk, nowMs } = this.#storage;
+    const device = devices?.get(paths.absolute(call.path));
     const inode = device
       ? disk.tree.newFile(nowMs(), constants.S_IFCHR | 0o666)
       : inodeFor(this.#storage, call, flags, modeOf(mode, 0o666));

@@ -9,17 +9,17 @@ import { Watcher, type WatcherHost } from './watcher.ts';
 /** The default of Node.js. */
 const defaultIntervalMs = 5007;
 
-export function watchFileCalls(host: WatcherHost, { paths: places, disk }: Storage) {
+export function watchFileCalls(host: WatcherHost, { paths, disk }: Storage) {
   /** By absolute path. All listeners of a path share one watcher. */
   const watchers = new Map<string, StatWatcher>();
   return {
     watchFile(file: unknown, second?: unknown, third?: unknown): Watcher {
-      const path = places.absolute(pathArgument(file));
+      const path = paths.absolute(pathArgument(file));
       const listener = typeof second === 'object' && second !== null ? third : second;
       if (typeof listener !== 'function')
         throw invalidType('listener', 'of type function', listener);
       const find = (): Inode | undefined =>
-        places.existingOr(['ENOENT', 'ENOTDIR'], path, { syscall: 'stat' })?.inode;
+        paths.existingOr(['ENOENT', 'ENOTDIR'], path, { syscall: 'stat' })?.inode;
       const options = optionsOf(second);
       const missing = zeroed(statsOf(disk.tree.root, options.bigint));
       const watcher = watchers.get(path) ?? new StatWatcher(host, options, find, missing);
@@ -27,7 +27,7 @@ export function watchFileCalls(host: WatcherHost, { paths: places, disk }: Stora
       return watcher.on('change', listener as () => void);
     },
     unwatchFile(file: unknown, listener?: unknown): void {
-      const path = places.absolute(pathArgument(file));
+      const path = paths.absolute(pathArgument(file));
       const watcher = watchers.get(path);
       if (typeof listener === 'function') watcher?.off('change', listener as () => void);
       else watcher?.removeAllListeners('change');

@@ -25,11 +25,11 @@ interface WatchCalls {
   readonly iterate: (file: unknown, options?: unknown) => AsyncGenerator<object>;
 }
 
-export function watchCalls(host: WatcherHost, { paths: places, disk }: Storage): WatchCalls {
+export function watchCalls(host: WatcherHost, { paths, disk }: Storage): WatchCalls {
   const find = (path: string, { throwIfNoEntry }: FsOptions): Inode | undefined => {
     try {
       const tolerated = throwIfNoEntry === false ? (['ENOENT'] as const) : [];
-      return places.existingOr(tolerated, path, { syscall: 'watch', path })?.inode;
+      return paths.existingOr(tolerated, path, { syscall: 'watch', path })?.inode;
     } catch (error) {
       throw Object.assign(error as Error, { filename: path });
     }

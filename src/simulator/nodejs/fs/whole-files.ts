@@ -94,9 +94,9 @@ interface CopyCall {
 }
 
 /** Copies a file in one step, creating the destination or replacing its content. */
-function copy({ disk, paths: places, nowMs }: Storage, call: CopyCall, mustBeNew: boolean): void {
-  const { inode } = places.existing(call.path, call);
-  const { folder, name, inode: existing } = places.find(call.dest, call);
+function copy({ disk, paths, nowMs }: Storage, call: CopyCall, mustBeNew: boolean): void {
+  const { inode } = paths.existing(call.path, call);
+  const { folder, name, inode: existing } = paths.find(call.dest, call);
   if (inode.kind === 'folder' || existing?.kind === 'folder') throw syscallError('EISDIR', call);
   if (existing !== undefined && mustBeNew) throw syscallError('EEXIST', call);
   if (existing === inode) return;
