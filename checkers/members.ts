@@ -13,7 +13,7 @@ import {
   type Verdict,
 } from '../src/core/findings/verdict.ts';
 import { rolesIn } from './availability/roles.ts';
-import { finalResultsIn, type LastResult } from './converged/last-answers.ts';
+import { finalResultsIn, type LastResult } from './converged/last-results.ts';
 import type { NamedChecker } from './spec.ts';
 import { nodeExited } from './unexpected-exits.ts';
 

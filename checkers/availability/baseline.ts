@@ -7,7 +7,7 @@
  * is an error that a working system chose to return.
  */
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
-import { isRefusal, isUnclassifiedError, isWorkloadRefusal } from './answers.ts';
+import { isRefusal, isUnclassifiedError, isWorkloadRefusal } from './error-classes.ts';
 import { operationKindOf } from './kinds.ts';
 
 interface KindRecord {

@@ -11,7 +11,7 @@ import { type RecordedShutdown, shutdownsIn } from '../../src/core/faults/restar
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
-import { isResponse } from './answers.ts';
+import { isResponse } from './error-classes.ts';
 import { faultImpactsIn } from './disturbances.ts';
 
 /**

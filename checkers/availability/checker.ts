@@ -18,7 +18,7 @@ import { blockedCallNotes } from './blocked-calls.ts';
 import { brokenRequestNotes } from './broken-requests.ts';
 import { countOutcomes, type OperationCounts, mostOften, type OutcomeCounts } from './counts.ts';
 import { failoverNotes } from './failover.ts';
-import { faultCoverage, type FaultCoverage } from './faults-in-force.ts';
+import { faultCoverage, type FaultCoverage } from './fault-coverage.ts';
 import { idleNotes } from './idle-nemeses.ts';
 import { keptConnection } from './kept-connection.ts';
 import { livenessOf } from './liveness.ts';

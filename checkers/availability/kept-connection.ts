@@ -17,7 +17,7 @@ import {
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { isResponse } from './answers.ts';
+import { isResponse } from './error-classes.ts';
 import { numberInMark } from './marks.ts';
 
 /**

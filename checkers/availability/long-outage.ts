@@ -6,7 +6,7 @@ import { faultTimeline } from '../../src/core/faults/timeline.ts';
 import { type Entry, isClient, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { isResponse } from './answers.ts';
+import { isResponse } from './error-classes.ts';
 import { isRead, operationKindOf } from './kinds.ts';
 import { fieldOf } from './marks.ts';
 

@@ -11,7 +11,7 @@
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { isAbandoned, isRefusal } from './answers.ts';
+import { isAbandoned, isRefusal } from './error-classes.ts';
 import { RecoveryBaseline } from './baseline.ts';
 import { countErrors, mostOften } from './counts.ts';
 import { isRead, operationKindOf } from './kinds.ts';

@@ -7,7 +7,7 @@
  * be too strict: a replica refuses writes, and a failover changes which clients talk to a replica.
  */
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
-import { isResponse } from './answers.ts';
+import { isResponse } from './error-classes.ts';
 import type { RecoveryBaseline } from './baseline.ts';
 import { operationKindOf } from './kinds.ts';
 

@@ -12,7 +12,7 @@
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { isResponse, isRefusal } from './answers.ts';
+import { isResponse, isRefusal } from './error-classes.ts';
 import { countErrors, mostOften } from './counts.ts';
 import { lastFailures } from './last-failures.ts';
 import { fieldOf, numberInMark, wholeNumberIn } from './marks.ts';

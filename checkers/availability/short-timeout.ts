@@ -11,7 +11,7 @@ import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-col
 import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerMs } from '../../src/core/time.ts';
-import { isTimeout } from './answers.ts';
+import { isTimeout } from './error-classes.ts';
 import { operationKindOf } from './kinds.ts';
 import { wholeNumberIn } from './marks.ts';
 

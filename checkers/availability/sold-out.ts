@@ -9,7 +9,7 @@ import { faultTimeline } from '../../src/core/faults/timeline.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries, marksIn } from '../../src/core/history/entry-columns.ts';
 import { entryPairsOf } from '../../src/core/history/operation.ts';
-import { isRefusal, isUnreached } from './answers.ts';
+import { isRefusal, isUnreached } from './error-classes.ts';
 import { isRead, operationKindOf } from './kinds.ts';
 
 /**

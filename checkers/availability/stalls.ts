@@ -14,7 +14,7 @@ import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-col
 import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { isResponse } from './answers.ts';
+import { isResponse } from './error-classes.ts';
 import { type FaultImpact, faultImpactsIn } from './disturbances.ts';
 import { numberInMark } from './marks.ts';
 import { type RecordedRole, rolesIn } from './roles.ts';

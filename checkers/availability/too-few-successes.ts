@@ -12,7 +12,7 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
-import { isRefusal, isWorkloadRefusal } from './answers.ts';
+import { isRefusal, isWorkloadRefusal } from './error-classes.ts';
 import { mostOften } from './counts.ts';
 import { isRead, operationKindOf } from './kinds.ts';
 

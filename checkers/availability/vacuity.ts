@@ -3,9 +3,9 @@ import { type Entry, isNemesis } from '../../src/core/history/entry.ts';
 import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
 import { counted } from '../claims/shown.ts';
-import { isRefusal } from './answers.ts';
+import { isRefusal } from './error-classes.ts';
 import type { OperationCounts } from './counts.ts';
-import type { FaultCoverage, LeaderMissed } from './faults-in-force.ts';
+import type { FaultCoverage, LeaderMissed } from './fault-coverage.ts';
 import { describeIdle } from './idle-nemeses.ts';
 
 /** Returns the reason, or undefined if enough succeeded and faults had an effect. */

@@ -7,7 +7,7 @@ import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { isResponse } from '../availability/answers.ts';
+import { isResponse } from '../availability/error-classes.ts';
 import { mostOften } from '../availability/counts.ts';
 
 /** For each bound that the system states, returns a summary if it held, or else a finding. */

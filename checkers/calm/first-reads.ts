@@ -11,7 +11,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { truncatedJson } from '../claims/shown.ts';
 import { differenceOf } from '../converged/difference.ts';
 import { compareNodeResults } from '../converged/compare.ts';
-import { lastResults } from '../converged/last-answers.ts';
+import { lastResults } from '../converged/last-results.ts';
 
 /**
  * Returns a summary if the nodes agreed, a finding if not, and nothing if the run made no such

@@ -1,5 +1,5 @@
 /** Compares the last results that several nodes returned for the same read. */
-import { type LastResult, serializeResult } from './last-answers.ts';
+import { type LastResult, serializeResult } from './last-results.ts';
 
 /**
  * `contradicting`: two nodes had different results at the same moment. `changing`: the results

@@ -19,7 +19,7 @@ import {
   valid,
   type Verdict,
 } from '../../src/core/findings/verdict.ts';
-import { isResponse } from '../availability/answers.ts';
+import { isResponse } from '../availability/error-classes.ts';
 import { numberInMark } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
 import { type RawCheckerOptions, readCheckerOptions, booleanOption } from '../claims/options.ts';
@@ -27,7 +27,7 @@ import { counted, truncatedJson } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compareNodeResults, type NodeAgreement } from './compare.ts';
 import { differenceOf } from './difference.ts';
-import { finalResultsIn, finalReadsIn, type LastResult, type ReadObject } from './last-answers.ts';
+import { finalResultsIn, finalReadsIn, type LastResult, type ReadObject } from './last-results.ts';
 
 const checker = 'converged';
 

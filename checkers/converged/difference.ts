@@ -1,6 +1,6 @@
 /** Describes how long lists differ. Showing them truncated would hide the difference. */
 import { truncatedJson, shownList } from '../claims/shown.ts';
-import type { LastResult } from './last-answers.ts';
+import type { LastResult } from './last-results.ts';
 
 type NodeValue = Pick<LastResult, 'node' | 'value'>;
 

@@ -30,7 +30,7 @@ import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { wrongStates } from './states.ts';
 import { transactionsOf, type TimedTransaction } from './transactions.ts';
-import { clocksSkewedTogether } from './wrong-clocks.ts';
+import { clocksSkewedTogether } from './clock-skew.ts';
 
 const name = 'external-times';
 

@@ -29,7 +29,7 @@ import {
   refuseMalformed,
   entryError,
 } from './entries.ts';
-import { addList, addValue, type ReadItems, emptyReadItems } from './found.ts';
+import { addList, addValue, type ReadItems, emptyReadItems } from './read-items.ts';
 import { atomOf, itemOf, type Items, keyNumberOf, emptyItems } from './items.ts';
 import type { Meter } from '../meter.ts';
 import { mopKinds, type Transactions } from './transactions.ts';

@@ -14,10 +14,10 @@ import { type RawCheckerOptions, readCheckerOptions, booleanOption } from '../cl
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';
 import { controlFunctions } from './consumers.ts';
-import { skippedRecords } from './passed-over.ts';
+import { skippedRecords } from './skipped-records.ts';
 import { offsetOrderFindings } from './order.ts';
 import { lostTail } from './lost-tail.ts';
-import { offsetConflicts } from './places.ts';
+import { offsetConflicts } from './offset-conflicts.ts';
 import { logsIn } from './records.ts';
 import { resumedTooFar } from './resumed.ts';
 

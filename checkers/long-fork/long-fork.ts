@@ -8,7 +8,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { findPrecedenceCycle } from '../claims/circles.ts';
+import { findPrecedenceCycle } from '../claims/cycles.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';

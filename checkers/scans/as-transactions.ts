@@ -6,7 +6,7 @@ import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { eachOperation, type Operation } from '../../src/core/history/operation.ts';
 import { stringsBetween } from '../../src/core/data/sorted.ts';
-import { scanRangeOf, rowsOf, rowWritten } from './answers.ts';
+import { scanRangeOf, rowsOf, rowWritten } from './results.ts';
 
 export type RowAccess = readonly ['r' | 'w', row: string, value: unknown];
 

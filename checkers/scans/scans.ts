@@ -18,7 +18,7 @@ import { claimChecker } from '../claims/claim.ts';
 import { levelFrom, levelOf } from '../isolation/options.ts';
 import { rwRegisterFrom } from '../isolation/rw-register/checker.ts';
 import type { NamedChecker } from '../spec.ts';
-import { scanResults } from './answers.ts';
+import { scanResults } from './results.ts';
 import { asTransactions } from './as-transactions.ts';
 import { staleRows } from './stale-rows.ts';
 

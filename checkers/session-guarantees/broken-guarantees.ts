@@ -6,7 +6,7 @@ import { asSentence } from '../../src/core/text/sentences.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
-import { findPrecedenceCycle } from '../claims/circles.ts';
+import { findPrecedenceCycle } from '../claims/cycles.ts';
 import type { Guarantee } from './guarantees.ts';
 import type { Precedence } from './precedences.ts';
 

@@ -3,7 +3,7 @@ import { isClient, type Key } from '../../src/core/history/entry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { compareNodeResults } from '../converged/compare.ts';
-import { finalReadsIn, lastResults } from '../converged/last-answers.ts';
+import { finalReadsIn, lastResults } from '../converged/last-results.ts';
 
 /** For each key on which all nodes agree, the history index of the invocation of one last read. */
 export type AgreedReads = ReadonlyMap<Key | undefined, number>;

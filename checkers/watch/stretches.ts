@@ -6,7 +6,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import type { KnownEvents } from './events.ts';
-import type { Stretch } from './answers.ts';
+import type { Stretch } from './responses.ts';
 
 /** Violations within the stretch, independent of other watches. */
 export function disorderIn({ watch, from, events }: Stretch): Finding[] {

@@ -11,7 +11,7 @@ import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import type { Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import { disagreements } from './agreement.ts';
-import { stretchesOf } from './answers.ts';
+import { stretchesOf } from './responses.ts';
 import { knownEvents } from './events.ts';
 import { gapsIn, disorderIn } from './stretches.ts';
 import { withStory } from '../claims/findings.ts';

@@ -18,7 +18,7 @@ import {
 } from '../patterns/fixed-partitions/partition-map.ts';
 import type { ReplicatedState } from '../patterns/low-water-mark/replicated-state.ts';
 import type { Arriving } from './messages.ts';
-import type { PositionIn } from './places.ts';
+import type { PositionIn } from './positions.ts';
 import type { VersionedStore } from './values.ts';
 
 export type HoldingRecord =

@@ -16,7 +16,7 @@ import type { CoreLease } from './core-lease.ts';
 import type { Holdings } from './holdings.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
-import { positionsBy } from './places.ts';
+import { positionsBy } from './positions.ts';
 
 /** Throws `partition-moving` while the owner is unknown. */
 export type OwnerOf = (key: string) => NodeId;

@@ -18,7 +18,7 @@ import type { CoreClient } from './core-client.ts';
 import { ignoreSessionError, type CoreLease } from './core-lease.ts';
 import type { Holdings } from './holdings.ts';
 import type { Options } from './options.ts';
-import { firstStarts } from './places.ts';
+import { firstStarts } from './positions.ts';
 
 export interface Planner {
   /** Hands over all partitions; resolves with whether that was done in time. */

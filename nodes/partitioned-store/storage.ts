@@ -12,7 +12,7 @@ import type { TransactionRecord } from '../patterns/two-phase-commit/transaction
 import type { Env } from '../sdk/env.ts';
 import type { TimedValue } from './messages.ts';
 import type { Options } from './options.ts';
-import { positionsBy } from './places.ts';
+import { positionsBy } from './positions.ts';
 import { holdings as makeHoldings, type HoldingRecord, type Holdings } from './holdings.ts';
 import type { Parts } from './parts.ts';
 import { versionedStore, type WriteSet, type VersionedStore } from './values.ts';

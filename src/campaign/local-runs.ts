@@ -5,7 +5,7 @@
 import { openWorker, type Worker } from './workers/worker.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { plannedRun, type CampaignSpec } from './campaign.ts';
-import { executeRun } from './make-run.ts';
+import { executeRun } from './execute-run.ts';
 import { workThrough } from './pool.ts';
 import type { RowSource } from './run-campaign.ts';
 import { memoryMegabytesOf } from './runtime.ts';

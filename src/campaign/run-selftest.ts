@@ -8,7 +8,7 @@
 import { openWorker, type Worker } from './workers/worker.ts';
 import { plannedRuns, type PlannedRun } from './campaign.ts';
 import { hunt, type HuntResult } from './hunt.ts';
-import { executeRun } from './make-run.ts';
+import { executeRun } from './execute-run.ts';
 import { workThrough } from './pool.ts';
 import { memoryMegabytesOf } from './runtime.ts';
 import type { Hunt, LeftOut, SelftestPlan } from './selftest.ts';

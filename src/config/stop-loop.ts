@@ -4,7 +4,7 @@
  * stops it.
  */
 import { isMainThread, Worker } from 'node:worker_threads';
-import { userCallSiteIn } from './user-place.ts';
+import { userCallSiteIn } from './user-call-site.ts';
 
 export interface LoopWatch extends Disposable {
   /** The line that was running when it was stopped; undefined if nothing was stopped. */

@@ -4,7 +4,7 @@
  */
 import { writeSync } from 'node:fs';
 import { exitStatus } from '../core/errors.ts';
-import { userCallSiteIn } from './user-place.ts';
+import { userCallSiteIn } from './user-call-site.ts';
 
 /**
  * Until it is disposed of, a call of `process.exit()` in a user's code is reported on stderr and

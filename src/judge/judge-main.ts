@@ -12,11 +12,11 @@ import { bytesOfColumns, eachEntry, operationCount } from '../core/history/entry
 import { HistoryTooLarge } from '../core/history/lists.ts';
 import type { Budget } from '../core/seams/checker.ts';
 import type { Workload } from '../core/seams/workload.ts';
-import { checkerOf } from '../config/definitions/own-check.ts';
-import { checkerNameOf } from '../config/definitions/own-spec.ts';
+import { checkerOf } from '../config/definitions/checker-of-spec.ts';
+import { checkerNameOf } from '../config/definitions/custom-checker-spec.ts';
 import type { ReadHistory } from '../store/formats/history-builder.ts';
 import { serializeError } from './failure.ts';
-import { reportUnexpectedExit } from './stories/last-words.ts';
+import { reportUnexpectedExit } from './unexpected-exit.ts';
 import { importRunReaders, type LoadedSource, loadSource } from './load-source.ts';
 import type { FromJudge, ToJudge } from './messages.ts';
 import { endWithParent } from './orphan-watch.ts';

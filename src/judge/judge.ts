@@ -10,7 +10,7 @@
 import { harnessError } from '../core/errors.ts';
 import type { PartialResultListener } from '../core/seams/checker.ts';
 import type { CheckResult } from '../core/findings/verdict.ts';
-import { checkerNameOf } from '../config/definitions/own-spec.ts';
+import { checkerNameOf } from '../config/definitions/custom-checker-spec.ts';
 import { noProblems } from '../store/formats/problems.ts';
 import { type ChildHandle, startChild, type Stdin, timerMsMax } from './child.ts';
 import { toError, serializeError } from './failure.ts';

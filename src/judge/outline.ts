@@ -10,7 +10,7 @@ import {
   phaseProcess,
 } from '../core/history/entry.ts';
 import { mayHaveWritten } from '../../checkers/actions/suspects.ts';
-import { isResponse, isTimeout } from '../../checkers/availability/answers.ts';
+import { isResponse, isTimeout } from '../../checkers/availability/error-classes.ts';
 
 export interface Outline {
   /** The entries of nemeses and phases, except the trials of an exploration. */

@@ -2,7 +2,7 @@
  * Runs checkers over one input, one after the other in this process, and adds explanations to their
  * findings.
  */
-import { userCallSiteIn } from '../config/user-place.ts';
+import { userCallSiteIn } from '../config/user-call-site.ts';
 import { dataError, messageOf } from '../core/errors.ts';
 import type { Budget, CheckInput, Checker, PartialResultListener } from '../core/seams/checker.ts';
 import { unfinishedNote } from '../core/findings/unfinished-check.ts';

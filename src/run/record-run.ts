@@ -5,7 +5,7 @@ import { phaseProcess } from '../core/history/entry.ts';
 import type { StorageWatch } from '../core/host/storage-watch.ts';
 import type { Plan } from '../core/model/plan.ts';
 import type { Delivery } from '../runtimes/delivery.ts';
-import { privateFolder } from '../runtimes/leftovers/own-folder.ts';
+import { privateFolder } from '../runtimes/leftovers/private-folder.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
 import { runFiles } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';

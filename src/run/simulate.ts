@@ -15,7 +15,7 @@ import { firstFailure, messageOf } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { traceOf, type Traced } from '../core/model/trace.ts';
 import type { CheckResult } from '../core/findings/verdict.ts';
-import { checkerOf } from '../config/definitions/own-check.ts';
+import { checkerOf } from '../config/definitions/checker-of-spec.ts';
 import { runChecks } from '../judge/run-checks.ts';
 import type { StoryInput } from '../judge/stories/story-input.ts';
 import { outputInMemory } from '../simulator/output.ts';

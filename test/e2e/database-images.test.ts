@@ -3,7 +3,7 @@ import { globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { installedPaths } from '../../src/core/host/installed.ts';
-import { privateFolder } from '../../src/runtimes/leftovers/own-folder.ts';
+import { privateFolder } from '../../src/runtimes/leftovers/private-folder.ts';
 import { isAvailable, type Need } from '../support/needs.ts';
 import { hasNetworks } from '../support/networks.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { privateFolder } from '../../src/runtimes/leftovers/own-folder.ts';
+import { privateFolder } from '../../src/runtimes/leftovers/private-folder.ts';
 import { readPlan } from '../../src/store/read-run.ts';
 import { dsp, freshFolder, nothingLeft, runningWith } from '../support/dsp.ts';
 import { ownProject } from '../support/own-project.ts';

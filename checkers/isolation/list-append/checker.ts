@@ -9,7 +9,7 @@
  */
 import type { NamedChecker } from '../../spec.ts';
 import { findLostUpdates } from '../lost-updates.ts';
-import { type DependencyAnalysis, judgeIsolation, type AnalysisContext } from '../judged.ts';
+import { type DependencyAnalysis, judgeIsolation, type AnalysisContext } from '../pipeline.ts';
 import { levelFrom } from '../options.ts';
 import { earlierMops } from '../transactions.ts';
 import { addListEdges } from './edges.ts';

@@ -17,7 +17,7 @@ import type { NamedChecker } from '../../spec.ts';
 import { findBadReads, writeNeighbours } from '../bad-reads.ts';
 import { type Graph, inferred } from '../cycles/graph.ts';
 import { simpleAnomalyList } from '../findings.ts';
-import { type DependencyAnalysis, judgeIsolation, type AnalysisContext } from '../judged.ts';
+import { type DependencyAnalysis, judgeIsolation, type AnalysisContext } from '../pipeline.ts';
 import { findLostUpdates } from '../lost-updates.ts';
 import { variants } from '../levels/anomalies.ts';
 import { variantOf } from '../levels/levels.ts';

@@ -9,7 +9,7 @@
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
 import { timesPerMs } from './hybrid-clock.ts';
-import { hybridDurationText } from './length.ts';
+import { hybridDurationText } from './duration-text.ts';
 
 /**
  * Compares the offending time with the wall clock (`date`) of the node that gave it: the two are

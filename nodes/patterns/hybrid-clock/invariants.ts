@@ -1,6 +1,6 @@
 /** The guarantees of a hybrid clock beyond those of a Lamport clock. */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
-import { hybridDurationText } from './length.ts';
+import { hybridDurationText } from './duration-text.ts';
 
 /**
  * A hybrid time is a host's wall clock (`date`), or an earlier time plus one. So the check runs one

@@ -10,7 +10,7 @@ import { Worker as QueueWorker } from 'bullmq';
 import { openWorkerFor } from '../local-runs.ts';
 import { workersFor } from '../runtime.ts';
 import type { Worker } from '../workers/worker.ts';
-import { executeBatch, type BatchOptions } from './make-batch.ts';
+import { executeBatch, type BatchOptions } from './execute-batch.ts';
 import { checkedBatch, type JobResult, type FinishedRun, type Offer } from './messages.ts';
 import { isOffered, sendNote, withdraw, workerOptions } from './offers.ts';
 import type { QueueServer } from './server.ts';

@@ -7,7 +7,7 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../../core/errors.ts';
-import { reportUnexpectedExit } from '../../judge/stories/last-words.ts';
+import { reportUnexpectedExit } from '../../judge/unexpected-exit.ts';
 import { endWithParent } from '../../judge/orphan-watch.ts';
 import { interceptUncaughtErrors } from '../../run/clients/uncaught-errors.ts';
 import { perform } from './perform.ts';

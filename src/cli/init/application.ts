@@ -4,7 +4,7 @@
  */
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { detected, type DetectedFacts } from './findings.ts';
+import { detected, type DetectedFacts } from './detected-facts.ts';
 import { dependenciesIn, packageFindings, scriptsIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
 import { type SpringProfiles, springProfilesIn } from './spring.ts';

@@ -16,7 +16,7 @@ import { findComposeFile, type MissingFiles } from './compose-files.ts';
 import { missingJobs } from './compose-jobs.ts';
 import { readWithProfile } from './compose-profiles.ts';
 import { type DatabaseConnection, databaseOf } from './database.ts';
-import type { Sourced } from './findings.ts';
+import type { Sourced } from './detected-facts.ts';
 import { readProjectFile } from './project-files.ts';
 import type { Need } from './runtime.ts';
 import { isInfrastructure, isTool, serverOfImage, type StockServer } from './stock-servers.ts';

@@ -1,6 +1,6 @@
 /** Extracts a server's image, exposed ports and data folder from its Dockerfile. */
 import { parseDockerfile } from '../../compose/project/dockerfile.ts';
-import { detected, type DetectedFacts } from './findings.ts';
+import { detected, type DetectedFacts } from './detected-facts.ts';
 
 /** `name` is what the image will be called once it is built. */
 export function dockerfileFindings(text: string, name: string): DetectedFacts {

@@ -1,7 +1,7 @@
 /** Detects the databases of a Python, Java, Ruby or PHP application from the drivers it uses. */
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Sourced } from './findings.ts';
+import type { Sourced } from './detected-facts.ts';
 import { readProjectFile } from './project-files.ts';
 import { serverOfImage, type StockServer } from './stock-servers.ts';
 

@@ -4,7 +4,7 @@
  * are secrets.
  */
 import { join } from 'node:path';
-import { type Sourced, parsePortNumber } from './findings.ts';
+import { type Sourced, parsePortNumber } from './detected-facts.ts';
 import { readProjectFile } from './project-files.ts';
 
 /** Includes the samples, which are all that a fresh checkout has. */

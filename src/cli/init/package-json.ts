@@ -1,7 +1,7 @@
 /** Reads a package.json: the server's name and start command, its scripts and its dependencies. */
 import { messageOf } from '../../core/errors.ts';
 import { strictJson } from '../../core/text/json-comments.ts';
-import { detected, parsePortNumber, type DetectedFacts } from './findings.ts';
+import { detected, parsePortNumber, type DetectedFacts } from './detected-facts.ts';
 import { lowerCaseFields } from './project-files.ts';
 
 /** Whether `.ts` files in the package are ES modules. If not, a configuration needs `.mts`. */

@@ -2,7 +2,7 @@
  * Generates a new `dsp.config.ts` for a replicated cluster. Detected values are written with a
  * comment that names their source, and everything else is marked FILL IN.
  */
-import type { Sourced } from './findings.ts';
+import type { Sourced } from './detected-facts.ts';
 import type { ProjectSurvey } from './survey.ts';
 import { quotedSource } from './typescript.ts';
 

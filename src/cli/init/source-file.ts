@@ -1,5 +1,5 @@
 /** Detects the port of a Node.js server from the source code of its entry file. */
-import { detected, parsePortNumber, type DetectedFacts } from './findings.ts';
+import { detected, parsePortNumber, type DetectedFacts } from './detected-facts.ts';
 
 export function sourceFindings(text: string, file: string): DetectedFacts {
   const code = withoutComments(text);

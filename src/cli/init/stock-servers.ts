@@ -3,7 +3,7 @@
  * recognised by the image of a Compose service, or by a driver in package.json.
  */
 import { imageName } from '../../compose/project/images.ts';
-import type { Sourced } from './findings.ts';
+import type { Sourced } from './detected-facts.ts';
 
 export interface StockServer {
   readonly title: string;

@@ -9,7 +9,7 @@ import { rankedRoles, surveyCompose, type ComposeSurvey } from './compose.ts';
 import { dockerfileFindings, hasOnlyTools } from './dockerfile.ts';
 import { serversOfManifests } from './drivers.ts';
 import { namesInEnvFiles, portInEnvFiles } from './env-file.ts';
-import { mergeFacts, type DetectedFacts, type Sourced } from './findings.ts';
+import { mergeFacts, type DetectedFacts, type Sourced } from './detected-facts.ts';
 import { type Api, surveyApi } from './openapi/api.ts';
 import {
   dependenciesIn,

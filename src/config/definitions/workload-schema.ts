@@ -12,7 +12,7 @@ import {
   optionalString,
 } from './check-definition.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
-import { isOwnChecker } from './own-spec.ts';
+import { isOwnChecker } from './custom-checker-spec.ts';
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;

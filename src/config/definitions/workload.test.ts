@@ -11,7 +11,7 @@ import { simulate } from '../../core/generator/simulate.ts';
 import { changed, shortest } from './definition.fixture.ts';
 import { defineWorkload } from './define-workload.ts';
 import { workloadsIn } from './definitions.ts';
-import { checkerOf, needsConfig } from './own-check.ts';
+import { checkerOf, needsConfig } from './checker-of-spec.ts';
 
 const additions = defineWorkload({
   operation: (random, n) =>

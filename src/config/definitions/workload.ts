@@ -14,7 +14,7 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { fromFunction } from '../../core/generator/operations.ts';
 import { nothing } from '../../core/generator/step.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
-import { isOwnChecker, customCheckerSpec } from './own-spec.ts';
+import { isOwnChecker, customCheckerSpec } from './custom-checker-spec.ts';
 import { trialFrom, unkeyedOffset } from './trial.ts';
 
 /**

@@ -12,7 +12,7 @@ import { decodeEntry } from '../../core/history/codec.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import { nsPerMs, trueTimeNow } from '../../core/time.ts';
 import { runFiles } from '../../store/run-folder.ts';
-import { reportUnexpectedExit } from '../stories/last-words.ts';
+import { reportUnexpectedExit } from '../unexpected-exit.ts';
 import { endWithParent } from '../orphan-watch.ts';
 import { GrowingFile } from './growing-file.ts';
 import { growingHistory } from './growing-history.ts';

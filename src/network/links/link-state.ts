@@ -7,7 +7,7 @@ import type { HostPair } from '../../core/model/ids.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
 import { type Lane, ownProxies, toxicFor, toxicName } from './faults.ts';
-import type { ProxyStates } from './shown.ts';
+import type { ProxyStates } from './responses.ts';
 import { changeChain } from './toxic-chain.ts';
 import type { Toxiproxy } from './toxiproxy.ts';
 import { ToxiproxyRefusal } from './transport.ts';

@@ -7,7 +7,7 @@ import { type LinksOptions, type OpenLinks, openLinks } from './links.ts';
 import { type NodeLike, probe, startNode } from './node.fixture.ts';
 import { proberFor } from './probe.ts';
 import type { useServer } from './servers.fixture.ts';
-import type { ProxyState } from './shown.ts';
+import type { ProxyState } from './responses.ts';
 import { type Toxiproxy, toxiproxyAt } from './toxiproxy.ts';
 
 /** Enough for a live node on this machine; a silent link stays silent. */

@@ -1,7 +1,7 @@
 /** Verifies a change to Toxiproxy by comparing the server's state with what was requested. */
 import { isDeepStrictEqual } from 'node:util';
 import { harnessError } from '../../core/errors.ts';
-import type { ProxyState, ToxicState } from './shown.ts';
+import type { ProxyState, ToxicState } from './responses.ts';
 import type { ProxySpec, ToxicSpec } from './toxics.ts';
 
 /** Throws unless the server's proxy matches the request. */

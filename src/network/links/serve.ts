@@ -18,7 +18,7 @@ import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
 import { freePort } from './free-port.ts';
 import { openProcessLog, type ProcessLog } from './process-log.ts';
 import { type ServerProgram, serverProgram, versionHint } from './server-program.ts';
-import { parseToxiproxyResponse, toxiproxyVersionSchema } from './shown.ts';
+import { parseToxiproxyResponse, toxiproxyVersionSchema } from './responses.ts';
 import { createTransport, type TransportReply, type Transport } from './transport.ts';
 
 export interface ToxiproxyOptions {

@@ -8,7 +8,7 @@
  * connections come first, and toxics are added and removed only at the end: those after the changed
  * one are removed first, starting with the last, and added again.
  */
-import type { ToxicState } from './shown.ts';
+import type { ToxicState } from './responses.ts';
 import type { Toxiproxy } from './toxiproxy.ts';
 import type { Stream, ToxicSpec } from './toxics.ts';
 

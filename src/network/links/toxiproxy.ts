@@ -19,7 +19,7 @@ import {
   type ProxyState,
   proxyStateSchema,
   toxiproxyVersionSchema,
-} from './shown.ts';
+} from './responses.ts';
 import type { ProxySpec, ToxicSpec } from './toxics.ts';
 import { createTransport } from './transport.ts';
 

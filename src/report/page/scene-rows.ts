@@ -11,7 +11,7 @@ import {
   type EvidenceRole,
   evidenceRole,
   transactionRole,
-} from './finding-parts.ts';
+} from './evidence-roles.ts';
 import { countWithNoun } from './format.ts';
 import { faultLegend } from './glossary.ts';
 import { outcomeNames, operationText } from './operations.ts';

@@ -7,7 +7,7 @@ import type { ReportFinding } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
-import { leadersMatter } from './finding-parts.ts';
+import { leadersMatter } from './evidence-roles.ts';
 import { countWithNoun, formatTime, ticks } from './format.ts';
 import { clueRows, evidenceRows, faultRows, leaderRows, type SceneRow } from './scene-rows.ts';
 

@@ -2,7 +2,7 @@
  * Estimates the work that clients have left behind: most servers still process a request after its
  * client has timed out. It assumes that they do so one at a time, at the best speed seen.
  */
-import { isAbandoned } from '../../../checkers/availability/answers.ts';
+import { isAbandoned } from '../../../checkers/availability/error-classes.ts';
 import { operationKindOf } from '../../../checkers/availability/kinds.ts';
 import type { Entry, ProcessId } from '../../core/history/entry.ts';
 

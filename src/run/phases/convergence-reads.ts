@@ -5,7 +5,7 @@
  * effect between two reads.
  */
 import { compareNodeResults } from '../../../checkers/converged/compare.ts';
-import { lastResults, type ReadObject } from '../../../checkers/converged/last-answers.ts';
+import { lastResults, type ReadObject } from '../../../checkers/converged/last-results.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { pair } from '../../core/history/operation.ts';
 import type { Generator } from '../../core/seams/generator.ts';

@@ -3,7 +3,7 @@
  * clients have abandoned. When recovery fails with timeouts, all clients stop. One client for each
  * node then retries slowly, for as long as the estimated backlog (`backlog.ts`) needs to drain.
  */
-import { isAbandoned } from '../../../checkers/availability/answers.ts';
+import { isAbandoned } from '../../../checkers/availability/error-classes.ts';
 import { draining } from '../../../checkers/availability/recovery-phase.ts';
 import type { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { onThreads } from '../../core/generator/on-threads.ts';

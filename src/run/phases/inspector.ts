@@ -18,7 +18,7 @@
  * Each `#rules.x` is a switch that is off for plans recorded by older versions, so that they replay
  * unchanged.
  */
-import { isResponse } from '../../../checkers/availability/answers.ts';
+import { isResponse } from '../../../checkers/availability/error-classes.ts';
 import type { InspectionEnding } from '../../core/model/action-marks.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
 import type { Inspection } from '../../core/seams/inspection.ts';

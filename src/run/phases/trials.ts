@@ -2,7 +2,7 @@
  * Trials: one operation of each kind, by one client. The warm-up and the recovery phase repeat them
  * until the system serves clients.
  */
-import { isUnreached } from '../../../checkers/availability/answers.ts';
+import { isUnreached } from '../../../checkers/availability/error-classes.ts';
 import type { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import type { Key } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';

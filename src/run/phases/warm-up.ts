@@ -6,7 +6,7 @@
  * The trials are recorded like any operation, so checkers know what they changed. Each runs on the
  * session that its thread later uses under load, which can then release what the trial acquired.
  */
-import { isRefusal, isTimeout } from '../../../checkers/availability/answers.ts';
+import { isRefusal, isTimeout } from '../../../checkers/availability/error-classes.ts';
 import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { type Clock, nsPerSecond, sleep } from '../../core/time.ts';

@@ -20,7 +20,7 @@ import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { soleRole } from '../../core/model/topology.ts';
-import { needsConfig } from '../../config/definitions/own-check.ts';
+import { needsConfig } from '../../config/definitions/checker-of-spec.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from './runtimes.ts';
 import { allNemesesOf, type Definitions, helperImages } from './definitions.ts';

@@ -6,7 +6,7 @@
  * The load may have used up what the service offers, such as seats or stock. Such a service is sold
  * out: it responds, but refuses. That counts as recovered.
  */
-import { isRefusal } from '../../../checkers/availability/answers.ts';
+import { isRefusal } from '../../../checkers/availability/error-classes.ts';
 import type { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { isSoldOut } from '../../../checkers/availability/sold-out.ts';

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { eachMapping, originalPositionFor, sourceContentFor } from '@jridgewell/trace-mapping';
 import { loadSourceMap, type LoadedSourceMap, parseMap } from './source-map.ts';
 import { columnAfter, type Insertion, lineStartsOf } from './positions.ts';
-import { readSource, withoutBom } from './text-of.ts';
+import { readSource, withoutBom } from './read-source.ts';
 
 /** A script as V8 has compiled it. */
 export interface Script {

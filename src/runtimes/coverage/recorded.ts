@@ -14,7 +14,7 @@ import {
   type SourceCounts,
 } from './script-counter.ts';
 import { lineStartsOf } from './positions.ts';
-import { withoutBom } from './text-of.ts';
+import { withoutBom } from './read-source.ts';
 import type { CoverageFilter } from './wanted.ts';
 
 /** One line of a coverage file: V8's counts for one script. */

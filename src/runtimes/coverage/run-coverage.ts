@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { isAbsolute, relative } from 'node:path';
 import { pathInDsp } from '../../core/host/origin.ts';
-import { readSource } from './text-of.ts';
+import { readSource } from './read-source.ts';
 import type { SourceCounts } from './script-counter.ts';
 
 export interface FileCoverage {

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { isDspFile } from '../../core/host/origin.ts';
 import type { Script } from './origins.ts';
-import { readSource } from './text-of.ts';
+import { readSource } from './read-source.ts';
 import { type ScriptCounter, scriptCounter, type SourceCounts } from './script-counter.ts';
 import { compiledAs, takeCounts } from './session.ts';
 import { lineStartsOf } from './positions.ts';

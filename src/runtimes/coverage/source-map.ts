@@ -1,7 +1,7 @@
 /** Finds and parses the source maps of compiled files. */
 import { dirname, resolve } from 'node:path';
 import { AnyMap, type TraceMap } from '@jridgewell/trace-mapping';
-import { readSource } from './text-of.ts';
+import { readSource } from './read-source.ts';
 
 export interface LoadedSourceMap {
   readonly map: TraceMap;

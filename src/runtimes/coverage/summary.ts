@@ -3,7 +3,7 @@
  * entered, and the growth. A point is a statement, function, branch or `catch` that is counted.
  */
 import { shortened } from '../../core/text/visible-text.ts';
-import { readSource } from './text-of.ts';
+import { readSource } from './read-source.ts';
 import { type CoveragePoint, pointsOf } from './points.ts';
 import { hashOf } from './run-coverage.ts';
 import { countBelow, lineStartsOf, positionAt } from './positions.ts';

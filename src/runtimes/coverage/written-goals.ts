@@ -7,7 +7,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { type Assertion, assertionKey, messageLengthMax } from '../../core/model/assertions.ts';
 import { shortened } from '../../core/text/visible-text.ts';
-import { readSource } from './text-of.ts';
+import { readSource } from './read-source.ts';
 import { lineStartsOf, positionAt } from './positions.ts';
 import type { SyntaxNode } from './syntax.ts';
 

@@ -10,7 +10,7 @@ import { controllerState, thisController } from './controller.ts';
 import { isOnLocalDisk, thisKernel } from './kernel.ts';
 import { removeLeftoverLocks } from './leftovers.ts';
 import { releaseUnusedLocks } from './lock.ts';
-import { privateEntries, privateFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './private-folder.ts';
 import { recordRun, removeRecord } from './run-record.ts';
 
 let folder: string;

@@ -18,7 +18,7 @@ import { endedController } from './controller.fixture.ts';
 import { thisController } from './controller.ts';
 import { abandonedDisks, diskBytes, markDisks, removeDisks } from './disks.ts';
 import { removeLeftovers } from './leftovers.ts';
-import { privateFolder, privateFolders } from './own-folder.ts';
+import { privateFolder, privateFolders } from './private-folder.ts';
 import { abandonedRuns, recordRun, writeRunRecord } from './run-record.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 import { unfinishedRecords } from './undo-record.ts';

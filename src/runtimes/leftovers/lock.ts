@@ -11,7 +11,7 @@ import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import * as fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { privateEntries, privateFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './private-folder.ts';
 
 export type LockState = 'held' | 'free' | 'unknown';
 

@@ -14,7 +14,7 @@ import {
   thisController,
 } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
-import { privateEntries, privateFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './private-folder.ts';
 
 export interface RecordedGroup {
   readonly pid: number;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { hasControllerEnded, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
-import { privateEntries, privateFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './private-folder.ts';
 
 const separator = '.folder-';
 

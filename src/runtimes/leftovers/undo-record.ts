@@ -10,7 +10,7 @@ import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 import { hasControllerEnded, isThisController, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
-import { privateEntries, privateFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './private-folder.ts';
 
 export interface UndoRecord {
   readonly path: string;

@@ -11,7 +11,7 @@ import { startToxiproxy } from '../../network/links/serve.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';
 import { proberIn } from './namespaces/prober.ts';
-import type { AddressPlan } from './places.ts';
+import type { AddressPlan } from './address-plan.ts';
 import { relayFor, startRelay } from './start-relay.ts';
 
 interface LinkSettings {

@@ -12,7 +12,7 @@ import type { NodeConfig } from '../../core/seams/system.ts';
 import { nodeFolder } from '../nodes.ts';
 import { nodeCommandOf, dataFolderOf, withoutNames } from './commands.ts';
 import { noHostsFile } from './hosts-file.ts';
-import type { AddressPlan } from '../network/places.ts';
+import type { AddressPlan } from '../network/address-plan.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2] = nodes as [NodeId, NodeId];

@@ -18,7 +18,7 @@ import { refuseMissingProgram } from './find-program.ts';
 import { hasHostsFiles, underHostsFile, withGuardAsResolver } from './hosts-file.ts';
 import { commandWithAddresses, environmentWithAddresses } from './names-as-addresses.ts';
 import type { NodeCommand } from './node-process.ts';
-import type { AddressPlan } from '../network/places.ts';
+import type { AddressPlan } from '../network/address-plan.ts';
 
 /** The folder that serves as the node's disk. */
 export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node: NodeId): string =>

@@ -18,7 +18,7 @@ import { roleOf } from '../../core/model/topology.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { launchSpec, trialPlacement } from '../launch-spec.ts';
-import { loopbackPerNode, type AddressPlan } from '../network/places.ts';
+import { loopbackPerNode, type AddressPlan } from '../network/address-plan.ts';
 import { listenersAt, tcpTablesOf } from '../tcp-table.ts';
 import { hasHostsFiles } from './hosts-file.ts';
 

@@ -11,7 +11,7 @@
  * says that one transaction must be placed before another. `waits[i]` is why `cycle[i]` waits.
  */
 import { seededRandom } from '../../../../src/core/random.ts';
-import type { OrderConstraints } from './demands.ts';
+import type { OrderConstraints } from './constraints.ts';
 import type { Wait } from './wait-reason.ts';
 
 export interface Assumptions {

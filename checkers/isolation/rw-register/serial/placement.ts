@@ -13,7 +13,7 @@
  */
 import type { Meter } from '../../../meter.ts';
 import { lastItem, mopKinds, type Transactions } from '../../transactions.ts';
-import type { OrderConstraints, PackedLists, SerialOrderInput } from './demands.ts';
+import type { OrderConstraints, PackedLists, SerialOrderInput } from './constraints.ts';
 
 export interface Placement {
   readonly order: Int32Array;

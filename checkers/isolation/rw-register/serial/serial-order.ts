@@ -28,7 +28,7 @@
  */
 import type { Meter } from '../../../meter.ts';
 import { assumptions, type Assumptions } from './assumptions.ts';
-import { type OrderConstraints, orderConstraintsOf, type SerialOrderInput } from './demands.ts';
+import { type OrderConstraints, orderConstraintsOf, type SerialOrderInput } from './constraints.ts';
 import { placement, type Placement } from './placement.ts';
 import { isSerial } from './replay.ts';
 import type { Wait } from './wait-reason.ts';

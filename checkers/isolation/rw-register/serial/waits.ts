@@ -9,7 +9,7 @@
  */
 import { lastItem, mopKinds } from '../../transactions.ts';
 import type { Assumptions } from './assumptions.ts';
-import type { OrderConstraints, SerialOrderInput } from './demands.ts';
+import type { OrderConstraints, SerialOrderInput } from './constraints.ts';
 import { noTransaction, type Placement } from './placement.ts';
 import type { Wait } from './wait-reason.ts';
 

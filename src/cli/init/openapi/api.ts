@@ -5,7 +5,7 @@
 import { relative, resolve } from 'node:path';
 import { withLocation } from '../../../compose/project/values.ts';
 import { DspError, usageError } from '../../../core/errors.ts';
-import type { Sourced } from '../findings.ts';
+import type { Sourced } from '../detected-facts.ts';
 import { type GeneratedAction, actionOf } from './action.ts';
 import { readDocument } from './document.ts';
 import { apiFilesIn, hasApiName } from './find.ts';

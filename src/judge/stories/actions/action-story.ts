@@ -32,7 +32,7 @@ import { commonFault } from './common-fault.ts';
 import { type LaterFaults, pathStory } from './path-story.ts';
 import { withOwners } from './reply-owners.ts';
 import { arrangeSteps, stepOfFaultHit, stepsOfHistory, stepsOfStatements } from './steps.ts';
-import { type FaultHit, faultHitsIn } from './strikes.ts';
+import { type FaultHit, faultHitsIn } from './fault-hits.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
 import { type Culprits, culpritsOf, othersSentence, rivalOf, withRow } from './wire/culprits.ts';
 import { interleavingOf, actionLabel } from './wire/interleaving.ts';

@@ -34,7 +34,7 @@ import {
   overlaps,
   hostsOnPath,
   type FaultHit,
-} from './strikes.ts';
+} from './fault-hits.ts';
 
 /** The time windows that are compared: how long after an action's end a fault still counts. */
 const windowsNs = [0, 50, 250, 1000, 2500, 5000, 10_000].map((ms) => ms * nsPerMs);

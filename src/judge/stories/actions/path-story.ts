@@ -22,7 +22,7 @@ import {
   overlaps,
   hostsOnPath,
   type FaultHit,
-} from './strikes.ts';
+} from './fault-hits.ts';
 
 export interface PathStory {
   readonly sentence: string;

@@ -7,7 +7,7 @@
 import type { Key } from '../../../core/history/entry.ts';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
 import { nsPerSecond } from '../../../core/time.ts';
-import type { FaultHit } from './strikes.ts';
+import type { FaultHit } from './fault-hits.ts';
 import type { LoggedStatement } from './wire/statement.ts';
 import { valuesOf } from './wire/values.ts';
 import { strikeAt } from './wire/wire-story.ts';

@@ -15,7 +15,7 @@ import {
   outcomeWords,
   requestsText,
 } from './action.ts';
-import type { FaultHit } from './strikes.ts';
+import type { FaultHit } from './fault-hits.ts';
 import { brief, endNs, sentNs, type LoggedStatement } from './wire/statement.ts';
 import { fateOf, framesOf } from './wire/wire-story.ts';
 

@@ -6,7 +6,7 @@
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { selectOperation, type Context } from '../context.ts';
 import { el, fill } from '../dom.ts';
-import { keyboardNavigation } from '../walk.ts';
+import { keyboardNavigation } from '../keyboard-navigation.ts';
 import {
   axisHeight,
   layOutCounterexample,

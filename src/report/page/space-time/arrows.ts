@@ -8,7 +8,7 @@ import { diagramItem, type DiagramItem } from '../item.ts';
 import { arrowHead } from '../shapes.ts';
 import { type LabelPosition, positionsAlong } from './labels.ts';
 import type { MessageArrow, SpaceTimeLayout } from './layout.ts';
-import { describeMessage } from './tell.ts';
+import { describeMessage } from './descriptions.ts';
 
 /** The number of distinct colours. Further kinds of messages share one. */
 const colours = 6;

@@ -8,7 +8,7 @@ import type { CallBar } from './bars.ts';
 import { diagramItem, type DiagramItem } from '../item.ts';
 import { truncateLabel } from '../cut.ts';
 import type { SpaceTimeLayout } from './layout.ts';
-import { describeCall } from './tell.ts';
+import { describeCall } from './descriptions.ts';
 
 export function callBars(context: Context, layout: SpaceTimeLayout): DiagramItem[] {
   const { operation } = context.store.get();

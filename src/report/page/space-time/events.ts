@@ -9,7 +9,7 @@ import type { Tooltip } from '../tooltip.ts';
 import { diagramItem, type DiagramItem } from '../item.ts';
 import { type LabelPosition, positionsBeside } from './labels.ts';
 import type { SpaceTimeLayout } from './layout.ts';
-import { describeEvent } from './tell.ts';
+import { describeEvent } from './descriptions.ts';
 
 export function events(
   tooltip: Tooltip,

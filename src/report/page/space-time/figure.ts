@@ -15,7 +15,7 @@ import { layOutSpaceTime, type SpaceTimeLayout } from './layout.ts';
 import { leadersIn } from './leaders.ts';
 import { drawSpaceTime } from './picture.ts';
 import { kindChoice, legend } from './tools.ts';
-import { keyboardNavigation } from '../walk.ts';
+import { keyboardNavigation } from '../keyboard-navigation.ts';
 
 /** Returns undefined if the finding has no recorded messages. */
 export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLElement | undefined {

@@ -8,7 +8,7 @@ import { svg } from '../dom.ts';
 import { arrowSpots, arrows, colourOf } from './arrows.ts';
 import { callBars, callLinks } from './call-bars.ts';
 import { eventSpots, events } from './events.ts';
-import { axis, breaks, faultStrips, lifelines, outages } from './ground.ts';
+import { axis, breaks, faultStrips, lifelines, outages } from './background.ts';
 import type { DiagramItem } from '../item.ts';
 import { hatching } from '../shapes.ts';
 import { placeLabels, type LabelPosition } from './labels.ts';

@@ -8,7 +8,7 @@ import type { DrawnTransactions } from '../../evidence-model.ts';
 import { selectOperation, type Context } from '../context.ts';
 import { el, fill } from '../dom.ts';
 import { countWithNoun } from '../format.ts';
-import { keyboardNavigation } from '../walk.ts';
+import { keyboardNavigation } from '../keyboard-navigation.ts';
 import { windowAround } from '../window.ts';
 import { microTouchesKey, layOutTransactions } from './layout.ts';
 import { drawTransactions, type TransactionsPicture } from './picture.ts';

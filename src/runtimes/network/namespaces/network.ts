@@ -10,7 +10,7 @@ import type { Address } from '../../../core/seams/system.ts';
 import type { ProxyAddresses } from '../../../network/links/links.ts';
 import { keepersGroup } from '../../leftovers/host-interface.ts';
 import { closeEgress, type Egress, type EgressSpec } from '../egress/egress.ts';
-import { type AddressPlan, toxiproxyPort } from '../places.ts';
+import { type AddressPlan, toxiproxyPort } from '../address-plan.ts';
 import type { Gateway } from '../rootless/gateway.ts';
 import { exposeNodes } from '../rootless/expose.ts';
 import type { NetworkAddresses } from './addresses.ts';

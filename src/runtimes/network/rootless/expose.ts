@@ -6,7 +6,7 @@ import { clientsHost } from '../../../core/model/ids.ts';
 import type { NodeAddress } from '../../../core/seams/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import type { Namespaces } from '../namespaces/namespaces.ts';
-import type { AddressPlan } from '../places.ts';
+import type { AddressPlan } from '../address-plan.ts';
 import type { Gateway } from './gateway.ts';
 
 /**

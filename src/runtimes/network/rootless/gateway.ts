@@ -19,7 +19,7 @@ import { createMutex } from '../../../network/links/mutex.ts';
 import { loopbackSubnets } from '../loopback.ts';
 import { hubOf } from '../namespaces/addresses.ts';
 import { inNetworkOf } from '../namespaces/namespaces.ts';
-import { toxiproxyPort } from '../places.ts';
+import { toxiproxyPort } from '../address-plan.ts';
 import { HostPorts } from './host-ports.ts';
 import { ListeningPorts } from './listening-ports.ts';
 import { startGatewayRelay } from './relay.ts';

@@ -11,7 +11,7 @@ import { originalPositionFor } from '@jridgewell/trace-mapping';
 import { isDspFile } from '../../../core/host/origin.ts';
 import { memoize } from '../../../core/data/memoize.ts';
 import { loadSourceMap } from '../../../runtimes/coverage/source-map.ts';
-import { readSource } from '../../../runtimes/coverage/text-of.ts';
+import { readSource } from '../../../runtimes/coverage/read-source.ts';
 import { sourcePositionOf } from '../stack-traces.ts';
 
 /** How many application frames are reported, and how many frames of the stack are searched. */

@@ -1,6 +1,6 @@
 /** The character devices in `/dev`. The random ones draw from the seed. */
 import type { Random } from '../../../core/random.ts';
-import { syscallError } from './places.ts';
+import { syscallError } from './path-resolver.ts';
 
 export interface Device {
   /** Fills the buffer. If this is absent, reads return end of file. */

@@ -4,7 +4,7 @@
  */
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { currentProcess, type NodeProcess } from '../../process/node-process.ts';
-import type { PathEntry } from './places.ts';
+import type { PathEntry } from './path-resolver.ts';
 
 export type FileEventType = 'change' | 'rename';
 

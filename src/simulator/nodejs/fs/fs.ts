@@ -18,7 +18,7 @@ import { nameCalls } from './name-calls.ts';
 import { openFileCalls } from './open-file-calls.ts';
 import { OpenFiles } from './open-files.ts';
 import { type HostOfScheduler, runAtOnce, schedulerOn } from './operation.ts';
-import { pathResolverFor } from './places.ts';
+import { pathResolverFor } from './path-resolver.ts';
 import { specialCallbacks } from './special-callbacks.ts';
 import type { Storage } from './storage.ts';
 import { streamsBy } from './streams.ts';

@@ -11,7 +11,7 @@ import { notifyModified } from './file-events.ts';
 import { FolderReader } from './folder-reader.ts';
 import { permissionsOf } from './open-file-calls.ts';
 import { pageCacheWork, type FsOperation } from './operation.ts';
-import { syscallError } from './places.ts';
+import { syscallError } from './path-resolver.ts';
 import { direntOf, statsOf } from './stats.ts';
 import type { Storage } from './storage.ts';
 

@@ -3,7 +3,7 @@ import { seededRandom } from '../../../core/random.ts';
 import type { HostMount } from '../../../core/seams/role.ts';
 import { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import { mountAll, sharedFiles } from './mounts.ts';
-import { pathResolverFor } from './places.ts';
+import { pathResolverFor } from './path-resolver.ts';
 
 const mounts: readonly HostMount[] = [
   { content: 'empty', source: 'media', paths: ['/shared'], isShared: true },

@@ -9,7 +9,7 @@ import { isWithin } from '../../../core/host/paths.ts';
 import type { HostMount } from '../../../core/seams/role.ts';
 import { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
-import { pathResolverFor } from './places.ts';
+import { pathResolverFor } from './path-resolver.ts';
 
 /**
  * The trees that already have their mounts. A tree outlives the restarts of its node, and is

@@ -7,7 +7,7 @@ import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts
 import { modeOf, optionsOf, pathArgument } from './arguments.ts';
 import { notifyEntry, notifyMoved } from './file-events.ts';
 import { pageCacheWork, type FsOperation } from './operation.ts';
-import { type SyscallInfo, syscallError, type PathEntry } from './places.ts';
+import { type SyscallInfo, syscallError, type PathEntry } from './path-resolver.ts';
 import { type Storage, touch } from './storage.ts';
 
 type Name = Pick<PathEntry, 'folder' | 'name'>;

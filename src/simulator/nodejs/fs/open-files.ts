@@ -10,7 +10,7 @@ import { flagsOf, invalidType, modeOf, pathArgument } from './arguments.ts';
 import type { Device } from './devices.ts';
 import { notifyEntry, rememberEntry } from './file-events.ts';
 import { pageCacheWork, type FsOperation } from './operation.ts';
-import { type SyscallInfo, syscallError } from './places.ts';
+import { type SyscallInfo, syscallError } from './path-resolver.ts';
 import { withDiskErrors, type Storage, touch } from './storage.ts';
 
 interface OpenFile {

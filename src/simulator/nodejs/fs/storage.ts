@@ -3,7 +3,7 @@ import { DiskError, type SimulatedDisk } from '../../../runtimes/disks/model/dis
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import type { Device } from './devices.ts';
 import { notifyModified } from './file-events.ts';
-import { type SyscallInfo, syscallError, type PathResolver } from './places.ts';
+import { type SyscallInfo, syscallError, type PathResolver } from './path-resolver.ts';
 
 export interface Storage {
   readonly disk: SimulatedDisk;

@@ -8,7 +8,7 @@ import { bytesOf, optionsOf, pathArgument, textOrBytes } from './arguments.ts';
 import { notifyEntry, rememberEntry } from './file-events.ts';
 import type { OpenFiles } from './open-files.ts';
 import { pageCacheWork, type FsOperation } from './operation.ts';
-import { syscallError } from './places.ts';
+import { syscallError } from './path-resolver.ts';
 import { withDiskErrors, type Storage, touch } from './storage.ts';
 
 /** Throws if the signal is aborted. */

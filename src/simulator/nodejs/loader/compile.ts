@@ -9,7 +9,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { memoize } from '../../../core/data/memoize.ts';
 import { lineStartsOf, positionAt } from '../../../runtimes/coverage/positions.ts';
 import { noteCompiled } from '../../../runtimes/coverage/session.ts';
-import { readSource } from '../../../runtimes/coverage/text-of.ts';
+import { readSource } from '../../../runtimes/coverage/read-source.ts';
 import { mapStackTraces } from '../stack-traces.ts';
 import { Edits } from './edits.ts';
 import { type ModuleShape, rewriteModule } from './es-syntax.ts';

@@ -9,7 +9,7 @@ import { dirname, join, relative } from 'node:path';
 import { messageOf, usageError } from '../../../core/errors.ts';
 import { inRunningCopy, isDspFile } from '../../../core/host/origin.ts';
 import { isCounting } from '../../../runtimes/coverage/session.ts';
-import { withoutBom } from '../../../runtimes/coverage/text-of.ts';
+import { withoutBom } from '../../../runtimes/coverage/read-source.ts';
 import { noteProgress } from '../limits.ts';
 import type { ProgramEntry } from '../program-entry.ts';
 import { compile, type CompiledFile, type CompileOptions } from './compile.ts';

@@ -9,7 +9,7 @@
  */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
-import { overlaps, type FaultHit } from '../strikes.ts';
+import { overlaps, type FaultHit } from '../fault-hits.ts';
 import { haveRaced, missesOf, overlapOf } from './conflicts.ts';
 import { leadingMisses, weightOf } from './relevance.ts';
 import { wasHitByFault, type LoggedStatement, tookEffect } from './statement.ts';

@@ -8,7 +8,7 @@ import { durationText } from '../../../../core/text/duration.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
 import { nsPerMs } from '../../../../core/time.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
-import { isOn, overlaps, type FaultHit } from '../strikes.ts';
+import { isOn, overlaps, type FaultHit } from '../fault-hits.ts';
 import type { MissedWrite } from './conflicts.ts';
 import {
   brief,

@@ -10,7 +10,7 @@ import { directlyConnected, type HostedNode } from '../direct-connections.ts';
 import { listenersAt, tcpTablesOf } from '../tcp-table.ts';
 import { connectedHosts, listeningPorts } from './connections.ts';
 import type { NodeProcess } from './node-process.ts';
-import type { AddressPlan } from '../network/places.ts';
+import type { AddressPlan } from '../network/address-plan.ts';
 import { undeclaredPorts } from './undeclared-ports.ts';
 
 /**

@@ -11,7 +11,7 @@ import { diagramItem, type DiagramItem } from '../item.ts';
 import { truncateLabel } from '../cut.ts';
 import { axisWidth, type SpaceTimeLayout, stripWidth } from './layout.ts';
 import { type Break, ticksOf } from './scale.ts';
-import { describeFault, describeOutage } from './tell.ts';
+import { describeFault, describeOutage } from './descriptions.ts';
 
 const tickSpacing = 46;
 

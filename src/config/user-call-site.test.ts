@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { userCallSiteIn } from './user-place.ts';
+import { userCallSiteIn } from './user-call-site.ts';
 
 const at = (file: string, line: number): string =>
   `    at check (${pathToFileURL(join(process.cwd(), file)).href}:${line}:5)`;

@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { plannedRun, type CampaignSpec } from '../campaign.ts';
 import { campaignFiles } from '../campaign-folder.ts';
 import { withoutFolder } from '../foreign-run.ts';
-import { executeRun } from '../make-run.ts';
+import { executeRun } from '../execute-run.ts';
 import type { CampaignRow } from '../row.ts';
 import { messageOf } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';

@@ -7,7 +7,7 @@ import { makeChecker } from '../../../checkers/registry.ts';
 import type { Checker, CheckerSpec } from '../../core/seams/checker.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { type CheckResult, unknown } from '../../core/findings/verdict.ts';
-import { customCheckerReferenceOf } from './own-spec.ts';
+import { customCheckerReferenceOf } from './custom-checker-spec.ts';
 
 /** Whether one of the checks needs the configuration file. */
 export const needsConfig = (checks: readonly CheckerSpec[]): boolean =>
@@ -34,7 +34,7 @@ export function checkerOf(
       const customChecker = byName[workload]?.ownCheckers?.get(index);
       if (customChecker === undefined) return missingCheckerResult(workload, name);
       // Loaded here, because its schemas take longer to load than most checks take.
-      const { checkedResult } = await import('./own-result.ts');
+      const { checkedResult } = await import('./custom-checker-result.ts');
       const reportPartial = (partialResult: unknown): void =>
         found?.(checkedResult(name, partialResult));
       return checkedResult(name, await customChecker.check(input, budget, reportPartial));

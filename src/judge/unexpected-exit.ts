@@ -3,9 +3,9 @@
  * line on stderr, where the parent's `startChild` reads it.
  */
 import { writeSync } from 'node:fs';
-import { refuseExit } from '../../config/sudden-exit.ts';
-import { userCallSiteIn } from '../../config/user-place.ts';
-import { exitStatus, messageOf } from '../../core/errors.ts';
+import { refuseExit } from '../config/sudden-exit.ts';
+import { userCallSiteIn } from '../config/user-call-site.ts';
+import { exitStatus, messageOf } from '../core/errors.ts';
 
 /** Stays active until this process ends. */
 export function reportUnexpectedExit(): void {

@@ -5,7 +5,7 @@ import { clientsHost, linkName, nodeIds, type NodeId } from '../../core/model/id
 import type { ServerPorts } from '../../core/seams/role.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { topologyOf, type Topology } from '../../core/model/topology.ts';
-import { loopbackPerNode, portsOfOneHost, type AddressPlan } from './places.ts';
+import { loopbackPerNode, portsOfOneHost, type AddressPlan } from './address-plan.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2] = nodes as [NodeId, NodeId];

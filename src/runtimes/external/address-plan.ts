@@ -8,7 +8,7 @@ import type { NodeId } from '../../core/model/ids.ts';
 import { clientPortsOf, type Deployment, roleAt, startsNoNode } from '../../core/model/roles.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
 import { freeAddresses } from '../network/loopback.ts';
-import { loopbackPerNode, type AddressPlan } from '../network/places.ts';
+import { loopbackPerNode, type AddressPlan } from '../network/address-plan.ts';
 
 export const addressPlanWithExternal = (deployment: Deployment): Promise<AddressPlan> =>
   startsNoNode(deployment.system) ? atFreePorts(deployment) : besideStarted(deployment);

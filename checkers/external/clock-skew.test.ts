@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { serviceNodes, topologyOf } from '../../src/core/model/topology.ts';
 import { shopRolesWithEtcd } from '../../test/support/shop-roles.ts';
 import { inputOf } from '../input.fixture.ts';
-import { clocksSkewedTogether } from './wrong-clocks.ts';
+import { clocksSkewedTogether } from './clock-skew.ts';
 
 const topology = topologyOf({ nodes: 5, roles: shopRolesWithEtcd });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leadersMatter, evidenceRole, transactionRole } from './finding-parts.ts';
+import { leadersMatter, evidenceRole, transactionRole } from './evidence-roles.ts';
 
 test.each([
   ['set-full', 'lost-element', ['wrong', 'culprit', undefined]],
