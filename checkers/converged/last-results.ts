@@ -50,19 +50,19 @@ export function lastResults(
   operations: readonly Operation[],
   nodeOf: (entry: number) => NodeId | undefined,
 ): readonly ReadObject[] {
-  const objects = new Map<string, { key: Key | undefined; answers: Map<NodeId, LastResult> }>();
+  const objects = new Map<string, { key: Key | undefined; results: Map<NodeId, LastResult> }>();
   for (const operation of operations) {
     const { f, key, input, output, outcome, invokeIndex, completeIndex, callNs, returnNs } =
       operation;
     const node = completeIndex === undefined ? undefined : nodeOf(completeIndex);
     if (outcome !== 'ok' || completeIndex === undefined || node === undefined) continue;
     const request = JSON.stringify([f, key, input]);
-    const object = objects.get(request) ?? { key, answers: new Map<NodeId, LastResult>() };
+    const object = objects.get(request) ?? { key, results: new Map<NodeId, LastResult>() };
     objects.set(request, object);
-    const before = object.answers.get(node);
+    const before = object.results.get(node);
     const isSame =
       before !== undefined && serializeResult(before.value) === serializeResult(output);
-    object.answers.set(node, {
+    object.results.set(node, {
       node,
       value: output,
       sinceNs: isSame ? before.sinceNs : returnNs,
@@ -70,9 +70,9 @@ export function lastResults(
       entry: invokeIndex,
     });
   }
-  return Array.from(objects.values(), ({ key, answers }) => ({
+  return Array.from(objects.values(), ({ key, results }) => ({
     key,
-    answers: [...answers.values()].toSorted((a, b) => a.node.localeCompare(b.node)),
+    results: [...results.values()].toSorted((a, b) => a.node.localeCompare(b.node)),
   }));
 }
 

@@ -58,8 +58,8 @@ export function decide(
       ...each,
       partIndex: toSearch[each.partIndex]!,
     })),
-    undecided: searched.undecided.map(({ place, outcome }) => ({
-      place: toSearch[place]!,
+    undecided: searched.undecided.map(({ partIndex, outcome }) => ({
+      partIndex: toSearch[partIndex]!,
       outcome,
     })),
     refuted: searched.refuted.map((index) => parts.list[toSearch[index]!]!),

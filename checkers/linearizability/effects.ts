@@ -37,7 +37,7 @@ export function callEffectsOf(
   for (let number = 0; number < calls.length; number++) {
     const effect = model.effect(calls[number]);
     if (effect === undefined) {
-      effects.unsaid[number] = 1;
+      effects.undeclared[number] = 1;
       anyUndeclared = true;
       continue;
     }
@@ -53,7 +53,7 @@ const noEffects = (length: number) => ({
   needs: new Int32Array(length).fill(noState),
   forbids: new Int32Array(length).fill(noState),
   leaves: new Int32Array(length).fill(noState),
-  unsaid: new Uint8Array(length),
+  undeclared: new Uint8Array(length),
 });
 
 /** The effects of the operations with these numbers, in this order. */
@@ -65,7 +65,7 @@ export function effectsAt(effects: CallEffects, numbers: Int32Array): CallEffect
     picked.needs[i] = effects.needs[number]!;
     picked.forbids[i] = effects.forbids[number]!;
     picked.leaves[i] = effects.leaves[number]!;
-    picked.unsaid[i] = effects.undeclared[number]!;
+    picked.undeclared[i] = effects.undeclared[number]!;
     if (effects.undeclared[number] === 1) anyUndeclared = true;
   }
   return { ...picked, values: effects.values, anyUndeclared };

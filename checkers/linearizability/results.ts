@@ -91,12 +91,15 @@ export function unproven(judged: JudgedParts, notes: readonly Finding[]): CheckR
 export function undecided(judged: JudgedParts): CheckResult {
   const { parts } = judged;
   // The summary names the object on which the search got least far.
-  const shareOf = ({ place, outcome }: Undecided) => outcome.linearized / parts[place]!.required;
-  const { place, outcome } = judged.undecided.reduce((a, b) => (shareOf(b) < shareOf(a) ? b : a));
+  const shareOf = ({ partIndex, outcome }: Undecided) =>
+    outcome.linearized / parts[partIndex]!.required;
+  const { partIndex, outcome } = judged.undecided.reduce((a, b) =>
+    shareOf(b) < shareOf(a) ? b : a,
+  );
   const limit = outcome.by === 'memory' ? 'memory' : 'time';
-  const placed = `placed ${grouped(outcome.linearized)} of ${grouped(parts[place]!.required)} operations at most`;
+  const placed = `placed ${grouped(outcome.linearized)} of ${grouped(parts[partIndex]!.required)} operations at most`;
   const where = isKeyed(judged)
-    ? `with ${grouped(judged.undecided.length)} of ${keysOf(judged)} undecided; on key ${parts[place]!.key}, the search ${placed}`
+    ? `with ${grouped(judged.undecided.length)} of ${keysOf(judged)} undecided; on key ${parts[partIndex]!.key}, the search ${placed}`
     : `before a verdict; the search ${placed}`;
   return {
     checker,
@@ -110,7 +113,7 @@ export function undecided(judged: JudgedParts): CheckResult {
 function figuresOf({ parts, undecided: open, steps }: JudgedParts) {
   const required = parts.reduce((sum, each) => sum + each.required, 0);
   const notLinearized = open.reduce(
-    (sum, { place, outcome }) => sum + parts[place]!.required - outcome.linearized,
+    (sum, { partIndex, outcome }) => sum + parts[partIndex]!.required - outcome.linearized,
     0,
   );
   return {

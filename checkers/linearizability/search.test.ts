@@ -68,7 +68,7 @@ describe('searching many problems', () => {
     ]);
     const result = search(answers, [a, b, c], never, asked);
     expect(result).toEqual({ violations: [], undecided: [], refuted: [], steps: 7 });
-    expect(asked.map(([place]) => place)).toEqual([0, 1, 2, 0, 2, 0, 2]);
+    expect(asked.map(([partIndex]) => partIndex)).toEqual([0, 1, 2, 0, 2, 0, 2]);
     expect(asked.map(([, stepsMax]) => stepsMax)).toEqual([
       4000, 4000, 4000, 32_000, 32_000, 256_000, 256_000,
     ]);
@@ -83,7 +83,7 @@ describe('searching many problems', () => {
   test('after the deadline no problem is built or searched', () => {
     const make = () => expect.unreachable('no problem was expected to be made');
     const { undecided } = searchAll(engine(new Map()), [make, make], past);
-    expect(undecided.map(({ place, outcome }) => [place, outcome.by])).toEqual([
+    expect(undecided.map(({ partIndex, outcome }) => [partIndex, outcome.by])).toEqual([
       [0, 'time'],
       [1, 'time'],
     ]);
@@ -96,8 +96,8 @@ describe('searching many problems', () => {
       [b, (stepsMax: number) => (stepsMax > 4000 ? found : exhausted('steps'))],
     ]);
     const { undecided } = search(answers, [a, b], never, asked);
-    expect(undecided.map(({ place }) => place)).toEqual([0]);
-    expect(asked.map(([place]) => place)).toEqual([0, 1, 1]);
+    expect(undecided.map(({ partIndex }) => partIndex)).toEqual([0]);
+    expect(asked.map(([partIndex]) => partIndex)).toEqual([0, 1, 1]);
   });
 
   test('after a violation no further round begins, and the others stay undecided', () => {
@@ -108,8 +108,8 @@ describe('searching many problems', () => {
       [c, () => found],
     ]);
     const { violations, undecided } = search(answers, [a, b, c], never, asked);
-    expect(violations).toEqual([{ place: 1, problem: b, furthestEvent: 1 }]);
-    expect(undecided.map(({ place }) => place)).toEqual([0]);
+    expect(violations).toEqual([{ partIndex: 1, problem: b, furthestEvent: 1 }]);
+    expect(undecided.map(({ partIndex }) => partIndex)).toEqual([0]);
     expect(asked).toHaveLength(3);
   });
 

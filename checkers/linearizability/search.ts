@@ -31,7 +31,7 @@ export interface PartViolation {
 
 /** The index of a problem that was not decided, and the limit that stopped it. */
 export interface Undecided {
-  readonly place: number;
+  readonly partIndex: number;
   readonly outcome: SearchOutcome & { kind: 'exhausted' };
 }
 
@@ -49,8 +49,8 @@ export function searchAll(
   const stopped: Undecided[] = [];
   const refuted: number[] = [];
   let steps = 0;
-  let pending: PendingProblem[] = problems.map((make, place) => ({
-    place,
+  let pending: PendingProblem[] = problems.map((make, partIndex) => ({
+    partIndex,
     make,
     outcome: notStarted,
   }));
@@ -61,9 +61,9 @@ export function searchAll(
       stepsMax: pending.length === 1 ? Number.POSITIVE_INFINITY : stepsMax,
     };
     const unfinished: PendingProblem[] = [];
-    for (const { place: partIndex, make, outcome: before } of pending) {
+    for (const { partIndex, make, outcome: before } of pending) {
       if (performance.now() > budget.deadlineMs) {
-        stopped.push({ place: partIndex, outcome: { ...before, by: 'time' } });
+        stopped.push({ partIndex, outcome: { ...before, by: 'time' } });
         continue;
       }
       const problem = make();
@@ -75,13 +75,14 @@ export function searchAll(
         // The engine's order is verified independently.
         if (!isLinearization(problem, outcome.order)) refuted.push(partIndex);
       } else if (outcome.by === 'steps') {
-        unfinished.push({ place: partIndex, make: () => problem, outcome });
+        unfinished.push({ partIndex, make: () => problem, outcome });
       } else {
-        stopped.push({ place: partIndex, outcome });
+        stopped.push({ partIndex, outcome });
       }
     }
     const continues = violations.length === 0 && performance.now() < budget.deadlineMs;
-    if (!continues) stopped.push(...unfinished.map(({ place, outcome }) => ({ place, outcome })));
+    if (!continues)
+      stopped.push(...unfinished.map(({ partIndex, outcome }) => ({ partIndex, outcome })));
     pending = continues ? unfinished : [];
   }
   return { violations, undecided: stopped, refuted, steps };

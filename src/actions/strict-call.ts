@@ -10,7 +10,7 @@ import { asUserCode, type ConsoleAssertion, currentErrorSink } from '../core/hos
 import { bugOf, failedAssertionOf, isUserAssertion, isUserError } from './thrown.ts';
 
 export class StrictCall {
-  readonly #onMistake: (problem: string) => void;
+  readonly #onUserBug: (problem: string) => void;
   /** The enclosing handler of uncaught errors. It gets those that are not from the user's code. */
   readonly #outerSink = currentErrorSink();
   /** Failures that were left unhandled while the function ran. It may still await them. */
@@ -18,9 +18,9 @@ export class StrictCall {
   #consoleFailure: ConsoleAssertion | undefined;
   #state: 'running' | 'returned' | 'threw' = 'running';
 
-  /** `onMistake` gets the end of a sentence about the function, possibly after `run` has ended. */
-  constructor(onMistake: (problem: string) => void) {
-    this.#onMistake = onMistake;
+  /** `onUserBug` gets the end of a sentence about the function, possibly after `run` has ended. */
+  constructor(onUserBug: (problem: string) => void) {
+    this.#onUserBug = onUserBug;
   }
 
   /** Also awaits a returned list of promises, and throws the first failed `console.assert`. */
@@ -44,7 +44,7 @@ export class StrictCall {
    */
   onRequest(): void {
     if (this.#state === 'returned' && currentErrorSink() === this.#sink)
-      this.#onMistake(`sent a request after it had returned: ${awaitHint}`);
+      this.#onUserBug(`sent a request after it had returned: ${awaitHint}`);
   }
 
   /**
@@ -58,7 +58,7 @@ export class StrictCall {
       else if (this.#state === 'running') this.#unhandled.push(thrown);
       else if (this.#state === 'returned') {
         const message = failedAssertionOf(thrown)?.message ?? messageOf(thrown);
-        this.#onMistake(
+        this.#onUserBug(
           `left a failure unhandled: ${message} (${errorOriginOf(thrown)}): ${awaitHint}`,
         );
       }

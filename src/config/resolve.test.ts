@@ -114,7 +114,7 @@ describe('how a setting is written as text', () => {
   });
 
   test.each([0, 42, -1])('the numeric seed %d equals its string', async (seed) => {
-    const overrides = [{ place: String, values: { seed } }];
+    const overrides = [{ nameAtSource: String, values: { seed } }];
     expect(await from({ overrides })).toEqual(await from({ flags: { seed: [String(seed)] } }));
   });
 

@@ -63,7 +63,7 @@ const sources = { flags: {}, environment: {}, path: undefined, folder: '/nowhere
 test('values of a configuration file', async () => {
   const isTold = (values: Readonly<Record<string, unknown>>) =>
     told(async () => {
-      const layer = { place: (name: string) => `dsp.config.ts: ${name}`, values };
+      const layer = { nameAtSource: (name: string) => `dsp.config.ts: ${name}`, values };
       const { config } = await resolveWithFile({ ...sources, overrides: [layer] });
       return planText(makePlan(settingsFromConfig(config), builtIn));
     });

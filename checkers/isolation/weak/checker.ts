@@ -89,7 +89,7 @@ function judge(level: WeakLevel, history: History, budget: Budget): CheckResult 
     const txns = readTransactions(history, registerTransactions, meter);
     if (!somethingWasRead(txns)) return vacuousIsolationResult(checker, txns.count);
     const words = transactionFormatter(txns, registerTransactions);
-    const found = { checker, level, txns, words, anomalies, circles: cyclesByLevel };
+    const found = { checker, level, txns, words, anomalies, cycles: cyclesByLevel };
     try {
       meter.stage('looking at reads');
       const known = knownToHaveHappened(txns);

@@ -88,7 +88,7 @@ export function revisionWalk(problem: Problem): RevisionWalk {
     store: emptyStore,
     event: 0,
     open: [],
-    begun: required,
+    failedCalledEnd: required,
     left: required,
     orderLength: 0,
   };

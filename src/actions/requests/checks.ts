@@ -74,11 +74,11 @@ async function failureOf(
 ): Promise<Exclude<InspectionResult, { state: 'holds' }> | undefined> {
   const { nodes, rules, note } = run;
   const { name } = inspection;
-  const onMistake = (problem: string) => note('workload-error', { message: `${name} ${problem}` });
+  const onUserBug = (problem: string) => note('workload-error', { message: `${name} ${problem}` });
   const warn = (type: string, problem: string): void =>
     note('workload-warning', { type, title: name, message: `${name} ${problem}` });
   let usesHttp = false;
-  const context = { nodes, rules, operations, onMistake, warn, onRequest: () => (usesHttp = true) };
+  const context = { nodes, rules, operations, onUserBug, warn, onRequest: () => (usesHttp = true) };
   for (const node of run.clientNodes) {
     const abandoned = new AbortController();
     const work = inspection.inspect({ ...context, node, signal: abandoned.signal }).catch(resultOf);
@@ -86,7 +86,7 @@ async function failureOf(
       abandoned.abort(),
     );
     if (result?.state === 'mistaken') {
-      onMistake(result.problem);
+      onUserBug(result.problem);
       throw new Error(`${name} ${result.problem}`);
     }
     if (result?.state !== 'holds') return result ?? { state: 'unread', problem: 'timed out' };

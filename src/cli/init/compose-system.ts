@@ -59,7 +59,7 @@ export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefi
     dependsOn: roles.filter(({ kind }) => kind !== 'own').map(({ name }) => name),
     databases,
     jobs,
-    open: addresses === '' ? [] : [`the variables that point it to ${addresses}`],
+    unconnected: addresses === '' ? [] : [`the variables that point it to ${addresses}`],
     sharesData: compose.stock.length > 0,
     usesDocker: runtime.usesDocker,
   };

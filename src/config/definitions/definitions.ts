@@ -76,7 +76,7 @@ export const nemesesIn = (
     if (name.includes('.')) throw usageError(`${configPath} must have a name without dots`);
     const definition = checkedNemesis(configPath, value);
     const system = definition.system && nameOfSystem(configPath, file, definition.system);
-    return { place: configPath, name, system, definition };
+    return { configPath, name, system, definition };
   });
 
 /** The name under which the file lists this very object in `systems`. */

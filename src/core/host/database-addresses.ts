@@ -115,9 +115,10 @@ function inUrls(
   // Captures the scheme and what follows `://`, up to a space, a quote, or the next URL of a list.
   const urls = value.matchAll(/(?<![\w+:.-])([\w+:.-]+):@?\/\/((?:(?![,;][\w+]+:\/\/)[^\s"'])*)/g);
   return [...urls].flatMap(([, scheme = '', rest = '']) => {
-    const usualPort = productIn(scheme) ?? productPort;
+    const defaultPort = productIn(scheme) ?? productPort;
     // Skips other services, and embedded databases, which have no server.
-    if (usualPort === undefined || /sqlite|file|memory|duckdb|spatialite/i.test(scheme)) return [];
+    if (defaultPort === undefined || /sqlite|file|memory|duckdb|spatialite/i.test(scheme))
+      return [];
     // Removes `user:password@`. An `@` inside a parameter does not count.
     const location = rest.replace(/^(?:(?![?;]\w+=).)*@/, '');
     const parameter = (names: string): string | undefined =>
@@ -128,11 +129,11 @@ function inUrls(
       location.split(/unix|socket/.test(scheme) ? '?' : /[/?;#]/)[0]!;
     // What drivers connect to if the host is empty.
     const fallback =
-      usualPort === 5432 ? otherVariables['PGHOST'] || '/var/run/postgresql' : 'localhost';
+      defaultPort === 5432 ? otherVariables['PGHOST'] || '/var/run/postgresql' : 'localhost';
     const port = parameter('port') ?? schemePorts.get(scheme);
     return inHostList(
       hosts.replaceAll(/%2f/gi, '/').replace(/^(?=:|$)/, fallback),
-      usualPort,
+      defaultPort,
       port,
     );
   });
@@ -156,17 +157,17 @@ function inKeywords(value: string, productPort: number | undefined): DatabaseAdd
   )
     return [];
   // PDO names the product before the first colon. .NET writes an address as `tcp:host,port`.
-  const usualPort = productIn(/^\w+(?=:)/.exec(value)?.[0] ?? '') ?? productPort ?? 0;
+  const defaultPort = productIn(/^\w+(?=:)/.exec(value)?.[0] ?? '') ?? productPort ?? 0;
   return inHostList(
     hosts.replace(/^tcp:/, '').replace(/,(?=\d+$)/, ':'),
-    usualPort,
+    defaultPort,
     keyword('port'),
   );
 }
 
 /**
  * Parses comma-separated entries: `host`, `[ipv6]` or a socket's path, each with an optional
- * `:port`. An entry without a port gets `port`, or else `usualPort`.
+ * `:port`. An entry without a port gets `port`, or else `defaultPort`.
  */
 const inHostList = (list: string, defaultPort: number, port?: string): DatabaseAddress[] =>
   list.split(',').flatMap((entry): DatabaseAddress[] => {

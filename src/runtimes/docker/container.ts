@@ -158,9 +158,9 @@ async function attach(
   const ended = exited.then(
     async ({ StatusCode: status }) => {
       await written;
-      return { status, how: status === sigkilled ? 'SIGKILL' : `exit code ${status}` };
+      return { status, description: status === sigkilled ? 'SIGKILL' : `exit code ${status}` };
     },
-    () => ({ status: -1, how: 'the Docker daemon is gone' }),
+    () => ({ status: -1, description: 'the Docker daemon is gone' }),
   );
   return { container, ended };
 }
@@ -177,7 +177,7 @@ async function toRunningContainer({
   return {
     // A container that has exited already is reported with the exit code from the inspection.
     container,
-    ended: State.Running ? ended : Promise.resolve({ status, how: `exit code ${status}` }),
+    ended: State.Running ? ended : Promise.resolve({ status, description: `exit code ${status}` }),
     hostPort: (port) => Number(NetworkSettings.Ports[`${port}/tcp`]?.[0]?.HostPort ?? 0),
   };
 }

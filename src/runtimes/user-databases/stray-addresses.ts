@@ -40,7 +40,7 @@ export function strayAddresses(
       .filter(({ address }) => !isAllowed(spec, address))
       .map(({ address, defaultPort }) => ({
         address,
-        usualPort: defaultPort,
+        defaultPort,
         variable,
         value,
         source,

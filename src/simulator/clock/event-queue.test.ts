@@ -20,7 +20,7 @@ test.prop([fc.array(step, { minLength: 100, maxLength: 300 })])(
     for (const [sequence, { action, atMs }] of steps.entries()) {
       if (action === 'take') take();
       else {
-        const event = { atMs, sequence, run: () => {}, place: notInHeap, next: undefined };
+        const event = { atMs, sequence, run: () => {}, heapIndex: notInHeap, next: undefined };
         queue[action](event);
         pending.push(event);
       }

@@ -41,7 +41,7 @@ export interface OrderConstraints {
   /** By transaction, the previous one of its client; empty if the order of clients is ignored. */
   readonly previous: Int32Array;
   /**
-   * By version, the other transactions that read it. `placeOfRead` maps the mop of a read to its
+   * By version, the other transactions that read it. `readerSlot` maps the mop of a read to its
    * index in `members`.
    */
   readonly readers: PackedLists;
@@ -54,7 +54,7 @@ export interface OrderConstraints {
   /** By transaction, those that must precede it, because a reader of both saw its write. */
   readonly forced: ReadonlyMap<number, readonly number[]>;
   /**
-   * By key, the transactions that wrote a version, in the order of `line`. `placeOf` is each
+   * By key, the transactions that wrote a version, in the order of `commitOrder`. `writerSlot` is each
    * version's index in `members`.
    */
   readonly writers: PackedLists;
@@ -164,7 +164,7 @@ function writes({ first, mopKind, mopKey }: Transactions, t: number, key: number
 function readersOf(
   { itemCount, keyNames, mopKey, writer }: Transactions,
   reads: Reads,
-): Pick<OrderConstraints, 'readers' | 'placeOfRead'> {
+): Pick<OrderConstraints, 'readers' | 'readerSlot'> {
   const offsets = new Int32Array(itemCount + keyNames.length + 1);
   const versionOf = (read: number) =>
     reads.saw[read]! < 0 ? itemCount + mopKey[reads.mop[read]!]! : reads.saw[read]!;
@@ -184,12 +184,12 @@ function readersOf(
   return { readers: { offsets, members }, readerSlot };
 }
 
-/** Groups the writers of versions by key with a counting sort, which keeps the order of `line`. */
+/** Groups the writers of versions by key with a counting sort, which keeps the order of `commitOrder`. */
 function writersOf(
   { first, itemCount, itemKeys, keyNames, mopKind, mopAt }: Transactions,
   line: Int32Array,
   isVersion: Uint8Array,
-): Pick<OrderConstraints, 'writers' | 'placeOf'> {
+): Pick<OrderConstraints, 'writers' | 'writerSlot'> {
   const offsets = new Int32Array(keyNames.length + 1);
   for (let item = 0; item < itemCount; item++)
     if (isVersion[item] === 1) offsets[itemKeys[item]! + 1]!++;

@@ -79,7 +79,7 @@ export function positionsAlong(
         top: y - halfHeight,
         bottom: y + halfHeight,
       };
-      return [{ text, x, y, turn: (angle * 180) / Math.PI, box }];
+      return [{ text, x, y, rotation: (angle * 180) / Math.PI, box }];
     }),
   );
 }
@@ -96,7 +96,7 @@ export function positionsBeside(
       text,
       x,
       y: y + shift,
-      turn: 0,
+      rotation: 0,
       box: {
         left: x - 8,
         right: x + text.length * letterWidth,
