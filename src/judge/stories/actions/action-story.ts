@@ -116,10 +116,10 @@ function culpritsIn(
   // Only actions between the start of the finding's sweep step and the failed check can be guilty.
   const range = { from: stepOf(finding, input)?.from ?? 0, to: markIndex };
   const lastNs = Math.min(performed.at(-1)!.callNs, wire.fullAtNs ?? Infinity);
-  const strikes = faultHitsIn(input);
+  const faultHits = faultHitsIn(input);
   const found: Culprits[] = [];
   for (let atNs = performed[0]!.callNs; atNs <= lastNs; atNs += periodNs)
-    found.push(...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), range, strikes)));
+    found.push(...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), range, faultHits)));
   // If the wire log filled up, the real culprit may be missing from it. Then only candidates that
   // are known to have raced count.
   return found
@@ -213,7 +213,7 @@ function singleActionStory({
   finding,
   actions,
   traffic,
-  strikes,
+  strikes: faultHits,
 }: FindingContext): WireStory | undefined {
   const { id, copy } = actions[0]!;
   const statements = [
@@ -223,14 +223,14 @@ function singleActionStory({
   ];
   // `inDoubt` is about a write that got no good reply, and names two if it was sent again. For a
   // double effect that neither this nor a duplicate explains, any repeated statement is sought.
-  const inDoubt = doubtStory(statements, strikes);
+  const inDoubt = doubtStory(statements, faultHits);
   if (finding.type !== 'took-effect-twice' || inDoubt?.named.length === 2 || copy) return inDoubt;
   return repeatStory(statements, id) ?? inDoubt;
 }
 
 /** The story's sentences, and the faults that the diagram must show besides the statements. */
 function storyOf(
-  { finding, actions, traffic, strikes, input, isFirst }: FindingContext,
+  { finding, actions, traffic, strikes: faultHits, input, isFirst }: FindingContext,
   singleStory: WireStory | undefined,
   race: readonly string[],
   aboutOthers: string,
@@ -249,19 +249,19 @@ function storyOf(
   // If dsp itself made the decisive statement fail, the story already names the fault.
   if (
     isExplained &&
-    (singleStory.named[0]!.injectedBy ?? strikeAt(singleStory.named[0]!, strikes)?.connection)
+    (singleStory.named[0]!.injectedBy ?? strikeAt(singleStory.named[0]!, faultHits)?.connection)
   )
     return { story, faults: [] };
   const logged = actions.flatMap(({ id }) =>
     traffic.requestsOf(id).concat(traffic.statementsOf(id)),
   );
   // The faults that hit one of these statements, which the diagram shows with that statement.
-  const drawn = new Set(logged.map((each) => strikeAt(each, strikes)));
+  const drawn = new Set(logged.map((each) => strikeAt(each, faultHits)));
   // If a sender's statements are all known, a broken connection without one was another action's.
   const senders = new Set(logged.map(({ from }) => from));
   for (const { from, isGuess } of logged) if (isGuess) senders.delete(from);
-  const relevant = strikes.filter(
-    (strike) => drawn.has(strike) || !senders.has(strike.connection?.from ?? ''),
+  const relevant = faultHits.filter(
+    (faultHit) => drawn.has(faultHit) || !senders.has(faultHit.connection?.from ?? ''),
   );
   // Comparing all failed actions with the others (`commonFault`) is done once per kind of finding,
   // for a single action that neither its statements nor a duplicate explain. A step of a sweep has
@@ -276,7 +276,7 @@ function storyOf(
   const onPath =
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
     pathStory(actions, relevant, outlook, input);
-  const connections = new Set([...drawn].flatMap((strike) => strike?.connection ?? []));
+  const connections = new Set([...drawn].flatMap((faultHit) => faultHit?.connection ?? []));
   const undrawn = onPath.hits.filter(({ connection }) => !connections.has(connection!));
   return { story: [...story, onPath.sentence], faults: undrawn.map(stepOfFaultHit) };
 }

@@ -82,7 +82,7 @@ type TimedAction = Pick<PerformedAction, 'id' | 'key' | 'node' | 'callNs' | 'ret
 export function commonFault(
   finding: Finding,
   action: RecordedAction,
-  strikes: readonly FaultHit[],
+  faultHits: readonly FaultHit[],
   input: StoryInput,
 ): PathStory | undefined {
   const operations = actionsIn(eachEntry(input.history));
@@ -91,7 +91,7 @@ export function commonFault(
   const failed = sameKind.filter(({ id }) => failedIds.has(id));
   const others = sameKind.filter(({ id, outcome }) => outcome === 'ok' && !failedIds.has(id));
   if (failed.length < failuresMin || others.length < failuresMin) return undefined;
-  const faultsOf = (each: TimedAction) => faultsMet(each, strikes, input);
+  const faultsOf = (each: TimedAction) => faultsMet(each, faultHits, input);
   const metByFailed = sample(failed).map(faultsOf);
   const metByOthers = sample(others).map(faultsOf);
   const metByAction = faultsOf({ ...action, callNs: action.fromNs, returnNs: action.toNs });
@@ -102,14 +102,14 @@ export function commonFault(
       windowsOf(encounter, finding, input).map((windowNs): Comparison => {
         const share = (all: readonly Map<string, Encounter>[]): number =>
           all.filter((each) => (each.get(kind)?.lagNs ?? Infinity) <= windowNs).length / all.length;
-        const { strike, lagNs } = encounter;
+        const { strike: faultHit, lagNs } = encounter;
         const failedShare = share(metByFailed);
         const otherShare = share(metByOthers);
         const bonus =
-          (strike.connection?.from === action.node ? ownLinkBonus : 0) +
-          (isLost && endsProcess(strike) ? processEndBonus : 0);
+          (faultHit.connection?.from === action.node ? ownLinkBonus : 0) +
+          (isLost && endsProcess(faultHit) ? processEndBonus : 0);
         return {
-          strike,
+          strike: faultHit,
           lagNs,
           windowNs,
           failed: failedShare,
@@ -127,20 +127,20 @@ export function commonFault(
     sentenceOf(each, index === 0 ? failed.length : undefined),
   );
   const endings = isLost ? otherEndings([...metByAction.values()], named) : [];
-  const also = endings.map(({ lagNs, strike }) => `${whenOf(lagNs)}: ${strike.text}.`);
+  const also = endings.map(({ lagNs, strike: faultHit }) => `${whenOf(lagNs)}: ${faultHit.text}.`);
   // With more than two kinds of faults and no proof, the result may be a coincidence.
-  const isInDoubt = best.strike.whose !== 'own' && new Set(strikes.map(familyOf)).size > 2;
+  const isInDoubt = best.strike.whose !== 'own' && new Set(faultHits.map(familyOf)).size > 2;
   return {
     sentence: [...sentences, ...also, ...(isInDoubt ? [confirmationHint] : [])].join(' '),
-    hits: [...named, ...endings].map(({ strike }) => strike),
+    hits: [...named, ...endings].map(({ strike: faultHit }) => faultHit),
   };
 }
 
 /** Adds one process end that the comparison missed, because a backlog may be lost much later. */
 function otherEndings(encounters: readonly Encounter[], named: readonly Encounter[]): Encounter[] {
-  const families = new Set(named.map(({ strike }) => familyOf(strike)));
+  const families = new Set(named.map(({ strike: faultHit }) => familyOf(faultHit)));
   return encounters
-    .filter(({ strike }) => endsProcess(strike) && !families.has(familyOf(strike)))
+    .filter(({ strike: faultHit }) => endsProcess(faultHit) && !families.has(familyOf(faultHit)))
     .slice(0, 1);
 }
 
@@ -148,22 +148,25 @@ function otherEndings(encounters: readonly Encounter[], named: readonly Encounte
 const confirmationHint = 'To be sure, run one nemesis at a time.';
 
 /** The windows that are long enough to contain this fault, and in which it can still matter. */
-const windowsOf = ({ strike, lagNs }: Encounter, finding: Finding, input: StoryInput): number[] =>
-  windowsNs.filter((ns) => ns >= lagNs && ns <= reachNs(strike, finding, input));
+const windowsOf = (
+  { strike: faultHit, lagNs }: Encounter,
+  finding: Finding,
+  input: StoryInput,
+): number[] => windowsNs.filter((ns) => ns >= lagNs && ns <= reachNs(faultHit, finding, input));
 
 /**
  * How long after an action a fault may still explain its violation. Violations that need no fault
  * accumulate in calm periods, and every calm period ends with a fault. So a later fault counts only
  * if it can lose or repeat work that was still in progress.
  */
-function reachNs(strike: FaultHit, { type }: Finding, { topology }: StoryInput): number {
-  if (strike.whose === 'own') return Infinity;
+function reachNs(faultHit: FaultHit, { type }: Finding, { topology }: StoryInput): number {
+  if (faultHit.whose === 'own') return Infinity;
   const isLost = type === 'acknowledged-but-lost';
-  if (!isLost && type !== 'took-effect-twice') return endsProcess(strike) ? shortLagNsMax : 0;
-  if (strike.connection !== undefined) return shortLagNsMax;
+  if (!isLost && type !== 'took-effect-twice') return endsProcess(faultHit) ? shortLagNsMax : 0;
+  if (faultHit.connection !== undefined) return shortLagNsMax;
   // A role that neither listens nor is a one-off job is a worker, which may work at any later time.
   const hasWorker = topology?.roles.some(({ listens, job }) => !listens && !job) === true;
-  return hasWorker || (isLost && endsProcess(strike)) ? Infinity : shortLagNsMax;
+  return hasWorker || (isLost && endsProcess(faultHit)) ? Infinity : shortLagNsMax;
 }
 
 /**
@@ -174,11 +177,11 @@ const isRunnerUp = (other: Comparison, best: Comparison): boolean =>
   other.strike.connection === undefined &&
   familyOf(other.strike) !== familyOf(best.strike) &&
   (best.score - other.score <= runnerUpGapMax ||
-    [best, other].every(({ strike }) => endsProcess(strike)));
+    [best, other].every(({ strike: faultHit }) => endsProcess(faultHit)));
 
 /** `count` is the number of failed actions. Only the first sentence states it. */
 function sentenceOf(
-  { strike, lagNs, windowNs, failed, others }: Comparison,
+  { strike: faultHit, lagNs, windowNs, failed, others }: Comparison,
   count?: number,
 ): string {
   const within = windowNs === 0 ? '' : ` within ${durationText(windowNs)}`;
@@ -186,7 +189,7 @@ function sentenceOf(
     count === undefined
       ? ` (${percent(failed)} and ${percent(others)}${within})`
       : `. Of ${grouped(count)} actions with this violation, ${percent(failed)} ${windowNs === 0 ? 'met' : 'met or were followed by'} such a fault${within}; of the others, ${percent(others)}`;
-  return `${whenOf(lagNs)}: ${strike.text}${shares}.`;
+  return `${whenOf(lagNs)}: ${faultHit.text}${shares}.`;
 }
 
 const whenOf = (lagNs: number): string =>
@@ -229,20 +232,20 @@ function failedIdsOf(
 /** The first fault of each kind (see `kindsOf`), from the action's start to the longest window. */
 function faultsMet(
   { id, key, node, callNs, returnNs }: TimedAction,
-  strikes: readonly FaultHit[],
+  faultHits: readonly FaultHit[],
   input: StoryInput,
 ): Map<string, Encounter> {
   // The path is the action's node and the nodes behind it, such as its database.
   const path = hostsOnPath({ node, copy: undefined }, input);
   const encounters = new Map<string, Encounter>();
-  for (const candidate of strikes) {
-    const strike =
+  for (const candidate of faultHits) {
+    const faultHit =
       overlaps(candidate, callNs, returnNs + windowsNs.at(-1)!) &&
       faultAsSeenBy(candidate, [{ id, key }]);
-    if (!strike) continue;
-    for (const kind of kindsOf(strike, path, input))
+    if (!faultHit) continue;
+    for (const kind of kindsOf(faultHit, path, input))
       if (!encounters.has(kind))
-        encounters.set(kind, { strike, lagNs: Math.max(0, strike.fromNs - returnNs) });
+        encounters.set(kind, { strike: faultHit, lagNs: Math.max(0, faultHit.fromNs - returnNs) });
   }
   return encounters;
 }
@@ -251,22 +254,26 @@ function faultsMet(
  * The keys under which a fault is counted. The nodes of a role count as one. A lost reply counts
  * both for its kind of request and for its link.
  */
-function kindsOf(strike: FaultHit, path: ReadonlySet<string>, { topology }: StoryInput): string[] {
+function kindsOf(
+  faultHit: FaultHit,
+  path: ReadonlySet<string>,
+  { topology }: StoryInput,
+): string[] {
   const roleOf = (host: string): string =>
     topology?.roles.find(({ nodes }) => nodes.some((node) => node === host))?.name ?? host;
-  if (strike.connection !== undefined) {
-    const { from, to, request = '' } = strike.connection;
-    if (from === clientsHost || !isOn(strike, path)) return [];
-    const link = `${strike.whose ?? 'any'} ${roleOf(from)} ${roleOf(to)}`;
+  if (faultHit.connection !== undefined) {
+    const { from, to, request = '' } = faultHit.connection;
+    if (from === clientsHost || !isOn(faultHit, path)) return [];
+    const link = `${faultHit.whose ?? 'any'} ${roleOf(from)} ${roleOf(to)}`;
     // A new connection follows a lost reply, and may lose replies of its handshake. That is a
     // consequence and not a cause, so a handshake counts only for its link.
     const isHandshake = requestKindOf(request) === 'session';
     return [...(isHandshake ? [] : [`${link} ${request.replaceAll(/\d+/g, '')}`]), link];
   }
   // Another instance may have taken the action's work from a queue, so its faults count too.
-  return [...(strike.touched ?? [])].flatMap((touched) => {
+  return [...(faultHit.touched ?? [])].flatMap((touched) => {
     const hosts = touched.split('→');
-    const kind = `${familyOf(strike)} ${hosts.map(roleOf).join(' ')}`;
+    const kind = `${familyOf(faultHit)} ${hosts.map(roleOf).join(' ')}`;
     return hosts.every((host) => path.has(host)) ? [`own ${kind}`, kind] : [kind];
   });
 }

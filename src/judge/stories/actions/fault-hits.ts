@@ -143,8 +143,8 @@ export function isOn({ connection, touched }: FaultHit, path: ReadonlySet<string
   return touched === undefined || [...touched].some((each) => each.split('→').every(isOnPath));
 }
 
-export const overlaps = (strike: FaultHit, fromNs: number, toNs: number): boolean =>
-  strike.fromNs <= toNs && strike.toNs >= fromNs;
+export const overlaps = (faultHit: FaultHit, fromNs: number, toNs: number): boolean =>
+  faultHit.fromNs <= toNs && faultHit.toNs >= fromNs;
 
 /** Whether the fault ends a process, which loses its memory and its unfinished work. */
 export const endsProcess = ({ name }: FaultHit): boolean =>

@@ -51,9 +51,9 @@ export function pathStory(
   const endNs = Math.max(...actions.map((action) => action.toNs));
   // `faultAsSeenBy` drops lost replies that are known to belong to unrelated actions.
   const onPath = faults
-    .filter((strike) => isOn(strike, path) && mayAffect(strike, actions))
-    .flatMap((strike) => faultAsSeenBy(strike, actions) ?? []);
-  const during = onPath.filter((strike) => overlaps(strike, fromNs, endNs));
+    .filter((faultHit) => isOn(faultHit, path) && mayAffect(faultHit, actions))
+    .flatMap((faultHit) => faultAsSeenBy(faultHit, actions) ?? []);
+  const during = onPath.filter((faultHit) => overlaps(faultHit, fromNs, endNs));
   // Equal faults are named once. The most important ones are chosen, and listed by time.
   const byText = Map.groupBy(during, ({ text }) => text);
   const named = Array.from(byText.values(), ([first]) => first!)
@@ -66,7 +66,7 @@ export function pathStory(
     (outlook === 'near' &&
       (during.length === 0 || (later.fromNs < endNs + lateNs && !byText.has(later.text))));
   const after = firstLaterFaults(
-    onPath.filter((strike) => strike.fromNs > endNs && matters(strike)),
+    onPath.filter((faultHit) => faultHit.fromNs > endNs && matters(faultHit)),
     outlook,
   );
   const descriptions = named.map((each) =>
@@ -126,11 +126,11 @@ function weightOf({ connection, whose }: FaultHit): number {
  * fault is named as well.
  */
 function firstLaterFaults(later: readonly FaultHit[], outlook: LaterFaults): FaultHit[] {
-  const first = later.find((strike) => weightOf(strike) > 0);
+  const first = later.find((faultHit) => weightOf(faultHit) > 0);
   const lasting = later.find(({ connection }) => connection === undefined);
   const ends = outlook === 'all' ? later.filter(endsProcess) : [];
   const endings = Array.from(Map.groupBy(ends, familyOf).values(), ([each]) => each);
-  return [...new Set([first, lasting, ...endings])].filter((strike) => strike !== undefined);
+  return [...new Set([first, lasting, ...endings])].filter((faultHit) => faultHit !== undefined);
 }
 
 function describeDuring(

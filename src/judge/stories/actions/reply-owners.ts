@@ -21,21 +21,21 @@ const backlogNs = 10 * nsPerSecond;
  * Adds `owners` to each fault that broke a connection: the actions that the lost reply may be for.
  */
 export function withOwners(
-  strikes: readonly FaultHit[],
+  faultHits: readonly FaultHit[],
   actions: readonly PerformedAction[],
   statements: readonly LoggedStatement[],
 ): FaultHit[] {
   const lost = statements.filter(({ isReplyLost }) => isReplyLost);
-  const statementByFault = new Map(lost.map((each) => [strikeAt(each, strikes), each]));
+  const statementByFault = new Map(lost.map((each) => [strikeAt(each, faultHits), each]));
   const byId = new Map(actions.map((action) => [action.id, action]));
   const keys = new Set(actions.map(({ key }) => Number(key)));
-  const addOwners = (strike: FaultHit): FaultHit => {
-    const { connection, fromNs } = strike;
-    if (connection === undefined) return strike;
+  const addOwners = (faultHit: FaultHit): FaultHit => {
+    const { connection, fromNs } = faultHit;
+    if (connection === undefined) return faultHit;
     // First choice: the wire log knows the statement's action for certain.
-    const { action, isGuess, transaction = [] } = statementByFault.get(strike) ?? {};
+    const { action, isGuess, transaction = [] } = statementByFault.get(faultHit) ?? {};
     const owner = isGuess ? undefined : byId.get(action!);
-    if (owner !== undefined) return { ...strike, connection: { ...connection, owners: [owner] } };
+    if (owner !== undefined) return { ...faultHit, connection: { ...connection, owners: [owner] } };
     // Otherwise every number that the request or its transaction sent may be an action's id.
     const sent = isGuess ? [] : transaction.flatMap((each) => valuesOf(each).sent);
     const { from, to, numbers = sent.map(([, value]) => Number(value)) } = connection;
@@ -48,9 +48,9 @@ export function withOwners(
     const ended = named.filter(
       ({ id, returnNs }) => !keys.has(id) && returnNs < fromNs && fromNs < returnNs + backlogNs,
     );
-    return { ...strike, connection: { ...connection, owners: [...running, ...ended] } };
+    return { ...faultHit, connection: { ...connection, owners: [...running, ...ended] } };
   };
-  return strikes.map(addOwners);
+  return faultHits.map(addOwners);
 }
 
 export interface Identified {
@@ -64,19 +64,19 @@ export interface Identified {
  * key, because its retry may overwrite what they wrote.
  */
 export function faultAsSeenBy(
-  strike: FaultHit,
+  faultHit: FaultHit,
   actions: readonly Identified[],
 ): FaultHit | undefined {
-  const { connection, name } = strike;
-  if (connection?.owners === undefined) return strike;
+  const { connection, name } = faultHit;
+  if (connection?.owners === undefined) return faultHit;
   const { owners, request } = connection;
   if (owners.some((owner) => actions.some(({ id }) => id === owner.id)))
-    return { ...strike, whose: 'own' };
-  if (owners.length === 0) return strike;
+    return { ...faultHit, whose: 'own' };
+  if (owners.length === 0) return faultHit;
   const rival = owners.find(
-    (owner) => strike.fromNs <= owner.returnNs && actions.some(({ key }) => key === owner.key),
+    (owner) => faultHit.fromNs <= owner.returnNs && actions.some(({ key }) => key === owner.key),
   );
   if (rival === undefined) return undefined;
   const text = `${rival.action} ${rival.id}, on the same key, lost the reply to ${request} (${name})`;
-  return { ...strike, text, whose: 'same key' };
+  return { ...faultHit, text, whose: 'same key' };
 }

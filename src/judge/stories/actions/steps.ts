@@ -89,7 +89,7 @@ export function stepsOfStatements(
   { name: action, client }: RecordedAction,
   statements: readonly LoggedStatement[],
   stressed: readonly LoggedStatement[],
-  strikes: readonly FaultHit[],
+  faultHits: readonly FaultHit[],
 ): SequenceStep[] {
   return statements.flatMap((each, i): SequenceStep[] => {
     const { to, result, isReplyLost, isGuess } = each;
@@ -102,9 +102,9 @@ export function stepsOfStatements(
     const step = { ...sent, from, to, kind: 'request', text: brief(each) } as const;
     const replyBase = { ...common, timeNs: endNs(each), from: to, to: from };
     if (isReplyLost || result === undefined)
-      return [step, { ...replyBase, kind: 'lost', text: fateOf(each, strikes) }];
+      return [step, { ...replyBase, kind: 'lost', text: fateOf(each, faultHits) }];
     if (each.injectedBy !== undefined)
-      return [step, { ...replyBase, kind: 'reply', text: fateOf(each, strikes), stressed: true }];
+      return [step, { ...replyBase, kind: 'reply', text: fateOf(each, faultHits), stressed: true }];
     // An HTTP result begins with its status of three digits.
     const reply = isServiceCall(each.protocol) ? result.slice(0, 3) : shortened(result, 30);
     if (from === client || (statements[i + 1]?.arrivedNs ?? Infinity) < replyBase.timeNs)

@@ -49,7 +49,7 @@ export function culpritsOf(
   subject: FindingSubject,
   traffic: AttributedTraffic,
   range: IndexRange,
-  strikes: readonly FaultHit[],
+  faultHits: readonly FaultHit[],
 ): Culprits[] {
   const allWriters = writersOf(subject, traffic, range);
   const writers = allWriters.filter(({ isClose }) => isClose);
@@ -68,7 +68,7 @@ export function culpritsOf(
   // Prefer races without a fault: a reader would blame one that merely coincided with the race.
   const clarityOf = ({ action: { outcome, callNs, returnNs } }: Writer): number =>
     2 * Number(outcome === 'ok') +
-    Number(!strikes.some((each) => overlaps(each, callNs, returnNs)));
+    Number(!faultHits.some((each) => overlaps(each, callNs, returnNs)));
   const interrupted =
     writers.findLast(({ statements }) => statements.some(wasHitByFault)) ??
     writers.findLast(({ action }) => action.outcome === 'info');

@@ -60,7 +60,7 @@ export function raceSentences(
  */
 export function doubtStory(
   statements: readonly LoggedStatement[],
-  strikes: readonly FaultHit[],
+  faultHits: readonly FaultHit[],
 ): WireStory | undefined {
   // Prefer an unknown outcome, then an injected error without effect, then the client's 500.
   const weight = (each: LoggedStatement): number =>
@@ -74,7 +74,7 @@ export function doubtStory(
   if (affected === undefined) return undefined;
   const sender = affected.from === clientsHost ? 'The client' : affected.from;
   const whose = affected.isGuess ? ', probably for this action' : '';
-  const first = `${sender} sent ${shortBrief(affected)} to ${affected.to}${whose}, and ${fateOf(affected, strikes)}.`;
+  const first = `${sender} sent ${shortBrief(affected)} to ${affected.to}${whose}, and ${fateOf(affected, faultHits)}.`;
   const retry = repetitionOf(affected, statements);
   return retry === undefined
     ? { sentences: [first], named: [affected] }
@@ -126,7 +126,7 @@ function repetitionOf(
 }
 
 /** Says what happened to a statement: `the reply was lost (lost-reply api-1 → db)`. */
-export function fateOf(statement: LoggedStatement, strikes: readonly FaultHit[]): string {
+export function fateOf(statement: LoggedStatement, faultHits: readonly FaultHit[]): string {
   const { from, to, result, isReplyLost, injectedBy, replacedStatus } = statement;
   if (injectedBy !== undefined && !isReplyLost) {
     const error = result?.split(/:? /, 1)[0];
@@ -134,13 +134,13 @@ export function fateOf(statement: LoggedStatement, strikes: readonly FaultHit[])
     const injection = replacedStatus ? `replaced its ${replacedStatus} with a ${error}` : injected;
     return `dsp ${injection} (${injectedBy} ${from} → ${to})`;
   }
-  const strike = strikeAt(statement, strikes);
+  const faultHit = strikeAt(statement, faultHits);
   // A fault on this very connection caused the loss. Any other fault only coincided with it.
-  const during = strike?.connection === undefined ? 'during ' : '';
+  const during = faultHit?.connection === undefined ? 'during ' : '';
   const lost = during === '' ? 'the reply was lost' : 'never got the reply';
   const replied = isReplyLost ? lost : `the reply was ${result?.split(' ', 1)[0]}`;
   const outcome = result === undefined ? `${to} did not reply` : replied;
-  return strike === undefined ? outcome : `${outcome} (${during}${strike.name})`;
+  return faultHit === undefined ? outcome : `${outcome} (${during}${faultHit.name})`;
 }
 
 /** A reply may still be in transit for this long when its connection breaks. */
@@ -149,16 +149,16 @@ const transitNs = 50 * nsPerMs;
 /** Finds the fault that hit the statement's connection, or else its link or one of its nodes. */
 export function strikeAt(
   statement: LoggedStatement,
-  strikes: readonly FaultHit[],
+  faultHits: readonly FaultHit[],
 ): FaultHit | undefined {
   const { from, to, result, isReplyLost } = statement;
   const atNs = endNs(statement);
-  const concurrent = strikes.filter((strike) =>
-    overlaps(strike, sentNs(statement), atNs + transitNs),
+  const concurrent = faultHits.filter((faultHit) =>
+    overlaps(faultHit, sentNs(statement), atNs + transitNs),
   );
   const [onConnection] = concurrent
     .filter(({ connection }) => connection?.from === from && connection.to === to)
     .toSorted((a, b) => Math.abs(a.fromNs - atNs) - Math.abs(b.fromNs - atNs));
   if (onConnection !== undefined && (isReplyLost || result === undefined)) return onConnection;
-  return concurrent.find((strike) => !strike.connection && isOn(strike, new Set([from, to])));
+  return concurrent.find((faultHit) => !faultHit.connection && isOn(faultHit, new Set([from, to])));
 }
