@@ -5,7 +5,14 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import {
+  duplicateExportsOf,
+  isTestFile,
+  readSources,
+  type WordKind,
+  wordLinesOf,
+} from './support/source-words.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -79,3 +86,63 @@ test.each(avoidedInStrings)('no message has %s: write %s', (words) => {
 test.each(recorded)('%s, which simulated runs record, is unchanged', (kept) => {
   expect(sentences.filter((sentence) => kept.test(sentence))).not.toEqual([]);
 });
+
+/**
+ * Words that stood for the field's own, and how often each still occurs in identifiers, comments
+ * and test titles. What remains is mostly stored or public names. The counts may only fall.
+ */
+const dialect: readonly (readonly [words: string, instead: string, counts: Counts])[] = [
+  ['places?', 'index, position, path, location', [121, 37, 8]],
+  ['answer(s|ed|ing)?', 'response, reply, result', [61, 21, 28]],
+  ['told|said|heard', 'reported, received', [3, 8, 15]],
+  ['texts', 'strings', [39, 3, 2]],
+  ['strikes?|struck', 'hit, target', [35, 3, 4]],
+  ['mend(s|ed)?|mistakes?', 'fix, bug, error', [123, 16, 14]],
+  ['doubts?', 'inconclusive', [20, 7, 12]],
+  ['begun', 'started', [8, 21, 4]],
+  ['in force', 'active', [0, 0, 2]],
+  ['scenes?|manner|habits?|parcels?|restless|agenda|sightings?|strangers?', 'a literal name', [29, 1, 2]],
+];
+
+type Counts = readonly [identifiers: number, comments: number, titles: number];
+
+const kinds: readonly WordKind[] = ['identifiers', 'comments', 'titles'];
+const sources = readSources();
+const linesByKind = Map.groupBy(sources.flatMap(wordLinesOf), ({ kind }) => kind);
+
+describe.each(dialect)('%s (write %s)', (words, _instead, counts) => {
+  const pattern = new RegExp(`\\b(?:${words})\\b`, 'g');
+
+  test.each(kinds)('is not used more often in %s', (kind) => {
+    const locations = linesByKind
+      .get(kind)!
+      .flatMap((line) => line.words.match(pattern)?.map(() => line.location) ?? []);
+    expectAtMost(locations, counts[kinds.indexOf(kind)]!);
+  });
+});
+
+/** One exported name has one meaning. Those that remain are mostly conventions of a registry. */
+const duplicateExportsMax = 92;
+
+test('no more names are exported from several files', () => {
+  const duplicates = duplicateExportsOf(sources.filter(({ path }) => !isTestFile(path)));
+  expectAtMost(duplicates, duplicateExportsMax);
+});
+
+test('words are found in identifiers, comments and titles, but not in strings', () => {
+  const wordsOf = (path: string, content: string) =>
+    wordLinesOf({ path, content }).map(({ kind, words }) => [kind, words.match(/\w+/g)?.join()]);
+  expect(wordsOf('src/a.ts', "lastAnswer('a place'); // Told by `said`.")).toEqual([
+    ['identifiers', 'last,answer'],
+    ['comments', 'told,by'],
+  ]);
+  expect(wordsOf('src/a.test.ts', "test('it answers', () => {\n  place();")).toEqual([
+    ['titles', 'it,answers'],
+  ]);
+});
+
+/** A limit that is far too high would let the count grow back, so that fails too. */
+function expectAtMost(found: readonly string[], max: number): void {
+  expect(found.length, `found in ${found.slice(0, 200).join(', ')}`).toBeLessThanOrEqual(max);
+  expect(found.length, `lower the limit to ${found.length}`).toBeGreaterThanOrEqual(0.9 * max - 3);
+}
