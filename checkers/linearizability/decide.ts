@@ -1,7 +1,7 @@
 /**
  * Decides which objects (keys) of a history are linearizable, without computing counterexamples. A
- * `HistoryPart` is one such object. With the default engine, a quick pass settles the easy ones, and only
- * the others are searched.
+ * `HistoryPart` is one such object. With the default engine, a quick pass settles the easy ones,
+ * and only the others are searched.
  */
 import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { columnsOf } from '../../src/core/history/paired-entries.ts';

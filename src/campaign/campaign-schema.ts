@@ -1,7 +1,7 @@
 /**
  * The schemas of `campaign.json` and of the lines of `rows.jsonl`. The fields are documented on the
- * types `CampaignSpec`, `Variation` and `CampaignRow`. A string argument says what was expected, for the error
- * message.
+ * types `CampaignSpec`, `Variation` and `CampaignRow`. A string argument says what was expected,
+ * for the error message.
  */
 import { z } from 'zod';
 import { coverageSchema } from '../runtimes/coverage/totals.ts';

@@ -68,7 +68,8 @@ function fileSizes(folder: string): string {
 
 /**
  * Whether a process on this machine has the file open for writing, as an active run has its
- * history. Without `/proc` this is always false, and `readConsistently` notices only a growing file.
+ * history. Without `/proc` this is always false, and `readConsistently` notices only a growing
+ * file.
  */
 function isOpenForWriting(file: string): boolean {
   if (!existsSync(file)) return false;

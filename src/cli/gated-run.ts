@@ -1,6 +1,6 @@
 /**
- * Applies `--known` and `--fail-on` to one run of `dsp test`. The two flags make up the `FailurePolicy` of
- * a gate, which excuses some failures so that they do not fail the command.
+ * Applies `--known` and `--fail-on` to one run of `dsp test`. The two flags make up the
+ * `FailurePolicy` of a gate, which excuses some failures so that they do not fail the command.
  */
 import {
   failureKindsOf,

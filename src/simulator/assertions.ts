@@ -2,8 +2,8 @@
  * Collects the assertions of simulated nodes and decides when their failpoints fire. A failpoint is
  * a named point in a node's code at which dsp may inject a failure.
  *
- * Nodes report through a `AssertionChannel`. Simulated nodes run in dsp's process, so `dsp-harness/assert`
- * calls this module directly.
+ * Nodes report through a `AssertionChannel`. Simulated nodes run in dsp's process, so
+ * `dsp-harness/assert` calls this module directly.
  */
 import {
   type AssertionChannel,

@@ -58,7 +58,7 @@ export function* wholeLineChunksOf(path: string): Generator<Buffer, void> {
 const lineEnd = 10;
 const pieceBytes = 2 ** 18;
 /**
- * The piece size of `wholeLineChunksOf`. It is small, because the objects parsed from a larger piece
- * would survive garbage collections, which must copy them.
+ * The piece size of `wholeLineChunksOf`. It is small, because the objects parsed from a larger
+ * piece would survive garbage collections, which must copy them.
  */
 const smallPieceBytes = 2 ** 15;

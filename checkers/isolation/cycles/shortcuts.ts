@@ -35,9 +35,10 @@ export function withShortcuts(cycle: AnomalyCycle, txns: Transactions): AnomalyC
     // Jump to the furthest transaction that this one precedes, without passing an anti-dependency
     // (rw). The first edge is never replaced: the search began with it, and it gives the name.
     const mayShorten = step > 0 && work <= workMax;
+    const end = mayShorten ? positions.length : step;
     for (
       let candidate = step;
-      mayShorten && candidate < positions.length && kindAt(candidate) !== kinds.rw;
+      candidate < end && kindAt(candidate) !== kinds.rw;
       candidate++, work++
     )
       if (precedes(nodeAt(step), nodeAt(candidate + 1))) next = candidate + 1;

@@ -94,8 +94,8 @@ const inspectBy =
     findInternalRegisterAnomalies(txns, reads, earlierMop, words, anomalies);
     findLostUpdates(txns, known, earlierMop, words, anomalies);
     const isVersion = versionsAmong(txns, known, later);
-    // The pipeline calls `addRegisterEdges` first, which sets `touches` (each transaction's accesses to
-    // each key) and `versions` (their order). `forcedCycles` sets `forced`.
+    // The pipeline calls `addRegisterEdges` first, which sets `touches` (each transaction's
+    // accesses to each key) and `versions` (their order). `forcedCycles` sets `forced`.
     let touches: Touches | undefined;
     let versions: Graph | undefined;
     let forced: ForcedCycles | undefined;

@@ -154,8 +154,8 @@ export function addRegisterEdges(
 }
 
 /**
- * How many edges `addRegisterEdges` adds if versions are only known to follow the initial one: a read
- * depends on its writer, and all other writers of a key depend on a read that found nothing.
+ * How many edges `addRegisterEdges` adds if versions are only known to follow the initial one: a
+ * read depends on its writer, and all other writers of a key depend on a read that found nothing.
  */
 export function dependenciesWithoutClaims(
   { first, mopKind, mopKey, itemKeys, keyNames, writer }: Transactions,

@@ -6,10 +6,10 @@
  * position.
  *
  * `table.ts` describes the fields. An operation's number is the offset of its row in `rows`, and
- * `needsColumn` and the like are the columns (`table.ts`). `rowIndexOf` turns that number into the row's
- * index. An operation's effect is the value that it `needs` to find, the one that it `forbids`,
- * and the one that it `leaves`. Values are numbered, and -1 means none. `meter` counts work and
- * bytes of memory, and throws when the check's budget is spent.
+ * `needsColumn` and the like are the columns (`table.ts`). `rowIndexOf` turns that number into the
+ * row's index. An operation's effect is the value that it `needs` to find, the one that it
+ * `forbids`, and the one that it `leaves`. Values are numbered, and -1 means none. `meter` counts
+ * work and bytes of memory, and throws when the check's budget is spent.
  */
 import { DspError } from '../../../src/core/errors.ts';
 import { typeNumbers } from '../../../src/core/history/entry-columns.ts';

@@ -2,8 +2,8 @@
  * For `dsp init`: generates the configuration code for an "added role", which is the project's
  * application when no Compose file starts it, with the migration and seed jobs that run before it.
  *
- * A `ProjectSurvey` is what `dsp init` found in the project's files. `source(finding)` is a comment that
- * names the file a value came from, and `fillIn` is a comment that asks the user for a value.
+ * A `ProjectSurvey` is what `dsp init` found in the project's files. `source(finding)` is a comment
+ * that names the file a value came from, and `fillIn` is a comment that asks the user for a value.
  */
 import type { SetUpJob } from './application.ts';
 import { type DatabaseConnection, springVariablesFor, variablesFor } from './database.ts';

@@ -1,7 +1,7 @@
 /**
  * The rows that `dsp init` prints: what was found and where, and what to do next. A row has three
- * columns: a label, a value or command, and its source or purpose. A `ProjectSurvey` holds what was found
- * in the project's files.
+ * columns: a label, a value or command, and its source or purpose. A `ProjectSurvey` holds what was
+ * found in the project's files.
  */
 import { fileURLToPath } from 'node:url';
 import { quoted } from '../../core/text/shell-quoting.ts';

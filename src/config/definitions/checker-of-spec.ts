@@ -1,7 +1,8 @@
 /**
  * Creates checkers from their specs in a plan. A spec is a checker's name and options as plain
  * data. It stands for a built-in checker, or for a custom one that the configuration file defines.
- * For a custom one, `customCheckerReferenceOf` returns its workload and its index in that workload's `checks`.
+ * For a custom one, `customCheckerReferenceOf` returns its workload and its index in that
+ * workload's `checks`.
  */
 import { makeChecker } from '../../../checkers/registry.ts';
 import type { Checker, CheckerSpec } from '../../core/seams/checker.ts';

@@ -1,7 +1,7 @@
 /**
  * Translates a command line of Maelstrom (Jepsen's workbench for toy distributed systems) into the
- * flags of `dsp test` or `dsp campaign`. `numberFromOptions(flags, name, default, min, max)` reads one
- * numeric flag.
+ * flags of `dsp test` or `dsp campaign`. `numberFromOptions(flags, name, default, min, max)` reads
+ * one numeric flag.
  */
 import { existsSync } from 'node:fs';
 import { usageError } from '../../core/errors.ts';

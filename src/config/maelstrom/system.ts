@@ -32,8 +32,8 @@ const isOn = (options: MaelstromOptions, name: string): boolean =>
   wordOf(options, name, ['false', 'true']) === 'true';
 
 /**
- * Reads and validates the options. `numberFromOptions` takes a default, a minimum and a maximum; `wordOf`
- * takes the valid words, of which the first is the default.
+ * Reads and validates the options. `numberFromOptions` takes a default, a minimum and a maximum;
+ * `wordOf` takes the valid words, of which the first is the default.
  */
 function settingsOf({ options, workload, nodes }: StdioContext): StdioSettings {
   const { bin = '' } = options;

@@ -35,7 +35,9 @@ export const messageLengthMax = 200;
 
 export const assertionKey = ({ kind, message }: Assertion): string => `${kind} ${message}`;
 
-/** The mark of a false `always` or a reached `unreachable`. Its value is a `FailedNodeAssertion`. */
+/**
+ * The mark of a false `always` or a reached `unreachable`. Its value is a `FailedNodeAssertion`.
+ */
 export const assertionFailed = 'node-assertion';
 
 export type FailedNodeAssertion = Omit<AssertionReport, 'condition' | 'isGoal' | 'misuse'>;

@@ -91,8 +91,8 @@ describe('preemption', () => {
   });
 
   test('a second preemption returns the turn to A', async () => {
-    const { race } = scenario([readThenWrite, readThenWrite]);
-    const { order, hasFired, statements } = await race('A UPDATE', 'B UPDATE');
+    const requests = scenario([readThenWrite, readThenWrite]);
+    const { order, hasFired, statements } = await requests.race('A UPDATE', 'B UPDATE');
     expect(order).toEqual(['A SELECT', 'B SELECT', 'A UPDATE', 'B UPDATE']);
     expect(hasFired).toBe(true);
     expect(msBetween(statements, 0, 3)).toBeLessThan(250);

@@ -137,7 +137,7 @@ const keyOf = (exchange: Exchange): string =>
 
 /**
  * A result of only zeros counts as empty too: the Lua scripts of job queues return that when there
- * is no job.
+ * are no jobs.
  */
 const hasEmptyResult = ({ result = '' }: Exchange): boolean =>
   isEmptyResult(result) || /^[[\]0, ]*$/.test(result);

@@ -93,8 +93,8 @@ const key = (name: string): string => (/^[a-z_]\w*$/i.test(name) ? name : `'${na
 
 /** An expression for the matching role's address, without a password; `''` if no role matches. */
 function replacement({ roles }: System, { value, defaultPort, address }: Found): string {
-  // Choose the database role with the stray's port. `defaultPort` is the default port of its product,
-  // or 0 if that is unknown, in which case PostgreSQL, MySQL or any database is taken.
+  // Choose the database role with the stray's port. `defaultPort` is the default port of its
+  // product, or 0 if that is unknown, in which case PostgreSQL, MySQL or any database is taken.
   const wanted = defaultPort || ('port' in address && address.port);
   const databases = Object.keys(roles).filter((name) => isDatabase(roles[name]!));
   const databaseWithPort = (...ports: readonly unknown[]): string | undefined =>

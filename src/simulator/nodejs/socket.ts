@@ -1,9 +1,9 @@
 /**
  * `net.Socket` on a simulated host: a Duplex over a simulated connection.
  *
- * The state of the current connection is an `ConnectionState`, because a closed socket may connect again.
- * The switches in `host.rules` are off for plans recorded by older versions, so that they replay
- * unchanged. `tcpSemantics` adds flow control, resets, and reads that are split or merged.
+ * The state of the current connection is an `ConnectionState`, because a closed socket may connect
+ * again. The switches in `host.rules` are off for plans recorded by older versions, so that they
+ * replay unchanged. `tcpSemantics` adds flow control, resets, and reads that are split or merged.
  */
 import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';

@@ -6,8 +6,8 @@ import { isProse } from './prose.ts';
 import { type FormatName, formatNames } from './registry.ts';
 
 /**
- * `head` is the file's text, or its first `detectionBytesMax` bytes. Throws a `data` error for an unknown
- * format.
+ * `head` is the file's text, or its first `detectionBytesMax` bytes. Throws a `data` error for an
+ * unknown format.
  */
 export function detectFormat(head: string, source: string): FormatName {
   const start = head.slice(0, detectionBytesMax).trimStart();

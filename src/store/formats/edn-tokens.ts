@@ -1,6 +1,7 @@
 /**
- * Reads the tokens of EDN, Clojure's data notation: numbers, names and strings. `internedSlice` returns an
- * interned substring, and `copyOfText` a copy that does not keep the whole input in memory.
+ * Reads the tokens of EDN, Clojure's data notation: numbers, names and strings. `internedSlice`
+ * returns an interned substring, and `copyOfText` a copy that does not keep the whole input in
+ * memory.
  */
 import { dataError } from '../../core/errors.ts';
 import { copyOfText, internedSlice } from './names.ts';

@@ -54,8 +54,8 @@ export interface OrderConstraints {
   /** By transaction, those that must precede it, because a reader of both saw its write. */
   readonly forced: ReadonlyMap<number, readonly number[]>;
   /**
-   * By key, the transactions that wrote a version, in the order of `commitOrder`. `writerSlot` is each
-   * version's index in `members`.
+   * By key, the transactions that wrote a version, in the order of `commitOrder`. `writerSlot` is
+   * each version's index in `members`.
    */
   readonly writers: PackedLists;
   readonly writerSlot: Int32Array;
@@ -184,7 +184,10 @@ function readersOf(
   return { readers: { offsets, members }, readerSlot };
 }
 
-/** Groups the writers of versions by key with a counting sort, which keeps the order of `commitOrder`. */
+/**
+ * Groups the writers of versions by key with a counting sort, which keeps the order of
+ * `commitOrder`.
+ */
 function writersOf(
   { first, itemCount, itemKeys, keyNames, mopKind, mopAt }: Transactions,
   line: Int32Array,

@@ -46,8 +46,9 @@ export function placement(
 ): Placement {
   const { first, mopKind, mopKey, mopAt, itemCount, keyNames } = txns;
   // `line` lists the transactions by their `latest` possible commit, and `rank` is its inverse.
-  // `readers` has a list for each version, and `writers` one for each key, in the order of `commitOrder`.
-  // `readerSlot` and `writerSlot` give the index of a read and of a version in those lists.
+  // `readers` has a list for each version, and `writers` one for each key, in the order of
+  // `commitOrder`. `readerSlot` and `writerSlot` give the index of a read and of a version in those
+  // lists.
   const { commitOrder, rank, latest, readers, readerSlot, writers, writerSlot } = demands;
   const keys = keyNames.length;
   meter.room((commitOrder.length + txns.count + 2 * (itemCount + keys)) * 4);

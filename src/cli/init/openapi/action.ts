@@ -55,7 +55,8 @@ export function actionOf(
   collides = false,
 ): GeneratedAction {
   const { method, parameters, body, mayConflict } = operation;
-  // Only required parameters are sent, and those that take an idempotency key (`carriesIdempotencyKey`).
+  // Only required parameters are sent, and those that take an idempotency key
+  // (`carriesIdempotencyKey`).
   const parametersIn = (location: string): [string, Scalar][] =>
     parameters
       .filter(

@@ -102,7 +102,7 @@ securityDefinitions: { login: { type: basic } }
 paths:
   /pets/{id}:
     put: { parameters: [{ in: body, schema: { required: [age], properties: { age: { type: integer } } } }] }
-    post: { parameters: [{ in: formData, name, type: string, required: true }] }
+    post: { parameters: [{ in: formData, name: name, type: string, required: true }] }
     get: { parameters: [{ in: query, name: view, enum: [a b], required: true }, { in: query, name: page }] }
 `,
     }),
@@ -272,7 +272,7 @@ describe('the file', () => {
   ])('is found as %s', (file) =>
     expect(surveyOf({ [file]: text, 'openapitools.json': '{}' })).toMatchObject({
       api: { file },
-      broken: [],
+      parseErrors: [],
     }),
   );
 

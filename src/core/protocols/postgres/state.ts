@@ -48,7 +48,7 @@ export const openStores: OpenStores = async (url, stack) => {
 const errors = { unknownDatabase: '3D000', startingUp: '57P03' };
 const startupPollMs = 100;
 /** The SQLSTATEs of `lock_not_available` and `deadlock_detected`. */
-const conflictErrors = ['55P03', '40P01'];
+const conflictErrors = new Set(['55P03', '40P01']);
 
 /** Asks the server for its uptime and its data folders, and waits while it is starting up. */
 export const readOrigin: ReadOrigin = async (url) => {
@@ -246,7 +246,7 @@ class PostgresStore implements Store {
     try {
       await work(mayWait);
     } catch (error) {
-      const isConflict = conflictErrors.includes((error as { code: string }).code);
+      const isConflict = conflictErrors.has((error as { code: string }).code);
       if (!isConflict || attempt === attemptsMax) throw error;
       // An early attempt backs off by one more millisecond each time.
       await (mayWait ? this.#query(sql.endLeaked) : sleep(attempt));
