@@ -23,11 +23,11 @@ interface Event {
    * Order within one timestamp: a transaction's reads come before its writes, and read-only
    * transactions come last, because they see the writes of their timestamp.
    */
-  readonly stage: 'read' | 'write' | 'read alone';
+  readonly stage: 'read' | 'write' | 'read-only transaction';
   readonly value: unknown;
 }
 
-const stages: readonly Event['stage'][] = ['read', 'write', 'read alone'];
+const stages: readonly Event['stage'][] = ['read', 'write', 'read-only transaction'];
 
 export function wrongStates(transactions: readonly TimedTransaction[]): Finding[] {
   const events = new Map<string, Event[]>();
@@ -35,19 +35,24 @@ export function wrongStates(transactions: readonly TimedTransaction[]): Finding[
   for (const transaction of transactions) {
     const { time, reads, writes } = transaction;
     for (const [key, value] of writes)
-      if (time === undefined) ofKey(untimedWrites, key, () => new Map()).set(value, transaction);
-      else ofKey(events, key, () => []).push({ transaction, time, stage: 'write', value });
+      if (time === undefined)
+        getOrInsert(untimedWrites, key, () => new Map()).set(value, transaction);
+      else getOrInsert(events, key, () => []).push({ transaction, time, stage: 'write', value });
     if (time === undefined) continue;
-    const stage = writes.size === 0 ? 'read alone' : 'read';
+    const stage = writes.size === 0 ? 'read-only transaction' : 'read';
     for (const [key, value] of reads)
-      ofKey(events, key, () => []).push({ transaction, time, stage, value });
+      getOrInsert(events, key, () => []).push({ transaction, time, stage, value });
   }
   return [...events].flatMap(([key, keyEvents]) =>
-    wrongStateOf(key, keyEvents, untimedWrites.get(key) ?? new Map<unknown, TimedTransaction>()),
+    firstWrongStateOf(
+      key,
+      keyEvents,
+      untimedWrites.get(key) ?? new Map<unknown, TimedTransaction>(),
+    ),
   );
 }
 
-function ofKey<Value>(all: Map<string, Value>, key: string, make: () => Value): Value {
+function getOrInsert<Value>(all: Map<string, Value>, key: string, make: () => Value): Value {
   const value = all.get(key) ?? make();
   all.set(key, value);
   return value;
@@ -57,7 +62,7 @@ function ofKey<Value>(all: Map<string, Value>, key: string, make: () => Value): 
  * Replays one key's events in timestamp order, and reports the first read that nothing explains.
  * `untimedWrites` are the key's writes without a response, by value.
  */
-function wrongStateOf(
+function firstWrongStateOf(
   key: string,
   events: readonly Event[],
   untimedWrites: ReadonlyMap<unknown, TimedTransaction>,
@@ -73,22 +78,33 @@ function wrongStateOf(
   let writer: TimedTransaction | undefined;
   for (const event of inOrder) {
     if (event.value !== value) {
-      const source = event.stage === 'write' ? event.transaction : untimedWrites.get(event.value);
-      // A read of a new value needs an untimed write that fits in before it: after the old value
-      // was last seen, and after all transactions acknowledged before that write began.
-      const mayHaveHappened =
-        source !== undefined &&
-        event.time > knownAt &&
-        event.time > (source.after?.time ?? -Infinity);
-      if (event.stage !== 'write' && (!mayHaveHappened || replaced.has(event.value)))
-        return [wrongState(key, event, value, writer)];
+      if (event.stage === 'write') {
+        writer = event.transaction;
+      } else {
+        // A read of a new value needs an untimed write of that value that fits in before the read.
+        const untimedWriter = untimedWrites.get(event.value);
+        const isExplained =
+          untimedWriter !== undefined &&
+          !replaced.has(event.value) &&
+          event.time > knownAt &&
+          event.time > timestampLowerBound(untimedWriter);
+        if (!isExplained) return [wrongState(key, event, value, writer)];
+        writer = untimedWriter;
+      }
       replaced.add(value);
       value = event.value;
-      writer = source;
     }
     knownAt = event.time;
   }
   return [];
+}
+
+/**
+ * A transaction's timestamp must be later than those of all transactions that were acknowledged
+ * before it began. Returns the latest of those timestamps.
+ */
+function timestampLowerBound({ after: latestPredecessor }: TimedTransaction): number {
+  return latestPredecessor?.time ?? -Infinity;
 }
 
 function wrongState(

@@ -17,7 +17,7 @@ import {
   isAccepted,
   isNotFound,
   reportedError,
-  withErrors,
+  errorsSuffix,
 } from './exchange.ts';
 import type { HookError } from './hooks.ts';
 import { HttpConnections } from './http.ts';
@@ -128,7 +128,7 @@ export function outcomeOfThrown(
   // A 2xx response with errors lacks its data, which explains whatever the action then threw.
   const cause = reportedError(exchanges);
   if (cause !== undefined)
-    return Object.assign(info(`HTTP ${cause.status}${withErrors}`), { cause });
+    return Object.assign(info(`HTTP ${cause.status}${errorsSuffix}`), { cause });
   if (thrown instanceof HttpError) return outcomeOf(thrown, exchanges);
   const failure = failedAssertionOf(thrown);
   const bug = signal.aborted ? undefined : bugOrWrongQueryOf(thrown);

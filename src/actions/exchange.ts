@@ -43,10 +43,10 @@ export const isNotFound = (thrown: unknown): thrown is HttpError =>
 
 /** The error of the first 2xx response with errors, which `http` returns instead of throwing. */
 export const reportedError = (exchanges: readonly HttpExchange[]): HttpError | undefined =>
-  exchanges.find(({ reply }) => reply.endsWith(withErrors))?.error;
+  exchanges.find(({ reply }) => reply.endsWith(errorsSuffix))?.error;
 
 /** The suffix of `reply` for a 2xx response whose body has GraphQL or JSON-RPC errors. */
-export const withErrors = ' with errors';
+export const errorsSuffix = ' with errors';
 
 /** Completes the error and the record for a request that got no response. */
 export function recordNoResponse(

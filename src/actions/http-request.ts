@@ -13,7 +13,7 @@ import { isGraphQlQuery } from './http-body.ts';
 
 export interface HttpCall {
   /** The function of `http` that was called. */
-  readonly call: string;
+  readonly functionName: string;
   readonly method: string;
   readonly path: string;
   readonly body: unknown;
@@ -33,16 +33,21 @@ const pathLengthMax = 120;
 const redirectsMax = 10;
 
 /** Returns the encoded path and query. Throws if the arguments of the call are wrong. */
-export function targetOf({ call, path, body, options }: HttpCall): string {
+export function targetOf({ functionName, path, body, options }: HttpCall): string {
   if (typeof path !== 'string' || !path.startsWith('/'))
-    throw new TypeError(`http.${call} takes a path that begins with /, and got ${path}`);
-  const allowedOptions = [...(call === 'send' ? ['body'] : []), 'headers', 'allowErrors', 'follow'];
+    throw new TypeError(`http.${functionName} takes a path that begins with /, and got ${path}`);
+  const allowedOptions = [
+    ...(functionName === 'send' ? ['body'] : []),
+    'headers',
+    'allowErrors',
+    'follow',
+  ];
   const unknown = Object.keys(options ?? {}).find((name) => !allowedOptions.includes(name));
   if (unknown !== undefined)
     throw new TypeError(
-      `http.${call} has no option ${unknown}; it takes { ${allowedOptions.join(', ')} }`,
+      `http.${functionName} has no option ${unknown}; it takes { ${allowedOptions.join(', ')} }`,
     );
-  if (call === 'graphql' && body !== undefined && typeof fields(body)['query'] !== 'string')
+  if (functionName === 'graphql' && body !== undefined && typeof fields(body)['query'] !== 'string')
     throw new TypeError('http.graphql takes a path, and then the query as a string');
   const { pathname, search } = new URL(`http://node${path}`);
   return pathname + search;
@@ -71,9 +76,9 @@ export function headersOf(
 
 /** Starts the record of a request that has no reply yet. */
 export function exchangeOf(request: HttpCall, bytes: Uint8Array | undefined): HttpExchange {
-  const { call, method, body, options } = request;
+  const { functionName, method, body, options } = request;
   const target = targetOf(request);
-  const field = call === 'graphql' ? firstField(String(fields(body)['query'])) : undefined;
+  const field = functionName === 'graphql' ? firstField(String(fields(body)['query'])) : undefined;
   const isSafe = accessOf('http', method).kind === 'read';
   return {
     request: `${method} ${shortened(target, pathLengthMax)}${field ? ` (${field})` : ''}`,

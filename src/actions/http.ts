@@ -17,7 +17,7 @@ import {
   HttpError,
   recordRejection,
   recordNoResponse,
-  withErrors,
+  errorsSuffix,
 } from './exchange.ts';
 import {
   bodyBytesMax,
@@ -38,10 +38,17 @@ import {
 } from './http-request.ts';
 
 /** The settings and callbacks of an `http` for one call of an action, a hook or a check. */
-export interface HttpUse {
+export interface HttpContext {
   readonly headers: Readonly<Record<string, string>>;
   readonly signal: AbortSignal;
-  /** Switches that are off for plans recorded by older versions, so that they replay unchanged. */
+  /**
+   * Switches that are off for plans recorded by older versions, so that they replay unchanged.
+   *
+   * `webClients` turns on all that makes `http` act like a browser: cookies, `Host: localhost`,
+   * `FormData` bodies, decompression, and the pool's use of the `Connection` header. It also keeps
+   * large integers exact, and adds a hint to the error for a redirect. `strictChecks` treats a 2xx
+   * response that reports errors as unsuccessful.
+   */
   readonly rules: Rules;
   readonly session: WebSession;
   readonly onRequest: () => void;
@@ -72,22 +79,28 @@ export class HttpConnections {
   }
 
   /** Creates the `http` object for one call of the user's code. */
-  http(use: HttpUse): Http {
-    const { session } = use;
+  http(context: HttpContext): Http {
+    const { session } = context;
     // The error is made here, where the stack still has the user's line.
-    const start = (call: HttpCall): Promise<Json> => this.#send(call, use, new HttpError());
-    const send = (method: string) => (path: string, body?: unknown, options?: HttpOptions) =>
-      start({ call: method.toLowerCase(), method, path, body, options });
+    const start = (call: HttpCall): Promise<Json> => this.#perform(call, context, new HttpError());
+    const functionFor = (method: string) => (path: string, body?: unknown, options?: HttpOptions) =>
+      start({ functionName: method.toLowerCase(), method, path, body, options });
     return {
-      get: (path, options) => send('GET')(path, undefined, options),
-      delete: (path, options) => send('DELETE')(path, undefined, options),
-      post: send('POST'),
-      put: send('PUT'),
-      patch: send('PATCH'),
+      get: (path, options) => functionFor('GET')(path, undefined, options),
+      delete: (path, options) => functionFor('DELETE')(path, undefined, options),
+      post: functionFor('POST'),
+      put: functionFor('PUT'),
+      patch: functionFor('PATCH'),
       send: (method, path, { body, ...options } = {}) =>
-        start({ call: 'send', method: method.toUpperCase(), path, body, options }),
+        start({ functionName: 'send', method: method.toUpperCase(), path, body, options }),
       graphql: (path, query, variables, options) =>
-        start({ call: 'graphql', method: 'POST', path, body: { query, variables }, options }),
+        start({
+          functionName: 'graphql',
+          method: 'POST',
+          path,
+          body: { query, variables },
+          options,
+        }),
       get headers() {
         return session.headers;
       },
@@ -104,17 +117,17 @@ export class HttpConnections {
   transmit(
     { bytes, ...head }: EncodedRequest,
     onCookies: OnCookies,
-    { signal, rules }: Pick<HttpUse, 'signal' | 'rules'>,
+    { signal, rules }: Pick<HttpContext, 'signal' | 'rules'>,
     agent = this.#pool.agent(),
   ): Promise<HttpResponse | Error> {
     const { host, port } = this.#address!;
-    const sent = request({ host, port, ...head, agent, signal });
+    const outgoing = request({ host, port, ...head, agent, signal });
     return new Promise((resolve) => {
-      sent.on('error', resolve).on('response', (message) => {
+      outgoing.on('error', resolve).on('response', (message) => {
         if (rules.webClients) onCookies(message.headers['set-cookie'], message.headers.date);
         readResponse(message, rules.webClients, resolve);
       });
-      sent.end(bytes);
+      outgoing.end(bytes);
     });
   }
 
@@ -123,27 +136,29 @@ export class HttpConnections {
   }
 
   /**
-   * Sends one request, records it in `use.exchanges`, and follows a redirect if asked to. `error`
-   * is blank, and is filled in and thrown if the request fails.
+   * Sends one request, records it in `context.exchanges`, and follows a redirect if asked to.
+   * `error` is blank, and is filled in and thrown if the request fails.
    */
-  async #send(call: HttpCall, use: HttpUse, error: HttpError): Promise<unknown> {
+  async #perform(call: HttpCall, context: HttpContext, error: HttpError): Promise<unknown> {
     if (this.#address === undefined) throw new TypeError('this system has no HTTP address');
     const { method, body } = call;
-    const { signal, rules, session } = use;
+    const { signal, rules, session } = context;
     const path = targetOf(call);
-    const headers = headersOf(call, use.headers, session, rules);
+    const headers = headersOf(call, context.headers, session, rules);
     const isForm = rules.webClients && Object.prototype.toString.call(body) === '[object FormData]';
     const bytes = encodeBody(isForm ? await encodeForm(body as FormData, headers) : body, headers);
     learnSecrets(headers, [path, bytes && Buffer.from(bytes.subarray(0, 2 ** 16)).toString()]);
     signal.throwIfAborted();
-    use.onRequest();
+    context.onRequest();
     const agent = this.#pool.agent();
     const encoded = { method, path, headers, bytes };
-    const store: OnCookies = (lines, date) => session.cookies.store(path, lines, date);
-    const sent = use.transport?.(encoded, store) ?? this.transmit(encoded, store, use, agent);
+    const storeCookies: OnCookies = (lines, date) => session.cookies.store(path, lines, date);
+    const pendingResponse =
+      context.transport?.(encoded, storeCookies) ??
+      this.transmit(encoded, storeCookies, context, agent);
     const exchange = exchangeOf(call, bytes);
-    use.exchanges?.push(exchange);
-    const response = await sent;
+    context.exchanges?.push(exchange);
+    const response = await pendingResponse;
     if (response instanceof Error) throw recordNoResponse(error, exchange, response, signal);
     if (rules.webClients) this.#pool.responded(agent, response.headers['connection']);
     exchange.reply = String(response.status);
@@ -151,28 +166,29 @@ export class HttpConnections {
     exchange.body = response.body;
     if (response.status === 401) session.isExpired = true;
     const next = redirected(call, response, String(headers['host']));
-    if (next !== undefined) return this.#send(next, use, error);
-    return resultOf(call, response, exchange, use, error);
+    if (next !== undefined) return this.#perform(next, context, error);
+    return resultOf(call, response, exchange, context, error);
   }
 }
 
 /** Returns what the `http` function resolves to, or throws `error` for an unsuccessful response. */
 function resultOf(
-  { call, options }: HttpCall,
+  { functionName, options }: HttpCall,
   response: HttpResponse<unknown>,
   exchange: HttpExchange,
-  { rules: { strictChecks, webClients }, onServerError }: HttpUse,
+  { rules: { strictChecks, webClients }, onServerError }: HttpContext,
   error: HttpError,
 ): unknown {
   const { status, headers, body } = response;
   const isSuccess = status >= 200 && status < 300;
   const { data, errors } = fields(body);
-  const lacksData = call === 'graphql' && (!data || (Array.isArray(errors) && errors.length > 0));
+  const lacksData =
+    functionName === 'graphql' && (!data || (Array.isArray(errors) && errors.length > 0));
   const hasErrors = isSuccess && (lacksData || reportsErrors(exchange.request, body));
   if (status >= 500 || hasErrors)
     onServerError?.({ request: exchange.request, status, body: excerptOf(body, strictChecks) });
   // A 3xx is an error too, except for `http.send`, which returns it.
-  if (!isSuccess && (call !== 'send' || status >= 400)) {
+  if (!isSuccess && (functionName !== 'send' || status >= 400)) {
     recordRejection(error, exchange, response, strictChecks);
     const hint = options?.follow ? '' : ', or pass { follow: true }';
     if (webClients && status < 400 && 'location' in headers)
@@ -181,13 +197,16 @@ function resultOf(
   }
   if (hasErrors && strictChecks && options?.allowErrors !== true) {
     // Only `http.graphql` throws here. Otherwise the caller finds the error in the record.
-    exchange.reply += withErrors;
+    exchange.reply += errorsSuffix;
     recordRejection(error, exchange, response, strictChecks);
-    if (call === 'graphql') throw error;
+    if (functionName === 'graphql') throw error;
   }
-  if (call === 'send') exchange.body = response;
-  if (call === 'graphql') exchange.body = data;
-  return exchange.body;
+  let result: unknown = body;
+  if (functionName === 'send') result = response;
+  if (functionName === 'graphql') result = data;
+  // The record of a call that resolves keeps what the user's code received.
+  exchange.body = result;
+  return result;
 }
 
 /** Reads and parses a body. With `decodes`, it is decompressed and large integers stay exact. */

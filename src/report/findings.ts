@@ -19,7 +19,7 @@ import { drawnTransactions } from './drawn-transactions.ts';
 import type { FindingEvidence } from './evidence-model.ts';
 import { injectedMoments } from './injected-moments.ts';
 import type { LogsAround } from './logs.ts';
-import { markOf, runMarkOf } from './marks.ts';
+import { markOfTraceEvent, marksOfEntry } from './marks.ts';
 import { toUs } from './micros.ts';
 import type { ReportFault, ReportFinding } from './model.ts';
 import type { StoryMoment } from './node-model.ts';
@@ -180,7 +180,7 @@ function momentsOf(
       .map(toUs),
     ...events.toReversed().map(({ timeUs }) => timeUs),
   ];
-  return { momentsUs, events };
+  return { momentsUs, evidenceMarks: events };
 }
 
 /** Picks the first drawable shape that the finding's details have, with JSON as the last resort. */
@@ -194,8 +194,10 @@ function evidenceOf(finding: Finding, context: FindingContext): FindingEvidence 
   if (periods !== undefined) return { shape: 'periods', ...periods };
   const originUs = timestampOrigin(finding.type, context.startedAt);
   const events = [
-    ...traceEventsIn(finding.details).map((event) => markOf(event, context.originNs, originUs)),
-    ...context.marks.filter(({ index }) => finding.entries.includes(index)).flatMap(runMarkOf),
+    ...traceEventsIn(finding.details).map((event) =>
+      markOfTraceEvent(event, context.originNs, originUs),
+    ),
+    ...context.marks.filter(({ index }) => finding.entries.includes(index)).flatMap(marksOfEntry),
   ];
   if (events.length > 0) {
     const shown = events.slice(0, eventsMax);

@@ -5,7 +5,7 @@
  */
 import type { Entry } from '../core/history/entry.ts';
 import type { Traced } from '../core/model/trace.ts';
-import { markOf } from './marks.ts';
+import { markOfTraceEvent } from './marks.ts';
 import { toUs } from './micros.ts';
 import type { Leadership } from './node-model.ts';
 import { nodesDownIn } from './space-time/outages.ts';
@@ -26,9 +26,10 @@ export function leadersOf(
       .filter(([, state]) => state === 'dead')
       .map(([node]) => ({ node, timeUs: toUs(entry.timeNs), event: 'dead', description: '' })),
   );
-  const changes = [...Array.from(events, (event) => markOf(event, originNs)), ...deaths].toSorted(
-    (a, b) => a.timeUs - b.timeUs,
-  );
+  const changes = [
+    ...Array.from(events, (event) => markOfTraceEvent(event, originNs)),
+    ...deaths,
+  ].toSorted((a, b) => a.timeUs - b.timeUs);
   return [...Map.groupBy(changes, ({ node }) => node).values()]
     .flatMap((nodeChanges) =>
       nodeChanges.flatMap(({ node, event, timeUs, description }, i) =>

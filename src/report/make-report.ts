@@ -140,7 +140,7 @@ const spaceTimeSources = (
   messages && {
     messages,
     trace,
-    marks,
+    entries: marks,
     faults,
     originNs: history?.header.originNs ?? 0,
     nodes: serviceNodes(topologyOf(plan)),

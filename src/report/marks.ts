@@ -25,10 +25,10 @@ export function marksOf(
   entries: readonly Entry[],
   originNs: number,
 ): { marks: readonly Mark[]; count: number } {
-  const marks = entries.flatMap(runMarkOf);
+  const marks = entries.flatMap(marksOfEntry);
   let count = marks.length;
   for (const event of trace.of(...eventsShownIn('timeline'))) {
-    if (count < marksMax) marks.push(markOf(event, originNs));
+    if (count < marksMax) marks.push(markOfTraceEvent(event, originNs));
     count++;
   }
   return { marks: marks.toSorted((a, b) => a.timeUs - b.timeUs).slice(0, marksMax), count };
@@ -38,7 +38,11 @@ export function marksOf(
  * Converts a trace event. Its remaining fields become the description: `generation 4, reason "…"`.
  * With `timestampOriginUs`, timestamps in it are shown as times of the run.
  */
-export function markOf(traced: Traced, originNs: number, timestampOriginUs?: number): Mark {
+export function markOfTraceEvent(
+  traced: Traced,
+  originNs: number,
+  timestampOriginUs?: number,
+): Mark {
   const { node, number: _, timeNs, event, ...details } = traced;
   const label = eventLabels.get(event);
   return {
@@ -56,7 +60,7 @@ export function markOf(traced: Traced, originNs: number, timestampOriginUs?: num
  * Converts a history entry for an unexpected exit or a violated assertion; empty for any other. A
  * `node` field alone is not enough, because other entries use it for the version of Node.js.
  */
-export function runMarkOf(entry: Entry | undefined): Mark[] {
+export function marksOfEntry(entry: Entry | undefined): Mark[] {
   const { node, ...details } = { ...(entry?.value as { node?: unknown } | null | undefined) };
   if (entry?.process !== phaseProcess || !nodeEvents.has(entry.f) || typeof node !== 'string')
     return [];

@@ -4,8 +4,9 @@
  * The folder and the plan in it exist before anything starts; the history is appended as it
  * happens; the cluster is stopped before the history is judged. A failure of the harness or of the
  * environment also gives a verdict file. Its verdict is `error`, unless the recorded part of the
- * history has a safety violation, which nothing may hide. Only after a loss of the run's own
- * storage is such a violation no evidence.
+ * history has a safety violation, which nothing may hide. There is one exception: if the run's
+ * folder or temporary files vanish while it runs, the verdict is always `error`, because a node
+ * whose disk was removed is not to blame for lost data.
  */
 import { join } from 'node:path';
 import { firstFailure, messageOf } from '../core/errors.ts';
@@ -81,19 +82,23 @@ async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
   const deliveries = bufferDeliveries(isVirtual);
   await using judge = openJudge(budgetOf(plan));
   const hooks = { log, onDelivery: deliveries.keep, onSettle: () => judge.prepare() };
-  // `thrown` is undefined if the run succeeded.
-  const thrown = await recordRun(run, hooks).then(() => undefined, firstFailure);
+  const recordingError = await recordRun(run, hooks).then(() => undefined, firstFailure);
   storage.check();
-  const failure: unknown = storage.lost.aborted ? storage.lost.reason : thrown;
+  // Why the run ended early: lost storage, another failure, or an interruption. It is undefined if
+  // the run completed. Lost storage comes first, because it causes other errors.
+  const stopReason: unknown = storage.lost.aborted ? storage.lost.reason : recordingError;
+  const isComplete = stopReason === undefined;
 
   // Judge it.
-  let verdict = await judgeHistory(run, judge, failure, log);
-  if (failure !== undefined)
-    log(`failed: ${failure instanceof Error ? (failure.stack ?? '') : messageOf(failure)}`);
+  let verdict = await judgeHistory(run, judge, stopReason, log);
+  if (!isComplete)
+    log(
+      `failed: ${stopReason instanceof Error ? (stopReason.stack ?? '') : messageOf(stopReason)}`,
+    );
   log(`verdict ${verdict.verdict}: ${verdict.summary}`);
 
   // Add the messages and statements that explain the findings.
-  if (!verdict.interrupted && failure === undefined) {
+  if (!verdict.interrupted && isComplete) {
     await recordMessages(folder, plan, options.definitions, verdict.findings, deliveries.all());
     if (isVirtual) verdict = await withWireLog(verdict, folder, plan, options);
   }
@@ -103,23 +108,28 @@ async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
   return verdict;
 }
 
-/** Runs the checkers, redacts the folder, and adds the failure that ended the run, if any. */
+/**
+ * Runs the checkers and redacts the folder. If `stopReason`, the reason why the run ended early, is
+ * a failure, it is added to the verdict.
+ */
 async function judgeHistory(
   { plan, folder, options, storage }: RunInFolder,
   judge: Judge,
-  failure: unknown,
+  stopReason: unknown,
   log: (line: string) => void,
 ): Promise<VerdictFile> {
   const { definitions, signal } = options;
-  const wasStorageLost = storage.lost.aborted;
+  const wasStorageLostInRun = storage.lost.aborted;
   // An interruption ends the run with its signal's reason, which is not a failure.
-  const hasFailed = failure !== undefined && failure !== signal.reason;
+  const hasFailed = stopReason !== undefined && stopReason !== signal.reason;
   const warn = (line: string): void => {
     log(line);
     options.onSecretKept?.(line);
   };
-  const judged = await judgeAndRedact({ folder, plan, definitions, warn }, async (isFirst) => {
-    if (isFirst) options.stopNow.throwIfAborted();
+  // The first pass judges the unredacted folder, with the judge that was prepared during the run.
+  // A further pass follows each redaction that could change the verdict, to check that it did not.
+  const judged = await judgeAndRedact({ folder, plan, definitions, warn }, async (isFirstPass) => {
+    if (isFirstPass) options.stopNow.throwIfAborted();
     options.onProgress?.({
       step: 'check',
       elapsedSeconds: 0,
@@ -128,15 +138,16 @@ async function judgeHistory(
     });
     return judgeRun(folder, {
       config: definitions.file,
-      ...(isFirst && { prepared: judge }),
-      ...(hasFailed ? { error: messageOf(failure) } : {}),
+      ...(isFirstPass && { prepared: judge }),
+      ...(hasFailed ? { error: messageOf(stopReason) } : {}),
     });
   });
 
-  // The checkers may have missed files that vanished while they ran.
+  // If files vanished while the checkers ran, they may have missed some, so this rejects. An
+  // earlier loss is already the `stopReason`, and goes into the verdict.
   storage.check();
-  if (!wasStorageLost) storage.lost.throwIfAborted();
+  if (!wasStorageLostInRun) storage.lost.throwIfAborted();
   if (!hasFailed) return judged;
-  const addFailure = wasStorageLost ? withLostStorage : withFailure;
-  return addFailure(judged, failure, { interrupted: signal.aborted });
+  const addFailure = wasStorageLostInRun ? withLostStorage : withFailure;
+  return addFailure(judged, stopReason, { interrupted: signal.aborted });
 }

@@ -28,7 +28,7 @@ import {
   beginRedaction,
   entryRedaction,
   isSameOutcome,
-  judgesUserValues,
+  checkersMayReadUserData,
   mayHaveSecrets,
   quotesLogs,
 } from './recording/redaction.ts';
@@ -110,7 +110,7 @@ export async function judgeSimulated(
   const verdict = await judgeUnredacted(plan, run, definitions);
   if (!mayHaveSecrets(plan)) return verdict;
   // The verdict may quote the user's values. Let the redactor learn the secrets in them first.
-  if (verdict.verdict !== 'valid' && judgesUserValues(plan, definitions))
+  if (verdict.verdict !== 'valid' && checkersMayReadUserData(plan, definitions))
     for (const { process, value } of run.history.entries)
       if (isClient(process)) redactor().learn(value);
   if (!quotesLogs(verdict)) return redactRecord(verdict);

@@ -52,7 +52,7 @@ export const isWatched = ({ revisions }: Watched, revision: number): boolean =>
   revisions.some((range) => range[0] <= revision && revision <= range[1]);
 
 /** Whether the watches allow that the request made this revision. */
-export const mayMake = ({ watched }: EtcdCall, revision: number): boolean =>
+export const watchesAllowRevision = ({ watched }: EtcdCall, revision: number): boolean =>
   watched === undefined || !isWatched(watched, revision) || watched.fitting.includes(revision);
 
 /** Normalises a request and its response. Throws a `data` error for a malformed record. */

@@ -2,17 +2,20 @@
  * The model of etcd's store, which is empty at revision 1: ranges, transactions and leases. Each
  * request that changes keys takes the next revision. Past revisions are not kept, so rows read from
  * one are not checked.
+ *
+ * A history may also have watches: streams on which etcd reports the changes of each revision. They
+ * limit which revision a request without a successful response can have made.
  */
 import { illegal, type Model } from '../model.ts';
 import {
   type EtcdCall,
   etcdCall,
   type EtcdStep,
-  mayMake,
   noLease,
   keysOnlyValue,
   type EtcdRow,
   type EtcdStepResult,
+  watchesAllowRevision,
 } from './etcd-calls.ts';
 import { unknownFunction } from './register.ts';
 import { outcomeSuffix } from './values.ts';
@@ -59,6 +62,7 @@ export const etcd = (): Model<string, EtcdCall> => ({
   },
 });
 
+/** Whether it is this model. `isOwn` marks a model that the user wrote, which may have any name. */
 export const isEtcd = (model: Model): boolean => model.name === 'etcd' && model.isOwn !== true;
 
 /** The branch that the transaction took. Without a response, it is `onSuccess`. */
@@ -75,45 +79,59 @@ export function storeAfter(before: EtcdStore, call: EtcdCall): EtcdStore | undef
   if ((call.succeeded ?? succeeded) !== succeeded) return undefined;
   const steps = succeeded ? call.onSuccess : call.onFailure;
   if ((call.results?.length ?? 0) > steps.length) return undefined;
-  const next = before.revision + 1;
+  const nextRevision = before.revision + 1;
   let store = before;
   for (const [i, step] of steps.entries()) {
-    const after = applyStep(store, step, next);
+    const after = applyStep(store, step, nextRevision);
     if (after === undefined) return undefined;
     const recorded = call.results?.[i];
     if (recorded !== undefined && !matches(recorded, resultOf(step, store, after)))
       return undefined;
     store = after;
   }
-  // If it made a revision, that must agree with what the watches saw of this revision.
-  if (store.revision === next && !mayMake(call, next)) return undefined;
+  // If the call made a revision that a watch reported, the reported changes must fit the call.
+  if (store.revision === nextRevision && !watchesAllowRevision(call, nextRevision))
+    return undefined;
   return (call.revision ?? store.revision) === store.revision ? store : undefined;
 }
 
-/** Undefined for a put with a lease that does not exist, which fails the whole request. */
-function applyStep(store: EtcdStore, step: EtcdStep, next: number): EtcdStore | undefined {
+/**
+ * Applies one step. If it changes keys, the store gets `nextRevision`. Returns undefined for a put
+ * with a lease that does not exist, which fails the whole request.
+ */
+function applyStep(store: EtcdStore, step: EtcdStep, nextRevision: number): EtcdStore | undefined {
   const { revision, rows, leases } = store;
-  const { key } = step;
   if (step.kind === 'range') return store;
-  if (step.kind === 'grant')
-    return { revision, rows, leases: [...new Set([...leases, key])].toSorted() };
-  if (step.kind === 'put') {
-    const { value, lease } = step;
-    if (lease !== noLease && !leases.includes(lease)) return undefined;
-    const after = rows.findIndex((row) => row.key >= key);
-    const index = after < 0 ? rows.length : after;
-    const old = rows[index]?.key === key ? rows[index] : undefined;
-    const row = { key, value, modified: next, version: (old?.version ?? 0) + 1, lease };
-    return { revision: next, rows: rows.toSpliced(index, old === undefined ? 0 : 1, row), leases };
-  }
-  // A delete removes one key. A revoke removes the lease, which `key` names here, and all its keys.
-  if (step.kind === 'revoke' && key === noLease) return store;
-  const remaining = rows.filter((row) => (step.kind === 'delete' ? row.key : row.lease) !== key);
-  return {
-    revision: remaining.length < rows.length ? next : revision,
+  if (step.kind === 'put') return applyPut(store, step, nextRevision);
+  const keepingRows = (remaining: EtcdStore['rows']): EtcdStore => ({
+    revision: remaining.length < rows.length ? nextRevision : revision,
     rows: remaining,
-    leases: step.kind === 'delete' ? leases : leases.filter((lease) => lease !== key),
+    leases,
+  });
+  if (step.kind === 'delete') return keepingRows(rows.filter((row) => row.key !== step.key));
+  // A grant and a revoke carry the id of their lease in `key`.
+  const leaseId = step.key;
+  if (step.kind === 'grant')
+    return { revision, rows, leases: [...new Set([...leases, leaseId])].toSorted() };
+  // A revoke removes the lease and all its keys.
+  if (leaseId === noLease) return store;
+  return {
+    ...keepingRows(rows.filter((row) => row.lease !== leaseId)),
+    leases: leases.filter((lease) => lease !== leaseId),
   };
+}
+
+function applyPut(
+  { rows, leases }: EtcdStore,
+  { key, value, lease }: EtcdStep & { kind: 'put' },
+  revision: number,
+): EtcdStore | undefined {
+  if (lease !== noLease && !leases.includes(lease)) return undefined;
+  const firstNotSmaller = rows.findIndex((row) => row.key >= key);
+  const index = firstNotSmaller < 0 ? rows.length : firstNotSmaller;
+  const old = rows[index]?.key === key ? rows[index] : undefined;
+  const row = { key, value, modified: revision, version: (old?.version ?? 0) + 1, lease };
+  return { revision, rows: rows.toSpliced(index, old === undefined ? 0 : 1, row), leases };
 }
 
 function resultOf(step: EtcdStep, before: EtcdStore, after: EtcdStore): EtcdStepResult {
@@ -141,11 +159,14 @@ const matches = (recorded: EtcdStepResult, expected: EtcdStepResult): boolean =>
   recorded.rows.length === expected.rows.length &&
   recorded.rows.every((row, i) => isSameRow(row, expected.rows[i]));
 
+/** The version of every row in a history that does not record versions. It matches any version. */
+const unrecordedVersion = 0;
+
 export const isSameRow = (recorded: EtcdRow, expected: EtcdRow | undefined): boolean =>
   recorded.key === expected?.key &&
   recorded.value === expected.value &&
   recorded.modified === expected.modified &&
-  (recorded.version === 0 || recorded.version === expected.version);
+  (recorded.version === unrecordedVersion || recorded.version === expected.version);
 
 const describeRows = (rows: readonly EtcdRow[]): string =>
   `{${rows.map(({ key, value, modified }) => `${key}: ${value} @${modified}`).join(', ')}}`;

@@ -13,19 +13,23 @@ const leaseOfOwner = clueFinder({
   name: 'lease-of-owner',
   reads: ['lease-renewed', 'lease-consulted'],
   *find(events, { evidence }) {
-    const [refused] = only(evidence, 'own-key-refused');
-    const leaseName = refused && lastAt(only(events, 'lease-consulted'), refused)?.lease;
-    if (refused === undefined) return;
-    const renewals = only(events, 'lease-renewed').filter(
-      ({ lease, timeNs }) => lease === leaseName && timeNs <= refused.timeNs,
+    const refusalsInEvidence = only(evidence, 'own-key-refused');
+    const [refusal] = refusalsInEvidence;
+    if (refusal === undefined) return;
+    // The owner's lease is the one that its node consulted last, up to the time of the refusal.
+    const consultations = only(events, 'lease-consulted');
+    const leaseName = lastAt(consultations, { node: refusal.node, timeNs: refusal.timeNs })?.lease;
+    const earlierRenewals = only(events, 'lease-renewed').filter(
+      ({ lease, timeNs }) => lease === leaseName && timeNs <= refusal.timeNs,
     );
     // Every node of the core traces each renewal. Take the first trace of the latest one.
-    const last = renewals.find(({ renewal }) => renewal === renewals.at(-1)!.renewal);
-    if (last !== undefined)
-      yield clue(
-        `The core had last renewed the lease of ${refused.node} ${offsetText(last.timeNs, refused.timeNs)}, for ${last.durationMs} ms`,
-        [last, `renewed the lease of ${refused.node}`],
-      );
+    const latestRenewalId = earlierRenewals.at(-1)?.renewal;
+    const lastRenewal = earlierRenewals.find(({ renewal }) => renewal === latestRenewalId);
+    if (lastRenewal === undefined) return;
+    const sentence = `The core had last renewed the lease of ${refusal.node} ${offsetText(lastRenewal.timeNs, refusal.timeNs)}, for ${lastRenewal.durationMs} ms`;
+    // The report draws the renewal with this caption.
+    const caption = `renewed the lease of ${refusal.node}`;
+    yield clue(sentence, [lastRenewal, caption]);
   },
 });
 

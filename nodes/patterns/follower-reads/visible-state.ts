@@ -1,6 +1,9 @@
 /**
  * The value of a key that a node shows to its readers: the result of the committed entries in log
  * order, and nothing else.
+ *
+ * This is a separate part of a node so that a planted bug (a variant that is wrong on purpose, see
+ * `bugs.ts`) can replace it. Only those variants use `logged` and `env`.
  */
 import type { Env } from '../../sdk/env.ts';
 
@@ -14,6 +17,11 @@ export interface ValuesOfKey {
 
 export type VisibleValue = (key: string, values: ValuesOfKey) => unknown;
 
+/**
+ * Creates the part for one node. It is a factory because the bug `apply-out-of-commit-order` keeps
+ * state, and delays changes with timers (`after`) of random length (`random`).
+ */
 export type MakeVisibleState = (env: Pick<Env, 'after' | 'random'>) => VisibleValue;
 
+/** The correct variant. */
 export const visibleState: MakeVisibleState = () => (_, values) => values.committed();

@@ -3,7 +3,7 @@
  * counts as refused if the action then calls `fail`.
  */
 import type { Reply } from '../../core/model/explore.ts';
-import { withErrors } from '../exchange.ts';
+import { errorsSuffix } from '../exchange.ts';
 import { reportsErrors } from '../http-body.ts';
 import type { ActionExecution, ReceivedResponse } from './execution.ts';
 
@@ -28,7 +28,7 @@ export function replyOf(
   // `status` is the code, followed by " with errors" if the body has GraphQL or JSON-RPC errors.
   const status =
     seenBy?.exchanges[index]!.reply ??
-    code + (reportsErrors(line, response.body) ? withErrors : '');
+    code + (reportsErrors(line, response.body) ? errorsSuffix : '');
   const error = seenBy?.ending?.error;
   if (error?.type === 'fail') return { outcome: 'refused', status: `${code} ${reasonOf(error)}` };
   // A failed assertion or a bug in the action does not mean that the request has failed.

@@ -42,8 +42,8 @@ const fault = (startUs: number, endUs: number, outcome: ReportFault['outcome']):
 
 const make = (messages: readonly StoredMessage[], more: Partial<SpaceTimeSources> = {}) =>
   spaceTimeOf(
-    { momentsUs: [10_000], events: [] },
-    { messages, trace: traceOf([]), marks: [], faults: [], originNs, nodes: nodeIds(3), ...more },
+    { momentsUs: [10_000], evidenceMarks: [] },
+    { messages, trace: traceOf([]), entries: [], faults: [], originNs, nodes: nodeIds(3), ...more },
   );
 
 describe('the diagram of a finding', () => {
@@ -88,11 +88,11 @@ describe('the diagram of a finding', () => {
       f,
       value,
     });
-    const marks = [
+    const entries = [
       told('set-up', { dsp: '0.1.0', node: 'v24.21.0' }),
       told('node-exited', { node: 'n2', how: 'exit code 3' }),
     ];
-    const { lifelines, events } = make([message(9000), message(11_000)], { marks })!;
+    const { lifelines, events } = make([message(9000), message(11_000)], { entries })!;
     expect(lifelines).toEqual(['clients', 'n1', 'n2', 'n3']);
     expect(events.map(({ event, node }) => [event, node])).toEqual([['node-exited', 'n2']]);
   });
@@ -105,11 +105,11 @@ describe('the diagram of a finding', () => {
       description: 'mark 7, generation 3',
     };
     const made = spaceTimeOf(
-      { momentsUs: [10_200], events: [evidence] },
+      { momentsUs: [10_200], evidenceMarks: [evidence] },
       {
         messages: [message(9000), message(11_000)],
         trace: traceOf([moved(10_200)]),
-        marks: [],
+        entries: [],
         faults: [],
         originNs,
         nodes: nodeIds(3),

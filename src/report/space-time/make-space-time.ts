@@ -1,13 +1,16 @@
 /**
  * Builds the space-time diagram of one finding from the run's messages and traces. All lists are
  * bounded, and omitted items are counted.
+ *
+ * A mark is something that happened on one node at one time. Marks come from trace events, history
+ * entries and faults, and each is drawn as an event on its node's lifeline (vertical line).
  */
 import { eventsShownIn } from '../../../nodes/patterns/registry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Trace } from '../../core/model/trace.ts';
 import type { StoredMessage } from '../../store/messages.ts';
-import { markOf, runMarkOf } from '../marks.ts';
+import { markOfTraceEvent, marksOfEntry } from '../marks.ts';
 import { toUs } from '../micros.ts';
 import type { ReportFault } from '../model.ts';
 import { textOfLine } from '../text-table.ts';
@@ -29,9 +32,10 @@ export const lifelinesMax = 24;
 export interface SpaceTimeSources {
   readonly messages: readonly StoredMessage[];
   readonly trace: Trace;
-  /** The entries of nemeses and phases. */
-  readonly marks: readonly Entry[];
+  /** The history's entries of nemeses and phases. */
+  readonly entries: readonly Entry[];
   readonly faults: readonly ReportFault[];
+  /** The run's origin on the traces' clock. All other sources already count from the origin. */
   readonly originNs: number;
   readonly nodes: readonly string[];
 }
@@ -39,24 +43,24 @@ export interface SpaceTimeSources {
 export interface DiagramEvidence {
   /** The time of each piece of evidence. */
   readonly momentsUs: readonly number[];
-  /** Trace events that are part of the evidence. */
-  readonly events: readonly Mark[];
+  /** The marks that are part of the evidence. */
+  readonly evidenceMarks: readonly Mark[];
 }
 
 /** Returns undefined if the evidence has no times, or no messages are close to it. */
 export function spaceTimeOf(
-  { momentsUs, events: evidence }: DiagramEvidence,
+  { momentsUs, evidenceMarks }: DiagramEvidence,
   sources: SpaceTimeSources,
 ): SpaceTime | undefined {
   const flights = sources.messages.map(toFlight);
   const range = evidenceWindow(momentsUs, flights);
   if (range === undefined) return undefined;
   const inRange = flights.filter((flight) => rangesOverlap(flight, range));
-  const shown = shownFlights(inRange, momentsUs);
-  const marks = marksIn(range, sources);
-  const lifelines = lifelinesOf(sources.nodes, shown, [...evidence, ...marks]);
-  const { kinds, messages } = drawnMessages(shown, lifelines);
-  const events = drawnEvents(evidence, marks, lifelines, range);
+  const flightsToDraw = shownFlights(inRange, momentsUs);
+  const marksInRange = marksIn(range, sources);
+  const lifelines = lifelinesOf(sources.nodes, flightsToDraw, [...evidenceMarks, ...marksInRange]);
+  const { kinds, messages } = drawnMessages(flightsToDraw, lifelines);
+  const events = drawnEvents(evidenceMarks, marksInRange, lifelines, range);
   const shownEvents = nearestInTime(events, ({ timeUs }) => timeUs, momentsUs, eventsMax);
   return {
     range,
@@ -64,7 +68,7 @@ export function spaceTimeOf(
     kinds,
     messages,
     events: shownEvents,
-    outages: drawnOutagesOf(sources.marks, sources.trace, sources.originNs).filter(
+    outages: drawnOutagesOf(sources.entries, sources.trace, sources.originNs).filter(
       (outage) => rangesOverlap(outage, range) && lifelines.includes(outage.node),
     ),
     faults: sources.faults.flatMap((fault, i) =>
@@ -101,23 +105,23 @@ const toFlight = (message: StoredMessage): Flight => ({
 const moment = (us: number): TimeRange => ({ startUs: us, endUs: us });
 
 /**
- * The events on nodes within the range: trace events, exits and violated assertions, and the
+ * The marks within the range: trace events, exits and violated assertions, and the
  * effects of faults.
  */
-function marksIn(range: TimeRange, { trace, marks, faults, originNs }: SpaceTimeSources): Mark[] {
+function marksIn(range: TimeRange, { trace, entries, faults, originNs }: SpaceTimeSources): Mark[] {
   const isIn = (timeUs: number) => rangesOverlap(moment(timeUs), range);
-  return [
-    ...[...trace.of(...eventsShownIn('diagrams'))]
-      .filter(({ timeNs }) => isIn(toUs(timeNs - originNs)))
-      .map((event) => markOf(event, originNs)),
-    ...marks.filter(({ timeNs }) => isIn(toUs(timeNs))).flatMap(runMarkOf),
-    ...faults
-      .filter(({ startUs, outcome }) => outcome !== 'skipped' && isIn(startUs))
-      .flatMap(faultMarks),
-  ];
+  // Only the times of trace events do not yet count from the run's origin.
+  const fromTrace = [...trace.of(...eventsShownIn('diagrams'))]
+    .filter(({ timeNs }) => isIn(toUs(timeNs - originNs)))
+    .map((event) => markOfTraceEvent(event, originNs));
+  const fromHistory = entries.filter(({ timeNs }) => isIn(toUs(timeNs))).flatMap(marksOfEntry);
+  const fromFaults = faults
+    .filter(({ startUs, outcome }) => outcome !== 'skipped' && isIn(startUs))
+    .flatMap(marksOfFault);
+  return [...fromTrace, ...fromHistory, ...fromFaults];
 }
 
-const faultMarks = ({ family, startUs, effects = [] }: ReportFault): Mark[] =>
+const marksOfFault = ({ family, startUs, effects = [] }: ReportFault): Mark[] =>
   effects.map(({ node, text }) => ({ timeUs: startUs, node, event: family, description: text }));
 
 /** The clients, the plan's nodes, and other hosts of messages and events, up to a limit. */
@@ -166,20 +170,21 @@ function drawnMessages(
   };
 }
 
-/** An event that is evidence is listed only once, as evidence. */
+/** Turns marks into the diagram's events. A mark in both lists is drawn once, as evidence. */
 function drawnEvents(
-  evidence: readonly Mark[],
-  marks: readonly Mark[],
+  evidenceMarks: readonly Mark[],
+  marksInRange: readonly Mark[],
   lifelines: readonly string[],
   range: TimeRange,
 ): DrawnEvent[] {
-  const evidenceKeys = new Set(evidence.map((mark) => JSON.stringify(mark)));
-  const others = marks.filter((mark) => !evidenceKeys.has(JSON.stringify(mark)));
+  const evidenceKeys = new Set(evidenceMarks.map((mark) => JSON.stringify(mark)));
+  const others = marksInRange.filter((mark) => !evidenceKeys.has(JSON.stringify(mark)));
   return (
-    [...evidence, ...others]
+    [...evidenceMarks, ...others]
       .map((mark, i): DrawnEvent => {
         const lifeline = lifelines.indexOf(mark.node);
-        return Object.assign({ lifeline, evidence: i < evidence.length }, mark);
+        const isEvidence = i < evidenceMarks.length;
+        return Object.assign({ lifeline, evidence: isEvidence }, mark);
       })
       // Line 0 is the clients', which has no events, and -1 is a node without a line.
       .filter(({ timeUs, lifeline }) => lifeline > 0 && rangesOverlap(moment(timeUs), range))

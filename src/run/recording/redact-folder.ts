@@ -16,7 +16,7 @@ import type { VerdictFile } from '../../store/verdict-file.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import {
   isSameOutcome,
-  judgesUserValues,
+  checkersMayReadUserData,
   mayHaveSecrets,
   quotesLogs,
   redactOperation,
@@ -45,7 +45,7 @@ export async function judgeAndRedact(
     for (const file of redactLogs(folder)) file.commit();
     throw error;
   });
-  const areValuesJudged = judgesUserValues(plan, definitions);
+  const areValuesJudged = checkersMayReadUserData(plan, definitions);
   let verdict = original;
   /** Commits the redacted files if they leave the verdict as it is, and restores them otherwise. */
   const keepIfSame = async (description: string, files: readonly Rewritten[]): Promise<void> => {

@@ -1,7 +1,9 @@
 /**
- * Applies redaction to a run without changing its verdict (docs/adr/0029-redaction.md). What no
- * checker depends on is redacted as it is recorded. Logs, and the results of a workload with
- * checkers that the user chose, are judged first (`redact-folder.ts`).
+ * Keeps secrets out of a run's files without changing its verdict (docs/adr/0029-redaction.md).
+ *
+ * Redaction changes data, so it happens in two stages. Data that no checker depends on is redacted
+ * here, as it is recorded. The nodes' logs, and the results of a workload with checkers that the
+ * user chose, are recorded unchanged; `redact-folder.ts` redacts them after they have been judged.
  */
 import { dirname } from 'node:path';
 import { type Entry, isClient } from '../../core/history/entry.ts';
@@ -20,8 +22,8 @@ import {
 } from '../plan/definitions.ts';
 
 /**
- * False if the run executes only built-in code. A Maelstrom plan is built in, but its nodes are the
- * user's program.
+ * Whether the run executes any of the user's code: a system, a workload or a nemesis. A Maelstrom
+ * plan counts as built in, because it needs no configuration, but its nodes are the user's program.
  */
 export const mayHaveSecrets = (plan: Plan): boolean => !isBuiltIn(plan) || isMaelstromPlan(plan);
 
@@ -45,8 +47,9 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
   // Secrets come from the shell and `.env` files, from options, and from the roles of databases.
   addEnvironment([process.cwd(), dirname(file), ...folders]);
   redactor().learn(options);
-  for (const { stepped } of Object.values(roles))
-    for (const secret of stepped?.secrets ?? []) redactor().addSecret(secret);
+  // A role's `stepped` describes a real database server that the simulator can run.
+  for (const { stepped: databaseServer } of Object.values(roles))
+    for (const secret of databaseServer?.secrets ?? []) redactor().addSecret(secret);
   return scope;
 }
 
@@ -66,31 +69,40 @@ export const secretOptionWarnings = (options: Plan['options']): string[] =>
  * Whether operations may contain the user's data. dsp's own workloads only write and read values
  * that dsp has generated.
  */
-const hasUserValues = (plan: Plan, { workloads }: Definitions): boolean =>
-  !hasBuiltInClients(plan) && workloads[plan.workload] !== builtIn.workloads[plan.workload];
+function operationsMayHoldUserData(plan: Plan, { workloads }: Definitions): boolean {
+  // The system and the workload are both dsp's own.
+  if (hasBuiltInClients(plan)) return false;
+  const isUsersWorkload = workloads[plan.workload] !== builtIn.workloads[plan.workload];
+  return isUsersWorkload;
+}
 
 /** Whether a checker may depend on the user's data in any way, such as on a token's length. */
-export const judgesUserValues = (plan: Plan, definitions: Definitions): boolean =>
-  hasUserValues(plan, definitions) && definitions.workloads[plan.workload]?.ignoresResults !== true;
+export const checkersMayReadUserData = (plan: Plan, definitions: Definitions): boolean =>
+  operationsMayHoldUserData(plan, definitions) &&
+  definitions.workloads[plan.workload]?.ignoresResults !== true;
 
 /** Returns the function that prepares an entry for the history. */
 export function entryRedaction(plan: Plan, definitions: Definitions): (entry: Entry) => Entry {
   if (!mayHaveSecrets(plan)) return (entry) => entry;
-  const withValue = hasUserValues(plan, definitions);
-  const isJudged = judgesUserValues(plan, definitions);
+  const withValue = operationsMayHoldUserData(plan, definitions);
+  const isRedactedAfterJudging = checkersMayReadUserData(plan, definitions);
   return (entry) => {
     // Invocations stay as they are, because replaying and shrinking repeat them.
     if (entry.type === 'invoke') return entry;
-    // An exploration redacts its own marks, and a second pass could make different values equal.
-    if (!isClient(entry.process))
-      return entry.f.startsWith('explore-') ? entry : redactRecord(entry);
-    return isJudged ? entry : redactOperation(entry, withValue);
+    if (!isClient(entry.process)) {
+      // `dsp explore` redacts the entries that it adds to the history. Redacting them again could
+      // make different values equal.
+      const isAlreadyRedacted = entry.f.startsWith('explore-');
+      return isAlreadyRedacted ? entry : redactRecord(entry);
+    }
+    return isRedactedAfterJudging ? entry : redactOperation(entry, withValue);
   };
 }
 
 /** Redacts a client's entry: its error, its requests and, with `withValue`, its value. */
 export function redactOperation(entry: Entry, withValue = true): Entry {
   const { value, error, requests } = entry;
+  // This skips no `requests`: only workloads of actions record them, and those have `withValue`.
   if (!withValue && error === undefined) return entry;
   return {
     ...entry,
@@ -107,8 +119,9 @@ interface Judged {
 }
 
 /**
- * The types of findings that quote a node's log. The quoted lines may begin inside a value, which
- * only the whole log shows to be secret.
+ * The types of findings that quote a node's log. A quote may start in the middle of a secret, after
+ * the part that identifies it as one, so redacting the quote alone could miss it. The run is
+ * therefore judged again with the redacted logs.
  */
 const quotingFindings = new Set(['log-pattern', 'unexpected-exit']);
 

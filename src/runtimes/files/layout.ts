@@ -31,31 +31,46 @@ export function layoutOf(
   folder: string,
   diskOf: (node: NodeId) => string,
 ): Layout {
-  const stores = new Map<string, MountStore>();
-  // Returns the path of the store with this key, and plans a new store on first use.
-  const storeFor = (key: string, copyOf?: string): string => {
-    if (!stores.has(key)) stores.set(key, { path: join(folder, String(stores.size)), copyOf });
-    return stores.get(key)!.path;
+  const storesByKey = new Map<string, MountStore>();
+  // Plans the store with this key, unless that was done already, and returns its path.
+  const ensureStore = (key: string, copyOf?: string): string => {
+    if (!storesByKey.has(key))
+      storesByKey.set(key, { path: join(folder, String(storesByKey.size)), copyOf });
+    return storesByKey.get(key)!.path;
   };
-  const shared = [...mounts.values()].flat().filter(({ isShared }) => isShared);
-  // Returns the path to bind for a mount. `peers` are the mounts that may share its store, and
-  // `users` are those with the same source. The store is empty unless all users want a copy.
-  const storageOf = (node: NodeId, { content, source, isShared }: HostMount): string => {
-    const owner = isShared ? '' : node;
-    const peers = isShared ? shared : mounts.get(node)!.filter((each) => !each.isShared);
-    const users = peers.filter((each) => each.source === source);
+  const sharedMounts = [...mounts.values()].flat().filter(({ isShared }) => isShared);
+  // Returns the path to bind a mount to, and plans its store if it needs one.
+  const planBindSource = (node: NodeId, { content, source, isShared }: HostMount): string => {
     if (content === 'disk') return diskOf(node);
-    if (users.some((each) => each.content !== 'copy')) return storeFor(`${owner} empty ${source}`);
-    // Nested sources share one copy: `./uploads` of one service is part of `.` of another.
-    const outermost = peers
-      .filter((each) => each.content === 'copy')
-      .reduce((outer, each) => (isWithin(outer, each.source) ? each.source : outer), source);
-    return join(storeFor(`${owner} copy ${outermost}`, outermost), relative(outermost, source));
+    // Only mounts of one scope can share a store: all shared mounts, or one node's private ones.
+    const scope = isShared ? 'shared' : `node ${node}`;
+    const mountsInScope = isShared
+      ? sharedMounts
+      : mounts.get(node)!.filter((each) => !each.isShared);
+    // The store starts empty unless all mounts of this source want a copy.
+    const mountsOfSource = mountsInScope.filter((each) => each.source === source);
+    if (mountsOfSource.some((each) => each.content !== 'copy'))
+      return ensureStore(`${scope} empty ${source}`);
+    const copyRoot = outermostCopiedSource(source, mountsInScope);
+    return join(ensureStore(`${scope} copy ${copyRoot}`, copyRoot), relative(copyRoot, source));
   };
   const binds = [...mounts].map(([node, nodeMounts]): [NodeId, Bind[]] => {
     // If two mounts have the same target path, the later one wins.
     const byPath = new Map(nodeMounts.flatMap((mount) => mount.paths.map((to) => [to, mount])));
-    return [node, [...byPath].map(([to, mount]) => ({ from: storageOf(node, mount), to }))];
+    return [node, [...byPath].map(([to, mount]) => ({ from: planBindSource(node, mount), to }))];
   });
-  return { stores: [...stores.values()], binds: new Map(binds) };
+  return { stores: [...storesByKey.values()], binds: new Map(binds) };
+}
+
+/**
+ * The outermost copied folder that contains `source`, or else `source` itself. Nested sources share
+ * one copy: `./uploads` of one service is part of `.` of another.
+ */
+function outermostCopiedSource(source: string, mounts: readonly HostMount[]): string {
+  let root = source;
+  for (const { content, source: candidate } of mounts) {
+    const containsRoot = content === 'copy' && isWithin(root, candidate);
+    if (containsRoot) root = candidate;
+  }
+  return root;
 }

@@ -49,7 +49,7 @@ export class HttpReader implements ProtocolReader {
 
   constructor(listener: ReaderListener) {
     this.#listener = listener;
-    this.#client.isHashed = listener.identifiesCalls;
+    this.#client.shouldHash = listener.identifiesCalls;
   }
 
   fromClient(bytes: Buffer): void {
@@ -60,12 +60,18 @@ export class HttpReader implements ProtocolReader {
     this.#server.add(bytes);
   }
 
+  /**
+   * The offset in one side's stream at which its incomplete message begins. The caller may delay
+   * forwarding the bytes from there on until the message is complete. Undefined if it must forward
+   * them now, because a delay could block the connection.
+   */
   holdFrom(isClient: boolean): number | undefined {
-    const { start, head, isInBody } = isClient ? this.#client : this.#server;
+    const { start, head, isInBody, isReported } = isClient ? this.#client : this.#server;
     if (!isInBody) return start;
+    if (!isClient || isReported) return undefined;
     // Only a request body of known length is sure to arrive without a reply from the peer.
     const isBodyDue = head && headerOf(head, 'content-length') && !headerOf(head, 'expect');
-    return isClient && isBodyDue ? start : undefined;
+    return isBodyDue ? start : undefined;
   }
 
   closed(): void {
@@ -74,9 +80,10 @@ export class HttpReader implements ProtocolReader {
 
   /** Reports the current request, unless that was done already, and may inject an error into it. */
   #reportRequest(isComplete = false): void {
-    const { head, body, start, offset, hasher } = this.#client;
-    if (head === undefined) return;
-    this.#client.head = this.#client.hasher = undefined;
+    const { head, body, start, offset, hasher, isReported } = this.#client;
+    if (head === undefined || isReported) return;
+    this.#client.isReported = true;
+    this.#client.hasher = undefined;
     const method = HTTPParser.methods[head.method]!;
     // Drop the scheme and host: a request to a proxy names the whole URL, which may have a
     // password.
@@ -111,8 +118,11 @@ export class HttpReader implements ProtocolReader {
     // A server may respond before the request is complete, as with 413.
     if (this.#pending.first === undefined) this.#reportRequest();
     const { first, last } = this.#pending;
+    // The error replaces all further bytes of the server, so it would also drop the responses to
+    // later, pipelined requests.
+    const isOnlyPending = first === last;
     // The error is injected without waiting for the body, which may be an endless stream.
-    if (first?.injection && first === last && statusCode < 300) {
+    if (first?.injection && isOnlyPending && statusCode < 300) {
       first.injection.replaceReply(this.#server.start, Infinity, statusCode);
       first.finish!({ text: `${statusCode}` });
       first.finish = undefined;
@@ -155,8 +165,10 @@ class MessageParser {
   /** Where the current message begins. */
   start = 0;
   isInBody = false;
+  /** Whether the listener has received the request of `head`. Responses do not use it. */
+  isReported = false;
   /** Says whether to compute a digest of the next message, for which `hasher` is then created. */
-  isHashed: (() => boolean) | undefined;
+  shouldHash: (() => boolean) | undefined;
   hasher: CallHasher | undefined;
   /** The type adds the fields that the library's declarations leave out. */
   readonly #parser: InstanceType<typeof HTTPParser> & {
@@ -184,10 +196,12 @@ class MessageParser {
     };
     this.#parser[HTTPParser.kOnHeadersComplete] = (head) => {
       this.head = head;
-      if (this.isHashed?.()) this.hasher = new CallHasher(head.method, head.url, head.headers);
+      this.isReported = false;
+      if (this.shouldHash?.()) this.hasher = new CallHasher(head.method, head.url, head.headers);
       this.isInBody = true;
       this.#bodyBytes = 0;
-      // The parser misses `gzip, chunked`, and chunks beside the upgrade that Java's client offers.
+      // The library fails to see a chunked body in two cases: with `gzip, chunked`, and in a
+      // request that also offers a protocol upgrade, as Java's HTTP client sends it.
       this.#parser.isChunked = /chunked$/i.test(headerOf(head, 'transfer-encoding'));
       // Returning 1 makes the parser expect no body.
       return hasBody?.(head) === false ? 1 : 0;
