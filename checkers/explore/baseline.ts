@@ -7,7 +7,7 @@
  * two runs is masked (replaced with a placeholder), left out, or makes the subject inconclusive.
  */
 import type { Observation, References, Subject } from '../../src/core/model/explore.ts';
-import { essential, type RowFact, FactReader, subtractFacts } from './facts.ts';
+import { essential, type RowFact, FactReader, maskTimes, subtractFacts } from './facts.ts';
 import { anyValue, json, Masks, sortedByJson } from './masks.ts';
 import { isBookkeepingColumn, isLabel, delimitedWords } from './names.ts';
 
@@ -18,6 +18,11 @@ export interface MaskedObservation extends Observation {
   /** The same facts, grouped by the cell or table that they are about. */
   readonly byLabel: ReadonlyMap<string, readonly RowFact[]>;
 }
+
+/** The repeated executions of one reference. The first one represents it. */
+type Repetitions = readonly MaskedObservation[];
+
+const firstOf = (repetitions: Repetitions): MaskedObservation => repetitions[0]!;
 
 export class ReferenceBaseline {
   readonly subject: Subject;
@@ -43,41 +48,26 @@ export class ReferenceBaseline {
   constructor(subject: Subject, references: References) {
     this.subject = subject;
     this.references = references;
-    const { nothing, alone, serial } = references;
-    const observed = [nothing, ...alone, ...serial];
     this.#reader = new FactReader(subject, references);
-    this.#readMasks = new Masks(
-      observed.map((group) => group.map(({ reads }) => Object.entries(reads))),
-    );
-    // One group for each reference, with its repetitions. The first repetition represents it.
-    const groups = observed.map((group) => group.map((each) => this.mask(each)));
-    const firsts = groups.map(([first]) => first!);
-    // For a single request, the serial group has the request twice, which is not expected.
-    const expectedEndIndex = alone.length === 1 ? 2 : undefined;
-    this.nothing = firsts[0]!;
-    this.alone = firsts.slice(1, 1 + alone.length);
-    this.serial = firsts.slice(1 + alone.length);
-    this.expected = firsts.slice(1, expectedEndIndex);
-    const expectedGroups = groups.slice(0, expectedEndIndex);
-    this.instability = expectedGroups.map((group) => this.#instabilityOf(group)).find(Boolean);
-    const failedChecks = new Set(
-      expectedGroups.flat().flatMap(({ broken }) => Object.keys(broken)),
-    );
+    this.#readMasks = learnReadMasks(references);
+
+    const maskAll = (repetitions: readonly Observation[]): Repetitions =>
+      repetitions.map((each) => this.mask(each));
+    const nothing = maskAll(references.nothing);
+    const alone = references.alone.map(maskAll);
+    const serial = references.serial.map(maskAll);
+    const isSingleRequest = alone.length === 1;
+    const expected = isSingleRequest ? alone : [...alone, ...serial];
+    this.nothing = firstOf(nothing);
+    this.alone = alone.map(firstOf);
+    this.serial = serial.map(firstOf);
+    this.expected = expected.map(firstOf);
+
+    const mustBeStable = [nothing, ...expected];
+    this.instability = mustBeStable.map((each) => this.#instabilityOf(each)).find(Boolean);
     this.leftOut = {
-      // A read is the result of a read-only action. It is unusable if it varies without any request
-      // (tokens aside), or if it still varies after masking.
-      reads: Object.keys(this.nothing.reads).filter(
-        (name) =>
-          varies(nothing, ({ reads }) =>
-            this.#normalize(new Masks([]).apply(name, withoutTokens(reads[name]))),
-          ) || expectedGroups.some((group) => varies(group, ({ reads }) => reads[name])),
-      ),
-      // A check is unusable if it fails without any request, or in only some repetitions.
-      checks: [...failedChecks].filter(
-        (name) =>
-          name in this.nothing.broken ||
-          expectedGroups.some((group) => varies(group, ({ broken }) => name in broken)),
-      ),
+      reads: this.#unusableReads(mustBeStable),
+      checks: this.#unusableChecks(mustBeStable),
     };
   }
 
@@ -89,6 +79,34 @@ export class ReferenceBaseline {
     );
     const byLabel = Map.groupBy(facts, ({ label }) => label);
     return { ...observed, facts, byLabel, reads: Object.fromEntries(reads) };
+  }
+
+  /** The reads, that is, the results of read-only actions, that cannot be compared. */
+  #unusableReads(mustBeStable: readonly Repetitions[]): string[] {
+    const variesAfterMasking = (name: string): boolean =>
+      mustBeStable.some((repetitions) => varies(repetitions, ({ reads }) => reads[name]));
+    return Object.keys(this.nothing.reads).filter(
+      (name) => this.#variesWithoutRequest(name) || variesAfterMasking(name),
+    );
+  }
+
+  /**
+   * Whether a read changes by itself, in more than its tokens and times. This takes the raw
+   * results, because the learned masks hide the very values that vary.
+   */
+  #variesWithoutRequest(readName: string): boolean {
+    return varies(this.references.nothing, ({ reads }) => {
+      const result = maskTimes(readName, maskTokens(reads[readName]));
+      return this.#normalize(result);
+    });
+  }
+
+  /** The checks that fail without any request, or in only some repetitions of a reference. */
+  #unusableChecks(mustBeStable: readonly Repetitions[]): string[] {
+    const failed = new Set(mustBeStable.flat().flatMap(({ broken }) => Object.keys(broken)));
+    const isFlaky = (name: string): boolean =>
+      mustBeStable.some((repetitions) => varies(repetitions, ({ broken }) => name in broken));
+    return [...failed].filter((name) => name in this.nothing.broken || isFlaky(name));
   }
 
   /** Drops ignored and bookkeeping fields, and sorts lists: a reset changes the order of rows. */
@@ -106,29 +124,34 @@ export class ReferenceBaseline {
   }
 
   /** Describes how the repetitions of one reference disagree, if they do. */
-  #instabilityOf(group: readonly MaskedObservation[]): string | undefined {
+  #instabilityOf(repetitions: Repetitions): string | undefined {
     const { id } = this.subject;
-    const crash = group.find((each) => each.crash !== undefined)?.crash;
+    const crash = repetitions.find((each) => each.crash !== undefined)?.crash;
     if (crash !== undefined) return `a node exited during an undisturbed run of ${id}: ${crash}`;
-    if (group.some(({ replies }) => replies.some((reply) => reply?.outcome === 'timeout')))
+    if (repetitions.some(({ replies }) => replies.some((reply) => reply?.outcome === 'timeout')))
       return `${id} timed out in an undisturbed run`;
-    if (group.some(({ isUnsettled }) => isUnsettled))
+    if (repetitions.some(({ isUnsettled }) => isUnsettled))
       return `explore.settled did not come true after an undisturbed run of ${id}`;
     const cause = 'the service may keep state that survives the reset, such as a cache';
-    if (varies(group, statusesOf))
-      return `two serial runs of ${id} got ${group.map(statusesOf).join(', then ')}; ${cause}`;
-    // Look for quantities that were masked because they vary. The mask would hide each lost update
-    // of such a quantity, so the references cannot be used.
-    const maskedQuantities = group[0]!.facts.filter(
-      (fact) => fact.value === anyValue && !fact.isIncidental && this.isQuantity(fact, fact.before),
+    if (varies(repetitions, statusesOf))
+      return `two serial runs of ${id} got ${repetitions.map(statusesOf).join(', then ')}; ${cause}`;
+    const facts = this.#unstableFacts(repetitions);
+    if (facts.length === 0) return undefined;
+    return `two serial runs of ${id} differ in ${namesOf(facts).join(', ')}; ${cause}. If that is harmless, add ${ignoreLineOf(facts)}`;
+  }
+
+  /** The facts that vary between the repetitions of one reference, and make it unusable. */
+  #unstableFacts(repetitions: Repetitions): RowFact[] {
+    const first = firstOf(repetitions);
+    // A quantity that varies was masked, and the mask would hide each lost update of it.
+    const maskedQuantities = essential(first.facts).filter(
+      (fact) => fact.value === anyValue && this.isQuantity(fact, fact.before),
     );
-    const unequal = group.flatMap((each) => differingFacts(group[0]!, each));
+    const unequal = repetitions.flatMap((each) => differingFacts(first, each));
     // Incidental facts are bookkeeping, such as an audit log, and `essential` drops them. They
     // often depend on timers, so they count only if the requests change nothing else.
     const isAllIncidental = this.alone.every((each) => essential(each.facts).length === 0);
-    const facts = [...maskedQuantities, ...(isAllIncidental ? unequal : essential(unequal))];
-    if (facts.length === 0) return undefined;
-    return `two serial runs of ${id} differ in ${namesOf(facts).join(', ')}; ${cause}. If that is harmless, add ${ignoreLineOf(facts)}`;
+    return [...maskedQuantities, ...(isAllIncidental ? unequal : essential(unequal))];
   }
 
   /** Whether the value is a number that can be added up, as opposed to an id or a status code. */
@@ -140,6 +163,14 @@ export class ReferenceBaseline {
   }
 }
 
+/** Learns which parts of the reads vary between the repetitions of any reference. */
+function learnReadMasks({ nothing, alone, serial }: References): Masks {
+  const samples = [nothing, ...alone, ...serial].map((repetitions) =>
+    repetitions.map(({ reads }) => Object.entries(reads)),
+  );
+  return new Masks(samples);
+}
+
 /** Whether `valueOf` gives different JSON for any two of the items. */
 export const varies = <T>(all: readonly T[], valueOf: (each: T) => unknown): boolean =>
   new Set(all.map((each) => json(valueOf(each)))).size > 1;
@@ -148,7 +179,7 @@ export const varies = <T>(all: readonly T[], valueOf: (each: T) => unknown): boo
  * Masks the strings that look like tokens or redacted secrets. Request ids and CSRF tokens differ
  * in each response, whatever the state.
  */
-const withoutTokens = (value: unknown): unknown =>
+const maskTokens = (value: unknown): unknown =>
   JSON.parse(json(value), (_, item: unknown) =>
     typeof item === 'string' ? item.replace(/^([\w+/=.-]{16,}|\[secret-\d+\])$/, anyValue) : item,
   );

@@ -18,7 +18,7 @@ import {
   unknown,
   type UnknownReason,
 } from '../../src/core/findings/verdict.ts';
-import type { ExploreMarks, Subject } from '../../src/core/model/explore.ts';
+import type { Coverage, ExploreMarks, Subject } from '../../src/core/model/explore.ts';
 import type { NamedChecker } from '../spec.ts';
 import { livenessTypes } from './common-rules.ts';
 import { type ExploreMark, exploreMarksIn } from './marks.ts';
@@ -33,7 +33,7 @@ export const explore: NamedChecker = {
   check({ history }) {
     const review = new ExplorationReview();
     for (const mark of exploreMarksIn(history)) review.add(mark);
-    return review.result();
+    return review.finish();
   },
 };
 
@@ -48,27 +48,43 @@ interface Occurrence {
   readonly isConfirmed: boolean;
 }
 
+/** An `explore-subject` mark and the trials after it, which are compared with its references. */
+interface Section {
+  readonly subject: Subject;
+  readonly oracle: Oracle;
+  /** The service was restarted just before, to confirm a suspected bug. */
+  readonly isRestarted: boolean;
+  readonly occurrences: Occurrence[];
+}
+
+/** One cause of an `unknown` verdict. */
+interface Inconclusive {
+  readonly reason: UnknownReason;
+  /** Empty if the cause concerns the whole exploration. */
+  readonly subjectId: string;
+  readonly note: Finding;
+}
+
 const isViolation = ({ difference }: Occurrence): boolean => difference.grade === 'violation';
+
+const isConfirmedViolation = (each: Occurrence): boolean => each.isConfirmed && isViolation(each);
+
+/** A crash needs a restart even where it is only a warning. */
+const explainsRestart = (each: Occurrence): boolean =>
+  each.isConfirmed && (isViolation(each) || each.difference.type === 'crash');
 
 /** How many subjects with unfinished trials a note names. */
 const listedMax = 6;
-const unprovenMessage = 'a violation was suspected, but the recorded trials do not confirm it';
+const unconfirmedMessage = 'a violation was suspected, but the recorded trials do not confirm it';
 
 /** Collects the marks in the order of the history, and then computes the result. */
 class ExplorationReview {
-  readonly #occurrences: Occurrence[] = [];
-  /** The reasons for an `unknown` verdict. */
-  readonly #inconclusive = new Map<string, { reason: UnknownReason; note: Finding }>();
+  readonly #sections: Section[] = [];
+  /** The section that the next trial belongs to. */
+  #current: Section | undefined;
+  readonly #inconclusive = new Map<string, Inconclusive>();
   /** Notes about reads, checks and tables that were not compared. */
   readonly #omissions = new Map<string, Finding>();
-  /**
-   * The subject marks that follow a restart for which no violation has been confirmed. A restart
-   * means that the exploration suspected a bug. Redaction may have hidden the values that it saw
-   * from this checker, so such a subject must not pass.
-   */
-  readonly #unexplainedRestarts = new Set<{ readonly subject: Subject }>();
-  /** The latest `explore-subject` mark. The trials that follow are compared with its references. */
-  #current: (ExploreMarks['explore-subject'] & { oracle: Oracle }) | undefined;
   #end: ExploreMarks['explore-ended'] | undefined;
 
   add(mark: ExploreMark): void {
@@ -79,9 +95,17 @@ class ExplorationReview {
     else this.#markInconclusive('undecided', mark.value.type, mark.value.why, mark.value.subject);
   }
 
-  result(): CheckResult {
-    const found = this.#findings();
+  /** Runs the checks that need the whole history, and returns the result. */
+  finish(): CheckResult {
+    const occurrences = this.#sections.flatMap((section) => section.occurrences);
+    // The order matters: `#checkEnd` depends on what is already inconclusive.
+    this.#markUnconfirmedViolations(occurrences);
+    this.#markUnexplainedRestarts();
     this.#checkEnd();
+    return this.#resultWith(confirmedFindings(occurrences));
+  }
+
+  #resultWith(found: readonly Finding[]): CheckResult {
     const violations = found.filter(({ kind }) => kind !== 'note');
     const inconclusive = [...this.#inconclusive.values()];
     const byReason = Map.groupBy(inconclusive, ({ reason }) => reason);
@@ -111,11 +135,12 @@ class ExplorationReview {
   #startSubject(mark: ExploreMarks['explore-subject'], index: number): void {
     const { subject, references, isRestarted } = mark;
     const oracle = new Oracle(subject, references);
-    this.#current = { ...mark, oracle };
+    const section: Section = { subject, oracle, isRestarted, occurrences: [] };
+    this.#sections.push(section);
+    this.#current = section;
     const { serialViolation: difference, leftOut } = oracle;
     if (difference)
-      this.#occurrences.push({ difference, subject, index, isConfirmed: isRestarted });
-    else if (isRestarted) this.#unexplainedRestarts.add(this.#current);
+      section.occurrences.push({ difference, subject, index, isConfirmed: isRestarted });
     for (const name of leftOut.reads) {
       const summary = `the read ${name} was not compared: it depends on state that is not restored`;
       this.#omissions.set(summary, note('read-left-out', name, summary));
@@ -134,7 +159,7 @@ class ExplorationReview {
       mark.observed.replies.length !== requestCount
     )
       return this.#markDamaged();
-    const { subject, oracle, isRestarted } = this.#current;
+    const { subject, oracle, isRestarted, occurrences } = this.#current;
     if (oracle.instability)
       return this.#markInconclusive('undecided', 'unstable', oracle.instability, subject.id);
     const trial = json([subject.id, mark.disturbance]);
@@ -145,49 +170,39 @@ class ExplorationReview {
     if (mark.isViolation === true && hasPlaceholder(json(difference.comparison)))
       difference = { ...difference, grade: 'violation' };
     const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
-    this.#occurrences.push({ difference, subject, index, trial, isConfirmed });
-    // A crash needs a restart even where it is only a warning.
-    if (isConfirmed && (difference.grade === 'violation' || difference.type === 'crash'))
-      this.#unexplainedRestarts.delete(this.#current);
+    occurrences.push({ difference, subject, index, trial, isConfirmed });
+  }
+
+  /** Makes a subject inconclusive if it showed a violation that no repetition confirmed. */
+  #markUnconfirmedViolations(occurrences: readonly Occurrence[]): void {
+    // After a restart the same trial may break another rule. That confirms the trial, so its first
+    // violation is not reported as unconfirmed.
+    const confirmedTrials = new Set(
+      occurrences.filter(isConfirmedViolation).map(({ trial }) => trial),
+    );
+    const isOfConfirmedTrial = ({ trial }: Occurrence): boolean =>
+      trial !== undefined && confirmedTrials.has(trial);
+    for (const bug of groupByBug(occurrences)) {
+      if (bug.some(isConfirmedViolation)) continue;
+      const unconfirmed = bug.find((each) => isViolation(each) && !isOfConfirmedTrial(each));
+      if (unconfirmed === undefined) continue;
+      const why = `not confirmed on restarted instances: ${unconfirmed.difference.summary}`;
+      this.#markInconclusive('undecided', 'not-repeated', why, unconfirmed.subject.id);
+    }
   }
 
   /**
-   * One finding for each confirmed bug. An unconfirmed violation makes its subject inconclusive.
+   * A restart means that the exploration suspected a bug. Redaction may have hidden the values that
+   * it saw from this checker, so the subject must not pass even if nothing confirms the bug.
    */
-  #findings(): Finding[] {
-    const bugs = Map.groupBy(
-      this.#occurrences,
-      ({ difference }) => `${difference.type} ${difference.title}`,
-    );
-    // The trials with a confirmed violation. After a restart the same trial may break another rule,
-    // so its first violation is not reported as unconfirmed.
-    const provenTrials = new Set(
-      this.#occurrences
-        .filter((each) => each.isConfirmed && isViolation(each))
-        .map(({ trial }) => trial),
-    );
-    const findings = [...bugs.values()].flatMap((occurrences) => {
-      const violations = occurrences.filter(isViolation);
-      // The occurrence to report: a confirmed one, and a violation if possible.
-      const proof = [...violations, ...occurrences].find(({ isConfirmed }) => isConfirmed);
-      const suspect = violations.find(
-        ({ trial }) => trial === undefined || !provenTrials.has(trial),
-      );
-      if (suspect && proof?.difference.grade !== 'violation') {
-        const why = `not confirmed on restarted instances: ${suspect.difference.summary}`;
-        this.#markInconclusive('undecided', 'not-repeated', why, suspect.subject.id);
-      }
-      return proof ? [findingOf(proof, occurrences)] : [];
-    });
-    return ['safety', 'liveness', 'note'].flatMap((kind) =>
-      findings.filter((each) => each.kind === kind),
-    );
+  #markUnexplainedRestarts(): void {
+    for (const { subject, isRestarted, occurrences } of this.#sections)
+      if (isRestarted && !occurrences.some(explainsRestart))
+        this.#markInconclusive('undecided', 'not-repeated', unconfirmedMessage, subject.id);
   }
 
   /** Checks that the exploration finished, wrote something, and ran all of its trials. */
   #checkEnd(): void {
-    for (const { subject } of this.#unexplainedRestarts)
-      this.#markInconclusive('undecided', 'not-repeated', unprovenMessage, subject.id);
     if (this.#end === undefined)
       return this.#markInconclusive(
         this.#inconclusive.size > 0 ? 'undecided' : 'torn',
@@ -202,25 +217,25 @@ class ExplorationReview {
         'nothing-written',
         'no request wrote anything, so there was nothing to explore',
       );
-    const unfinished = coverage.filter(({ tried, planned }) => tried < planned);
-    const listed = unfinished.map(
-      ({ subject, tried, planned }) => `${plural(planned - tried, 'trial')} of ${subject}`,
-    );
-    if (unfinished.length > listedMax)
-      listed.splice(listedMax, Infinity, `and those of ${unfinished.length - listedMax} more`);
-    // Unfinished trials count as an exhausted time budget, unless an interruption or an abandoned
-    // subject explains them. That cause then makes the better headline.
-    const givenUp = new Set(this.#inconclusive.values().map((each) => each.note.title));
-    const isInterrupted = this.#inconclusive
-      .values()
-      .some((each) => each.note.type === 'interrupted');
-    const isExplained = isInterrupted || unfinished.every(({ subject }) => givenUp.has(subject));
-    const reason = isExplained ? 'undecided' : 'budget';
-    if (unfinished.length > 0)
-      this.#markInconclusive(reason, 'trials-left', `left to try: ${listed.join(', ')}`);
-    const summary = `not compared, because they change while the service is idle: ${backgroundWrites.join(', ')}`;
-    if (backgroundWrites.length > 0)
+    this.#markUnfinishedTrials(coverage);
+    if (backgroundWrites.length > 0) {
+      const summary = `not compared, because they change while the service is idle: ${backgroundWrites.join(', ')}`;
       this.#omissions.set(summary, note('tables-left-out', '', summary));
+    }
+  }
+
+  #markUnfinishedTrials(coverage: readonly Coverage[]): void {
+    const unfinished = coverage.filter(({ tried, planned }) => tried < planned);
+    if (unfinished.length === 0) return;
+    // Unfinished trials count as an exhausted time budget, unless an interruption or inconclusive
+    // subjects explain them. That cause then makes the better headline.
+    const causes = [...this.#inconclusive.values()];
+    const isInterrupted = causes.some((cause) => cause.note.type === 'interrupted');
+    const inconclusiveSubjects = new Set(causes.map(({ subjectId }) => subjectId));
+    const isExplained =
+      isInterrupted || unfinished.every(({ subject }) => inconclusiveSubjects.has(subject));
+    const reason = isExplained ? 'undecided' : 'budget';
+    this.#markInconclusive(reason, 'trials-left', `left to try: ${listTrialsLeft(unfinished)}`);
   }
 
   /** Drops the references too, because the damaged mark may have started another subject. */
@@ -229,12 +244,43 @@ class ExplorationReview {
     this.#markInconclusive('torn', 'damaged-mark', 'the record of the exploration is damaged');
   }
 
-  #markInconclusive(reason: UnknownReason, type: string, why: string, subject = ''): void {
-    const key = `${type} ${subject || why}`;
-    const summary = why.includes(subject) ? why : `${subject}: ${why}`;
-    if (!this.#inconclusive.has(key))
-      this.#inconclusive.set(key, { reason, note: note(type, subject, summary) });
+  /** Keeps only the first cause of each type for a subject. */
+  #markInconclusive(reason: UnknownReason, type: string, why: string, subjectId = ''): void {
+    const hasSubject = subjectId !== '';
+    const key = `${type} ${hasSubject ? subjectId : why}`;
+    if (this.#inconclusive.has(key)) return;
+    const summary = hasSubject && !why.includes(subjectId) ? `${subjectId}: ${why}` : why;
+    this.#inconclusive.set(key, { reason, subjectId, note: note(type, subjectId, summary) });
   }
+}
+
+function listTrialsLeft(unfinished: readonly Coverage[]): string {
+  const listed = unfinished
+    .slice(0, listedMax)
+    .map(({ subject, tried, planned }) => `${plural(planned - tried, 'trial')} of ${subject}`);
+  const unlistedCount = unfinished.length - listed.length;
+  if (unlistedCount > 0) listed.push(`and those of ${unlistedCount} more`);
+  return listed.join(', ');
+}
+
+/** Differences with the same type and title are the same bug. */
+function groupByBug(occurrences: readonly Occurrence[]): Occurrence[][] {
+  const bugs = Map.groupBy(
+    occurrences,
+    ({ difference }) => `${difference.type} ${difference.title}`,
+  );
+  return [...bugs.values()];
+}
+
+/** One finding for each confirmed bug, the most severe kind first. */
+function confirmedFindings(occurrences: readonly Occurrence[]): Finding[] {
+  const findings = groupByBug(occurrences).flatMap((bug) => {
+    const reported = bug.find(isConfirmedViolation) ?? bug.find(({ isConfirmed }) => isConfirmed);
+    return reported ? [findingOf(reported, bug)] : [];
+  });
+  return ['safety', 'liveness', 'note'].flatMap((kind) =>
+    findings.filter((each) => each.kind === kind),
+  );
 }
 
 function note(type: string, title: string, summary: string): Finding {

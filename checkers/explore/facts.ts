@@ -8,7 +8,13 @@
  * parent, so a new id becomes a symbol such as `<new orders 2>`. Its number depends on the content
  * of its row and of the rows that point to it, and not on the order of the inserts.
  */
-import type { References, Row, RowChange, Subject } from '../../src/core/model/explore.ts';
+import type {
+  References,
+  Row,
+  RowChange,
+  Subject,
+  TableShape,
+} from '../../src/core/model/explore.ts';
 import { anyTime, anyValue, json, Masks, type Sample, sortedByJson } from './masks.ts';
 import {
   isBookkeepingColumn,
@@ -51,10 +57,10 @@ interface Cell {
 export class FactReader {
   readonly #references: References;
   readonly #mainTables: ReadonlySet<string>;
-  /** The columns whose raw values vary between repetitions. That includes new ids. */
-  readonly #varying: Masks;
-  /** The values that still vary after new ids have been replaced. */
-  readonly #masks: Masks;
+  /** Learned from raw values, and used only to recognise a primary key that gets new ids. */
+  readonly #rawValueMasks: Masks;
+  /** Learned from cells, in which new ids are already replaced. These mask the facts. */
+  readonly #cellMasks: Masks;
 
   constructor(subject: Subject, references: References) {
     this.#references = references;
@@ -66,12 +72,12 @@ export class FactReader {
         ),
       );
     // Learning takes two passes, because `#cellsOf` needs the first to recognise new ids.
-    this.#varying = learn((rows) =>
+    this.#rawValueMasks = learn((rows) =>
       rows.flatMap((row) =>
         writtenColumns(row).map(([name, value]) => [`${row.table}.${name}`, value]),
       ),
     );
-    this.#masks = learn((rows) =>
+    this.#cellMasks = learn((rows) =>
       [...this.#cellsOf(rows).values()].flat().map(({ path, value }) => [path, value]),
     );
   }
@@ -83,12 +89,7 @@ export class FactReader {
   factsOf(rows: readonly RowChange[]): RowFact[] {
     const cells = this.#cellsOf(rows);
     const ranks = this.#ranksOf(cells);
-    const valueOf = ({ path, value, target }: Cell): unknown => {
-      // Ranks count from 0. The first keeps the plain symbol `<new orders>` that `#cellsOf` gave
-      // it.
-      const rank = target && !this.#masks.has(path) && ranks.get(target);
-      return rank ? `<new ${target.table} ${rank + 1}>` : this.#masks.apply(path, value);
-    };
+    const valueOf = (cell: Cell): unknown => this.#maskedValueOf(cell, ranks);
     return [...cells].flatMap(([{ table, before, after }, rowCells]) => {
       if (before === undefined) {
         const row = Object.fromEntries(rowCells.map((cell) => [cell.column, valueOf(cell)]));
@@ -102,17 +103,25 @@ export class FactReader {
         return [this.#fact('delete', table, '', `deleted rows of ${table}`, keyText)];
       return rowCells.flatMap((cell) => {
         const { column, path } = cell;
-        const oldValue = noMasks.apply(
-          path,
-          before[column] && times.includes(column) ? anyTime : before[column],
-        );
+        const wasTime = times.includes(column) && Boolean(before[column]);
+        const oldValue = maskTimes(path, wasTime ? anyTime : before[column]);
+        const newValue = maskTimes(path, cell.value);
         // A change of only a time is ignored, because it depends on the clock's resolution.
-        if (withoutLifetime(oldValue) === withoutLifetime(noMasks.apply(path, cell.value)))
-          return [];
+        if (withoutLifetime(oldValue) === withoutLifetime(newValue)) return [];
         const fact = this.#fact('update', table, column, `${path} (${keyText})`, valueOf(cell));
         return [{ ...fact, before: oldValue }];
       });
     });
+  }
+
+  /** A cell's value in a fact: masked where it varies, and numbered if it is a new id. */
+  #maskedValueOf({ path, value, target }: Cell, ranks: ReadonlyMap<RowChange, number>): unknown {
+    const masked = this.#cellMasks.apply(path, value);
+    if (target === undefined || this.#cellMasks.has(path)) return masked;
+    const rank = ranks.get(target);
+    // An unranked row, and the first of its table, keep the plain symbol `<new orders>`.
+    if (rank === undefined || rank === 0) return masked;
+    return `<new ${target.table} ${rank + 1}>`;
   }
 
   #fact(
@@ -134,22 +143,18 @@ export class FactReader {
   /** The written cells of each row that is not ignored, with new ids and times replaced. */
   #cellsOf(rows: readonly RowChange[]): Map<RowChange, Cell[]> {
     const { tables, ignore } = this.#references;
-    // The inserted rows whose primary key is generated, by the value of that key.
-    const newIds = Map.groupBy(rows, ({ table, before, after }) => {
-      const { key = [], generated = [] } = tables[table] ?? {};
-      const isNew = generated.includes(key[0]!) || this.#varying.has(`${table}.${key[0]}`);
-      return !before && key.length === 1 && isNew ? String(after?.[key[0]!]) : undefined;
-    });
+    const newRowsById = this.#newRowsById(rows);
     const cellOf = (row: RowChange, column: string, raw: unknown): Cell => {
       const shape = tables[row.table];
       const path = `${row.table}.${column}`;
       // The table whose id this column holds: a foreign key's target, or the row's own table if the
       // column is its primary key.
-      const parent =
-        shape?.references[column] ?? (json(shape?.key) === json([column]) ? row.table : undefined);
-      const target = newIds
-        .get(typeof raw === 'string' ? raw : json(raw))
-        ?.find(({ table }) => (parent ? table === parent : isNamedAfter(column, table)));
+      const isPrimaryKey = json(shape?.key) === json([column]);
+      const parent = shape?.references[column] ?? (isPrimaryKey ? row.table : undefined);
+      const isParent = (table: string): boolean =>
+        parent ? table === parent : isNamedAfter(column, table);
+      const id = typeof raw === 'string' ? raw : json(raw);
+      const target = newRowsById.get(id)?.find(({ table }) => isParent(table));
       // Replace what differs in each execution: new ids, times, generated values and signed tokens.
       let value = raw;
       if (target) value = `<new ${target.table}>`;
@@ -166,6 +171,24 @@ export class FactReader {
           .filter(({ path }) => !ignore.includes(path)),
       ]),
     );
+  }
+
+  /** The inserted rows whose primary key is one generated column, by the value of that key. */
+  #newRowsById(rows: readonly RowChange[]): Map<string, RowChange[]> {
+    const shapeOf = ({ table }: RowChange): TableShape | undefined =>
+      this.#references.tables[table];
+    const hasGeneratedId = (row: RowChange): boolean => {
+      const shape = shapeOf(row);
+      if (shape?.key.length !== 1) return false;
+      const column = shape.key[0]!;
+      return shape.generated.includes(column) || this.#rawValueMasks.has(`${row.table}.${column}`);
+    };
+    const idOf = (row: RowChange): string => {
+      const [column] = shapeOf(row)!.key;
+      return String(row.after?.[column!]);
+    };
+    const inserted = rows.filter(({ before }) => !before);
+    return Map.groupBy(inserted.filter(hasGeneratedId), idOf);
   }
 
   /**
@@ -188,8 +211,8 @@ export class FactReader {
    * them. Rows that cannot be told apart share a number.
    */
   #ranksOf(cells: ReadonlyMap<RowChange, readonly Cell[]>): Map<RowChange, number> {
-    const contentOf = (row: RowChange): unknown =>
-      cells.get(row)?.map(({ path, value }) => this.#masks.apply(path, value));
+    const maskedValuesOf = (row: RowChange): unknown =>
+      cells.get(row)?.map(({ path, value }) => this.#cellMasks.apply(path, value));
     // Step 1: list the cells that hold the id of a new row.
     const pointers = [...cells]
       .filter(([{ table }]) => !this.#isIncidental(table))
@@ -202,8 +225,8 @@ export class FactReader {
       ([target, from]) => ({
         target,
         signature: json([
-          contentOf(target),
-          sortedByJson(from.map(({ path, row }) => [path, contentOf(row)])),
+          maskedValuesOf(target),
+          sortedByJson(from.map(({ path, row }) => [path, maskedValuesOf(row)])),
         ]),
       }),
     );
@@ -242,7 +265,11 @@ function mainTablesOf({ requests }: Subject, { alone }: References): Set<string>
   return new Set(main);
 }
 
-const noMasks = new Masks([]);
+/** `Masks` always hides times, so an instance that has learned nothing hides only those. */
+const timeMasks = new Masks([]);
+
+/** Copies the value at `path`, with placeholders for its times. */
+export const maskTimes = (path: string, value: unknown): unknown => timeMasks.apply(path, value);
 
 /**
  * Returns a value's JSON without `originalMaxAge`. express-session derives that field from the

@@ -88,38 +88,23 @@ export class Oracle {
   /** Returns the most severe difference. Among equals, the rule that is listed first wins. */
   judge(trial: Trial): TrialDifference | undefined {
     const evidence = this.#evidenceOf(trial);
-    const { baseline, run, allowed, changed, isFinal, when } = evidence;
+    const { baseline, run, allowed, changed } = evidence;
     const isRace = trial.disturbance.kind === 'race';
     const replyRuling = isRace ? findBothAccepted(evidence) : undefined;
-    const judgeRows = isRace ? judgeRace : judgeFailure;
-    let rowRuling: Ruling | undefined;
-    if (essential(changed).length > 0) rowRuling = judgeRows(evidence);
-    else if (changed.length > 0) rowRuling = judgeIncidentalChange(evidence);
+    const rowRuling = judgeRows(evidence, isRace);
     const rulings = [
       findOutage(evidence, trial.unrecovered),
-      // A check that also fails serially is reported for the serial run, and not for each trial.
-      ...findBrokenChecks(baseline, run, when, isFinal)
-        .filter(({ title }) => !this.#brokenSerially.some((each) => each.title === title))
-        .map((each) =>
-          Object.assign(each, { title: `${each.title} (${isRace ? 'race' : 'failure'})` }),
-        ),
+      ...this.#findNewlyBrokenChecks(evidence, isRace),
       ...findRepeatedCalls(evidence),
       replyRuling,
       rowRuling,
       ...findWrongReads(evidence),
       isRace ? findRaceError(evidence) : undefined,
-      run.isUnsettled &&
-        ruling(
-          'warning',
-          'unsettled',
-          baseline.subject.id,
-          `explore.settled did not come true ${when}`,
-        ),
+      findUnsettled(evidence),
     ];
     const [worst] = grades.flatMap((grade) => rulings.filter((each) => each?.grade === grade));
     if (worst === undefined) return undefined;
-    // The facts that the ruling is about come first in the report.
-    const titleFacts = changed.filter(({ name }) => name === worst.title);
+    const reportedFacts = [...factsNamedBy(worst, changed), ...changed];
     // Suggest an `explore.ignore` line only for a ruling about rows. If the reply is what is wrong,
     // that line would hide the request's whole effect.
     const isAboutRows =
@@ -128,16 +113,31 @@ export class Oracle {
       (worst === rowRuling || worst === replyRuling);
     return {
       ...withKey(worst),
-      effect: describeEffect(run, allowed[0]!, [...titleFacts, ...changed]),
-      comparison: comparisonTable(baseline, run, isRace ? 'race' : 'after the failure', [
-        ...titleFacts,
-        ...changed,
-      ]),
+      effect: describeEffect(run, allowed[0]!, reportedFacts),
+      comparison: comparisonTable(
+        baseline,
+        run,
+        isRace ? 'race' : 'after the failure',
+        reportedFacts,
+      ),
       ...(isAboutRows && { ignoreLine: ignoreLineOf(changed) }),
     };
   }
 
-  /** Finds the references that the trial's replies allow, and sorts them by their distance. */
+  /** A check that also fails serially is reported for the serial run, and not for each trial. */
+  #findNewlyBrokenChecks(
+    { baseline, run, when, isFinal }: TrialEvidence,
+    isRace: boolean,
+  ): Ruling[] {
+    const trialKind = isRace ? 'race' : 'failure';
+    return findBrokenChecks(baseline, run, when, isFinal)
+      .filter(({ title }) => !this.#brokenSerially.some((each) => each.title === title))
+      .map(({ grade, type, title, summary }) =>
+        ruling(grade, type, `${title} (${trialKind})`, summary),
+      );
+  }
+
+  /** Finds the references to compare the trial with, and sorts them by their distance. */
   #evidenceOf(trial: Trial): TrialEvidence {
     const baseline = this.#baseline;
     const run = baseline.mask(trial.observed);
@@ -148,21 +148,7 @@ export class Oracle {
         reply?.outcome === 'accepted' &&
         baseline.expected.some(({ replies }) => replies[actor]?.status === reply.status),
     );
-    // A reference fits if it accepts each request that succeeded in the trial, and none that was
-    // refused. After an error, a request may have taken effect or not, so any reference fits.
-    const fits = ({ replies }: MaskedObservation): boolean =>
-      run.replies.every((reply, actor) =>
-        succeeded[actor]
-          ? replies[actor]?.outcome === 'accepted'
-          : reply?.outcome !== 'refused' || replies[actor]?.outcome !== 'accepted',
-      );
-    const fitting = [...baseline.expected, baseline.nothing].filter(fits);
-    // A serial order with other replies may still explain the rows: two racing deletes may both get
-    // 204, and an update of a row that is being deleted may get 200.
-    const haveBothSucceeded = succeeded.length > 1 && !succeeded.includes(false);
-    const isPlausible = (each: MaskedObservation): boolean =>
-      fitting.length === 0 || (haveBothSucceeded && hasSameRows(run, each));
-    const ranked = [...fitting, ...baseline.serial.filter(isPlausible)]
+    const ranked = allowedReferences(baseline, run, succeeded)
       .map((reference) => ({ reference, changed: differingFacts(run, reference) }))
       .toSorted((a, b) => byDistance(a.changed, b.changed));
     return {
@@ -177,6 +163,50 @@ export class Oracle {
     };
   }
 }
+
+/** The references whose rows the trial may end with, given its replies. There is at least one. */
+function allowedReferences(
+  baseline: ReferenceBaseline,
+  run: MaskedObservation,
+  succeeded: readonly boolean[],
+): readonly MaskedObservation[] {
+  const fitsReplies = (reference: MaskedObservation): boolean =>
+    run.replies.every((reply, actor) => {
+      const isAcceptedInReference = reference.replies[actor]?.outcome === 'accepted';
+      if (succeeded[actor]) return isAcceptedInReference;
+      if (reply?.outcome === 'refused') return !isAcceptedInReference;
+      // After any other reply, such as an error, the request may have taken effect or not.
+      return true;
+    });
+  const fitting = [...baseline.expected, baseline.nothing].filter(fitsReplies);
+  // No undisturbed run gives these replies, so the rows are compared with the serial runs.
+  if (fitting.length === 0) return baseline.serial;
+  const haveBothSucceeded = succeeded.length > 1 && succeeded.every(Boolean);
+  if (!haveBothSucceeded) return fitting;
+  // A serial order with other replies may still explain the rows: two racing deletes may both get
+  // 204, and an update of a row that is being deleted may get 200.
+  return [...fitting, ...baseline.serial.filter((order) => hasSameRows(run, order))];
+}
+
+/** Classifies the difference between the trial's rows and the nearest reference, if any. */
+function judgeRows(evidence: TrialEvidence, isRace: boolean): Ruling | undefined {
+  if (evidence.changed.length === 0) return undefined;
+  if (essential(evidence.changed).length === 0) return judgeIncidentalChange(evidence);
+  return isRace ? judgeRace(evidence) : judgeFailure(evidence);
+}
+
+function findUnsettled({ baseline, run, when }: TrialEvidence): Ruling | undefined {
+  if (!run.isUnsettled) return undefined;
+  const summary = `explore.settled did not come true ${when}`;
+  return ruling('warning', 'unsettled', baseline.subject.id, summary);
+}
+
+/**
+ * The facts that a ruling is about, which come first in the report. A ruling about a table or a
+ * column has its name as the title, such as `products.stock`. Other titles name a request or check.
+ */
+const factsNamedBy = ({ title }: Ruling, facts: readonly RowFact[]): RowFact[] =>
+  facts.filter(({ name }) => name === title);
 
 /** The most severe grade is first. */
 const grades = ['violation', 'warning', 'note'] as const;

@@ -42,9 +42,9 @@ export function judgeRace(evidence: TrialEvidence): Ruling {
     `an acknowledged change of ${name} is missing ${when}`,
   );
   // Case 1: a request did not succeed. Either nothing at all was stored, or the loser left changes.
-  const loser = succeeded.indexOf(false);
-  if (loser !== -1) {
+  if (succeeded.includes(false)) {
     if (run.facts.length === 0) return lostWrite;
+    const loser = succeeded.indexOf(false);
     const { id } = baseline.subject.requests[loser]!;
     const summary = `${id} gets ${run.replies[loser]?.status} but leaves changes ${when}`;
     return ruling('warning', 'loser-left-changes', id, summary);
@@ -61,50 +61,59 @@ export function judgeRace(evidence: TrialEvidence): Ruling {
   );
   if (lacksRows && !areEdits(evidence) && baseline.alone.some((each) => hasSameRows(run, each)))
     return lostWrite;
-  const summary = `${bothSucceeded(evidence)}, but ${name} ends as in neither serial order`;
+  const summary = `${describeBothSucceeded(evidence)}, but ${name} ends as in neither serial order`;
   return ruling('warning', 'not-serializable', baseline.subject.id, summary);
 }
 
 /** Finds a race in which both requests succeeded, although each serial order refuses one. */
 export function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   const { baseline, changed, succeeded } = evidence;
-  const refusals = baseline.serial.map(({ replies }) =>
-    replies.find((reply) => reply?.outcome !== 'accepted'),
-  );
-  if (succeeded.includes(false) || refusals.includes(undefined)) return undefined;
+  const refusalIn = ({ replies }: MaskedObservation) =>
+    replies.find((reply) => reply?.outcome !== 'accepted');
+  const doesEachOrderRefuse = baseline.serial.every((order) => refusalIn(order) !== undefined);
+  const haveBothSucceeded = succeeded.every(Boolean);
+  if (!haveBothSucceeded || !doesEachOrderRefuse) return undefined;
   const [first, second] = baseline.alone as [MaskedObservation, MaskedObservation];
   const sharedFacts = essential(first.facts).filter((fact) => factsAt(second, fact).length > 0);
-  // The rows can look serial although harm was done. That is so if both requests set one cell to
-  // different values (the last owner of a seat wins), or if their only shared change lowers an
-  // amount (both spend the same balance).
-  const isContested = sharedFacts.some(
-    (fact) =>
-      fact.kind === 'update' &&
-      (fact.text !== factsAt(second, fact)[0]!.text ||
-        (isAmount(fact.column) &&
-          Number(fact.value) < Number(fact.before) &&
-          sharedFacts.length === 1)),
-  );
-  // Otherwise harm shows as a difference in something that a request writes. Any other difference
+  // Harm usually shows as a difference in something that a request writes. Any other difference
   // may come from a timer.
   const writtenByEither = namesOf([...first.facts, ...second.facts]);
   const harmedName = namesOf(essential(changed)).find((name) => writtenByEither.includes(name));
-  const isHarmful = isContested || harmedName !== undefined;
+  const title = namesOf(sharedFacts)[0] ?? harmedName;
+  // The requests share no change, and did no harm.
+  if (title === undefined) return undefined;
+  // In two cases the rows can look serial although harm was done.
+  const isHarmful =
+    harmedName !== undefined ||
+    setsCellDifferently(sharedFacts, second) ||
+    isOnlySpending(sharedFacts);
   // Two deletes of the same rows may both succeed.
   if (!isHarmful && sharedFacts.every(({ kind }) => kind === 'delete')) return undefined;
-  return ruling(
-    violationIf(isHarmful),
-    'both-accepted',
-    namesOf(sharedFacts)[0] ?? harmedName!,
-    `${bothSucceeded(evidence)}, but one after the other the second gets ${refusals[0]?.status}`,
-  );
+  const refusal = refusalIn(baseline.serial[0]!);
+  const summary = `${describeBothSucceeded(evidence)}, but one after the other the second gets ${refusal?.status}`;
+  return ruling(violationIf(isHarmful), 'both-accepted', title, summary);
+}
+
+/** Whether the other request gives one of these cells another value, like the owner of a seat. */
+const setsCellDifferently = (sharedFacts: readonly RowFact[], other: MaskedObservation): boolean =>
+  sharedFacts.some((fact) => fact.kind === 'update' && fact.text !== factsAt(other, fact)[0]!.text);
+
+/**
+ * Whether the only change that the requests share lowers an amount. Both may then have spent the
+ * same balance without a trace in the rows. A further shared change, such as a new order for each
+ * request, would be such a trace, so that case is left to the comparison of the rows.
+ */
+function isOnlySpending(sharedFacts: readonly RowFact[]): boolean {
+  if (sharedFacts.length !== 1) return false;
+  const { kind, column, before, value } = sharedFacts[0]!;
+  return kind === 'update' && isAmount(column) && Number(value) < Number(before);
 }
 
 /** Finds a request that fails only in the race, or rows that make later requests fail. */
 export function findRaceError({
   baseline,
   run,
-  retry: again,
+  retry,
   changed,
   when,
 }: TrialEvidence): Ruling | undefined {
@@ -120,7 +129,7 @@ export function findRaceError({
         referenceReplies.every((replies) => replies[actor]?.outcome !== 'failed'),
       );
   const serial = baseline.serial.map(({ replies }) => replies);
-  const failsOnRetry = findNewFailure(again, [...serial, ...baseline.references.later]);
+  const failsOnRetry = findNewFailure(retry, [...serial, ...baseline.references.later]);
   const hasServerError = ({ reads }: MaskedObservation, name: string): boolean =>
     [reads[name]].flat().some((response) => String(fields(response)['status']).startsWith('5'));
   // The name of a retried request or a read-only action that fails after the race.
@@ -135,18 +144,12 @@ export function findRaceError({
     return ruling('violation', 'broken-afterwards', namesOf(changed)[0]!, summary);
   }
   const failsInRace = findNewFailure(run, serial);
-  return (
-    failsInRace &&
-    ruling(
-      'warning',
-      'race-error',
-      failsInRace.id,
-      `${failsInRace.id} gets ${failsInRace.reply?.status} ${when}`,
-    )
-  );
+  if (failsInRace === undefined) return undefined;
+  const { id, reply } = failsInRace;
+  return ruling('warning', 'race-error', id, `${id} gets ${reply?.status} ${when}`);
 }
 
-const bothSucceeded = ({ baseline }: TrialEvidence): string =>
+const describeBothSucceeded = ({ baseline }: TrialEvidence): string =>
   `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
 
 /**
@@ -171,7 +174,7 @@ function findDuplicates(evidence: TrialEvidence): Ruling | undefined {
       // Two requests that each replace a set of rows may leave both sets. That is only a warning,
       // unless rows are repeated.
       const isMerge = areEdits(evidence) || run.byLabel.has(`deleted rows of ${fact.table}`);
-      const summary = `${bothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
+      const summary = `${describeBothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
       return ruling(
         violationIf(!isMerge || hasMoreRepeats(contentOf)),
         'duplicate-rows',
@@ -184,60 +187,76 @@ function findDuplicates(evidence: TrialEvidence): Ruling | undefined {
       .find((name) => hasMoreRepeats(({ value }) => json(fields(value)[name])));
     if (column === undefined) continue;
     const name = `${fact.table}.${column}`;
-    const summary = `${bothSucceeded(evidence)} with the same ${name}, which differs one after the other`;
+    const summary = `${describeBothSucceeded(evidence)} with the same ${name}, which differs one after the other`;
     return ruling('violation', 'duplicate-value', name, summary);
   }
   return undefined;
 }
 
-/**
- * Finds a cell whose value neither serial order gives. If one request alone gives that value, the
- * other's update was lost. That is a violation if the updates should have accumulated, and a
- * warning if the last writer may win.
- */
+/** Finds a cell whose value neither serial order gives, and prefers a violation to a warning. */
 function findWrongCell(evidence: TrialEvidence): Ruling | undefined {
-  const { baseline, run, changed, isFinal } = evidence;
-  const rulings = sortedByName(changed)
+  const rulings = sortedByName(evidence.changed)
     .flatMap((fact) => cellsOf(evidence, fact))
-    .flatMap((cell) => {
-      const { name } = cell;
-      const value = valueIn(run, cell);
-      const hasSameValue = (other: MaskedObservation): boolean =>
-        json(valueIn(other, cell)) === json(value);
-      // Skip a value that a serial order gives, and a placeholder such as `<time>`.
-      if (baseline.serial.some(hasSameValue) || json(value).startsWith('"<')) return [];
-      const writers = [0, 1].filter((actor) => factsAt(baseline.alone[actor]!, cell).length > 0);
-      const isQuantity = baseline.isQuantity(cell, value);
-      // The value is conclusive if no background work can still correct it.
-      const isConclusive = writers.length > 0 && (isFinal || haveBothWritten(run, cell.table));
-      if (!baseline.alone.some(hasSameValue)) {
-        // Neither request alone gives the value. That is certainly wrong only for a quantity that
-        // is an amount, or that both orders agree on.
-        const isCommutative = !varies(baseline.serial, (each) => valueIn(each, cell));
-        const summary = `${bothSucceeded(evidence)}, but ${name} has a value that neither order gives`;
-        const isWrong = isConclusive && isQuantity && (isCommutative || isAmount(cell.column));
-        return isWrong ? [ruling('violation', 'wrong-value', name, summary)] : [];
-      }
-      const isEdit = areEdits(evidence, writers);
-      // One update was lost. With two writers, updates should accumulate in a quantity, a list, or
-      // any value but a flag outside an edit. With one writer, they should only in an amount.
-      const accumulates =
-        writers.length === 2
-          ? isQuantity || Array.isArray(value) || (!isEdit && typeof value !== 'boolean')
-          : isQuantity && !isEdit && isAmount(cell.column);
-      const summary = `${bothSucceeded(evidence)}, but one update of ${name} was lost`;
-      return [ruling(violationIf(isConclusive && accumulates), 'lost-update', name, summary)];
-    });
+    .flatMap((cell) => judgeCell(evidence, cell) ?? []);
   return rulings.find(({ grade }) => grade === 'violation') ?? rulings[0];
 }
 
+function judgeCell(evidence: TrialEvidence, cell: RowFact): Ruling | undefined {
+  const { baseline, run, isFinal } = evidence;
+  const { name } = cell;
+  const value = valueIn(run, cell);
+  const hasSameValue = (other: MaskedObservation): boolean =>
+    json(valueIn(other, cell)) === json(value);
+  const isPlaceholder = json(value).startsWith('"<');
+  if (isPlaceholder || baseline.serial.some(hasSameValue)) return undefined;
+  const writers = [0, 1].filter((actor) => factsAt(baseline.alone[actor]!, cell).length > 0);
+  // The value is conclusive if no background work can still correct it.
+  const isConclusive = writers.length > 0 && (isFinal || haveBothWritten(run, cell.table));
+  // If one request alone gives the value, the other's update was lost.
+  if (baseline.alone.some(hasSameValue)) {
+    const grade = violationIf(isConclusive && mustKeepBothUpdates(evidence, cell, writers));
+    const summary = `${describeBothSucceeded(evidence)}, but one update of ${name} was lost`;
+    return ruling(grade, 'lost-update', name, summary);
+  }
+  // Any other value is certainly wrong only for a quantity that is an amount, or that both orders
+  // agree on.
+  if (!isConclusive || !baseline.isQuantity(cell, value)) return undefined;
+  const doOrdersAgree = !varies(baseline.serial, (each) => valueIn(each, cell));
+  if (!doOrdersAgree && !isAmount(cell.column)) return undefined;
+  const summary = `${describeBothSucceeded(evidence)}, but ${name} has a value that neither order gives`;
+  return ruling('violation', 'wrong-value', name, summary);
+}
+
 /**
- * The cells that a fact is about. An inserted row counts if the first request of a serial order
- * inserts it and the second one updates it.
+ * Whether the cell must reflect both requests. Otherwise the last writer may win. `writers` are the
+ * actors whose request changes the cell when it is sent alone.
+ */
+function mustKeepBothUpdates(
+  evidence: TrialEvidence,
+  cell: RowFact,
+  writers: readonly number[],
+): boolean {
+  const value = valueIn(evidence.run, cell);
+  const isQuantity = evidence.baseline.isQuantity(cell, value);
+  const isEdit = areEdits(evidence, writers);
+  if (writers.length < 2) return isQuantity && isAmount(cell.column) && !isEdit;
+  // Both requests write the cell. Quantities and lists accumulate, even in an edit.
+  if (isQuantity || Array.isArray(value)) return true;
+  // The last writer of a flag may always win.
+  if (typeof value === 'boolean') return false;
+  return !isEdit;
+}
+
+/**
+ * The cells that a fact is about. The columns of an inserted row count as cells if the requests
+ * share that row, as in an upsert: the table gets exactly one new row, whether they are sent alone,
+ * in order or in the race.
  */
 function cellsOf({ baseline, run }: TrialEvidence, fact: RowFact): RowFact[] {
   if (fact.kind === 'update') return [fact];
-  if ([run, ...baseline.expected].some((each) => factsAt(each, fact).length !== 1)) return [];
+  const hasOneRow = (outcome: MaskedObservation): boolean => factsAt(outcome, fact).length === 1;
+  const isSharedRow = hasOneRow(run) && baseline.expected.every(hasOneRow);
+  if (!isSharedRow) return [];
   return Array.from(columnsOf(fact), (column) => ({
     ...fact,
     column,
