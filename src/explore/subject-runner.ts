@@ -10,12 +10,11 @@
  * and the next pass repeats the trial, with new ids and references, before it continues the queue.
  */
 import type { TrialDifference } from '../../checkers/explore/oracle.ts';
-import type { Disturbance } from '../core/model/explore.ts';
+import type { Disturbance, Trial } from '../core/model/explore.ts';
 import { describeUnreadLink } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
-import type { PreparedRequests } from './prepared-requests.ts';
-import type { RequestPreparer } from './request-preparer.ts';
+import type { RequestPreparer, RequestSetup } from './request-preparer.ts';
 import { Unexplorable } from './seams.ts';
 import type { TrialQueue } from './trial-queue.ts';
 import { needsRestart, type TrialOutcome, TrialRunner } from './trial-runner.ts';
@@ -42,7 +41,19 @@ interface Suspicion {
   readonly disturbance?: Disturbance;
 }
 
-type NextStep = 'continue' | 'restart';
+/** A restart ends the pass. It has no suspicion if a trial only left the service broken. */
+type NextStep =
+  | { readonly kind: 'continue' }
+  | { readonly kind: 'restart'; readonly suspicion?: Suspicion };
+
+/** A pass that fails before it has usable references has run no trial, so it can be retried. */
+type PassResult = NextStep | { readonly kind: 'setup-failed'; readonly error: Unexplorable };
+
+/**
+ * The history has a section for the trials that confirm a suspicion, and another for new trials.
+ * Each starts with a copy of the references, whose `isRestarted` flag has this value.
+ */
+const historySection = { confirmation: true, newTrials: false };
 
 /** How often a trial is repeated to reproduce its difference. */
 const repetitionsMax = 3;
@@ -56,9 +67,6 @@ export class SubjectRunner {
   readonly #shared: SharedExploration;
   readonly #queue: TrialQueue;
   readonly #isFirstRound: boolean;
-  #suspicion: Suspicion | undefined;
-  /** Whether the current pass has usable references. Until then, it may be retried. */
-  #hasReferences = false;
 
   constructor(shared: SharedExploration, queue: TrialQueue, isFirstRound: boolean) {
     this.#shared = shared;
@@ -68,88 +76,103 @@ export class SubjectRunner {
 
   /** Rejects with an `Unexplorable` if the subject must be given up. */
   async run(): Promise<void> {
-    let next = await this.#runPassWithRetries();
-    while (next === 'restart') {
-      await this.#shared.context.restart();
-      next = await this.#runPassAfterRestart();
+    const { context } = this.#shared;
+    let result = await this.#runPassUntilStable(undefined);
+    while (result.kind === 'restart') {
+      const suspicion: Suspicion | undefined = result.suspicion;
+      await context.restart();
+      result = await this.#runPassUntilStable(suspicion);
+      if (result.kind === 'setup-failed') {
+        // The restart may have ended the clients' sessions. They log in again only as a last
+        // resort, because a login changes the databases.
+        context.requests.logOut();
+        result = await this.#runPassUntilStable(suspicion);
+      }
     }
-  }
-
-  /**
-   * A restart may have ended the clients' sessions. They log in again only if the pass fails
-   * without that, because a login changes the databases.
-   */
-  async #runPassAfterRestart(): Promise<NextStep> {
-    try {
-      return await this.#runPassWithRetries();
-    } catch (error) {
-      if (!(error instanceof Unexplorable) || this.#hasReferences) throw error;
-      this.#shared.context.requests.logOut();
-      return this.#runPassWithRetries();
-    }
+    if (result.kind === 'setup-failed') throw result.error;
   }
 
   /** Runs a pass, and starts it again if its references disagree with each other. */
-  async #runPassWithRetries(): Promise<NextStep> {
-    for (let attempt = 1; ; attempt++)
-      try {
-        this.#hasReferences = false;
-        return await this.#runPass();
-      } catch (error) {
-        const isUnstable = error instanceof Unexplorable && error.type === 'unstable';
-        if (!isUnstable || this.#hasReferences || attempt === referenceAttemptsMax) throw error;
-      }
+  async #runPassUntilStable(suspicion: Suspicion | undefined): Promise<PassResult> {
+    for (let attempt = 1; ; attempt++) {
+      const result = await this.#runPass(suspicion);
+      const isUnstable = result.kind === 'setup-failed' && result.error.type === 'unstable';
+      if (!isUnstable || attempt === referenceAttemptsMax) return result;
+    }
   }
 
-  async #runPass(): Promise<NextStep> {
-    const { preparer, readers } = this.#shared;
+  /** Prepares the requests, collects their references, and runs trials. */
+  async #runPass(suspicion: Suspicion | undefined): Promise<PassResult> {
+    const { context, preparer, schema } = this.#shared;
+    const setup = this.#requestSetup();
+    let isSetUp = false;
+    try {
+      const next = await preparer.withPreparedRequests(setup, async (prepared) => {
+        try {
+          const runner = await TrialRunner.open(context, prepared, this.#queue.subject, schema);
+          isSetUp = true;
+          return await this.#runTrials(runner, suspicion);
+        } finally {
+          for (const link of prepared.unreadLinks)
+            this.#markInconclusive('unread-link', describeUnreadLink(link));
+        }
+      });
+      return next ?? this.#handleUnreachedRequest(setup, suspicion);
+    } catch (error) {
+      if (error instanceof Unexplorable && !isSetUp) return { kind: 'setup-failed', error };
+      throw error;
+    }
+  }
+
+  #requestSetup(): RequestSetup {
+    const { readers } = this.#shared;
     const { requests, isDuplicate } = this.#queue.subject;
     // A duplicate is the first request sent again, so it needs no preparation of its own.
     const paths = isDuplicate ? requests.slice(0, 1) : requests;
     const quietMs = Math.max(...requests.map((request) => request.quietMs));
     const fillsCaches = !requests.some(({ isRead }) => isRead);
-    const setup = { paths, isDuplicate, readers, fillsCaches, quietMs };
-    const next = await preparer.withPreparedRequests(setup, (prepared) =>
-      this.#runTrials(prepared).finally(() => {
-        for (const link of prepared.unreadLinks)
-          this.#markInconclusive('unread-link', describeUnreadLink(link));
-      }),
-    );
-    if (next !== undefined) return next;
-    // An action ended before its request. That is normal only for a pair that has never run: one
-    // action's earlier requests may stop the other's, so that the two cannot race at all.
-    if (paths.length === 1 || this.#queue.coverage.tried > 0 || this.#suspicion)
-      throw new Unexplorable('unreached', 'its action no longer gets as far as this request');
-    this.#queue.clear();
-    return 'continue';
+    return { paths, isDuplicate, readers, fillsCaches, quietMs };
   }
 
   /**
-   * The body of a pass: collects references, confirms a pending suspicion, and works off the queue.
+   * Handles an action that ended before its request. That is normal only for a pair that has never
+   * run: one action's earlier requests may stop the other's, so that the two cannot race at all.
    */
-  async #runTrials(prepared: PreparedRequests): Promise<NextStep> {
-    const { context, schema, reported, isOutOfTime } = this.#shared;
-    const runner = await TrialRunner.open(context, prepared, this.#queue.subject, schema);
-    this.#hasReferences = true;
-    this.#queue.plan(runner.references);
-    if (this.#suspicion !== undefined && (await this.#confirmSuspicion(runner)) === 'restart')
-      return 'restart';
-
-    // The argument says whether the trials that follow confirm a suspicion after a restart.
-    runner.recordReferences(false);
-    const { serialViolation } = runner.oracle;
-    if (serialViolation !== undefined && !reported.has(serialViolation.key)) {
-      this.#suspicion = { difference: serialViolation };
-      return 'restart';
+  #handleUnreachedRequest({ paths }: RequestSetup, suspicion: Suspicion | undefined): PassResult {
+    const hasRunBefore = this.#queue.coverage.tried > 0 || suspicion !== undefined;
+    if (paths.length === 1 || hasRunBefore) {
+      const why = 'its action no longer gets as far as this request';
+      return { kind: 'setup-failed', error: new Unexplorable('unreached', why) };
     }
+    this.#queue.clear();
+    return { kind: 'continue' };
+  }
+
+  /** Confirms the previous pass's suspicion, if there is one, and then works off the queue. */
+  async #runTrials(runner: TrialRunner, suspicion: Suspicion | undefined): Promise<NextStep> {
+    this.#queue.plan(runner.references);
+    if (suspicion !== undefined) {
+      const next = await this.#confirmSuspicion(runner, suspicion);
+      if (next.kind === 'restart') return next;
+    }
+    return this.#runQueue(runner);
+  }
+
+  async #runQueue(runner: TrialRunner): Promise<NextStep> {
+    const { reported, isOutOfTime } = this.#shared;
+    runner.recordReferences(historySection.newTrials);
+    const { serialViolation } = runner.oracle;
+    if (serialViolation !== undefined && !reported.has(serialViolation.key))
+      return { kind: 'restart', suspicion: { difference: serialViolation } };
     while (!isOutOfTime()) {
       const disturbance = this.#queue.peek(this.#isFirstRound);
       if (disturbance === undefined) break;
-      if ((await this.#runNextTrial(runner, disturbance)) === 'restart') return 'restart';
+      const next = await this.#runNextTrial(runner, disturbance);
+      if (next.kind === 'restart') return next;
     }
     // The trials prove nothing if the undisturbed requests no longer end like their references.
     await runner.checkDrift();
-    return 'continue';
+    return { kind: 'continue' };
   }
 
   async #runNextTrial(runner: TrialRunner, disturbance: Disturbance): Promise<NextStep> {
@@ -159,13 +182,13 @@ export class SubjectRunner {
     if (outcome === undefined) {
       const why = `a trial did not take effect at ${runner.describeTarget(disturbance)}`;
       this.#markInconclusive('not-fired', why);
-      return 'continue';
+      return { kind: 'continue' };
     }
     if (outcome.trial.observed.isUnsettled) {
       const why = 'explore.settled did not come true: raise --recovery-bound-seconds';
       this.#markInconclusive('unsettled', why);
     }
-    return this.#followUp(runner, disturbance, outcome);
+    return this.#followUp(runner, disturbance, outcome, repetitionsMax);
   }
 
   /**
@@ -175,38 +198,40 @@ export class SubjectRunner {
   async #followUp(
     runner: TrialRunner,
     disturbance: Disturbance,
-    first: TrialOutcome,
+    { trial, difference }: TrialOutcome,
+    repetitionsLeft: number,
   ): Promise<NextStep> {
     const { reported } = this.#shared;
-    let outcome: TrialOutcome | undefined = first;
-    for (let repetitions = 0; outcome !== undefined; repetitions++) {
-      const { trial, difference, isRepetition }: TrialOutcome = outcome;
-      // `isRepetition` means that this run has reproduced the difference of the previous one.
-      if (isRepetition) this.#report(difference!);
-      if (difference === undefined || reported.has(difference.key))
-        return needsRestart(trial) ? 'restart' : 'continue';
-      if (difference.grade === 'violation' || needsRestart(trial)) {
-        this.#suspicion = { difference, disturbance };
-        return 'restart';
-      }
-      if (repetitions === repetitionsMax) break;
-      outcome = await runner.runTrial(disturbance, reported, difference);
+    if (difference === undefined || reported.has(difference.key)) return restartIfBroken(trial);
+    if (difference.grade === 'violation' || needsRestart(trial))
+      return { kind: 'restart', suspicion: { difference, disturbance } };
+
+    if (repetitionsLeft === 0) return this.#giveUpOnWarning(runner, disturbance);
+    const repeated = await runner.runTrial(disturbance, reported, difference);
+    if (repeated === undefined) return this.#giveUpOnWarning(runner, disturbance);
+    if (repeated.isRepetition) {
+      this.#report(repeated.difference!);
+      return restartIfBroken(repeated.trial);
     }
+    // The trial ended in another way this time, so that outcome needs a follow-up of its own.
+    return this.#followUp(runner, disturbance, repeated, repetitionsLeft - 1);
+  }
+
+  #giveUpOnWarning(runner: TrialRunner, disturbance: Disturbance): NextStep {
     const why = `a trial at ${runner.describeTarget(disturbance)} ends differently each time`;
     this.#markInconclusive('not-repeated', why);
-    return 'continue';
+    return { kind: 'continue' };
   }
 
   /** Tries to reproduce the suspicion on the restarted service, and reports it if that works. */
-  async #confirmSuspicion(runner: TrialRunner): Promise<NextStep> {
-    const { difference: suspected, disturbance } = this.#suspicion!;
-    this.#suspicion = undefined;
-    runner.recordReferences(true);
+  async #confirmSuspicion(runner: TrialRunner, suspicion: Suspicion): Promise<NextStep> {
+    const { difference: suspected, disturbance } = suspicion;
+    runner.recordReferences(historySection.confirmation);
     if (disturbance === undefined) {
       this.#conclude(suspected, runner.oracle.serialViolation);
       // A serial violation that comes and goes would otherwise cause restarts without end.
       this.#shared.reported.add(suspected.key);
-      return 'continue';
+      return { kind: 'continue' };
     }
     let reproduced: TrialDifference | undefined;
     let mustRestart = false;
@@ -216,7 +241,7 @@ export class SubjectRunner {
       mustRestart = outcome !== undefined && needsRestart(outcome.trial);
     }
     this.#conclude(suspected, reproduced);
-    return mustRestart ? 'restart' : 'continue';
+    return mustRestart ? { kind: 'restart' } : { kind: 'continue' };
   }
 
   #conclude(suspected: TrialDifference, reproduced: TrialDifference | undefined): void {
@@ -235,3 +260,6 @@ export class SubjectRunner {
     this.#shared.markInconclusive(this.#queue.subject.id, type, why);
   }
 }
+
+const restartIfBroken = (trial: Trial): NextStep =>
+  needsRestart(trial) ? { kind: 'restart' } : { kind: 'continue' };

@@ -3,8 +3,9 @@
  * each action undisturbed, to learn what the request needs, what it writes and when it is done.
  *
  * An action is a function of the user's workload that sends requests. The service handles a request
- * with statements to its databases. A statement is late if it follows the response, and has no
- * `actor` if a background worker sent it.
+ * with statements to its databases. The response does not wait for a trailing statement, which the
+ * request sends afterwards or a worker sends. A trailing statement is slow if a short wait after
+ * the response could miss it, and otherwise prompt.
  */
 import type { Observation, Statement } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
@@ -27,7 +28,7 @@ export interface SurveyedRequest extends RequestPath {
   readonly changesRows: boolean;
   /** The request changes rows, or writes to Redis or another role. */
   readonly writes: boolean;
-  /** Writes continue long after the response, and the workload has no `settled` to wait for. */
+  /** The request has slow trailing writes, and the workload has no `settled` to wait for. */
   readonly isOpenEnded: boolean;
   /** The service counts as done with the request after this long without a statement. */
   readonly quietMs: number;
@@ -36,21 +37,25 @@ export interface SurveyedRequest extends RequestPath {
 }
 
 const idleWatchMs = 700;
-/** How many milliseconds without a statement end a request, by what follows its response. */
-const quietMsAfter = { nothing: 2, promptWrites: 25, backgroundWork: 300 };
+/** How many milliseconds without a statement end a request, by its trailing statements. */
+const quietMsByTrailing = { none: 2, prompt: 25, slow: 300 };
+/** A trailing statement is slow after a silence that would have ended the wait for prompt ones. */
+const promptSilenceNsMax = quietMsByTrailing.prompt * nsPerMs;
+/** Even without such a silence, a statement is slow if it comes this long after the response. */
+const promptDelayNsMax = 75 * nsPerMs;
 
 /**
  * Lets the scheduler learn the background traffic. Resolves to the background writes: the tables
  * and columns that change without any request, in two periods in a row.
  */
 export async function watchIdleService(context: ExploreContext): Promise<string[]> {
-  const { clock, state, scheduler, requests, signal } = context;
+  const { clock, state, scheduler, requests: workload, signal } = context;
   await awaitSettled(context, 0);
-  await sleep(clock, quietMsAfter.backgroundWork * nsPerMs, signal);
+  await sleep(clock, quietMsByTrailing.slow * nsPerMs, signal);
   const watch = async (): Promise<string[]> => {
     await state.checkpoint();
     await scheduler.learnBackground(idleWatchMs);
-    return changedNames(await state.changes(), { tables: state.tables, ignore: requests.ignore });
+    return changedNames(await state.changes(), { tables: state.tables, ignore: workload.ignore });
   };
   const first = await watch();
   return first.length === 0 ? [] : (await watch()).filter((name) => first.includes(name));
@@ -71,15 +76,18 @@ export async function surveyAction(
   const eachOther = actions.filter((name) => name !== action).map((name) => [name]);
   const allEarlier = actions.slice(0, actions.indexOf(action));
   const prerequisites = [[], ...eachOther, ...(allEarlier.length > 1 ? [allEarlier] : [])];
-  let best: SurveyedRequest[] | undefined;
+  let firstAttempt: SurveyedRequest[] | undefined;
+  let firstAccepted: SurveyedRequest[] | undefined;
   for (const after of prerequisites) {
-    const requests = await surveyActionAfter({ after, action }, context, preparer, schema);
-    const isAccepted = requests.every(isAcceptedInSurvey);
-    const hasEffect = requests.some(({ writes, isRead }) => writes && !isRead);
-    if (isAccepted && (hasEffect || requests.every(({ isRead }) => isRead))) return requests;
-    if (best === undefined || (isAccepted && !best.every(isAcceptedInSurvey))) best = requests;
+    const surveyed = await surveyActionAfter({ after, action }, context, preparer, schema);
+    const isAccepted = surveyed.every(isAcceptedInSurvey);
+    const hasEffect = surveyed.some(({ writes, isRead }) => writes && !isRead);
+    const onlyReads = surveyed.every(({ isRead }) => isRead);
+    if (isAccepted && (hasEffect || onlyReads)) return surveyed;
+    firstAttempt ??= surveyed;
+    if (isAccepted) firstAccepted ??= surveyed;
   }
-  return best!;
+  return firstAccepted ?? firstAttempt!;
 }
 
 /** A response that fails an assertion counts too, so that the trials report the assertion. */
@@ -106,7 +114,7 @@ async function surveyActionAfter(
   preparer: RequestPreparer,
   schema: DatabaseSchema,
 ): Promise<SurveyedRequest[]> {
-  const found: Omit<SurveyedRequest, 'id'>[] = [];
+  const surveyed: Omit<SurveyedRequest, 'id'>[] = [];
   for (let index = 0; index < requestsMax; index++) {
     const path = { after, action, index };
     const setup = { paths: [path], readers: [], fillsCaches: false, quietMs: 0 };
@@ -115,11 +123,11 @@ async function surveyActionAfter(
     );
     if (request === undefined) break;
     preparer.quietMs = Math.max(preparer.quietMs, request.quietMs);
-    found.push({ ...path, ...request });
+    surveyed.push({ ...path, ...request });
     if (!isAcceptedInSurvey(request)) break;
   }
-  return found.map((each) =>
-    Object.assign(each, { id: found.length === 1 ? action : `${action}.${each.index + 1}` }),
+  return surveyed.map((each) =>
+    Object.assign(each, { id: surveyed.length === 1 ? action : `${action}.${each.index + 1}` }),
   );
 }
 
@@ -128,26 +136,19 @@ async function surveyActionAfter(
  */
 async function surveyRequest(
   prepared: PreparedRequests,
-  { requests }: ExploreContext,
+  { requests: workload }: ExploreContext,
   schema: DatabaseSchema,
 ): Promise<Omit<SurveyedRequest, 'id' | keyof RequestPath>> {
   const { line, isRead } = prepared.participants.actors[0]!.action;
-  const options = { skipsChecks: true, quietMs: quietMsAfter.backgroundWork } as const;
+  const options = { skipsChecks: true, quietMs: quietMsByTrailing.slow } as const;
   const { observed } = await prepared.execute([0], options);
   const runs = [observed];
   // A timer of the service may have fired by chance, so trailing statements must occur twice.
   if (observed.statements.some(isTrailing))
     runs.push((await prepared.execute([0], options)).observed);
 
-  const deferredByRun = runs.map(({ statements }) => ({ statements: deferredOf(statements) }));
-  // Deferred statements that occur in every run, and that no `explore.settled` of the user waits
-  // for.
-  const unawaited = requests.isSettled === undefined ? commonStatements(deferredByRun) : [];
-  let quietMs = quietMsAfter.nothing;
-  if (commonStatements(runs).some(isTrailing)) quietMs = quietMsAfter.promptWrites;
-  // Wait long even for a job that only reads here. It may write for another client, and must not
-  // run into the next execution.
-  if (unawaited.length > 0) quietMs = quietMsAfter.backgroundWork;
+  // If the workload has an `explore.settled`, that waits for the slow statements.
+  const slowStatements = workload.isSettled === undefined ? commonSlowStatements(runs) : [];
 
   const changesRows = changedNames(observed.rows, schema).length > 0;
   const writesElsewhere = observed.statements.some(
@@ -159,15 +160,25 @@ async function surveyRequest(
     observed,
     changesRows,
     writes: changesRows || writesElsewhere,
-    isOpenEnded: unawaited.some((each) => isWrite(each, schema)),
-    quietMs,
+    isOpenEnded: slowStatements.some((each) => isWrite(each, schema)),
+    quietMs: chooseQuietMs(runs, slowStatements),
     unreadLinks: [...prepared.unreadLinks],
   };
 }
 
+function chooseQuietMs(runs: readonly Observation[], slowStatements: readonly Statement[]): number {
+  // Wait long even for a job that only reads here. It may write for another client, and must not
+  // run into the next execution.
+  if (slowStatements.length > 0) return quietMsByTrailing.slow;
+  if (commonStatements(runs).some(isTrailing)) return quietMsByTrailing.prompt;
+  return quietMsByTrailing.none;
+}
+
+const isFromWorker = ({ actor }: Statement): boolean => actor === undefined;
+
 /** Whether the statement came after the response, or from a worker. */
-const isTrailing = ({ isLate, actor }: Statement): boolean =>
-  isLate === true || actor === undefined;
+const isTrailing = (statement: Statement): boolean =>
+  statement.isLate === true || isFromWorker(statement);
 
 /** Whether the statement writes anything other than ignored tables. */
 function isWrite(statement: Statement, { ignore }: DatabaseSchema): boolean {
@@ -178,20 +189,20 @@ function isWrite(statement: Statement, { ignore }: DatabaseSchema): boolean {
   return kind === 'write' && !isIgnored;
 }
 
-/**
- * The statements that a short wait after the response could miss: those of workers, and those of
- * the request from the first one that follows a silence or comes well after the response.
- */
-function deferredOf(statements: readonly Statement[]): Statement[] {
-  const promptNs = quietMsAfter.promptWrites * nsPerMs;
+/** The trailing statements that are slow in every run. */
+const commonSlowStatements = (runs: readonly Observation[]): Statement[] =>
+  commonStatements(runs.map(({ statements }) => ({ statements: slowStatementsOf(statements) })));
+
+/** All statements of workers are slow, and so is everything from the request's first slow one. */
+function slowStatementsOf(statements: readonly Statement[]): Statement[] {
   // The end of the last statement before the response approximates the time of the response.
   const respondedNs = statements.findLast(({ isLate }) => !isLate)?.endedNs ?? 0;
-  const firstDeferredIndex = statements.findIndex(({ isLate, arrivedNs }, index) => {
-    const followsSilence = arrivedNs > (statements[index - 1]?.endedNs ?? 0) + promptNs;
-    return isLate && (followsSilence || arrivedNs > respondedNs + 3 * promptNs);
+  const firstSlowIndex = statements.findIndex(({ isLate: followsResponse, arrivedNs }, index) => {
+    const previousEndedNs = statements[index - 1]?.endedNs ?? 0;
+    const followsSilence = arrivedNs > previousEndedNs + promptSilenceNsMax;
+    const isLongAfterResponse = arrivedNs > respondedNs + promptDelayNsMax;
+    return followsResponse && (followsSilence || isLongAfterResponse);
   });
-  return statements.filter(
-    ({ actor }, index) =>
-      actor === undefined || (firstDeferredIndex >= 0 && index >= firstDeferredIndex),
-  );
+  if (firstSlowIndex === -1) return statements.filter(isFromWorker);
+  return statements.filter((each, index) => isFromWorker(each) || index >= firstSlowIndex);
 }

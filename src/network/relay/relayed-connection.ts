@@ -91,7 +91,7 @@ export class RelayedConnection {
     });
     // These wrap the action that passes on a close or a reset, so that it waits behind held data.
     const senderEnded = (act: () => void) => () =>
-      this.#hidesEnd(sender) || releaseAfterHeld(this.#channel?.requests, () => forward.next(act));
+      this.#hidesEnd(sender) || releaseAfterHeld(this.#channel?.outbound, () => forward.next(act));
     const receiverEnded = (act: () => void) => () => {
       // A vanished host must not refuse a new connection either, so the refusal is hidden.
       if (!hasReceiverSent && state.gone.has(link.to)) this.abandon(link.to, 'reset');

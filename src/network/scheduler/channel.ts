@@ -28,7 +28,7 @@ export interface ClientRequest extends AnnouncedRequest {
 /** A statement that is part of the recording. */
 export interface TrackedStatement {
   /** The statement as the wire layer read it. */
-  readonly request: OpenExchange;
+  readonly decoded: OpenExchange;
   readonly channel: ScheduledChannel;
   /** The client request that caused the statement. Undefined if a background worker sent it. */
   readonly owner: ClientRequest | undefined;
@@ -55,7 +55,7 @@ export interface HeldChunk {
 export class ScheduledChannel {
   /** Decodes the connection's protocol, and tracks its open statements and transaction. */
   readonly tap: Tap;
-  readonly requests: HeldChunk[] = [];
+  readonly outbound: HeldChunk[] = [];
   readonly replies: HeldChunk[] = [];
   readonly #reset: () => void;
 

@@ -91,34 +91,39 @@ export class ScheduledExecution {
    */
   errorFor(
     channel: ScheduledChannel,
-    request: OpenExchange,
+    decoded: OpenExchange,
     conflicts: () => readonly string[],
   ): ErrorDecision | undefined {
-    const statement = this.recorder.track(channel, request, this.#armed?.failure.statement);
+    const statement = this.recorder.track(channel, decoded, this.#armed?.failure.statement);
     if (statement === undefined) return undefined;
-    statement.facts.possibleErrors = [...conflicts(), ...outageErrorsOf(request)];
+    statement.facts.possibleErrors = [...conflicts(), ...outageErrorsOf(decoded)];
     return this.#armed?.errorFor(statement);
   }
 
   /** Queues a chunk that is on its way to a server. */
-  fromSender(channel: ScheduledChannel, { requests, brief }: Chunk, release: () => void): void {
+  fromSender(channel: ScheduledChannel, chunk: Chunk, release: () => void): void {
     const { recorder } = this;
     const { tap } = channel;
+    const { requests: decodedStatements, brief } = chunk;
     if (tap.unreadReason)
       this.#unreadLinks.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
-    for (const each of requests) recorder.track(channel, each, this.#armed?.failure.statement);
+    for (const decoded of decodedStatements)
+      recorder.track(channel, decoded, this.#armed?.failure.statement);
     // A chunk with a description (`brief`) but no statement is something like a login on a new
     // connection. The current request is then making progress.
-    if (brief && requests.length === 0 && tap.link.from === recorder.current?.node)
+    if (brief && decodedStatements.length === 0 && tap.link.from === recorder.current?.node)
       recorder.current.activeMs = clockMs(this.#clock);
-    const statements = recorder.trackedOf(requests);
-    // A COMMIT is failed by sending a rollback instead. That is impossible behind unfinished
-    // statements, so such a COMMIT can get no error.
-    for (const { request, facts } of statements)
-      if (request.access.kind === 'commit' && (tap.open.size > 0 || request !== requests[0]))
-        facts.possibleErrors = [];
+    const statements = recorder.trackedOf(decodedStatements);
+    for (const { decoded, facts } of statements) {
+      const followsRunningStatement = tap.open.size > 0;
+      const isFirstInChunk = decoded === decodedStatements[0];
+      const isBehindUnfinished = followsRunningStatement || !isFirstInChunk;
+      // A COMMIT is failed by sending a rollback instead. That is impossible behind unfinished
+      // statements, so such a COMMIT can get no error.
+      if (decoded.access.kind === 'commit' && isBehindUnfinished) facts.possibleErrors = [];
+    }
     if (this.#armed?.tryCut(statements)) return this.closed(channel);
-    channel.requests.push({ statements, release });
+    channel.outbound.push({ statements, release });
     this.releaseChunks();
   }
 
@@ -135,9 +140,9 @@ export class ScheduledExecution {
     this.releaseChunks();
   }
 
-  statementEnded(channel: ScheduledChannel, request: OpenExchange): void {
-    this.recorder.statementEnded(channel, request);
-    const statement = this.recorder.tracked.get(request);
+  statementEnded(channel: ScheduledChannel, decoded: OpenExchange): void {
+    this.recorder.statementEnded(channel, decoded);
+    const statement = this.recorder.tracked.get(decoded);
     if (statement) this.race?.statementEnded(statement);
   }
 
@@ -145,7 +150,7 @@ export class ScheduledExecution {
   closed(channel: ScheduledChannel): void {
     const { pending } = this.recorder;
     for (const each of pending) if (each.channel === channel) pending.delete(each);
-    for (const chunk of [...channel.replies.splice(0), ...channel.requests.splice(0)])
+    for (const chunk of [...channel.replies.splice(0), ...channel.outbound.splice(0)])
       chunk.release();
   }
 
@@ -155,7 +160,7 @@ export class ScheduledExecution {
     const silentMs = clockMs(this.#clock) - activeMs;
     if (pending.size > 0 || silentMs < ms) return false;
     const last = [...tracked.values()].findLast(
-      ({ request }) => request.access.kind !== 'rollback',
+      ({ decoded }) => decoded.access.kind !== 'rollback',
     );
     const mayWorkerRetry = last?.facts.failure !== undefined && last.owner === undefined;
     return !mayWorkerRetry || silentMs >= workerRetryMs;
@@ -163,17 +168,22 @@ export class ScheduledExecution {
 
   /** Releases each queued chunk that the race, if there is one, allows to pass. */
   releaseChunks(): void {
-    for (const { requests, replies } of this.#channels.values()) {
+    for (const { outbound, replies } of this.#channels.values()) {
       this.#drain(replies, true);
-      this.#drain(requests, false);
+      this.#drain(outbound, false);
     }
   }
 
-  /** Whether no recorded transaction is open. The first call remembers those that are. */
+  /**
+   * Notes which transactions the controller waits for: those that are open at the first call. Only
+   * they can count as leaked at the end.
+   */
+  noteAwaitedTransactions(): void {
+    this.#awaitedTransactions ??= new Set(this.recorder.openTransactions);
+  }
+
   haveTransactionsEnded(): boolean {
-    const { openTransactions } = this.recorder;
-    this.#awaitedTransactions ??= new Set(openTransactions);
-    return openTransactions.length === 0;
+    return this.recorder.openTransactions.length === 0;
   }
 
   /**
@@ -197,10 +207,18 @@ export class ScheduledExecution {
       statements: statements
         .map((each) => toStatement(each, originNs))
         .toSorted((a, b) => a.arrivedNs - b.arrivedNs),
-      hasFired: this.#armed?.hasFired ?? (!this.#disturbance || this.race?.hasFired === true),
+      hasFired: this.#hasFired(),
       unread: [...this.#unreadLinks],
-      ...(leaked && { openTransaction: leaked.request.exchange.text }),
+      ...(leaked && { openTransaction: leaked.decoded.exchange.text }),
     };
+  }
+
+  /** Whether the execution went as planned, which an undisturbed one always does. */
+  #hasFired(): boolean {
+    if (!this.#disturbance) return true;
+    if (this.#armed) return this.#armed.hasFired;
+    // The race has not started if its requests were never announced.
+    return this.race?.hasFired ?? false;
   }
 
   /**
@@ -221,8 +239,10 @@ export class ScheduledExecution {
    * transaction that a job began during the controller's wait is too young to count as a leak.
    */
   #cutOpenTransactions(): TrackedStatement[] {
+    const awaited = this.#awaitedTransactions;
+    const beganDuringWait = (each: TrackedStatement) => awaited !== undefined && !awaited.has(each);
     const leaked = this.recorder.openTransactions.filter(
-      (each) => each.channel.tap.isInTransaction && this.#awaitedTransactions?.has(each) !== false,
+      (each) => each.channel.tap.isInTransaction && !beganDuringWait(each),
     );
     for (const { channel } of leaked) channel.cut();
     return leaked;
@@ -231,7 +251,9 @@ export class ScheduledExecution {
   /** Releases chunks from the front of the queue, until the race holds one. */
   #drain(queue: HeldChunk[], isReply: boolean): void {
     while (queue.length > 0) {
-      if (this.race && !this.race.admit(queue[0]!, isReply)) return;
+      const decision = this.race?.decisionFor(queue[0]!, isReply) ?? 'pass';
+      if (decision === 'preempt') this.race!.preemptAt(queue[0]!);
+      if (decision !== 'pass') return;
       const { statements, release } = queue.shift()!;
       for (const each of statements) {
         each.isDelivered = true;
@@ -243,7 +265,7 @@ export class ScheduledExecution {
 }
 
 function toStatement(
-  { request: { exchange }, facts }: TrackedStatement,
+  { decoded: { exchange }, facts }: TrackedStatement,
   originNs: number,
 ): Statement {
   const statement = { ...exchange, ...facts, arrivedNs: exchange.arrivedNs - originNs };

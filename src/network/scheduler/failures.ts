@@ -50,7 +50,7 @@ export class ArmedFailure {
    */
   tryCut(statements: readonly TrackedStatement[]): boolean {
     if (!this.#acquireTarget(statements) || this.failure.kind !== 'cut') return false;
-    this.#target!.request.exchange.injectedBy = 'explore';
+    this.#target!.decoded.exchange.injectedBy = 'explore';
     this.#target!.channel.cut();
     this.#markFired();
     return true;
@@ -63,10 +63,10 @@ export class ArmedFailure {
    */
   tryLoseReply(channel: ScheduledChannel, awaited: readonly TrackedStatement[]): boolean {
     if (this.failure.kind !== 'lost-reply' || this.#target?.channel !== channel) return false;
-    const { endedNs, protocol } = this.#target.request.exchange;
+    const { endedNs, protocol } = this.#target.decoded.exchange;
     // An incomplete reply may pass, except in HTTP, where the head already shows the result.
     if (endedNs === undefined && !isServiceCall(protocol)) return false;
-    for (const { request } of awaited) request.exchange.isReplyLost = true;
+    for (const { decoded } of awaited) decoded.exchange.isReplyLost = true;
     if (endedNs !== undefined) channel.cut();
     this.#markFired();
     return true;

@@ -70,7 +70,7 @@ export class RaceScheduler {
   #hasPreempted = false;
   /** How many turns have timed out. */
   #timeouts = 0;
-  /** The statements that wait for a lock. Cleared whenever a lock may have been released. */
+  /** The statements that wait for a lock. Cleared whenever a lock may have changed hands. */
   readonly #blocked = new Set<TrackedStatement>();
   /** The statements of the latest lock queries. */
   #queried: TrackedStatement[] = [];
@@ -105,29 +105,40 @@ export class RaceScheduler {
   }
 
   /**
-   * Returns whether the chunk may pass now, and preempts the current request if the chunk is at the
-   * next preemption point. A batch is held as a whole, since its sender does not wait within it.
+   * What to do with a chunk now. `preempt` means that it is at the next preemption point, so the
+   * caller must hold it and call `preemptAt`. A batch is held as a whole, since its sender does not
+   * wait within it.
    */
-  admit(chunk: HeldChunk, isReply: boolean): boolean {
+  decisionFor(chunk: HeldChunk, isReply: boolean): 'pass' | 'hold' | 'preempt' {
     const { statements } = chunk;
-    if (this.isOver || statements.every(({ owner }) => owner === undefined)) return true;
-    if (!statements.some(({ owner }) => owner === this.#current)) return false;
+    if (this.isOver || statements.every(({ owner }) => owner === undefined)) return 'pass';
+    if (!statements.some(({ owner }) => owner === this.#current)) return 'hold';
     // A preempted request sends nothing more, but gets the replies to its parallel statements.
-    if (this.#preemptedAt) return isReply && chunk !== this.#preemptedAt;
+    if (this.#preemptedAt) return isReply && chunk !== this.#preemptedAt ? 'pass' : 'hold';
     // A statement of the other request must end, or be known to wait, before the next one starts.
-    if (!isReply && this.#executingSql(this.#other).length > 0) return false;
-    const stopId = this.#remainingPoints[0]?.[isReply ? 'atReplyTo' : 'before'];
+    if (!isReply && this.#executingSql(this.#other).length > 0) return 'hold';
+    const [point] = this.#remainingPoints;
+    const stopId = isReply ? point?.atReplyTo : point?.before;
     const isAtPoint =
       stopId !== undefined &&
       statements.some(({ facts, beginId }) => facts.id === stopId || beginId === stopId);
-    if (isAtPoint) this.#preempt(chunk);
-    return !isAtPoint;
+    return isAtPoint ? 'preempt' : 'pass';
   }
 
-  /** Forgets which statements are blocked, if this one may have released a lock. */
-  statementEnded({ request: { access, exchange }, channel }: TrackedStatement): void {
-    const mayUnlock = access.locks || exchange.isError || access.kind === 'other';
-    if (!mayUnlock && channel.tap.isInTransaction) return;
+  /** Stops the current request at this chunk. A later `step` passes the turn. */
+  preemptAt(chunk: HeldChunk): void {
+    this.#remainingPoints.shift();
+    this.#hasPreempted = true;
+    this.#preemptedAt = chunk;
+    this.#turnStartMs = clockMs(this.#clock);
+  }
+
+  /** Forgets which statements are blocked, if this one may have changed who holds a lock. */
+  statementEnded({ decoded: { access, exchange }, channel }: TrackedStatement): void {
+    const mayHaveAcquired = access.locks;
+    const mayHaveReleased =
+      !channel.tap.isInTransaction || exchange.isError || access.kind === 'other';
+    if (!mayHaveAcquired && !mayHaveReleased) return;
     this.#blocked.clear();
     this.#queried = [];
   }
@@ -161,46 +172,70 @@ export class RaceScheduler {
 
   /** Passes the turn, or ends the race, if that is due. The scheduler polls this method. */
   step(): void {
-    const current = this.#current;
-    const other = this.#other;
     const nowMs = clockMs(this.#clock);
-    const turnMs = nowMs - this.#turnStartMs;
-    const silentMs = nowMs - current.activeMs;
-    const slackMs = slackFactor * current.usualMs;
-    const turnLimitMs = turnMsMax + slackMs;
-    const silenceLimitMs =
-      silenceMsMax[current.node === other.node ? 'sameNode' : 'otherNode'] + slackMs;
-    const isRunning = this.#isRunning(current);
-    // A request that sends statements in parallel gets a grace period before it counts as idle.
-    const isIdle = !isRunning && silentMs >= (current.isConcurrent ? parallelGraceMs : 0);
-
-    if (this.#preemptedAt) {
-      // The turn passes once the request's parallel statements have ended.
-      if (isIdle || turnMs > silenceLimitMs) this.#passTurn();
-    } else if (this.#isBlocked(current) || (isIdle && this.#isQueuedBehindOther())) {
-      // If both requests are blocked, they are in a deadlock, and the server must fail one.
-      if (!this.#isBlocked(other)) this.#passTurn();
-      else this.isOver = turnMs > turnLimitMs;
-    } else if (current.respondedMs !== undefined) {
-      // A request may continue to send statements after its response.
-      const isOverdue = Math.min(turnMs, nowMs - current.respondedMs) > silenceLimitMs;
-      this.isOver = isOverdue || (isIdle && !this.#mayHaveMoreToSend(current));
-      if (this.isOver) this.#passTurn();
-    } else if (other.isSent) {
-      // The request may be waiting for the other one in a way that no database shows.
-      const isStuck = !isRunning && silentMs > silenceLimitMs;
-      if (!isStuck && turnMs < turnLimitMs) return;
-      this.#timeouts += 1;
-      this.isOver = this.#timeouts >= timeoutsMax;
-      this.#passTurn();
-    }
+    if (this.#preemptedAt) return this.#stepPreempted(nowMs);
+    if (this.#isWaitingForOther(nowMs)) return this.#stepWaiting(nowMs);
+    const { respondedMs } = this.#current;
+    if (respondedMs !== undefined) return this.#stepResponded(nowMs, respondedMs);
+    // Until the second request is sent, the first cannot be waiting for it, and keeps the turn.
+    if (!this.#other.isSent) return;
+    this.#stepInProgress(nowMs);
   }
 
-  #preempt(chunk: HeldChunk): void {
-    this.#remainingPoints.shift();
-    this.#hasPreempted = true;
-    this.#preemptedAt = chunk;
-    this.#turnStartMs = clockMs(this.#clock);
+  /** The turn passes once the preempted request's parallel statements have ended. */
+  #stepPreempted(nowMs: number): void {
+    const isOverdue = nowMs - this.#turnStartMs > this.#silenceLimitMs;
+    if (this.#isIdle(nowMs) || isOverdue) this.#passTurn();
+  }
+
+  /** If the other request is blocked too, they are in a deadlock, and the server must fail one. */
+  #stepWaiting(nowMs: number): void {
+    if (!this.#isBlocked(this.#other)) this.#passTurn();
+    else if (nowMs - this.#turnStartMs > this.#turnLimitMs) this.isOver = true;
+  }
+
+  /** A request may send statements after its response. The race ends when it has finished. */
+  #stepResponded(nowMs: number, respondedMs: number): void {
+    const waitStartMs = Math.max(this.#turnStartMs, respondedMs);
+    const isOverdue = nowMs - waitStartMs > this.#silenceLimitMs;
+    const hasFinished = this.#isIdle(nowMs) && !this.#mayHaveMoreToSend(this.#current);
+    if (!hasFinished && !isOverdue) return;
+    // The other request still needs the turn: to be sent, and to own the statements that follow.
+    this.#passTurn();
+    this.isOver = true;
+  }
+
+  /** Times the turn out, as the request may wait for the other in a way that no database shows. */
+  #stepInProgress(nowMs: number): void {
+    const current = this.#current;
+    const isStuck = !this.#isRunning(current) && nowMs - current.activeMs > this.#silenceLimitMs;
+    const isTurnUsedUp = nowMs - this.#turnStartMs >= this.#turnLimitMs;
+    if (!isStuck && !isTurnUsedUp) return;
+    this.#passTurn();
+    this.#timeouts += 1;
+    if (this.#timeouts >= timeoutsMax) this.isOver = true;
+  }
+
+  get #turnLimitMs(): number {
+    return turnMsMax + slackFactor * this.#current.usualMs;
+  }
+
+  get #silenceLimitMs(): number {
+    const { node, usualMs } = this.#current;
+    const baseMs = node === this.#other.node ? silenceMsMax.sameNode : silenceMsMax.otherNode;
+    return baseMs + slackFactor * usualMs;
+  }
+
+  /** Whether the current request has nothing running, and is not about to send in parallel. */
+  #isIdle(nowMs: number): boolean {
+    const current = this.#current;
+    const graceMs = current.isConcurrent ? parallelGraceMs : 0;
+    return !this.#isRunning(current) && nowMs - current.activeMs >= graceMs;
+  }
+
+  /** Whether the current request waits for a lock, or behind the other on a shared connection. */
+  #isWaitingForOther(nowMs: number): boolean {
+    return this.#isBlocked(this.#current) || (this.#isIdle(nowMs) && this.#isQueuedBehindOther());
   }
 
   /**
@@ -254,7 +289,7 @@ export class RaceScheduler {
       // statement.
       const { session, open } = each.channel.tap;
       const [oldest] = open;
-      return session !== undefined && oldest === each.request && !this.#blocked.has(each);
+      return session !== undefined && oldest === each.decoded && !this.#blocked.has(each);
     });
   }
 
@@ -266,7 +301,7 @@ export class RaceScheduler {
     return this.#channels
       .values()
       .some(
-        ({ requests, replies }) => requests.findIndex(isOfCurrent) > 0 || replies.some(isOfCurrent),
+        ({ outbound, replies }) => outbound.findIndex(isOfCurrent) > 0 || replies.some(isOfCurrent),
       );
   }
 }

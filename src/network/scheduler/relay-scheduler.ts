@@ -59,7 +59,10 @@ export class RelayScheduler {
     advance: (blocked) => this.#advance(blocked),
     awaitQuiet: (ms, msMax) => this.#pollUntil(msMax, () => this.#execution?.isQuiet(ms) ?? true),
     awaitTransactions: (msMax) =>
-      this.#pollUntil(msMax, () => this.#execution?.haveTransactionsEnded() ?? true),
+      this.#pollUntil(msMax, () => {
+        this.#execution?.noteAwaitedTransactions();
+        return this.#execution?.haveTransactionsEnded() ?? true;
+      }),
     end: async () => {
       const traffic = this.#execution?.end(this.#originNs);
       this.#execution = undefined;

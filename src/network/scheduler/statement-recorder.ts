@@ -19,7 +19,7 @@ import { isClaim } from '../wire/consumers.ts';
 import type { OpenExchange } from '../wire/policy.ts';
 import type { ClientRequest, ScheduledChannel, TrackedStatement } from './channel.ts';
 import { isHousekeeping, templateOf } from './templates.ts';
-import type { RequestState, TrafficProfile } from './traffic-profile.ts';
+import type { SenderState, TrafficProfile } from './traffic-profile.ts';
 
 /** The latest transaction on a connection. A statement in autocommit mode counts as one. */
 interface Transaction {
@@ -28,13 +28,16 @@ interface Transaction {
   first?: TrackedStatement;
 }
 
+/**
+ * The text that the PostgreSQL reader gives to a Sync message which commits an earlier write. It
+ * belongs to that write's transaction, although no BEGIN has opened one.
+ */
+const implicitCommitText = 'COMMIT /* implicit */';
+
 export class StatementRecorder {
   /** The client requests that have been announced. */
   readonly requests: ClientRequest[] = [];
-  /**
-   * The recorded statements. An `OpenExchange`, named `request` below, is a statement as decoded
-   * from the wire, and not a client request.
-   */
+  /** The recorded statements, by the form in which the wire layer decoded them. */
   readonly tracked = new Map<OpenExchange, TrackedStatement>();
   /** The recorded statements that are held or running. */
   readonly pending = new Set<TrackedStatement>();
@@ -52,7 +55,7 @@ export class StatementRecorder {
   /** The statements that `track` has decided on, whether it recorded them or not. */
   readonly #seen = new WeakSet<OpenExchange>();
   /** The nodes whose poll has found a job. */
-  readonly #nodesWithWork = new Set<string>();
+  readonly #nodesWithJob = new Set<string>();
 
   constructor(clock: Clock, profile: TrafficProfile) {
     this.#clock = clock;
@@ -74,7 +77,7 @@ export class StatementRecorder {
    */
   get #mayRequestBeOpen(): boolean {
     const { requests } = this;
-    return requests.length === 0 || requests.some((each) => each.respondedMs === undefined);
+    return requests.length === 0 || requests.some(isOpen);
   }
 
   /**
@@ -83,38 +86,36 @@ export class StatementRecorder {
    */
   track(
     channel: ScheduledChannel,
-    request: OpenExchange,
+    decoded: OpenExchange,
     targetId?: string,
   ): TrackedStatement | undefined {
-    if (this.#seen.has(request)) return this.tracked.get(request);
-    this.#seen.add(request);
-    const { exchange } = request;
-    const continuesTransaction =
-      request.isInTransaction || exchange.text === 'COMMIT /* implicit */';
-    const transaction = (continuesTransaction ? this.#transactions.get(channel) : undefined) ?? {};
-    this.#transactions.set(channel, transaction);
+    if (this.#seen.has(decoded)) return this.tracked.get(decoded);
+    this.#seen.add(decoded);
+    const { exchange } = decoded;
+    const transaction = this.#enterTransaction(channel, decoded);
     if (isHousekeeping(exchange)) return undefined;
-    const isBackground = this.#profile.isBackground(exchange, this.#mayRequestBeOpen);
+    if (!this.#mayRequestBeOpen) this.#profile.learnVaryingValues(exchange);
+    const isBackground = this.#profile.isBackground(exchange);
     if (transaction.first !== undefined)
-      return this.#continueTransaction(transaction.first, request, isBackground);
-    if (isBegin(request)) transaction.begin = request;
-    if (isEnd(request) || isBackground) return undefined;
-    return this.#startTransaction(transaction, channel, request, targetId);
+      return this.#continueTransaction(transaction.first, decoded, isBackground);
+    if (isBegin(decoded)) transaction.begin = decoded;
+    if (isEnd(decoded) || isBackground) return undefined;
+    return this.#startTransaction(transaction, channel, decoded, targetId);
   }
 
   /** The recorded statements among these. */
-  trackedOf(requests: Iterable<OpenExchange>): TrackedStatement[] {
-    return [...requests].flatMap((request) => this.tracked.get(request) ?? []);
+  trackedOf(statements: Iterable<OpenExchange>): TrackedStatement[] {
+    return [...statements].flatMap((decoded) => this.tracked.get(decoded) ?? []);
   }
 
   pendingOf(owner: ClientRequest): TrackedStatement[] {
     return [...this.pending].filter((each) => each.owner === owner);
   }
 
-  statementEnded(channel: ScheduledChannel, request: OpenExchange): void {
-    const { exchange, access } = request;
-    const statement = this.tracked.get(request);
-    if (statement === undefined) return this.#recordIfPollFoundWork(channel, request);
+  statementEnded(channel: ScheduledChannel, decoded: OpenExchange): void {
+    const { exchange, access } = decoded;
+    const statement = this.tracked.get(decoded);
+    if (statement === undefined) return this.#recordIfPollFoundWork(channel, decoded);
     this.pending.delete(statement);
     this.markActive(statement.owner);
     const { hasImplicitTransactions, errors } = protocolNamed(exchange.protocol!);
@@ -126,8 +127,8 @@ export class StatementRecorder {
         this.#transactions.delete(channel);
     } else if (exchange.result?.startsWith('NOSCRIPT') && !statement.facts.failure) {
       // The driver follows the failed EVALSHA with an EVAL, which takes over its id.
-      this.tracked.delete(request);
-      this.#changeCount(request, statement.owner, -1);
+      this.tracked.delete(decoded);
+      this.#changeCount(decoded, statement.owner, -1);
     }
   }
 
@@ -136,21 +137,31 @@ export class StatementRecorder {
     if (owner) owner.activeMs = this.activeMs;
   }
 
+  /** Returns the channel's transaction if the statement continues it, and otherwise starts one. */
+  #enterTransaction(channel: ScheduledChannel, decoded: OpenExchange): Transaction {
+    const continues = decoded.isInTransaction || decoded.exchange.text === implicitCommitText;
+    const latest = this.#transactions.get(channel);
+    if (continues && latest !== undefined) return latest;
+    const started: Transaction = {};
+    this.#transactions.set(channel, started);
+    return started;
+  }
+
   /**
    * Records a later statement of a transaction for the same owner, unless it shows that another
    * user has taken over the connection.
    */
   #continueTransaction(
     first: TrackedStatement,
-    request: OpenExchange,
+    decoded: OpenExchange,
     isBackground: boolean,
   ): TrackedStatement | undefined {
     // If the owner has responded, the connection may be back in its pool and have another user.
     const hasResponded = first.owner?.respondedMs !== undefined;
-    const isFromOtherUser = hasResponded && (isBegin(request) || isBackground);
-    if (isEnd(request) || !isFromOtherUser) return this.#add(first.channel, request, first.owner);
+    const isFromOtherUser = hasResponded && (isBegin(decoded) || isBackground);
+    if (isEnd(decoded) || !isFromOtherUser) return this.#add(first.channel, decoded, first.owner);
     // A job's transaction may contain a poller's query, so only another BEGIN proves a leak.
-    if (isBegin(request) && !isKeyValue(request.exchange.protocol))
+    if (isBegin(decoded) && !isKeyValue(decoded.exchange.protocol))
       this.inheritedTransaction ??= first;
     return undefined;
   }
@@ -159,119 +170,140 @@ export class StatementRecorder {
   #startTransaction(
     transaction: Transaction,
     channel: ScheduledChannel,
-    request: OpenExchange,
+    decoded: OpenExchange,
     targetId: string | undefined,
   ): TrackedStatement | undefined {
-    const owner = this.#inferOwner(request);
+    const owner = this.#inferOwner(decoded);
     // A BEGIN is recorded later, with the next statement, unless it is the one that must fail.
-    if (isBegin(request) && this.#nextId(request, owner) !== targetId) return undefined;
+    if (isBegin(decoded) && this.#nextId(decoded, owner) !== targetId) return undefined;
     // A statement that claims a job while no request is open comes from a poller. Its interval was
     // too long for it to be seen while the service was idle, so it is learned now.
-    if (!owner && !this.#mayRequestBeOpen && isClaim(request.exchange)) {
-      this.#profile.learnBackground(request.exchange);
+    if (!owner && !this.#mayRequestBeOpen && isClaim(decoded.exchange)) {
+      this.#profile.learnBackground(decoded.exchange);
       return undefined;
     }
-    const passedBegin = isBegin(request) ? undefined : transaction.begin;
+    const passedBegin = isBegin(decoded) ? undefined : transaction.begin;
     const begin = passedBegin && this.#add(channel, passedBegin, owner);
-    transaction.first = this.#add(channel, request, owner);
+    transaction.first = this.#add(channel, decoded, owner);
     if (begin) transaction.first.beginId = begin.facts.id;
     return transaction.first;
   }
 
   /** A poll is background traffic until it finds a job. Then it starts the worker's statements. */
-  #recordIfPollFoundWork(channel: ScheduledChannel, request: OpenExchange): void {
-    if (isHousekeeping(request.exchange) || !this.#profile.hasFoundWork(request.exchange)) return;
-    this.#nodesWithWork.add(request.exchange.from);
+  #recordIfPollFoundWork(channel: ScheduledChannel, decoded: OpenExchange): void {
+    if (isHousekeeping(decoded.exchange) || !this.#profile.hasFoundWork(decoded.exchange)) return;
+    this.#nodesWithJob.add(decoded.exchange.from);
     // A plain read may only refresh a cache, and would then find the same rows forever.
-    if (request.access.kind === 'read' && !request.access.locks) return;
-    const poll = this.#add(channel, request, undefined);
+    if (decoded.access.kind === 'read' && !decoded.access.locks) return;
+    const poll = this.#add(channel, decoded, undefined);
     poll.facts.isSpared = true;
-    this.#transactions.set(channel, { first: poll, ...this.#transactions.get(channel) });
+    const transaction = this.#transactions.get(channel) ?? {};
+    transaction.first ??= poll;
+    this.#transactions.set(channel, transaction);
   }
 
   /** Returns the client request that most likely caused a statement, or undefined for a worker. */
-  #inferOwner(request: OpenExchange): ClientRequest | undefined {
+  #inferOwner(decoded: OpenExchange): ClientRequest | undefined {
     if (this.requests.length === 0) return undefined;
-    const sender = request.exchange.from;
+    const sender = decoded.exchange.from;
     const candidates = this.#requestsAt(sender);
-    const unresponded = candidates.filter((each) => each.respondedMs === undefined);
-    const state: RequestState =
-      unresponded.length > 0 ? 'open' : candidates.length > 0 ? 'ended' : 'none';
-    if (this.#profile.isFromWorker(request.exchange, state, this.#nodesWithWork.has(sender)))
-      return undefined;
+    const senderState: SenderState = {
+      request: requestStateOf(candidates),
+      hasJob: this.#nodesWithJob.has(sender),
+    };
+    this.#profile.learnSource(decoded.exchange, senderState);
+    if (this.#profile.isFromWorker(decoded.exchange, senderState)) return undefined;
+    return this.#chooseOwner(decoded, candidates);
+  }
+
+  /** Chooses among the client requests that the statement's sender has handled. */
+  #chooseOwner(
+    decoded: OpenExchange,
+    candidates: readonly ClientRequest[],
+  ): ClientRequest | undefined {
     // By default the owner is the request that has the turn, or else the latest one at this node.
-    const likely = candidates.find((each) => each === this.current) ?? candidates.at(-1)!;
-    // A request that waited inside the service, as for a mutex, can resume out of turn. It gets
-    // the statement if that fits its undisturbed execution better, or the other request is done.
-    const resumed = unresponded.find(
-      (each) => each !== likely && !this.#awaitsReplyAt(each, sender),
+    const likely = candidates.find((each) => each === this.current) ?? candidates.at(-1);
+    if (likely === undefined) return undefined;
+    // A request that waited inside the service, as for a mutex, can resume out of turn.
+    const sender = decoded.exchange.from;
+    const resumed = candidates.find(
+      (each) => each !== likely && isOpen(each) && !this.#awaitsReplyAt(each, sender),
     );
-    if (resumed === undefined || this.#isExpectedOf(request, likely)) return likely;
-    return !unresponded.includes(likely) || this.#isExpectedOf(request, resumed) ? resumed : likely;
+    if (resumed === undefined) return likely;
+    if (this.#isExpectedOf(decoded, likely)) return likely;
+    if (this.#isExpectedOf(decoded, resumed)) return resumed;
+    return isOpen(likely) ? likely : resumed;
   }
 
   /** The requests that were sent to this node, or that are calling it from another node. */
   #requestsAt(node: string): ClientRequest[] {
     const calls = [...this.pending].filter(
-      (each) => each.isDelivered && each.request.exchange.to === node,
+      (each) => each.isDelivered && each.decoded.exchange.to === node,
     );
     return this.requests.filter(
       (each) => (each.isSent && each.node === node) || calls.some(({ owner }) => owner === each),
     );
   }
 
-  /** Whether the request has a statement from this node that is held, or whose reply is due. */
+  /** Whether the owner has a statement from this node whose reply has yet to be delivered. */
   #awaitsReplyAt(owner: ClientRequest, node: string): boolean {
     const heldReplies = [...this.#transactions.keys()].flatMap((channel) => channel.replies);
     return [...this.pending, ...heldReplies.flatMap((chunk) => chunk.statements)].some(
-      (each) => each.owner === owner && each.request.exchange.from === node,
+      (each) => each.owner === owner && each.decoded.exchange.from === node,
     );
   }
 
   /** Whether the owner's undisturbed execution has the id that this statement would get. */
-  #isExpectedOf(request: OpenExchange, owner: ClientRequest): boolean {
+  #isExpectedOf(decoded: OpenExchange, owner: ClientRequest): boolean {
     const usual = this.#profile.requests.get(owner.actor);
-    return usual?.statementIds.has(this.#nextId(request, owner)) === true;
+    return usual?.statementIds.has(this.#nextId(decoded, owner)) === true;
   }
 
   /** Adds a statement to the recording. It is late if its owner has already responded. */
   #add(
     channel: ScheduledChannel,
-    request: OpenExchange,
+    decoded: OpenExchange,
     owner: ClientRequest | undefined,
   ): TrackedStatement {
     const isLate = owner?.respondedMs !== undefined;
     const facts = {
-      id: this.#nextId(request, owner),
-      isInTransaction: request.isInTransaction,
+      id: this.#nextId(decoded, owner),
+      isInTransaction: decoded.isInTransaction,
       possibleErrors: [],
       ...(owner && { actor: owner.actor }),
       ...(isLate && { isLate }),
-      ...request.identity,
+      ...decoded.identity,
     };
-    const hasEnded = request.exchange.endedNs !== undefined;
-    const isDelivered = hasEnded || channel.tap.open.has(request);
-    const statement = { request, channel, owner, facts, isDelivered };
+    const hasEnded = decoded.exchange.endedNs !== undefined;
+    const isDelivered = hasEnded || channel.tap.open.has(decoded);
+    const statement = { decoded, channel, owner, facts, isDelivered };
     // An undelivered statement on the same channel is part of the same batch, and does not count.
     const runsInParallel = (other: TrackedStatement) =>
       other.channel !== channel || other.isDelivered;
     if (owner) owner.isConcurrent ||= isLate || this.pendingOf(owner).some(runsInParallel);
-    this.#changeCount(request, owner, 1);
-    this.tracked.set(request, statement);
+    this.#changeCount(decoded, owner, 1);
+    this.tracked.set(decoded, statement);
     if (!hasEnded) this.pending.add(statement);
     this.markActive(owner);
     return statement;
   }
 
-  #nextId(request: OpenExchange, owner: ClientRequest | undefined): string {
-    const prefix = idPrefixOf(request, owner);
+  #nextId(decoded: OpenExchange, owner: ClientRequest | undefined): string {
+    const prefix = idPrefixOf(decoded, owner);
     return `${prefix}#${(this.#counts.get(prefix) ?? 0) + 1}`;
   }
 
-  #changeCount(request: OpenExchange, owner: ClientRequest | undefined, change: number): void {
-    const prefix = idPrefixOf(request, owner);
+  #changeCount(decoded: OpenExchange, owner: ClientRequest | undefined, change: number): void {
+    const prefix = idPrefixOf(decoded, owner);
     this.#counts.set(prefix, (this.#counts.get(prefix) ?? 0) + change);
   }
+}
+
+const isOpen = ({ respondedMs }: ClientRequest): boolean => respondedMs === undefined;
+
+function requestStateOf(requests: readonly ClientRequest[]): SenderState['request'] {
+  if (requests.length === 0) return 'none';
+  return requests.some(isOpen) ? 'open' : 'ended';
 }
 
 const isBegin = ({ access }: OpenExchange): boolean =>

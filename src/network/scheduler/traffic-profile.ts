@@ -29,8 +29,13 @@ interface BackgroundStatement {
   values: string | undefined;
 }
 
-/** Whether a client request is at the sender of a statement: none, one in progress, or one done. */
-export type RequestState = 'none' | 'open' | 'ended';
+/** What the node that sent a statement is doing. */
+export interface SenderState {
+  /** `open` if it is handling a client request, `ended` if all have responded, or `none`. */
+  readonly request: 'none' | 'open' | 'ended';
+  /** Whether one of its polls has found a job. */
+  readonly hasJob: boolean;
+}
 
 export class TrafficProfile {
   /** By actor, the index of a client request. */
@@ -65,19 +70,23 @@ export class TrafficProfile {
   }
 
   /**
-   * Whether the statement is background traffic. A blocking pop, such as BLPOP, always is.
-   * `mayBeRequest` is false if no client request is in progress.
+   * Takes a statement that no client request can have sent. If it differs from a background
+   * statement only in its values, those values vary, and any values match from now on.
    */
-  isBackground(exchange: Exchange, mayBeRequest: boolean): boolean {
+  learnVaryingValues(exchange: Exchange): void {
+    if (isBlockingPop(exchange)) return;
+    const known = this.#background.get(keyOf(exchange));
+    if (known?.values === undefined) return;
+    if (known.values !== withoutTimes(exchange)) known.values = undefined;
+  }
+
+  /** Whether the statement is background traffic. A blocking pop, such as BLPOP, always is. */
+  isBackground(exchange: Exchange): boolean {
     if (isBlockingPop(exchange)) return true;
     const known = this.#background.get(keyOf(exchange));
     if (known === undefined) return false;
-    if (known.values === undefined || known.values === withoutTimes(exchange)) return true;
-    // The values differ. A request may send the same query as a health check, for another row.
-    if (mayBeRequest) return false;
-    // No request can have sent it, so the values of this background statement vary.
-    known.values = undefined;
-    return true;
+    // The values matter, because a request may send a health check's query for another row.
+    return known.values === undefined || known.values === withoutTimes(exchange);
   }
 
   /** Whether the exchange is a poll that returned a job. */
@@ -87,29 +96,34 @@ export class TrafficProfile {
     return isPoll && !exchange.isError && !hasEmptyResult(exchange);
   }
 
-  /**
-   * Decides whether a worker sent the statement. `hasWork` says whether a poll of the sender has
-   * found a job. If both a request and a job are at the sender, either may have sent it. So the
-   * profile remembers the source in the clear cases, and uses it in the unclear ones.
-   */
-  isFromWorker(exchange: Exchange, requestState: RequestState, hasWork: boolean): boolean {
+  /** Remembers who sends this statement, as far as the sender's state shows it. */
+  learnSource(exchange: Exchange, { request, hasJob }: SenderState): void {
     const key = keyOf(exchange);
     const knownSource = this.#sources.get(key);
-    // While a request is in progress, only a statement known from a worker with a job is a
-    // worker's.
-    if (requestState === 'open') {
-      if (!hasWork) this.#sources.set(key, 'request');
-      return hasWork && knownSource === 'worker';
+    switch (request) {
+      case 'none':
+        if (knownSource !== 'request') this.#sources.set(key, 'worker');
+        break;
+      case 'open':
+        if (!hasJob) this.#sources.set(key, 'request');
+        break;
+      case 'ended':
+        // This is a guess, so it never replaces what is known.
+        if (knownSource === undefined) this.#sources.set(key, hasJob ? 'worker' : 'late');
+        break;
     }
-    // No request is in progress. A statement known from requests is a late one, unless no request
-    // was here or a job is running.
-    if (knownSource === 'request') return requestState === 'none' || hasWork;
-    // Otherwise it is a worker's if no request was here. If one was, keep the earlier decision or
-    // guess.
-    const guess = hasWork ? 'worker' : 'late';
-    const source = requestState === 'none' ? 'worker' : (knownSource ?? guess);
-    this.#sources.set(key, source);
-    return source === 'worker';
+  }
+
+  /**
+   * Whether a worker sent the statement. A node that has had both a request and a job may have sent
+   * it for either, so the source that `learnSource` has remembered decides.
+   */
+  isFromWorker(exchange: Exchange, { request, hasJob }: SenderState): boolean {
+    if (request === 'none') return true;
+    const source = this.#sources.get(keyOf(exchange));
+    if (request === 'open') return hasJob && source === 'worker';
+    // The request has responded. A statement that it usually sends earlier may also be a job's.
+    return source === 'request' ? hasJob : source === 'worker';
   }
 }
 
@@ -119,10 +133,10 @@ export class TrafficProfile {
  */
 function predecessorsOf(statements: readonly TrackedStatement[]): RequestProfile['predecessors'] {
   const predecessors = new Map<string, string | undefined>();
-  for (const [index, { request, facts, channel }] of statements.entries()) {
+  for (const [index, { decoded, facts, channel }] of statements.entries()) {
     const previous = statements[index - 1];
-    if (!isKeyValue(request.exchange.protocol) || previous?.channel !== channel) continue;
-    const isBatch = request.exchange.arrivedNs < (previous.request.exchange.endedNs ?? Infinity);
+    if (!isKeyValue(decoded.exchange.protocol) || previous?.channel !== channel) continue;
+    const isBatch = decoded.exchange.arrivedNs < (previous.decoded.exchange.endedNs ?? Infinity);
     predecessors.set(facts.id, isBatch ? predecessors.get(previous.facts.id) : previous.facts.id);
   }
   return predecessors;
