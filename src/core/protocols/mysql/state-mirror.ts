@@ -7,10 +7,17 @@
  * row is identified there by its image, its values as one string.
  */
 import { Ledger } from '../common/ledger.ts';
-import { rowOf, select, type MysqlTable, type Query, type StoredRow } from './state-sql.ts';
+import {
+  allRows,
+  childLinksOf,
+  parentTokensOf,
+  rowOf,
+  select,
+  type MysqlTable,
+  type Query,
+  type StoredRow,
+} from './state-sql.ts';
 
-/** The key that stands for a whole table. All rows of a table without a primary key have it. */
-export const allRows = '';
 /** With more marked keys than this, a table is read as a whole. */
 const markedKeysMax = 1000;
 
@@ -32,19 +39,16 @@ export class Mirror {
 
   /** Marks the rows that a cascade from this row would reach, directly or through other rows. */
   markDescendants(table: MysqlTable, key: string): void {
-    // A breadth-first search over rows and their tables: iterating a Map also visits what is added
-    // meanwhile. A row's `children` has one token for each entry of its table's `children`.
-    const queue = new Map(
-      this.#rows
-        .get(table)
-        ?.get(key)
-        ?.map((row) => [row, table]),
-    );
-    for (const [row, { children }] of queue)
-      for (const [i, { child }] of children.entries())
-        for (const childKey of this.#childKeys.get(row.children.split(';')[i]!) ?? []) {
+    // This is a breadth-first search: iterating a Map also visits the entries that are added
+    // meanwhile, and each row is added only once.
+    const reached = new Map<StoredRow, MysqlTable>();
+    for (const row of this.#rows.get(table)?.get(key) ?? []) reached.set(row, table);
+    for (const [parentRow, parentTable] of reached)
+      for (const { child, token } of childLinksOf(parentTable, parentRow))
+        for (const childKey of this.#childKeys.get(token) ?? []) {
           this.mark(child, childKey);
-          for (const next of this.#rows.get(child)!.get(childKey)!) queue.set(next, child);
+          for (const childRow of this.#rows.get(child)!.get(childKey)!)
+            reached.set(childRow, child);
         }
   }
 
@@ -52,50 +56,59 @@ export class Mirror {
    * Marks all tables that a cascading update can reach. It may change keys, so they are scanned.
    */
   markDescendantTables(table: MysqlTable): void {
-    const queue = new Set(table.children);
-    for (const { child } of queue) {
+    const reached = new Set(table.cascadesToChildren);
+    for (const { child } of reached) {
       this.mark(child, allRows);
-      for (const next of child.children) queue.add(next);
+      for (const cascade of child.cascadesToChildren) reached.add(cascade);
     }
   }
 
-  /** Reads the marked rows and records their changes. A table's first read is not a change. */
+  /**
+   * Reads the marked rows and records their changes, until none is marked. Refreshing a table marks
+   * further rows only when it removes a row from the copy, so the loop ends with the cascades.
+   */
   async refresh(query: Query): Promise<void> {
-    for (const [table, marked] of this.#marked) {
-      const isWhole = marked.has(allRows) || marked.size > markedKeysMax;
-      const rows = await query<StoredRow>(select(table, isWhole ? [allRows] : [...marked]));
+    while (this.#marked.size > 0) {
+      const [table, markedKeys] = this.#marked.entries().next().value!;
+      const isWhole = markedKeys.has(allRows) || markedKeys.size > markedKeysMax;
+      const rows = await query<StoredRow>(select(table, isWhole ? [allRows] : [...markedKeys]));
       this.#marked.delete(table);
+      const copiedRows = this.#rows.get(table);
       const currentRows = Map.groupBy(rows, ({ rowKey }) => rowKey);
-      const isFirstRead = !this.#rows.has(table);
+      const readKeys = isWhole ? (copiedRows?.keys() ?? []) : markedKeys;
+      // The first read of a table fills the copy, and does not count as a change.
+      const isFirstRead = copiedRows === undefined;
       if (isFirstRead) this.#rows.set(table, new Map());
-      const copiedRows = this.#rows.get(table)!;
-      for (const key of new Set([
-        ...(isWhole ? copiedRows.keys() : marked),
-        ...currentRows.keys(),
-      ])) {
-        // A row that has gone may have cascaded. The outer loop also visits the tables that this
-        // marks.
-        if (!currentRows.has(key)) this.markDescendants(table, key);
-        // Record the old row as removed and the current one as added. Equal rows cancel out.
-        for (const row of copiedRows.get(key) ?? []) this.#record(table, row, -1, isFirstRead);
-        for (const row of currentRows.get(key) ?? []) this.#record(table, row, 1, isFirstRead);
-        if (currentRows.has(key)) copiedRows.set(key, currentRows.get(key)!);
-        else copiedRows.delete(key);
-      }
+      for (const key of new Set([...readKeys, ...currentRows.keys()]))
+        this.#replaceRows(table, key, currentRows.get(key) ?? [], isFirstRead);
     }
+  }
+
+  /** Replaces the copy's rows under one key with those that the server has now. */
+  #replaceRows(
+    table: MysqlTable,
+    key: string,
+    currentRows: readonly StoredRow[],
+    isFirstRead: boolean,
+  ): void {
+    const copiedRows = this.#rows.get(table)!;
+    const isGone = currentRows.length === 0;
+    // The deletion may have cascaded.
+    if (isGone) this.markDescendants(table, key);
+    // Record the old row as removed and the current one as added. Equal rows cancel out.
+    for (const row of copiedRows.get(key) ?? []) this.#record(table, row, -1, isFirstRead);
+    for (const row of currentRows) this.#record(table, row, 1, isFirstRead);
+    if (isGone) copiedRows.delete(key);
+    else copiedRows.set(key, currentRows);
   }
 
   /**
    * Records that a row was added (`count` 1) or removed (-1), in the ledger and in `#childKeys`.
    */
-  #record(
-    table: MysqlTable,
-    { rowKey, image, parents }: StoredRow,
-    count: number,
-    isFirstRead: boolean,
-  ): void {
+  #record(table: MysqlTable, row: StoredRow, count: number, isFirstRead: boolean): void {
+    const { rowKey, image } = row;
     if (!isFirstRead) this.ledger.add({ table, image, count, row: () => rowOf(table, image) });
-    for (const token of parents.split(';').filter(Boolean)) {
+    for (const token of parentTokensOf(row)) {
       const childKeys = this.#childKeys.get(token) ?? new Set();
       if (count > 0) this.#childKeys.set(token, childKeys.add(rowKey));
       else if (childKeys.delete(rowKey) && childKeys.size === 0) this.#childKeys.delete(token);

@@ -11,28 +11,43 @@ import type { Table } from '../common/store.ts';
 
 export type Query = <Result>(text: string) => Promise<Result[]>;
 
-/** `owner` is the column's table, and `role` is `PRI` for a part of the primary key. */
-type Column = Readonly<
-  Record<'db' | 'owner' | 'name' | 'type' | 'role' | 'extra' | 'engine', string>
-> & {
+interface Column {
+  readonly db: string;
+  readonly tableName: string;
+  readonly name: string;
+  readonly type: string;
+  /** `PRI` marks a part of the primary key. */
+  readonly keyFlag: string;
+  /** Attributes such as `auto_increment` and `VIRTUAL GENERATED`. */
+  readonly extra: string;
+  /** Whether the default is a random value or comes from a sequence. */
+  readonly hasGeneratedDefault: 'YES' | 'NO';
   readonly collation: string | null;
-};
+  /** The storage engine of the table. */
+  readonly engine: string;
+}
 
 /** The `id` is the quoted name of the database and the table. */
 export interface MysqlTable extends Table {
   readonly columns: readonly Column[];
   /** The cascading foreign keys of this table. */
-  readonly parents: Cascade[];
-  /** The cascading foreign keys that refer to this table. */
-  readonly children: Cascade[];
+  readonly cascadesFromParents: CascadeEnd[];
+  /** The cascading foreign keys that refer to this table, each with the table that declares it. */
+  readonly cascadesToChildren: (CascadeEnd & { readonly child: MysqlTable })[];
 }
 
-/** One end of a foreign key with a CASCADE or SET rule. Both ends have the same `index`. */
-interface Cascade {
-  readonly index: number;
-  readonly child: MysqlTable;
+/** One table's columns in a foreign key with a CASCADE or SET rule. */
+interface CascadeEnd {
+  /** Identifies the foreign key, so both of its ends have the same number. */
+  readonly foreignKeyIndex: number;
   readonly columns: readonly Column[];
 }
+
+/** The prefix of a column's name: a version of the row in a trigger, and empty in a query. */
+type Qualifier = 'OLD.' | 'NEW.' | '';
+
+/** The key that stands for a whole table. All rows of a table without a primary key have it. */
+export const allRows = '';
 
 /** Lets a restored row keep an id of 0 or an invalid date. */
 const sqlMode = "sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'";
@@ -49,59 +64,76 @@ const isUserSchema = "NOT IN ('mysql', 'sys', 'information_schema', 'performance
 const quoted = (...names: string[]): string =>
   names.map((name) => `\`${name.replaceAll('`', '``')}\``).join('.');
 
+const selectColumns = `SELECT TABLE_SCHEMA db, TABLE_NAME tableName, COLUMN_NAME name,
+    DATA_TYPE type, COLUMN_KEY keyFlag, COLLATION_NAME \`collation\`, ENGINE engine, EXTRA extra,
+    IF(LOWER(COLUMN_DEFAULT) RLIKE '(uuid|rand|nextval)[a-z0-9_]*[(]', 'YES', 'NO') hasGeneratedDefault
+  FROM information_schema.COLUMNS JOIN information_schema.TABLES USING (TABLE_SCHEMA, TABLE_NAME)
+  WHERE TABLE_SCHEMA ${isUserSchema} AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED') ORDER BY ORDINAL_POSITION`;
+
+type ForeignKeyColumn = Record<
+  'db' | 'tableName' | 'constraintName' | 'name' | 'toDb' | 'toTable' | 'toName' | 'rules',
+  string
+>;
+
+const selectForeignKeyColumns = `SELECT TABLE_SCHEMA db, TABLE_NAME tableName, CONSTRAINT_NAME constraintName,
+    COLUMN_NAME name, REFERENCED_TABLE_SCHEMA toDb, k.REFERENCED_TABLE_NAME toTable,
+    REFERENCED_COLUMN_NAME toName, CONCAT(UPDATE_RULE, DELETE_RULE) rules
+  FROM information_schema.KEY_COLUMN_USAGE k JOIN information_schema.REFERENTIAL_CONSTRAINTS
+  USING (CONSTRAINT_SCHEMA, TABLE_NAME, CONSTRAINT_NAME) WHERE REFERENCED_COLUMN_NAME IS NOT NULL`;
+
+/** A table whose foreign keys can still be added. */
+type LinkableTable = MysqlTable & { references: Record<string, string> };
+
 /** Reads the user's tables with their columns and foreign keys. */
 export async function readTables(query: Query): Promise<MysqlTable[]> {
-  const allColumns =
-    await query<Column>(`SELECT TABLE_SCHEMA db, TABLE_NAME owner, COLUMN_NAME name,
-      DATA_TYPE type, COLUMN_KEY role, COLLATION_NAME \`collation\`, ENGINE engine,
-      CONCAT(EXTRA, IF(LOWER(COLUMN_DEFAULT) RLIKE '(uuid|rand|nextval)[a-z0-9_]*[(]', ' auto_increment', '')) extra
-    FROM information_schema.COLUMNS JOIN information_schema.TABLES USING (TABLE_SCHEMA, TABLE_NAME)
-    WHERE TABLE_SCHEMA ${isUserSchema} AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED') ORDER BY ORDINAL_POSITION`);
-  type ForeignKeyColumn = Record<
-    'db' | 'owner' | 'id' | 'name' | 'toDb' | 'toTable' | 'toName' | 'rules',
-    string
-  >;
-  const foreignKeyColumns =
-    await query<ForeignKeyColumn>(`SELECT TABLE_SCHEMA db, TABLE_NAME owner, CONSTRAINT_NAME id,
-      COLUMN_NAME name, REFERENCED_TABLE_SCHEMA toDb, k.REFERENCED_TABLE_NAME toTable,
-      REFERENCED_COLUMN_NAME toName, CONCAT(UPDATE_RULE, DELETE_RULE) rules
-    FROM information_schema.KEY_COLUMN_USAGE k JOIN information_schema.REFERENTIAL_CONSTRAINTS
-    USING (CONSTRAINT_SCHEMA, TABLE_NAME, CONSTRAINT_NAME) WHERE REFERENCED_COLUMN_NAME IS NOT NULL`);
-  const tables = new Map<string, MysqlTable & { references: Record<string, string> }>();
-  for (const [id, columns] of Map.groupBy(allColumns, ({ db, owner }) => quoted(db, owner))) {
-    // A column with a random or sequence default counts as generated: the query above appends
-    // `auto_increment` to its `extra`.
-    const columnsMatching = (field: 'role' | 'type' | 'extra', pattern: RegExp): string[] =>
-      columns.filter((column) => pattern.test(column[field])).map(({ name }) => name);
-    tables.set(id, {
-      id,
-      columns,
-      path: [columns[0]!.db, '', columns[0]!.owner],
-      key: columnsMatching('role', /PRI/),
-      times: columnsMatching('type', /datetime|timestamp/),
-      generated: columnsMatching('extra', /auto_increment/),
-      references: {},
-      parents: [],
-      children: [],
-    });
-  }
-  // Link the tables. Each foreign key is a reference, but only some rules make it a cascade.
-  const foreignKeys = Map.groupBy(foreignKeyColumns, ({ db, owner, id }) => quoted(db, owner, id));
-  for (const [index, parts] of [...foreignKeys.values()].entries()) {
-    const { db, owner, toDb, toTable, rules } = parts[0]!;
-    const child = tables.get(quoted(db, owner));
+  const allColumns = await query<Column>(selectColumns);
+  const foreignKeyColumns = await query<ForeignKeyColumn>(selectForeignKeyColumns);
+  const tables = new Map<string, LinkableTable>();
+  for (const [id, columns] of Map.groupBy(allColumns, ({ db, tableName }) => quoted(db, tableName)))
+    tables.set(id, createTable(id, columns));
+  linkTables(tables, foreignKeyColumns);
+  return [...tables.values()];
+}
+
+function createTable(id: string, columns: readonly Column[]): LinkableTable {
+  const namesWhere = (isWanted: (column: Column) => boolean): string[] =>
+    columns.filter((column) => isWanted(column)).map(({ name }) => name);
+  return {
+    id,
+    columns,
+    path: [columns[0]!.db, '', columns[0]!.tableName],
+    key: namesWhere(({ keyFlag }) => keyFlag === 'PRI'),
+    times: namesWhere(({ type }) => /datetime|timestamp/.test(type)),
+    generated: namesWhere(
+      ({ extra, hasGeneratedDefault }) =>
+        /auto_increment/.test(extra) || hasGeneratedDefault === 'YES',
+    ),
+    references: {},
+    cascadesFromParents: [],
+    cascadesToChildren: [],
+  };
+}
+
+/** Adds each foreign key to its tables as a reference and, if its rules cascade, as a cascade. */
+function linkTables(
+  tables: ReadonlyMap<string, LinkableTable>,
+  foreignKeyColumns: readonly ForeignKeyColumn[],
+): void {
+  const foreignKeys = Map.groupBy(foreignKeyColumns, ({ db, tableName, constraintName }) =>
+    quoted(db, tableName, constraintName),
+  );
+  for (const [foreignKeyIndex, parts] of [...foreignKeys.values()].entries()) {
+    const { db, tableName, toDb, toTable, rules } = parts[0]!;
+    const child = tables.get(quoted(db, tableName));
     const parent = tables.get(quoted(toDb, toTable));
     if (!child || !parent) continue;
     for (const { name } of parts) child.references[name] = parent.id;
     if (!/CASCADE|SET/.test(rules)) continue;
-    child.parents.push({ index, child, columns: parts.map(({ name }) => columnOf(child, name)) });
-    parent.children.push({
-      index,
-      child,
-      columns: parts.map(({ toName }) => columnOf(parent, toName)),
-    });
+    const childColumns = parts.map(({ name }) => columnOf(child, name));
+    const parentColumns = parts.map(({ toName }) => columnOf(parent, toName));
+    child.cascadesFromParents.push({ foreignKeyIndex, columns: childColumns });
+    parent.cascadesToChildren.push({ foreignKeyIndex, child, columns: parentColumns });
   }
-  return [...tables.values()];
 }
 
 const columnOf = ({ columns }: MysqlTable, wanted: string): Column =>
@@ -152,30 +184,27 @@ export async function guardTriggers(query: Query): Promise<void> {
  * changes a column that a cascading foreign key refers to.
  */
 export function watch(table: MysqlTable, index: number): string[] {
-  const referenced = table.children.flatMap(({ columns }) => columns);
-  const update = `IF(${imageOf(referenced, 'OLD.')} = ${imageOf(referenced, 'NEW.')}, 'UPDATE', 'MOVE')`;
-  const entry = (row: string, event: string): string =>
-    `(UUID_SHORT(), ${index}, ${keyOf(table, row)}, ${event})`;
-  return Object.entries({
-    INSERT: entry('NEW.', "'INSERT'"),
-    UPDATE: `${entry('OLD.', update)}, ${entry('NEW.', "'UPDATE'")}`,
-    DELETE: entry('OLD.', "'DELETE'"),
-  }).map(
-    ([
-      event,
-      values,
-    ]) => `CREATE TRIGGER ${quoted(table.path[0], `~dsp_${event}_${index}`)} AFTER ${event}
-    ON ${table.id} FOR EACH ROW IF @dsp_undo IS NULL THEN INSERT INTO _dsp.log VALUES ${values}; END IF`,
-  );
+  const referenced = table.cascadesToChildren.flatMap(({ columns }) => columns);
+  const keepsReferenced = `${imageOf(referenced, 'OLD.')} = ${imageOf(referenced, 'NEW.')}`;
+  const updateOrMove = `IF(${keepsReferenced}, 'UPDATE', 'MOVE')`;
+  const logEntry = (qualifier: Qualifier, event: string): string =>
+    `(UUID_SHORT(), ${index}, ${keyOf(table, qualifier)}, ${event})`;
+  const trigger = (event: string, logEntries: string): string =>
+    `CREATE TRIGGER ${quoted(table.path[0], `~dsp_${event}_${index}`)} AFTER ${event}
+    ON ${table.id} FOR EACH ROW IF @dsp_undo IS NULL THEN INSERT INTO _dsp.log VALUES ${logEntries}; END IF`;
+  return [
+    trigger('INSERT', logEntry('NEW.', "'INSERT'")),
+    trigger('UPDATE', `${logEntry('OLD.', updateOrMove)}, ${logEntry('NEW.', "'UPDATE'")}`),
+    trigger('DELETE', logEntry('OLD.', "'DELETE'")),
+  ];
 }
 
-/**
- * Returns a SQL expression that writes a column's value as a literal, alike in every session.
- * Inside a trigger, `row` is the prefix `OLD.` or `NEW.`.
- */
-function literalOf({ name, type }: Column, row = ''): string {
-  const value = row + quoted(name);
+/** Returns a SQL expression that writes a column's value as a literal, alike in every session. */
+function literalOf({ name, type }: Column, qualifier: Qualifier = ''): string {
+  const value = qualifier + quoted(name);
+  // A FLOAT is printed rounded. Adding 0e0 makes it a DOUBLE, which is printed with all digits.
   if (/^(float|double)/.test(type)) return `${value} + 0e0`;
+  // Adding 0 gives a plain number: a BIT would be printed as bytes, and ZEROFILL would pad it.
   if (/^((tiny|small|medium|big)?int|decimal|bit|year)$/.test(type)) return `${value} + 0`;
   if (/binary|blob|geom|point|linestring|polygon|vector/.test(type))
     return `CONCAT('X''', HEX(${value}), '''')`;
@@ -190,39 +219,58 @@ const joined = (parts: readonly string[], separator = ','): string =>
     ? "''"
     : `CONCAT_WS('${separator}', ${parts.map((part) => `IFNULL(CONCAT(${part}), 'NULL')`).join()})`;
 
-const imageOf = (columns: readonly Column[], row = ''): string =>
-  joined(columns.map((column) => literalOf(column, row)));
+const imageOf = (columns: readonly Column[], qualifier: Qualifier = ''): string =>
+  joined(columns.map((column) => literalOf(column, qualifier)));
 
-const keyOf = (table: MysqlTable, row = ''): string =>
+const keyOf = (table: MysqlTable, qualifier: Qualifier = ''): string =>
   imageOf(
     table.key.map((name) => columnOf(table, name)),
-    row,
+    qualifier,
   );
 
 /**
- * A row as `select` returns it. `parents` and `children` have one token for each cascading foreign
- * key, separated by semicolons. A child row and its parent have the same token, also if their
- * values are equal only under the column's collation.
+ * A row as `select` returns it. A token is a string made of a cascading foreign key's index and the
+ * row's values in it. A child row and its parent have the same token, also if their values are
+ * equal only under the column's collation.
  */
-export type StoredRow = Readonly<Record<'rowKey' | 'image' | 'parents' | 'children', string>>;
+export interface StoredRow {
+  readonly rowKey: string;
+  readonly image: string;
+  /** One token for each of the table's `cascadesFromParents`, separated by semicolons. */
+  readonly parentTokens: string;
+  /** One token for each of the table's `cascadesToChildren`, in order, separated likewise. */
+  readonly childTokens: string;
+}
 
-/** Selects the `StoredRow`s with these keys. The empty key selects all rows. */
+/** Returns the tokens that a row shares with the rows that it refers to. */
+export const parentTokensOf = (row: StoredRow): string[] =>
+  row.parentTokens.split(';').filter(Boolean);
+
+/** Returns each table that a row cascades to, with the token that its child rows have there. */
+export function childLinksOf(
+  table: MysqlTable,
+  row: StoredRow,
+): { child: MysqlTable; token: string }[] {
+  const tokens = row.childTokens.split(';');
+  return table.cascadesToChildren.map(({ child }, i) => ({ child, token: tokens[i]! }));
+}
+
+/** Selects the `StoredRow`s with these keys, of which one may be `allRows`. */
 export function select(table: MysqlTable, keys: readonly string[]): string {
   // WEIGHT_STRING gives the same bytes for strings that the collation treats as equal.
   const weight = (column: Column): string =>
     column.collation ? `HEX(WEIGHT_STRING(RTRIM(${quoted(column.name)})))` : literalOf(column);
-  const tokens = (cascades: readonly Cascade[]): string =>
-    joined(
-      cascades.map(({ index, columns }) => joined([`${index}`, ...columns.map(weight)])),
-      ';',
-    );
-  return `SELECT ${keyOf(table)} rowKey, ${imageOf(table.columns)} image, ${tokens(table.parents)} parents,
-    ${tokens(table.children)} children FROM ${table.id} WHERE ${keys.map((key) => keyCondition(table, key) || 'TRUE').join(' OR ')}`;
+  const token = ({ foreignKeyIndex, columns }: CascadeEnd): string =>
+    joined([`${foreignKeyIndex}`, ...columns.map(weight)]);
+  const parentTokens = joined(table.cascadesFromParents.map(token), ';');
+  const childTokens = joined(table.cascadesToChildren.map(token), ';');
+  const conditions = keys.map((key) => (key === allRows ? 'TRUE' : keyCondition(table, key)));
+  return `SELECT ${keyOf(table)} rowKey, ${imageOf(table.columns)} image, ${parentTokens} parentTokens,
+    ${childTokens} childTokens FROM ${table.id} WHERE ${conditions.join(' OR ')}`;
 }
 
-/** Returns the condition for a primary key, or an empty string for the empty key. */
+/** Returns the SQL condition that matches the row with this primary key. */
 const keyCondition = (table: MysqlTable, key: string): string =>
-  key &&
   key
     .split(',')
     .map((value, i) => `${quoted(table.key[i]!)} = ${value}`)
@@ -232,18 +280,19 @@ const keyCondition = (table: MysqlTable, key: string): string =>
 export const keyIn = ({ columns }: MysqlTable, image: string): string =>
   image
     .split(',')
-    .filter((_, i) => columns[i]!.role === 'PRI')
+    .filter((_, i) => columns[i]!.keyFlag === 'PRI')
     .join();
 
 /** Returns the statement that deletes one row: by its primary key, or else by its whole image. */
 export function remove(table: MysqlTable, image: string): string {
+  const key = keyIn(table, image);
   const where =
-    keyCondition(table, keyIn(table, image)) || `${imageOf(table.columns)} = "${image}"`;
+    key === allRows ? `${imageOf(table.columns)} = "${image}"` : keyCondition(table, key);
   return `DELETE FROM ${table.id} WHERE ${where} LIMIT 1`;
 }
 
 /**
- * Returns the statement that inserts a row. Generated columns are left out, because they cannot be
+ * Returns the statement that inserts a row. Computed columns are left out, because they cannot be
  * assigned.
  */
 export function insert({ id, columns }: MysqlTable, image: string): string {

@@ -9,7 +9,7 @@
  */
 import { expandDeltas, type Delta } from '../common/ledger.ts';
 import { connectMysql } from './state-connection.ts';
-import { allRows, Mirror } from './state-mirror.ts';
+import { Mirror } from './state-mirror.ts';
 import * as sql from './state-sql.ts';
 import { requireSameSchema, type OpenStores, type Store } from '../common/store.ts';
 
@@ -27,13 +27,16 @@ const attemptsMax = 30;
 const passesMax = 5;
 const statementsPerBatch = 50;
 
+/** The transactions that may block a statement, as SQL conditions on the table INNODB_TRX. */
+const blockers = { anyTransaction: 'TRUE', lockHolders: 'trx_lock_structs > 0' };
+
 class MysqlStore implements Store {
   readonly tables: readonly sql.MysqlTable[];
   readonly #mirror = new Mirror();
   readonly ledger = this.#mirror.ledger;
   readonly #query: sql.Query;
-  /** The schema at the first sync, one line for each object. It must not change. */
-  #schema: Set<string> | undefined;
+  /** The schema when the store opened, one line for each object. It must not change. */
+  #schema = new Set<string>();
   /** The server's counts of DDL statements at the last check, as lines of name and value. */
   #ddlCounters = new Set<string>();
 
@@ -44,8 +47,13 @@ class MysqlStore implements Store {
 
   async open(): Promise<this> {
     for (const trigger of this.tables.flatMap(sql.watch))
-      await this.#retry(() => this.#query(trigger), 'TRUE');
-    await this.sync();
+      await this.#retry(() => this.#query(trigger), blockers.anyTransaction);
+    this.#ddlCounters = await this.#readDdlCounters();
+    await sql.guardTriggers(this.#query);
+    this.#schema = await this.#queryLines(sql.schema);
+    // Load all rows into the mirror.
+    for (const table of this.tables) this.#mirror.mark(table, sql.allRows);
+    await this.#drainLog();
     return this;
   }
 
@@ -67,17 +75,17 @@ class MysqlStore implements Store {
   }
 
   async sync(): Promise<void> {
-    await this.#checkDdl();
+    await this.#handleUnloggedChanges();
     await this.#drainLog();
   }
 
   async reset(): Promise<void> {
-    await this.#checkDdl();
+    await this.#handleUnloggedChanges();
     await this.#retry(async () => {
       // The lock waits for uncommitted writes.
       await this.#drainLog('FOR UPDATE');
       if (this.ledger.deltas.length > 0) await this.#undo();
-    }, 'trx_lock_structs > 0');
+    }, blockers.lockHolders);
   }
 
   /**
@@ -86,7 +94,7 @@ class MysqlStore implements Store {
    */
   async #undo(): Promise<void> {
     const passes: Delta<sql.MysqlTable>[][] = [];
-    const mark = (deltas: readonly Delta<sql.MysqlTable>[]): void => {
+    const markInMirror = (deltas: readonly Delta<sql.MysqlTable>[]): void => {
       for (const { table, image } of deltas) this.#mirror.mark(table, sql.keyIn(table, image));
     };
     try {
@@ -98,30 +106,31 @@ class MysqlStore implements Store {
           ...expandDeltas(deltas, 1).map(({ table, image }) => sql.remove(table, image)),
           ...expandDeltas(deltas, -1).map(({ table, image }) => sql.insert(table, image)),
         ]);
-        mark(deltas);
+        markInMirror(deltas);
         await this.#drainLog();
       }
       // Later writes of other sessions may remain, but no row of the first pass may still differ.
-      const undone = new Set(passes[0]!.map(({ table, image }) => table.id + image));
-      const stuck = this.ledger.deltas.find(({ table, image }) => undone.has(table.id + image));
+      const rowId = ({ table, image }: Delta<sql.MysqlTable>): string => table.id + image;
+      const firstPassRows = new Set(passes[0]!.map(rowId));
+      const stuck = this.ledger.deltas.find((delta) => firstPassRows.has(rowId(delta)));
       if (stuck) throw new Error(`${stuck.table.id} differs after it was restored`);
       await this.#query('COMMIT');
     } catch (error) {
       // The rollback changes these rows back, so the mirror must read them again.
-      mark(passes.flat());
+      markInMirror(passes.flat());
       await this.#query('ROLLBACK');
       throw error;
     }
   }
 
   /** Empties the log, marks the logged rows in the mirror, and refreshes the mirror. */
-  async #drainLog(lock = ''): Promise<void> {
+  async #drainLog(lockClause: 'FOR UPDATE' | '' = ''): Promise<void> {
     type Entry = { id: string; source: number; rowKey: string; event: string };
     const entries = await this.#query<Entry>(
-      `SELECT CONCAT(id) id, source, rowKey, event FROM _dsp.log ${lock}`,
+      `SELECT CONCAT(id) id, source, rowKey, event FROM _dsp.log ${lockClause}`,
     );
-    for (const { source, rowKey, event } of entries) {
-      const table = this.tables[source]!;
+    for (const { source: tableIndex, rowKey, event } of entries) {
+      const table = this.tables[tableIndex]!;
       this.#mirror.mark(table, rowKey);
       // The triggers log `MOVE` for an update of a column that a cascading foreign key refers to.
       if (event === 'MOVE') this.#mirror.markDescendantTables(table);
@@ -133,44 +142,52 @@ class MysqlStore implements Store {
     await this.#mirror.refresh(this.#query);
   }
 
-  /** Detects schema changes and TRUNCATE, which fire no triggers, by the server's counters. */
-  async #checkDdl(): Promise<void> {
-    const counters = await this.#queryLines(
-      "SHOW GLOBAL STATUS WHERE Variable_name RLIKE '^Com_(truncate|alter|create|drop|rename)'",
-    );
-    const changedCounters = [...counters.difference(this.#ddlCounters)].join();
-    if (changedCounters) {
+  /**
+   * Handles the changes that the log misses: it throws if the schema has changed, and marks the
+   * tables that the mirror must read again as a whole. DDL and TRUNCATE fire no triggers, so the
+   * server's statement counters reveal them.
+   */
+  async #handleUnloggedChanges(): Promise<void> {
+    const counters = await this.#readDdlCounters();
+    const changedCounters = [...counters.difference(this.#ddlCounters)];
+    if (changedCounters.length > 0) {
       await sql.guardTriggers(this.#query);
-      const schema = await this.#queryLines(sql.schema);
-      requireSameSchema((this.#schema ??= schema), schema);
+      requireSameSchema(this.#schema, await this.#queryLines(sql.schema));
     }
     this.#ddlCounters = counters;
-    // Read whole tables again where the log cannot be trusted: after TRUNCATE or ALTER TABLE, and
-    // for engines other than InnoDB. Those have no rollback, so a write may remain although its log
-    // entry is gone.
-    for (const table of this.tables)
-      if (/truncate|alter_table/.test(changedCounters) || table.columns[0]!.engine !== 'InnoDB')
-        this.#mirror.mark(table, allRows);
+    const mayHaveChangedRows = changedCounters.some((line) => /truncate|alter_table/.test(line));
+    for (const table of this.tables) {
+      // Without rollback, a write may remain although its log entry is gone.
+      const lacksRollback = table.columns[0]!.engine !== 'InnoDB';
+      if (mayHaveChangedRows || lacksRollback) this.#mirror.mark(table, sql.allRows);
+    }
   }
 
-  /**
-   * Retries `work` after a conflict. After a lock timeout, it first kills the transactions that are
-   * older than a second and meet the SQL condition `blockerCondition`.
-   */
+  #readDdlCounters(): Promise<Set<string>> {
+    return this.#queryLines(
+      "SHOW GLOBAL STATUS WHERE Variable_name RLIKE '^Com_(truncate|alter|create|drop|rename)'",
+    );
+  }
+
+  /** Retries `work` after a conflict. After a lock timeout, it first kills the old `blockers`. */
   async #retry(work: () => Promise<unknown>, blockerCondition: string, attempt = 1): Promise<void> {
     try {
       await work();
     } catch (error) {
       const { errno } = error as { errno: number };
       if (!Object.values(retriedErrors).includes(errno) || attempt === attemptsMax) throw error;
-      const leaked = `SELECT trx_mysql_thread_id FROM information_schema.INNODB_TRX WHERE ${blockerCondition}
-        AND trx_state = 'RUNNING' AND trx_started < CONVERT_TZ(NOW(), '+00:00', 'SYSTEM') - INTERVAL 1 SECOND`;
-      const blockerIds = errno === retriedErrors.lockTimeout ? await this.#queryLines(leaked) : [];
-      for (const id of blockerIds)
-        // The session may have ended in the meantime.
-        await this.#query(`KILL ${id}`).catch(() => {});
+      if (errno === retriedErrors.lockTimeout) await this.#killOldTransactions(blockerCondition);
       await this.#retry(work, blockerCondition, attempt + 1);
     }
+  }
+
+  /** Kills the sessions whose transactions are older than a second and meet the SQL condition. */
+  async #killOldTransactions(condition: string): Promise<void> {
+    const selectSessions = `SELECT trx_mysql_thread_id FROM information_schema.INNODB_TRX WHERE ${condition}
+        AND trx_state = 'RUNNING' AND trx_started < CONVERT_TZ(NOW(), '+00:00', 'SYSTEM') - INTERVAL 1 SECOND`;
+    for (const id of await this.#queryLines(selectSessions))
+      // The session may have ended in the meantime.
+      await this.#query(`KILL ${id}`).catch(() => {});
   }
 
   async #inBatches(statements: readonly string[]): Promise<void> {

@@ -49,6 +49,8 @@ const errors = { unknownDatabase: '3D000', startingUp: '57P03' };
 const startupPollMs = 100;
 /** The SQLSTATEs of `lock_not_available` and `deadlock_detected`. */
 const conflictErrors = new Set(['55P03', '40P01']);
+const isConflict = (error: unknown): boolean =>
+  conflictErrors.has((error as { code: string }).code);
 
 /** Asks the server for its uptime and its data folders, and waits while it is starting up. */
 export const readOrigin: ReadOrigin = async (url) => {
@@ -91,7 +93,7 @@ async function connectTo(
  * background job of the service the victim of a deadlock.
  */
 const attemptsWithoutWait = 10;
-const attemptsMax = 20;
+const waitingAttemptsMax = 11;
 /**
  * Limits the passes of one undo. A user's trigger that is enabled ALWAYS also fires during an undo,
  * so its writes need another pass.
@@ -126,8 +128,7 @@ class PostgresStore implements Store {
     await this.#query(sql.install);
     for (const table of all) {
       this.#byId.set(table.id, table);
-      if (table.kind === 'r')
-        await this.#retry(() => this.#query(sql.watch(table)), attemptsWithoutWait);
+      if (table.kind === 'r') await this.#retryEndingLeaked(() => this.#query(sql.watch(table)));
       if (table.kind === 'm') this.#views.set(table, await this.#readView(table));
     }
     await this.#query(sql.watchSchema);
@@ -150,45 +151,62 @@ class PostgresStore implements Store {
     await this.#record(await this.#query('EXECUTE drain'));
   }
 
-  /**
-   * Restores the last checkpoint in one transaction: it locks the changed tables, and undoes the
-   * ledger's deltas until none is left. Each drain sets a savepoint, so that an error rolls back
-   * only the step that failed.
-   */
+  /** Restores the last checkpoint. It waits for locks only after the NOWAIT attempts fail. */
   async reset(): Promise<void> {
     await this.sync();
     if (this.#byId.size === 0) return;
-    await this.#retry(async (mayWait) => {
-      // The lock on the log waits for all uncommitted writes, and holds back new ones.
-      const lockStatement = (): string => {
-        const tables = this.ledger.deltas
-          .map(({ table }) => table)
-          .filter(({ kind }) => kind === 'r');
-        const names = [...new Set(tables.map(({ name }) => `ONLY ${name}`)), '_dsp.log'];
-        return `LOCK ${names.join()} IN EXCLUSIVE MODE ${mayWait ? '' : 'NOWAIT'}`;
-      };
-      const runAndDrain = async (statements: readonly string[]): Promise<void> =>
-        this.#record(
-          await this.#query([...statements, 'EXECUTE drain; SAVEPOINT drained'].join(';')),
-        );
+    for (let attempt = 0; attempt < attemptsWithoutWait; attempt++)
       try {
-        await runAndDrain(['BEGIN; SAVEPOINT drained', lockStatement()]);
-        for (let pass = 0; this.ledger.deltas.length + this.#resetStatements.size > 0; pass++) {
-          const byTable = Map.groupBy(this.ledger.deltas, ({ table }) => table);
-          if (pass === passesMax)
-            throw new Error(`${[...byTable.keys()][0]?.name} differs after it was restored`);
-          await runAndDrain([
-            lockStatement(),
-            ...this.#resetStatements,
-            ...[...byTable].flatMap((each) => this.#undoStatements(...each)),
-          ]);
-          this.#resetStatements.clear();
-        }
-      } finally {
-        // Keep the last drain: entries that the ledger has counted must not return to the log.
-        await this.#query('ROLLBACK TO drained; COMMIT');
+        await this.#undo({ mayWait: false });
+        return;
+      } catch (error) {
+        if (!isConflict(error)) throw error;
+        // Back off by one more millisecond each time.
+        await sleep(attempt);
       }
-    });
+    await this.#retryEndingLeaked(() => this.#undo({ mayWait: true }));
+  }
+
+  /**
+   * Locks the changed tables and undoes the ledger's deltas until none is left, in one transaction.
+   *
+   * The transaction commits even after an error. Each step drains the log into the ledger, and a
+   * full rollback would return those entries to the log, to be counted twice. So each step ends
+   * with a savepoint, and only the work after the last savepoint is discarded.
+   */
+  async #undo({ mayWait }: { mayWait: boolean }): Promise<void> {
+    const keepWorkSoFar = 'SAVEPOINT drained';
+    // After a success, the savepoint was the last statement, so this discards nothing.
+    const discardFailedStep = 'ROLLBACK TO drained';
+    const runStep = async (statements: readonly string[]): Promise<void> =>
+      this.#record(await this.#query([...statements, `EXECUTE drain; ${keepWorkSoFar}`].join(';')));
+    try {
+      // The first step can fail too, so it needs a savepoint before it.
+      await runStep([`BEGIN; ${keepWorkSoFar}`, this.#lockStatement(mayWait)]);
+      for (let pass = 0; this.ledger.deltas.length + this.#resetStatements.size > 0; pass++) {
+        const byTable = Map.groupBy(this.ledger.deltas, ({ table }) => table);
+        if (pass === passesMax)
+          throw new Error(`${[...byTable.keys()][0]?.name} differs after it was restored`);
+        await runStep([
+          this.#lockStatement(mayWait),
+          ...this.#resetStatements,
+          ...[...byTable].flatMap(([table, deltas]) => this.#undoStatements(table, deltas)),
+        ]);
+        this.#resetStatements.clear();
+      }
+    } finally {
+      await this.#query(`${discardFailedStep}; COMMIT`);
+    }
+  }
+
+  /**
+   * Returns the statement that locks the changed tables and the log. The lock on the log waits for
+   * all uncommitted writes, and holds back new ones.
+   */
+  #lockStatement(mayWait: boolean): string {
+    const tables = this.ledger.deltas.map(({ table }) => table).filter(({ kind }) => kind === 'r');
+    const names = [...new Set(tables.map(({ name }) => `ONLY ${name}`)), '_dsp.log'];
+    return `LOCK ${names.join()} IN EXCLUSIVE MODE ${mayWait ? '' : 'NOWAIT'}`;
   }
 
   /** Returns the statements that undo one table's changes. */
@@ -210,47 +228,72 @@ class PostgresStore implements Store {
 
   /** Applies log entries to the ledger. Throws `SchemaChanged` if they cannot be undone. */
   async #record(entries: readonly sql.LogEntry[]): Promise<void> {
-    for (const { kind, id, image, data, ctid, count } of entries) {
-      const table = this.#byId.get(id);
-      if (kind === 'row' && table) {
-        this.ledger.add({ table, image, count, row: () => parseExactly(data) as Row });
-        const ctids = this.#ctids.get(id + image) ?? new Set();
-        if (count > 0) this.#ctids.set(id + image, ctids.add(ctid));
-        else if (ctids.delete(ctid) && ctids.size === 0) this.#ctids.delete(id + image);
-      } else if (kind === 'refresh' && table) {
-        const content = await this.#readView(table);
-        this.ledger.add({ table, image: this.#views.get(table)!, count: -1 });
-        this.ledger.add({ table, image: content, count: 1 });
-        this.#views.set(table, content);
-      } else if (kind === 'sequence')
-        // After RESTART IDENTITY, new rows would collide with the restored ones.
-        this.#resetStatements.add(
-          `DO 'BEGIN PERFORM setval(${id}, greatest(${image}, pg_sequence_last_value(${id}))); END'`,
-        );
-      else if (kind === 'full') this.#resetStatements.add('TRUNCATE _dsp.log');
-      else if (kind === 'table_rewrite') this.#unrestorable ??= table?.name;
-      else if (kind === 'databases') {
-        // The first drain saves the list of databases, and each later one must match it.
-        this.#databases ??= image;
-        if (image !== this.#databases) this.#unrestorable = 'a database';
-      } else this.#hasSeenDdl = true;
+    for (const entry of entries) {
+      const table = this.#byId.get(entry.id);
+      switch (entry.kind) {
+        // In the first two cases, an unknown table or view can only come from DDL.
+        case 'row':
+          if (table) this.#recordRow(table, entry);
+          else this.#hasSeenDdl = true;
+          break;
+        case 'refresh':
+          if (table) this.#recordViewContent(table, await this.#readView(table));
+          else this.#hasSeenDdl = true;
+          break;
+        case 'sequence':
+          // After RESTART IDENTITY, new rows would collide with the restored ones.
+          this.#resetStatements.add(sql.advanceSequence(entry.id, entry.payload));
+          break;
+        case 'full':
+          this.#resetStatements.add('TRUNCATE _dsp.log');
+          break;
+        case 'table_rewrite':
+          this.#unrestorable ??= table?.name;
+          break;
+        case 'databases':
+          this.#recordDatabases(entry.payload);
+          break;
+        case 'ddl_command_end':
+          this.#hasSeenDdl = true;
+          break;
+      }
     }
     if (this.#unrestorable !== undefined) throw new SchemaChanged(this.#unrestorable);
     if (this.#hasSeenDdl) requireSameSchema(this.#schema, await this.#readSchema());
     this.#hasSeenDdl = false;
   }
 
-  /** Retries `work` after a lock timeout or a deadlock. Late attempts end leaked transactions. */
-  async #retry(work: (mayWait: boolean) => Promise<unknown>, attempt = 0): Promise<void> {
-    const mayWait = attempt >= attemptsWithoutWait;
+  #recordRow(table: sql.PostgresTable, { payload: image, data, ctid, count }: sql.LogEntry): void {
+    this.ledger.add({ table, image, count, row: () => parseExactly(data) as Row });
+    const rowId = table.id + image;
+    const ctids = this.#ctids.get(rowId) ?? new Set();
+    if (count > 0) this.#ctids.set(rowId, ctids.add(ctid));
+    else if (ctids.delete(ctid) && ctids.size === 0) this.#ctids.delete(rowId);
+  }
+
+  #recordViewContent(view: sql.PostgresTable, content: string): void {
+    this.ledger.add({ table: view, image: this.#views.get(view)!, count: -1 });
+    this.ledger.add({ table: view, image: content, count: 1 });
+    this.#views.set(view, content);
+  }
+
+  /** The first drain saves the list of databases, and each later one must match it. */
+  #recordDatabases(names: string): void {
+    this.#databases ??= names;
+    if (names !== this.#databases) this.#unrestorable = 'a database';
+  }
+
+  /**
+   * Runs `work`, which waits for locks. After a lock timeout or a deadlock, it ends the
+   * transactions that the service has left open, and tries again.
+   */
+  async #retryEndingLeaked(work: () => Promise<unknown>, attempt = 1): Promise<void> {
     try {
-      await work(mayWait);
+      await work();
     } catch (error) {
-      const isConflict = conflictErrors.has((error as { code: string }).code);
-      if (!isConflict || attempt === attemptsMax) throw error;
-      // An early attempt backs off by one more millisecond each time.
-      await (mayWait ? this.#query(sql.endLeaked) : sleep(attempt));
-      await this.#retry(work, attempt + 1);
+      if (!isConflict(error) || attempt === waitingAttemptsMax) throw error;
+      await this.#query(sql.endLeaked);
+      await this.#retryEndingLeaked(work, attempt + 1);
     }
   }
 

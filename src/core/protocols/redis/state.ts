@@ -76,8 +76,8 @@ class RedisStore implements Store {
   readonly #databases = new Set<number>();
   /** The keys that may differ from the newest checkpoint. */
   #dirtyKeys = new Set<string>();
-  /** The output of INFO at the last sync. */
-  #stats: string | undefined;
+  /** The output of INFO at the last sync, or when the store opened. */
+  #stats = '';
 
   constructor(client: Redis, listener: Redis) {
     this.#client = client;
@@ -92,26 +92,23 @@ class RedisStore implements Store {
     });
     // BCAST reports all keys, and NOLOOP leaves out the store's own writes.
     await this.#client.call('CLIENT', 'TRACKING', 'ON', 'REDIRECT', id, 'BCAST', 'NOLOOP');
-    await this.sync();
+    // The first checkpoint must save every key.
+    await this.#awaitNotifications();
+    this.#stats = await this.#readStats();
+    this.#addDatabases(this.#stats);
+    await this.#markAllDirty();
     await this.checkpoint();
     return this;
   }
 
-  /**
-   * Brings `#dirtyKeys` up to date. The first call marks all keys, as it has no counts to compare.
-   */
+  /** Brings `#dirtyKeys` up to date. */
   async sync(): Promise<void> {
-    // The reply to PING arrives after all earlier notifications.
-    await this.#listener.ping();
-    const stats = (
-      await execAll(this.#client.pipeline().info('commandstats').info('keyspace'))
-    ).join();
-    for (const [, index] of stats.matchAll(/^db(\d+):/gm)) this.#databases.add(Number(index));
+    await this.#awaitNotifications();
+    const stats = await this.#readStats();
+    this.#addDatabases(stats);
     // Tracking reports no keys for some commands, so their call counts are compared.
-    const wasCalled = (commands: string): boolean => {
-      const calls = new RegExp(`^cmdstat_(${commands})[^,]*`, 'gm');
-      return String(stats.match(calls)) !== String(this.#stats?.match(calls));
-    };
+    const wasCalled = (commands: string): boolean =>
+      callCounts(stats, commands) !== callCounts(this.#stats, commands);
     if (wasCalled('xreadgroup|xack|xclaim|xautoclaim|xgroup|xsetid'))
       this.#markDirty(this.#streams);
     if (wasCalled('flush|swapdb')) await this.#markAllDirty();
@@ -156,8 +153,8 @@ class RedisStore implements Store {
       for (const database of this.#databases) {
         writes.select(database);
         for (const key of keys) {
-          const level = this.#checkpoints.findLast((each) => each.has(key));
-          const saved = level?.get(key)!.find((each) => each.database === database);
+          const checkpoint = this.#checkpoints.findLast((each) => each.has(key));
+          const saved = checkpoint?.get(key)!.find((each) => each.database === database);
           if (saved) writes.restore(bytesOf(key), saved.ttlMs, saved.dump, 'REPLACE');
           else writes.del(bytesOf(key));
         }
@@ -166,8 +163,22 @@ class RedisStore implements Store {
     }
   }
 
+  /** The reply to PING arrives after all earlier notifications. */
+  async #awaitNotifications(): Promise<void> {
+    await this.#listener.ping();
+  }
+
+  /** Returns INFO's call counts of the commands, and its list of the databases that have keys. */
+  async #readStats(): Promise<string> {
+    return (await execAll(this.#client.pipeline().info('commandstats').info('keyspace'))).join();
+  }
+
+  #addDatabases(stats: string): void {
+    for (const [, index] of stats.matchAll(/^db(\d+):/gm)) this.#databases.add(Number(index));
+  }
+
   async #markAllDirty(): Promise<void> {
-    for (const level of this.#checkpoints) this.#markDirty(level.keys());
+    for (const checkpoint of this.#checkpoints) this.#markDirty(checkpoint.keys());
     for (const database of this.#databases) {
       await this.#client.select(database);
       for await (const keys of this.#client.scanBufferStream({ count: 1000 }))
@@ -184,6 +195,15 @@ class RedisStore implements Store {
     this.#dirtyKeys = new Set();
     return keys;
   }
+}
+
+/**
+ * Extracts from INFO's output, as one string, the call counts of the commands whose names start
+ * with the pattern `commands`. INFO leaves out a command that was never called.
+ */
+function callCounts(stats: string, commands: string): string {
+  const counts = stats.match(new RegExp(`^cmdstat_(${commands})[^,]*`, 'gm')) ?? [];
+  return counts.join();
 }
 
 const bytesOf = (key: string): Buffer => Buffer.from(key, 'latin1');
