@@ -13,7 +13,7 @@ export interface TrialEvidence {
   readonly run: MaskedObservation;
   /** How a retry of the requests ended, without a reset. Present only if the trial differed. */
   readonly retry: MaskedObservation | undefined;
-  /** The references that fit the trial's replies, the nearest first. */
+  /** The references whose rows the trial may end with, the nearest first. */
   readonly allowed: readonly MaskedObservation[];
   /** The facts in which the trial differs from the nearest of those references. */
   readonly changed: readonly RowFact[];
