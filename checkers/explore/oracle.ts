@@ -105,8 +105,8 @@ export class Oracle {
     const [worst] = grades.flatMap((grade) => rulings.filter((each) => each?.grade === grade));
     if (worst === undefined) return undefined;
     const reportedFacts = [...factsNamedBy(worst, changed), ...changed];
-    // Suggest an `explore.ignore` line only for a ruling about rows. If the reply is what is wrong,
-    // that line would hide the request's whole effect.
+    // Suggest an `explore.ignore` line only for a ruling that rests on differing rows. For a
+    // request that was refused but applied, that line would hide its whole effect.
     const isAboutRows =
       changed.length > 0 &&
       worst.type !== 'refused-but-applied' &&

@@ -143,6 +143,7 @@ export class RelayScheduler {
       if (!race.isOver) race.step();
       execution.releaseChunks();
       const { isOver } = race;
+      // `race.step()` marks the second request as sent when it first gives it the turn.
       step = { isSecondDue: unsent?.isSent === true, isOver, queries: race.dueLockQueries() };
       return step.isSecondDue || isOver || step.queries.length > 0;
     });

@@ -65,7 +65,7 @@ export class Mirror {
 
   /**
    * Reads the marked rows and records their changes, until none is marked. Refreshing a table marks
-   * further rows only when it removes a row from the copy, so the loop ends with the cascades.
+   * further rows only when it removes a row from the copy, so the loop cannot run forever.
    */
   async refresh(query: Query): Promise<void> {
     while (this.#marked.size > 0) {

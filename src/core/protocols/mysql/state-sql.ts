@@ -2,8 +2,8 @@
  * The SQL with which `state.ts` reads the catalog of MySQL or MariaDB, installs its triggers, and
  * reads and restores rows.
  *
- * A row's image is a comma-separated list of SQL literals, and its key is the same for its primary
- * key. Strings are written in hexadecimal, so no literal contains a comma.
+ * A row's image lists all its columns as SQL literals, separated by commas. Its key lists only the
+ * columns of the primary key. Strings are written in hexadecimal, so no literal contains a comma.
  */
 import type { Row } from '../../model/explore.ts';
 import { parseExactly } from '../common/ledger.ts';

@@ -93,6 +93,7 @@ async function connectTo(
  * background job of the service the victim of a deadlock.
  */
 const attemptsWithoutWait = 10;
+/** How many attempts may wait for their locks after those. */
 const waitingAttemptsMax = 11;
 /**
  * Limits the passes of one undo. A user's trigger that is enabled ALWAYS also fires during an undo,
