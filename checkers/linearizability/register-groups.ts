@@ -21,7 +21,7 @@ export interface RegisterGroup {
   readonly candidates: readonly CandidateOperation[];
 }
 
-/** At least one piece; an object of another model is returned whole. */
+/** At least one group; an object of another model is returned whole. */
 export function registerGroupsOf(whole: RegisterGroup): RegisterGroup[] {
   const { key, model, candidates } = whole;
   if (!isMultiRegister(model) || candidates.length === 0) return [whole];
