@@ -101,7 +101,11 @@ const dialect: readonly (readonly [words: string, instead: string, counts: Count
   ['doubts?', 'inconclusive', [20, 7, 12]],
   ['begun', 'started', [8, 21, 4]],
   ['in force', 'active', [0, 0, 2]],
-  ['scenes?|manner|habits?|parcels?|restless|agenda|sightings?|strangers?', 'a literal name', [29, 1, 2]],
+  [
+    'scenes?|manner|habits?|parcels?|restless|agenda|sightings?|strangers?',
+    'a literal name',
+    [29, 1, 2],
+  ],
 ];
 
 type Counts = readonly [identifiers: number, comments: number, titles: number];
