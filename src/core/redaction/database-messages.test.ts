@@ -160,3 +160,15 @@ property.prop([noise], { numRuns: scaled(4000) })('a log keeps its number of lin
 property.prop([noise], { numRuns: scaled(4000) })('JSON keeps its other fields', (text) => {
   expect(JSON.parse(inLog(asJson(text)))).toMatchObject({ id: 17 });
 });
+
+test('a value that is cut off ends with its JSON string', () => {
+  const redacted = JSON.parse(inLog(asJson("password: 'Zq Zq"))) as unknown;
+  expect(redacted).toEqual({ message: "password: '[secret-1]", id: 17 });
+  expect(inLog(`password: 'Zq", Zq`)).not.toContain('Zq');
+});
+
+test('a JSON string that ends with a secret name keeps its closing quote', () => {
+  for (const line of [asJson('enter the password: '), '{"message":"token="}'])
+    expect(inLog(line)).toBe(line);
+  expect(inLog('password: ",Zq"')).not.toContain('Zq');
+});

@@ -1,4 +1,5 @@
 /** Finds secrets in free text by what precedes them, or by a well-known format. */
+import { jsonStringFinder } from './json-strings.ts';
 import type { Secrecy, SecretNames } from './names.ts';
 import { looksGenerated } from './values.ts';
 
@@ -46,9 +47,12 @@ const label = new RegExp(
   String.raw`(?<![\w-])([\w-]{2,64})(\\{0,3}["'\x60]|\]|%5D)?${colour}( ?(?:=>|[:=])\s{0,8}|[/>]|(?<=--[\w-]{2,64}) )(\[ ?(?=\\?["']))?${colour}`,
   'g',
 );
-/** Quoted values, whose end may be cut off. `"users".id` is a SQL table and does not match. */
+/**
+ * Quoted values, whose end may be cut off. Two things do not match: `"users".id`, which is a SQL
+ * table, and the quote that closes a JSON string, as in `{"message":"password: ","id":1}`.
+ */
 const strings = [
-  /(")(?!\w+"\.["\w])((?:[^"\\\n…]|\\.){0,16384})/y,
+  /(")(?!\w+"\.["\w]|[}\]]{0,8}(?:, ?"|$))((?:[^"\\\n…]|\\.){0,16384})/y,
   /(')((?:[^'\\\n…]|\\.|''){0,16384})/y,
   /(\\{1,3}")((?:[^"\\\n…]|(?!\1)\\.){0,16384})/y,
 ];
@@ -59,6 +63,7 @@ const segment = /()([\w.~%-]+)/y;
 
 /** Hides the values of secret names in JSON, queries, forms, headers, flags and log lines. */
 export function hideNamed(text: string, names: SecretNames, hide: Hide): string {
+  const stringEndAt = jsonStringFinder(text);
   let result = '';
   let copied = 0;
   for (const { 0: all, 1: name, 2: closing, 3: sign, 4: list, index } of text.matchAll(label)) {
@@ -67,7 +72,11 @@ export function hideNamed(text: string, names: SecretNames, hide: Hide): string 
     // The loop is skipped for a name that is not secret. It runs once for a single value, and once
     // for each item of a list.
     while (start !== undefined) {
-      const [, quote = '', value = ''] = valueAt(text, start, sign === '/') ?? [];
+      const [matched = '', quote = '', whole = ''] = valueAt(text, start, sign === '/') ?? [];
+      // A value without its closing quote ends with the JSON string that it is in, if any.
+      const isUnclosed: boolean = quote === "'" && text[start + matched.length] !== quote;
+      const stringEnd: number | undefined = isUnclosed ? stringEndAt(start) : undefined;
+      const value: string = whole.slice(0, stringEnd && stringEnd - start - quote.length);
       const isJsonNumber = quote === '' && closing?.endsWith('"') === true && sign!.startsWith(':');
       // "cannot read password: permission denied" has no secret, nor has the path /password/reset.
       const isData = quote !== '' || isJsonNumber || sign === '=' || sign === '>';
