@@ -90,7 +90,10 @@ test('one seed and its replay are valid on the same data, and leave the nodes ru
   const prefixes = readdirSync(inProject('data')).map((key) => /^dsp\w{12}x/.exec(key)![0]);
   expect(new Set(prefixes).size).toBe(2);
   expect(logs()).toMatch(/the kill command of n\d \| kill \d+/);
-  expect((await dsp('clean')).stdout).toBe('nothing was left behind');
+  // It would exit with 69 for a fault that was not undone. Other runs may have left containers.
+  const cleaned = await dsp('clean --dry-run');
+  expect(cleaned.exitCode, cleaned.stdout).toBe(0);
+  expect(cleaned.stdout).not.toContain(project.folder);
 });
 
 test('a custom step that fails during a kill, before that is read back, is excused', async () => {
