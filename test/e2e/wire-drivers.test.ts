@@ -43,9 +43,12 @@ beforeAll(async () => {
   return () => folder[Symbol.dispose]();
 });
 
-function run(command: string): Promise<unknown> {
+/** A driver that hangs is killed before the test times out, so that its last request is shown. */
+const driverTimeoutMs = 120_000;
+
+function run(command: string, timeout = 0): Promise<unknown> {
   const [program, ...words] = command.split(' ');
-  return execa(program === 'node' ? process.execPath : program!, words, { cwd, env });
+  return execa(program === 'node' ? process.execPath : program!, words, { cwd, env, timeout });
 }
 
 const has = (need: Need, program: string): boolean =>
@@ -60,7 +63,7 @@ function served(start: servers.Start): (command: string) => Promise<string[]> {
     return () => server[Symbol.asyncDispose]();
   });
   return async (command) => {
-    const lines = await readTraffic(port, (proxy) => run(`${command} ${proxy}`));
+    const lines = await readTraffic(port, (proxy) => run(`${command} ${proxy}`, driverTimeoutMs));
     expect(lines.filter((line) => !line.includes(' → ') || line.includes('hunter2'))).toEqual([]);
     return lines;
   };

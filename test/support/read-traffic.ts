@@ -17,6 +17,10 @@ export async function readTraffic(
     near.pipe(far).pipe(near);
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  await client(String((proxy.address() as AddressInfo).port));
+  try {
+    await client(String((proxy.address() as AddressInfo).port));
+  } catch (cause) {
+    throw new Error(`the client failed after these requests:\n${lines.join('\n')}`, { cause });
+  }
   return lines;
 }
