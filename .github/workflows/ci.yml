@@ -17,7 +17,7 @@ jobs:
   ci:
     # The image has Python, Java, Docker and Chromium. .ci/run installs the servers under test.
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
         with:
