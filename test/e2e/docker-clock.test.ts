@@ -48,8 +48,10 @@ describe.runIf(docker !== undefined && hasTimeNamespaces)('with another clock in
     const bug = ['--bug', 'gossip-dissemination/fixed-neighbour'];
     const halves = ['--option', 'partition.shape=halves', '--option', 'partition.mode=disconnect'];
     // A node that gets no reply within a round draws new partners, and the halves really converge.
-    const slowRounds = ['--option', 'round-ms=350', '--fault-seconds', '3', '--calm-seconds', '1'];
-    const check = await spreadOfNews(100_000, ...bug, ...halves, ...slowRounds);
+    // So the rounds are slow, and there is no time for a second partition with other halves.
+    const slowRounds = ['--option', 'round-ms=350'];
+    const onePartition = ['--fault-seconds', '5', '--calm-seconds', '1'];
+    const check = await spreadOfNews(100_000, ...bug, ...halves, ...slowRounds, ...onePartition);
     expect(check.verdict.verdict).toBe('invalid');
   });
 });
