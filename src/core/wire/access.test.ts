@@ -41,6 +41,12 @@ test.each([
   ['CALL pay(1)', 'write'],
   ['SELECT * FROM bank.transfer($1, $2)', 'write'],
   ['SELECT now(), pg_catalog.version()', 'read'],
+  ['SELECT current_balance($1)', 'write'],
+  ['SELECT $1::int, coalesce((next_seat($1)).n, 0)', 'write'],
+  ['WITH s AS (SELECT "public"."pay"($1) n) SELECT json_agg(n) FROM s', 'write'],
+  ['SELECT lock.owner FROM lock', 'read <lock'],
+  ['WITH t AS (SELECT * FROM t) SELECT * FROM t', 'read <t'],
+  ['WITH RECURSIVE t (n) AS (SELECT 1 UNION SELECT n FROM t) SELECT * FROM t', 'read'],
   ['EXPLAIN DELETE FROM t', 'session'],
   ['EXPLAIN ANALYZE DELETE FROM t', 'write >t'],
   ['begin isolation level serializable', 'begin open'],
@@ -65,6 +71,9 @@ test.each([
   ['UPDATE a JOIN b y ON x SET y.n = 1', 'write >a >b =n'],
   ['delete o1_0 from orders o1_0 where o1_0.id=?', 'write <orders >orders'],
   ['SET STATEMENT max_statement_time=5 FOR UPDATE t SET n = 1', 'write >t =n'],
+  ['SET @n := (SELECT n FROM t)', 'read <t'],
+  ['SET @ok = transfer(1, 2)', 'write'],
+  ["SET @@sql_mode = CONCAT(@@sql_mode, 'a')", 'session'],
   ['SET autocommit=0', 'begin open'],
   ['SET @@session.autocommit = 1', 'session closed'],
 ])('MySQL: %s is "%s"', (text, expected) => {
@@ -97,4 +106,13 @@ test.each([
   ['DELETE FROM `a`', 'write >a'],
 ])('without a protocol, %s is "%s"', (text, expected) => {
   expect(summary(undefined, text)).toBe(expected);
+});
+
+test.each([
+  ['SELECT reserve(id) FROM seats', true],
+  ['CALL pay(1)', true],
+  ['SELECT count(*), n::numeric(9) FROM t, unnest($1) u(n) WHERE a IN (1) AND (b)', undefined],
+  ['INSERT INTO "s"."t" (a) VALUES (now()) ON CONFLICT (a) DO NOTHING', undefined],
+])('%s may touch any table: %s', (text, isOpaque) => {
+  expect(accessOf('postgresql', text).isOpaque).toBe(isOpaque);
 });

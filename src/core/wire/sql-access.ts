@@ -1,5 +1,6 @@
 /** Classifies SQL: which tables a statement reads and writes, and what it does to a transaction. */
-import { endOf, listAt, nameOf, tablesIn, verbs } from './tables.ts';
+import { isBuiltInSql } from './built-ins.ts';
+import { endOf, listAt, nameOf, tablesIn, type TableUse, verbs } from './tables.ts';
 import { splitTags } from './tags.ts';
 import { type Dialect, keywords, memoizeSql, sqlTokens, type Token } from './tokens.ts';
 
@@ -17,6 +18,8 @@ export interface Access {
    * Set if it takes or releases a lock explicitly: `FOR UPDATE`, `LOCK TABLE`, an advisory lock.
    */
   readonly locks?: true;
+  /** It calls a procedure or an unknown function, which may read and write any table. */
+  readonly isOpaque?: true;
 }
 
 /** The kinds, strongest first. */
@@ -47,6 +50,7 @@ function sqlAccess(sql: string, dialect: Dialect): Access {
     ...(transaction && { transaction }),
     ...(assigns.length > 0 && { assigns }),
     ...(all.some((each) => each.locks) && { locks: true }),
+    ...(all.some((each) => each.isOpaque) && { isOpaque: true }),
   };
 }
 
@@ -76,13 +80,7 @@ const writeKeywords = verbs.union(
 );
 const lockFunction = /^(PG_(TRY_)?ADVISORY_\w+|(GET|RELEASE)_LOCK)$/;
 const writeFunctions = keywords('NEXTVAL SETVAL PG_NOTIFY');
-/** Functions that match this or are in `harmlessFunctions` do not write. Any other function may. */
-const builtInFunction =
-  /^((PG|CURRENT|JSONB?|TO|TXID|GEN|GENERATE|DATE|ARRAY|UTC)_\w+|\w+_TIMESTAMP|SET_CONFIG|CONVERT_TZ)$/;
-const harmlessFunctions =
-  keywords(`NOW VERSION DATABASE SCHEMA USER LAST_INSERT_ID LASTVAL CURRVAL ROW_COUNT
-  FOUND_ROWS CONNECTION_ID SLEEP EXISTS NOT CAST COALESCE COUNT SUM MIN MAX CONCAT EXTRACT UNNEST
-  RANDOM RAND UUID LOWER UPPER LENGTH REPEAT REPLACE MD5 TIMEDIFF ARRAY ROW IF`);
+const procedureKeywords = keywords('CALL DO EXECUTE');
 
 function statementAccess(tokens: readonly Token[]): Access {
   const first = tokens[0]!.key;
@@ -91,36 +89,40 @@ function statementAccess(tokens: readonly Token[]): Access {
     const inner = tokens.slice(endOf(tokens, 0, keywords('FOR')) + 1);
     if (inner[0] && inner[0].key !== 'SET') return statementAccess(inner);
   }
-  if (first !== 'SELECT' && !writeKeywords.has(first)) {
+  // MySQL's `SET @n := (SELECT …)` is a query that stores its result in a variable.
+  const setsVariable = first === 'SET' && tokens[1]?.key === '@' && tokens[2]?.key !== '@';
+  const isAssignedQuery = setsVariable && tokens.some(({ key }) => key === '(');
+  if (first !== 'SELECT' && !writeKeywords.has(first) && !isAssignedQuery) {
     const head = tokens.slice(0, 9).map(({ key, text }) => key || text.slice(0, 1));
     const [, kind, transaction] = controls.find(([words]) => words.test(head.join(' '))) ?? [];
     if (kind) return { kind, reads: [], writes: [], ...(transaction && { transaction }) };
   }
-  const { temporary, targets, locks, callsWriter, callsUnknown } = scan(tokens);
-  const assigns = targets.map(({ column }) => column);
   const uses = tablesIn(tokens);
+  const { temporary, targets, locks, callsWriter, callsUnknown } = scan(tokens, uses);
+  const assigns = targets.map(({ column }) => column);
   const isImport = first === 'COPY' && endOf(tokens, 0, keywords('FROM')) < tokens.length;
   const reads: string[] = [];
   const writes: string[] = [];
   // Sort the tables into written and read. A DELETE may name its table by an alias.
-  for (const { name, alias = name, clause } of uses)
+  for (const { name, alias = name, clause, start } of uses)
     if (clause === 'DELETE') writes.push(uses.find((use) => use.alias === name)?.name ?? name);
     else if (verbs.has(clause) || clause === 'INTO' || isImport) writes.push(name);
     else if (clause === 'TABLE' && writeKeywords.has(first)) writes.push(name);
     else if (targets.some(({ table }) => table === alias)) writes.push(name);
-    else if (!temporary.has(name)) reads.push(name);
+    else if (tokens[start]!.start < (temporary.get(name) ?? Infinity)) reads.push(name);
   // `SELECT transfer(1, 2)` is how PostgreSQL's functions are called.
   const isWrite =
     writes.length > 0 ||
     writeKeywords.has(first) ||
     callsWriter ||
-    (callsUnknown && uses.length === 0);
+    (callsUnknown && reads.every((table) => table === 'dual'));
   return {
-    kind: isWrite ? 'write' : readKeywords.has(first) ? 'read' : 'other',
+    kind: isWrite ? 'write' : readKeywords.has(first) || isAssignedQuery ? 'read' : 'other',
     reads: unique(reads),
     writes: unique(writes),
     ...(assigns.length > 0 && { assigns: unique(assigns) }),
     ...((locks || first === 'LOCK' || first === 'UNLOCK') && { locks: true }),
+    ...((callsUnknown || procedureKeywords.has(first)) && { isOpaque: true }),
   };
 }
 
@@ -131,20 +133,21 @@ interface Target {
 }
 
 interface Scanned {
-  /** The names that `WITH` defines. */
-  readonly temporary: ReadonlySet<string>;
+  /** The names that `WITH` defines, each with the offset from which it hides a table's name. */
+  readonly temporary: ReadonlyMap<string, number>;
   readonly targets: readonly Target[];
   /** Whether it has a locking clause such as `FOR UPDATE`, or calls a lock function. */
   readonly locks: boolean;
   /** Whether it calls one of `writeFunctions`. */
   readonly callsWriter: boolean;
-  /** Whether it selects from a function that is not known to be harmless. */
+  /** Whether it calls a function that is not known to be harmless. */
   readonly callsUnknown: boolean;
 }
 
 /** Collects, in one pass, the facts about a statement that its table names do not show. */
-function scan(tokens: readonly Token[]): Scanned {
-  const temporary = new Set<string>();
+function scan(tokens: readonly Token[], uses: readonly TableUse[]): Scanned {
+  const temporary = new Map<string, number>();
+  const tableEnds = new Set(uses.map(({ end }) => end));
   const targets = [] as Target[];
   let locks = false;
   let callsWriter = false;
@@ -153,24 +156,43 @@ function scan(tokens: readonly Token[]): Scanned {
   for (let i = 0; i < tokens.length; i++) {
     const { key, kind } = tokens[i]!;
     if (kind !== 'word' && kind !== 'name') continue;
-    const before = tokens[i - 1]?.key;
     const after = tokens[i + 1]?.key ?? '';
     isUpdate ||= key === 'UPDATE';
     // In order: the names that WITH defines, the assignments of `UPDATE … SET` or `ON DUPLICATE KEY
     // UPDATE`, locking clauses, and function calls.
     if (key === 'WITH')
-      for (const [one, two] of listAt(tokens, i + (after === 'RECURSIVE' ? 2 : 1)))
-        temporary.add(one && two ? nameOf(one.key === ',' ? two : one) : '');
+      for (const item of listAt(tokens, i + (after === 'RECURSIVE' ? 2 : 1))) {
+        const name = item.find((token) => token.key !== ',');
+        if (name) temporary.set(nameOf(name), after === 'RECURSIVE' ? 0 : definitionEnd(item));
+      }
     else if (key === 'SET' ? isUpdate : key === 'UPDATE' && tokens[i - 2]?.key === 'DUPLICATE')
       for (const item of listAt(tokens, i + 1)) targets.push(...assignedColumns(item));
     else if (key === 'FOR' || key === 'IN') locks ||= /^(UPDATE|SHARE|NO|KEY)$/.test(after);
     else if (after !== '(') continue;
     else if (lockFunction.test(key)) locks = true;
     else if (writeFunctions.has(key)) callsWriter = true;
-    else if (before === 'SELECT' || before === 'FROM' || before === '.')
-      callsUnknown ||= !builtInFunction.test(key) && !harmlessFunctions.has(key);
+    // The parentheses after a table hold its columns.
+    else if (!tableEnds.has(i + 1) && !temporary.has(nameOf(tokens[i]!)))
+      callsUnknown ||= isUnknownCall(tokens, i);
   }
   return { temporary, targets, locks, callsWriter, callsUnknown };
+}
+
+/** The offset of the `)` that ends `name AS (…)`. Up to there, the name still means a table. */
+function definitionEnd(item: readonly Token[]): number {
+  const asIndex = item.findIndex(({ key }) => key === 'AS');
+  const open = item.findIndex(({ key }, i) => i > asIndex && key === '(');
+  return item[endOf(item, open + 1)]?.start ?? 0;
+}
+
+/** What follows these is an alias or a type, as in `AS t(a, b)` and `::varchar(9)`. */
+const beforeNonCall = keywords('AS ) :');
+
+/** Whether the name at `index`, which stands before `(`, calls a function that is not built in. */
+function isUnknownCall(tokens: readonly Token[], index: number): boolean {
+  const before = tokens[index - 1]?.key;
+  if (before === '.') return tokens[index - 2]?.key !== 'PG_CATALOG';
+  return !beforeNonCall.has(before) && !isBuiltInSql(tokens[index]!.key);
 }
 
 /** The columns of `t.a = 1` or `(a, b) = (1, 2)`. */

@@ -20,6 +20,7 @@ export const joins = keywords('JOIN LEFT RIGHT INNER FULL CROSS NATURAL OUTER ST
 const reserved = clauses
   .union(joins)
   .union(keywords('ON USING WITH DEFAULT OVERRIDING VALUE USE FORCE LOCK IN TO TABLE STDIN'));
+const unreserved = keywords('LOCK USE FORCE');
 /** Words that may stand between a keyword and its table. */
 const modifiers = keywords('ONLY LATERAL IGNORE LOW_PRIORITY DELAYED INTO IF NOT EXISTS TABLE');
 export const verbs = keywords('INSERT REPLACE UPDATE DELETE MERGE TRUNCATE');
@@ -75,7 +76,8 @@ export function tablesIn(tokens: readonly Token[]): TableUse[] {
 function tableAt(tokens: readonly Token[], from: number, clause: string): TableUse | undefined {
   let start = from;
   while (start < from + 5 && modifiers.has(tokens[start]?.key)) start++;
-  if (!isName(tokens[start])) return undefined;
+  // PostgreSQL allows these as the name of a table, but after one they are MySQL's keywords.
+  if (!isName(tokens[start]) && !unreserved.has(tokens[start]?.key)) return undefined;
   let nameIndex = start;
   while (tokens[nameIndex + 1]?.key === '.' && nameIndex + 2 < tokens.length) nameIndex += 2;
   if (tokens[nameIndex + 1]?.key === '(' && /FROM|JOIN|USING/.test(clause)) return undefined;

@@ -5,6 +5,7 @@
 import { hash } from 'node:crypto';
 import { dialectOf, isSql } from '../../core/protocols/registry.ts';
 import { accessOf } from '../../core/wire/access.ts';
+import { isCatalogTable } from '../../core/wire/built-ins.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import { splitTags } from '../../core/wire/tags.ts';
 import { memoizeSql, sqlTokens } from '../../core/wire/tokens.ts';
@@ -58,5 +59,5 @@ export function isHousekeeping({ protocol, text }: Request): boolean {
   const { kind, reads, locks } = accessOf(protocol, text);
   if (kind !== 'read' || locks || !isSql(protocol)) return kind === 'session';
   const isCatalog = /\b(FROM|JOIN)\s+(pg_catalog|information_schema)\./i.test(text);
-  return isCatalog || reads.every((table) => /^(pg_|dual$)/i.test(table));
+  return isCatalog || reads.every(isCatalogTable);
 }
