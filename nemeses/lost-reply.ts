@@ -1,6 +1,7 @@
 /**
  * lost-reply: requests arrive and take effect, and some of their replies do not. The sender sees
- * its connection reset, or waits until the fault is healed.
+ * its connection reset or closed, or waits until the fault is healed. Drivers tell these apart:
+ * Go's `lib/pq` sends a statement again only after an orderly close.
  *
  * The sender cannot distinguish such a request from one that never arrived. It must either report
  * an unknown outcome, or retry in a way that the receiver recognises as a duplicate.
@@ -21,7 +22,7 @@ import { choice } from './options.ts';
 import { asksForLeader } from './targets.ts';
 
 const family = 'lost-reply';
-const modes = ['reset', 'hang'] as const;
+const modes = ['reset', 'hang', 'close'] as const;
 
 /**
  * The range of the share of replies that a fault drops. It is low enough that, even at the maximum,
@@ -47,11 +48,11 @@ export const lostReply: Nemesis = {
   options: {
     ...linkTargetOption(family),
     [`${family}.mode`]:
-      'what becomes of a connection that lost a reply: reset, hang (silent until the fault is healed)',
+      'what becomes of a connection that lost a reply: reset, close, hang (silent until the fault is healed)',
   },
   asksForLeader: (options) => asksForLeader(family, options),
   generator(context) {
-    const { random, stability, options, nodes } = context;
+    const { random, stability, options, nodes, isReal } = context;
     const drawTarget = drawLinkTargets(family, options, context);
     const allowed = choice(options, `${family}.mode`, modes);
     const draw = (drawn: Random, isFirst: boolean): ReplyFault & TargetedLinks => {
@@ -61,6 +62,7 @@ export const lostReply: Nemesis = {
       const otherModes = `${family}.mode` in options ? allowed : (['hang'] as const);
       return {
         mode: takesDefault('mode') ? 'reset' : drawn.fork('mode').pick(otherModes),
+        ...(isReal === true && takesDefault('mode') && { alsoCloses: true }),
         share: drawn.fork('share').integer(percentMin, percentMax) / 100,
         ...(takesDefault('target') ? { target: 'all', order: nodes } : drawTarget(drawn)),
       };
@@ -71,7 +73,7 @@ export const lostReply: Nemesis = {
   },
   async apply({ value }, cluster) {
     const drawn = value as ReplyFault & TargetedLinks;
-    const { mode, share, durableShare, target, order } = drawn;
+    const { mode, share, durableShare, alsoCloses, target, order } = drawn;
     const { links, evidence } = await resolveLinks(drawn, cluster, 'reset', 'if targeted');
     if (links.length === 0)
       return {
@@ -79,7 +81,7 @@ export const lostReply: Nemesis = {
         evidence: { why: `${target} selects no link of ${order.length} nodes` },
       };
     const replies = cluster.links.replies!;
-    await replies.lose(links, { mode, share, ...present({ durableShare }) });
+    await replies.lose(links, { mode, share, ...present({ durableShare, alsoCloses }) });
     return {
       outcome: 'installed',
       evidence: { ...evidence, links: links.map(linkName) },

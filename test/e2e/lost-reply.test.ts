@@ -43,7 +43,7 @@ const booking = { from: 'api', to: 'ledger', request: expect.stringMatching(/^PO
 describe('in the simulator', () => {
   const simulated = '--runtime sim --time-limit 15 --rate 40';
 
-  test.each(['reset', 'hang'])('a retry after a %s is found', async (mode) => {
+  test.each(['reset', 'close', 'hang'])('a retry after a %s is found', async (mode) => {
     const flags = `${simulated} --nemesis lost-reply --option lost-reply.mode=${mode}`;
     const { stdout, lost } = await run(flags);
     expect(stdout).toMatch(/^invalid \(safety\): .* too high/);

@@ -10,7 +10,7 @@ export interface LostReply {
   /** The node that replied. */
   readonly to: string;
   /** What happened to the connection. */
-  readonly mode: 'reset' | 'hang';
+  readonly mode: 'reset' | 'close' | 'hang';
   /** The request in a few words, such as `COMMIT` or `POST /charges`, if it could be read. */
   readonly request?: string;
   /**
@@ -36,5 +36,9 @@ function isLostReply(value: unknown): value is LostReply {
   const { atNs, from, to, mode, request = '', numbers = [] } = fields(value);
   const areNames = [from, to, request].every((each) => typeof each === 'string');
   if (!Array.isArray(numbers)) return false;
-  return typeof atNs === 'number' && areNames && (mode === 'reset' || mode === 'hang');
+  return (
+    typeof atNs === 'number' &&
+    areNames &&
+    (mode === 'reset' || mode === 'close' || mode === 'hang')
+  );
 }

@@ -56,6 +56,8 @@ export interface NemesisContext {
   readonly options: Readonly<Record<string, string>>;
   /** Whether the first partition, kill and the like target the leader, if the options allow it. */
   readonly leaderFirst: boolean;
+  /** The nodes are not simulated, so no recorded run depends on the exact faults of a seed. */
+  readonly isReal?: boolean;
 }
 
 /** When and where the second of two equal requests is sent. */

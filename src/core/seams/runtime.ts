@@ -386,6 +386,8 @@ export interface ReplyFault extends Pick<LostReply, 'mode'> {
   readonly share: number;
   /** Replaces `share` for the replies to commits, and to writes outside a transaction. */
   readonly durableShare?: number;
+  /** In the mode `reset`, half of the connections are closed in order instead. */
+  readonly alsoCloses?: true;
 }
 
 export interface DroppedReplies {

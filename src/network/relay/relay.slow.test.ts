@@ -59,6 +59,18 @@ describe.each(servers)('the relay in front of the $name server', (server) => {
     expect(await ask(await greeted())).toBe(request);
   });
 
+  test('closes every second connection in order, if the fault says so', async () => {
+    await links.replies!.lose([link], { mode: 'reset', alsoCloses: true, share: 1 });
+    expect(await ask(await greeted())).toBe('ECONNRESET');
+    const socket = await greeted();
+    socket.write(request);
+    expect(await socket.toArray()).toEqual([]);
+    expect((await links.replies!.heal()).listed).toMatchObject([
+      { mode: 'reset' },
+      { mode: 'close' },
+    ]);
+  });
+
   test('lets a connection hang until healing, even if its receiver ends', async () => {
     await links.replies!.lose([link], { mode: 'hang', share: 1 });
     const socket = await greeted();

@@ -72,10 +72,11 @@ export class RelayedConnection {
     let hasReceiverSent = false;
     sender.on('data', (bytes: Buffer) => {
       // The first byte that differs from a probe's shows real traffic, so faults apply from then
-      // on.
+      // on. dsp sends no probe during an exploration's execution, but a service may send its bytes.
       if (
         this.#isProbe &&
-        bytes.some((byte, i) => byte !== probe[(sentBytes + i) % probe.length])
+        (state.scheduler.isExecuting ||
+          bytes.some((byte, i) => byte !== probe[(sentBytes + i) % probe.length]))
       ) {
         this.#isProbe = false;
         tap.observer = state.activity;
@@ -154,7 +155,7 @@ export class RelayedConnection {
 
   #joinScheduler(): void {
     const { scheduler } = this.#state;
-    this.#channel = new ScheduledChannel(this.#tap, () => this.#cut());
+    this.#channel = new ScheduledChannel(this.#tap, (isOrderly) => this.#cut(isOrderly));
     scheduler.addChannel(this.#number, this.#channel);
     this.#receiver.on('close', () => {
       this.#channel = undefined;
@@ -173,9 +174,10 @@ export class RelayedConnection {
     else if (this.#tap.fromReceiver(bytes)) pass(this.#tap.editedReply ?? bytes);
   }
 
-  /** Resets the sender's side, and closes the receiver's side in order. */
-  #cut(): void {
-    resetSocket(this.#sender);
+  /** Resets or closes the sender's side, and closes the receiver's side in order. */
+  #cut(isOrderly = false): void {
+    if (isOrderly) this.#sender.end().resume();
+    else resetSocket(this.#sender);
     // The receiver gets no reset, because that could overtake the end of the request.
     this.#receiver.end().resume();
   }
@@ -187,7 +189,7 @@ export class RelayedConnection {
       protocol: this.#state.reads ? undefined : 'none',
       policies: this.#policies,
       nowNs: trueTimeNow,
-      reset: () => this.#cut(),
+      reset: (isOrderly) => this.#cut(isOrderly),
       identifiesCalls: () => this.#state.scheduler.isExecuting,
       ended: (request) => {
         this.#record(request);

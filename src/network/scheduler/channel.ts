@@ -57,17 +57,17 @@ export class ScheduledChannel {
   readonly tap: Tap;
   readonly outbound: HeldChunk[] = [];
   readonly replies: HeldChunk[] = [];
-  readonly #reset: () => void;
+  readonly #reset: (isOrderly: boolean) => void;
 
-  constructor(tap: Tap, reset: () => void) {
+  constructor(tap: Tap, reset: (isOrderly: boolean) => void) {
     this.tap = tap;
     this.#reset = reset;
   }
 
-  /** Resets the connection. No more data passes in either direction. */
-  cut(): void {
+  /** Resets the connection, or closes it in order. No more data passes in either direction. */
+  cut(isOrderly = false): void {
     this.tap.isBroken = true;
-    this.#reset();
+    this.#reset(isOrderly);
   }
 }
 

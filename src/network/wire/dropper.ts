@@ -64,15 +64,16 @@ export class ReplyDropper implements Policy {
   /** Decides whether this reply is lost. If so, records it and breaks the connection. */
   loses({ link, brief, reset }: Omit<WireReply, 'requests'>, isCommit: boolean): boolean {
     if (this.#fault === undefined || !this.#links.has(linkName(link))) return false;
-    const { mode, share, durableShare = share * commitFactor } = this.#fault;
+    const { share, durableShare = share * commitFactor, alsoCloses } = this.#fault;
     if (this.#world.fraction(link) >= (isCommit ? durableShare : share)) return false;
+    const mode = alsoCloses && this.#count % 2 === 1 ? 'close' : this.#fault.mode;
     if (++this.#count <= listedMax) {
       const { from, to } = link;
       const request = brief();
       this.#listed.push({ atNs: this.#world.nowNs(), from, to, mode, ...(request && { request }) });
     }
-    if (mode === 'reset') reset();
-    else this.#hanging.push(reset);
+    if (mode === 'hang') this.#hanging.push(reset);
+    else reset(mode === 'close');
     return true;
   }
 }

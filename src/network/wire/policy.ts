@@ -30,8 +30,8 @@ export interface WireReply {
   readonly requests: ReadonlySet<OpenExchange>;
   /** The requests in a few words, without values: `MULTI, INCR visits, EXEC`. */
   readonly brief: () => string | undefined;
-  /** Resets the connection. */
-  readonly reset: () => void;
+  /** Resets the connection, or closes it in order. Drivers tell the two apart. */
+  readonly reset: (isOrderly?: boolean) => void;
 }
 
 export type RequestDecision = { readonly kind: 'hold'; readonly ms: number };

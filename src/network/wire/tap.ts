@@ -24,7 +24,7 @@ import { type Access, accessOf } from '../../core/wire/access.ts';
 import { briefOf } from '../../core/wire/brief.ts';
 import type { ProtocolName, UnreadLink } from '../../core/wire/exchange.ts';
 import { Injector } from './injector.ts';
-import type { OpenExchange, Policy } from './policy.ts';
+import type { OpenExchange, Policy, WireReply } from './policy.ts';
 import { readerFor } from './readers.ts';
 
 export interface TapOptions {
@@ -35,7 +35,7 @@ export interface TapOptions {
   readonly protocol?: ProtocolName | undefined;
   readonly policies: readonly Policy[];
   readonly nowNs: () => number;
-  readonly reset: () => void;
+  readonly reset: WireReply['reset'];
   /** Called once for each delivered request: with its result, or when none can come any more. */
   readonly ended?: (request: OpenExchange, result?: WireResult) => void;
   readonly unread?: (link: UnreadLink) => void;
@@ -185,10 +185,10 @@ export class Tap {
   fromReceiver(data: Uint8Array | string): boolean {
     const chunk = this.#awaitingReply;
     this.#awaitingReply = undefined;
-    const mustReset = chunk !== undefined && !this.isBroken && this.#decideReply(chunk);
+    const endConnection = chunk && !this.isBroken ? this.#decideReply(chunk) : undefined;
     if (typeof data !== 'string') this.#readerNow()?.fromServer(data);
     this.editedReply = typeof data === 'string' ? undefined : this.#edited(data, false);
-    if (mustReset) this.#options.reset();
+    endConnection?.();
     return !this.isBroken;
   }
 
@@ -219,24 +219,26 @@ export class Tap {
   }
 
   /**
-   * Asks the policies whether the reply is lost, and returns whether the caller must reset the
-   * connection. A reset may close the tap, so one that is asked for now waits until the reply is
-   * read.
+   * Asks the policies whether the reply is lost, and returns the reset that they asked for, if
+   * any. A reset may close the tap, so it must wait until the reply is read.
    */
-  #decideReply(chunk: Chunk): boolean {
+  #decideReply(chunk: Chunk): (() => void) | undefined {
     const { link, policies, reset } = this.#options;
     let isDeciding = true;
-    let mustReset = false;
+    let deferredReset: (() => void) | undefined;
     const reply = {
       link,
       requests: this.open,
       brief: () => this.#brief() || chunk.brief?.(),
-      reset: () => (isDeciding ? void (mustReset = true) : reset()),
+      reset: (isOrderly?: boolean): void => {
+        if (isDeciding) deferredReset = () => reset(isOrderly);
+        else reset(isOrderly);
+      },
     };
     this.isBroken = policies.some((policy) => policy.reply?.(reply)?.kind === 'lose');
     if (this.isBroken) for (const { exchange } of this.open) exchange.isReplyLost = true;
     isDeciding = false;
-    return mustReset;
+    return deferredReset;
   }
 
   #brief(): string {

@@ -4,6 +4,7 @@
  */
 import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts';
 import type { Key } from '../../core/history/entry.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { seededRandom } from '../../core/random.ts';
 import { readyMadeRoles } from '../../core/model/roles.ts';
@@ -78,6 +79,7 @@ function randomLoad(
           stability: plan.stability,
           options: plan.options,
           leaderFirst: plan.leaderFirst === true,
+          isReal: !traitsOf(plan.runtime).isVirtual,
         }),
       ),
     ),

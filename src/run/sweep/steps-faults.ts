@@ -72,10 +72,11 @@ const shareForOneOf = (count: number, limit = shareMax): number =>
 export const linkFaults = {
   // If an action needs few requests, all have the same share. If it needs many, about one ordinary
   // reply is lost in two actions, and durable requests get a share of their own.
-  'lost-reply': ({ requests, durable = 0 }) => ({
+  'lost-reply': ({ requests, durable = 0 }, isReal = false) => ({
     family: 'lost-reply',
     value: {
       mode: 'reset',
+      ...(isReal && { alsoCloses: true }),
       ...(shareForOneOf(requests) === shareMax
         ? { share: shareMax }
         : {
@@ -99,7 +100,7 @@ export const linkFaults = {
     value: { kind: 'delay', latencyMs: 500, jitterMs: 250 },
     seconds: 2,
   }),
-} satisfies Record<string, (link: UsedLink) => Fault>;
+} satisfies Record<string, (link: UsedLink, isReal?: boolean) => Fault>;
 
 /**
  * Makes clients hang up while the service awaits one of the first replies of a dependency: the link

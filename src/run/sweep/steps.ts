@@ -8,6 +8,7 @@ import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { isDatabase } from '../../core/model/roles.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../core/model/topology.ts';
 import { isServiceCall, isSql } from '../../core/protocols/registry.ts';
@@ -130,7 +131,7 @@ function candidates(
     });
   const onLinks = (name: keyof typeof linkFaults, targets: readonly UsedLink[]) =>
     targets.map((link) => ({
-      ...aimAt(linkFaults[name](link), [link]),
+      ...aimAt(linkFaults[name](link, !traitsOf(plan.runtime).isVirtual), [link]),
       step: stepAt(name, link.from, link.to),
       why:
         whyNot(linkFaults[name](link), link.from, link.to) ??

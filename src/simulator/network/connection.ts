@@ -76,7 +76,9 @@ export class SimulatedConnection {
     this.dialler = new Endpoint(this, from, this.forward, events);
     this.#tap = from.isProbe
       ? undefined
-      : network.tapOf({ from: from.host, to } as Link, () => this.break('reset'));
+      : network.tapOf({ from: from.host, to } as Link, (isOrderly) =>
+          this.break(isOrderly ? 'closed by the other end' : 'reset'),
+        );
     if (this.isTraffic && this.#tap instanceof Tap) this.#tap.observer = network.activity;
   }
 

@@ -60,6 +60,6 @@ export interface Medium {
   /** How many frames and datagrams nodes have sent to each other. */
   messages: number;
   /** Creates the tap for a new connection, if it needs one. `reset` resets that connection. */
-  tapOf(link: Link, reset: () => void): ConnectionTap | undefined;
+  tapOf(link: Link, reset: (isOrderly?: boolean) => void): ConnectionTap | undefined;
   link(from: SimulatedHostId, to: SimulatedHostId): SimulatedLink;
 }

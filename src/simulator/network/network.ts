@@ -102,7 +102,7 @@ export class SimulatedNetwork {
    * Creates the tap of a new connection, which parses its protocol so that faults can target single
    * requests and replies. Returns undefined if no such fault can apply.
    */
-  tapOf(link: Link, reset: () => void): ConnectionTap | undefined {
+  tapOf(link: Link, reset: (isOrderly?: boolean) => void): ConnectionTap | undefined {
     const { dropper, policies, time } = this;
     if (!this.hasWireLayer) return dropper && legacyTap(dropper, link, reset);
     const protocol = this.databases.get(link.to);
