@@ -86,12 +86,14 @@ export interface ClassifiedRequest {
 export interface ProtocolErrors {
   /** Builds the server's error reply. Drivers match some messages, so those do not mention dsp. */
   encode(code: ServerErrorCode, request: string): ErrorReply;
-  /** The errors that need no concurrent transaction. `500 after` lets the server do the work. */
+  /** The errors of a slow or failing server. `500 after` lets the server do the work. */
   outagesOf(request: ClassifiedRequest): string[];
   /** Creates the tracker for one connection. */
   trackConflicts?(): ConflictTracker;
   /** Whether an error, given as its code or its text, rolls back the whole transaction. */
   rollsBack?(error: string): boolean;
+  /** The errors of a statement that has waited or run for too long. */
+  readonly timeouts?: readonly ServerErrorCode[];
   /** The error with which a replica would refuse the request, if any. */
   readonly readOnlyErrorOf?: (request: ClassifiedRequest) => ServerErrorCode | undefined;
   /** Whether a request asks if the server is a replica, as a pool's health check may. */

@@ -11,11 +11,15 @@ import type { ServerErrorCode, ErrorReply, ProtocolErrors } from '../protocol.ts
 import { mysqlDialect } from './dialect.ts';
 
 const deadlock = '1213';
+/** Unlike a deadlock, it rolls back only the statement, and leaves the transaction open. */
+const lockTimeout = '1205';
+const statementTimeouts = { mysql: '3024', mariadb: '1969' };
 const readOnly = '1290';
 const interrupted = '1317';
 
 const messages: Readonly<Record<ServerErrorCode, string>> = {
   [deadlock]: 'Deadlock found when trying to get lock; try restarting transaction',
+  [lockTimeout]: 'Lock wait timeout exceeded; try restarting transaction',
   [readOnly]:
     'The MySQL server is running with the --read-only option so it cannot execute this statement',
   [interrupted]: 'Query execution was interrupted',
@@ -23,13 +27,18 @@ const messages: Readonly<Record<ServerErrorCode, string>> = {
 
 const sqlStates: Readonly<Record<ServerErrorCode, string>> = {
   [deadlock]: '40001',
+  [lockTimeout]: 'HY000',
   [readOnly]: 'HY000',
   [interrupted]: '70100',
 };
 
 export const mysqlErrors: ProtocolErrors = {
   encode,
-  outagesOf: (request) => (isCancellableRead(request) ? [interrupted] : []),
+  outagesOf: (request) => [
+    ...(isCancellableRead(request) ? [interrupted] : []),
+    ...(mayWaitForRows(request.exchange.text, mysqlDialect) ? [lockTimeout] : []),
+  ],
+  timeouts: [lockTimeout, ...Object.values(statementTimeouts)],
   trackConflicts: () =>
     new SqlSession(mysqlDialect, ({ exchange }) =>
       mayWaitForRows(exchange.text, mysqlDialect) ? [deadlock] : [],

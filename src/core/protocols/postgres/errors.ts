@@ -19,6 +19,7 @@ import { postgresDialect } from './dialect.ts';
 const serializationFailure = '40001';
 const deadlock = '40P01';
 const readOnly = '25006';
+const lockTimeout = '55P03';
 const cancelled = '57014';
 
 const messages: Readonly<Record<ServerErrorCode, string>> = {
@@ -30,6 +31,7 @@ const messages: Readonly<Record<ServerErrorCode, string>> = {
 
 export const postgresErrors: ProtocolErrors = {
   encode,
+  timeouts: [lockTimeout, cancelled],
   outagesOf: (request) => (isCancellableRead(request) ? [cancelled] : []),
   trackConflicts: () => new SqlSession(postgresDialect, conflictsOf),
   readOnlyErrorOf: ({ exchange }) => rowAccessOf(exchange.text, postgresDialect) && readOnly,
