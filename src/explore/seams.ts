@@ -25,6 +25,8 @@ export interface State extends AsyncDisposable {
   rollBack(): Promise<void>;
   /** Whether this session of a SQL server waits for a lock. */
   isBlocked(node: NodeId, session: number): Promise<boolean>;
+  /** While it is paused, the session waits for a lock at its next write, inside its statement. */
+  setPaused?(node: NodeId, session: number, isPaused: boolean): Promise<void>;
 }
 
 /** A client request that the scheduler sends when its turn comes. */

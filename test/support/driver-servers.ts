@@ -79,6 +79,25 @@ export const postgresql: Start = async ({ folder, ports: [port], serve }) => {
   await until(() => run(`pg_isready -h ${host} -p ${port}`));
 };
 
+/** The second member is a streaming standby, which applies each commit a little later. */
+export const postgresqlWithStandby: Start = async (context) => {
+  await postgresql(context);
+  const {
+    folder,
+    ports: [primary, port],
+    serve,
+  } = context;
+  const user = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {};
+  await run(`pg_basebackup -h ${host} -p ${primary} -U postgres -D standby -R -c fast -N`, {
+    cwd: folder,
+    ...user,
+  });
+  const command = `postgres -D standby -h ${host} -p ${port} -k ${folder} -F -c recovery_min_apply_delay=200`;
+  await serve(port, command, { ...user, killSignal: 'SIGQUIT' });
+  await until(() => run(`pg_isready -h ${host} -p ${port}`));
+  return port;
+};
+
 export const mariadb: Start = ({ folder, ports: [port], serve }) =>
   serve(
     port,

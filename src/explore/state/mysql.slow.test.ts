@@ -76,7 +76,7 @@ describe.runIf(hasDatabases())('the state of MariaDB', () => {
     const sql = await connect(`${drops.join('')} CREATE DATABASE shop;`);
     await sql(setUp);
     const state = stack.use(await openState([{ node: db, url }]));
-    return Object.assign(stack.move(), { state, sql, connect });
+    return Object.assign(stack.move(), { state, sql, connect, url });
   }
 
   testSqlState(open);

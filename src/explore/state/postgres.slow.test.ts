@@ -1,7 +1,11 @@
 import pg from 'pg';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { condaPrograms, hasDatabases } from '../../../test/support/database-project.ts';
-import { postgresql, startServer } from '../../../test/support/driver-servers.ts';
+import {
+  postgresql,
+  postgresqlWithStandby,
+  startServer,
+} from '../../../test/support/driver-servers.ts';
 import {
   accounts,
   db,
@@ -63,6 +67,27 @@ const versions = [
 for (const { name, path } of versions)
   describe.runIf(path)(`the state of ${name} PostgreSQL`, () => testServerIn(`${path}`));
 
+test.runIf(hasDatabases())('a standby has the restored rows when the reset ends', async () => {
+  await using stack = new AsyncDisposableStack();
+  const { members } = stack.use(await startServer(postgresqlWithStandby));
+  const urls = Object.values(members).map(
+    ({ port }) => `postgres://postgres@127.0.0.1:${port}/postgres`,
+  );
+  const [primary, standby] = urls.map((url) =>
+    stack.adopt(
+      new pg.Pool({ connectionString: url }).on('error', () => {}),
+      (pool) => pool.end(),
+    ),
+  );
+  await primary!.query(accounts);
+  const state = stack.use(await openState(urls.map((url) => ({ node: db, url }))));
+  const rowsAtStandby = async () => (await standby!.query('TABLE accounts')).rowCount;
+  await primary!.query('DELETE FROM accounts');
+  await expect.poll(rowsAtStandby, { timeout: 60_000 }).toBe(0);
+  await state.reset();
+  expect(await rowsAtStandby()).toBe(2);
+});
+
 function testServerIn(path: string): void {
   let url: string;
   beforeAll(async () => {
@@ -94,7 +119,7 @@ function testServerIn(path: string): void {
     const sql = await connect();
     await sql(setUp);
     const state = stack.use(await openState([{ node: db, url: `${url}postgres` }]));
-    return Object.assign(stack.move(), { state, sql, connect });
+    return Object.assign(stack.move(), { state, sql, connect, url: `${url}postgres` });
   }
 
   testSqlState(open);
@@ -108,6 +133,37 @@ function testServerIn(path: string): void {
     await expectRestores(opened, writes, () => admin(`${all.join(' UNION ALL ')} ORDER BY 1, 2`));
     await opened.sql("UPDATE parts SET v = 'c'");
     expect((await opened.state.changes()).map(({ table }) => table)).toEqual(['parts', 'parts']);
+  });
+
+  test.each([
+    [
+      'a check that calls an unqualified function',
+      `CREATE FUNCTION top() RETURNS int LANGUAGE sql AS 'SELECT 9';
+       CREATE FUNCTION fits(n int) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN n < top(); END';
+       ALTER TABLE t ADD CHECK (fits(n))`,
+      'UPDATE t SET n = 2',
+      'INSERT INTO t VALUES (9)',
+    ],
+    [
+      'a row that breaks a NOT VALID check',
+      'ALTER TABLE t ADD CHECK (n > 1) NOT VALID',
+      'UPDATE t SET n = 2',
+      'INSERT INTO t VALUES (1)',
+    ],
+    [
+      'a publication and no key',
+      'CREATE PUBLICATION p FOR ALL TABLES',
+      'INSERT INTO t VALUES (2)',
+      'DELETE FROM t',
+    ],
+  ])('restores a table with %s, whose rules stay', async (_, setUp, write, forbidden) => {
+    await using opened = await open(`CREATE TABLE t AS SELECT 1 n; ${setUp}`);
+    for (let round = 0; round < 2; round++) {
+      await opened.sql(write);
+      await opened.state.reset();
+      expect(await opened.sql('TABLE t')).toEqual([{ n: 1 }]);
+      await expect(opened.sql(forbidden)).rejects.toThrow(/check constraint|replica identity/);
+    }
   });
 
   test('hands out no id twice after RESTART IDENTITY', async () => {

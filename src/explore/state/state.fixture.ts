@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { State } from '../seams.ts';
+import { openState } from './state.ts';
 
 export const db = 'db' as NodeId;
 
@@ -14,6 +15,7 @@ export interface Session {
 
 export interface Opened extends AsyncDisposable {
   readonly state: State;
+  readonly url: string;
   /** A session that was connected before the state was opened. */
   readonly sql: Session;
   readonly connect: () => Promise<Session>;
@@ -131,6 +133,31 @@ export function testSqlState(open: (schema: string) => Promise<Opened>): void {
     const ends = await Promise.allSettled([waiting, sql('UPDATE accounts SET n = 1 WHERE id = 2')]);
     expect(ends.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
     expect(await state.isBlocked(db, other.id)).toBe(false);
+  });
+
+  test('pauses one session inside its statement, and no other', async () => {
+    await using opened = await open(accounts);
+    const { state, sql } = opened;
+    const other = await opened.connect();
+    await state.setPaused!(db, other.id, true);
+    const paused = other('UPDATE accounts SET n = 1 WHERE id = 1');
+    await expect.poll(() => state.isBlocked(db, other.id), { timeout: 60_000 }).toBe(true);
+    await sql('UPDATE accounts SET n = 2 WHERE id = 2');
+    expect(await balances(sql)).toEqual([0, 2]);
+    await state.setPaused!(db, other.id, false);
+    await paused;
+    expect(await balances(sql)).toEqual([1, 2]);
+  });
+
+  test('can be opened again after the schema has changed', async () => {
+    await using opened = await open(accounts);
+    await opened.sql('CREATE TABLE a_new (n int); UPDATE accounts SET n = 1');
+    await opened.state[Symbol.asyncDispose]();
+    await using state = await openState([{ node: db, url: opened.url }]);
+    await opened.sql('INSERT INTO a_new VALUES (1); UPDATE accounts SET n = 2');
+    expect(await state.changes()).toHaveLength(3);
+    await state.reset();
+    expect(await balances(opened.sql)).toEqual([1, 1]);
   });
 
   test('a reset ends a leaked lock, but no reader', async () => {

@@ -61,6 +61,10 @@ export async function openState(servers: readonly Server[]): Promise<State> {
       const store = stores.find((each) => each.node === node)?.store;
       return await orUnexplorable(node, async () => store?.isBlocked?.(session) ?? false);
     },
+    async setPaused(node, session, isPaused) {
+      for (const { store } of stores.filter((each) => each.node === node))
+        await orUnexplorable(node, async () => store.setPaused?.(session, isPaused));
+    },
     [Symbol.asyncDispose]: () => connections.disposeAsync(),
   };
 }

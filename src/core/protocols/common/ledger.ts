@@ -55,6 +55,12 @@ export const expandDeltas = <Table>(
 
 /** Parses JSON. Numbers that a double cannot hold become strings. */
 export const parseExactly = (json: string): unknown =>
+  mayBeRounded.test(json) ? parseWithSource(json) : JSON.parse(json);
+
+/** A double holds any 15 digits. Most rows have no more, and a reviver is slow. */
+const mayBeRounded = /[\d.]{16}|\de/i;
+
+const parseWithSource = (json: string): unknown =>
   JSON.parse(json, (_, value: unknown, context?: { source: string }) => {
     if (typeof value !== 'number') return value;
     const { source } = context!;

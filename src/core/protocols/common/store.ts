@@ -27,6 +27,8 @@ export interface Store {
   reset(): Promise<void>;
   /** Whether the server's session with this id is waiting for a lock. */
   isBlocked?(session: number): Promise<boolean>;
+  /** While it is paused, the session waits for a lock at its next write, inside its statement. */
+  setPaused?(session: number, isPaused: boolean): Promise<void>;
 }
 
 /** Opens the stores of one server, and adds their connections to `stack` for closing. */

@@ -57,8 +57,8 @@ export const install = `SET @dsp_undo = 1, ${sqlMode}, time_zone = '+00:00', for
     autocommit = 1, sql_safe_updates = 0, lock_wait_timeout = 2, innodb_lock_wait_timeout = 1,
     wait_timeout = 2000000, GLOBAL innodb_flush_log_at_trx_commit = 2, GLOBAL sync_binlog = 0;
   SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED;
-  CREATE DATABASE _dsp;
-  CREATE TABLE _dsp.log (id bigint unsigned PRIMARY KEY, source int, rowKey text, event char(6)) ENGINE InnoDB`;
+  CREATE DATABASE IF NOT EXISTS _dsp;
+  CREATE TABLE IF NOT EXISTS _dsp.log (id bigint unsigned PRIMARY KEY, source int, rowKey text, event char(6)) ENGINE InnoDB`;
 
 const isUserSchema = "NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', '_dsp')";
 const quoted = (...names: string[]): string =>
@@ -178,6 +178,24 @@ export async function guardTriggers(query: Query): Promise<void> {
   }
 }
 
+/** The name of the user lock with which dsp pauses a session, given as a SQL expression. */
+export const pauseLockOf = (session: string): string => `CONCAT('dsp_pause_', ${session})`;
+
+const ownPauseLock = pauseLockOf('CONNECTION_ID()');
+/** MySQL has only row triggers, so a paused statement has already locked its first row. */
+const waitIfPaused = `IF IS_USED_LOCK(${ownPauseLock}) IS NOT NULL THEN
+  DO GET_LOCK(${ownPauseLock}, 60); DO RELEASE_LOCK(${ownPauseLock}); END IF`;
+
+/** Returns the statements that remove the triggers and log entries of an earlier store. */
+export async function uninstallStatements(query: Query): Promise<string[]> {
+  const triggers = await query<Record<'db' | 'name', string>>(`SELECT TRIGGER_SCHEMA db,
+    TRIGGER_NAME name FROM information_schema.TRIGGERS WHERE TRIGGER_NAME LIKE '~dsp%'`);
+  return [
+    ...triggers.map(({ db, name }) => `DROP TRIGGER ${quoted(db, name)}`),
+    'DELETE FROM _dsp.log',
+  ];
+}
+
 /**
  * Returns the statements that create a table's logging triggers. `index` is the table's position in
  * the list from `readTables`, and identifies it in the log. An update is logged as `MOVE` if it
@@ -191,7 +209,8 @@ export function watch(table: MysqlTable, index: number): string[] {
     `(UUID_SHORT(), ${index}, ${keyOf(table, qualifier)}, ${event})`;
   const trigger = (event: string, logEntries: string): string =>
     `CREATE TRIGGER ${quoted(table.path[0], `~dsp_${event}_${index}`)} AFTER ${event}
-    ON ${table.id} FOR EACH ROW IF @dsp_undo IS NULL THEN INSERT INTO _dsp.log VALUES ${logEntries}; END IF`;
+    ON ${table.id} FOR EACH ROW IF @dsp_undo IS NULL THEN INSERT INTO _dsp.log VALUES ${logEntries};
+    ${waitIfPaused}; END IF`;
   return [
     trigger('INSERT', logEntry('NEW.', "'INSERT'")),
     trigger('UPDATE', `${logEntry('OLD.', updateOrMove)}, ${logEntry('NEW.', "'UPDATE'")}`),

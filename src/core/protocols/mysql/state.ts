@@ -17,6 +17,12 @@ export { readOrigin } from './state-origin.ts';
 
 export const openStores: OpenStores = async (url, stack) => {
   const query = await connectMysql(url, stack);
+  // A replica gets the restored rows from its source.
+  if (
+    (await query("SHOW GLOBAL VARIABLES WHERE Variable_name = 'read_only' AND Value <> 'OFF'"))
+      .length > 0
+  )
+    return [];
   await query(sql.install);
   return [await new MysqlStore(query, await sql.readTables(query)).open()];
 };
@@ -46,8 +52,9 @@ class MysqlStore implements Store {
   }
 
   async open(): Promise<this> {
-    for (const trigger of this.tables.flatMap(sql.watch))
-      await this.#retry(() => this.#query(trigger), blockers.anyTransaction);
+    const uninstall = await sql.uninstallStatements(this.#query);
+    for (const statement of [...uninstall, ...this.tables.flatMap(sql.watch)])
+      await this.#retry(() => this.#query(statement), blockers.anyTransaction);
     this.#ddlCounters = await this.#readDdlCounters();
     await sql.guardTriggers(this.#query);
     this.#schema = await this.#queryLines(sql.schema);
@@ -72,6 +79,11 @@ class MysqlStore implements Store {
       waiting !== undefined ||
       new RegExp(`^LOCK WAIT .*\n\\w+ thread id ${session},`, 'm').test(transactionList)
     );
+  }
+
+  async setPaused(session: number, isPaused: boolean): Promise<void> {
+    const lock = sql.pauseLockOf(String(session));
+    await this.#query(isPaused ? `DO GET_LOCK(${lock}, 1)` : `DO RELEASE_LOCK(${lock})`);
   }
 
   async sync(): Promise<void> {

@@ -12,6 +12,11 @@ export interface PostgresTable extends Table {
   readonly name: string;
   /** The quoted names of the writable columns, separated by commas. */
   readonly columns: string | null;
+  /** The oids of the table's `NOT VALID` checks, separated by commas. */
+  readonly unvalidatedChecks: string | null;
+  /** The table may be published, and lacks the replica identity that a delete then needs. */
+  readonly refusesDeletes: boolean;
+  readonly replicaIdentity: string;
 }
 
 /** These settings give a row the same text in every session. */
@@ -78,13 +83,21 @@ const columnLists = `SELECT
   LEFT JOIN pg_constraint primary_key ON primary_key.conrelid = col.attrelid AND primary_key.contype = 'p'
   WHERE col.attrelid = root.oid AND col.attnum > 0`;
 
+const unvalidatedChecks = `SELECT string_agg(oid::text, ',') FROM pg_constraint
+  WHERE conrelid = rel.oid AND contype = 'c' AND NOT convalidated`;
+
+const refusesDeletes = `rel.relreplident <> 'f' AND pg_get_replica_identity_index(rel.oid) IS NULL
+  AND EXISTS (SELECT FROM pg_publication WHERE pubdelete)`;
+
 /**
  * Selects the user's tables and materialized views as `PostgresTable`s. A partition takes its path
  * and columns from `root`, its partitioned table. Any other relation is its own `root`.
  */
 export const tables = `SELECT rel.oid::text AS id, rel.relkind AS kind, rel.oid::regclass::text AS name,
     ARRAY[current_database(), root_schema.nspname, root.relname]::text[] AS path,
-    column_lists.*, (${references}) AS "references"
+    column_lists.*, (${references}) AS "references",
+    (${unvalidatedChecks}) AS "unvalidatedChecks", ${refusesDeletes} AS "refusesDeletes",
+    rel.relreplident AS "replicaIdentity"
   FROM pg_class rel
   JOIN pg_class root ON root.oid = coalesce(pg_partition_root(rel.oid), rel.oid)
   JOIN pg_namespace root_schema ON root_schema.oid = root.relnamespace,
@@ -158,18 +171,25 @@ export interface LogEntry {
 /** The options of the trigger functions: they run with dsp's privileges and text formats. */
 const definer = `LANGUAGE plpgsql SECURITY DEFINER ${formats.join(' ')}`;
 
+/** The first key of the advisory locks that pause sessions: "dsp" in ASCII. The second is a pid. */
+export const pauseLock = 0x64_73_70;
+
 /**
  * Creates the log, the trigger functions, and the prepared statement `drain`, which empties the log
  * and returns its net entries.
  *
  * TRUNCATE fires no row triggers, so `on_truncate` first deletes the rows, which logs them.
  *
+ * `on_write` waits while dsp holds the session's pause lock. It runs when a statement has its
+ * snapshot but has locked no row, which is where another request can still overtake it.
+ *
  * The service only appends to the log, so serializable transactions get no new conflicts. The log
  * has no sequence, because that would change `lastval()`. JSON cannot serve as the image: it
  * confuses NULL with JSON's null, and loses the bounds of arrays.
  */
-export const install = `CREATE SCHEMA _dsp;
+export const install = `DROP SCHEMA IF EXISTS _dsp CASCADE; CREATE SCHEMA _dsp;
   CREATE UNLOGGED TABLE _dsp.log (kind text, id oid, image text COLLATE "C", data text COLLATE "C", tuple tid, sign int);
+  CREATE UNLOGGED TABLE _dsp.checks (id oid, expression pg_node_tree, CHECK (true));
   CREATE FUNCTION _dsp.on_row() RETURNS trigger ${definer} AS $$BEGIN
     IF TG_OP <> 'INSERT' THEN
       INSERT INTO _dsp.log VALUES ('row', TG_RELID, OLD::text, to_json(OLD), OLD.ctid, -1);
@@ -177,6 +197,11 @@ export const install = `CREATE SCHEMA _dsp;
     IF TG_OP <> 'DELETE' THEN
       INSERT INTO _dsp.log VALUES ('row', TG_RELID, NEW::text, to_json(NEW), NEW.ctid, 1);
     END IF;
+    RETURN NULL;
+  END$$;
+  CREATE FUNCTION _dsp.on_write() RETURNS trigger ${definer} SET lock_timeout = 0 AS $$BEGIN
+    PERFORM pg_advisory_lock_shared(${pauseLock}, pg_backend_pid());
+    PERFORM pg_advisory_unlock_shared(${pauseLock}, pg_backend_pid());
     RETURN NULL;
   END$$;
   CREATE FUNCTION _dsp.on_truncate() RETURNS trigger ${definer}
@@ -208,6 +233,10 @@ export const watch = ({ name }: PostgresTable): string => `
   CREATE TRIGGER "~dsp_truncate" BEFORE TRUNCATE ON ${name} EXECUTE FUNCTION _dsp.on_truncate();
   ALTER TABLE ${name} ENABLE ALWAYS TRIGGER "~dsp_row", ENABLE ALWAYS TRIGGER "~dsp_truncate"`;
 
+/** A statement's triggers are those of the table that it names, which may be partitioned. */
+export const makePausable = ({ name }: PostgresTable): string =>
+  `CREATE TRIGGER "~dsp_write" BEFORE INSERT OR UPDATE OR DELETE ON ${name} EXECUTE FUNCTION _dsp.on_write()`;
+
 /** Creates the event triggers that log DDL. */
 export const watchSchema = ['ddl_command_end', 'table_rewrite']
   .map(
@@ -222,6 +251,50 @@ export const literal = (text: string): string => `E'${text.replaceAll(/['\\]/g, 
 export const insert = ({ name, columns }: PostgresTable, array: string): string =>
   `INSERT INTO ${name} ${columns ? `(${columns})` : ''} OVERRIDING SYSTEM VALUE
     SELECT ${columns ?? ''} FROM unnest(${array}::${name}[])`;
+
+/**
+ * Surrounds the statements that restore a table's rows with what lets them succeed. The catalog is
+ * changed back in the same transaction, so no other session sees it, and no DDL is logged.
+ *
+ * - A check, an index or a domain may call a function whose body relies on the search path.
+ * - An old row may break a `NOT VALID` check, so that is replaced with that of `_dsp.checks`.
+ * - A published table needs a replica identity for a delete.
+ */
+export function restoring(table: PostgresTable, statements: readonly string[]): string[] {
+  const { id, unvalidatedChecks: checks } = table;
+  const before = [
+    `DO $$BEGIN PERFORM set_config('search_path', (${userSearchPath(id)}), true); END$$`,
+  ];
+  // A scan would compare each row with each ctid to delete.
+  before.push('SET LOCAL enable_seqscan = off');
+  const after = ['SET LOCAL search_path = pg_catalog', 'SET LOCAL enable_seqscan = on'];
+  // Any update of `pg_class` makes the session load the table's definition again.
+  const setIdentity = (value: string) =>
+    `UPDATE pg_class SET relreplident = ${value} WHERE oid = ${id}`;
+  if (checks !== null) {
+    before.push(
+      `INSERT INTO _dsp.checks SELECT oid, conbin FROM pg_constraint WHERE oid IN (${checks})`,
+      `UPDATE pg_constraint SET conbin = (SELECT conbin FROM pg_constraint
+        WHERE conrelid = '_dsp.checks'::regclass) WHERE oid IN (${checks})`,
+      setIdentity('relreplident'),
+    );
+    after.push(
+      `WITH saved AS (DELETE FROM _dsp.checks RETURNING *)
+        UPDATE pg_constraint SET conbin = saved.expression FROM saved WHERE oid = saved.id`,
+      setIdentity('relreplident'),
+    );
+  }
+  if (table.refusesDeletes) {
+    before.push(setIdentity("'f'"));
+    after.push(setIdentity(literal(table.replicaIdentity)));
+  }
+  return [...before, ...statements, ...after];
+}
+
+/** The service's path is unknown, so this lists the table's schema, `public`, and all others. */
+const userSearchPath = (tableId: string): string => `SELECT string_agg(quote_ident(nspname), ','
+    ORDER BY oid <> (SELECT relnamespace FROM pg_class WHERE oid = ${tableId}), nspname <> 'public')
+  FROM pg_namespace WHERE oid IN ${userSchemas}`;
 
 /**
  * Returns the SQL that restores a materialized view to `content`, an array of images as text, or
@@ -245,3 +318,14 @@ export const advanceSequence = (id: string, value: string): string =>
 export const endLeaked = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
   WHERE datname = current_database() AND xact_start < now() - interval '1s'
   AND pid IN (SELECT pid FROM pg_locks WHERE locktype = 'relation' AND mode <> 'AccessShareLock')`;
+
+/** The streaming standbys. A logical subscriber is connected to a database, and they are not. */
+const standbys = `pg_stat_replication JOIN pg_stat_activity USING (pid)
+  WHERE datid IS NULL AND replay_lsn IS NOT NULL`;
+
+/** With a standby, writes and flushes a record behind all commits, and selects its position. */
+export const flushForStandbys = `SET LOCAL synchronous_commit = local;
+  SELECT pg_logical_emit_message(true, 'dsp', '')::text AS lsn FROM ${standbys} LIMIT 1`;
+
+export const standbysBehind = (lsn: string): string =>
+  `SELECT FROM ${standbys} AND replay_lsn < ${literal(lsn)}`;

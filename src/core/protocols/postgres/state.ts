@@ -33,6 +33,8 @@ export const openStores: OpenStores = async (url, stack) => {
     return client;
   };
   const main = await connect();
+  // A standby cannot be written. It gets the restored rows from its primary.
+  if ((await main.query('SELECT WHERE pg_is_in_recovery()')).rowCount === 1) return [];
   // Make deadlocks repeatable: with so short a timeout, the victim is always the transaction that
   // closes the cycle.
   await main.query("ALTER SYSTEM SET deadlock_timeout = '1ms'");
@@ -47,6 +49,7 @@ export const openStores: OpenStores = async (url, stack) => {
 
 const errors = { unknownDatabase: '3D000', startingUp: '57P03' };
 const startupPollMs = 100;
+const standbyPollMs = 2;
 /** The SQLSTATEs of `lock_not_available` and `deadlock_detected`. */
 const conflictErrors = new Set(['55P03', '40P01']);
 const isConflict = (error: unknown): boolean =>
@@ -131,6 +134,7 @@ class PostgresStore implements Store {
       this.#byId.set(table.id, table);
       if (table.kind === 'r') await this.#retryEndingLeaked(() => this.#query(sql.watch(table)));
       if (table.kind === 'm') this.#views.set(table, await this.#readView(table));
+      else await this.#retryEndingLeaked(() => this.#query(sql.makePausable(table)));
     }
     await this.#query(sql.watchSchema);
     this.#schema = await this.#readSchema();
@@ -148,14 +152,24 @@ class PostgresStore implements Store {
     return (await this.#query(`SELECT unnest(${blockers})`)).length > 0;
   }
 
+  async setPaused(session: number, isPaused: boolean): Promise<void> {
+    const lockOrUnlock = isPaused ? 'pg_advisory_lock' : 'pg_advisory_unlock';
+    await this.#query(`SELECT ${lockOrUnlock}(${sql.pauseLock}, ${session})`);
+  }
+
   async sync(): Promise<void> {
     await this.#record(await this.#query('EXECUTE drain'));
   }
 
-  /** Restores the last checkpoint. It waits for locks only after the NOWAIT attempts fail. */
   async reset(): Promise<void> {
     await this.sync();
     if (this.#byId.size === 0) return;
+    await this.#restore();
+    await this.#awaitStandbys();
+  }
+
+  /** Restores the last checkpoint. It waits for locks only after the NOWAIT attempts fail. */
+  async #restore(): Promise<void> {
     for (let attempt = 0; attempt < attemptsWithoutWait; attempt++)
       try {
         await this.#undo({ mayWait: false });
@@ -166,6 +180,17 @@ class PostgresStore implements Store {
         await sleep(attempt);
       }
     await this.#retryEndingLeaked(() => this.#undo({ mayWait: true }));
+  }
+
+  /** Waits until the standbys have all commits, so that none serves the last execution's rows. */
+  async #awaitStandbys(): Promise<void> {
+    const [standby] = await this.#query<{ lsn: string }>(sql.flushForStandbys);
+    if (standby === undefined) return;
+    for (let waitedMs = 0; waitedMs < statementMsMax; waitedMs += standbyPollMs) {
+      if ((await this.#query(sql.standbysBehind(standby.lsn))).length === 0) return;
+      await sleep(standbyPollMs);
+    }
+    throw new Error('a standby does not catch up');
   }
 
   /**
@@ -219,12 +244,12 @@ class PostgresStore implements Store {
       count > 0 ? [...this.#ctids.get(table.id + image)!].slice(-count) : [],
     );
     const array = (items: string[]): string => `ARRAY[${items.map(sql.literal).join()}]`;
-    return [
+    return sql.restoring(table, [
       addedCtids.length > 0
         ? `DELETE FROM ONLY ${table.name} WHERE ctid = ANY (${array(addedCtids)}::tid[])`
         : '',
       removedImages.length > 0 ? sql.insert(table, array(removedImages)) : '',
-    ];
+    ]);
   }
 
   /** Applies log entries to the ledger. Throws `SchemaChanged` if they cannot be undone. */
