@@ -16,16 +16,14 @@ export function systemNotes(
 }
 
 /** Warns if the configuration defines a system but selects none, so the demo is tested instead. */
-export function demoNote(
+export function demoWarningOf(
   { config, file, given }: ResolvedConfig,
   flags: Readonly<Record<string, unknown>>,
-): string[] {
+): string | undefined {
   const [userSystem] = Object.keys(fields(file?.systems));
   const isSelected = ['system', 'pattern', 'bug'].some(
     (setting) => flags[setting] !== undefined || given.settings.includes(setting),
   );
-  if (userSystem === undefined || isSelected) return [];
-  return [
-    `warning: this tests the demo ${config.system}, not ${userSystem}: add system: '${userSystem}' to ${file!.name}`,
-  ];
+  if (userSystem === undefined || isSelected) return undefined;
+  return `this tests the demo ${config.system}, not ${userSystem}: add system: '${userSystem}' to ${file!.name}`;
 }

@@ -102,6 +102,7 @@ const plan = object({
     config: text.exactOptional(),
     settings: stringList,
     options: stringList.exactOptional(),
+    demoWarning: text.exactOptional(),
   }).exactOptional(),
 });
 

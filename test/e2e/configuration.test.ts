@@ -142,5 +142,8 @@ test('a system that is defined but not selected gets a warning', async () => {
     (await execa(process.execPath, [launcher, 'test', '--dry-run', ...flags], { cwd: folder }))
       .stderr;
   expect(await stderrOf()).toContain("not shop: add system: 'shop' to dsp.config.ts");
+  const simulated = [launcher, 'test', '--runtime', 'sim', '--time-limit', '2', '--seed', '1'];
+  const { stdout } = await execa(process.execPath, simulated, { cwd: folder, reject: false });
+  expect(stdout).toMatch(/warning +this tests the demo/);
   expect(await stderrOf('--system', 'replicated-log')).toBe('');
 });

@@ -8,7 +8,7 @@ import { gateFlags } from '../gate-flags.ts';
 import { printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
-import { demoNote, systemNotes } from '../system-notes.ts';
+import { demoWarningOf, systemNotes } from '../system-notes.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -71,8 +71,10 @@ export class Test extends DspCommand {
     // that the later faults are still tried.
     const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
     const option = { ...(continuesPastKnown && pastKnownFailures), ...config.option };
-    const plans = plansOf({ ...config, option }, definitions, resolved.given);
-    printMessage(demoNote(resolved, flags));
+    const demoWarning = demoWarningOf(resolved, flags);
+    const given = { ...resolved.given, ...(demoWarning && { demoWarning }) };
+    const plans = plansOf({ ...config, option }, definitions, given);
+    if (demoWarning) printMessage(`warning: ${demoWarning}`);
     if (!flags.quiet) printMessage(systemNotes([config], definitions));
     if (flags['dry-run']) {
       const plan = plans.next().value as Plan;

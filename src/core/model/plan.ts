@@ -21,6 +21,8 @@ export interface SettingSources {
   readonly settings: readonly string[];
   /** The names of options from these sources. Absent if there are none, and in older plans. */
   readonly options?: readonly string[];
+  /** The warning for a file that defines a system but selects none, so that the demo runs. */
+  readonly demoWarning?: string;
 }
 
 /** `auto`: separate networks if the host supports them and the servers can run in them. */

@@ -85,7 +85,9 @@ export function verdictFrom(
   const { goals } = totalsIn(marks);
   const verdict = combine(deciding.map((check) => check.verdict));
   const findings = causesFirst(
-    [...checks.flatMap((check) => check.findings), ...notes].toSorted(bySeverity),
+    [...demoWarnings(plan), ...checks.flatMap((check) => check.findings), ...notes].toSorted(
+      bySeverity,
+    ),
   );
   return {
     format: 'dsp-verdict',
@@ -105,6 +107,19 @@ export function verdictFrom(
     durationSeconds: { ...durationsOf(phases, lastNs), check: checkSeconds },
   };
 }
+
+const demoWarnings = ({ given }: Plan): Finding[] =>
+  given?.demoWarning === undefined
+    ? []
+    : [
+        {
+          type: 'demo-tested',
+          kind: 'note',
+          warning: true,
+          summary: given.demoWarning,
+          entries: [],
+        },
+      ];
 
 /** Splits the long lines in the stories of the check's findings. */
 function withShortLines(check: CheckResult): CheckResult {
