@@ -20,6 +20,8 @@ import { readKnownFile, type KnownLine } from './known-file.ts';
 
 export interface FailurePolicy {
   readonly known: readonly KnownLine[];
+  /** The path of the `--known` file. */
+  readonly path?: string | undefined;
   readonly failOn: readonly string[];
   /** Warnings about failures that the policy lets pass, perhaps unintentionally. */
   readonly warnings: readonly string[];
@@ -42,7 +44,7 @@ export function readPolicy(path?: string, verdicts?: string): FailurePolicy | un
     warnings.push(
       `--fail-on ${failOn.join(',')} lets invalid runs pass: it is a list, not a threshold; --fail-on invalid,unknown fails on both`,
     );
-  return { failOn, known, warnings };
+  return { failOn, known, path, warnings };
 }
 
 /** The lines of `--known` that excuse this failure. */

@@ -48,6 +48,7 @@ const tasks: Record<CommandName | 'autocomplete' | 'help', string> = {
   shrink: 'INVESTIGATE A RUN',
   check: 'INVESTIGATE A RUN',
   report: 'INVESTIGATE A RUN',
+  known: 'INVESTIGATE A RUN',
   clean: 'OTHER COMMANDS',
   worker: 'OTHER COMMANDS',
   selftest: 'OTHER COMMANDS',

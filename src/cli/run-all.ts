@@ -6,6 +6,7 @@
  */
 import { type CompleteConfig, configSchema } from '../config/schema.ts';
 import { existsSync, readFileSync } from 'node:fs';
+import { acceptCommand } from '../campaign/accept-findings.ts';
 import { gateLines, openGate } from '../campaign/gate.ts';
 import { groupLine, openGroups } from '../campaign/groups.ts';
 import type { FailurePolicy } from '../campaign/policy.ts';
@@ -14,7 +15,6 @@ import { traitsOf } from '../core/model/runtime-traits.ts';
 import { describeCluster } from '../core/model/cluster-size.ts';
 import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
-import type { Finding } from '../core/findings/verdict.ts';
 import { faultNamesOf, modeTraitsOf } from '../core/model/mode-traits.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { closingText } from '../report/text/terminal.ts';
@@ -26,7 +26,7 @@ import { shrinkCommand } from '../run/plan/replay.ts';
 import { refuseFileForResults } from '../store/run-folder.ts';
 import type { RunResult } from '../run/run.ts';
 import { snapshotFolder } from '../runtimes/leftovers/snapshot-folder.ts';
-import { gatedRun } from './gated-run.ts';
+import { type GatedRun, gatedRun } from './gated-run.ts';
 import { gateStatus } from './gate-status.ts';
 import { updateIndex } from './overview.ts';
 import { runWithProgress } from './one-run.ts';
@@ -93,7 +93,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       updateIndex(options.out);
       tally.set(verdict.verdict, (tally.get(verdict.verdict) ?? 0) + 1);
       if (options.json) verdicts.push(verdict);
-      printResult(result, plan, runs, options, gated.newFinding);
+      printResult(result, plan, runs, options, gated);
       if (!options.json && (hasFailed || verdict.verdict === 'valid')) annotate(result.folder);
       options.onResult?.(result);
     }
@@ -118,8 +118,8 @@ function printResult(
   result: RunResult,
   plan: Plan,
   runs: number,
-  { json, checkDeterminism, definitions }: RunAllOptions,
-  newFinding: Finding | undefined,
+  { json, checkDeterminism, definitions, policy }: RunAllOptions,
+  { newFinding, hasFailed }: GatedRun,
 ): void {
   const { verdict } = result.verdict;
   // Rows to add to the report of a single run, by label.
@@ -136,6 +136,12 @@ function printResult(
           [modeTraitsOf(plan).isExhaustive ? 'make test' : 'shrink']:
             `${shrinkCommand(result.folder)}${binFlagOf(plan)}`,
         }
+      : {}),
+    // A valid run can fail by its warnings. One random run shows too few of a bug's fingerprints.
+    ...(hasFailed &&
+    (verdict === 'invalid' || verdict === 'valid') &&
+    modeTraitsOf(plan).isExhaustive
+      ? { accept: acceptCommand(result.folder, policy?.path) }
       : {}),
   };
   const text =

@@ -297,14 +297,17 @@ describe('help', () => {
     'init',
     'doctor',
   ];
-  test.each([...commands, 'clean', 'toxiproxy', 'worker'])('dsp %s --help', async (command) => {
-    const { stdout, stderr, exitCode } = await dsp(
-      [...command.split(' '), '--help'].filter(Boolean),
-    );
-    expect({ stderr, exitCode }).toEqual({ stderr: '', exitCode: 0 });
-    if (command === 'test') expect(stdout).toMatch(/EXAMPLES.*USAGE/s);
-    await expect(stdout).toMatchFileSnapshot(`../fixtures/help/${command || 'dsp'}.txt`);
-  });
+  test.each([...commands, 'clean', 'known', 'toxiproxy', 'worker'])(
+    'dsp %s --help',
+    async (command) => {
+      const { stdout, stderr, exitCode } = await dsp(
+        [...command.split(' '), '--help'].filter(Boolean),
+      );
+      expect({ stderr, exitCode }).toEqual({ stderr: '', exitCode: 0 });
+      if (command === 'test') expect(stdout).toMatch(/EXAMPLES.*USAGE/s);
+      await expect(stdout).toMatchFileSnapshot(`../fixtures/help/${command || 'dsp'}.txt`);
+    },
+  );
 
   test('--version says which dsp and which Node', async () => {
     expect((await dsp(['--version'])).stdout).toMatch(/^dsp-harness\/\d+\.\d+\.\d+ .* node-v24/);

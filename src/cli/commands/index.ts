@@ -13,6 +13,7 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   replay: async () => (await import('./replay.ts')).Replay,
   shrink: async () => (await import('./shrink.ts')).Shrink,
   show: async () => (await import('./show.ts')).Show,
+  known: async () => (await import('./known.ts')).Known,
   open: async () => (await import('./open.ts')).Open,
   report: async () => (await import('./report.ts')).Report,
   list: async () => (await import('./list.ts')).List,

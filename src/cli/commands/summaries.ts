@@ -13,6 +13,7 @@ export const summaries = {
   replay: 'repeat a recorded run',
   shrink: 'find a smaller run that fails in the same way',
   show: "print a run's verdict and findings",
+  known: "add a run's findings to a file for --known",
   open: "open a run's report in the browser",
   report: "render a run's report again and print its path",
   list: 'list systems, patterns, workloads, nemeses, checkers, bugs, runs',
