@@ -3,13 +3,14 @@
  *
  * A subject is one request or a pair, and an actor is the index (0 or 1) of a request in it. A
  * trial runs the subject with a race or an injected failure. The references are its undisturbed
- * executions. Each reference ran twice, to show how far it can be trusted: what differs between the
- * two runs is masked (replaced with a placeholder), left out, or makes the subject inconclusive.
+ * executions. Each reference was repeated, to show how far it can be trusted: what differs between
+ * its runs is masked (replaced with a placeholder), left out, or makes the subject inconclusive.
  */
 import type { Observation, References, Subject } from '../../src/core/model/explore.ts';
-import { essential, type RowFact, FactReader, maskTimes, subtractFacts } from './facts.ts';
-import { anyValue, json, Masks, sortedByJson } from './masks.ts';
-import { isBookkeepingColumn, isLabel, delimitedWords } from './names.ts';
+import { essential, type RowFact, FactReader, subtractFacts } from './facts.ts';
+import { anyValue, json, Masks, maskTimes, sortedByJson } from './masks.ts';
+import { isBookkeepingColumn, delimitedWords } from './names.ts';
+import { isDecimal, noisyColumnsOf } from './noise.ts';
 
 /** An observation whose rows and reads have their varying values masked. */
 export interface MaskedObservation extends Observation {
@@ -40,16 +41,22 @@ export class ReferenceBaseline {
   readonly expected: readonly MaskedObservation[];
   /** Why the references cannot be used, if their repetitions disagree. */
   readonly instability: string | undefined;
-  /** The reads and checks that are ignored, because they depend on state that is not restored. */
-  readonly leftOut: Readonly<Record<'reads' | 'checks', readonly string[]>>;
+  /** The repetitions disagree only in updated cells. */
+  readonly mayBeNoise: boolean;
+  /** The reads, the checks and the values of columns that vary too much to be compared. */
+  readonly leftOut: Readonly<Record<'reads' | 'checks' | 'columns', readonly string[]>>;
+  readonly #noisyColumns: ReadonlySet<string>;
+  /** Converting rows is the costly step, and an observation is judged several times. */
+  readonly #factsByRows = new WeakMap<Observation['rows'], readonly RowFact[]>();
   readonly #reader: FactReader;
   readonly #readMasks: Masks;
 
   constructor(subject: Subject, references: References) {
     this.subject = subject;
     this.references = references;
-    this.#reader = new FactReader(subject, references);
+    this.#reader = new FactReader(references);
     this.#readMasks = learnReadMasks(references);
+    this.#noisyColumns = this.#learnNoise();
 
     const maskAll = (repetitions: readonly Observation[]): Repetitions =>
       repetitions.map((each) => this.mask(each));
@@ -65,7 +72,14 @@ export class ReferenceBaseline {
 
     const mustBeStable = [nothing, ...expected];
     this.instability = mustBeStable.map((each) => this.#instabilityOf(each)).find(Boolean);
+    const unstableFacts =
+      this.instability === undefined
+        ? []
+        : mustBeStable.flatMap((each) => this.#unstableFacts(each));
+    this.mayBeNoise =
+      unstableFacts.length > 0 && unstableFacts.every(({ kind }) => kind === 'update');
     this.leftOut = {
+      columns: this.#reader.varyingPaths,
       reads: this.#unusableReads(mustBeStable),
       checks: this.#unusableChecks(mustBeStable),
     };
@@ -73,12 +87,32 @@ export class ReferenceBaseline {
 
   /** Converts an execution's rows to facts, and masks the values that varied in the references. */
   mask(observed: Observation): MaskedObservation {
-    const facts = this.#reader.factsOf(observed.rows);
+    const facts = this.#factsOf(observed).filter(({ name }) => !this.#noisyColumns.has(name));
     const reads = Object.entries(observed.reads).map(
       ([name, value]) => [name, this.#normalize(this.#readMasks.apply(name, value))] as const,
     );
     const byLabel = Map.groupBy(facts, ({ label }) => label);
     return { ...observed, facts, byLabel, reads: Object.fromEntries(reads) };
+  }
+
+  #factsOf({ rows }: Observation): readonly RowFact[] {
+    if (!this.#factsByRows.has(rows)) this.#factsByRows.set(rows, this.#reader.factsOf(rows));
+    return this.#factsByRows.get(rows)!;
+  }
+
+  /** The columns to leave out as noise, unless a request would be left with no effect. */
+  #learnNoise(): Set<string> {
+    const { alone, serial } = this.references;
+    const noisy = new Set(
+      [...alone, ...serial].flatMap((runs) =>
+        noisyColumnsOf(runs.map((run) => this.#factsOf(run))),
+      ),
+    );
+    const isOnlyNoise = (run: Observation): boolean => {
+      const facts = essential(this.#factsOf(run));
+      return facts.length > 0 && facts.every(({ name }) => noisy.has(name));
+    };
+    return alone.flat().some(isOnlyNoise) ? new Set() : noisy;
   }
 
   /** The reads, that is, the results of read-only actions, that cannot be compared. */
@@ -96,7 +130,7 @@ export class ReferenceBaseline {
    */
   #variesWithoutRequest(readName: string): boolean {
     return varies(this.references.nothing, ({ reads }) => {
-      const result = maskTimes(readName, maskTokens(reads[readName]));
+      const result = maskTimes(maskTokens(reads[readName]));
       return this.#normalize(result);
     });
   }
@@ -137,7 +171,7 @@ export class ReferenceBaseline {
       return `two serial runs of ${id} got ${repetitions.map(statusesOf).join(', then ')}; ${cause}`;
     const facts = this.#unstableFacts(repetitions);
     if (facts.length === 0) return undefined;
-    return `two serial runs of ${id} differ in ${namesOf(facts).join(', ')}; ${cause}. If that is harmless, add ${ignoreLineOf(facts)}`;
+    return `two serial runs of ${id} differ in ${namesOf(facts).join(', ')}; ${cause}. If it varies by design, add ${ignoreLineOf(facts)}`;
   }
 
   /** The facts that vary between the repetitions of one reference, and make it unusable. */
@@ -145,30 +179,41 @@ export class ReferenceBaseline {
     const first = firstOf(repetitions);
     // A quantity that varies was masked, and the mask would hide each lost update of it.
     const maskedQuantities = essential(first.facts).filter(
-      (fact) => fact.value === anyValue && this.isQuantity(fact, fact.before),
+      (fact) =>
+        fact.value === anyValue &&
+        this.isQuantity(fact, fact.before) &&
+        !this.#holdsId(fact, first),
     );
-    const unequal = repetitions.flatMap((each) => differingFacts(first, each));
-    // Incidental facts are bookkeeping, such as an audit log, and `essential` drops them. They
+    const unequal = repetitions.slice(1).flatMap((each) => differingFacts(first, each));
+    // Incidental facts are bookkeeping, such as sessions, and `essential` drops them. They
     // often depend on timers, so they count only if the requests change nothing else.
     const isAllIncidental = this.alone.every((each) => essential(each.facts).length === 0);
     return [...maskedQuantities, ...(isAllIncidental ? unequal : essential(unequal))];
   }
 
-  /** Whether the value is a number that can be added up, as opposed to an id or a status code. */
+  /** Whether the value is a number that can be added up, as opposed to a declared id. */
   isQuantity({ table, column }: RowFact, value: unknown): boolean {
     const shape = this.references.tables[table];
     const isId = shape?.references[column] !== undefined || shape?.generated.includes(column);
-    const isNumeric = /^"?-?\d+(\.\d+)?"?$/.test(json(value));
-    return isNumeric && !isId && !isLabel(column);
+    return isDecimal(value) && !isId;
+  }
+
+  /** Whether a varying number is an id without a foreign key. The run lists it as not compared. */
+  #holdsId({ column, unmasked }: RowFact, { rows }: Observation): boolean {
+    const isNewId = rows.some(
+      ({ table, before, after }) =>
+        !before && this.references.tables[table]?.generated.some((id) => after?.[id] === unmasked),
+    );
+    return isNewId || delimitedWords(column).endsWith('_id_');
   }
 }
 
 /** Learns which parts of the reads vary between the repetitions of any reference. */
-function learnReadMasks({ nothing, alone, serial }: References): Masks {
+function learnReadMasks({ nothing, alone, serial, isSpaced }: References): Masks {
   const samples = [nothing, ...alone, ...serial].map((repetitions) =>
     repetitions.map(({ reads }) => Object.entries(reads)),
   );
-  return new Masks(samples);
+  return new Masks(samples, isSpaced);
 }
 
 /** Whether `valueOf` gives different JSON for any two of the items. */
@@ -193,11 +238,14 @@ export const differingFacts = (a: MaskedObservation, b: MaskedObservation): RowF
 ];
 
 export const hasSameRows = (a: MaskedObservation, b: MaskedObservation): boolean =>
-  differingFacts(a, b).length === 0;
+  a.facts.length === b.facts.length && subtractFacts(a.facts, b.facts).length === 0;
 
 /** An outcome's facts about the same cell, or about new or deleted rows of the same table. */
 export const factsAt = ({ byLabel }: MaskedObservation, { label }: RowFact): readonly RowFact[] =>
   byLabel.get(label) ?? [];
+
+export const deletedRowsOf = ({ facts }: MaskedObservation): Set<RowFact['row']> =>
+  new Set(facts.filter(({ kind }) => kind === 'delete').map(({ row }) => row));
 
 /** Keeps one fact for each cell, and one for the new or the deleted rows of each table. */
 export const onePerLabel = (facts: readonly RowFact[]): RowFact[] => [

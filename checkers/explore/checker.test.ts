@@ -41,7 +41,7 @@ async function check(marks: readonly Mark[]) {
 
 test.each<[string, string, Mark[]]>([
   ['valid', 'tried 2 of 2 interleavings of 1 pair', [open(), trial(2), end()]],
-  ['valid', 'tried 0 of 0', [end({ coverage: [] })]],
+  ['valid', 'tried nothing', [end({ coverage: [] })]],
   ['invalid (safety)', 'one update of users.likes was lost', confirmed],
   ['unknown (undecided)', 'not confirmed', [open(), trial(1), trial(1, true), end()]],
   ['unknown (undecided)', 'was suspected', [open(true), trial(2, true), end()]],

@@ -24,6 +24,7 @@ import { livenessTypes } from './common-rules.ts';
 import { type ExploreMark, exploreMarksIn } from './marks.ts';
 import { json } from './masks.ts';
 import { type TrialDifference, Oracle } from './oracle.ts';
+import { byHarm } from './ruling.ts';
 import { hasPlaceholder } from '../../src/core/redaction/placeholder.ts';
 
 export const explore: NamedChecker = {
@@ -85,6 +86,7 @@ class ExplorationReview {
   readonly #inconclusive = new Map<string, Inconclusive>();
   /** Notes about reads, checks and tables that were not compared. */
   readonly #omissions = new Map<string, Finding>();
+  readonly #varyingColumns = new Set<string>();
   #end: ExploreMarks['explore-ended'] | undefined;
 
   add(mark: ExploreMark): void {
@@ -92,7 +94,15 @@ class ExplorationReview {
     else if (mark.f === 'explore-trial') this.#judgeTrial(mark.value, mark.index);
     else if (mark.f === 'explore-ended') this.#end = mark.value;
     else if (mark.f === 'damaged') this.#markDamaged();
-    else this.#markInconclusive('undecided', mark.value.type, mark.value.why, mark.value.subject);
+    else {
+      const { type, why, subject } = mark.value;
+      this.#markInconclusive(
+        type === 'writes-nothing' ? 'vacuous' : 'undecided',
+        type,
+        why,
+        subject,
+      );
+    }
   }
 
   /** Runs the checks that need the whole history, and returns the result. */
@@ -102,6 +112,7 @@ class ExplorationReview {
     this.#markUnconfirmedViolations(occurrences);
     this.#markUnexplainedRestarts();
     this.#checkEnd();
+    this.#noteVaryingColumns();
     return this.#resultWith(confirmedFindings(occurrences));
   }
 
@@ -138,8 +149,9 @@ class ExplorationReview {
     const section: Section = { subject, oracle, isRestarted, occurrences: [] };
     this.#sections.push(section);
     this.#current = section;
-    const { serialViolation: difference, leftOut } = oracle;
-    if (difference)
+    const { serialViolations, leftOut } = oracle;
+    for (const name of leftOut.columns) this.#varyingColumns.add(name);
+    for (const difference of serialViolations)
       section.occurrences.push({ difference, subject, index, isConfirmed: isRestarted });
     for (const name of leftOut.reads) {
       const summary = `the read ${name} was not compared: it depends on state that is not restored`;
@@ -151,7 +163,7 @@ class ExplorationReview {
     }
   }
 
-  /** Records the trial's difference from the current references, if it has one. */
+  /** Records the trial's differences from the current references. */
   #judgeTrial(mark: ExploreMarks['explore-trial'], index: number): void {
     const requestCount = mark.disturbance.kind === 'race' ? 2 : 1;
     if (
@@ -164,13 +176,22 @@ class ExplorationReview {
       return this.#markInconclusive('undecided', 'unstable', oracle.instability, subject.id);
     const trial = json([subject.id, mark.disturbance]);
 
-    let difference = oracle.judge(mark);
-    if (difference === undefined || difference.grade === 'note') return;
+    const differences = oracle.judge(mark);
+    const [worst] = differences;
     // Redacted values can hide a violation, so the grade from before the redaction decides.
-    if (mark.isViolation === true && hasPlaceholder(json(difference.comparison)))
-      difference = { ...difference, grade: 'violation' };
-    const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
-    occurrences.push({ difference, subject, index, trial, isConfirmed });
+    if (mark.isViolation === true && worst && hasPlaceholder(json(worst.comparison)))
+      differences[0] = { ...worst, grade: 'violation' };
+    for (const difference of differences) {
+      const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
+      occurrences.push({ difference, subject, index, trial, isConfirmed });
+    }
+  }
+
+  #noteVaryingColumns(): void {
+    if (this.#varyingColumns.size === 0) return;
+    const names = [...this.#varyingColumns].toSorted().join(', ');
+    const summary = `values not compared, because they vary between serial runs: ${names}`;
+    this.#omissions.set(summary, note('values-left-out', '', summary));
   }
 
   /** Makes a subject inconclusive if it showed a violation that no repetition confirmed. */
@@ -272,15 +293,15 @@ function groupByBug(occurrences: readonly Occurrence[]): Occurrence[][] {
   return [...bugs.values()];
 }
 
-/** One finding for each confirmed bug, the most severe kind first. */
+/** One finding for each confirmed bug, the most harmful first. */
 function confirmedFindings(occurrences: readonly Occurrence[]): Finding[] {
-  const findings = groupByBug(occurrences).flatMap((bug) => {
-    const reported = bug.find(isConfirmedViolation) ?? bug.find(({ isConfirmed }) => isConfirmed);
-    return reported ? [findingOf(reported, bug)] : [];
-  });
-  return ['safety', 'liveness', 'note'].flatMap((kind) =>
-    findings.filter((each) => each.kind === kind),
-  );
+  return groupByBug(occurrences)
+    .flatMap((bug) => {
+      const reported = bug.find(isConfirmedViolation) ?? bug.find(({ isConfirmed }) => isConfirmed);
+      return reported ? [{ reported, bug }] : [];
+    })
+    .toSorted((a, b) => byHarm(a.reported.difference, b.reported.difference))
+    .map(({ reported, bug }) => findingOf(reported, bug));
 }
 
 function note(type: string, title: string, summary: string): Finding {

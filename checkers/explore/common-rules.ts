@@ -16,6 +16,7 @@ import {
   type MaskedObservation,
   statusesOf,
 } from './baseline.ts';
+import { essential } from './facts.ts';
 import { json } from './masks.ts';
 import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
 
@@ -92,9 +93,10 @@ export function findBrokenChecks(
 }
 
 /** For a trial that differs from its references only in bookkeeping data. */
-export function judgeIncidentalChange({ changed, when }: TrialEvidence): Ruling {
-  const name = namesOf(changed)[0]!;
-  const summary = `${name} ends differently ${when}, which may be harmless`;
+export function findIncidentalChange({ changed, when }: TrialEvidence): Ruling | undefined {
+  const [name] = namesOf(changed);
+  if (name === undefined || essential(changed).length > 0) return undefined;
+  const summary = `${name} ends differently ${when}; only a warning, because its name marks it as a framework's bookkeeping`;
   return ruling('warning', 'incidental-change', name, summary);
 }
 
@@ -110,6 +112,7 @@ export function findWrongReads({
   isFinal,
   when,
 }: TrialEvidence): Ruling[] {
+  if (Object.keys(run.reads).length === 0) return [];
   const withSameRows = allowed.filter((each) => hasSameRows(run, each));
   return Object.keys(run.reads).flatMap((name) => {
     const hasSameResult = ({ reads }: MaskedObservation): boolean =>

@@ -16,7 +16,7 @@ import {
   type MaskedObservation,
   varies,
 } from './baseline.ts';
-import { essential, type RowFact } from './facts.ts';
+import { essential, isCellFact, type RowFact } from './facts.ts';
 import { anyTime, anyValue, json } from './masks.ts';
 
 const rowsMax = 20;
@@ -77,7 +77,9 @@ function cellFormatter(
   fact: RowFact,
   outcomes: readonly MaskedObservation[],
 ): (outcome: MaskedObservation) => string {
-  if (fact.kind === 'update') return (outcome) => cellIn(outcome, fact);
+  if (isCellFact(fact)) return (outcome) => cellIn(outcome, fact);
+  if (fact.kind === 'update')
+    return (outcome) => formatValue(factsAt(outcome, fact).map(({ value }) => value));
   const factsOfAllOutcomes = outcomes.flatMap((each) => factsAt(each, fact));
   const sampleRow = fields(fact.value);
   const varying = Object.keys(sampleRow).filter((name) =>
@@ -133,11 +135,11 @@ export function describeEffect(
   changed: readonly RowFact[],
 ): string {
   const clauses = onePerLabel([...essential(changed), ...changed]).map((fact) => {
-    if (fact.kind === 'update') {
+    if (isCellFact(fact)) {
       const values = excerpts([cellIn(run, fact), cellIn(nearest, fact)], 48);
       return `${fact.name} is ${values.join(' instead of ')}`;
     }
-    const noun = fact.kind === 'insert' ? 'new row' : 'deleted row';
+    const noun = { insert: 'new row', delete: 'deleted row', update: 'changed row' }[fact.kind];
     const [found, expected] = [run, nearest].map((each) => factsAt(each, fact).length);
     return found === expected
       ? `the ${noun}s of ${fact.name} differ`

@@ -8,21 +8,9 @@
  * parent, so a new id becomes a symbol such as `<new orders 2>`. Its number depends on the content
  * of its row and of the rows that point to it, and not on the order of the inserts.
  */
-import type {
-  References,
-  Row,
-  RowChange,
-  Subject,
-  TableShape,
-} from '../../src/core/model/explore.ts';
-import { anyTime, anyValue, json, Masks, type Sample, sortedByJson } from './masks.ts';
-import {
-  isBookkeepingColumn,
-  isBookkeepingTable,
-  isMessageTable,
-  isSigned,
-  delimitedWords,
-} from './names.ts';
+import type { References, Row, RowChange, TableShape } from '../../src/core/model/explore.ts';
+import { anyValue, json, Masks, type Sample, sortedByJson } from './masks.ts';
+import { delimitedWords, isBookkeepingColumn, isSessionRow } from './names.ts';
 
 /** An inserted row, a deleted row, or an updated cell. */
 export interface RowFact {
@@ -34,12 +22,16 @@ export interface RowFact {
   readonly name: string;
   /** What the fact is about: `new rows of orders` or `products.stock (id = 7)`. */
   readonly label: string;
+  /** For an update or a delete, the table and key of the row. */
+  readonly row?: string;
   /** For an update, the old value. */
   readonly before?: unknown;
   readonly value: unknown;
+  /** For an update, the new value without masks. */
+  readonly unmasked?: unknown;
   /** The label and the value as one string, for comparing facts. */
   readonly text: string;
-  /** The name suggests bookkeeping, such as an audit log, so a difference is a warning at most. */
+  /** It is on the list in `names.ts`, so a difference is a warning at most. */
   readonly isIncidental: boolean;
 }
 
@@ -56,30 +48,39 @@ interface Cell {
 /** Learns from a subject's references which values vary, and then converts any execution's rows. */
 export class FactReader {
   readonly #references: References;
-  readonly #mainTables: ReadonlySet<string>;
+  /** The tables in which the requests take any suitable row, such as a free seat. */
+  readonly #pooledTables: ReadonlySet<string>;
   /** Learned from raw values, and used only to recognise a primary key that gets new ids. */
   readonly #rawValueMasks: Masks;
   /** Learned from cells, in which new ids are already replaced. These mask the facts. */
   readonly #cellMasks: Masks;
 
-  constructor(subject: Subject, references: References) {
+  constructor(references: References) {
     this.#references = references;
-    this.#mainTables = mainTablesOf(subject, references);
+    this.#pooledTables = pooledTablesOf(references);
     const learn = (samplesOf: (rows: readonly RowChange[]) => Sample[]): Masks =>
       new Masks(
         [...references.alone, ...references.serial].map((group) =>
           group.map(({ rows }) => samplesOf(rows)),
         ),
+        references.isSpaced,
       );
     // Learning takes two passes, because `#cellsOf` needs the first to recognise new ids.
     this.#rawValueMasks = learn((rows) =>
-      rows.flatMap((row) =>
-        writtenColumns(row).map(([name, value]) => [`${row.table}.${name}`, value]),
-      ),
+      rows
+        .filter(({ before }) => !before)
+        .flatMap((row) =>
+          writtenColumns(row).map(([name, value]) => [`${row.table}.${name}`, value]),
+        ),
     );
     this.#cellMasks = learn((rows) =>
       [...this.#cellsOf(rows).values()].flat().map(({ path, value }) => [path, value]),
     );
+  }
+
+  /** The columns, and the keys of JSON in them, whose values are masked because they vary. */
+  get varyingPaths(): string[] {
+    return this.#cellMasks.varyingPaths;
   }
 
   /**
@@ -90,26 +91,26 @@ export class FactReader {
     const cells = this.#cellsOf(rows);
     const ranks = this.#ranksOf(cells);
     const valueOf = (cell: Cell): unknown => this.#maskedValueOf(cell, ranks);
-    return [...cells].flatMap(([{ table, before, after }, rowCells]) => {
+    return [...cells].flatMap(([change, rowCells]) => {
+      const { table, before, after } = change;
       if (before === undefined) {
-        const row = Object.fromEntries(rowCells.map((cell) => [cell.column, valueOf(cell)]));
-        return [this.#fact('insert', table, '', `new rows of ${table}`, row)];
+        const values = Object.fromEntries(rowCells.map((cell) => [cell.column, valueOf(cell)]));
+        return [factOf('insert', change, '', `new rows of ${table}`, values)];
       }
-      const { key = [], times = [] } = this.#references.tables[table] ?? {};
-      const keyText = (key.length > 0 ? key : Object.keys(before))
-        .map((column) => `${column} = ${json(before[column])}`)
-        .join(', ');
+      const keyText = this.#pooledTables.has(table) ? anyRow : keyOf(change, this.#references);
+      const row = `${table} ${keyText}`;
       if (after === undefined)
-        return [this.#fact('delete', table, '', `deleted rows of ${table}`, keyText)];
+        return [
+          Object.assign(factOf('delete', change, '', `deleted rows of ${table}`, keyText), { row }),
+        ];
       return rowCells.flatMap((cell) => {
         const { column, path } = cell;
-        const wasTime = times.includes(column) && Boolean(before[column]);
-        const oldValue = maskTimes(path, wasTime ? anyTime : before[column]);
-        const newValue = maskTimes(path, cell.value);
-        // A change of only a time is ignored, because it depends on the clock's resolution.
+        const oldValue = this.#cellMasks.applyToTimes(path, before[column]);
+        const newValue = this.#cellMasks.applyToTimes(path, cell.value);
+        // Whether a new reading of the clock differs from the old one depends on its resolution.
         if (withoutLifetime(oldValue) === withoutLifetime(newValue)) return [];
-        const fact = this.#fact('update', table, column, `${path} (${keyText})`, valueOf(cell));
-        return [{ ...fact, before: oldValue }];
+        const fact = factOf('update', change, column, `${path} (${keyText})`, valueOf(cell));
+        return [Object.assign(fact, { row, before: oldValue, unmasked: cell.value })];
       });
     });
   }
@@ -124,23 +125,7 @@ export class FactReader {
     return `<new ${target.table} ${rank + 1}>`;
   }
 
-  #fact(
-    kind: RowFact['kind'],
-    table: string,
-    column: string,
-    label: string,
-    value: unknown,
-  ): RowFact {
-    const name = column === '' ? table : `${table}.${column}`;
-    const isIncidental = this.#isIncidental(table) || isBookkeepingColumn(column);
-    return { kind, table, column, name, label, value, text: label + json(value), isIncidental };
-  }
-
-  #isIncidental(table: string): boolean {
-    return (isBookkeepingTable(table) || isMessageTable(table)) && !this.#mainTables.has(table);
-  }
-
-  /** The written cells of each row that is not ignored, with new ids and times replaced. */
+  /** The written cells of each row that is not ignored, with new ids replaced. */
   #cellsOf(rows: readonly RowChange[]): Map<RowChange, Cell[]> {
     const { tables, ignore } = this.#references;
     const newRowsById = this.#newRowsById(rows);
@@ -149,18 +134,16 @@ export class FactReader {
       const path = `${row.table}.${column}`;
       // The table whose id this column holds: a foreign key's target, or the row's own table if the
       // column is its primary key.
-      const isPrimaryKey = json(shape?.key) === json([column]);
+      const isPrimaryKey = shape?.key.length === 1 && shape.key[0] === column;
       const parent = shape?.references[column] ?? (isPrimaryKey ? row.table : undefined);
       const isParent = (table: string): boolean =>
         parent ? table === parent : isNamedAfter(column, table);
       const id = typeof raw === 'string' ? raw : json(raw);
       const target = newRowsById.get(id)?.find(({ table }) => isParent(table));
-      // Replace what differs in each execution: new ids, times, generated values and signed tokens.
+      // Replace what differs in each execution: new ids and generated values.
       let value = raw;
       if (target) value = `<new ${target.table}>`;
-      else if (raw !== null && shape?.times.includes(column)) value = anyTime;
       else if (raw !== null && !row.before && shape?.generated.includes(column)) value = anyValue;
-      else if (typeof raw === 'string' && raw !== '' && isSigned(column)) value = anyValue;
       return { column, path, value, target };
     };
     return new Map(
@@ -215,7 +198,7 @@ export class FactReader {
       cells.get(row)?.map(({ path, value }) => this.#cellMasks.apply(path, value));
     // Step 1: list the cells that hold the id of a new row.
     const pointers = [...cells]
-      .filter(([{ table }]) => !this.#isIncidental(table))
+      .filter(([row]) => !isSessionRow(row))
       .flatMap(([row, rowCells]) =>
         rowCells.flatMap(({ path, target }) => (target ? [{ row, path, target }] : [])),
       );
@@ -241,35 +224,57 @@ export class FactReader {
   }
 }
 
-/**
- * The tables that a request is about. These never count as bookkeeping, whatever their names:
- * `tasks` is a job queue in most services, but the main table of a task board.
- */
-function mainTablesOf({ requests }: Subject, { alone }: References): Set<string> {
-  const main = requests.flatMap(({ line }, actor) => {
-    // The tables in which the request, sent alone, changes more than bookkeeping.
-    const tables = (alone[actor]?.[0]?.rows ?? [])
-      .filter(
-        (row) => !row.after || writtenColumns(row).some(([name]) => !isBookkeepingColumn(name)),
-      )
-      .map(({ table }) => table)
-      .filter((table) => !isBookkeepingTable(table));
-    // Whether the request line has the last word of the table's name: `POST /tasks` names
-    // `board_tasks`. `delimitedWords` gives `_board_tasks_`, so that word is at -2.
-    const isNamed = (table: string): boolean =>
-      delimitedWords(line).includes(delimitedWords(table).split('_').at(-2) ?? '');
-    // A writing request that changes only tables like queues or events must be about those.
-    const writesOnlyMessages = !line.startsWith('GET ') && tables.every(isMessageTable);
-    return writesOnlyMessages ? tables : tables.filter(isNamed);
-  });
-  return new Set(main);
+function factOf(
+  kind: RowFact['kind'],
+  change: RowChange,
+  column: string,
+  label: string,
+  value: unknown,
+): RowFact {
+  const { table } = change;
+  const name = column === '' ? table : `${table}.${column}`;
+  const isIncidental = isSessionRow(change) || isBookkeepingColumn(column);
+  return { kind, table, column, name, label, value, text: label + json(value), isIncidental };
 }
 
-/** `Masks` always hides times, so an instance that has learned nothing hides only those. */
-const timeMasks = new Masks([]);
+/** Describes the key of an updated or deleted row: `id = 7`. */
+function keyOf({ table, before = {} }: RowChange, { tables }: References): string {
+  const key = tables[table]?.key ?? [];
+  return (key.length > 0 ? key : Object.keys(before))
+    .map((column) => `${column} = ${json(before[column])}`)
+    .join(', ');
+}
 
-/** Copies the value at `path`, with placeholders for its times. */
-export const maskTimes = (path: string, value: unknown): unknown => timeMasks.apply(path, value);
+/** Stands for the key in a table whose rows are interchangeable. */
+const anyRow = 'any row';
+
+/** Whether the fact is about one particular cell. Other facts can only be counted. */
+export const isCellFact = ({ kind, label }: RowFact): boolean =>
+  kind === 'update' && !label.endsWith(`(${anyRow})`);
+
+/**
+ * The tables in which the repetitions of a reference change equally many rows, but not the same
+ * ones. `LIMIT 1` without an order does that, because a reset moves the rows that it restores.
+ */
+function pooledTablesOf(references: References): Set<string> {
+  const pooled = new Set<string>();
+  for (const repetitions of [...references.alone, ...references.serial]) {
+    const oldRows = repetitions.map(({ rows }) =>
+      Map.groupBy(
+        rows.filter(({ before }) => before),
+        ({ table }) => table,
+      ),
+    );
+    for (const [table, { length }] of oldRows[0]!) {
+      const keys = oldRows.map((rows) =>
+        (rows.get(table) ?? []).map((row) => keyOf(row, references)),
+      );
+      const isSameCount = keys.every((each) => each.length === length);
+      if (isSameCount && new Set(keys.flat()).size > length) pooled.add(table);
+    }
+  }
+  return pooled;
+}
 
 /**
  * Returns a value's JSON without `originalMaxAge`. express-session derives that field from the
@@ -282,7 +287,8 @@ const withoutLifetime = (value: unknown): string => json(value).replace(/"origin
  */
 const writtenColumns = ({ before, after = {} }: RowChange): [string, unknown][] =>
   Object.entries(after).filter(
-    ([column, value]) => !before || json(before[column]) !== json(value),
+    ([column, value]) =>
+      !before || (before[column] !== value && json(before[column]) !== json(value)),
   );
 
 /** Matches `order_id` with `orders`, for schemas that declare no foreign key. */
@@ -299,12 +305,9 @@ export function subtractFacts(facts: readonly RowFact[], others: readonly RowFac
 export const essential = (facts: readonly RowFact[]): RowFact[] =>
   facts.filter(({ isIncidental }) => !isIncidental);
 
-/**
- * The content of an inserted row, without its bookkeeping columns and without the numbers in its
- * symbols, which depend on the other new rows.
- */
+/** A value's JSON without the numbers in its symbols, which depend on the other new rows. */
+export const unranked = (value: unknown): string => json(value).replaceAll(/ \d+>"/g, '>"');
+
+/** The content of an inserted row, without its bookkeeping columns. */
 export const contentOf = ({ value }: RowFact): string =>
-  json(Object.entries(value as Row).filter(([column]) => !isBookkeepingColumn(column))).replaceAll(
-    / \d+>"/g,
-    '>"',
-  );
+  unranked(Object.entries(value as Row).filter(([column]) => !isBookkeepingColumn(column)));

@@ -70,6 +70,7 @@ function markSchemas(): Record<string, z.ZodType> {
     ),
     ignore: strings,
     isOpenEnded: flag,
+    isSpaced: flag.optional(),
   });
   return {
     // Starts a subject, the one or two requests under test.

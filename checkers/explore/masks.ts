@@ -2,9 +2,11 @@
  * Hides the values that differ between two executions of the same requests, such as random tokens.
  * A mask covers one path into a JSON value. It keeps nulls and the lengths of lists, so a list with
  * one masked item still differs from a list with two.
+ *
+ * A time is masked if it follows the clock: it varies between repetitions, like
+ * `now() + 30 days`. Any other is data, like `paid_until + 30 days`.
  */
-import { isAmount } from './names.ts';
-import { timeAsNumber, timeAsText } from '../../src/core/text/time-forms.ts';
+import { replaceTimes } from '../../src/core/text/time-forms.ts';
 
 export const anyTime = '<time>';
 export const anyValue = '<varies>';
@@ -15,46 +17,79 @@ export type Sample = readonly [path: string, value: unknown];
 export const json = (value: unknown): string => JSON.stringify(value ?? null);
 
 export class Masks {
-  readonly #paths = new Set<string>();
+  /** The paths whose values vary in more than their times. */
+  readonly #varyingPaths = new Set<string>();
+  /** The paths whose values are equal in all repetitions, including their times. */
+  readonly #constantPaths: ReadonlySet<string>;
 
   /**
    * Each group has the samples of several repetitions of one execution. A path is masked if its
-   * values differ within a group.
+   * values differ within a group. All times are masked unless the repetitions were spaced in time.
    */
-  constructor(groups: readonly (readonly (readonly Sample[])[])[]) {
+  constructor(groups: readonly (readonly (readonly Sample[])[])[], isSpaced = false) {
+    const seenPaths = new Set<string>();
+    const changingPaths = new Set<string>();
     for (const group of groups) {
-      const [first, ...others] = group.map(leavesOf);
-      for (const [path, values] of first ?? [])
-        if (others.some((other) => json(other.get(path)?.toSorted()) !== json(values.toSorted())))
-          this.#paths.add(path);
+      const repetitions = group.map((samples) => leavesOf(samples));
+      for (const path of new Set(repetitions.flatMap((leaves) => [...leaves.keys()]))) {
+        seenPaths.add(path);
+        const lists = repetitions.map((leaves) => leaves.get(path) ?? []);
+        if (haveSameItems(lists)) continue;
+        changingPaths.add(path);
+        const timeless = lists.map((list) => list.map((leaf) => withoutTimes(leaf)));
+        if (!haveSameItems(timeless)) this.#varyingPaths.add(path);
+      }
     }
+    this.#constantPaths = isSpaced ? seenPaths.difference(changingPaths) : new Set();
+  }
+
+  get varyingPaths(): string[] {
+    return [...this.#varyingPaths].toSorted();
   }
 
   has(path: string): boolean {
-    return this.#paths.has(path);
+    return this.#varyingPaths.has(path);
   }
 
-  /** Copies the value at `path`, with placeholders for its times and its masked leaves. */
+  /** Copies the value at `path`, with placeholders for all that varies or follows the clock. */
   apply(path: string, value: unknown): unknown {
-    return mapLeaves(path, value, (leafPath, leaf) => (this.has(leafPath) ? anyValue : leaf));
+    return mapLeaves(path, value, (leafPath, leaf) =>
+      this.has(leafPath) ? anyValue : this.#withoutClock(leafPath, leaf),
+    );
+  }
+
+  /** Copies the value at `path`, with placeholders only for the times that follow the clock. */
+  applyToTimes(path: string, value: unknown): unknown {
+    return mapLeaves(path, value, (leafPath, leaf) => this.#withoutClock(leafPath, leaf));
+  }
+
+  #withoutClock(path: string, leaf: unknown): unknown {
+    return this.#constantPaths.has(path) ? leaf : withoutTimes(leaf);
   }
 }
 
-/** The JSON of all the leaves, by their path. */
-function leavesOf(samples: readonly Sample[]): Map<string, string[]> {
-  const leaves = new Map<string, string[]>();
+/** Copies a value, with placeholders for all its times. */
+export const maskTimes = (value: unknown): unknown =>
+  mapLeaves('', value, (_, leaf) => withoutTimes(leaf));
+
+const haveSameItems = (lists: readonly (readonly unknown[])[]): boolean =>
+  new Set(lists.map((list) => list.map(json).toSorted().join())).size === 1;
+
+/** All the leaves, by their path. */
+function leavesOf(samples: readonly Sample[]): Map<string, unknown[]> {
+  const leaves = new Map<string, unknown[]>();
   for (const [path, value] of samples)
     mapLeaves(path, value, (leafPath, leaf) => {
       // `mapLeaves` only serves to visit the leaves here. Its copy is discarded.
       if (!leaves.has(leafPath)) leaves.set(leafPath, []);
-      return leaves.get(leafPath)!.push(json(leaf));
+      return leaves.get(leafPath)!.push(leaf);
     });
   return leaves;
 }
 
 /**
- * Copies a JSON value, with its times masked and `map` applied to each leaf. A key that looks like
- * an id counts as a leaf too, and the values of all such keys share one path.
+ * Copies a JSON value, with `map` applied to each leaf. A key that looks like an id counts as a
+ * leaf too, and the values of all such keys share one path.
  */
 function mapLeaves(
   path: string,
@@ -63,7 +98,7 @@ function mapLeaves(
 ): unknown {
   const value = parsedIfJson(raw) ?? null;
   if (value === null) return null;
-  if (typeof value !== 'object') return map(path, withoutTimes(path, value));
+  if (typeof value !== 'object') return map(path, value);
   if (Array.isArray(value)) return value.map((item) => mapLeaves(`${path}[]`, item, map));
   const entries = Object.entries(value).map(([name, item]) =>
     looksLikeId.test(name)
@@ -98,15 +133,8 @@ function parsedIfJson(value: unknown): unknown {
   }
 }
 
-/**
- * Masks times by their format. Comparing repetitions would miss some, because two executions can
- * fall into the same second. A number that looks like a Unix time is kept if the name of its field
- * suggests an amount, such as `balance`.
- */
-function withoutTimes(path: string, value: unknown): unknown {
-  const text = String(value);
-  const masked = text
-    .replaceAll(timeAsText, anyTime)
-    .replaceAll(timeAsNumber, (digits) => (isAmount(path.split('.').at(-1)!) ? digits : anyTime));
-  return masked === text ? value : masked;
+function withoutTimes(leaf: unknown): unknown {
+  const text = String(leaf);
+  const masked = replaceTimes(text, anyTime);
+  return masked === text ? leaf : masked;
 }

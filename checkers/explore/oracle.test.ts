@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Observation } from '../../src/core/model/explore.ts';
+import type { Observation, RowChange, Statement } from '../../src/core/model/explore.ts';
 import { Oracle } from './oracle.ts';
 import {
   inserted,
@@ -13,8 +13,11 @@ import {
 } from './trials.fixture.ts';
 
 const oracleOf = ({ subject, references }: Opening) => new Oracle(subject, references);
-const keyOf = (opened: Opening, observed: Observation) =>
-  oracleOf(opened).judge(trialOf(observed))?.key;
+const keysOf = (opened: Opening, observed: Observation) =>
+  oracleOf(opened)
+    .judge(trialOf(observed))
+    .map(({ key }) => key);
+const keyOf = (opened: Opening, observed: Observation) => keysOf(opened, observed)[0];
 const ok = [200, 200];
 const credit = (times: number) => [updated('balance', 0, 5 * times)];
 
@@ -31,22 +34,52 @@ describe('masks', () => {
 
   test.each([
     ['at 2026-01-02T03:04:05Z', 'at 2026-01-02T03:04:06.5Z'],
-    [1_790_000_000, 1_790_000_001],
-    ['{"exp":1790000000000}', '{"exp":1790000001000}'],
-  ])('hides the time %s that both references share, but not a null', (shared, later) => {
-    const opened = single(() => [inserted('orders', { stamp: shared })]);
-    expect(keyOf(opened, seen([200], [inserted('orders', { stamp: later })]))).toBeUndefined();
-    expect(keyOf(opened, seen([200], [inserted('orders', { stamp: null })]))).toMatch(/^warning/);
+    [1_767_323_045, 1_767_323_046],
+    ['{"exp":1767323045000}', '{"exp":1767323046000}'],
+  ])(
+    'in an older recording, hides the time %s that both references share, but not a null',
+    (shared, later) => {
+      const opened = single(() => [inserted('orders', { stamp: shared })], { isSpaced: false });
+      expect(keyOf(opened, seen([200], [inserted('orders', { stamp: later })]))).toBeUndefined();
+      expect(keyOf(opened, seen([200], [inserted('orders', { stamp: null })]))).toMatch(/partial/);
+    },
+  );
+
+  test('a time that both references share is data', () => {
+    const rowsOf = ({ length }: number[]) => [
+      updated('paid', '2040-01-01T00:00:00Z', `2040-0${1 + length}-01T00:00:00Z`),
+    ];
+    expect(keyOf(pair(rowsOf), seen(ok, rowsOf([0])))).toBe('violation lost-update users.paid');
   });
 
-  test('hides a signed value that both references share', () => {
-    const rowsOf = (token: string) => [inserted('orders', { token })];
-    expect(
-      keyOf(
-        single(() => rowsOf('e30:1a')),
-        seen([200], rowsOf('e30:1b')),
-      ),
-    ).toBeUndefined();
+  test('an expiry that moves with the clock is masked', () => {
+    let second = 10;
+    const rowsOf = () => [updated('paid', '2040-01-01T00:00:00Z', `2040-02-01T00:00:${++second}Z`)];
+    expect(keyOf(pair(rowsOf), seen(ok))).toBeUndefined();
+  });
+
+  test.each([
+    [[3, 2, 4, 2], false],
+    [[0, 2, 0, 0], false],
+    [[1, 2, 3, 4], true],
+    [[5, 0, 0, 0], true],
+  ])('a number that goes %j in the references makes them unstable: %s', (values, isUnstable) => {
+    const runs = values.map((ms) => seen([200], [...credit(1), updated('took', 0, ms)]));
+    const { instability, leftOut } = oracleOf(single(credit, { alone: [runs] }));
+    expect(instability !== undefined).toBe(isUnstable);
+    expect(leftOut.columns).toEqual(['users.took']);
+  });
+
+  test('any free row will do, but not the same one for both requests', () => {
+    let id = 0;
+    const rowsOf = (order: number[]) =>
+      order.map((owner) => ({
+        table: 'lines',
+        before: { id: ++id, owner: null },
+        after: { id, owner },
+      }));
+    expect(keyOf(pair(rowsOf), seen(ok, rowsOf([0, 1])))).toBeUndefined();
+    expect(keyOf(pair(rowsOf), seen(ok, rowsOf([0])))).toBe('violation lost-write lines.owner');
   });
 
   test('a large balance is not a time', () => {
@@ -74,8 +107,9 @@ describe('masks', () => {
 describe('races', () => {
   test.each([
     ['likes', 'violation lost-update'],
-    ['lockVersion', 'warning incidental-change'],
-    ['login_count', 'warning incidental-change'],
+    ['version', 'violation lost-update'],
+    ['view_count', 'violation lost-update'],
+    ['updatedAt', 'warning incidental-change'],
   ])('a lost increment of %s is a %s', (column, expected) => {
     const rowsOf = ({ length }: number[]) => [updated(column, 0, length)];
     expect(keyOf(pair(rowsOf), seen(ok, rowsOf([0])))).toBe(`${expected} users.${column}`);
@@ -83,10 +117,143 @@ describe('races', () => {
     expect(keyOf(pair(rowsOf), seen([200, 500], rowsOf([0])))).toBe('warning race-error b');
   });
 
-  test('a PATCH that overwrites another field is a warning', () => {
+  test('writing back another field is one violation for the table, whatever the method', () => {
     const rowsOf = (order: number[]) =>
       order.map((actor) => updated(actor ? 'price' : 'age', 1, 2));
-    expect(keyOf(pair(rowsOf, {}, 'PATCH'), seen(ok, rowsOf([0])))).toMatch(/^warning lost-update/);
+    for (const kept of [0, 1])
+      expect(keysOf(pair(rowsOf, {}, 'PATCH'), seen(ok, rowsOf([kept])))).toEqual([
+        'violation reverted-update users',
+      ]);
+  });
+
+  test('of two plain overwrites either may win, and a log of both is only a warning', () => {
+    const rowsOf = (order: number[]) => [updated('name', 'old', `by ${order.at(-1)}`)];
+    for (const kept of [0, 1]) expect(keysOf(pair(rowsOf), seen(ok, rowsOf([kept])))).toEqual([]);
+    const log = (to: number, from?: number) =>
+      inserted('lines', { from: from === undefined ? 'old' : `by ${from}`, to });
+    const logged = pair((order) => [
+      ...rowsOf(order),
+      ...order.map((to, i) => log(to, order[i - 1])),
+    ]);
+    expect(keyOf(logged, seen(ok, [...rowsOf([0]), log(0), log(1)]))).toMatch(/^warning/);
+  });
+
+  test('finds a key that is lost inside JSON, beside one that is kept', () => {
+    const data = (a: number, b: number) => [updated('data', { a: 0, b: 0 }, { a, b })];
+    const opened = pair(({ length }) => data(length, length));
+    expect(keyOf(opened, seen(ok, data(2, 1)))).toBe('violation lost-update users.data');
+  });
+
+  test('each lost column of one trial has its own key, and none suggests ignore', () => {
+    const rowsOf = ({ length }: number[]) => [...credit(length), updated('points', 0, length)];
+    const found = oracleOf(pair(rowsOf)).judge(trialOf(seen(ok, rowsOf([0]))));
+    expect(found.map(({ title, ignoreLine }) => [title, ignoreLine])).toEqual([
+      ['users.balance', undefined],
+      ['users.points', undefined],
+    ]);
+  });
+
+  test('two effects that exclude each other are a violation, even without a refusal', () => {
+    const leave = (actor: number) => updated(`away${actor}`, false, true);
+    const opened = pair(([first]) => [leave(first!)]);
+    expect(keyOf(opened, seen(ok, [leave(0), leave(1)]))).toMatch(/^violation write-skew/);
+  });
+
+  test('an order that refuses a request does not excuse its missing row', () => {
+    const removed = { table: 'orders', before: { id: 1 } };
+    const edit = () => [...credit(1), inserted('lines')];
+    const opened = opening(
+      [() => seen([200, 0], edit()), () => seen([0, 200], [removed])],
+      [() => seen(ok, edit()), () => seen([400, 200], [removed])],
+    );
+    expect(keyOf(opened, seen(ok, [...credit(1), removed]))).toBe('violation lost-write lines');
+    expect(keyOf(opened, seen(ok, [removed]))).toBeUndefined();
+  });
+
+  test('a discount that is applied twice is a violation', () => {
+    const opened = pair(() => [updated('total', 100, 90)]);
+    expect(keyOf(opened, seen(ok, [updated('total', 100, 81)]))).toBe(
+      'violation wrong-value users.total',
+    );
+  });
+
+  test('a row must not be deleted although the other request has added to it', () => {
+    const closed = [{ table: 'users', before: { id: 1 } }];
+    const kept = pair((order) => (order.includes(0) ? credit(order.length) : closed));
+    expect(keyOf(kept, seen(ok, closed))).toBe('violation destroyed-rows users');
+    const exclusive = opening(
+      [() => seen([200, 0], credit(1)), () => seen([0, 200], closed)],
+      [() => seen([200, 409], credit(1)), () => seen([404, 200], closed)],
+    );
+    expect(keyOf(exclusive, seen(ok, closed))).toBe('violation both-accepted users.balance');
+  });
+
+  test('a row that the other request removes in each order must not be left', () => {
+    const deleted = { table: 'orders', before: { id: 1 } };
+    const opened = pair((order) => (order.includes(1) ? [deleted] : [inserted('lines')]));
+    expect(keyOf(opened, seen(ok, [deleted, inserted('lines')]))).toBe(
+      'violation leftover-rows lines',
+    );
+  });
+
+  test.each([
+    ['UPDATE users SET n = 1', '55P03: lock timeout', undefined],
+    ['SELECT FROM users FOR UPDATE NOWAIT', '55P03: no lock', 'warning race-error b'],
+    ['UPDATE users SET n = 1', '40P01: deadlock', 'warning race-error b'],
+  ])('a 500 after %s fails with %s gives %s', (text, result, expected) => {
+    const failed = { protocol: 'postgresql', actor: 1, text, result, isError: true } as Statement;
+    const observed = seen([200, 500], credit(1), { statements: [failed] });
+    expect(
+      keyOf(
+        pair(({ length }) => credit(length)),
+        observed,
+      ),
+    ).toBe(expected);
+  });
+
+  /** Serially, the second request gets 409. */
+  function onlyOnce(rowsOf: () => RowChange[], digestOf = (): string => 'same') {
+    const run =
+      (...statuses: number[]) =>
+      (): Observation => {
+        const observed = seen(statuses, rowsOf());
+        for (const reply of observed.replies)
+          if (reply?.outcome === 'accepted') Object.assign(reply, { digest: digestOf() });
+        return observed;
+      };
+    const opened = opening([run(200, 0), run(0, 200)], [run(200, 409), run(409, 200)]);
+    return { opened, raced: run(200, 200)() };
+  }
+
+  test('a row that only the race deletes is a finding beside the two successes', () => {
+    const { opened, raced } = onlyOnce(() => credit(1));
+    const rows = [...raced.rows, { table: 'orders', before: { id: 1 } }];
+    expect(keysOf(opened, { ...raced, rows })).toEqual([
+      'violation destroyed-rows orders',
+      'violation both-accepted users.balance',
+    ]);
+  });
+
+  test('two deletes of one row are a violation if each client gets something for it', () => {
+    let grants = 0;
+    const { opened, raced } = onlyOnce(
+      () => [{ table: 'users', before: { id: 1 } }],
+      () => `${++grants}`,
+    );
+    expect(keyOf(opened, raced)).toBe('violation both-accepted users');
+  });
+
+  test.each([
+    ['placed', 'violation'],
+    ['waitlisted', 'warning'],
+  ])('a second order that is stored as %s is a %s', (state, grade) => {
+    let bodies = 0;
+    const { opened, raced } = onlyOnce(
+      () => [inserted('orders', { state: 'placed' })],
+      () => `${++bodies}`,
+    );
+    const rows = [...raced.rows, inserted('orders', { state })];
+    expect(keysOf(opened, { ...raced, rows })).toEqual([`${grade} both-accepted orders`]);
   });
 
   test('finds a lost update in a new row, and a lost row', () => {
@@ -98,23 +265,19 @@ describe('races', () => {
   });
 
   test.each([
-    [{ table: 'users', before: { id: 1 } }, undefined],
-    [updated('archived', false, true), 'warning both-accepted users.archived'],
+    [{ table: 'users', before: { id: 1 } }, 'warning both-accepted users'],
+    [updated('archived', false, true), 'violation both-accepted users.archived'],
     [updated('balance', 5, 0), 'violation both-accepted users.balance'],
   ])('two successes with the single effect %j give %s', (row, expected) => {
-    const run =
-      (...statuses: number[]) =>
-      () =>
-        seen(statuses, [row]);
-    const opened = opening([run(200, 0), run(0, 200)], [run(200, 409), run(409, 200)]);
-    expect(keyOf(opened, run(200, 200)())).toBe(expected);
+    const { opened, raced } = onlyOnce(() => [row]);
+    expect(keyOf(opened, raced)).toBe(expected);
     const withTimer = seen(ok, [row, inserted('reports')]);
-    expect(keyOf(opened, withTimer)).toBe(expected ?? 'warning not-serializable a+b');
+    expect(keyOf(opened, withTimer)).toBe(expected);
   });
 
   test('shows long values where they differ', () => {
     const rowsOf = ({ length }: number[]) => [updated('text', '', 'x'.repeat(500) + length)];
-    const { effect } = oracleOf(pair(rowsOf)).judge(trialOf(seen(ok, rowsOf([0]))))!;
+    const { effect } = oracleOf(pair(rowsOf)).judge(trialOf(seen(ok, rowsOf([0]))))[0]!;
     expect(effect).toMatch(/is …x+1" instead of …x+2"$/);
   });
 });
@@ -133,7 +296,29 @@ describe('failures', () => {
     };
     expect(judge('orders', 'paid')).toBe('violation applied-twice orders');
     expect(judge('orders', 'failed')).toMatch(/^warning/);
-    expect(judge('audit_log', 'paid')).toMatch(/^warning/);
+    expect(judge('audit_log', 'paid')).toBe('violation applied-twice audit_log');
+  });
+
+  test('half a change is a violation after a success, and a warning after an error', () => {
+    const opened = single((times) => [...credit(times), updated('points', 0, times)]);
+    expect(keyOf(opened, seen([200], credit(1)))).toBe(
+      'violation acknowledged-but-partial users.points',
+    );
+    expect(keyOf(opened, seen([500], credit(1)))).toBe('warning partial a');
+  });
+
+  test('a new row that a swallowed error leaves unfinished is a violation, unless it is handled', () => {
+    const opened = single(() => [inserted('orders', { state: 'paid' })]);
+    const update = { protocol: 'postgresql', text: 'UPDATE orders SET state = $1' } as Statement;
+    const judge = (...later: Statement[]) =>
+      keyOf(
+        opened,
+        seen([200], [inserted('orders', { state: 'open' })], {
+          statements: [{ ...update, failure: 'cut' }, ...later],
+        }),
+      );
+    expect(judge()).toBe('violation acknowledged-but-partial orders');
+    expect(judge(update)).toMatch(/^warning/);
   });
 
   test('a missing effect is not a violation while it may still come', () => {
@@ -171,17 +356,17 @@ describe('reads and checks', () => {
   test('a check may fail when one request is sent twice, but not when it is sent once', () => {
     const holds = () => seen([200], credit(1));
     const fails = () => seen([200], credit(1), { broken: { sum: 'wrong' } });
-    expect(oracleOf(opening([holds], [fails])).serialViolation).toBeUndefined();
+    expect(oracleOf(opening([holds], [fails])).serialViolations).toEqual([]);
     expect(keyOf(opening([holds], [fails]), fails())).toMatch(/^violation broken-check/);
-    expect(oracleOf(opening([fails], [fails])).serialViolation?.title).toBe('sum');
+    expect(oracleOf(opening([fails], [fails])).serialViolations[0]?.title).toBe('sum');
     expect(keyOf(opening([fails], [fails]), fails())).toBeUndefined();
   });
 });
 
-test('a table of tasks is bookkeeping only beside another change', () => {
-  const tasks = (count: number) =>
-    Array.from({ length: count }, () => ({ table: 'tasks', after: { title: 'a' } }));
-  expect(keyOf(single(tasks), seen([200], tasks(2)))).toBe('violation applied-twice tasks');
-  const opened = single((times) => [...credit(times), ...tasks(times)]);
-  expect(keyOf(opened, seen([200], [...credit(1), ...tasks(2)]))).toMatch(/^warning/);
+test.each([
+  [{ sid: 'a', sess: {} }, 'warning incidental-change sessions'],
+  [{ speaker: 'Ann' }, 'violation applied-twice sessions'],
+])('a second row %j in a table of sessions is a %s', (after, expected) => {
+  const rowsOf = (length: number) => Array.from({ length }, () => ({ table: 'sessions', after }));
+  expect(keyOf(single(rowsOf), seen([200], rowsOf(2)))).toBe(expected);
 });

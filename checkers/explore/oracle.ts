@@ -6,8 +6,8 @@
  *
  * The oracle picks the references that fit the trial's replies, and finds the nearest of them. The
  * rules in the `*-rules.ts` files then classify what differs. Strict equality fails every real
- * application, so a difference is a violation only if it has the shape of a known kind of bug, and
- * a warning otherwise. The exploration and its checker both use this class.
+ * application, so a difference is a violation only if an effect was lost or doubled, and a warning
+ * otherwise. The exploration and its checker both use this class.
  */
 import type { ExploreDetails } from '../../src/core/findings/explore.ts';
 import type { Observation, References, Subject, Trial } from '../../src/core/model/explore.ts';
@@ -20,10 +20,11 @@ import {
   ignoreLineOf,
   type MaskedObservation,
   statusesOf,
+  varies,
 } from './baseline.ts';
 import {
   findBrokenChecks,
-  judgeIncidentalChange,
+  findIncidentalChange,
   findOutage,
   findRepeatedCalls,
   findWrongReads,
@@ -31,8 +32,8 @@ import {
 import { comparisonTable, describeEffect } from './comparison.ts';
 import { essential, type RowFact } from './facts.ts';
 import { judgeFailure } from './failure-rules.ts';
-import { findBothAccepted, judgeRace, findRaceError } from './race-rules.ts';
-import { type TrialEvidence, type Ruling, ruling } from './ruling.ts';
+import { findTornReads, judgeRace, findRaceError } from './race-rules.ts';
+import { byHarm, type TrialEvidence, type Ruling, ruling } from './ruling.ts';
 
 export interface TrialDifference
   extends Ruling, Pick<ExploreDetails, 'effect' | 'comparison' | 'ignoreLine'> {
@@ -43,11 +44,11 @@ export interface TrialDifference
 export class Oracle {
   /** Why the references cannot be used, with the `ignore` line if one would help. */
   readonly instability: string | undefined;
-  /**
-   * A check of the user's, such as an invariant or an assertion, that fails even in a serial run.
-   */
-  readonly serialViolation: TrialDifference | undefined;
-  /** The reads and checks that are too unstable to be compared. */
+  /** The references are unstable only in their rows, so more repetitions may explain that. */
+  readonly mayBeNoise: boolean;
+  /** The user's checks, such as invariants and assertions, that fail even in a serial run. */
+  readonly serialViolations: readonly TrialDifference[];
+  /** The reads, checks and columns that are too unstable to be compared. */
   readonly leftOut: ReferenceBaseline['leftOut'];
   readonly #baseline: ReferenceBaseline;
   /** All checks that fail in a serial run, including those that are only warnings. */
@@ -57,6 +58,7 @@ export class Oracle {
     const baseline = new ReferenceBaseline(subject, references);
     this.#baseline = baseline;
     this.instability = baseline.instability;
+    this.mayBeNoise = baseline.mayBeNoise;
     this.leftOut = baseline.leftOut;
     this.#brokenSerially = baseline.expected.flatMap((run) => {
       const isFinal = !references.isOpenEnded && !run.isUnsettled;
@@ -68,9 +70,27 @@ export class Oracle {
           }),
       );
     });
-    this.serialViolation = this.instability
-      ? undefined
-      : this.#brokenSerially.find(({ grade }) => grade === 'violation');
+    this.serialViolations = this.instability
+      ? []
+      : distinct(this.#brokenSerially).filter(({ grade }) => grade === 'violation');
+  }
+
+  /** The reading actions whose results show the effect of the requests. */
+  get affectedReads(): string[] {
+    const { nothing, alone, leftOut } = this.#baseline;
+    return Object.keys(nothing.reads).filter(
+      (name) =>
+        !leftOut.reads.includes(name) && varies([nothing, ...alone], ({ reads }) => reads[name]),
+    );
+  }
+
+  /** Whether both oracles mask and leave out the same things. */
+  expectsSameAs(other: Oracle): boolean {
+    return !varies([this.#baseline, other.#baseline], ({ expected, leftOut, instability }) => [
+      expected.map(({ facts, reads }) => [facts.map(({ text }) => text), reads]),
+      leftOut,
+      instability,
+    ]);
   }
 
   /** Whether an undisturbed run, of one request or of a pair in order, ended like its reference. */
@@ -85,43 +105,32 @@ export class Oracle {
     );
   }
 
-  /** Returns the most severe difference. Among equals, the rule that is listed first wins. */
-  judge(trial: Trial): TrialDifference | undefined {
+  /** Returns all differences, so that a known one cannot hide another. The worst is first. */
+  judge(trial: Trial): TrialDifference[] {
     const evidence = this.#evidenceOf(trial);
     const { baseline, run, allowed, changed } = evidence;
     const isRace = trial.disturbance.kind === 'race';
-    const replyRuling = isRace ? findBothAccepted(evidence) : undefined;
-    const rowRuling = judgeRows(evidence, isRace);
     const rulings = [
       findOutage(evidence, trial.unrecovered),
       ...this.#findNewlyBrokenChecks(evidence, isRace),
       ...findRepeatedCalls(evidence),
-      replyRuling,
-      rowRuling,
+      ...(isRace
+        ? [...judgeRace(evidence), ...findTornReads(evidence), findRaceError(evidence)]
+        : judgeFailure(evidence)),
+      findIncidentalChange(evidence),
       ...findWrongReads(evidence),
-      isRace ? findRaceError(evidence) : undefined,
       findUnsettled(evidence),
-    ];
-    const [worst] = grades.flatMap((grade) => rulings.filter((each) => each?.grade === grade));
-    if (worst === undefined) return undefined;
-    const reportedFacts = [...factsNamedBy(worst, changed), ...changed];
-    // Suggest an `explore.ignore` line only for a ruling that rests on differing rows. For a
-    // request that was refused but applied, that line would hide its whole effect.
-    const isAboutRows =
-      changed.length > 0 &&
-      worst.type !== 'refused-but-applied' &&
-      (worst === rowRuling || worst === replyRuling);
-    return {
-      ...withKey(worst),
-      effect: describeEffect(run, allowed[0]!, reportedFacts),
-      comparison: comparisonTable(
-        baseline,
-        run,
-        isRace ? 'race' : 'after the failure',
-        reportedFacts,
-      ),
-      ...(isAboutRows && { ignoreLine: ignoreLineOf(changed) }),
-    };
+    ].filter((each) => each !== undefined);
+    const heading = isRace ? 'race' : 'after the failure';
+    return distinct(rulings.toSorted(byHarm).map(withKey)).map((found) => {
+      const reportedFacts = [...factsNamedBy(found, changed), ...changed];
+      return Object.assign(found, {
+        effect: describeEffect(run, allowed[0]!, reportedFacts),
+        comparison: comparisonTable(baseline, run, heading, reportedFacts),
+        // Ignoring any other table would hide the bug, and all later ones in that table.
+        ...(found.type === 'incidental-change' && { ignoreLine: ignoreLineOf(changed) }),
+      });
+    });
   }
 
   /** A check that also fails serially is reported for the serial run, and not for each trial. */
@@ -151,9 +160,13 @@ export class Oracle {
     const ranked = allowedReferences(baseline, run, succeeded)
       .map((reference) => ({ reference, changed: differingFacts(run, reference) }))
       .toSorted((a, b) => byDistance(a.changed, b.changed));
+    const accepting = baseline.serial.filter(({ replies }) =>
+      replies.every((reply) => reply?.outcome === 'accepted'),
+    );
     return {
       baseline,
       run,
+      orders: accepting.length > 0 ? accepting : baseline.serial,
       retry: trial.again && baseline.mask(trial.again),
       allowed: ranked.map(({ reference }) => reference),
       changed: ranked[0]!.changed,
@@ -188,13 +201,6 @@ function allowedReferences(
   return [...fitting, ...baseline.serial.filter((order) => hasSameRows(run, order))];
 }
 
-/** Classifies the difference between the trial's rows and the nearest reference, if any. */
-function judgeRows(evidence: TrialEvidence, isRace: boolean): Ruling | undefined {
-  if (evidence.changed.length === 0) return undefined;
-  if (essential(evidence.changed).length === 0) return judgeIncidentalChange(evidence);
-  return isRace ? judgeRace(evidence) : judgeFailure(evidence);
-}
-
 function findUnsettled({ baseline, run, when }: TrialEvidence): Ruling | undefined {
   if (!run.isUnsettled) return undefined;
   const summary = `explore.settled did not come true ${when}`;
@@ -206,10 +212,10 @@ function findUnsettled({ baseline, run, when }: TrialEvidence): Ruling | undefin
  * column has its name as the title, such as `products.stock`. Other titles name a request or check.
  */
 const factsNamedBy = ({ title }: Ruling, facts: readonly RowFact[]): RowFact[] =>
-  facts.filter(({ name }) => name === title);
+  facts.filter(({ name, table }) => name === title || table === title);
 
-/** The most severe grade is first. */
-const grades = ['violation', 'warning', 'note'] as const;
+const distinct = <T extends { readonly key: string }>(all: readonly T[]): T[] =>
+  Array.from(Map.groupBy(all, ({ key }) => key).values(), ([first]) => first!);
 
 const withKey = (found: Ruling): Ruling & { key: string } => ({
   ...found,

@@ -1,112 +1,148 @@
 /**
  * The rules of `dsp explore` for a race. Two concurrent requests must end as if one had run after
- * the other. The rules recognise the known ways to fail that: lost updates, duplicate rows and
- * values, and two successes where only one is possible.
+ * the other. If both were acknowledged, and the race has lost or doubled an effect that each serial
+ * order keeps, that is a violation. Any other difference is a warning.
  *
  * The race (`run`) is compared with undisturbed references: each request by itself
  * (`baseline.alone`) and both orders (`baseline.serial`). An actor is the index of a request, 0 or
- * 1. A fact is an inserted row, a deleted row or an updated cell. `factsAt` finds an outcome's
- * facts about the same cell or table, and `essential` drops those that are bookkeeping. `ruling.ts`
- * describes the evidence.
+ * 1. A fact is an inserted row, a deleted row or an updated cell. This file has the rules about
+ * replies, `cell-rules.ts` those about values, and `row-rules.ts` those about whole rows.
  */
 import { fields } from '../../src/core/data/fields.ts';
-import { accessOf } from '../../src/core/wire/access.ts';
+import type { Statement } from '../../src/core/model/explore.ts';
+import { protocolNamed } from '../../src/core/protocols/registry.ts';
 import {
-  onePerLabel,
+  deletedRowsOf,
   factsAt,
   hasSameRows,
-  namesOf,
   type MaskedObservation,
+  namesOf,
   varies,
 } from './baseline.ts';
-import { contentOf, essential, type RowFact } from './facts.ts';
-import { json } from './masks.ts';
+import { findWrongCells } from './cell-rules.ts';
+import { essential, type RowFact, subtractFacts } from './facts.ts';
+import { findDestroyedRows, findWrongRows, isSetApart } from './row-rules.ts';
 import {
-  isAmount,
-  isBookkeepingColumn,
-  isDisposable,
-  isMeantUnique,
-  delimitedWords,
-} from './names.ts';
-import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
+  describeBothSucceeded,
+  hasRedirect,
+  type Ruling,
+  ruling,
+  type TrialEvidence,
+  violationIf,
+} from './ruling.ts';
 
-/** Classifies a race whose rows differ from each reference that fits its replies. */
-export function judgeRace(evidence: TrialEvidence): Ruling {
-  const { baseline, run, changed, succeeded, isFinal, when } = evidence;
-  const name = namesOf(essential(changed))[0]!;
-  const grade = violationIf(isFinal && !hasRedirect(run));
-  const lostWrite = ruling(
-    grade,
-    'lost-write',
-    name,
-    `an acknowledged change of ${name} is missing ${when}`,
-  );
-  // Case 1: a request did not succeed. Either nothing at all was stored, or the loser left changes.
-  if (succeeded.includes(false)) {
-    if (run.facts.length === 0) return lostWrite;
-    const loser = succeeded.indexOf(false);
-    const { id } = baseline.subject.requests[loser]!;
-    const summary = `${id} gets ${run.replies[loser]?.status} but leaves changes ${when}`;
-    return ruling('warning', 'loser-left-changes', id, summary);
+/** Returns a ruling for each table or column that the race has damaged. */
+export function judgeRace(evidence: TrialEvidence): Ruling[] {
+  const { changed, succeeded } = evidence;
+  const bothAccepted = findBothAccepted(evidence);
+  const destroyed = succeeded.includes(false) ? [] : findDestroyedRows(evidence);
+  // One request should have been refused, which explains all of its usual effects.
+  if (bothAccepted?.grade === 'violation') return [...destroyed, bothAccepted];
+  if (essential(changed).length === 0) return bothAccepted ? [bothAccepted] : [];
+  if (succeeded.includes(false)) return [judgeLoser(evidence)];
+  const found = [...destroyed, ...findWrongRows(evidence), ...findWrongCells(evidence)];
+  return found.length > 0 ? found : [bothAccepted ?? judgeMixture(evidence)];
+}
+
+/** A request did not succeed. Either the winner's change is missing, or the loser left changes. */
+function judgeLoser({ baseline, run, changed, succeeded, isFinal, when }: TrialEvidence): Ruling {
+  if (run.facts.length === 0) {
+    const name = namesOf(essential(changed))[0]!;
+    const summary = `an acknowledged change of ${name} is missing ${when}`;
+    return ruling(violationIf(isFinal && !hasRedirect(run)), 'lost-write', name, summary);
   }
-  // Case 2: both succeeded. Look for the known shapes of bugs, and otherwise only warn.
-  const found = findDuplicates(evidence) ?? findWrongCell(evidence);
-  if (found) return found;
-  // If the rows are those of one request alone, the other request's insert was lost.
-  const lacksRows = onePerLabel(essential(changed)).some(
-    (fact) =>
-      fact.kind === 'insert' &&
-      baseline.alone.some((each) => factsAt(each, fact).length > 0) &&
-      baseline.serial.every((each) => factsAt(each, fact).length > factsAt(run, fact).length),
-  );
-  if (lacksRows && !areEdits(evidence) && baseline.alone.some((each) => hasSameRows(run, each)))
-    return lostWrite;
-  const summary = `${describeBothSucceeded(evidence)}, but ${name} ends as in neither serial order`;
-  return ruling('warning', 'not-serializable', baseline.subject.id, summary);
+  const loser = succeeded.indexOf(false);
+  const { id } = baseline.subject.requests[loser]!;
+  const summary = `${id} gets ${run.replies[loser]?.status} but leaves changes ${when}`;
+  return ruling('warning', 'loser-left-changes', id, summary);
+}
+
+/** No single table or cell is wrong, but no serial order gives them all together. */
+function judgeMixture(evidence: TrialEvidence): Ruling {
+  const { baseline, run, changed } = evidence;
+  const { alone, serial, subject } = baseline;
+  const name = namesOf(essential(changed))[0]!;
+  const opening = describeBothSucceeded(evidence);
+  // A form often refuses with the status of a success, so only the rows show the refusal.
+  const isSecondIgnored = serial.every((order, first) => hasSameRows(order, alone[first]!));
+  const hasBothEffects =
+    !hasSameRows(alone[0]!, alone[1]!) &&
+    alone.every(({ facts }) => facts.length > 0 && subtractFacts(facts, run.facts).length === 0);
+  if (isSecondIgnored && hasBothEffects) {
+    const summary = `${opening} and changed ${name}, but one after the other the second has no effect`;
+    return ruling('violation', 'write-skew', name, summary);
+  }
+  const summary = `${opening}, but ${name} ends as in neither serial order`;
+  return ruling('warning', 'not-serializable', subject.id, summary);
 }
 
 /** Finds a race in which both requests succeeded, although each serial order refuses one. */
-export function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
+function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   const { baseline, changed, succeeded } = evidence;
   const refusalIn = ({ replies }: MaskedObservation) =>
     replies.find((reply) => reply?.outcome !== 'accepted');
   const doesEachOrderRefuse = baseline.serial.every((order) => refusalIn(order) !== undefined);
-  const haveBothSucceeded = succeeded.every(Boolean);
-  if (!haveBothSucceeded || !doesEachOrderRefuse) return undefined;
+  if (succeeded.includes(false) || !doesEachOrderRefuse) return undefined;
   const [first, second] = baseline.alone as [MaskedObservation, MaskedObservation];
   const sharedFacts = essential(first.facts).filter((fact) => factsAt(second, fact).length > 0);
-  // Harm usually shows as a difference in something that a request writes. Any other difference
-  // may come from a timer.
-  const writtenByEither = namesOf([...first.facts, ...second.facts]);
-  const harmedName = namesOf(essential(changed)).find((name) => writtenByEither.includes(name));
-  const title = namesOf(sharedFacts)[0] ?? harmedName;
-  // The requests share no change, and did no harm.
+  // A difference in something that neither request writes may come from a timer.
+  const writtenByEither = new Set(namesOf([...first.facts, ...second.facts]));
+  const differences = essential(changed).filter(({ name }) => writtenByEither.has(name));
+  const erased = [...updatesDeletedBy(first, second), ...updatesDeletedBy(second, first)];
+  const title = namesOf(sharedFacts)[0] ?? namesOf(differences)[0] ?? namesOf(erased)[0];
   if (title === undefined) return undefined;
-  // In two cases the rows can look serial although harm was done.
-  const isHarmful =
-    harmedName !== undefined ||
-    setsCellDifferently(sharedFacts, second) ||
-    isOnlySpending(sharedFacts);
-  // Two deletes of the same rows may both succeed.
-  if (!isHarmful && sharedFacts.every(({ kind }) => kind === 'delete')) return undefined;
+  const hasWorkedTwice =
+    differences.length > 0
+      ? !differences.every((fact) => isSetApart(evidence, fact))
+      : erased.length > 0 || isSpentTwice(evidence, sharedFacts);
   const refusal = refusalIn(baseline.serial[0]!);
   const summary = `${describeBothSucceeded(evidence)}, but one after the other the second gets ${refusal?.status}`;
-  return ruling(violationIf(isHarmful), 'both-accepted', title, summary);
+  return ruling(violationIf(hasWorkedTwice), 'both-accepted', title, summary);
 }
 
-/** Whether the other request gives one of these cells another value, like the owner of a seat. */
-const setsCellDifferently = (sharedFacts: readonly RowFact[], other: MaskedObservation): boolean =>
-  sharedFacts.some((fact) => fact.kind === 'update' && fact.text !== factsAt(other, fact)[0]!.text);
+/** The updates of rows that the other request deletes, like a deposit to a closed account. */
+function updatesDeletedBy({ facts }: MaskedObservation, other: MaskedObservation): RowFact[] {
+  const deleted = deletedRowsOf(other);
+  return essential(facts).filter(({ kind, row }) => kind === 'update' && deleted.has(row));
+}
 
 /**
- * Whether the only change that the requests share lowers an amount. Both may then have spent the
- * same balance without a trace in the rows. A further shared change, such as a new order for each
- * request, would be such a trace, so that case is left to the comparison of the rows.
+ * Decides for a race that leaves the rows of a single success. If both requests update one cell,
+ * such as a voucher's flag or a balance, both have spent it. Adding a row to a set twice is
+ * harmless, and so is removing it twice, unless each client got something for it.
  */
-function isOnlySpending(sharedFacts: readonly RowFact[]): boolean {
-  if (sharedFacts.length !== 1) return false;
-  const { kind, column, before, value } = sharedFacts[0]!;
-  return kind === 'update' && isAmount(column) && Number(value) < Number(before);
+function isSpentTwice({ baseline, run }: TrialEvidence, sharedFacts: readonly RowFact[]): boolean {
+  if (sharedFacts.some(({ kind }) => kind === 'update')) return true;
+  // The id of a new row would make the responses differ too.
+  if (sharedFacts.some(({ text }) => text.includes('"<new '))) return false;
+  // In this order, actor 0 succeeds and actor 1 is refused. A request id would vary in both.
+  const repetitions = baseline.references.serial[0]!;
+  const isFresh = (actor: number) => varies(repetitions, ({ replies }) => replies[actor]?.digest);
+  return isFresh(0) && !isFresh(1) && varies(run.replies, (reply) => reply?.digest);
+}
+
+/** Finds a reading request that saw a state between two statements of the other request. */
+export function findTornReads(evidence: TrialEvidence): Ruling[] {
+  const { baseline, succeeded, when } = evidence;
+  if (succeeded.includes(false)) return [];
+  return baseline.subject.requests
+    .filter(
+      ({ action }, actor) => action in baseline.nothing.reads && hasUnusualBody(evidence, actor),
+    )
+    .map(({ id }) =>
+      ruling('warning', 'wrong-read', id, `${id} returns what no serial run gives ${when}`),
+    );
+}
+
+/** Whether the actor's response has a body that it never has undisturbed, where bodies repeat. */
+function hasUnusualBody({ baseline, run }: TrialEvidence, actor: number): boolean {
+  const { alone, serial } = baseline.references;
+  const groups = [alone[actor]!, ...serial];
+  const digest = run.replies[actor]?.digest;
+  return groups.every((repetitions) => {
+    const digests = new Set(repetitions.map(({ replies }) => replies[actor]?.digest));
+    return digests.size === 1 && !digests.has(digest);
+  });
 }
 
 /** Finds a request that fails only in the race, or rows that make later requests fail. */
@@ -145,151 +181,15 @@ export function findRaceError({
   }
   const failsInRace = findNewFailure(run, serial);
   if (failsInRace === undefined) return undefined;
-  const { id, reply } = failsInRace;
+  const { id, actor, reply } = failsInRace;
+  // dsp held the lock's owner, so the timeout says nothing about the service.
+  if (run.statements.some((each) => each.actor === actor && hasTimedOut(each))) return undefined;
   return ruling('warning', 'race-error', id, `${id} gets ${reply?.status} ${when}`);
 }
 
-const describeBothSucceeded = ({ baseline }: TrialEvidence): string =>
-  `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
-
-/**
- * Whether these actors' requests are all PUT or PATCH. Such edits are judged leniently, because
- * many services accept that they mix, or that the last one wins.
- */
-const areEdits = ({ baseline }: TrialEvidence, actors: readonly number[] = [0, 1]): boolean =>
-  actors.every((actor) => /^(PUT|PATCH) /.test(baseline.subject.requests[actor]!.line));
-
-/** Finds more new rows than a serial order leaves, or a repeated value that should be unique. */
-function findDuplicates(evidence: TrialEvidence): Ruling | undefined {
-  const { baseline, run, changed } = evidence;
-  for (const fact of sortedByName(changed)) {
-    if (fact.kind !== 'insert' || isDisposable(fact.name)) continue;
-    // Only tables into which each request inserts by itself can have duplicates.
-    if (baseline.alone.some((each) => factsAt(each, fact).length === 0)) continue;
-    const exceedsSerial = (count: (rows: readonly RowFact[]) => number): boolean =>
-      baseline.serial.every((each) => count(factsAt(run, fact)) > count(factsAt(each, fact)));
-    const hasMoreRepeats = (valueOf: (row: RowFact) => string): boolean =>
-      exceedsSerial((rows) => rows.length - new Set(rows.map(valueOf)).size);
-    if (exceedsSerial((rows) => rows.length)) {
-      // Two requests that each replace a set of rows may leave both sets. That is only a warning,
-      // unless rows are repeated.
-      const isMerge = areEdits(evidence) || run.byLabel.has(`deleted rows of ${fact.table}`);
-      const summary = `${describeBothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
-      return ruling(
-        violationIf(!isMerge || hasMoreRepeats(contentOf)),
-        'duplicate-rows',
-        fact.name,
-        summary,
-      );
-    }
-    const column = columnsOf(fact)
-      .filter(isMeantUnique)
-      .find((name) => hasMoreRepeats(({ value }) => json(fields(value)[name])));
-    if (column === undefined) continue;
-    const name = `${fact.table}.${column}`;
-    const summary = `${describeBothSucceeded(evidence)} with the same ${name}, which differs one after the other`;
-    return ruling('violation', 'duplicate-value', name, summary);
-  }
-  return undefined;
+/** Whether the database has cancelled the statement because it waited too long. */
+export function hasTimedOut({ protocol, text, isError, result = '' }: Statement): boolean {
+  // NOWAIT fails with the same code, however briefly the lock is held.
+  if (!isError || protocol === undefined || /\bNOWAIT\b/i.test(text)) return false;
+  return protocolNamed(protocol).errors?.timeouts?.some((code) => result.startsWith(code)) ?? false;
 }
-
-/** Finds a cell whose value neither serial order gives, and prefers a violation to a warning. */
-function findWrongCell(evidence: TrialEvidence): Ruling | undefined {
-  const rulings = sortedByName(evidence.changed)
-    .flatMap((fact) => cellsOf(evidence, fact))
-    .flatMap((cell) => judgeCell(evidence, cell) ?? []);
-  return rulings.find(({ grade }) => grade === 'violation') ?? rulings[0];
-}
-
-function judgeCell(evidence: TrialEvidence, cell: RowFact): Ruling | undefined {
-  const { baseline, run, isFinal } = evidence;
-  const { name } = cell;
-  const value = valueIn(run, cell);
-  const hasSameValue = (other: MaskedObservation): boolean =>
-    json(valueIn(other, cell)) === json(value);
-  const isPlaceholder = json(value).startsWith('"<');
-  if (isPlaceholder || baseline.serial.some(hasSameValue)) return undefined;
-  const writers = [0, 1].filter((actor) => factsAt(baseline.alone[actor]!, cell).length > 0);
-  // The value is conclusive if no background work can still correct it.
-  const isConclusive = writers.length > 0 && (isFinal || haveBothWritten(run, cell.table));
-  // If one request alone gives the value, the other's update was lost.
-  if (baseline.alone.some(hasSameValue)) {
-    const grade = violationIf(isConclusive && mustKeepBothUpdates(evidence, cell, writers));
-    const summary = `${describeBothSucceeded(evidence)}, but one update of ${name} was lost`;
-    return ruling(grade, 'lost-update', name, summary);
-  }
-  // Any other value is certainly wrong only for a quantity that is an amount, or that both orders
-  // agree on.
-  if (!isConclusive || !baseline.isQuantity(cell, value)) return undefined;
-  const doOrdersAgree = !varies(baseline.serial, (each) => valueIn(each, cell));
-  if (!doOrdersAgree && !isAmount(cell.column)) return undefined;
-  const summary = `${describeBothSucceeded(evidence)}, but ${name} has a value that neither order gives`;
-  return ruling('violation', 'wrong-value', name, summary);
-}
-
-/**
- * Whether the cell must reflect both requests. Otherwise the last writer may win. `writers` are the
- * actors whose request changes the cell when it is sent alone.
- */
-function mustKeepBothUpdates(
-  evidence: TrialEvidence,
-  cell: RowFact,
-  writers: readonly number[],
-): boolean {
-  const value = valueIn(evidence.run, cell);
-  const isQuantity = evidence.baseline.isQuantity(cell, value);
-  const isEdit = areEdits(evidence, writers);
-  if (writers.length < 2) return isQuantity && isAmount(cell.column) && !isEdit;
-  // Both requests write the cell. Quantities and lists accumulate, even in an edit.
-  if (isQuantity || Array.isArray(value)) return true;
-  // The last writer of a flag may always win.
-  if (typeof value === 'boolean') return false;
-  return !isEdit;
-}
-
-/**
- * The cells that a fact is about. The columns of an inserted row count as cells if the requests
- * share that row, as in an upsert: the table gets exactly one new row, whether they are sent alone,
- * in order or in the race.
- */
-function cellsOf({ baseline, run }: TrialEvidence, fact: RowFact): RowFact[] {
-  if (fact.kind === 'update') return [fact];
-  const hasOneRow = (outcome: MaskedObservation): boolean => factsAt(outcome, fact).length === 1;
-  const isSharedRow = hasOneRow(run) && baseline.expected.every(hasOneRow);
-  if (!isSharedRow) return [];
-  return Array.from(columnsOf(fact), (column) => ({
-    ...fact,
-    column,
-    name: `${fact.table}.${column}`,
-  }));
-}
-
-/** The cell's final value in an outcome, which is the old value if the outcome did not write it. */
-function valueIn(outcome: MaskedObservation, cell: RowFact): unknown {
-  const [fact] = factsAt(outcome, cell);
-  if (fact === undefined) return cell.before;
-  return fact.kind === 'insert' ? fields(fact.value)[cell.column] : fact.value;
-}
-
-const columnsOf = ({ value }: RowFact): string[] =>
-  Object.keys(fields(value)).filter((column) => !isBookkeepingColumn(column));
-
-/** Sorts the essential facts, because the first match names the finding. */
-const sortedByName = (facts: readonly RowFact[]): RowFact[] =>
-  onePerLabel(essential(facts)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
-
-/**
- * Whether both requests wrote to the table before they responded. If so, a missing update was
- * overwritten, and is not merely waiting for a worker.
- */
-const haveBothWritten = ({ statements }: MaskedObservation, table: string): boolean =>
-  [0, 1].every((writer) =>
-    statements.some(
-      ({ actor, protocol, text, isLate }) =>
-        actor === writer &&
-        !isLate &&
-        accessOf(protocol, text).writes.some(
-          (name) => delimitedWords(name) === delimitedWords(table),
-        ),
-    ),
-  );

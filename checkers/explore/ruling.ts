@@ -15,6 +15,8 @@ export interface TrialEvidence {
   readonly retry: MaskedObservation | undefined;
   /** The references whose rows the trial may end with, the nearest first. */
   readonly allowed: readonly MaskedObservation[];
+  /** The serial orders in which no request is refused, or both orders if each refuses one. */
+  readonly orders: readonly MaskedObservation[];
   /** The facts in which the trial differs from the nearest of those references. */
   readonly changed: readonly RowFact[];
   /** By actor: whether the request was accepted, with a status that it also gets undisturbed. */
@@ -26,8 +28,8 @@ export interface TrialEvidence {
 }
 
 export interface Ruling {
-  /** A violation fails the run, a warning is only reported, and a note is dropped. */
-  readonly grade: 'violation' | 'warning' | 'note';
+  /** A violation fails the run, and a warning is only reported. */
+  readonly grade: 'violation' | 'warning';
   /** The kind of bug, such as `lost-update`. */
   readonly type: string;
   /**
@@ -54,3 +56,47 @@ export const violationIf = (isCertain: boolean): Ruling['grade'] =>
  */
 export const hasRedirect = ({ replies }: MaskedObservation): boolean =>
   replies.some((reply) => reply?.status.startsWith('3'));
+
+export const describeBothSucceeded = ({ baseline }: TrialEvidence): string =>
+  `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
+
+/** The user's own checks come first, then lost and doubled data, outages, and the rest. */
+const typesByHarm = [
+  'broken-check',
+  'assertion',
+  'broken-afterwards',
+  'destroyed-rows',
+  'both-accepted',
+  'lost-update',
+  'lost-write',
+  'acknowledged-but-lost',
+  'applied-twice',
+  'write-skew',
+  'wrong-value',
+  'reverted-update',
+  'duplicate-rows',
+  'leftover-rows',
+  'acknowledged-but-partial',
+  'duplicate-value',
+  'stale-read',
+  'crash',
+  'open-transaction',
+  'hang',
+  'no-recovery',
+  'repeated-call',
+  'refused-but-applied',
+  'partial',
+  'loser-left-changes',
+  'not-serializable',
+  'wrong-read',
+  'unsettled',
+  'race-error',
+  'incidental-change',
+];
+
+const gradeOrder: readonly Ruling['grade'][] = ['violation', 'warning'];
+
+/** Sorts rulings, the most harmful first. */
+export const byHarm = (a: Ruling, b: Ruling): number =>
+  gradeOrder.indexOf(a.grade) - gradeOrder.indexOf(b.grade) ||
+  typesByHarm.indexOf(a.type) - typesByHarm.indexOf(b.type);

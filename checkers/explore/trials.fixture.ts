@@ -59,6 +59,7 @@ export function opening(
     tables: { users: shape, orders: shape, lines: shape, audit_log: shape },
     ignore: [],
     isOpenEnded: false,
+    isSpaced: true,
     ...more,
   };
   return { subject: { id: ids.join('+'), requests }, references, isRestarted: false };

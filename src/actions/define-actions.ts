@@ -143,6 +143,8 @@ export interface ActionsDefinition<
   readonly keys?: number | 'fresh' | readonly K[];
   /** The actions that may be sent twice with one `id`: see `--nemesis duplicate-request`. */
   readonly idempotent?: readonly NoInfer<Name>[];
+  /** The actions that only read although they send a POST, such as a search. Others must write. */
+  readonly readOnly?: readonly NoInfer<Name>[];
   /** Headers of every request of `http`, such as `authorization`. */
   readonly headers?: Readonly<Record<string, string>>;
   /**

@@ -51,6 +51,7 @@ const schema = z.strictObject({
   weights: byName(is('a number from 0', isWeight), '{ order: 3 }').optional(),
   keys: is("a count, a list of numbers or strings, or 'fresh'", isKeys).optional(),
   idempotent: z.array(z.string('the name of an action'), 'a list of actions').optional(),
+  readOnly: z.array(z.string('the name of an action'), 'a list of actions').optional(),
   headers: is('an object of strings', isStringRecord).optional(),
   once: byName(
     is('a function that returns ids, or a query', isCheck),
@@ -74,10 +75,10 @@ const schema = z.strictObject({
 /** Throws a usage error that names the field. `path` is `dsp.config.ts: workloads.x`. */
 export function checkActions(path: string, definition: ActionsDefinition): void {
   checkDefinition(schema, path, 'workload with actions', definition);
-  const { actions, weights = {}, once = {}, idempotent = [] } = definition;
+  const { actions, weights = {}, once = {}, idempotent = [], readOnly = [] } = definition;
   const names = Object.keys(actions);
   if (names.length === 0) throw usageError(`${path}.actions must have at least one action`);
-  const named = { weights: Object.keys(weights), once: Object.keys(once), idempotent };
+  const named = { weights: Object.keys(weights), once: Object.keys(once), idempotent, readOnly };
   for (const [field, mentioned] of Object.entries(named)) {
     const unknown = mentioned.find((name) => !names.includes(name));
     if (unknown !== undefined)

@@ -11,7 +11,7 @@ import { checksOf, commonWorkloadFields } from '../config/definitions/workload.t
 import { actionsClient } from './client.ts';
 import type { ActionsDefinition } from './define-actions.ts';
 import { inspectionsOf } from './inspections.ts';
-import { actionLoad, actionTrial, firstKeys } from './load.ts';
+import { actionLoad, actionTrial } from './load.ts';
 import { ActionRequests } from './requests/requests.ts';
 import { RunState } from './run-state.ts';
 
@@ -44,7 +44,7 @@ export function actionsWorkloadFrom(
     ...(definition.keys === 'fresh' && { usesFreshKeys: true }),
     namesItsKeys: true,
     actions: Object.keys(definition.actions),
-    hasOneKey: definition.keys !== 'fresh' && firstKeys(definition).length === 1,
+    readOnly: definition.readOnly ?? [],
     ...(Object.keys(definition.actions).some(isRead) && { mayOmitWrites: true }),
     finalReads: () => nothing,
     client: (_, session, context) => context!.run!.client(session, context!),

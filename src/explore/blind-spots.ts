@@ -26,6 +26,11 @@ export function blindSpotsOf(
     const why = `${line} gets ${observed.replies[0]!.status}, alone and after the other actions`;
     spots.push(['never-succeeds', `${why}: create what it needs in prepare`]);
   }
+  if (changesRows && unreadLinks.length === 0 && observed.statements.length === 0)
+    spots.push([
+      'unseen-statements',
+      'it changes rows, but dsp saw no statement that it could hold or fail',
+    ]);
   if (isOpenEnded)
     spots.push([
       'background-work',

@@ -4,6 +4,7 @@
  * the context from a real cluster, and the tests build it from an in-memory service on a virtual
  * clock.
  */
+import type { Key } from '../core/history/entry.ts';
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { ExploreMarks, ExploreSettings } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
@@ -23,6 +24,8 @@ export interface ExploreContext {
   readonly settings: ExploreSettings;
   /** The only source of time and timers. */
   readonly clock: Clock;
+  /** The Unix time, by which the current time is recognised in the service's data. */
+  readonly wallMs: () => number;
   /** The workload, as single requests that can be sent many times. */
   readonly requests: Requests;
   /** Shows and undoes the changes in the databases. */
@@ -31,7 +34,9 @@ export interface ExploreContext {
   readonly scheduler: Scheduler;
   /** The instances of the service that clients send their requests to. */
   readonly instances: readonly NodeId[];
-  /** The actions of the warm-up whose effects are still in the databases. */
+  /** The keys of the warm-up. They are avoided, because the service may have cached their data. */
+  readonly usedKeys: readonly Key[];
+  /** The actions of the warm-up, if it could not be undone. */
   readonly warmUp: readonly PerformedAction[];
   /** How long the service may take to respond, to recover and to settle. */
   readonly boundMs: number;

@@ -7,7 +7,7 @@
  * A statement's `actor` is the index of the request that sent it, and is undefined for a worker.
  */
 import type { Disturbance, Observation, Race, Statement } from '../core/model/explore.ts';
-import { isKeyValue } from '../core/protocols/registry.ts';
+import { isKeyValue, isSql } from '../core/protocols/registry.ts';
 import {
   canConflict,
   type DatabaseSchema,
@@ -39,7 +39,8 @@ export function commonStatements(runs: readonly Pick<Observation, 'statements'>[
 
 /**
  * Plans the failures of each statement: each error that it can get, a cut (a connection reset
- * before it arrives), and a lost reply if it may commit. A lost reply ranks one step ahead.
+ * before it arrives), and a lost reply if it may commit. A lost reply ranks one step ahead. It ends
+ * once with a reset and once with an orderly close, because Go's `lib/pq` resends only after that.
  */
 export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
   return statements.flatMap((target): PlannedTrial[] => {
@@ -56,7 +57,10 @@ export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
     }));
     trials.push({ disturbance: { kind: 'cut', statement }, rank });
     if (mayCommit(target))
-      trials.push({ disturbance: { kind: 'lost-reply', statement }, rank: rank - 1 });
+      trials.push(
+        { disturbance: { kind: 'lost-reply', statement }, rank: rank - 1 },
+        { disturbance: { kind: 'lost-reply', statement, isOrderly: true }, rank },
+      );
     return trials;
   });
 }
@@ -66,9 +70,9 @@ export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
  * effect as a cut, and needs no trial.
  */
 function mayCommit(statement: Statement): boolean {
-  const { kind, reads, transaction } = statementAccess(statement);
+  const { kind, reads, transaction, isOpaque = false } = statementAccess(statement);
   const isFunctionCall = kind === 'read' && reads.length === 0 && statement.text.includes('(');
-  const mayWrite = kind === 'write' || kind === 'other' || isFunctionCall;
+  const mayWrite = kind === 'write' || kind === 'other' || isOpaque || isFunctionCall;
   const endsTransaction = !statement.isInTransaction || transaction === 'closed';
   return kind === 'commit' || (mayWrite && endsTransaction);
 }
@@ -106,11 +110,22 @@ export function racesOf(
         rank: (isCheckThenAct ? trialRanks.likeliest : rankByKind) + depthPenalty,
       });
     }
+    if (isWorthPreempting && race.switches.length === 0 && mayReadThenWrite(statement))
+      trials.push({
+        disturbance: { ...race, switches: [statement.id], isInside: true },
+        rank: trialRanks.likely,
+      });
     // Any statement of a transaction may take the transaction's snapshot.
     hasTouchedSharedData ||= isWorthPreempting || statement.isInTransaction;
     if (kind === 'read') for (const table of footprint.reads) tablesRead.add(table);
   }
   return trials;
+}
+
+/** Whether one statement may hold a whole race: a function, or `INSERT … WHERE NOT EXISTS`. */
+function mayReadThenWrite(statement: Statement): boolean {
+  const { kind, reads, isOpaque = false } = statementAccess(statement);
+  return isSql(statement.protocol) && (isOpaque || (kind === 'write' && reads.length > 0));
 }
 
 /** The statements that ran after a race's last switch, until their request ended or had to wait. */

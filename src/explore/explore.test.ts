@@ -105,6 +105,7 @@ describe('failures', () => {
       'lost-reply',
       'error',
       'cut',
+      'lost-reply',
     ]);
   });
 
@@ -180,6 +181,63 @@ describe('inconclusive results', () => {
   test('a service that writes nothing does not pass', async () => {
     const view = async (query: Query, id: number) => void (await query(selectBalance(id)));
     expect((await exploreInMemory({ actions: { view } })).verdict).toBe('unknown (vacuous)');
+  });
+});
+
+describe('coverage', () => {
+  const view = async (query: Query, id: number) => void (await query(selectBalance(id)));
+
+  test('an action that writes nothing is named, unless it is declared read-only', async () => {
+    const actions = { deposit: atomicDeposit, view };
+    const explored = await exploreInMemory({ actions });
+    expect(explored.verdict).toBe('unknown (vacuous)');
+    expect(explored.summary).toContain(
+      'view was not tested: POST /view gets 200, but changes nothing',
+    );
+    expect((await exploreInMemory({ actions, readOnly: ['view'] })).verdict).toBe('valid');
+  });
+
+  test('a reading action is failed and raced', async () => {
+    const { ended } = await exploreInMemory({
+      actions: { deposit: lockThenWrite, view },
+      readOnly: ['view'],
+    });
+    const tried = ended.coverage.filter((each) => each.tried > 0).map(({ subject }) => subject);
+    expect(tried).toEqual(['deposit+deposit', 'deposit', 'view', 'deposit+view']);
+  });
+
+  test('each subject without a trial has its reason', async () => {
+    const { ended } = await exploreInMemory({ actions: { deposit: atomicDeposit } }, races);
+    expect(ended.untested).toEqual([
+      { subject: 'deposit+deposit', why: expect.stringContaining('nothing to interleave') },
+      { subject: 'deposit', why: 'left out by --only' },
+    ]);
+    expect(ended.limits).toContain('races between instances, because only one runs');
+  });
+
+  test('an empty shard says that it tried nothing', async () => {
+    const settings = { ...races, shard: { index: 1, count: 2 } };
+    const { summary, ended } = await exploreInMemory(
+      { actions: { deposit: readThenWrite } },
+      settings,
+    );
+    expect(summary).toContain('tried nothing');
+    expect(ended.untested).toContainEqual({ subject: 'deposit+deposit', why: 'in another shard' });
+  });
+
+  test('the warm-up is repeated and kept for a service that needs what it created', async () => {
+    let hasCreated = true;
+    const deposit = async (query: Query, id: number): Promise<number | void> => {
+      if (!hasCreated) await query(addTen(99));
+      hasCreated = true;
+      return (await query(selectBalance(99))) > 0 ? atomicDeposit(query, id) : 500;
+    };
+    const { verdict, ended } = await exploreInMemory({
+      actions: { deposit },
+      onRestart: () => (hasCreated = false),
+    });
+    expect(verdict).toBe('valid');
+    expect(ended.limits!.join()).toContain('the warm-up had to be kept');
   });
 });
 

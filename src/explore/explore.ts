@@ -8,6 +8,7 @@
  * no verdict: it records marks (entries) in the history, which `checkers/explore` judges
  * afterwards.
  */
+import type { UntestedSubject } from '../core/model/explore.ts';
 import { clockMs } from '../core/time.ts';
 import { blindSpotsOf } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
@@ -15,9 +16,21 @@ import type { DatabaseSchema } from './footprint.ts';
 import { RequestPreparer } from './request-preparer.ts';
 import { Unexplorable } from './seams.ts';
 import { type SharedExploration, SubjectRunner } from './subject-runner.ts';
-import { namesAction, planSubjects, selectSubjects } from './subjects.ts';
-import { isReadOnly, surveyAction, type SurveyedRequest, watchIdleService } from './survey.ts';
+import { namesAction, type PlannedSubject, planSubjects, selectSubjects } from './subjects.ts';
+import {
+  isAcceptedInSurvey,
+  isReadOnly,
+  surveyAction,
+  type SurveyedRequest,
+  watchIdleService,
+} from './survey.ts';
 import { TrialQueue } from './trial-queue.ts';
+import {
+  describeMissingWrite,
+  methodLimitsOf,
+  untestedSubjects,
+  whyNoSubject,
+} from './untested.ts';
 
 /** Also resolves if the run is interrupted, after recording which trials are left. */
 export const explore = (context: ExploreContext): Promise<void> => new Explorer(context).run();
@@ -28,7 +41,13 @@ class Explorer {
   readonly #startMs: number;
   /** The type and subject of each inconclusive result that has been recorded. */
   readonly #inconclusive = new Set<string>();
-  readonly #surveyed: SurveyedRequest[] = [];
+  #surveyed: SurveyedRequest[] = [];
+  /** The reading actions whose results have shown a change that another action made. */
+  readonly #provenReaders = new Set<string>();
+  /** The actions that looked like writes, and proved to be such readers. */
+  readonly #takenForReads: string[] = [];
+  /** All subjects, including those that the flags leave out. */
+  #subjects: readonly PlannedSubject[] = [];
   /** The tables and columns that change while the service is idle. They are not compared. */
   #backgroundWrites: readonly string[] = [];
   /** One queue for each selected subject. */
@@ -41,9 +60,10 @@ class Explorer {
   }
 
   async run(): Promise<void> {
-    const { note, signal } = this.#context;
+    const { note, settings, signal } = this.#context;
     try {
       await this.#runSubjects(await this.#plan());
+      this.#markMissingWrites();
     } catch (error) {
       if (!signal.aborted) throw error;
       note('explore-doubt', { type: 'interrupted', why: 'the exploration was interrupted' });
@@ -51,10 +71,22 @@ class Explorer {
     note('explore-ended', {
       coverage: this.#queues.map(({ coverage }) => coverage),
       seconds: Number(this.#elapsedSeconds().toFixed(1)),
-      // A read such as a GET counts as writing only if it changed rows.
-      hasWritten: this.#surveyed.some((each) => (each.isRead ? each.changesRows : each.writes)),
+      hasWritten: this.#hasWritten,
       restless: this.#backgroundWrites,
+      untested: [
+        ...untestedSubjects(this.#subjects, this.#queues, settings),
+        ...this.#requestsWithoutSubject(),
+      ],
+      limits: [
+        ...methodLimitsOf(this.#context, this.#surveyed, this.#preparer.keepsWarmUp),
+        ...this.#takenForReads.map((action) => `writes of ${action}, which only read in this run`),
+      ],
     });
+  }
+
+  /** A read such as a GET counts as writing only if it changed rows. */
+  get #hasWritten(): boolean {
+    return this.#surveyed.some((each) => (each.isRead ? each.changesRows : each.writes));
   }
 
   /** Surveys the service, and fills a trial queue for each selected subject. */
@@ -66,7 +98,7 @@ class Explorer {
       tables: state.tables,
       ignore: [...requests.ignore, ...this.#backgroundWrites],
     };
-    for (const action of requests.actions) await this.#survey(action, schema);
+    await this.#surveyAll(schema);
 
     const byAction = Map.groupBy(this.#surveyed, ({ action }) => action);
     // The read-only actions run after each execution, to show what clients would see.
@@ -75,8 +107,9 @@ class Explorer {
       for (const [type, why] of blindSpotsOf(request, this.#backgroundWrites, readers.length > 0))
         this.#markInconclusive(request.id, type, why);
 
-    const subjects = planSubjects(this.#surveyed, requests.idempotent, schema, settings.only);
-    this.#queues = selectSubjects(subjects, settings, this.#inconclusive.size > 0).map(
+    const { idempotent } = requests;
+    this.#subjects = planSubjects(this.#surveyed, { idempotent, readers }, schema, settings.only);
+    this.#queues = selectSubjects(this.#subjects, settings, this.#inconclusive.size > 0).map(
       (subject) => new TrialQueue(subject, schema, settings.preemptions),
     );
     return {
@@ -84,6 +117,7 @@ class Explorer {
       preparer: this.#preparer,
       schema,
       readers,
+      provenReaders: this.#provenReaders,
       reported: new Set(),
       markInconclusive: (subject, type, why) => this.#markInconclusive(subject, type, why),
       onTrial: (subject) => this.#showProgress(subject),
@@ -91,15 +125,66 @@ class Explorer {
     };
   }
 
-  async #survey(action: string, schema: DatabaseSchema): Promise<void> {
-    this.#showProgress(action);
-    if (this.#isOutOfTime())
-      return this.#markInconclusive(action, 'not-begun', 'the time limit came first');
-    try {
-      this.#surveyed.push(...(await surveyAction(action, this.#context, this.#preparer, schema)));
-    } catch (error) {
-      this.#giveUp(action, error);
+  /**
+   * A service may create a row on first use, and remember its id. Undoing the warm-up has removed
+   * that row, so its requests do not succeed. The warm-up is then repeated and kept.
+   */
+  async #surveyAll(schema: DatabaseSchema): Promise<void> {
+    let errors = await this.#survey(schema);
+    const refused = this.#surveyed.filter((each) => !isAcceptedInSurvey(each));
+    const failedActions = [...errors.keys(), ...refused.map(({ action }) => action)];
+    const mayRetry =
+      !this.#preparer.keepsWarmUp &&
+      !this.#isOutOfTime() &&
+      errors.values().every(({ type }) => type === 'workload-failed');
+    if (mayRetry && failedActions.some((action) => this.#isSelected(action)))
+      try {
+        await this.#preparer.warmUpAgain();
+        errors = await this.#survey(schema);
+      } catch (error) {
+        this.#giveUp(failedActions[0]!, error);
+      }
+    for (const [action, error] of errors) this.#giveUp(action, error);
+  }
+
+  /** A POST without an effect may be a search. Only the trials of other actions can prove that. */
+  #markMissingWrites(): void {
+    for (const [action, requests] of Map.groupBy(this.#surveyed, (each) => each.action)) {
+      const why = describeMissingWrite(requests, this.#context);
+      if (why === undefined || !this.#isSelected(action)) continue;
+      if (this.#provenReaders.has(action)) this.#takenForReads.push(action);
+      else this.#markInconclusive(action, 'writes-nothing', why);
     }
+  }
+
+  #requestsWithoutSubject(): UntestedSubject[] {
+    const covered = new Set(this.#subjects.flatMap(({ requests }) => requests));
+    const surveyedActions = new Set(this.#surveyed.map(({ action }) => action));
+    return [
+      ...this.#surveyed
+        .filter((request) => !covered.has(request))
+        .map((request) => ({ subject: request.id, why: whyNoSubject(request) })),
+      ...this.#context.requests.actions
+        .filter((action) => !surveyedActions.has(action))
+        .map((subject) => ({ subject, why: 'no request of it was sent' })),
+    ];
+  }
+
+  /** Surveys all actions afresh. Resolves to the errors of those that could not be surveyed. */
+  async #survey(schema: DatabaseSchema): Promise<Map<string, Unexplorable>> {
+    const errors = new Map<string, Unexplorable>();
+    this.#surveyed = [];
+    for (const action of this.#context.requests.actions) {
+      this.#showProgress(action);
+      try {
+        if (this.#isOutOfTime()) throw new Unexplorable('not-begun', 'the time limit came first');
+        this.#surveyed.push(...(await surveyAction(action, this.#context, this.#preparer, schema)));
+      } catch (error) {
+        if (!(error instanceof Unexplorable) || this.#context.signal.aborted) throw error;
+        errors.set(action, error);
+      }
+    }
+    return errors;
   }
 
   /**

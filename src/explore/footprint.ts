@@ -3,8 +3,10 @@
  * Two requests can race only if one writes what the other reads or writes. So `dsp explore` uses
  * footprints to decide which pairs to race, and before which statements to pause a request.
  */
+import { isSessionRow } from '../../checkers/explore/names.ts';
 import type { Observation, RowChange, Statement, TableShape } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
+import { isCurrentTime } from '../core/text/time-forms.ts';
 import { type Access, accessOf } from '../core/wire/access.ts';
 
 export interface DatabaseSchema {
@@ -19,7 +21,7 @@ export interface Footprint {
   readonly writes: ReadonlySet<string>;
 }
 
-/** Stands for the reads of a view or a function, whose tables are unknown. */
+/** Stands for the tables behind a view or a function, which are unknown. */
 const anything = '*';
 
 export const statementAccess = ({ protocol, text }: Statement): Access => accessOf(protocol, text);
@@ -47,7 +49,8 @@ export function footprintOf(
     const names = [...access.reads, ...access.writes].map(bareName);
     for (const name of names) reads.add(shapes.has(name) ? name : anything);
     const isFunctionCall = names.length === 0 && statement.text.includes('(');
-    if (isFunctionCall) reads.add(anything);
+    if (isFunctionCall || access.isOpaque) reads.add(anything);
+    if (access.isOpaque) writes.add(anything);
     // A locking read conflicts like a write.
     for (const name of access.locks ? names : access.writes) writes.add(bareName(name));
   }
@@ -64,21 +67,33 @@ export const canConflict = (a: Footprint, b: Footprint): boolean => affects(a, b
 const affects = ({ writes }: Footprint, other: Footprint): boolean =>
   writes
     .values()
-    .some((name) => other.reads.has(anything) || other.reads.has(name) || other.writes.has(name));
+    .some(
+      (name) =>
+        (name === anything && other.reads.size > 0) ||
+        other.reads.has(anything) ||
+        other.reads.has(name) ||
+        other.writes.has(name),
+    );
 
 /**
  * Names what the rows have changed: each table that gained or lost a row, and each updated
- * `table.column`. Ignored names, and timestamps that only moved, are left out.
+ * `table.column`. Ignored names are left out, and so are timestamps that only moved. With `wallMs`,
+ * the current Unix time, one that moved to another time counts, like a renewed subscription.
  */
 export function changedNames(
   rows: readonly RowChange[],
   { tables, ignore }: DatabaseSchema,
+  wallMs?: number,
 ): string[] {
-  const names = rows.flatMap(({ table, before, after }) => {
+  const names = rows.flatMap((row) => {
+    const { table, before, after } = row;
     if (ignore.includes(table)) return [];
     if (!before || !after) return [table];
     const isMovedTimestamp = (column: string) =>
-      tables[table]?.times.includes(column) && before[column] && after[column];
+      tables[table]?.times.includes(column) &&
+      before[column] &&
+      after[column] &&
+      (wallMs === undefined || isSessionRow(row) || isCurrentTime(after[column] as string, wallMs));
     return Object.keys(after)
       .filter((column) => JSON.stringify(before[column]) !== JSON.stringify(after[column]))
       .filter((column) => !isMovedTimestamp(column))

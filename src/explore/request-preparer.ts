@@ -49,9 +49,29 @@ export class RequestPreparer {
   quietMs = 25;
   readonly #context: ExploreContext;
   #preparations = 0;
+  /** The actions whose effects stay in the databases. */
+  readonly #warmUp: PerformedAction[];
 
   constructor(context: ExploreContext) {
     this.#context = context;
+    this.#warmUp = [...context.warmUp];
+  }
+
+  get keepsWarmUp(): boolean {
+    return this.#warmUp.length > 0;
+  }
+
+  /** Runs each action once on a restarted service, and keeps the effects. */
+  async warmUpAgain(): Promise<void> {
+    const { requests, instances, usedKeys, restart } = this.#context;
+    await restart();
+    requests.logOut();
+    const key = usedKeys[0] ?? requests.key(this.#preparations, []);
+    for (const action of requests.actions) {
+      const id = this.#preparations++ * idStep + 1;
+      const call = { action, client: 1, node: instances[0]!, key, id };
+      this.#warmUp.push((await this.#advance(call, requestsMax)).performed());
+    }
   }
 
   /**
@@ -62,10 +82,9 @@ export class RequestPreparer {
     setup: RequestSetup,
     work: (prepared: PreparedRequests) => Promise<T>,
   ): Promise<T | undefined> {
-    const { requests, instances, warmUp, boundMs } = this.#context;
+    const { requests, instances, usedKeys, boundMs } = this.#context;
     const { paths, isDuplicate, fillsCaches, quietMs } = setup;
     const ordinal = this.#preparations++;
-    const usedKeys = warmUp.map((action) => action.key);
     // A key names the data that an action works on, such as one account. All actors use the same
     // key, so that their requests touch the same rows.
     const key = requests.key(ordinal, usedKeys);
@@ -86,7 +105,7 @@ export class RequestPreparer {
     });
     return this.#withRollback(async () => {
       // Run the prerequisite actions to their end, and then each action up to its request.
-      const earlier: PerformedAction[] = [...warmUp];
+      const earlier: PerformedAction[] = [...this.#warmUp];
       for (const [actor, { after }] of paths.entries())
         for (const [index, name] of after.entries()) {
           const finished = await this.#advance(callOf(name, actor, index + 1), requestsMax);

@@ -26,6 +26,8 @@ export interface SharedExploration {
   readonly schema: DatabaseSchema;
   /** The names of the read-only actions. */
   readonly readers: readonly string[];
+  /** Collects the readers whose results have shown the effect of a subject. */
+  readonly provenReaders: Set<string>;
   /** The keys of the differences that need no further confirmation. */
   readonly reported: Set<string>;
   /** Records why a subject cannot pass. Its trials may continue. */
@@ -151,6 +153,7 @@ export class SubjectRunner {
   /** Confirms the previous pass's suspicion, if there is one, and then works off the queue. */
   async #runTrials(runner: TrialRunner, suspicion: Suspicion | undefined): Promise<NextStep> {
     this.#queue.plan(runner.references);
+    for (const name of runner.oracle.affectedReads) this.#shared.provenReaders.add(name);
     if (suspicion !== undefined) {
       const next = await this.#confirmSuspicion(runner, suspicion);
       if (next.kind === 'restart') return next;
@@ -161,8 +164,8 @@ export class SubjectRunner {
   async #runQueue(runner: TrialRunner): Promise<NextStep> {
     const { reported, isOutOfTime } = this.#shared;
     runner.recordReferences(historySection.newTrials);
-    const { serialViolation } = runner.oracle;
-    if (serialViolation !== undefined && !reported.has(serialViolation.key))
+    const serialViolation = runner.oracle.serialViolations.find(({ key }) => !reported.has(key));
+    if (serialViolation !== undefined)
       return { kind: 'restart', suspicion: { difference: serialViolation } };
     while (!isOutOfTime()) {
       const disturbance = this.#queue.peek(this.#isFirstRound);
@@ -192,28 +195,27 @@ export class SubjectRunner {
   }
 
   /**
-   * Acts on a trial's difference. A new violation becomes the suspicion. A new warning needs no
+   * Acts on a trial's worst new difference. A violation becomes the suspicion. A warning needs no
    * restart, but must show twice in a row, because a timer of the service may have caused it.
    */
   async #followUp(
     runner: TrialRunner,
     disturbance: Disturbance,
-    { trial, difference }: TrialOutcome,
+    { trial, differences }: TrialOutcome,
     repetitionsLeft: number,
   ): Promise<NextStep> {
     const { reported } = this.#shared;
-    if (difference === undefined || reported.has(difference.key)) return restartIfBroken(trial);
+    const difference = differences.find(({ key }) => !reported.has(key));
+    if (difference === undefined) return restartIfBroken(trial);
     if (difference.grade === 'violation' || needsRestart(trial))
       return { kind: 'restart', suspicion: { difference, disturbance } };
 
     if (repetitionsLeft === 0) return this.#giveUpOnWarning(runner, disturbance);
     const repeated = await runner.runTrial(disturbance, reported, difference);
     if (repeated === undefined) return this.#giveUpOnWarning(runner, disturbance);
-    if (repeated.isRepetition) {
-      this.#report(repeated.difference!);
-      return restartIfBroken(repeated.trial);
-    }
-    // The trial ended in another way this time, so that outcome needs a follow-up of its own.
+    if (repeated.isRepetition)
+      this.#report(repeated.differences.filter(({ grade }) => grade === 'warning'));
+    // Whatever else the repetition has shown needs a follow-up of its own.
     return this.#followUp(runner, disturbance, repeated, repetitionsLeft - 1);
   }
 
@@ -226,34 +228,37 @@ export class SubjectRunner {
   /** Tries to reproduce the suspicion on the restarted service, and reports it if that works. */
   async #confirmSuspicion(runner: TrialRunner, suspicion: Suspicion): Promise<NextStep> {
     const { difference: suspected, disturbance } = suspicion;
+    await runner.extendReferences();
     runner.recordReferences(historySection.confirmation);
     if (disturbance === undefined) {
-      this.#conclude(suspected, runner.oracle.serialViolation);
+      this.#conclude(suspected, runner.oracle.serialViolations);
       // A serial violation that comes and goes would otherwise cause restarts without end.
       this.#shared.reported.add(suspected.key);
       return { kind: 'continue' };
     }
-    let reproduced: TrialDifference | undefined;
+    let reproduced: readonly TrialDifference[] | undefined;
     let mustRestart = false;
     for (let attempt = 0; attempt < repetitionsMax && !reproduced && !mustRestart; attempt++) {
       const outcome = await runner.runTrial(disturbance, this.#shared.reported, suspected);
-      if (outcome?.isRepetition) reproduced = outcome.difference;
+      if (outcome?.isRepetition) reproduced = outcome.differences;
       mustRestart = outcome !== undefined && needsRestart(outcome.trial);
     }
     this.#conclude(suspected, reproduced);
     return mustRestart ? { kind: 'restart' } : { kind: 'continue' };
   }
 
-  #conclude(suspected: TrialDifference, reproduced: TrialDifference | undefined): void {
-    if (reproduced !== undefined) return this.#report(reproduced);
+  #conclude(suspected: TrialDifference, reproduced: readonly TrialDifference[] = []): void {
+    if (reproduced.length > 0) return this.#report(reproduced);
     const why = `this was seen once, but not on restarted instances: ${suspected.summary}`;
     this.#markInconclusive('not-repeated', why);
   }
 
-  #report({ grade, key, summary }: TrialDifference): void {
+  /** Takes the confirmed differences of one trial, and announces the worst new one. */
+  #report(differences: readonly TrialDifference[]): void {
     const { reported, context } = this.#shared;
-    if (grade !== 'note' && !reported.has(key)) context.onFinding(grade, summary);
-    reported.add(key);
+    const worst = differences.find(({ key }) => !reported.has(key));
+    if (worst !== undefined) context.onFinding(worst.grade, worst.summary);
+    for (const { key } of differences) reported.add(key);
   }
 
   #markInconclusive(type: string, why: string): void {

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { usageError } from '../core/errors.ts';
 import type { ExploreSettings } from '../core/model/explore.ts';
 import { canConflict, type DatabaseSchema, footprintOf } from './footprint.ts';
-import type { SurveyedRequest } from './survey.ts';
+import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
 
 export interface PlannedSubject {
   readonly id: string;
@@ -25,18 +25,21 @@ const subjectOf = (requests: readonly SurveyedRequest[], isDuplicate = false): P
 });
 
 /**
- * Lists the subjects of all requests that write, with the likeliest to have a bug first. `surveyed`
- * describes what each request did undisturbed, `idempotent` names the actions that may be sent
- * twice, and `only` has the patterns of `--only`.
+ * Lists the subjects of the requests that write and of the `readers`, the actions that only read,
+ * with the likeliest to have a bug first. `surveyed` describes what each request did undisturbed,
+ * `idempotent` names the actions that may be sent twice, and `only` has the patterns of `--only`.
  */
 export function planSubjects(
   surveyed: readonly SurveyedRequest[],
-  idempotent: readonly string[],
+  { idempotent, readers }: Readonly<Record<'idempotent' | 'readers', readonly string[]>>,
   schema: DatabaseSchema,
   only: readonly string[] = [],
 ): PlannedSubject[] {
   const writers = surveyed.filter(({ writes }) => writes);
-  const footprints = new Map(writers.map((each) => [each, footprintOf(each.observed, schema)]));
+  const reads = surveyed.filter(
+    (each) => !each.writes && readers.includes(each.action) && isAcceptedInSurvey(each),
+  );
+  const footprints = new Map(surveyed.map((each) => [each, footprintOf(each.observed, schema)]));
   // Two requests are raced if one writes what the other touches, or if `--only` names the pair. A
   // regression test does that, and must still run if the fix has removed the conflict.
   const isPair = (a: SurveyedRequest, b: SurveyedRequest): boolean =>
@@ -50,11 +53,14 @@ export function planSubjects(
   const repeatable = writers.filter(({ action }) => idempotent.includes(action));
   return [
     // Races of each request with itself from another client, then with its duplicate, then each
-    // request's failures, and last the races of different requests.
+    // request's failures, and then the races of different requests.
     ...writers.map((each) => subjectOf([each, each])),
     ...repeatable.map((each) => subjectOf([each, each], true)),
     ...writers.map((each) => subjectOf([each])),
     ...pairs,
+    // A read cannot damage data, but it can crash the service or see half of a change.
+    ...reads.map((each) => subjectOf([each])),
+    ...writers.flatMap((a) => reads.filter((b) => isPair(a, b)).map((b) => subjectOf([a, b]))),
   ];
 }
 
@@ -70,7 +76,7 @@ export function selectSubjects(
   const unmatched = only?.find((pattern) => !all.some((subject) => matches(pattern, subject)));
   if (unmatched !== undefined && !isSurveyInconclusive)
     throw usageError(
-      `--only: "${unmatched}" is neither a request that writes nor a pair that can conflict`,
+      `--only: "${unmatched}" is neither a request that writes or reads nor a pair that can conflict`,
       `valid: ${all.map(({ id }) => id).join(', ') || 'none'}`,
     );
   return all

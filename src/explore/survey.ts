@@ -22,7 +22,7 @@ export interface SurveyedRequest extends RequestPath {
   readonly id: string;
   /** `POST /orders`. */
   readonly line: string;
-  /** The request is a read by its method, or a GraphQL query. It may still write. */
+  /** It is a read by its method, as a GraphQL query or by `readOnly`. It may still write. */
   readonly isRead: boolean;
   readonly observed: Observation;
   readonly changesRows: boolean;
@@ -105,7 +105,7 @@ export const isReadOnly = (request: SurveyedRequest): boolean =>
   request.isRead ||
   (isAcceptedInSurvey(request) &&
     !request.writes &&
-    request.observed.statements.every((each) => statementAccess(each).kind !== 'write'));
+    request.observed.statements.every((each) => statementAccess(each).writes.length === 0));
 
 /** Surveys an action's requests in order, until the action ends or a request is not accepted. */
 async function surveyActionAfter(
@@ -123,7 +123,8 @@ async function surveyActionAfter(
     );
     if (request === undefined) break;
     preparer.quietMs = Math.max(preparer.quietMs, request.quietMs);
-    surveyed.push({ ...path, ...request });
+    const isRead = request.isRead || context.requests.readOnly.includes(action);
+    surveyed.push({ ...path, ...request, isRead });
     if (!isAcceptedInSurvey(request)) break;
   }
   return surveyed.map((each) =>
@@ -136,7 +137,7 @@ async function surveyActionAfter(
  */
 async function surveyRequest(
   prepared: PreparedRequests,
-  { requests: workload }: ExploreContext,
+  { requests: workload, wallMs }: ExploreContext,
   schema: DatabaseSchema,
 ): Promise<Omit<SurveyedRequest, 'id' | keyof RequestPath>> {
   const { line, isRead } = prepared.participants.actors[0]!.action;
@@ -150,7 +151,7 @@ async function surveyRequest(
   // If the workload has an `explore.settled`, that waits for the slow statements.
   const slowStatements = workload.isSettled === undefined ? commonSlowStatements(runs) : [];
 
-  const changesRows = changedNames(observed.rows, schema).length > 0;
+  const changesRows = changedNames(observed.rows, schema, wallMs()).length > 0;
   const writesElsewhere = observed.statements.some(
     (each) => !isSql(each.protocol) && isWrite(each, schema),
   );

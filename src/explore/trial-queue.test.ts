@@ -66,6 +66,15 @@ test('switches only at conflicts, and between a check and its write first', () =
   expect(trialsOf([buy, buy])).toEqual([write, insert, 'COMMIT', view]);
 });
 
+test.each([
+  ['SELECT deposit(1, 2)', 1],
+  ['INSERT INTO stock SELECT 1 WHERE NOT EXISTS (SELECT FROM stock)', 1],
+  ['UPDATE stock SET n = n + 1', 0],
+])('the single statement %s has %i races inside it', (text, count) => {
+  const buy = request('buy', text);
+  expect(trialsOf([buy, buy])).toHaveLength(count);
+});
+
 test('a second preemption stops the other request too', () => {
   const buy = request('buy', read, write);
   expect(trialsOf([buy, buy], 2)).toEqual([write, `${write} | ${write}`]);
@@ -77,6 +86,8 @@ test('fails each statement, and loses only the replies that confirm a change', (
     `error ${write}`,
     `cut ${write}`,
     'cut COMMIT',
+    // The second time with an orderly close.
+    'lost-reply COMMIT',
     'cut BEGIN',
   ]);
 });
@@ -94,7 +105,7 @@ const all = planSubjects(
     request('buy.2', 'INSERT INTO orders VALUES (1)'),
     request('leave', 'DELETE FROM users'),
   ],
-  ['leave'],
+  { idempotent: ['leave'], readers: [] },
   schema,
 );
 const idsWith = (settings: Partial<ExploreSettings>): string[] =>
@@ -111,7 +122,8 @@ test.each([
 
 test('a pair without a common table is a subject only if it is named', () => {
   const requests = [request('buy', write), request('leave', 'DELETE FROM users')];
-  const idsOf = (...only: string[]) => planSubjects(requests, [], schema, only).map(({ id }) => id);
+  const idsOf = (...only: string[]) =>
+    planSubjects(requests, { idempotent: [], readers: [] }, schema, only).map(({ id }) => id);
   expect(idsOf()).not.toContain('buy+leave');
   expect(idsOf('buy+leave')).toContain('buy+leave');
 });

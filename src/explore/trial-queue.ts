@@ -31,6 +31,8 @@ const shortQueueLength = 12;
 
 export class TrialQueue {
   readonly subject: PlannedSubject;
+  /** One action's earlier requests stop the other's, so the pair cannot race. */
+  isUnreachable = false;
   readonly #schema: DatabaseSchema;
   /** The most preemptions that one race may have. */
   readonly #preemptions: number;
@@ -106,7 +108,11 @@ export class TrialQueue {
     this.#done.set(JSON.stringify(disturbance), observed !== undefined);
     if (disturbance.kind !== 'race') {
       this.#failedStatements.add(disturbance.statement);
-    } else if (observed !== undefined && disturbance.switches.length < this.#preemptions) {
+    } else if (
+      observed !== undefined &&
+      !disturbance.isInside &&
+      disturbance.switches.length < this.#preemptions
+    ) {
       // Plan one more preemption, within the statements that ran after the race's last one.
       const lastTurn = lastTurnOf(disturbance, observed.statements);
       const other = this.#footprints[1 - (lastTurn[0]?.actor ?? 0)]!;
@@ -116,6 +122,7 @@ export class TrialQueue {
 
   /** Drops all remaining trials, for a pair whose two requests cannot both be reached. */
   clear(): void {
+    this.isUnreachable = true;
     this.#remaining = [];
   }
 }

@@ -7,6 +7,7 @@
  * retry does. After a failure, the runner also checks that the service recovers.
  */
 import { type TrialDifference, Oracle } from '../../checkers/explore/oracle.ts';
+import { hasTimedOut } from '../../checkers/explore/race-rules.ts';
 import type {
   Actor,
   Disturbance,
@@ -21,14 +22,19 @@ import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, PreparedRequests } from './prepared-requests.ts';
-import { collectReferences, outsideStateHint, requireUsableReferences } from './references.ts';
+import {
+  collectReferences,
+  outsideStateHint,
+  repeatReferences,
+  requireUsableReferences,
+} from './references.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
 
 export interface TrialOutcome {
   readonly trial: Trial;
-  /** A violation or a warning. A difference of the grade `note` is left out. */
-  readonly difference: TrialDifference | undefined;
+  /** The violations and warnings, the worst first. */
+  readonly differences: readonly TrialDifference[];
   /** Whether the trial has reproduced the suspected difference. */
   readonly isRepetition: boolean;
 }
@@ -37,10 +43,18 @@ export interface TrialOutcome {
 const retryPausesMs = [0, 50, 250, 1000];
 /** How long the service gets to repair a difference by itself. */
 const repairMs = 400;
+/**
+ * How many repetitions the references gain once they are in question. A random choice of two looks
+ * constant in half of all pairs of runs, but only in one of 16 series of five.
+ */
+const addedRepetitions = { min: 3, max: 6 };
 
 export class TrialRunner {
-  readonly references: References;
-  readonly oracle: Oracle;
+  references: References;
+  oracle: Oracle;
+  #isThorough = false;
+  /** Whether trials are being recorded, which then need each new set of references first. */
+  #isRecording = false;
   readonly #context: ExploreContext;
   readonly #prepared: PreparedRequests;
   readonly #subject: Subject;
@@ -55,12 +69,13 @@ export class TrialRunner {
     schema: DatabaseSchema,
   ): Promise<TrialRunner> {
     const requests = prepared.participants.actors.map(({ action: { line }, node }, actor) => {
-      const { id, action } = planned.requests[actor]!;
-      return { id, action, line: line!, node };
+      const { id, action, isRead } = planned.requests[actor]!;
+      return { id, action, line: line!, node, isRead };
     });
-    const references = await collectReferences(prepared, planned, schema);
+    const references = await collectReferences(context, prepared, planned, schema);
     const runner = new TrialRunner(context, prepared, { id: planned.id, requests }, references);
-    requireUsableReferences(references, runner.oracle, planned);
+    if (runner.oracle.mayBeNoise) await runner.extendReferences();
+    requireUsableReferences(runner.references, runner.oracle, planned, context.wallMs());
     return runner;
   }
 
@@ -79,14 +94,58 @@ export class TrialRunner {
   }
 
   /**
+   * Repeats the references, to find values that vary only now and then. Resolves to whether that
+   * has replaced them: it works only once, and not if a timer of the service has disturbed them.
+   */
+  async extendReferences(): Promise<boolean> {
+    if (this.#isThorough) return false;
+    this.#isThorough = true;
+    return this.#learnFromRepetitions();
+  }
+
+  async #learnFromRepetitions(): Promise<boolean> {
+    let { references } = this;
+    for (let added = 1; added <= addedRepetitions.max; added++) {
+      references = await repeatReferences(this.#prepared, references);
+      if (added < addedRepetitions.min) continue;
+      const oracle = new Oracle(this.#subject, references);
+      if (oracle.mayBeNoise || this.#hasShifted(oracle, references, added)) continue;
+      // References that teach nothing new are not worth their space in the history.
+      if (oracle.instability !== undefined || oracle.expectsSameAs(this.oracle)) return false;
+      this.references = references;
+      this.oracle = oracle;
+      if (this.#isRecording) this.recordReferences(false);
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * Whether a value differs between the old and the `added` repetitions, but not within either.
+   * A trial has then changed the service for good, and a mask must not hide that.
+   */
+  #hasShifted(combined: Oracle, references: References, added: number): boolean {
+    const latest = (groups: References['alone']) => groups.map((runs) => runs.slice(-added));
+    const { alone, serial } = references;
+    const recent = new Oracle(this.#subject, {
+      ...references,
+      alone: latest(alone),
+      serial: latest(serial),
+    });
+    const varying = new Set([...this.oracle.leftOut.columns, ...recent.leftOut.columns]);
+    return combined.leftOut.columns.some((name) => !varying.has(name));
+  }
+
+  /**
    * Records the references in the history, where the checker compares the following trials with
    * them. `isRestarted` says that those trials are to confirm a suspicion after a restart.
    */
   recordReferences(isRestarted: boolean): void {
     const { alone, serial } = this.references;
+    this.#isRecording = true;
     // All statements are kept only if the references themselves show a bug, which the report draws.
     const compact = (runs: readonly Observation[]) =>
-      this.oracle.serialViolation ? runs : runs.map(withOnlyHttpCalls);
+      this.oracle.serialViolations.length > 0 ? runs : runs.map(withFewStatements);
     const references = {
       ...this.references,
       alone: alone.map(compact),
@@ -107,28 +166,34 @@ export class TrialRunner {
     const observed = await this.#executeUntilFired(disturbance);
     if (observed === undefined) return undefined;
     let trial: Trial = { disturbance, observed };
-    const initialDifference = this.#judge(trial);
+    const isNew = ({ key }: TrialDifference): boolean => !reported.has(key);
+    const initial = this.oracle.judge(trial);
     // A new difference may be temporary, so the service gets time to repair it.
-    if (initialDifference && !reported.has(initialDifference.key) && !needsRestart(trial))
-      trial = await this.#afterRepair(trial);
+    if (initial.some(isNew) && !needsRestart(trial)) trial = await this.#afterRepair(trial);
     // If the difference remains, see what a client's retry does on top of it.
-    if (initialDifference && this.#judge(trial) && !needsRestart(trial)) {
+    if (initial.length > 0 && this.oracle.judge(trial).length > 0 && !needsRestart(trial)) {
       const retry = await this.#executeUndisturbed({ skipsReset: true });
-      trial = { ...trial, again: withOnlyHttpCalls(retry) };
+      trial = { ...trial, again: withFewStatements(retry) };
     }
     if (disturbance.kind !== 'race' && !needsRestart(trial))
       trial = await this.#afterRecovery(trial);
 
-    const difference = this.#judge(trial);
-    const isRepetition = suspected !== undefined && reproduces(difference, suspected);
+    let differences = this.oracle.judge(trial);
+    // A difference in the rows may come from a value that the first references shared by chance.
+    const isInQuestion = differences.some((each) => isNew(each) && each.effect !== '');
+    if (isInQuestion && !needsRestart(trial) && (await this.extendReferences()))
+      differences = this.oracle.judge(trial);
+    const isRepetition =
+      suspected !== undefined &&
+      differences.some((each) => isNew(each) && reproduces(each, suspected));
     this.#context.note('explore-trial', {
       ...trial,
       // The report draws the statements of the trial that confirms a finding.
-      observed: isRepetition ? trial.observed : withOnlyHttpCalls(trial.observed),
+      observed: isRepetition ? trial.observed : withFewStatements(trial.observed),
       isRepetition,
-      ...(difference?.grade === 'violation' && { isViolation: true }),
+      ...(differences[0]?.grade === 'violation' && { isViolation: true }),
     });
-    return { trial, difference, isRepetition };
+    return { trial, differences, isRepetition };
   }
 
   /** Describes the statement at which the disturbance acts, without its values. */
@@ -146,6 +211,8 @@ export class TrialRunner {
       await this.#pause(ms);
       if (this.oracle.matches(await this.#executeUndisturbed({ skipsChecks: true }))) return;
     }
+    // A value such as the current minute may have changed for the first time.
+    if (await this.#learnFromRepetitions()) return this.checkDrift();
     const why = `it no longer ends as it did at first: ${outsideStateHint}`;
     throw new Unexplorable('unstable', why);
   }
@@ -167,7 +234,11 @@ export class TrialRunner {
   async #afterRepair(trial: Trial): Promise<Trial> {
     const observed = await this.#prepared.observeAgain(trial.observed, repairMs);
     const later = { ...trial, observed };
-    return this.#judge(later) === undefined || needsRestart(later) ? later : trial;
+    const keysOf = (each: Trial) => new Set(this.oracle.judge(each).map(({ key }) => key));
+    const before = keysOf(trial);
+    const after = keysOf(later);
+    const isRepaired = after.size < before.size && after.isSubsetOf(before);
+    return isRepaired || needsRestart(later) ? later : trial;
   }
 
   /**
@@ -196,11 +267,6 @@ export class TrialRunner {
     return (await this.#prepared.execute(this.#allActors, options)).observed;
   }
 
-  #judge(trial: Trial): TrialDifference | undefined {
-    const difference = this.oracle.judge(trial);
-    return difference?.grade === 'note' ? undefined : difference;
-  }
-
   async #pause(ms: number): Promise<void> {
     if (ms > 0) await sleep(this.#context.clock, ms * nsPerMs, this.#context.signal);
   }
@@ -212,11 +278,13 @@ export const needsRestart = ({ observed, again, unrecovered }: Trial): boolean =
   observed.replies.some((reply) => reply?.outcome === 'timeout');
 
 /** Any violation confirms a suspected one, because the same trial may break another rule. */
-const reproduces = (found: TrialDifference | undefined, suspected: TrialDifference): boolean =>
-  found?.key === suspected.key || (found?.grade === 'violation' && suspected.grade === 'violation');
+const reproduces = (found: TrialDifference, suspected: TrialDifference): boolean =>
+  found.key === suspected.key || (found.grade === 'violation' && suspected.grade === 'violation');
 
-/** Keeps the history small. The HTTP calls stay, because the oracle looks for repeated calls. */
-const withOnlyHttpCalls = (observed: Observation): Observation => ({
+/** Keeps the history small. Only the trial that confirms a finding needs all its statements. */
+const withFewStatements = (observed: Observation): Observation => ({
   ...observed,
-  statements: observed.statements.filter(({ protocol }) => isServiceCall(protocol)),
+  statements: observed.statements.filter(
+    (each) => isServiceCall(each.protocol) || hasTimedOut(each),
+  ),
 });

@@ -10,8 +10,18 @@ import type { ExplorationSummary, VerdictFile } from '../store/verdict-file.ts';
 import { explorationSchema } from '../store/verdict-schema.ts';
 
 export function explorationOf(marks: readonly Entry[]): ExplorationSummary {
-  const { coverage, seconds } = fields(marks.find(({ f }) => f === 'explore-ended')?.value);
-  return explorationSchema.safeParse({ coverage, seconds }).data ?? { coverage: [], seconds: 0 };
+  const {
+    coverage,
+    seconds,
+    untested = [],
+    limits = [],
+  } = fields(marks.find(({ f }) => f === 'explore-ended')?.value);
+  return (
+    explorationSchema.safeParse({ coverage, seconds, untested, limits }).data ?? {
+      coverage: [],
+      seconds: 0,
+    }
+  );
 }
 
 type ChecksAndFindings = Pick<VerdictFile, 'checks' | 'findings'>;

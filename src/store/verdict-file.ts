@@ -5,7 +5,7 @@
 import type { Goal } from '../core/model/assertions.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
-import type { Coverage } from '../core/model/explore.ts';
+import type { Coverage, UntestedSubject } from '../core/model/explore.ts';
 
 /** The contents of a run's `verdict.json`. */
 export interface VerdictFile {
@@ -58,6 +58,9 @@ export interface ExplorationSummary {
   /** By subject. Empty if the exploration did not reach its end. */
   readonly coverage: readonly Coverage[];
   readonly seconds: number;
+  readonly untested?: readonly UntestedSubject[];
+  /** What the method cannot show for this service. */
+  readonly limits?: readonly string[];
 }
 
 export interface RunCounts {

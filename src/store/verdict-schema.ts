@@ -120,6 +120,8 @@ const coverage = object({
 export const explorationSchema = object({
   coverage: z.array(coverage, 'a list of subjects'),
   seconds: amount,
+  untested: z.array(object({ subject: text, why: text }), 'a list of subjects').exactOptional(),
+  limits: z.array(text, 'a list').exactOptional(),
 });
 
 export const assertionFields = {

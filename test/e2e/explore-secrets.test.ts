@@ -38,7 +38,7 @@ describe.runIf(hasDatabases())(
 
     test('dsp explore finds its bug, and hides only the secrets', async () => {
       const output = await run('explore', 1);
-      expect(output).toContain('staff.paid is [601] instead of [601,602]');
+      expect(output).toMatch(/staff\.paid is \[(\d+)\] instead of \[\1,\d+\]/);
       expect(output).toContain('token_count=4711');
       expect(output).toMatch(/invalid input syntax for type uuid: "\[secret-\d+\]/);
       const databaseLog = lines('nodes/db/stderr.log').join('\n');

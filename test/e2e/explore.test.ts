@@ -48,10 +48,12 @@ describe.runIf(canRun)('rules', () => {
   test('reports each bug once, and dsp check agrees', async () => {
     const verdict = await explore('broken', basics, 1);
     expect(findingsOf(verdict)).toEqual([
+      'note values-left-out',
+      'safety applied-twice audit_log',
       'safety applied-twice shows.balance',
+      'safety applied-twice shows.version',
       'safety both-accepted tickets',
       'safety lost-update shows.likes',
-      'warning incidental-change audit_log',
     ]);
     const lost = verdict.findings.find(({ type }) => type === 'lost-update')!;
     expect(exploreDetailsOf(lost)!.effect).toBe('shows.likes is 1 instead of 2');
@@ -64,7 +66,7 @@ describe.runIf(canRun)('rules', () => {
   test('passes the correct twins, and states its coverage', async () => {
     const ignore = ['audit_log', 'shows.version'];
     const verdict = await explore('fixed', basics, 0, { explore: { ignore } });
-    expect(findingsOf(verdict)).toEqual([]);
+    expect(findingsOf(verdict)).toEqual(['note values-left-out']);
     expect(verdict.summary).toMatch(/tried (\d+) of \1 interleavings of 2 pairs, and (\d+) of \2 /);
   });
 
@@ -72,14 +74,16 @@ describe.runIf(canRun)('rules', () => {
     const routes = ['annotate', 'claim', 'advertise', 'number', 'reward', 'schedule'];
     const pairs = routes.map((route) => `${route}+${route}`).join();
     expect(findingsOf(await explore('broken', pairs, 1))).toEqual([
+      'note values-left-out',
       'safety both-accepted shows.owner',
       'safety broken-afterwards job_locks',
+      'safety duplicate-rows job_locks',
       'safety duplicate-rows posters',
       'safety duplicate-value tickets.number',
       'safety lost-update shows.notes',
       'safety wrong-value shows.balance',
     ]);
-    expect(findingsOf(await explore('fixed', pairs, 0))).toEqual([]);
+    expect(findingsOf(await explore('fixed', pairs, 0))).toEqual(['note values-left-out']);
   });
 
   test('tells the kinds of mishandled failures apart', full, async () => {
@@ -112,6 +116,7 @@ describe.runIf(canRun)('rules', () => {
     const workload = { invariants: { paid } };
     expect(findingsOf(await explore('broken', 'sell', 1, workload))).toEqual([
       expect.stringMatching(/^safety broken-check .*paid/),
+      'warning partial sell',
     ]);
     expect(findingsOf(await explore('fixed', 'sell', 0, workload))).toEqual([]);
   });

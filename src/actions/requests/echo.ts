@@ -12,6 +12,13 @@ const token = /\w[\w.:-]{5,}/g;
 export const requestAsString = ({ method, path, headers, bytes }: EncodedRequest): string =>
   [method, path, Buffer.from(bytes ?? []).toString('latin1'), ...Object.values(headers)].join(' ');
 
+/** Shorter words may be random amounts, from which an action could compute what it expects. */
+const generatedId = /(?<![\w-])(?=[\w-]*[a-z])[\w-]{16,}/gi;
+
+/** Whether two requests differ at most in generated ids, which `translateEchoes` accounts for. */
+export const isSameRequest = (a: string, b: string): boolean =>
+  a === b || a.replaceAll(generatedId, '') === b.replaceAll(generatedId, '');
+
 /**
  * Replaces the words of the captured requests with those of the replayed ones, wherever they occur
  * in the response. Both lists have one string for each request.

@@ -14,7 +14,8 @@ import type { NodeId } from '../../core/model/ids.ts';
 import type { PausedAction } from '../../core/seams/requests.ts';
 import { copyOf } from '../copy.ts';
 import { HttpConnections } from '../http.ts';
-import { requestAsString, translateEchoes } from './echo.ts';
+import { hasAssertions } from '../returned.ts';
+import { isSameRequest, requestAsString, translateEchoes } from './echo.ts';
 import {
   type ActionScope,
   ActionExecution,
@@ -22,7 +23,7 @@ import {
   type ReceivedResponse,
   sourceOf,
 } from './execution.ts';
-import { replyOf, timedOut } from './reply.ts';
+import { bodyDigestOf, replyOf, timedOut } from './reply.ts';
 import { withTimeout } from './with-timeout.ts';
 
 /**
@@ -42,7 +43,12 @@ export interface Replays {
   readonly tested: Set<string>;
   /** The actions whose two executions then behaved differently. Their replays are not trusted. */
   readonly stateful: Set<string>;
+  /** By action, why its assertions were ignored. */
+  readonly unchecked: Map<string, string>;
 }
+
+/** How the requests of a replay compare with the captured ones. */
+type Fidelity = 'exact' | 'other-ids' | 'other-requests';
 
 export class HttpAction implements PausedAction {
   /** The request that the action is paused at, such as `POST /orders`. Undefined at its end. */
@@ -92,12 +98,18 @@ export class HttpAction implements PausedAction {
     const index = this.#responses.length;
     using replay = await this.#replay(index);
     const received = await this.#transmit(timeoutMs, node);
-    const isFaithful = replay !== undefined && (await this.#feed(replay, index, received));
+    const fidelity = replay ? await this.#feed(replay, index, received) : 'other-requests';
+    const isFaithful = replay !== undefined && fidelity !== 'other-requests';
     if (isFaithful) await this.#testReplay(replay, index, received);
-    const isTrusted = isFaithful && !this.#replays.stateful.has(this.#scope.call.action);
+    const isTrusted =
+      isFaithful && fidelity === 'exact' && !this.#replays.stateful.has(this.#scope.call.action);
     if (isTrusted) replay.throwIfBuggy();
-    const assertion = isTrusted && !clockReads.test(this.#source) ? replay.assertion : undefined;
-    const reply = { ...replyOf(this.line!, received, index, replay), ...present({ assertion }) };
+    const assertion = this.#usableAssertion(replay, fidelity);
+    const digest = bodyDigestOf(received);
+    const reply = {
+      ...replyOf(this.line!, received, index, replay),
+      ...present({ assertion, digest }),
+    };
     // A 401 expires the login only on the first send. Later sends run under injected faults, where
     // a 401 may come from a failed lookup of the session.
     if (!this.#wasSent && reply.status === '401') this.#scope.web.isExpired = true;
@@ -134,6 +146,26 @@ export class HttpAction implements PausedAction {
     return (reply && this.#performed.get(reply)) ?? this.#original.performed();
   }
 
+  /** The replay's failed assertion, unless the replay itself may have caused it. */
+  #usableAssertion(replay: ActionExecution | undefined, fidelity: Fidelity): string | undefined {
+    const { action } = this.#scope.call;
+    const { actions } = this.#scope.state.definition;
+    const { tested, stateful, unchecked } = this.#replays;
+    // An assertion about a hash of a generated id fails in each replay, so one must have passed.
+    const isUnproven =
+      fidelity === 'other-ids' && !tested.has(`${action}.${this.#responses.length}`);
+    let why: string | undefined;
+    if (replay === undefined) why = 'it uses fetch or session, or takes another path each time';
+    else if (clockReads.test(this.#source)) why = 'it reads the clock';
+    else if (fidelity === 'other-requests') why = 'it sends other values each time';
+    else if (stateful.has(action)) why = 'it keeps state between calls';
+    else if (isUnproven && replay.assertion !== undefined) why = 'they fail with its generated ids';
+    if (why === undefined) return replay!.assertion;
+    if (replay?.assertion !== undefined || hasAssertions(actions[action]!))
+      unchecked.set(action, why);
+    return undefined;
+  }
+
   /** Uses a new connection, because an idle one may have been closed after a 500 or a restart. */
   async #transmit(timeoutMs: number, node: NodeId): Promise<ReceivedResponse> {
     const { state, run } = this.#scope;
@@ -166,18 +198,20 @@ export class HttpAction implements PausedAction {
     return undefined;
   }
 
-  /** Gives a replay its response. Resolves to whether it has made exactly the captured requests. */
+  /** Gives a replay its response, and compares its requests with the captured ones. */
   async #feed(
     replay: ActionExecution,
     index: number,
     received: ReceivedResponse,
-  ): Promise<boolean> {
+  ): Promise<Fidelity> {
     const textsOf = ({ requests }: ActionExecution) =>
       requests.slice(0, index + 1).map(requestAsString);
     const captured = textsOf(this.#original);
     const replayed = textsOf(replay);
     await replay.respond(index, translateEchoes(received, captured, replayed));
-    return captured.every((text, position) => text === replayed[position]);
+    if (captured.every((text, position) => text === replayed[position])) return 'exact';
+    const isSame = captured.every((text, position) => isSameRequest(text, replayed[position]!));
+    return isSame ? 'other-ids' : 'other-requests';
   }
 
   /**

@@ -60,7 +60,10 @@ test.each([
   const paused = await requests.begin(call);
   script.push([status, body]);
   const reply = await paused.send(status === 'hang' ? 1 : ms);
-  expect([reply, paused.performed(reply).outcome]).toEqual([expected, outcome]);
+  expect([{ ...reply, digest: undefined }, paused.performed(reply).outcome]).toEqual([
+    expected,
+    outcome,
+  ]);
   expect(paused.performed().outcome).toBe('info');
 });
 
@@ -97,10 +100,26 @@ test('a random value is sent unchanged, and causes no refusal or failed assertio
     return assert.equal(order.short.join(''), reference);
   });
   const paused = await requests.begin(call);
-  expect(await paused.send(ms)).toEqual({ outcome: 'accepted', status: '200' });
+  expect(await paused.send(ms)).toEqual({
+    outcome: 'accepted',
+    status: '200',
+    digest: expect.any(String),
+  });
   script.push([200, {}]);
   expect((await paused.send(ms)).status).toBe('200 taken');
   expect(received[1]).toBe(received[0]);
+});
+
+test('an assertion counts although the action sends a new UUID each time', async () => {
+  const { requests, script } = await open(async ({ http, id }) => {
+    const sent = { reference: randomUUID(), id };
+    assert.deepEqual(await http.post('/a', sent), sent);
+  });
+  const paused = await requests.begin(call);
+  expect((await paused.send(ms)).assertion).toBeUndefined();
+  script.push([200, { id: 8 }]);
+  expect((await paused.send(ms)).assertion).toBeDefined();
+  expect(requests.uncheckedAssertions()).toEqual([]);
 });
 
 test('an assertion about earlier calls is ignored', async () => {
@@ -112,6 +131,9 @@ test('an assertion about earlier calls is ignored', async () => {
   });
   const paused = await requests.begin(call);
   for (let n = 0; n < 2; n++) expect((await paused.send(ms)).assertion).toBeUndefined();
+  expect(requests.uncheckedAssertions()).toEqual([
+    'the assertions of act, because it keeps state between calls',
+  ]);
 });
 
 test('a redirect is a separate request, and a polled read is one', async () => {
@@ -121,7 +143,7 @@ test('a redirect is a separate request, and a polled read is one', async () => {
   });
   script.push([303], [303], [200], [200, true], [200, true], [200, false]);
   const paused = await requests.begin(call);
-  expect(await paused.send(ms)).toEqual({ outcome: 'accepted', status: '303' });
+  expect(await paused.send(ms)).toMatchObject({ outcome: 'accepted', status: '303' });
   const lines = [];
   for (; paused.line !== undefined; await paused.advance(ms)) lines.push(paused.line);
   expect(lines).toEqual(['POST /form', 'GET /next', 'GET /busy']);

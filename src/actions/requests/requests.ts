@@ -24,18 +24,20 @@ const httpCalls = /\bhttp\.(get|delete|post|put|patch|send|graphql)\b/;
 export class ActionRequests implements Requests {
   readonly actions: readonly string[];
   readonly idempotent: readonly string[];
+  readonly readOnly: readonly string[];
   readonly ignore: readonly string[];
   readonly isSettled: Requests['isSettled'];
   readonly #state: RunState;
   readonly #run: WorkloadRunContext;
   readonly #inspections: readonly Inspection[];
   readonly #sessions: SystemSessions;
-  readonly #replays: Replays = { tested: new Set(), stateful: new Set() };
+  readonly #replays: Replays = { tested: new Set(), stateful: new Set(), unchecked: new Map() };
   #logOuts = 0;
 
   constructor(state: RunState, run: WorkloadRunContext, inspections: readonly Inspection[]) {
     this.actions = weightedActions(state.definition);
     this.idempotent = state.definition.idempotent ?? [];
+    this.readOnly = state.definition.readOnly ?? [];
     this.ignore = state.definition.explore?.ignore ?? [];
     this.isSettled = settledCheck(state, run);
     this.#state = state;
@@ -43,6 +45,13 @@ export class ActionRequests implements Requests {
     this.#inspections = inspections;
     this.#sessions = new SystemSessions(run);
     state.databases.reusesConnections = true;
+  }
+
+  uncheckedAssertions(): string[] {
+    return Array.from(
+      this.#replays.unchecked,
+      ([action, why]) => `the assertions of ${action}, because ${why}`,
+    );
   }
 
   key(n: number, used: readonly Key[]): Key {

@@ -31,7 +31,7 @@ export interface ExploreDetails {
   /** The line below the summary: `orders has 2 new rows instead of 1`. May be empty. */
   readonly effect: string;
   readonly comparison: TrialComparison;
-  /** `explore: { ignore: ['audit_log'] }`, if that would remove the finding. */
+  /** `explore: { ignore: ['sessions'] }`, for a finding that is only about bookkeeping. */
   readonly ignoreLine?: string;
 }
 
@@ -47,6 +47,7 @@ export function exploreDetailsOf(finding: {
 
 /** `tried 41 of 41 interleavings of 3 pairs, and 26 of 26 failures of 9 statements, in 8 s`. */
 export function describeCoverage(coverage: readonly Coverage[], seconds: number): string {
+  if (coverage.length === 0) return 'tried nothing: no request or pair was selected for this run';
   const races = coverage.filter(({ kind }) => kind === 'races');
   const failures = coverage.filter(({ kind }) => kind === 'failures');
   return (

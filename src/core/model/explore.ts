@@ -26,6 +26,8 @@ export interface RequestName {
   /** `POST /orders`. */
   readonly line: string;
   readonly node: string;
+  /** It is a GET, a GraphQL query, or part of a `readOnly` action. */
+  readonly isRead?: boolean;
 }
 
 /** The failures of one request (`buy`), or the races of two (`buy+restock`, `buy+duplicate`). */
@@ -56,6 +58,8 @@ export interface Statement extends Exchange {
   readonly isSpared?: true;
   /** It waited for a lock of the other request. */
   readonly wasBlocked?: true;
+  /** dsp paused it inside the database, while the other request ran. */
+  readonly wasPaused?: true;
   /** The failure that dsp injected into it, if any. */
   readonly failure?: Failure['kind'];
   /** For an HTTP call: a digest of its method, target, body and idempotency key. */
@@ -70,6 +74,8 @@ export interface Race {
   readonly kind: 'race';
   readonly first: Actor;
   readonly switches: readonly string[];
+  /** The only switch comes inside its statement: the database pauses that at its first write. */
+  readonly isInside?: true;
 }
 
 export interface Failure {
@@ -79,6 +85,8 @@ export interface Failure {
   readonly statement: string;
   /** One of its `possibleErrors`. */
   readonly error?: string;
+  /** After a lost reply, the connection is closed in order instead of being reset. */
+  readonly isOrderly?: true;
 }
 
 export type Disturbance = Race | Failure;
@@ -91,6 +99,8 @@ export interface Reply {
   readonly status: string;
   /** The message of an assertion of the action that this response has failed. */
   readonly assertion?: string;
+  /** Identifies a JSON body, apart from its times and the order of its lists. */
+  readonly digest?: string;
 }
 
 /** JSON values. Numbers that a double cannot hold are strings. */
@@ -149,6 +159,11 @@ export interface References {
   readonly ignore: readonly string[];
   /** Work continues after the response, and the workload has no `settled`. */
   readonly isOpenEnded: boolean;
+  /**
+   * The repetitions are far enough apart to show which values follow the clock. In older recordings
+   * they are not, so all times are masked there.
+   */
+  readonly isSpaced?: boolean;
 }
 
 export interface Trial {
@@ -170,6 +185,12 @@ export interface Coverage {
   readonly planned: number;
   /** For failures, the number of statements that they target. */
   readonly statements: number;
+}
+
+/** An action or a pair that has no trial. */
+export interface UntestedSubject {
+  readonly subject: string;
+  readonly why: string;
 }
 
 /** The value of each mark, by name. All marks are in the load phase. */
@@ -203,6 +224,9 @@ export interface ExploreMarks {
     readonly hasWritten: boolean;
     /** Tables that are not compared, because they change while the service is idle. */
     readonly restless: readonly string[];
+    readonly untested?: readonly UntestedSubject[];
+    /** What the method cannot show for this service, each as a phrase. */
+    readonly limits?: readonly string[];
   };
 }
 

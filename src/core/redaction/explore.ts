@@ -18,7 +18,7 @@ import { redactExchange } from './exchange.ts';
 import { contentColumn, type Secrecy, strictest } from './names.ts';
 import { hasDatabaseMessage } from './quoted-values.ts';
 import { isSecret } from './values.ts';
-import { timeAsNumber, timeAsText } from '../text/time-forms.ts';
+import { replaceTimes } from '../text/time-forms.ts';
 
 type Redact = <Name extends keyof ExploreMarks>(
   name: Name,
@@ -44,7 +44,14 @@ export function exploreRedactor(): Redact {
     ...(sent.digest && { digest: opaque(sent.digest) }),
   });
   const replies = (original: Observation['replies']): Observation['replies'] =>
-    original.map((reply) => reply && { ...values.fields(reply), outcome: reply.outcome });
+    original.map(
+      (reply) =>
+        reply && {
+          ...values.fields(reply),
+          outcome: reply.outcome,
+          ...(reply.digest && { digest: opaque(reply.digest) }),
+        },
+    );
   const observation = (seen: Observation): Observation => ({
     ...seen,
     statements: seen.statements.map(statement),
@@ -147,7 +154,7 @@ class ValueRedactor {
       secrecy && text.length >= sessionLengthMin ? 'always' : secrecy,
     );
     const isLong = text.length > lengthMax;
-    // Times are not compared, and the checker cannot mask the times inside a value that is hidden.
+    // Most times follow the clock, and the checker cannot mask those inside a value that is hidden.
     const compared = isHidden || isLong || hasDatabaseMessage(text) ? withoutTimes(text) : text;
     const key = `${typeof value} ${isLong ? hash('sha256', compared) : compared}`;
     // There are two caches, because one value may be treated both ways: the PIN 1234 is hidden in
@@ -187,9 +194,7 @@ function jsonIn(value: unknown): unknown {
 
 /** Masks timestamps, unless the whole string is a number, which may be an amount. */
 const withoutTimes = (text: string): string =>
-  Number.isNaN(Number(text))
-    ? text.replaceAll(timeAsText, '\0').replaceAll(timeAsNumber, '\0')
-    : text;
+  Number.isNaN(Number(text)) ? replaceTimes(text, '\0') : text;
 
 const secrecyIn = (table: string, column: string): Secrecy =>
   redactor().names.secrecyIn(table, column);

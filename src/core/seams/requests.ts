@@ -39,6 +39,10 @@ export interface Requests {
   readonly actions: readonly string[];
   /** The actions that may be sent twice. */
   readonly idempotent: readonly string[];
+  /** The actions that are declared to only read, whatever their methods. */
+  readonly readOnly: readonly string[];
+  /** Names the actions whose assertions had to be ignored so far, each with the reason. */
+  uncheckedAssertions(): string[];
   /** The tables and `table.column` names that are not compared. */
   readonly ignore: readonly string[];
   /** The nth key to use, if possible none of `used`. If keys work only once, it is a new one. */

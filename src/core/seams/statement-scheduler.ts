@@ -37,6 +37,8 @@ export interface RaceStep {
   readonly isOver: boolean;
   /** The controller must ask the databases whether these statements are blocked. */
   readonly queries: readonly LockQuery[];
+  /** From the next step on, the database must pause this statement at its first write. */
+  readonly paused?: LockQuery;
 }
 
 /** What the scheduler saw between `begin` and `end`. */

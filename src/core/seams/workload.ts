@@ -166,7 +166,8 @@ export interface Workload<Calls extends object = object> {
   openRun?(context: WorkloadRunContext): WorkloadRun;
   /** The names of its actions. */
   readonly actions?: readonly string[];
-  readonly hasOneKey?: boolean;
+  /** The actions that are declared to only read. */
+  readonly readOnly?: readonly string[];
   /** The functions whose operations may be sent twice. */
   readonly idempotent?: readonly string[];
   /** The checks that judge it, as data: registered names of checkers, and options. */

@@ -14,6 +14,7 @@ export interface MemoryService {
   /** Each action is one request. `key` is the id of a wallet. */
   readonly actions: Record<string, (query: Query, key: number) => Promise<number | void>>;
   readonly idempotent?: readonly string[];
+  readonly readOnly?: readonly string[];
   readonly onRestart?: () => void;
 }
 
@@ -32,6 +33,8 @@ export async function exploreInMemory(
     state: cluster.state,
     scheduler: cluster.scheduler,
     instances: [api1],
+    wallMs: () => 0,
+    usedKeys: [],
     warmUp: [],
     boundMs: 5000,
     async restart() {
@@ -68,7 +71,10 @@ export async function exploreInMemory(
   };
 }
 
-function requestsOf({ actions, idempotent = [] }: MemoryService, cluster: MemoryCluster): Requests {
+function requestsOf(
+  { actions, idempotent = [], readOnly = [] }: MemoryService,
+  cluster: MemoryCluster,
+): Requests {
   function begin({ action, node, key, id }: ActionCall): PausedAction {
     let hasEnded = false;
     const send = (timeoutMs: number, to = node) =>
@@ -91,6 +97,8 @@ function requestsOf({ actions, idempotent = [] }: MemoryService, cluster: Memory
   return {
     actions: Object.keys(actions),
     idempotent,
+    readOnly,
+    uncheckedAssertions: () => [],
     ignore: [],
     key: (n) => n + 1,
     ready: async () => {},

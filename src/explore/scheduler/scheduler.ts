@@ -9,6 +9,7 @@ import { environmentError } from '../../core/errors.ts';
 import type { Reply } from '../../core/model/explore.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import type { Links } from '../../core/seams/runtime.ts';
+import type { LockQuery } from '../../core/seams/statement-scheduler.ts';
 import { type Clock, nsPerMs, sleep } from '../../core/time.ts';
 import type { Scheduler, SendableRequest, State } from '../seams.ts';
 
@@ -23,7 +24,7 @@ const callMsMax = 200;
 
 export function openScheduler(
   { clock, links, topology }: ScheduledCluster,
-  state: Pick<State, 'isBlocked' | 'nodes'>,
+  state: Pick<State, 'isBlocked' | 'setPaused' | 'nodes'>,
   { originNs, signal }: { readonly originNs: number; readonly signal: AbortSignal },
 ): Scheduler {
   if (links.scheduler === undefined)
@@ -52,9 +53,13 @@ export function openScheduler(
   /** Does what the relay asks for, until the race is over. */
   async function driveRace(sendSecond: () => void): Promise<void> {
     let blocked: string[] = [];
+    let held: LockQuery | undefined;
     for (;;) {
       signal.throwIfAborted();
-      const { isSecondDue, isOver, queries } = await relay.advance(blocked);
+      const { isSecondDue, isOver, queries, paused } = await relay.advance(blocked);
+      if (paused && !held) await state.setPaused?.(paused.node, paused.session, true);
+      if (held && !paused) await state.setPaused?.(held.node, held.session, false);
+      held = paused;
       if (isSecondDue) sendSecond();
       if (isOver) return;
       blocked = [];

@@ -65,10 +65,14 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
     const { action: column, failure, isError, result = '' } = statement;
     const position = { column, relevance: ranked.get(statement)! };
     const rows = statementRows(statement, position, 'the other request', subject.columns);
+    if (statement.wasPaused)
+      return rows.with(0, { ...rows[0]!, trouble: 'dsp paused it at its first write' });
     if (failure === undefined) return rows;
     // The statement's last row notes the failure: `dsp caused error 40P01`, or `… this error`.
     const error = failure === 'error' && isError ? ` error ${result}` : '';
-    const trouble = injections[failure] + (failure === 'error' ? error || ' this error' : '');
+    const closing = 'isOrderly' in trial.disturbance ? ', and closed the connection in order' : '';
+    const trouble =
+      injections[failure] + closing + (failure === 'error' ? error || ' this error' : '');
     return [...rows.slice(0, -1), { ...rows.at(-1)!, trouble }];
   };
   // A reply has no time of its own, so it follows the last statement that was sent before it.

@@ -226,10 +226,11 @@ export class ScheduledExecution {
    * request. On a shared Redis connection the pause must come earlier, at the reply to the
    * preceding command. Only requests on the same instance can share a connection.
    */
-  #preemptionPointsOf({ switches }: Race, isSameNode: boolean): PreemptionPoint[] {
+  #preemptionPointsOf({ switches, isInside }: Race, isSameNode: boolean): PreemptionPoint[] {
     const profiles = isSameNode ? [...this.#profile.requests.values()] : [];
     return switches.map((before) => ({
       before,
+      isInside: isInside === true,
       atReplyTo: profiles.map(({ predecessors }) => predecessors.get(before)).find(Boolean),
     }));
   }

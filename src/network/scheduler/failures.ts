@@ -3,7 +3,7 @@
  * injection of the one failure that is planned for an execution.
  *
  * There are three kinds. An `error` replaces the statement's result, a `cut` resets the connection
- * before the statement arrives, and a `lost-reply` resets it after the statement has run. An error
+ * before the statement arrives, and a `lost-reply` ends it after the statement has run. An error
  * is named by its code. The suffix in `500 after` means that the receiver does the work first.
  */
 import type { Failure, Statement } from '../../core/model/explore.ts';
@@ -67,7 +67,7 @@ export class ArmedFailure {
     // An incomplete reply may pass, except in HTTP, where the head already shows the result.
     if (endedNs === undefined && !isServiceCall(protocol)) return false;
     for (const { decoded } of awaited) decoded.exchange.isReplyLost = true;
-    if (endedNs !== undefined) channel.cut();
+    if (endedNs !== undefined) channel.cut(this.failure.isOrderly);
     this.#markFired();
     return true;
   }

@@ -12,6 +12,9 @@
  *
  * With a preemption point before A's UPDATE, the order is A's SELECT, all of B, and A's UPDATE.
  *
+ * A point may also lie inside a statement, such as the call of a stored function. The statement is
+ * then released, and the database pauses it at its first write until the turn returns.
+ *
  * Replies are held too. If B waits for a row that A's COMMIT releases, B would otherwise run beside
  * the rest of A, and chance would decide the order.
  */
@@ -51,6 +54,14 @@ export interface PreemptionPoint {
    * reply to its own GET.
    */
   readonly atReplyTo: string | undefined;
+  readonly isInside: boolean;
+}
+
+/** A preemption inside a statement. */
+interface Pause {
+  readonly statement: TrackedStatement;
+  /** The statement is `held` until the database is ready, and `running` until it waits there. */
+  stage: 'held' | 'running' | 'waiting';
 }
 
 export class RaceScheduler {
@@ -68,6 +79,7 @@ export class RaceScheduler {
   /** The chunk at which the current request was preempted, until the turn passes. */
   #preemptedAt: HeldChunk | undefined;
   #hasPreempted = false;
+  #pause: Pause | undefined;
   /** How many turns have timed out. */
   #timeouts = 0;
   /** The statements that wait for a lock. Cleared whenever a lock may have changed hands. */
@@ -100,6 +112,16 @@ export class RaceScheduler {
     return this.#hasPreempted && this.#remainingPoints.every(({ before }) => sent.has(before));
   }
 
+  /** The statement that the database must pause at its first write. */
+  get paused(): LockQuery | undefined {
+    return this.#pause && !this.isOver ? lockQueryOf(this.#pause.statement) : undefined;
+  }
+
+  /** Releases that statement, once the database is ready to pause it. */
+  enterStatement(): void {
+    if (this.#pause?.stage === 'held') this.#pause.stage = 'running';
+  }
+
   get #current(): ClientRequest {
     return this.#recorder.current!;
   }
@@ -113,6 +135,8 @@ export class RaceScheduler {
     const { statements } = chunk;
     if (this.isOver || statements.every(({ owner }) => owner === undefined)) return 'pass';
     if (!statements.some(({ owner }) => owner === this.#current)) return 'hold';
+    if (this.#pause?.stage === 'running' && statements.includes(this.#pause.statement))
+      return isReply ? 'hold' : 'pass';
     // A preempted request sends nothing more, but gets the replies to its parallel statements.
     if (this.#preemptedAt) return isReply && chunk !== this.#preemptedAt ? 'pass' : 'hold';
     // A statement of the other request must end, or be known to wait, before the next one starts.
@@ -127,7 +151,10 @@ export class RaceScheduler {
 
   /** Stops the current request at this chunk. A later `step` passes the turn. */
   preemptAt(chunk: HeldChunk): void {
-    this.#remainingPoints.shift();
+    const { before, isInside } = this.#remainingPoints.shift()!;
+    const statement = chunk.statements.find(({ facts }) => facts.id === before);
+    if (isInside && statement?.channel.tap.session !== undefined)
+      this.#pause = { statement, stage: 'held' };
     this.#hasPreempted = true;
     this.#preemptedAt = chunk;
     this.#turnStartMs = clockMs(this.#clock);
@@ -152,27 +179,29 @@ export class RaceScheduler {
     const silentMs = nowMs - this.#recorder.activeMs;
     const intervalMs = Math.max(lockQueryDelayMs, silentMs * lockQueryBackoff);
     const lastMs = Math.max(this.#queriedMs, this.#current.activeMs);
-    if (!this.#other.isSent || nowMs - lastMs < intervalMs) return [];
+    const mayWait = this.#other.isSent || this.#pause?.stage === 'running';
+    if (!mayWait || nowMs - lastMs < intervalMs) return [];
     this.#queried = [this.#current, this.#other].flatMap((each) => this.#executingSql(each));
     this.#queriedMs = nowMs;
-    return this.#queried.map(({ facts, channel: { tap } }) => ({
-      statement: facts.id,
-      node: tap.link.to,
-      session: tap.session!,
-    }));
+    return this.#queried.map(lockQueryOf);
   }
 
   /** Takes the result of the latest lock queries: the ids of the statements that wait. */
   markBlocked(ids: readonly string[]): void {
     for (const each of this.#queried.filter(({ facts }) => ids.includes(facts.id))) {
-      each.facts.wasBlocked = true;
-      this.#blocked.add(each);
+      if (this.#pause?.statement.channel === each.channel) each.facts.wasPaused = true;
+      else {
+        each.facts.wasBlocked = true;
+        this.#blocked.add(each);
+      }
     }
   }
 
   /** Passes the turn, or ends the race, if that is due. The scheduler polls this method. */
   step(): void {
     const nowMs = clockMs(this.#clock);
+    if (this.#pause && this.#pause.stage !== 'waiting')
+      return this.#stepEntering(nowMs, this.#pause);
     if (this.#preemptedAt) return this.#stepPreempted(nowMs);
     if (this.#isWaitingForOther(nowMs)) return this.#stepWaiting(nowMs);
     const { respondedMs } = this.#current;
@@ -180,6 +209,17 @@ export class RaceScheduler {
     // Until the second request is sent, the first cannot be waiting for it, and keeps the turn.
     if (!this.#other.isSent) return;
     this.#stepInProgress(nowMs);
+  }
+
+  /** The turn passes once the statement waits in the database, or has ended without a write. */
+  #stepEntering(nowMs: number, pause: Pause): void {
+    if (pause.stage === 'held') return;
+    const pending = this.#recorder.pendingOf(this.#current);
+    const hasStopped =
+      !pending.includes(pause.statement) || pending.some(({ facts }) => facts.wasPaused);
+    if (!hasStopped && nowMs - this.#turnStartMs < this.#turnLimitMs) return;
+    this.#passTurn();
+    pause.stage = 'waiting';
   }
 
   /** The turn passes once the preempted request's parallel statements have ended. */
@@ -247,6 +287,7 @@ export class RaceScheduler {
     this.#other = this.#current;
     this.#recorder.current = next;
     this.#preemptedAt = undefined;
+    if (this.#pause?.statement.owner === next) this.#pause = undefined;
     this.#turnStartMs = clockMs(this.#clock);
     next.isSent = true;
     next.activeMs = this.#turnStartMs;
@@ -289,6 +330,7 @@ export class RaceScheduler {
       // statement.
       const { session, open } = each.channel.tap;
       const [oldest] = open;
+      if (this.#pause !== undefined && each.facts.wasPaused) return false;
       return session !== undefined && oldest === each.decoded && !this.#blocked.has(each);
     });
   }
@@ -305,3 +347,9 @@ export class RaceScheduler {
       );
   }
 }
+
+const lockQueryOf = ({ facts, channel: { tap } }: TrackedStatement): LockQuery => ({
+  statement: facts.id,
+  node: tap.link.to,
+  session: tap.session!,
+});

@@ -130,7 +130,8 @@ export class RelayScheduler {
 
   /**
    * Steps the race until the controller must act: to send the second request, to ask about locks,
-   * or because the race is over. `blocked` has the ids of the statements that wait for a lock.
+   * to pause or resume a statement, or because the race is over. `blocked` has the ids of the
+   * statements that wait for a lock.
    */
   async #advance(blocked: readonly string[]): Promise<RaceStep> {
     const execution = this.#execution;
@@ -139,13 +140,22 @@ export class RelayScheduler {
     const { race, recorder } = execution;
     const unsent = recorder.requests.find(({ isSent }) => !isSent);
     race.markBlocked(blocked);
+    const wasPaused = race.paused !== undefined;
+    // The controller has acted on the last step, so the database is ready to pause the statement.
+    if (wasPaused) race.enterStatement();
     await this.#pollUntil(advanceMsMax, () => {
       if (!race.isOver) race.step();
       execution.releaseChunks();
-      const { isOver } = race;
+      const { isOver, paused } = race;
       // `race.step()` marks the second request as sent when it first gives it the turn.
-      step = { isSecondDue: unsent?.isSent === true, isOver, queries: race.dueLockQueries() };
-      return step.isSecondDue || isOver || step.queries.length > 0;
+      step = {
+        isSecondDue: unsent?.isSent === true,
+        isOver,
+        queries: race.dueLockQueries(),
+        ...(paused && { paused }),
+      };
+      const hasPauseChanged = wasPaused !== (paused !== undefined);
+      return step.isSecondDue || isOver || hasPauseChanged || step.queries.length > 0;
     });
     return step;
   }

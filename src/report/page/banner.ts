@@ -43,6 +43,7 @@ export function banner(context: Context): HTMLElement {
       : el('p', {}, verdict.error),
     verdict.hint === undefined ? undefined : el('p', { class: 'hint' }, verdict.hint),
     ...unreadNotes(report).map((text) => el('p', { class: 'hint unread' }, `Note: ${text}`)),
+    leading?.warning ? el('p', { class: 'warned' }, `Warning: ${leading.summary}`) : undefined,
     // A finding has a `trial` only in a report of `dsp explore`, which lists its remarks instead.
     ...(leading === undefined
       ? []

@@ -5,6 +5,7 @@
  * A subject is the set of requests under test. A trial runs it with one forced order of statements
  * or one fault, and the reference runs show its correct results.
  */
+import { groupFindings } from '../../core/findings/explore-groups.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import { commandRow } from './copy.ts';
 import { el } from './dom.ts';
@@ -48,14 +49,19 @@ export function explorationRemarks(
     el('dt', { 'data-result': grade }, label),
     el('dd', {}, text),
   ];
+  const reported = findings.filter(({ kind, warning }) => kind !== 'note' || warning);
   return el(
     'dl',
     { class: 'remarks' },
-    ...findings.flatMap((finding, i) => {
-      if (finding === leading || (finding.kind === 'note' && !finding.warning)) return [];
-      const grade = finding.warning ? 'warning' : 'violation';
-      return item(el('a', { href: `#finding-${i + 1}` }, grade), finding.summary, grade);
-    }),
+    ...groupFindings(reported, ({ trial }) => trial?.trialIndex).flatMap(
+      ({ first, summary, also }) => {
+        const grade = first.warning ? 'warning' : 'violation';
+        const link = el('a', { href: `#finding-${findings.indexOf(first) + 1}` }, grade);
+        const isShownAbove = first === leading && summary === first.summary;
+        const further = also.flatMap((text) => item('also', text, 'also'));
+        return isShownAbove ? further : item(link, summary, grade).concat(further);
+      },
+    ),
     ...[...remarks, { name: 'coverage', value: tried ?? '' }]
       .filter(({ value }) => !verdict.summary.includes(value))
       .flatMap(({ name, value }) => item(name, value, name)),

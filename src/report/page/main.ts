@@ -47,8 +47,9 @@ function showPage(report: Report): void {
   const parts = [
     withSmallPicture(context, banner(context)),
     ...report.notices.map((notice) => el('p', { class: 'notice' }, notice)),
+    ...(report.exploration ? [section('Coverage', coverageTable(report))] : []),
     section('Checks', findings(context)),
-    ...(report.exploration ? [section('Coverage', coverageTable(report))] : loadParts(context)),
+    ...(report.exploration ? [] : loadParts(context)),
     runFacts(report),
   ];
   // An invalid run opens with its most severe finding selected and the whole run in view.

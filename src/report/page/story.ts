@@ -13,7 +13,10 @@ import { trialParts } from './exploration.ts';
 
 /** The finding of the headline, whose story is at the top of the page. */
 export const leadingFinding = ({ verdict, findings }: Report): ReportFinding | undefined =>
-  verdict.word === 'invalid' ? findings.find(({ kind }) => kind !== 'note') : undefined;
+  verdict.word === 'invalid'
+    ? findings.find(({ kind }) => kind !== 'note')
+    : // An exploration shows the trial of its worst warning too.
+      findings.find(({ trial }) => trial);
 
 /** The elements of the story. `aside` goes before the picture, but after a table of statements. */
 export function story(

@@ -16,6 +16,8 @@ import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 /** The details of a finding of `dsp explore`. */
 export interface ShownTrial {
   readonly subjects: readonly string[];
+  /** Findings with the same index were confirmed by the same trial. */
+  readonly trialIndex: number | undefined;
   /** The trial's results beside those of the reference runs, headings first. May be empty. */
   readonly table: readonly (readonly string[])[];
   /** The number of rows that the table leaves out. */
@@ -28,7 +30,7 @@ export interface ShownTrial {
 export interface ShownExploration {
   /** The coverage as a sentence: `tried 41 of 41 interleavings …`. */
   readonly tried: string | undefined;
-  /** The result for each subject, worst first. */
+  /** The result for each subject, worst first. Without a trial, `tried` gives the reason. */
   readonly subjects: readonly Readonly<Record<'id' | 'tried' | 'result', string>>[];
   /** Notes on what is inconclusive, untried or ignored. */
   readonly remarks: readonly Readonly<Record<'name' | 'value', string>>[];
@@ -39,6 +41,7 @@ const line = z.string().transform(textOfLine);
 const detailsSchema = z.object({
   subject: z.object({ id: z.string() }),
   alsoIn: z.array(z.string()),
+  trialIndex: z.number().optional(),
   comparison: z.object({
     columns: z.array(line),
     rows: z.array(z.object({ label: line, cells: z.array(line) })),
@@ -63,6 +66,7 @@ export function shownTrial({ details }: Pick<Finding, 'details'>): ShownTrial | 
   );
   return {
     subjects: [data.subject.id, ...data.alsoIn].map((id) => textOfLine(id)),
+    trialIndex: data.trialIndex,
     table: rows.length === 0 ? [] : [['', ...columns], ...body],
     omitted,
     ignoreLine: data.ignoreLine,
@@ -80,12 +84,13 @@ const resultsWorstFirst = [
   'warning',
   'not finished',
   'not begun',
+  'not tested',
   'passed',
 ];
 
 export function shownExploration(verdict: VerdictFile): ShownExploration | undefined {
   if (verdict.exploration === undefined) return undefined;
-  const { coverage, seconds } = verdict.exploration;
+  const { coverage, seconds, untested = [], limits = [] } = verdict.exploration;
   const check = verdict.checks.find(({ checker }) => checker === 'explore');
   const findings = check?.findings ?? [];
   const notes = findings.filter(
@@ -103,20 +108,49 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
   // `unknown `.
   const isJudged =
     !resultKeys.has('unknown ') && (findings.length > 0 || check?.verdict.verdict === 'valid');
-  const resultIfFinished = isJudged ? 'passed' : 'unknown';
-  const subjects = coverage.map(({ subject, kind, tried, planned }) => ({
-    id: textOfLine(subject),
-    tried: `${tried} of ${plural(planned, kind === 'races' ? 'interleaving' : 'failure')}`,
-    result:
-      resultsWorstFirst.find((result) => resultKeys.has(`${result} ${subject}`)) ??
-      (tried >= planned ? resultIfFinished : tried > 0 ? 'not finished' : 'not begun'),
-  }));
+  const resultByCount = (tried: number, planned: number): string => {
+    if (tried >= planned) return isJudged ? 'passed' : 'unknown';
+    return tried > 0 ? 'not finished' : 'not begun';
+  };
+  const worstResultOf = (subject: string): string | undefined =>
+    resultsWorstFirst.find((result) => resultKeys.has(`${result} ${subject}`));
+  // A pair has not passed if one of its requests could not be tested.
+  const isInconclusive = (subject: string): boolean =>
+    subject
+      .split('+')
+      .some((id) =>
+        notes.some(
+          (note) => note.type === 'writes-nothing' && note.title === id.replace(/\.\d+$/, ''),
+        ),
+      );
+  const withoutTrial = new Set(untested.map(({ subject }) => subject));
+  const subjects = [
+    ...coverage
+      .filter(({ subject }) => !withoutTrial.has(subject))
+      .map(({ subject, kind, tried, planned }) => ({
+        id: textOfLine(subject),
+        tried: `${tried} of ${plural(planned, kind === 'races' ? 'interleaving' : 'failure')}`,
+        result:
+          worstResultOf(subject) ??
+          (isInconclusive(subject) ? 'unknown' : resultByCount(tried, planned)),
+      })),
+    ...untested.map(({ subject, why }) => ({
+      id: textOfLine(subject),
+      tried: textOfLine(why),
+      result: worstResultOf(subject) ?? 'not tested',
+    })),
+  ];
+  const limitRemarks =
+    limits.length === 0 ? [] : [{ name: 'untested', value: textOfLine(limits.join('; ')) }];
   return {
     tried: coverage.length === 0 ? undefined : describeCoverage(coverage, seconds),
     subjects: subjects.toSorted(
       (a, b) => resultsWorstFirst.indexOf(a.result) - resultsWorstFirst.indexOf(b.result),
     ),
-    remarks: notes.map((note) => ({ name: labelOf(note), value: textOfLine(note.summary) })),
+    remarks: [
+      ...notes.map((note) => ({ name: labelOf(note), value: textOfLine(note.summary) })),
+      ...limitRemarks,
+    ],
   };
 }
 

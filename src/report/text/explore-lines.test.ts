@@ -56,6 +56,9 @@ test('a valid exploration has only its coverage and its report', async () => {
   const run = await runOf(race(2));
   expect(closingText(run, plain)).toEqual([
     expect.stringContaining('valid: tried 1 of 1'),
+    '',
+    '  passed   deposit+deposit   1 of 1 interleaving',
+    '',
     expect.stringContaining('report.html'),
   ]);
   expect(coverageRows(run.verdict)).toEqual([['deposit+deposit', '1 of 1 interleaving', 'passed']]);
@@ -79,6 +82,29 @@ test('an unknown exploration names each cause and what is left, without advice a
     'not finished',
     'not begun',
   ]);
+});
+
+test('the terminal and the summary list the subjects without a trial, and the limits', async () => {
+  const marks = race(2);
+  const more = {
+    untested: [{ subject: 'refund', why: 'in another shard' }],
+    limits: ['three at once'],
+  };
+  const run = await runOf(marks.with(2, ['explore-ended', { ...marks.at(-1)![1], ...more }]));
+  for (const text of outputsOf(run).slice(0, 3)) expect(text).toMatch(/refund.*in another shard/);
+  for (const text of outputsOf(run).slice(0, 3)) expect(text).toMatch(/untested.* three at once/);
+});
+
+test('two columns that one trial has lost are shown as one bug', async () => {
+  const run = await runOf(depositRace((n) => ({ balance: n, points: n }), 1));
+  const text = closingText(run, plain).join('\n');
+  expect(text).toMatch(/also: .* wallets.points was lost/);
+  expect(text.match(/--only/g)).toHaveLength(1);
+});
+
+test('the worst finding shows its statements, also if it is a warning', async () => {
+  const run = await runOf(depositRace((n) => ({ updatedAt: n }), 1));
+  expect(closingText(run, plain).join('\n')).toMatch(/warning .*bookkeeping[^]*A │  UPDATE/);
 });
 
 test('no subject passes if the checker has failed', async () => {

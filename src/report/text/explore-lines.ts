@@ -3,6 +3,7 @@
  * is the requests that were explored, and a trial is one run of them with a forced order of
  * statements or a fault.
  */
+import { type FindingGroup, groupFindings } from '../../core/findings/explore-groups.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { lineLengthMax } from '../../core/text/sentences.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
@@ -16,6 +17,7 @@ const rowsMax = 8;
 const cellLinesMax = 3;
 const findingsMax = 30;
 const subjectsMax = 100;
+const terminalSubjectsMax = 12;
 
 /**
  * The statements of a finding's trial, and a table that compares its results with undisturbed runs.
@@ -73,8 +75,11 @@ export function adviceLines(finding: Finding): string[] {
   return [replay ?? [], ignoreLine === undefined ? [] : `if harmless: ${ignoreLine}`].flat();
 }
 
-const reported = ({ findings }: VerdictFile): Finding[] =>
-  findings.filter((finding) => gradeOf(finding) !== 'note');
+const reported = ({ findings }: VerdictFile): FindingGroup<Finding>[] =>
+  groupFindings(
+    findings.filter((finding) => gradeOf(finding) !== 'note'),
+    (finding) => shownTrial(finding)?.trialIndex,
+  );
 
 const colours = { violation: 'red', warning: 'yellow', unknown: 'yellow' } as const;
 
@@ -89,22 +94,24 @@ export function explorationLines(
     const [first = '', ...rest] = wrapAtWords(`  ${name.padEnd(10)} ${text}`, columns);
     return [first.replace(name, paint(colours[name as 'warning'] ?? 'dim', name)), ...rest];
   };
-  // The first finding of an invalid run is the headline, so only its trial is shown here. The
-  // others are listed below it.
-  const others = reported(verdict);
-  const leading = verdict.verdict === 'invalid' ? others.shift() : undefined;
-  const ignoreLine = leading && shownTrial(leading)?.ignoreLine;
+  const indented = (text: string): string[] => wrapAtWords(`    ${text}`, columns);
+  const alsoLines = ({ also }: FindingGroup<Finding>): string[] =>
+    also.flatMap((text) => indented(`also: ${text}`));
+  const entryLines = (group: FindingGroup<Finding>): string[] => [
+    ...labelled(gradeOf(group.first), group.summary),
+    ...(group.first.story ?? []).slice(0, 1).flatMap(indented),
+    ...alsoLines(group),
+    ...adviceLines(group.first).map((text) => `    ${paint('dim', text)}`),
+  ];
+  const [worst, ...others] = reported(verdict);
   const more = others.splice(findingsMax).length;
+  // The worst finding of an invalid run is the headline already.
+  const introduce = verdict.verdict === 'invalid' ? alsoLines : entryLines;
   return [
-    ...(leading ? trialLines(leading, columns) : []),
-    ...(ignoreLine ? [`  ${paint('dim', `if harmless: ${ignoreLine}`)}`] : []),
-    ...(leading ? [''] : []),
-    ...others.flatMap((finding) =>
-      labelled(gradeOf(finding), finding.summary).concat(
-        (finding.story ?? []).slice(0, 1).flatMap((text) => wrapAtWords(`    ${text}`, columns)),
-        adviceLines(finding).map((text) => `    ${paint('dim', text)}`),
-      ),
-    ),
+    ...(worst ? [...introduce(worst), ...trialLines(worst.first, columns)] : []),
+    ...subjectLines(verdict, columns),
+    '',
+    ...others.flatMap(entryLines),
     ...(more > 0 ? [`  and ${more} more in the report`] : []),
     ...remarks.flatMap(({ name, value }) =>
       verdict.summary.includes(value) ? [] : labelled(name, value),
@@ -115,6 +122,26 @@ export function explorationLines(
   ];
 }
 
+/** The table of what was tested. Equal reasons share a row, and in a long one equal results. */
+function subjectLines(verdict: VerdictFile, columns: number): string[] {
+  const { subjects } = shownExploration(verdict)!;
+  const isLong = subjects.length > terminalSubjectsMax;
+  const groups = Map.groupBy(subjects, ({ id, result, tried }) => {
+    if (result === 'not tested') return tried;
+    return isLong ? result : id;
+  });
+  const rows = Array.from(groups.values(), (group) => {
+    const { result, tried } = group[0]!;
+    const isSummed = group.length > 1 && result !== 'not tested';
+    return [
+      result,
+      group.map(({ id }) => id).join(', '),
+      isSummed ? `${group.length} subjects` : tried,
+    ];
+  });
+  return rows.length === 0 ? [] : ['', ...tableLines(rows, columns)];
+}
+
 export const coverageRows = (verdict: VerdictFile): string[][] =>
   (shownExploration(verdict)?.subjects ?? []).map(({ id, tried, result }) => [id, tried, result]);
 
@@ -123,23 +150,26 @@ export function explorationMarkdown(verdict: VerdictFile): string[] {
   const findings = reported(verdict);
   const subjects = coverageRows(verdict);
   const more = findings.splice(findingsMax).length + subjects.splice(subjectsMax).length;
-  const paragraphsOf = (finding: Finding, i: number): string[] => {
+  const paragraphsOf = (
+    { first: finding, summary, also }: FindingGroup<Finding>,
+    i: number,
+  ): string[] => {
     const lines = [...trialLines(finding), '', ...adviceLines(finding)]
       .join('\n')
       .replace(/^\n+/, '');
-    const heading = `**${gradeOf(finding)}**: ${markdownText(finding.summary)}`;
+    const heading = `**${gradeOf(finding)}**: ${markdownText(summary)}`;
     const isLeading = i === 0 && verdict.verdict === 'invalid';
     return [
       ...(isLeading ? [] : [heading, ...(finding.story ?? []).map(markdownText)]),
+      ...also.map((text) => `Also: ${markdownText(text)}`),
       ...(lines === '' ? [] : [codeBlock(lines, 'text')]),
     ];
   };
   return [
     ...findings.flatMap(paragraphsOf),
     ...remarks.map(({ name, value }) => `**${name}**: ${markdownText(value)}`),
-    ...(tried === undefined
-      ? []
-      : [`**coverage**: ${tried}`, markdownTable(['subject', 'tried', 'result'], subjects)]),
+    ...(tried === undefined ? [] : [`**coverage**: ${tried}`]),
+    ...(subjects.length === 0 ? [] : [markdownTable(['subject', 'tried', 'result'], subjects)]),
     ...(more > 0 ? [`The report has ${more} more findings and subjects.`] : []),
   ];
 }

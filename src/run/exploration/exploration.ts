@@ -11,7 +11,7 @@ import { redactor } from '../../core/redaction/current.ts';
 import { exploreRedactor } from '../../core/redaction/explore.ts';
 import type { Requests } from '../../core/seams/requests.ts';
 import type { Wire } from '../../core/seams/wire.ts';
-import { nsPerMs, sleep } from '../../core/time.ts';
+import { hostDate, nsPerMs, sleep } from '../../core/time.ts';
 import type { ExploreContext } from '../../explore/context.ts';
 import { explore } from '../../explore/explore.ts';
 import { openScheduler } from '../../explore/scheduler/scheduler.ts';
@@ -25,24 +25,27 @@ import { isStore } from './refusals.ts';
 import { restartsOf } from './restarts.ts';
 
 const settledPollMs = 50;
+/** How long the statements that follow the warm-up's last response may take. */
+const trailingWorkMs = 300;
 
 export async function runExploration(run: ActiveRun): Promise<void> {
-  const { plan, resolved, cluster, interpreter, originNs, explorationWatch, signal } = run;
+  const { plan, cluster, interpreter, originNs, explorationWatch, signal } = run;
   const { workload, log } = run.actions!;
   const requests = workload.requests();
   const redact = exploreRedactor();
   const note: ExploreContext['note'] = (name, value) => interpreter.note(name, redact(name, value));
   await using resources = new AsyncDisposableStack();
-  // Present if tracking began before the warm-up: the databases' state, and a function that
-  // restores the clients' sessions.
-  let warmUpCheckpoint: { readonly state: State; readonly forget: () => void } | undefined;
-  // The warm-up runs the actions before any trial. If the workload has only one key to work on,
-  // that may use it up, such as the last item in stock. So a checkpoint is made, to undo the
-  // warm-up.
+  // The warm-up runs each action before any trial. It is undone, because it may use something up,
+  // or store the very value that a trial would. `forget` restores the clients' sessions.
+  let beforeActions: { readonly state: State; readonly forget: () => void } | undefined;
   const beforeWarmUp = async (): Promise<void> => {
-    if (!resolved.workload.hasOneKey) return;
-    await untilSettled(run, requests);
-    warmUpCheckpoint = { state: resources.use(await stateOf(run)), forget: requests.checkpoint() };
+    try {
+      await untilSettled(run, requests);
+      beforeActions = { state: resources.use(await stateOf(run)), forget: requests.checkpoint() };
+    } catch (error) {
+      // The service may still be migrating. If the cause lasts, it is reported after the warm-up.
+      if (!(error instanceof Unexplorable)) throw error;
+    }
   };
   try {
     await setUp(run, beforeWarmUp);
@@ -52,9 +55,10 @@ export async function runExploration(run: ActiveRun): Promise<void> {
     await cluster.links.wire?.requireDecrypted();
     if (!mayBegin) return;
     await untilSettled(run, requests);
-    await warmUpCheckpoint?.state.reset();
-    warmUpCheckpoint?.forget();
-    const state = warmUpCheckpoint?.state ?? resources.use(await stateOf(run));
+    const isUndone = beforeActions !== undefined && (await undoWarmUp(run, beforeActions.state));
+    const restored = isUndone ? beforeActions : undefined;
+    restored?.forget();
+    const state = restored?.state ?? resources.use(await stateOf(run));
     const restarts = restartsOf(run);
     const noteStrayCrash = async (): Promise<void> => {
       const crash = signal.aborted ? undefined : await restarts.takeCrash();
@@ -65,6 +69,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
     const context: ExploreContext = {
       settings: plan.explore!,
       clock: cluster.clock,
+      wallMs: () => hostDate().getTime(),
       requests,
       state,
       scheduler: whileDecrypted(
@@ -72,7 +77,8 @@ export async function runExploration(run: ActiveRun): Promise<void> {
         cluster.links.wire!,
       ),
       instances: clientNodes(cluster.topology),
-      warmUp: warmUpCheckpoint ? [] : [...log.actions],
+      usedKeys: log.actions.map(({ key }) => key),
+      warmUp: isUndone ? [] : [...log.actions],
       boundMs: plan.operationTimeoutMs,
       ...restarts,
       note,
@@ -91,6 +97,21 @@ export async function runExploration(run: ActiveRun): Promise<void> {
     if (!(thrown instanceof Unexplorable)) throw thrown;
     note('explore-doubt', { type: thrown.type, why: thrown.message });
   }
+}
+
+/** Resolves to false, and closes the state, if the service has created tables on first use. */
+async function undoWarmUp({ cluster, signal }: ActiveRun, state: State): Promise<boolean> {
+  await sleep(cluster.clock, trailingWorkMs * nsPerMs, signal);
+  try {
+    // This fails before any of several databases is reset.
+    await state.changes();
+  } catch (error) {
+    if (!(error instanceof Unexplorable) || error.type !== 'schema-changed') throw error;
+    await state[Symbol.asyncDispose]();
+    return false;
+  }
+  await state.reset();
+  return true;
 }
 
 /**

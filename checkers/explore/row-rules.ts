@@ -1,0 +1,141 @@
+/**
+ * The rules of `dsp explore` for the rows that a race of two acknowledged requests inserts, deletes
+ * or takes from a pool. They count: the race (`run`) must not have more or fewer of them than each
+ * serial order with the same replies (`orders`), nor repeat a value that those keep distinct.
+ */
+import { fields } from '../../src/core/data/fields.ts';
+import { factsAt, namesOf, onePerLabel, varies } from './baseline.ts';
+import { contentOf, essential, isCellFact, type RowFact } from './facts.ts';
+import { json } from './masks.ts';
+import { isBookkeepingColumn } from './names.ts';
+import {
+  describeBothSucceeded,
+  hasRedirect,
+  type Ruling,
+  ruling,
+  type TrialEvidence,
+  violationIf,
+} from './ruling.ts';
+
+export function findWrongRows(evidence: TrialEvidence): Ruling[] {
+  return onePerLabel(essential(evidence.changed))
+    .filter((fact) => !isCellFact(fact))
+    .flatMap(
+      (fact) =>
+        findMissingRows(evidence, fact) ??
+        findExtraRows(evidence, fact) ??
+        findRepeatedValues(evidence, fact),
+    );
+}
+
+/** Finds old rows that the race has deleted, and that both serial orders keep. */
+export function findDestroyedRows({ baseline, run, when }: TrialEvidence): Ruling[] {
+  const deleted = essential(run.facts).filter(({ kind }) => kind === 'delete');
+  const usual = new Set(baseline.serial.flatMap(({ facts }) => facts.map(({ text }) => text)));
+  // Requests that take any free row delete other ones in a race, but not more.
+  const isSurplus = (fact: RowFact): boolean =>
+    baseline.serial.every((each) => factsAt(each, fact).length < factsAt(run, fact).length);
+  // Without a key, an update looks like a delete and an insert.
+  const hasKey = ({ table }: RowFact): boolean =>
+    (baseline.references.tables[table]?.key.length ?? 0) > 0;
+  return namesOf(
+    deleted.filter((fact) => !usual.has(fact.text) && isSurplus(fact) && hasKey(fact)),
+  ).map((name) =>
+    ruling(
+      'violation',
+      'destroyed-rows',
+      name,
+      `rows that both serial orders keep are deleted ${when}`,
+    ),
+  );
+}
+
+function findMissingRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefined {
+  const { orders, run, isFinal, when } = evidence;
+  const count = factsAt(run, fact).length;
+  if (orders.some((order) => factsAt(order, fact).length <= count)) return undefined;
+  const summary = `an acknowledged change of ${fact.name} is missing ${when}`;
+  return ruling(violationIf(isFinal && !hasRedirect(run)), 'lost-write', fact.name, summary);
+}
+
+function findExtraRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefined {
+  const { baseline, run, isFinal } = evidence;
+  const writerCount = baseline.alone.filter((each) => factsAt(each, fact).length > 0).length;
+  const countOrdinary = (rows: readonly RowFact[]): number =>
+    rows.filter((row) => !isSetApart(evidence, row)).length;
+  if (fact.kind !== 'insert' || writerCount === 0) return undefined;
+  if (!exceedsSerial(evidence, fact, countOrdinary)) return undefined;
+  const summary = `${describeBothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
+  // In each order, the other request prevents or removes these rows, as by deleting their parent.
+  if (writerCount === 1) return ruling(violationIf(isFinal), 'leftover-rows', fact.name, summary);
+  // Two requests that each replace a set of rows may leave both sets, with nothing doubled.
+  const isMerge =
+    run.byLabel.has(`deleted rows of ${fact.table}`) &&
+    !exceedsSerial(evidence, fact, (rows) => repeatsIn(rows.map(contentOf)));
+  return ruling(violationIf(!isMerge), 'duplicate-rows', fact.name, summary);
+}
+
+/** Finds columns such as an invoice number, in which both requests have stored the next value. */
+function findRepeatedValues(evidence: TrialEvidence, fact: RowFact): Ruling[] {
+  const { baseline, run } = evidence;
+  const count = factsAt(run, fact).length;
+  const hasOtherCount = baseline.serial.some((order) => factsAt(order, fact).length !== count);
+  if (fact.kind !== 'insert' || hasOtherCount) return [];
+  // After two plain overwrites, a log of changes has the same old value twice, or the same snapshot
+  // of the old row. Neither is an effect of the requests.
+  const isOverwritten = (cell: RowFact): boolean =>
+    varies(baseline.alone, (each) => factsAt(each, cell)[0]?.text) &&
+    baseline.serial.every(
+      (order, first) =>
+        factsAt(order, cell)[0]?.text === factsAt(baseline.alone[1 - first]!, cell)[0]?.text,
+    );
+  const overwritten = run.facts.filter((each) => isCellFact(each) && isOverwritten(each));
+  const oldValues = new Set(overwritten.map(({ before }) => unquoted(before)));
+  const isCounted = (value: unknown): boolean =>
+    typeof value !== 'object' && !oldValues.has(unquoted(value)) && !json(value).startsWith('"<');
+  const isRepeated = (column: string): boolean =>
+    exceedsSerial(evidence, fact, (rows) =>
+      repeatsIn(rows.map(({ value }) => fields(value)[column]).filter(isCounted)),
+    );
+  return Object.keys(fields(fact.value))
+    .filter((column) => !isBookkeepingColumn(column) && isRepeated(column))
+    .map((column) => {
+      const name = `${fact.table}.${column}`;
+      const summary = `${describeBothSucceeded(evidence)} with the same ${name}, which differs one after the other`;
+      return ruling('violation', 'duplicate-value', name, summary);
+    });
+}
+
+/** A log may store a number as a string. */
+const unquoted = (value: unknown): string => (typeof value === 'string' ? value : json(value));
+
+const repeatsIn = (values: readonly unknown[]): number => values.length - new Set(values).size;
+
+/** Whether `count` of the rows in the fact's table is higher in the race than in each order. */
+function exceedsSerial(
+  { orders, run }: TrialEvidence,
+  fact: RowFact,
+  count: (rows: readonly RowFact[]) => number,
+): boolean {
+  const inRace = count(factsAt(run, fact));
+  return orders.every((order) => inRace > count(factsAt(order, fact)));
+}
+
+/**
+ * Whether the service has marked a new row as an exception. If each undisturbed order is `placed`,
+ * one that is `waitlisted` shows that the service noticed the race. Numbers do not count, because
+ * the second booking of a seat also gets the next number.
+ */
+export function isSetApart({ baseline, run }: TrialEvidence, row: RowFact): boolean {
+  const [first, second] = run.replies.map((reply) => reply?.digest);
+  // If both clients got the same body, the loser cannot know of it.
+  if (row.kind !== 'insert' || (first !== undefined && first === second)) return false;
+  const usualRows = baseline.expected.map((each) => factsAt(each, row));
+  const sample = usualRows.find(({ length }) => length > 0)?.[0];
+  const isWord = (value: unknown): boolean => typeof value === 'string' && !/[\d<]/.test(value);
+  return Object.entries(fields(row.value)).some(([column, value]) => {
+    const usual = fields(sample?.value)[column];
+    if (value === usual || !(isWord(value) || typeof value === 'boolean')) return false;
+    return usualRows.every((rows) => rows.every((each) => fields(each.value)[column] === usual));
+  });
+}

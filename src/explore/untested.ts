@@ -1,0 +1,93 @@
+/**
+ * Says what an exploration has not tested: the actions and pairs without any trial, and the limits
+ * of the method that apply to this service. A subject is one request or a pair.
+ */
+import { isSessionRow } from '../../checkers/explore/names.ts';
+import type { ExploreSettings, UntestedSubject } from '../core/model/explore.ts';
+import { isKeyValue, isSql } from '../core/protocols/registry.ts';
+import type { ExploreContext } from './context.ts';
+import { changedNames, statementAccess } from './footprint.ts';
+import { type PlannedSubject, selectSubjects } from './subjects.ts';
+import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
+import type { TrialQueue } from './trial-queue.ts';
+
+/** The subjects that the flags have left out, and those for which no trial could be planned. */
+export function untestedSubjects(
+  all: readonly PlannedSubject[],
+  queues: readonly TrialQueue[],
+  settings: ExploreSettings,
+): UntestedSubject[] {
+  const { shard: _, ...unsharded } = settings;
+  const named = new Set(selectSubjects(all, unsharded, true));
+  const queueOf = new Map(queues.map((queue) => [queue.subject, queue]));
+  const reasonFor = (subject: PlannedSubject): string | undefined => {
+    const queue = queueOf.get(subject);
+    if (queue === undefined) return named.has(subject) ? 'in another shard' : 'left out by --only';
+    if (queue.isUnreachable) return 'two clients cannot both get as far as these requests';
+    if (queue.coverage.planned > 0) return undefined;
+    return subject.requests.length === 1
+      ? 'it sends no statement that can fail'
+      : 'nothing to interleave: each request uses the shared data in one step';
+  };
+  return all.flatMap((subject) => {
+    const why = reasonFor(subject);
+    return why === undefined ? [] : [{ subject: subject.id, why }];
+  });
+}
+
+export function whyNoSubject(request: SurveyedRequest): string {
+  if (!isAcceptedInSurvey(request)) return 'it never succeeds';
+  return request.isRead ? 'a read within a writing action' : 'it changes nothing that is compared';
+}
+
+/**
+ * Describes an action that is meant to write, and succeeds without an effect. `requests` are all of
+ * its requests. Returns undefined for any other action.
+ */
+export function describeMissingWrite(
+  requests: readonly SurveyedRequest[],
+  { state, wallMs }: ExploreContext,
+): string | undefined {
+  const meantToWrite = requests.filter(({ isRead }) => !isRead);
+  // A change of an ignored table is an effect. A session is not, since a failed login has one too.
+  const hasEffect = ({ observed: { rows, statements } }: SurveyedRequest): boolean => {
+    const dataRows = rows.filter((row) => !isSessionRow(row));
+    return (
+      changedNames(dataRows, { tables: state.tables, ignore: [] }, wallMs()).length > 0 ||
+      statements.some((each) => !isSql(each.protocol) && statementAccess(each).kind === 'write')
+    );
+  };
+  const last = meantToWrite.at(-1);
+  if (last === undefined || meantToWrite.some(hasEffect) || !requests.every(isAcceptedInSurvey))
+    return undefined;
+  const { action, line, observed } = last;
+  const effect =
+    observed.rows.length === 0 ? 'changes nothing' : 'changes only timestamps or its session';
+  return (
+    `${action} was not tested: ${line} gets ${observed.replies[0]!.status}, but ${effect}. ` +
+    `Check its login and its values, or add readOnly: ['${action}'] to the workload`
+  );
+}
+
+/** Each phrase names something that the run has not tested. */
+export function methodLimitsOf(
+  { settings, instances, requests }: ExploreContext,
+  surveyed: readonly SurveyedRequest[],
+  keepsWarmUp: boolean,
+): string[] {
+  const statements = surveyed.flatMap(({ observed }) => observed.statements);
+  const limits = [
+    'bugs that also occur serially, unless a check finds them',
+    'three requests at once',
+    `races that need more than --preemptions ${settings.preemptions}`,
+    'crashes of nodes',
+    'stored times that follow the clock',
+  ];
+  if (instances.length === 1) limits.push('races between instances, because only one runs');
+  if (statements.some(({ actor }) => actor === undefined)) limits.push('races of background jobs');
+  if (statements.some(({ protocol }) => isKeyValue(protocol)))
+    limits.push('data in Redis that no action reads');
+  if (keepsWarmUp) limits.push('the first use of each action, because the warm-up had to be kept');
+  if (requests.ignore.length > 0) limits.push(`${requests.ignore.join(', ')} (explore.ignore)`);
+  return [...limits, ...requests.uncheckedAssertions()];
+}
