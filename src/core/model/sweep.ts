@@ -56,6 +56,8 @@ export interface SweepMarks {
     readonly timeoutMs: number;
     readonly latencyMs: number;
     readonly steps: readonly SweepStep[];
+    /** The actions that need not write. Only real runs record it, and check the others. */
+    readonly readOnly?: readonly string[];
     /** With the flags of `dsp test` that try it, if there are any. */
     readonly notTried: readonly (SweepStep & { readonly why: string; readonly flags?: string })[];
   };

@@ -119,7 +119,8 @@ export class Sweep {
       cluster.unavailable,
     );
     const planned = { steps: steps.map(({ step }) => step), notTried };
-    this.#note('sweep-planned', { ...this.#settings, ...planned });
+    const readOnly = this.#run.isVirtual ? undefined : resolved.workload.readOnly;
+    this.#note('sweep-planned', { ...this.#settings, ...planned, ...present({ readOnly }) });
 
     // Run them. Positions count from 1, and the calm step was the first.
     for (const [index, plannedStep] of steps.entries()) {

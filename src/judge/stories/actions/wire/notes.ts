@@ -1,6 +1,6 @@
 /**
  * Adds notes about the wire log as a whole: unread links, a full log, and a run that wrote to no
- * database. They never change the verdict.
+ * database. Only an idle action of a sweep changes the verdict.
  */
 import { mayHaveWritten } from '../../../../../checkers/actions/suspects.ts';
 import { counted } from '../../../../../checkers/claims/shown.ts';
@@ -12,6 +12,7 @@ import { durationText } from '../../../../core/text/duration.ts';
 import { nsPerSecond } from '../../../../core/time.ts';
 import type { WireLog } from '../../../../core/wire/exchange.ts';
 import type { StoryInput } from '../../story-input.ts';
+import { withIdleActions } from './idle-actions.ts';
 import { statementsOf } from './statement.ts';
 import { isRequest } from './traffic.ts';
 
@@ -31,7 +32,7 @@ export function withWireNotes(result: CheckResult, { wire, history }: StoryInput
     notes.push(note('wire-log-full', summary));
   }
   if (notes.length === 0) notes.push(...nothingWritten(actionsIn(eachEntry(history)), wire));
-  return { ...result, findings: [...result.findings, ...notes] };
+  return withIdleActions({ ...result, findings: [...result.findings, ...notes] }, history, wire);
 }
 
 const note = (type: string, summary: string): Finding => ({
