@@ -2,6 +2,7 @@
  * Checks one stretch of a watch (a run of responses that certainly follow one another). Its events
  * must be in order, without duplicates or gaps, with each revision in a single response.
  */
+import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
@@ -34,9 +35,15 @@ export function disorderIn({ watch, from, events }: Stretch): Finding[] {
 
 /**
  * Reports each event that the stretch lacks between its first and its last revision. `known` has
- * the events from acknowledged writes and from all watches.
+ * the events from acknowledged writes and from all watches, and `knownRevisions` its keys in
+ * ascending order.
  */
-export function gapsIn(stretch: Stretch, known: KnownEvents, meter: Meter): Finding[] {
+export function gapsIn(
+  stretch: Stretch,
+  known: KnownEvents,
+  knownRevisions: readonly number[],
+  meter: Meter,
+): Finding[] {
   const { watch, from, events } = stretch;
   const [first] = events;
   if (first === undefined) return [];
@@ -45,9 +52,10 @@ export function gapsIn(stretch: Stretch, known: KnownEvents, meter: Meter): Find
   const end = revisions.reduce((a, b) => Math.max(a, b));
   const seen = new Set(events.map(({ revision, key }) => JSON.stringify([revision, key])));
   const findings: Finding[] = [];
-  for (const [revision, ofRevision] of known) {
-    if (revision < begin || revision > end) continue;
-    for (const { key, value, operation } of ofRevision.values()) {
+  const indexOf = (revision: number): number =>
+    firstWhere(0, knownRevisions.length, (i) => knownRevisions[i]! >= revision);
+  for (const revision of knownRevisions.slice(indexOf(begin), indexOf(end + 1))) {
+    for (const { key, value, operation } of known.get(revision)!.values()) {
       meter.step();
       if (stretch.key !== undefined && stretch.key !== key) continue;
       if (seen.has(JSON.stringify([revision, key]))) continue;

@@ -32,6 +32,15 @@ describe('watch', () => {
     expect(await verdictOf('watch', [...written, ...watched(1, [two])])).toBe('valid');
   });
 
+  test('one response with several early events is one finding, and two responses are two', async () => {
+    const early = [...written, ...watched(1, [one, two, three], 3)];
+    const { findings } = await judged('watch', early);
+    expect(findings).toHaveLength(1);
+    expect(findings[0]!.story).toContain('The same response has this problem with 1 more event.');
+    const twice = await judged('watch', [...early, ...watched(2, [two, three], 3)]);
+    expect(twice.findings).toHaveLength(2);
+  });
+
   test('a watch that is resumed has everything from where it was asked to begin', async () => {
     const first = [...written, ...watched(1, [one])];
     expect(await verdictOf('watch', [...first, ...watched(1, [two, three], 2)])).toBe('valid');

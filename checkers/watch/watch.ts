@@ -7,6 +7,7 @@
  * an acknowledged write or from another watch.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import type { Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
@@ -35,13 +36,14 @@ function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
   const disorder = stretches
     .flatMap((stretch) => disorderIn(stretch))
     .map((each) => (each.type === 'event-before-start' ? withStory(each, earlyStartsNote) : each));
-  const gaps = stretches.flatMap((stretch) => gapsIn(stretch, known, meter));
+  const knownRevisions = [...known.keys()];
+  const gaps = stretches.flatMap((stretch) => gapsIn(stretch, known, knownRevisions, meter));
   // Events out of order also leave gaps, so gaps are listed first only if they far outnumber them.
   const isMostlyGaps = gaps.length > 10 * disorder.length;
-  const findings = [
+  const findings = onePerResponse([
     ...disagreements(operations, events, known),
     ...(isMostlyGaps ? [...gaps, ...disorder] : [...disorder, ...gaps]),
-  ];
+  ]);
   const figures = {
     events: events.length,
     watches: new Set(stretches.map(({ watch }) => watch)).size,
@@ -49,6 +51,19 @@ function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
   return events.length === 0
     ? { findings, figures, vacuous: 'no event was seen' }
     : { findings, figures };
+}
+
+/**
+ * Keeps the first finding of each type in each response, which is a finding's first entry. A
+ * response that repeats 300 old events is one violation.
+ */
+function onePerResponse(findings: readonly Finding[]): Finding[] {
+  const groups = Map.groupBy(findings, ({ type, entries }) => `${type} ${entries[0]}`);
+  return Array.from(groups.values(), ([first, ...others]) => {
+    if (others.length === 0) return first!;
+    const more = `The same response has this problem with ${counted(others.length, 'more event')}.`;
+    return withStory(first!, ...(first!.story ?? []), more);
+  });
 }
 
 /**
