@@ -53,6 +53,7 @@ const earlyRules: Readonly<Record<string, EarlyRule>> = {
   'session-guarantees': { byKey: true },
   'list-append': { byKey: false },
   'rw-register': { byKey: false },
+  watch: { byKey: false },
 };
 
 /** Undefined for a check that needs the whole history. */

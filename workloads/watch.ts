@@ -79,10 +79,13 @@ export const watch = {
   },
   calls,
 
-  generator({ random, options }) {
+  generator({ random, options, concurrency, isReal = false }) {
     const deletes = readDeletes(options);
     return eachThread(
       following((from, n, thread) => {
+        // Half of the clients only watch. A write that times out closes its client's session, so
+        // only their watches stay open while their node is cut off and catches up again.
+        if (isReal && thread >= concurrency / 2) return watchFrom(from);
         const operation = writeOrWatch(random, from, n, thread);
         return deletes ? orDelete(operation, random.fork(`delete/${thread}/${n}`)) : operation;
       }),

@@ -28,6 +28,8 @@ export interface WorkloadContext {
   readonly options: Readonly<Record<string, string>>;
   /** Calls of the workload that the system does not offer; absent if it offers all. */
   readonly lacks?: readonly string[];
+  /** The nodes are not simulated, so no recorded run depends on the exact operations of a seed. */
+  readonly isReal?: boolean;
   /**
    * The version of the run procedure, which lets old plans replay unchanged
    * (`src/core/model/rules.ts`); 1 if absent.

@@ -152,5 +152,6 @@ export const workloadContext = (
   concurrency: plan.concurrency,
   options: { ...system.promises?.(plan.options), ...plan.options },
   lacks: Object.keys(workload.calls).filter((call) => !system.offers.includes(call)),
+  isReal: !traitsOf(plan.runtime).isVirtual,
   rules: plan.rules,
 });
