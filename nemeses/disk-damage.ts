@@ -32,9 +32,9 @@ export const diskDamage = hostFaultNemesis<object, FaultyDisk>({
   // damage to read. The evidence is instead what `install` returned, which `struck` holds by node.
   isInstalled: () => true,
   isHealthy: isSound,
-  effect: (cluster, { targets, struck = {} }) =>
+  effect: (cluster, { targets, struck: damaged = {} }) =>
     diskEffect(cluster, targets, {
-      isMet: (_, node) => node in struck,
+      isMet: (_, node) => node in damaged,
       otherwise: 'no data had been synced long enough ago to be damaged',
     }),
 });

@@ -4,6 +4,7 @@
  */
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { clock } from './clock.ts';
+import { crashPoint } from './crash-point.ts';
 import { diskDamage } from './disk-damage.ts';
 import { diskError } from './disk-error.ts';
 import { diskFull } from './disk-full.ts';
@@ -54,6 +55,7 @@ export const nemeses = {
   'duplicate-message': duplicateMessage,
   'error-reply': errorReply,
   failover,
+  'crash-point': crashPoint,
 } satisfies Record<string, Nemesis>;
 
 export type NemesisName = keyof typeof nemeses;

@@ -73,7 +73,11 @@ export interface RuntimeProfile extends RuntimeTraits {
 const realNodeCapabilities = {
   capabilities: new Set(commonCapabilities),
   programCapabilities: new Set(hostCapabilities),
-  serverCapabilities: new Set<Capability>(['nodes.upgrade', ...hostCapabilities]),
+  serverCapabilities: new Set<Capability>([
+    'nodes.upgrade',
+    'disks.crash-points',
+    ...hostCapabilities,
+  ]),
 };
 
 export const runtimeProfiles: Readonly<Record<RuntimeName, RuntimeProfile>> = {

@@ -36,7 +36,15 @@ describe.runIf(canServeDisks() && hasProgram('perl', 'perl'))(
       expect(verdict.findings[0]?.type).toBe('lost-element');
     });
 
+    test('loses additions at a crash point, and the story names it', async () => {
+      const nemesis = 'crash-point --option crash-point.at=before-write:sets';
+      const verdict = await run(`${nemesis} --option crash-point.crash=kill`, 'empty-and-write', 3);
+      expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
+      expect(verdict.findings[0]!.story!.join(' ')).toContain('kill of n1 before a write to sets');
+    });
+
     test.each([
+      ['crash-point', 'rename-and-sync-folder'],
       ['power-loss', 'rename-and-sync-folder'],
       ['power-loss', 'syncfs'],
       ['disk-full', 'reserved'],

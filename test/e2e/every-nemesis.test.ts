@@ -27,6 +27,7 @@ const planted = [
 
 /** The other nemeses need systems of their own, which these tests have. */
 const elsewhere = {
+  'crash-point': 'disk-habits',
   // Its failing case is a planted bug of the selftest.
   'disk-error': 'simulated-files',
   'disk-full': 'disk-habits',

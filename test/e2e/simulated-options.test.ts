@@ -44,6 +44,8 @@ async function verdictOf(system: System, workload: string, option: Options, isCa
         .filter((each) => each.isForServers !== true && each.needsIdempotentActions !== true)
         // Only Maelstrom's nodes have faults of single messages.
         .filter(({ needs }) => !needs.some((need) => need.startsWith('messages.')))
+        // Simulated disks have no crash points.
+        .filter(({ needs }) => !needs.includes('disks.crash-points'))
         // Under all faults at once, too few lock holders get to write for a verdict.
         .filter(({ family }) => workload !== 'lock' || family === 'pause')
         .map(({ family }) => family);

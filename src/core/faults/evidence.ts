@@ -24,6 +24,7 @@ const isListOf =
 const schema = {
   why: isString, // Why it was skipped.
   leader: isString, // A node, or `unknown`.
+  point: isString, // The crash point at which its nodes ended, in words.
   hitsLeader: isBoolean, // Only if it targets the leader.
   duringStart: isBoolean, // It was active before its `start` completed, as a rolling restart is.
   custom: isBoolean, // From a user's nemesis, which may affect more than its targets.

@@ -28,4 +28,5 @@ export type Capability =
   | 'disks.damage'
   | 'disks.fail'
   | 'disks.fill'
-  | 'disks.slow';
+  | 'disks.slow'
+  | 'disks.crash-points';

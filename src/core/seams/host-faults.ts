@@ -1,5 +1,6 @@
 /** The runtime's interfaces for faults of clocks and disks. */
 import type { NodeId } from '../model/ids.ts';
+import type { CountedDiskCall, CrashKind, CrashPoint } from '../faults/crash-point.ts';
 import type { PowerLoss } from '../faults/power-loss.ts';
 import type { MonotonicTimeMs, WallTimeMs } from '../time.ts';
 
@@ -99,4 +100,23 @@ export interface Disks {
   /** Works for dead nodes, too. */
   read(node: NodeId): Promise<DiskReading>;
   activity(node: NodeId): Promise<DiskActivity>;
+  /** Present where dsp serves the disks of servers, and so sees their calls. */
+  readonly crashPoints?: CrashPoints;
+}
+
+/** Crashes of nodes at chosen calls to their disks. */
+export interface CrashPoints {
+  /** The calls with which the node has changed its files so far, except during its starts. */
+  calls(node: NodeId): Promise<readonly CountedDiskCall[]>;
+  /**
+   * Ends the node when it next reaches the point, and resolves with what a power loss destroyed.
+   * Nothing changes on its disk after that point. Resolves with undefined if it is cancelled first.
+   */
+  crashAt(
+    node: NodeId,
+    point: CrashPoint,
+    kind: CrashKind,
+  ): Promise<Partial<PowerLoss> | undefined>;
+  /** Has no effect once the node has reached the point. */
+  cancel(node: NodeId): Promise<void>;
 }

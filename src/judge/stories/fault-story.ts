@@ -120,6 +120,12 @@ function faultName(
     return `${faultInWords(fault, nodes)}${fault.leader === undefined ? '' : ` (${fault.leader} led at its start)`}`;
   const node = involved.findLast((each) => targets.includes(each)) ?? targets[0]!;
   const effect = effectText(effects[node]);
+  const { point, crash } = fault.source.evidence;
+  if (point !== undefined) {
+    const lost = lossText(targets.map((target) => effects[target]));
+    const crashName = crash === 'kill' ? 'kill' : 'power loss';
+    return `${crashName} of ${targets.join(' ')} ${point}${lost === undefined ? '' : ` (${lost})`}`;
+  }
   const family = familyOf(fault)
     .replaceAll('-', ' ')
     .replace(/^clock$/, 'clock skew');

@@ -4,6 +4,7 @@
  * faults use them.
  */
 import { mkdirSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { environmentError } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
@@ -66,6 +67,12 @@ function refuseWithoutDisks(why: string | undefined): void {
     'run dsp as root with the kernel module fuse (in a container: --device /dev/fuse --cap-add SYS_ADMIN), or without faults of disks';
   throw environmentError(why, hint);
 }
+
+/**
+ * How long a node runs on after its disk has frozen at a crash point, as on a disk that stalls. Its
+ * other threads can meanwhile acknowledge what it has not stored.
+ */
+const frozenMs = 100;
 
 /** Starts the processes that serve the disks; each is to be mounted over its node's folder. */
 export function serveDisks(
@@ -142,6 +149,16 @@ export function serveDisks(
       heal: (node) => of(node).disk.heal(),
       read: (node) => of(node).disk.read(),
       activity: (node) => of(node).disk.activity(),
+      crashPoints: {
+        calls: (node) => of(node).disk.calls(),
+        async crashAt(node, point, kind) {
+          const { disk } = of(node);
+          if (!(await disk.freezeAt(point))) return undefined;
+          await sleep(frozenMs);
+          return whileDead(node, () => disk.endFreeze(kind));
+        },
+        cancel: (node) => of(node).disk.cancelFreeze(),
+      },
     }),
     async [Symbol.asyncDispose]() {
       isClosed = true;

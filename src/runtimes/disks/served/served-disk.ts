@@ -6,8 +6,11 @@
 import { join } from 'node:path';
 import { type Random, seededRandom } from '../../../core/random.ts';
 import type { DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/host-faults.ts';
+import type { CountedDiskCall, CrashKind, CrashPoint } from '../../../core/faults/crash-point.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
+import { CrashTrap } from './crash-trap.ts';
+import { DiskCallNames, isChange } from './disk-calls.ts';
 import type { FuseContext } from './fuse/handler.ts';
 import { OperationError } from './fuse/protocol.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
@@ -22,6 +25,7 @@ export class ServedDisk {
   readonly #volume: Volume;
   readonly #random: Random;
   readonly #onLost: (() => void) | undefined;
+  readonly #crashTrap = new CrashTrap();
   #mount: Mount | undefined;
   /** Detects `sync` and `syncfs` calls on the most recent mount. */
   #syncWatch: SyncWatch | undefined;
@@ -48,11 +52,9 @@ export class ServedDisk {
     }
     importFiles(this.#volume, this.#hostFolder);
     this.#syncWatch = new SyncWatch(this.#folder, () => this.settle());
-    this.#mount = await mount(
-      this.#folder,
-      servedFrom(this.#volume, this.#syncWatch),
-      this.#onLost,
-    );
+    const isReady = (): boolean => this.#writesAtReady !== undefined;
+    const served = servedFrom(this.#volume, this.#syncWatch, this.#crashTrap, isReady);
+    this.#mount = await mount(this.#folder, served, this.#onLost);
     await this.#syncWatch.start();
   }
 
@@ -85,6 +87,28 @@ export class ServedDisk {
     this.#mount = undefined;
     const loss = this.#volume.losePower(this.#random);
     return this.#syncWatch?.hasFailed === true ? { ...loss, missesSyncfs: true } : loss;
+  }
+
+  calls(): readonly CountedDiskCall[] {
+    return this.#crashTrap.calls;
+  }
+
+  /** Resolves with true when the disk has frozen at the point, or with false if it is cancelled. */
+  freezeAt(point: CrashPoint): Promise<boolean> {
+    return this.#crashTrap.arm(point);
+  }
+
+  cancelFreeze(): void {
+    this.#crashTrap.disarm();
+  }
+
+  /** Completes the crash of a node that was killed while its disk was frozen. */
+  async endFreeze(kind: CrashKind): Promise<Partial<PowerLoss>> {
+    this.#crashTrap.thaw();
+    if (kind === 'power-loss') return this.losePower();
+    // The kernel's cache does not match the disk after the held requests have failed.
+    await this.#unmount();
+    return {};
   }
 
   async damage(): Promise<string | undefined> {
@@ -140,13 +164,29 @@ export class ServedDisk {
   }
 }
 
-/** Builds the state that the FUSE handlers of one mount share. */
-function servedFrom(volume: Volume, syncWatch: SyncWatch): FuseContext {
+/**
+ * Builds the state that the FUSE handlers of one mount share. Calls are counted only while
+ * `isReady`, because a running server would not reach the points of its startup again.
+ */
+function servedFrom(
+  volume: Volume,
+  syncWatch: SyncWatch,
+  crashTrap: CrashTrap,
+  isReady: () => boolean,
+): FuseContext {
+  const names = new DiskCallNames(volume.disk.tree);
   // For each delayed sync, by request id, the function that aborts it.
   const pendingSyncs = new Map<bigint, (error: Error) => void>();
   return {
     volume,
     syncWatch,
+    crashTrap,
+    observe(request) {
+      if (!isChange(request)) return undefined;
+      const call = names.callOf(request);
+      if (call !== undefined && isReady()) crashTrap.count(call);
+      return crashTrap.momentToHold(call);
+    },
     openFolders: new Map(),
     nowMs: () => hostDate().getTime(),
     afterSync(request, sync) {

@@ -60,12 +60,18 @@ function handleRequest(
   };
   const run = operation && allOperations[operation];
   if (run === undefined) return reply(undefined, 'ENOSYS');
+  const holdMoment = served.observe(request);
+  const hold = (): boolean => served.crashTrap.hold(request.pid, () => reply(undefined, 'EIO'));
+  if (holdMoment === 'before' && hold()) return;
+  const succeed = (body: Uint8Array | void): void => {
+    if (holdMoment !== 'after' || !hold()) reply(body);
+  };
   try {
     cached.note(request);
     const result = runWatched(served, request, () => run(served, request));
     if (result instanceof Promise)
-      result.then(reply, (error: unknown) => reply(undefined, errorNameOf(error)));
-    else reply(result);
+      result.then(succeed, (error: unknown) => reply(undefined, errorNameOf(error)));
+    else succeed(result);
   } catch (error) {
     const name = errorNameOf(error);
     // A failed write is first dropped from the kernel's cache. Write-backs of memory-mapped pages

@@ -1,4 +1,6 @@
 /** The signature of a handler of FUSE requests, and the state that handlers share. */
+import type { CrashMoment } from '../../../../core/faults/crash-point.ts';
+import type { CrashTrap } from '../crash-trap.ts';
 import type { SyncWatch } from '../sync-watch.ts';
 import type { Volume } from '../volume.ts';
 import type { OperationName, FuseRequest } from './protocol.ts';
@@ -14,6 +16,9 @@ type Reply = Uint8Array | void;
 export interface FuseContext {
   readonly volume: Volume;
   readonly syncWatch: SyncWatch;
+  readonly crashTrap: CrashTrap;
+  /** Counts the request, and returns when `crashTrap` must hold it, if at all. */
+  readonly observe: (request: FuseRequest) => CrashMoment | undefined;
   /** The names in each open folder, by its handle. */
   readonly openFolders: Map<number, readonly string[]>;
   readonly nowMs: () => number;

@@ -47,6 +47,8 @@ export interface FuseRequest {
   readonly inode: number;
   readonly uid: number;
   readonly gid: number;
+  /** The calling thread; 0 for the kernel's own requests. */
+  readonly pid: number;
   readonly body: Buffer;
 }
 
@@ -61,6 +63,7 @@ export function decodeRequest(bytes: Buffer): FuseRequest {
     inode: uint64(bytes, 16),
     uid: bytes.readUInt32LE(24),
     gid: bytes.readUInt32LE(28),
+    pid: bytes.readUInt32LE(32),
     body: bytes.subarray(requestHeaderBytes, bytes.readUInt32LE(0)),
   };
 }
