@@ -22,6 +22,7 @@ import type { Interpreter } from './interpreter/interpreter.ts';
 import { modeOfRun } from './modes/registry.ts';
 import { awaitCluster, unsettledError } from './phases/await-cluster.ts';
 import { calmBoundsOf } from './phases/calm-cluster.ts';
+import { watchEvents } from './phases/event-watch.ts';
 import { watchHost } from './phases/host-lateness.ts';
 import { runPhases } from './phases/phases.ts';
 import type { RunContext } from './phases/run-context.ts';
@@ -138,6 +139,7 @@ async function startAndRun(
   if (unsettled === undefined) await program?.loadDrivers(cluster, untilLost);
   log(`every link responds, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
 
+  using events = watchEvents(system, cluster, { runFolder, isVirtual });
   const context: RunContext = {
     plan,
     resolved,
@@ -150,6 +152,7 @@ async function startAndRun(
     logLines: isVirtual ? undefined : countLogLines(runFolder),
     userCode,
     host,
+    events,
     loadWatch,
     program,
     wire,

@@ -5,6 +5,7 @@
  */
 import type { ComposeSource } from '../../compose/project/project.ts';
 import type { Described } from '../../core/model/described.ts';
+import type { SystemEvent } from '../../core/model/system-events.ts';
 import type {
   ConnectContext,
   NodeAddress,
@@ -42,6 +43,11 @@ export interface SystemDefinition<
   readonly valueBytesMax?: number;
   /** Its code calls `failpoint()`, so `--nemesis all` includes `failpoint` [false]. */
   readonly failpoints?: boolean;
+  /**
+   * What a run should reach, by name: `{ election: { log: /became leader/ } }`. The verdict names
+   * the events that never happened. A sweep waits for `snapshot-taken` and `snapshot-installed`.
+   */
+  readonly events?: Readonly<Record<string, SystemEvent>>;
   /** Bounds that it must keep while no fault is active [not judged]. */
   readonly calm?: CalmDefinition;
   /**

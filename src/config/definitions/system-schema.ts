@@ -5,6 +5,7 @@
  * Each schema's message completes the sentence "… must be". `is(message, test)` makes a schema from
  * a predicate, `text` one for an optional string, and `func` one for a function.
  */
+import { types } from 'node:util';
 import { z } from 'zod';
 import { callNames } from '../../../workloads/registry.ts';
 import { usageError } from '../../core/errors.ts';
@@ -132,6 +133,12 @@ const serverFields = {
   clientProbe: probe,
 };
 
+/** `instanceof` would reject the patterns of a file that the simulator has loaded. */
+const event = z.union([
+  z.strictObject({ log: z.custom((value) => types.isRegExp(value) || isNonEmptyString(value)) }),
+  z.strictObject({ file: z.custom(isNonEmptyString) }),
+]);
+
 /** The fields that every system has, with or without roles. */
 const systemFields = {
   description: optionalString('a sentence'),
@@ -160,6 +167,16 @@ const systemFields = {
     (value) => Number.isInteger(value) && Number(value) > 0,
   ).optional(),
   failpoints: is('true or false', (value) => typeof value === 'boolean').optional(),
+  events: z
+    .record(
+      z.string(),
+      is(
+        "{ log: /a pattern/ } or { file: 'snap/*.snap' }",
+        (value) => event.safeParse(value).success,
+      ),
+      { error: 'an object of events by their names: { election: { log: /became leader/ } }' },
+    )
+    .optional(),
   calm: calmSchema,
   outside: is(
     "a list of addresses with ports, or paths of sockets: ['localhost:5432']",

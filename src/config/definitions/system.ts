@@ -34,7 +34,7 @@ export function systemFrom(
   surroundings?: Surroundings,
   folder = '.',
 ): System {
-  const { varied, variedWorkloads, valueBytesMax, failpoints } = definition;
+  const { varied, variedWorkloads, valueBytesMax, failpoints, events } = definition;
   const outside = definition.outside?.map((address) => parseOutside(address)!);
   // `connect` may carry the command of a separate process that performs the clients' calls.
   const program = programIn(Reflect.get(definition, 'connect'));
@@ -46,7 +46,7 @@ export function systemFrom(
     bugs: [],
     patterns: [],
     ...optionsOf(definition.options ?? {}),
-    ...present({ varied, variedWorkloads, valueBytesMax, failpoints, outside }),
+    ...present({ varied, variedWorkloads, valueBytesMax, failpoints, events, outside }),
     ...calmFrom(definition.calm),
     ...rolesFrom(configPath, definition, surroundings, folder),
     sessions: { followLeader: true, pooled: true },

@@ -136,6 +136,8 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   readonly hasHarshConditions?: boolean;
   /** Whether nodes can write files outside their data folders, where no fault reaches them. */
   readonly hasOtherStorage?: boolean;
+  /** The paths in a node's data folder, relative to it. Absent where dsp cannot look into it. */
+  readonly dataFiles?: (node: NodeId) => Promise<readonly string[]>;
   /**
    * Returns a test for paths of the node that lie outside the run's storage. Absent where nodes can
    * write only to that storage, as in containers.

@@ -8,6 +8,7 @@ import type { ClientProgram } from './client-program.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { OutsideAddress } from '../model/outside.ts';
 import type { Plan } from '../model/plan.ts';
+import type { SystemEvent } from '../model/system-events.ts';
 import type { PlannedRole } from '../model/topology.ts';
 import type { Capability } from './capability.ts';
 import type { Address, NodeAddress, NodeAddresses, OptionValues, Held } from './node.ts';
@@ -137,6 +138,8 @@ export interface System<Opened extends Session = Session> {
   readonly valueBytesMax?: number;
   /** Its code calls `failpoint()`. */
   readonly failpoints?: boolean;
+  /** What a run should reach, by name. The verdict names the events that never happened. */
+  readonly events?: Readonly<Record<string, SystemEvent>>;
   /** Its bounds without faults. They are not judged if this is absent or returns undefined. */
   calm?(run: CalmContext): CalmBounds | undefined;
   /** System-wide resources to check for leaks, such as rows of a table, and how to count them. */

@@ -48,6 +48,7 @@ export function beginLoad(
   const { cluster, interpreter, loadWatch, originNs, signal } = run;
   cluster.onLoad?.(true);
   run.wire?.onLoad(holdsStatements);
+  run.events?.begin(interpreter);
   const violated = loadWatch?.begin(interpreter, cluster.clock, originNs);
   const until = violated === undefined ? signal : AbortSignal.any([signal, violated]);
   return { until, mark: loadMark(run) };

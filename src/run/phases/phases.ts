@@ -55,6 +55,7 @@ export async function runPhases(context: RunContext, mode: Mode): Promise<void> 
 function markDone(run: ActiveRun, assertions: Disposable | undefined): void {
   const { cluster, interpreter, host, program, wire, signal } = run;
   host?.flush();
+  run.events?.flush();
   if (cluster.messageCounts) interpreter.note(messagesCounted, cluster.messageCounts());
   program?.admission.flush();
   assertions?.[Symbol.dispose]();

@@ -8,6 +8,7 @@ import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { ExploreContext } from '../../explore/context.ts';
 import type { LineCounts } from '../../store/node-logs.ts';
 import type { RunningProgram } from '../clients/client-program.ts';
+import type { EventWatch } from './event-watch.ts';
 import type { HostWatch } from './host-lateness.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { PortSearch } from './listening-roles.ts';
@@ -43,6 +44,8 @@ export interface RunContext {
   readonly host?: HostWatch | undefined;
   /** The length of the nodes' logs when they were ready; absent for simulated nodes. */
   readonly logLines?: LineCounts | undefined;
+  /** Present if the system declares events that a run should reach. */
+  readonly events?: EventWatch | undefined;
   /** Watches for violations while the load lasts. */
   readonly loadWatch?: LoadWatch | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */

@@ -1,6 +1,7 @@
 /** The first sentence of a verdict: what is wrong, or how much was tested without a violation. */
 import { headlineAndRest } from '../../core/text/sentences.ts';
 import { fields } from '../../core/data/fields.ts';
+import { namesIn } from '../../core/faults/fault-aim.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import {
@@ -11,6 +12,7 @@ import {
 } from '../../core/findings/verdict.ts';
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
 import { sweepName } from '../../core/model/sweep.ts';
+import { eventNotReached } from './event-notes.ts';
 
 export interface Judged {
   readonly plan: Pick<Plan, 'nemeses'>;
@@ -61,7 +63,8 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
   if (explored !== undefined) return explored.summary;
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   const sweep = deciding.find(({ checker }) => checker === sweepName);
-  if (sweep !== undefined) return `${sweep.summary}; ${succeeded}`;
+  if (sweep !== undefined)
+    return [sweep.summary, succeeded, ...unreachedEvents(findings)].join('; ');
   return [
     keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,
     ...faultsOf(plan.nemeses, counts),
@@ -69,6 +72,7 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
     ...Object.entries(caveats)
       .filter(([type]) => findings.some((finding) => finding.type === type))
       .map(([, caveat]) => caveat),
+    ...unreachedEvents(findings),
   ].join(', ');
 }
 
@@ -100,6 +104,12 @@ function idleNemeses(findings: readonly Finding[]): readonly string[] {
     .map(({ details }) => String(fields(details)['nemesis']));
   return idle.length === 0 ? [] : [`none from ${idle.join(' or ')}`];
 }
+
+/** The clause that names the declared events that never happened: `never reached: snapshot`. */
+const unreachedEvents = (findings: readonly Finding[]): readonly string[] =>
+  findings
+    .filter(({ type }) => type === eventNotReached)
+    .map(({ details }) => `never reached: ${namesIn(fields(details)['events']).join(', ')}`);
 
 /** Nemeses whose name is also the noun for one of their faults. */
 const nouns = new Set(['partition', 'kill', 'pause']);

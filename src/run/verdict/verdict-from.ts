@@ -27,6 +27,7 @@ import { causesFirst, withInsideStory } from '../../judge/stories/causes.ts';
 import { type Outline, outlineOf } from '../../judge/outline.ts';
 import type { RunCounts, VerdictFile } from '../../store/verdict-file.ts';
 import { isInterrupted, withCompleteness } from './completeness.ts';
+import { eventNotes } from './event-notes.ts';
 import { headlineOf } from './headline.ts';
 import { clientsWaited, slowClientProgram } from '../clients/client-admission.ts';
 import { hostLate } from '../phases/host-lateness.ts';
@@ -55,7 +56,10 @@ export function verdictFrom(
   const marks = outline.marks.filter(({ process }) => process === phaseProcess);
   const phases = marks.filter(({ f }) => phaseNames.has(f));
   const hostLateness = marks.filter(({ f }) => f === hostLate);
-  const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
+  const notes = [
+    ...marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote),
+    ...eventNotes(marks),
+  ];
   const clientWaits = marks.filter(({ f }) => f === clientsWaited);
 
   // Collect all results. The run's mode (random, sweep or exploration) may add some from its marks.

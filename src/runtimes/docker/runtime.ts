@@ -10,6 +10,7 @@
 import { mkdirSync } from 'node:fs';
 import { clockOffsetNs } from '../../core/clock-offset.ts';
 import { environmentError } from '../../core/errors.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { usesEnv, nameOfRole } from '../../core/model/roles.ts';
 import type {
@@ -157,6 +158,7 @@ async function openBackend(
       unavailable,
       assertions: files.assertions,
       hasOtherStorage: !usesEnv(spec.system),
+      ...(disks && { dataFiles: (node: NodeId) => disks.of(node).disk.files() }),
       ...connected.members(containers),
       toxiproxy: connected.toxiproxy,
       ...clientMembers(spec, (node) => addressing.client(node)),

@@ -7,6 +7,7 @@
  * namespaces. Third-party servers get those faults from a tracer and from FUSE disks.
  */
 import { mkdirSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -169,6 +170,7 @@ async function openBackend(
       versions,
       assertions,
       hasOtherStorage: !usesEnv(system),
+      dataFiles: (node) => dataFilesOf(spec, disks, node),
       foreignPathOf: (node) => (paths) =>
         foreignPathIn(paths, {
           folders: [runFolder, supervisor.temporaryFolder],
@@ -199,6 +201,13 @@ async function openStorage(
   const prefix = [...toxiproxyIn, ...files.namespace];
   return { files, disks: resources.use(await disksOfServers(spec, supervisor, prefix, signal)) };
 }
+
+const dataFilesOf = (
+  spec: ClusterSpec,
+  disks: DisksOfServers | undefined,
+  node: NodeId,
+): Promise<readonly string[]> =>
+  disks ? disks.of(node).disk.files() : readdir(dataFolderOf(spec, node), { recursive: true });
 
 const foldersOf = (spec: ClusterSpec, { temporaryFolder }: Supervisor, node: NodeId) => ({
   disk: dataFolderOf(spec, node),

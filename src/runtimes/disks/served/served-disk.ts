@@ -89,6 +89,11 @@ export class ServedDisk {
     return this.#syncWatch?.hasFailed === true ? { ...loss, missesSyncfs: true } : loss;
   }
 
+  /** The paths of the files, relative to the disk's folder. */
+  files(): readonly string[] {
+    return Array.from(this.#volume.disk.tree.files().keys(), (path) => path.slice(1));
+  }
+
   calls(): readonly CountedDiskCall[] {
     return this.#crashTrap.calls;
   }

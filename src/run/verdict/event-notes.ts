@@ -1,0 +1,40 @@
+/** Names the events that the system declares and that the run has not reached. */
+import { fields } from '../../core/data/fields.ts';
+import { namesIn } from '../../core/faults/fault-aim.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import { eventReached, eventsDeclared } from '../../core/model/system-events.ts';
+
+export const eventNotReached = 'event-not-reached';
+
+/** `marks` are the entries that the run itself wrote. */
+export function eventNotes(marks: readonly Entry[]): Finding[] {
+  const declared = fields(marks.find(({ f }) => f === eventsDeclared)?.value);
+  const reached = new Set(
+    marks.filter(({ f }) => f === eventReached).map(({ value }) => fields(value)['event']),
+  );
+  const missing = namesIn(declared['observed']).filter((name) => !reached.has(name));
+  const unobserved = namesIn(declared['unobserved']);
+  const notes: Finding[] = [];
+  if (missing.length > 0) {
+    const advice = "lower the system's thresholds, or run longer";
+    const summary = `the run never reached ${listed(missing)}; ${advice}`;
+    notes.push(noteAbout(eventNotReached, summary, missing));
+  }
+  if (unobserved.length > 0) {
+    const summary = `this run cannot observe ${listed(unobserved)}, because it has no access to the nodes' logs or data folders`;
+    notes.push(noteAbout('event-not-observed', summary, unobserved));
+  }
+  return notes;
+}
+
+const listed = (names: readonly string[]): string =>
+  `the event${names.length === 1 ? '' : 's'} ${names.join(', ')}`;
+
+const noteAbout = (type: string, summary: string, events: readonly string[]): Finding => ({
+  type,
+  kind: 'note',
+  summary,
+  entries: [],
+  details: { events },
+});
