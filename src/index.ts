@@ -20,6 +20,7 @@ export type {
   FaultContext,
   FaultStepContext,
   NemesisDefinition,
+  OneShotDefinition,
 } from './config/definitions/define-nemesis.ts';
 export type { RoleDefinition, TargetNode } from './config/definitions/define-role.ts';
 export type { RolesDefinition } from './config/definitions/define-system.ts';

@@ -4,7 +4,7 @@
  */
 import type { SettingsInput } from '../schema.ts';
 import type { ActionsDefinition } from '../../actions/define-actions.ts';
-import type { NemesisDefinition } from './define-nemesis.ts';
+import type { NemesisDefinition, OneShotDefinition } from './define-nemesis.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 
@@ -17,7 +17,7 @@ export interface Config extends SettingsInput {
   /** Their names are valid values of `workload`. */
   readonly workloads?: Readonly<Record<string, WorkloadDefinition | ActionsDefinition>>;
   /** Their names are valid values of `nemesis`. */
-  readonly nemeses?: Readonly<Record<string, NemesisDefinition>>;
+  readonly nemeses?: Readonly<Record<string, NemesisDefinition | OneShotDefinition>>;
   /** Additional names of fields, columns, headers and variables whose values are secret. */
   readonly redact?: readonly string[];
 }

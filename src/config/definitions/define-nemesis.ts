@@ -57,5 +57,17 @@ export interface NemesisDefinition {
   verify(context: FaultStepContext): Awaitable<boolean>;
 }
 
+/**
+ * An action with no lasting state to verify, such as a compaction. It counts if `start` succeeds.
+ */
+export interface OneShotDefinition extends Omit<NemesisDefinition, 'stop' | 'verify'> {
+  readonly stop?: FaultStep;
+  readonly verify?: undefined;
+}
+
 /** Adds types to a nemesis. It is checked when the file is loaded. */
-export const defineNemesis = (definition: NemesisDefinition): NemesisDefinition => definition;
+export function defineNemesis(definition: NemesisDefinition): NemesisDefinition;
+export function defineNemesis(definition: OneShotDefinition): OneShotDefinition;
+export function defineNemesis(definition: object): object {
+  return definition;
+}

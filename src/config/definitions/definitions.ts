@@ -11,7 +11,7 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { hasActions } from '../../actions/define-actions.ts';
 import { checkActions } from '../../actions/schema.ts';
 import { actionsWorkloadFrom } from '../../actions/workload.ts';
-import type { NemesisDefinition } from './define-nemesis.ts';
+import type { NemesisDefinition, OneShotDefinition } from './define-nemesis.ts';
 import { checkedNemesis } from './nemesis-schema.ts';
 import { checkedSystem } from './system-schema.ts';
 import { systemFrom } from './system.ts';
@@ -63,7 +63,7 @@ export interface DefinedNemesis {
   readonly name: string;
   /** The name of the only system that it runs on. */
   readonly system: string | undefined;
-  readonly definition: NemesisDefinition;
+  readonly definition: NemesisDefinition | OneShotDefinition;
 }
 
 /** The file's custom nemeses (sources of faults) by name; throws like `systemsIn`. */

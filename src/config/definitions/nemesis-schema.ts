@@ -1,5 +1,6 @@
 /** Validates the definition of a custom nemesis in a `dsp.config.ts`. */
 import { z } from 'zod';
+import { usageError } from '../../core/errors.ts';
 import {
   checkDefinition,
   func,
@@ -8,7 +9,7 @@ import {
   optionalString,
   timeoutSeconds,
 } from './check-definition.ts';
-import type { NemesisDefinition } from './define-nemesis.ts';
+import type { NemesisDefinition, OneShotDefinition } from './define-nemesis.ts';
 
 const commandStep = z.strictObject({ command: z.custom(isFunction) });
 const step = is(
@@ -24,14 +25,23 @@ const schema = z.strictObject(
     target: optionalString("targets in one string, such as 'one,leader'"),
     timeoutSeconds,
     start: step,
-    stop: step,
-    verify: func('a function that returns whether the fault is active'),
+    stop: step.optional(),
+    verify: func('a function that returns whether the fault is active').optional(),
   },
   { error: 'a definition of a nemesis: defineNemesis({ start, stop, verify })' },
 );
 
 /** Returns the definition, or throws a usage error that names the field. */
-export function checkedNemesis(configPath: string, value: unknown): NemesisDefinition {
+export function checkedNemesis(
+  configPath: string,
+  value: unknown,
+): NemesisDefinition | OneShotDefinition {
   checkDefinition(schema, configPath, 'nemesis', value);
-  return value as NemesisDefinition;
+  const { stop, verify } = value as Readonly<Record<string, unknown>>;
+  if (verify !== undefined && stop === undefined)
+    throw usageError(
+      `${configPath}.stop must undo the fault that verify observes`,
+      'for an action that leaves nothing to undo, leave out verify too',
+    );
+  return value as NemesisDefinition | OneShotDefinition;
 }

@@ -87,6 +87,12 @@ export interface Nemesis {
   readonly description: string;
   readonly needs: readonly Capability[];
   readonly custom?: CustomNemesis;
+  /** The built-in system whose maintenance it performs, and the only one that it runs on. */
+  readonly onlyFor?: string;
+  /** Its `start` is an action that leaves nothing to undo, such as a compaction. */
+  readonly isOneShot?: true;
+  /** Another nemesis could undo its work halfway, so a run has no other besides it. */
+  readonly runsAlone?: true;
   /** It only targets leaders, so it has no effect on a system without any. */
   readonly needsLeader?: true;
   /** It has no effect on a system that has only one version. */
@@ -110,6 +116,8 @@ export interface Nemesis {
   asksForLeader?(options: Readonly<Record<string, string>>): boolean;
   /** Alternates `start` and `stop` operations endlessly. */
   generator(context: NemesisContext): Generator;
+  /** Draws the value of one `start`. A sweep of a cluster has a step for each nemesis with it. */
+  drawFault?(context: NemesisContext): object;
   apply(operation: OperationSpec, cluster: Cluster, clients?: ClientFaults): Promise<FaultReport>;
   /** Undoes every fault that this nemesis may have injected, and verifies it. Idempotent. */
   heal(cluster: Cluster, clients?: ClientFaults): Promise<FaultReport>;

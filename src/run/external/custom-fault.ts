@@ -17,14 +17,14 @@ export interface FaultTarget extends Omit<FaultContext, 'random'> {
   readonly seed: string;
 }
 
-/** The command that a step runs; undefined if the step is a function. */
+/** The command that a step runs; undefined if the step is a function, or absent. */
 export function commandOfStep(
   { configPath, definition }: DefinedNemesis,
   stepName: 'start' | 'stop',
   faultTarget: FaultTarget,
 ): Command | undefined {
   const step = definition[stepName];
-  if (typeof step === 'function') return undefined;
+  if (step === undefined || typeof step === 'function') return undefined;
   const make = () => step.command(contextOf(faultTarget));
   return checkedCommand(`${configPath}.${stepName}.command`, faultTarget.node.id, make);
 }
@@ -60,22 +60,32 @@ export function customFault(
     });
   const perform = async (stepName: 'start' | 'stop'): Promise<void> => {
     const step = definition[stepName];
+    if (step === undefined) return;
     await (typeof step === 'function'
       ? call(stepName, step)
       : ledger.run(labelOf(stepName), commandOfStep(defined, stepName, faultTarget)!, timeoutMs));
   };
   const targets = faultTarget.targets.map(({ id }) => id).join(', ');
+  // Stands in for `verify`, which a one-shot action does not have.
+  let awaitsStop = false;
   return {
     name: `${name} of ${faultTarget.node.id}`,
     timeoutMs,
-    apply: () => perform('start'),
-    undo: () => perform('stop'),
+    apply() {
+      awaitsStop = true;
+      return perform('start');
+    },
+    async undo() {
+      await perform('stop');
+      awaitsStop = false;
+    },
     // What the user must do by hand if dsp cannot undo the fault.
     undoneBy:
       commandOfStep(defined, 'stop', faultTarget) ??
       `what ${configPath}.stop does at ${faultTarget.node.host} (targets: ${targets})`,
     async isActive() {
-      const result = await call('verify', (context) => definition.verify(context));
+      if (definition.verify === undefined) return awaitsStop;
+      const result = await call('verify', (context) => definition.verify?.(context));
       if (typeof result === 'boolean') return result;
       throw usageError(
         `${configPath}.verify must return true or false, and returned ${shown(result)}`,

@@ -15,7 +15,7 @@ import {
 import type { NodeId } from '../../core/model/ids.ts';
 import { present } from '../../core/data/present.ts';
 import type { Random } from '../../core/random.ts';
-import type { FaultReport, Nemesis } from '../../core/seams/nemesis.ts';
+import type { FaultReport, Nemesis, NemesisContext } from '../../core/seams/nemesis.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
@@ -28,16 +28,26 @@ type DrawnFault = TargetedFault & { readonly seed: string };
 export function customNemesis(defined: DefinedNemesis): Nemesis {
   const { configPath, name: family, system, definition } = defined;
   const { description = `a nemesis of ${configPath.split(':')[0]}`, role, target } = definition;
+  const drawFaults = (context: NemesisContext) => {
+    const options = { ...(target && { [`${family}.target`]: target }), ...context.options };
+    const drawTarget = drawTargets(family, options, context, { leaderFirst: context.leaderFirst });
+    return (drawn: Random, isFirst: boolean): DrawnFault => ({
+      ...drawTarget(drawn, isFirst),
+      seed: String(drawn.fork('seed').integer(0, 2 ** 30)),
+    });
+  };
+  const steps = definition.stop === undefined ? (['start'] as const) : (['start', 'stop'] as const);
   return {
     family,
     description,
     needs: [],
+    ...(definition.verify === undefined && { isOneShot: true }),
     options: targetOption(family),
     custom: {
       ...present({ system, role }),
       preview(topology, node, addressOf) {
         const faultTarget = faultTargetAt(node, [node], 'preview', topology, addressOf);
-        return (['start', 'stop'] as const).map((which) => {
+        return steps.map((which) => {
           const command = commandOfStep(defined, which, faultTarget);
           return `${which}: ${command ? commandLine(command) : `the function ${configPath}.${which}`}`;
         });
@@ -45,15 +55,10 @@ export function customNemesis(defined: DefinedNemesis): Nemesis {
     },
     asksForLeader: (options) => asksForLeader(family, options),
     generator(context) {
-      const { random, stability, leaderFirst } = context;
-      const options = { ...(target && { [`${family}.target`]: target }), ...context.options };
-      const drawTarget = drawTargets(family, options, context, { leaderFirst });
-      const draw = (drawn: Random, isFirst: boolean): DrawnFault => ({
-        ...drawTarget(drawn, isFirst),
-        seed: String(drawn.fork('seed').integer(0, 2 ** 30)),
-      });
-      return faultCycle({ random, stability, draw });
+      const { random, stability } = context;
+      return faultCycle({ random, stability, draw: drawFaults(context) });
     },
+    drawFault: (context) => drawFaults(context)(context.random, true),
     apply: ({ value }, cluster) => apply(defined, value as DrawnFault, cluster),
     heal: (cluster) => heal(family, cluster),
   };
@@ -91,6 +96,7 @@ async function apply(
   const { nodes, topology } = cluster;
   const ledger = cluster.ledger!;
   const { targets: candidates, evidence: targetEvidence } = await resolveTarget(drawn, cluster);
+  const isOneShot = defined.definition.verify === undefined;
   // A recorded schedule may name any node, so keep only those that allow faults.
   const targets = candidates.filter((node) => faultableNodes(cluster).includes(node));
   // The state of the fault at each node where it was started.
@@ -100,8 +106,10 @@ async function apply(
     const isDown = async () => (await nodes.state(node)) !== 'running';
     if (await isDown()) return;
     // A node counts as disturbed if it is down or gives no status. Its state alone lags: a kill may
-    // not be read back yet, and a restarted node may not listen yet.
-    const isDisturbed = async () => (await isDown()) || (await nodes.status(node)) === undefined;
+    // not be read back yet, and a restarted node may not listen yet. A healthy node may refuse a
+    // one-shot action too, as when it has no quorum, so that failure never ends the run.
+    const isDisturbed = async () =>
+      isOneShot || (await isDown()) || (await nodes.status(node)) === undefined;
     const faultTarget = faultTargetAt(node, targets, drawn.seed, topology, nodes.address!);
     const fault = { ...customFault(defined, faultTarget, ledger), isDisturbed };
     if (ledger.state(fault.name) !== undefined || (await ledger.isActiveAlready(fault))) {
@@ -109,10 +117,12 @@ async function apply(
       return;
     }
     after[node] = 'unconfirmed';
-    await ledger.inject(fault);
-    after[node] = 'active';
+    // The ledger tracks only what must be undone.
+    await (defined.definition.stop === undefined ? fault.apply() : ledger.inject(fault));
+    after[node] = isOneShot ? 'done' : 'active';
   });
-  const evidence = { ...targetEvidence, custom: true, after, failures };
+  const why = isOneShot ? present({ why: failures[0] }) : {};
+  const evidence = { ...targetEvidence, custom: true, after, failures, ...why };
   const states = Object.values(after);
   if (states.length === 0)
     return { outcome: 'skipped', evidence: { ...evidence, why: failures[0] ?? whySkipped } };

@@ -53,6 +53,12 @@ test('the preview has every address, and the commands of the chosen faults only'
   ]);
 });
 
+test('a one-shot action needs neither stop nor verify, and its preview has only start', () => {
+  const given = { nemeses: { flush: { start: { command: () => ['flush'] } } } };
+  const preview = previewsOf([planOf({ nemesis: ['flush'] }, given)], definitionsOf(given));
+  expect(preview.slice(1, 4)).toEqual(['  a at h1:1', '    flush, start: flush', '  b at h2:9']);
+});
+
 test('the families are those that some role allows', () => {
   const familiesWith = (roles: object) =>
     familiesOf('process', 'server', definitionsOf({ roles }).systems['kv']);
@@ -109,7 +115,8 @@ test.each<[Given, string]>([
   [{ roles: { db: { ...db, commands: { kill: ['x'] } } } }, 'both kill and start'],
   [{ roles: { db: { ...db, commands: { ...commands, kill: 'x y' } } } }, 'kill must be a list'],
   [{ roles: { db, api: { ...api, commands } } }, 'api.commands needs addresses'],
-  [{ nemeses: { x: { ...custom, verify: undefined } } }, 'x.verify must be a function'],
+  [{ nemeses: { x: { ...custom, verify: true } } }, 'x.verify must be a function'],
+  [{ nemeses: { x: { ...custom, stop: undefined } } }, 'x.stop must undo the fault'],
   [{ nemeses: { kill: custom } }, "kill is one of dsp's own"],
   [{ nemeses: ['kill'] }, 'nemeses defines custom faults'],
 ])('a wrong definition is named: %j', (given, sentence) => {
