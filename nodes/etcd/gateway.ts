@@ -26,10 +26,14 @@ export async function callGateway(
   const response = await connection.ask({ method: 'POST', path: `/v3/${path}`, body }, signal);
   const fields = fieldsOf(response);
   if (response.status !== 200) throw errorOf(response, fields);
-  // Every response of etcd has a header; without one it comes from another server.
-  if (!isGatewayJson(fields?.['header'])) throw badResponse(response);
+  // Without a header, the response comes from another server.
+  const isFromEtcd = withoutHeader.has(path) || isGatewayJson(fields?.['header']);
+  if (fields === undefined || !isFromEtcd) throw badResponse(response);
   return fields;
 }
+
+/** The calls whose response may be an empty object. */
+const withoutHeader = new Set(['maintenance/defragment', 'maintenance/transfer-leadership']);
 
 /** Whether it is a JSON object. */
 export const isGatewayJson = (value: unknown): value is GatewayJson =>

@@ -6,6 +6,7 @@ describe('options of etcd', () => {
     expect(readOptions({})).toEqual({
       heartbeatMs: 50,
       electionTimeoutMs: 600,
+      snapshotCount: 100,
       serializableReads: false,
     });
     expect(optionsHelp['heartbeat-interval']).toContain('(default 50)');
@@ -23,6 +24,7 @@ describe('options of etcd', () => {
     expect(readOptions(given)).toEqual({
       heartbeatMs: 100,
       electionTimeoutMs: 500,
+      snapshotCount: 100,
       serializableReads: true,
     });
   });

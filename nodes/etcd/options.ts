@@ -20,6 +20,12 @@ const numbers = wholeNumberOptions({
       'milliseconds of silence after which a follower runs for leader, at the earliest; it draws up to twice that',
     samples: [300, 2000],
   },
+  'snapshot-count': {
+    default: 100,
+    description:
+      'entries from one snapshot to the next; a follower that lags by more needs a snapshot',
+    samples: [20, 10_000],
+  },
 });
 
 const booleans = ['true', 'false'];
@@ -27,6 +33,7 @@ const booleans = ['true', 'false'];
 export interface EtcdOptions {
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
+  readonly snapshotCount: number;
   /** Whether the node that receives a read serves it from its own state. */
   readonly serializableReads: boolean;
 }
@@ -49,8 +56,11 @@ const beatsPerTimeoutMin = 5;
 
 /** All options, with defaults for those not given; throws a usage error for invalid values. */
 export function readOptions(given: Readonly<Record<string, string>>): EtcdOptions {
-  const { 'heartbeat-interval': heartbeatMs, 'election-timeout': electionTimeoutMs } =
-    numbers.read(given);
+  const {
+    'heartbeat-interval': heartbeatMs,
+    'election-timeout': electionTimeoutMs,
+    'snapshot-count': snapshotCount,
+  } = numbers.read(given);
   if (electionTimeoutMs < beatsPerTimeoutMin * heartbeatMs)
     throw usageError(
       `--option election-timeout is ${electionTimeoutMs}, less than ${beatsPerTimeoutMin} times heartbeat-interval, which is ${heartbeatMs}`,
@@ -62,5 +72,5 @@ export function readOptions(given: Readonly<Record<string, string>>): EtcdOption
       `--option serializable-reads is "${serializable}", neither true nor false`,
       nearestHint(serializable, booleans),
     );
-  return { heartbeatMs, electionTimeoutMs, serializableReads: serializable === 'true' };
+  return { heartbeatMs, electionTimeoutMs, snapshotCount, serializableReads: serializable === 'true' };
 }

@@ -44,6 +44,18 @@ export function compareAndSetOf(key: string, from: Value, to: Value): GatewayReq
   };
 }
 
+/** Watches all keys: the range from the smallest key to the end, which both are a zero byte. */
+export const watchRequestOf = (fromRevision: number): GatewayRequest => ({
+  path: 'watch',
+  body: {
+    create_request: { key: base64('\0'), range_end: base64('\0'), start_revision: fromRevision },
+  },
+});
+
+/** The store's revision when it made the response. */
+export const revisionIn = ({ header }: GatewayJson): number =>
+  Number((header as GatewayJson)['revision']);
+
 /** The value in the response to a range request for one key. */
 export function valueIn({ kvs }: GatewayJson): Value {
   if (kvs === undefined) return null;

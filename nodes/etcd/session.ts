@@ -1,14 +1,16 @@
 /**
  * A client's session with one etcd node: each call is one request of the JSON gateway on one
- * connection, never retried.
+ * connection, never retried. Only a watch has another connection.
  *
  * A link accepts connections even if there is no node behind it. So the session first asks the node
  * for its version, which changes nothing, and sends other requests only after the response.
  */
 import { asRead, SessionError } from '../../src/core/model/error-registry.ts';
 import { messageOf } from '../../src/core/errors.ts';
+import { fail } from '../../src/core/seams/client.ts';
 import type { Address } from '../../src/core/seams/system.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
+import type { WatchCalls } from '../../workloads/watch.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
 import { callGateway, type GatewayJson } from './gateway.ts';
 import type { EtcdOptions } from './options.ts';
@@ -16,20 +18,31 @@ import {
   compareAndSetOf,
   putOf,
   rangeRequestOf,
+  revisionIn,
   valueIn,
   type GatewayRequest,
 } from './requests.ts';
+import { EtcdWatch } from './watch.ts';
+
+export type EtcdSession = RegisterSession & WatchCalls;
 
 const openMsMax = 2000;
+/**
+ * A client that writes opens its watch anew after this many writes. etcd serves a watch that starts
+ * in the past from its disk, which is other code than for one that stays open.
+ */
+const writesPerWatch = 20;
 
 /** Resolves when the node has responded for the first time; rejects with `not-connected`. */
 export async function openSession(
   address: Address,
   { serializableReads }: Pick<EtcdOptions, 'serializableReads'>,
-): Promise<RegisterSession> {
+): Promise<EtcdSession> {
   const connection = await openConnection(address, AbortSignal.timeout(openMsMax));
   const ask = ({ path, body }: GatewayRequest, signal: AbortSignal): Promise<GatewayJson> =>
     callGateway(connection, path, body, signal);
+  let watch: EtcdWatch | undefined;
+  let writesSinceOpen = 0;
   return {
     async get(key, signal) {
       try {
@@ -46,8 +59,28 @@ export async function openSession(
       if (typeof succeeded === 'boolean') return succeeded;
       throw new SessionError('bad-answer', `the transaction succeeded: ${String(succeeded)}?`);
     },
+    async 'write-key'(key, value, signal) {
+      writesSinceOpen += 1;
+      const response = await ask(putOf(key, value), signal);
+      if (value === null && response['deleted'] === undefined) throw fail('no such key');
+      return revisionIn(response);
+    },
+    async 'read-events'(fromRevision) {
+      const isDue = writesSinceOpen >= writesPerWatch;
+      if (watch === undefined || watch.isOver || watch.nextRevision !== fromRevision || isDue) {
+        watch?.close();
+        writesSinceOpen = 0;
+        watch = new EtcdWatch(address, fromRevision);
+      }
+      try {
+        return await watch.read();
+      } catch (error) {
+        throw asRead(error);
+      }
+    },
     isOpen: () => connection.isOpen,
     close() {
+      watch?.close();
       connection.close();
       return Promise.resolve();
     },

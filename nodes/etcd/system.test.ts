@@ -27,8 +27,20 @@ describe('the command of a node', () => {
         ' --listen-peer-urls http://127.9.0.2:2380 --initial-advertise-peer-urls http://n2:2380' +
         ' --listen-client-urls http://127.9.0.2:2379 --advertise-client-urls http://n2:2379' +
         ' --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380' +
-        ' --initial-cluster-state new --heartbeat-interval 50 --election-timeout 600',
+        ' --initial-cluster-state new --heartbeat-interval 50 --election-timeout 600' +
+        ' --snapshot-count 100',
     );
+  });
+
+  test('names a file as a process, in which only a restart joins an existing cluster', () => {
+    const node = { ...settings, options: {}, runtime: 'process' } as RoleNode;
+    const fileOf = (each: RoleNode): unknown =>
+      JSON.parse(roleIn(etcd).temporaryFiles!(each)['etcd.json']!);
+    expect(command(node)).toEqual(['etcd', '--config-file', '/tmp/dsp/etcd.json']);
+    expect(fileOf(node)).toMatchObject({ 'initial-cluster-state': 'new', 'snapshot-count': 100 });
+    expect(fileOf({ ...node, isRestart: true })).toMatchObject({
+      'initial-cluster-state': 'existing',
+    });
   });
 
   test('has the times that the options ask for', () => {

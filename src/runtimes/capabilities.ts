@@ -81,7 +81,12 @@ const realNodeCapabilities = {
 };
 
 export const runtimeProfiles: Readonly<Record<RuntimeName, RuntimeProfile>> = {
-  process: { ...traitsOf('process'), ...realNodeCapabilities },
+  process: {
+    ...traitsOf('process'),
+    ...realNodeCapabilities,
+    // A replaced node needs another command, and a container keeps its first one.
+    serverCapabilities: new Set([...realNodeCapabilities.serverCapabilities, 'nodes.replace']),
+  },
   docker: { ...traitsOf('docker'), ...realNodeCapabilities },
   sim: {
     ...traitsOf('sim'),

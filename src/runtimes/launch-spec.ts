@@ -18,12 +18,14 @@ export interface LaunchSpec {
   readonly environment: Readonly<Record<string, string>>;
   /** Empty outside containers. */
   readonly container: ContainerSettings;
+  /** For its temporary folder, by name. Absent in containers, and if there are none. */
+  readonly temporaryFiles?: Readonly<Record<string, string>>;
 }
 
 /** The addresses and folders that a runtime chooses for a node. */
 export interface NodePlacement extends Pick<
   RoleNode,
-  'runtime' | 'listenHost' | 'clientAddress' | 'dataFolder' | 'temporaryFolder'
+  'runtime' | 'listenHost' | 'clientAddress' | 'dataFolder' | 'temporaryFolder' | 'isRestart'
 > {
   /** The IP address at which the launched node reaches `node`, which may be itself. */
   readonly ipAddressOf: (node: NodeId) => string;
@@ -54,10 +56,12 @@ export function launchSpec(
   };
   const program = version === 'next' ? nextOf(role) : role;
   const container = (node.runtime === 'docker' && role.container?.(node)) || {};
+  const temporaryFiles = node.runtime === 'process' ? role.temporaryFiles?.(node) : undefined;
   const launched = {
     command: container.command === undefined ? program.command?.(node) : undefined,
     environment: program.environment?.(node) ?? {},
     container,
+    ...(temporaryFiles && { temporaryFiles }),
   };
   // Register any secrets in the environment and the command, so that they are masked in output.
   redactor().addVariables(launched.environment, 'project');

@@ -45,11 +45,18 @@ export class HttpConnection {
   /** Resolves once connected; rejects with `not-connected`, also when `signal` aborts first. */
   static open(address: Address, signal: AbortSignal): Promise<HttpConnection> {
     return new Promise((resolve, reject) => {
-      const socket = connect({ ...address, noDelay: true, signal });
-      const failed = (error: Error): void =>
+      // As an option of `connect`, the signal would also destroy the socket once it is in use.
+      const socket = connect({ ...address, noDelay: true });
+      const abort = (): void => void socket.destroy(new Error(messageOf(signal.reason)));
+      const failed = (error: Error): void => {
+        signal.removeEventListener('abort', abort);
         reject(new SessionError('not-connected', error.message));
+      };
       socket.once('error', failed);
+      if (signal.aborted) abort();
+      else signal.addEventListener('abort', abort, { once: true });
       socket.once('connect', () => {
+        signal.removeEventListener('abort', abort);
         socket.off('error', failed);
         resolve(new HttpConnection(address, socket));
       });
@@ -74,6 +81,24 @@ export class HttpConnection {
       this.close();
       if (error instanceof SessionError) throw error;
       throw new SessionError(signal.aborted ? 'aborted' : 'connection-lost', messageOf(error));
+    }
+  }
+
+  /**
+   * Yields the lines of a response that stays open, until it ends or `signal` aborts. The
+   * connection is closed afterwards.
+   */
+  async *lines(httpRequest: JsonHttpRequest, signal: AbortSignal): AsyncGenerator<string, void> {
+    try {
+      const response = await this.#send(httpRequest, signal);
+      let partialLine = '';
+      for await (const chunk of response.setEncoding('utf8') as AsyncIterable<string>) {
+        const lines = (partialLine + chunk).split('\n');
+        partialLine = lines.pop()!;
+        yield* lines;
+      }
+    } finally {
+      this.close();
     }
   }
 

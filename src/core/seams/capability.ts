@@ -6,6 +6,7 @@ export type Capability =
   | 'nodes.pause'
   | 'nodes.terminate'
   | 'nodes.upgrade'
+  | 'nodes.replace'
   | 'links.blackhole'
   | 'links.disconnect'
   | 'links.delay'

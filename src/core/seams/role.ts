@@ -31,6 +31,8 @@ export interface Role extends Program {
   /** The platform of its image, such as `linux/amd64` [the Docker daemon's]. */
   readonly platform?: string;
   container?(node: RoleNode): ContainerSettings;
+  /** Files for the temporary folder of a node that runs as a process: the content by name. */
+  temporaryFiles?(node: RoleNode): Readonly<Record<string, string>>;
   /** The working folder outside containers [dsp's working folder]. */
   readonly workingFolder?: string;
   /**
@@ -267,6 +269,8 @@ export interface ServerNode<Option extends string = string> {
 export interface RoleNode<Option extends string = string> extends ServerNode<Option> {
   readonly role: string;
   readonly runtime: RuntimeName;
+  /** Present if the node runs as a process, and has been started before. */
+  readonly isRestart?: true;
   /** Every node and role that listens, by its host name. */
   readonly nodes: NodeAddresses;
   /**

@@ -11,6 +11,7 @@ import type { Plan } from '../model/plan.ts';
 import type { SystemEvent } from '../model/system-events.ts';
 import type { PlannedRole } from '../model/topology.ts';
 import type { Capability } from './capability.ts';
+import type { MaintenanceTask } from './maintenance.ts';
 import type { Address, NodeAddress, NodeAddresses, OptionValues, Held } from './node.ts';
 import type { Role, RuntimeName } from './role.ts';
 import type { StdioContext, StdioSettings } from './stdio.ts';
@@ -140,6 +141,8 @@ export interface System<Opened extends Session = Session> {
   readonly failpoints?: boolean;
   /** What a run should reach, by name. The verdict names the events that never happened. */
   readonly events?: Readonly<Record<string, SystemEvent>>;
+  /** What an operator does to it, by name. Only built-in systems have this. */
+  readonly maintenance?: Readonly<Record<string, MaintenanceTask>>;
   /** Its bounds without faults. They are not judged if this is absent or returns undefined. */
   calm?(run: CalmContext): CalmBounds | undefined;
   /** System-wide resources to check for leaks, such as rows of a table, and how to count them. */

@@ -25,8 +25,9 @@ const useCustom = 'defineNemesis can inject it with your commands: docs/guides/c
 export function unreachable(nemesis: Nemesis, system: System): DspError | undefined {
   const { family, custom } = nemesis;
   const refusal = (why: string, hint?: string) => usageError(`--nemesis: ${family} ${why}`, hint);
-  if (custom?.system !== undefined && custom.system !== system.name)
-    return refusal(`is for the system ${custom.system}`, `--system ${custom.system}`);
+  const onlyFor = nemesis.onlyFor ?? custom?.system;
+  if (onlyFor !== undefined && onlyFor !== system.name)
+    return refusal(`is for the system ${onlyFor}`, `--system ${onlyFor}`);
   if (custom?.role !== undefined && !system.plannedRoles?.some(({ name }) => name === custom.role))
     return refusal(`strikes the role ${custom.role}, which ${system.name} does not have`);
   if (hasExternalRoles(system) && hasHostFaults(nemesis))

@@ -1,4 +1,5 @@
 /** The systems, workloads and nemeses available to a plan: built in, or from the configuration. */
+import { maintenanceNemesis } from '../../../nemeses/maintenance.ts';
 import { nemeses } from '../../../nemeses/registry.ts';
 import { systems } from '../../../nodes/systems.ts';
 import { workloads } from '../../../workloads/registry.ts';
@@ -72,8 +73,18 @@ const customNemesesIn = (file: LoadedConfig): Readonly<Record<string, Nemesis>> 
     ]),
   );
 
+/** The maintenance tasks of the built-in systems, such as etcd's `compact`. */
+const maintenanceNemeses: Readonly<Record<string, Nemesis>> = Object.fromEntries(
+  Object.values<System>(systems).flatMap(({ name, maintenance = {} }) =>
+    Object.entries(maintenance).map(
+      ([family, task]) => [family, maintenanceNemesis(name, family, task)] as const,
+    ),
+  ),
+);
+
 export const allNemesesOf = (definitions: Definitions): Readonly<Record<string, Nemesis>> => ({
   ...nemeses,
+  ...maintenanceNemeses,
   ...definitions.nemeses,
 });
 

@@ -252,8 +252,13 @@ function missingCalls({ calls, substitute }: Workload, { offers }: System): stri
     : `${missing(calls)} (or ${missing(substitute.calls)})`;
 }
 
-function validateNemeses({ system, workload, nemeses }: ResolvedPlan): void {
+function validateNemeses({ system, workload, nemeses, sweep }: ResolvedPlan): void {
   for (const nemesis of nemeses) {
+    if (nemesis.runsAlone && nemeses.length > 1 && sweep === undefined)
+      throw usageError(
+        `--nemesis: ${nemesis.family} cannot be combined with others, which could undo its work halfway`,
+        `--nemesis ${nemesis.family}, or --nemesis sweep`,
+      );
     if (!suitsWorkload(nemesis, workload))
       throw usageError(
         `--nemesis: ${nemesis.family} repeats only idempotent actions, and ${workload.name} has none`,

@@ -1,5 +1,5 @@
 /** Builds the command that starts a node as a process on this host. */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
@@ -94,6 +94,8 @@ function serverCommand(
   version: Version | undefined,
   files: PrivateFiles | undefined,
 ): Command {
+  // Each start creates the node's temporary folder.
+  const restart = existsSync(temporaryFolder) ? ({ isRestart: true } as const) : {};
   rmSync(temporaryFolder, { recursive: true, force: true });
   mkdirSync(temporaryFolder, { recursive: true });
   const { listenHost, prefix, clientHosts, variables } = addressPlan.nodeIn(node);
@@ -101,8 +103,10 @@ function serverCommand(
     to === node ? listenHost : addressPlan.link({ from: node, to }).host;
   const clientAddress = addressPlan.client(node);
   const placement = { listenHost, clientAddress, dataFolder, temporaryFolder, ipAddressOf };
-  const launched = launchSpec(spec, node, { runtime: 'process', ...placement }, version);
-  const { command = [] } = launched;
+  const launched = launchSpec(spec, node, { runtime: 'process', ...placement, ...restart }, version);
+  const { command = [], temporaryFiles = {} } = launched;
+  for (const [name, content] of Object.entries(temporaryFiles))
+    writeFileSync(join(temporaryFolder, name), content);
   const { workingFolder } = roleAt(spec, node);
   // Each server gets its own TMPDIR, because MariaDB deletes other servers' temporary files.
   const environment: Command['environment'] = {
