@@ -8,6 +8,8 @@
  */
 import { usageError } from '../src/core/errors.ts';
 import { unusedDisks } from './disk-effect.ts';
+import { healingAfterApply } from './heal-after-apply.ts';
+import { killDuringRecovery } from './kill-again.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
 import { isReplicated } from './roles.ts';
@@ -15,9 +17,10 @@ import { faultRoles, type ClusterLayout, requireScope } from './scopes.ts';
 import { targetNames } from './targets.ts';
 
 const disks = ['kept', 'empty'] as const;
+const booleans = ['true', 'false'];
 const singleNodeTargets = ['one', 'leader'];
 
-export const kill = nodeFaultNemesis({
+const killNodes = nodeFaultNemesis({
   family: 'kill',
   description: 'kills nodes without warning and later restarts them on their old disk',
   needs: ['nodes.kill'],
@@ -26,12 +29,16 @@ export const kill = nodeFaultNemesis({
     options: {
       'kill.disk':
         'kept, or empty: the node comes back without its data, as a replaced machine does; one at a time [kept]',
+      'kill.again': 'true: kills the nodes again while they recover [false]',
     },
     // `fields` become part of each `start` operation's value, which `isEmptying` reads.
     choose(options, layout) {
       const [disk, ...others] = 'kill.disk' in options ? choice(options, 'kill.disk', disks) : [];
       if (others.length > 0) throw usageError('option kill.disk is either kept or empty');
-      if (disk !== 'empty') return { fields: {}, options };
+      const [again] = 'kill.again' in options ? choice(options, 'kill.again', booleans) : [];
+      if (disk !== 'empty') return { fields: again === 'true' ? { again: true } : {}, options };
+      if (again === 'true')
+        throw usageError('options kill.again and kill.disk=empty exclude each other');
       const words = options['kill.target']?.split(',') ?? singleNodeTargets;
       const target = words.flatMap((word) => expandToSingleNodes(word, layout)).join();
       return { fields: { disk }, options: { ...options, 'kill.target': target } };
@@ -42,6 +49,10 @@ export const kill = nodeFaultNemesis({
         : undefined,
   },
   async apply(cluster, node, start, report) {
+    if ('again' in start && start.again === true) {
+      await cluster.nodes.kill(node);
+      return killDuringRecovery(cluster, node);
+    }
     if (!isEmptying(start)) return cluster.nodes.kill(node);
     const hadData = await cluster.nodes.empty(node);
     const unused = `nothing was written to the data folder of ${node}`;
@@ -50,6 +61,9 @@ export const kill = nodeFaultNemesis({
   },
   undo: (nodes, node) => nodes.restart(node),
 });
+
+// With `kill.again`, a start takes more than a second.
+export const kill = healingAfterApply(killNodes);
 
 /**
  * Expands one item of `kill.target` into targets that select a single node, for `kill.disk=empty`.

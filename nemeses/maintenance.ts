@@ -7,6 +7,7 @@ import type { FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { nsPerMs, sleep } from '../src/core/time.ts';
 import { faultCycle } from './cycle.ts';
+import { healingAfterApply } from './heal-after-apply.ts';
 import { kill } from './kill.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
 import { leaderFirst } from './targets.ts';
@@ -24,11 +25,12 @@ export function maintenanceNemesis(system: string, family: string, task: Mainten
   const draw = (random: Random, nodes: readonly NodeId[]): MaintenanceFault => ({
     order: random.fork('order').shuffle(nodes),
   });
-  return {
+  return healingAfterApply({
     family,
     description: `${task.description} (--system ${system})`,
     needs: task.replacesNode ? ['nodes.kill', 'nodes.replace'] : [],
     onlyFor: system,
+    nodesMin: task.nodesMin ?? 1,
     isOneShot: true,
     isOnlyByName: true,
     // Healing a kill would start the node on its old disk, after the cluster has removed it.
@@ -40,7 +42,7 @@ export function maintenanceNemesis(system: string, family: string, task: Mainten
     apply: ({ value }, cluster) => perform(task, value as MaintenanceFault, cluster),
     heal: async (cluster) =>
       task.replacesNode ? kill.heal(cluster) : { outcome: 'installed', evidence: {} },
-  };
+  });
 }
 
 async function perform(
@@ -75,8 +77,11 @@ async function perform(
       node,
       others: ranked.filter((each) => each !== node),
       addressOf: nodes.address!,
-      wipe: async () => void (await nodes.empty(node)),
-      start: () => nodes.restart(node),
+      kill: () => nodes.kill(node),
+      async startEmpty() {
+        await nodes.empty(node);
+        await nodes.restart(node);
+      },
       retry,
       signal,
     });

@@ -54,6 +54,9 @@ export const detection = {
         : { f: 'write', key: drawn.integer(1, keyCount), value: n },
     ),
 
+  outageSecondsMin: ({ 'suspect-within-ms': withinMs = '2000' }) =>
+    Math.min(Number(withinMs) / 1000 + 1, waitSecondsMax),
+
   // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(

@@ -55,13 +55,14 @@ export const etcdMaintenance = {
 /**
  * The member is stopped first, because it would exit when it is removed. etcd refuses a change of
  * members until all have been connected for 5 s, so each change is retried. One that got no
- * response may have happened, so each attempt looks at the members first.
+ * response may have happened, so each attempt looks at the members first. The data is kept until
+ * the end, because etcd panics if a member that was not removed comes back without it.
  */
 async function replaceMember(context: MaintenanceContext): Promise<object> {
-  const { node, others, wipe, start, retry } = context;
+  const { node, others, kill, startEmpty, retry } = context;
   const call = callerAt(others[0]!, context);
   const { ID, peerURLs } = (await membersAt(call)).find(({ name }) => name === node)!;
-  await wipe();
+  await kill();
   await retry(async () => {
     const isMember = (await membersAt(call)).some((each) => each.ID === ID);
     if (isMember) await call('cluster/member/remove', { ID });
@@ -77,7 +78,7 @@ async function replaceMember(context: MaintenanceContext): Promise<object> {
       if (!members.some((each) => each.ID !== ID && each.peerURLs[0] === peerURLs[0]))
         throw new Error(`${other} does not list the new member`);
     });
-  await start();
+  await startEmpty();
   const added = (await membersAt(call)).find((each) => each.peerURLs[0] === peerURLs[0]);
   return { removedId: ID, addedId: added?.ID };
 }

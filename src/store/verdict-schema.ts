@@ -101,6 +101,7 @@ const sweepStep = object({
   id: text,
   fault: text,
   target: text,
+  group: text.exactOptional(),
   outcome: oneOf(...stepOutcomes),
   why: text.exactOptional(),
   requests: count.exactOptional(),

@@ -63,6 +63,8 @@ export interface NemesisDefinition {
 export interface OneShotDefinition extends Omit<NemesisDefinition, 'stop' | 'verify'> {
   readonly stop?: FaultStep;
   readonly verify?: undefined;
+  /** The system need not survive a crash during it, so no other fault may overlap it [false]. */
+  readonly runsAlone?: boolean;
 }
 
 /** Adds types to a nemesis. It is checked when the file is loaded. */

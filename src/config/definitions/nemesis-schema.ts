@@ -24,6 +24,7 @@ const schema = z.strictObject(
     role: optionalString('the name of a role'),
     target: optionalString("targets in one string, such as 'one,leader'"),
     timeoutSeconds,
+    runsAlone: is('true or false', (value) => typeof value === 'boolean').optional(),
     start: step,
     stop: step.optional(),
     verify: func('a function that returns whether the fault is active').optional(),

@@ -51,15 +51,20 @@ export function figuresText(step: StepResult): string {
 }
 
 export interface StepGrid {
+  /** The group of its steps; empty if they have none. */
+  readonly title: string;
   readonly faults: readonly string[];
   readonly rows: readonly { target: string; cells: readonly (StepResult | undefined)[] }[];
 }
 
-/** One grid each for roles, their links and the clients' links, which have different faults. */
+/**
+ * One grid for each group of steps. Without groups, one each for roles, their links and the
+ * clients' links, which have different faults.
+ */
 export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
   const planned = steps.filter((step) => !isCalm(step) && step.outcome !== 'not-tried');
   // The kind is `clients` for the clients' links, `→` for other links, and undefined for a role.
-  const kindOf = ({ target }: StepResult) => /^clients(?= |$)|→/.exec(target)?.[0];
+  const kindOf = ({ target, group }: StepResult) => group ?? /^clients(?= |$)|→/.exec(target)?.[0];
   return Array.from(Map.groupBy(planned, kindOf).values(), (group) => {
     const faults = [...new Set(group.map(({ fault }) => fault))];
     const targets = Map.groupBy(group, ({ target }) => target);
@@ -67,7 +72,7 @@ export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
       target,
       cells: faults.map((fault) => targetSteps.find((step) => step.fault === fault)),
     }));
-    return { faults, rows };
+    return { title: group[0]!.group ?? '', faults, rows };
   });
 }
 

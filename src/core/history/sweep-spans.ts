@@ -55,8 +55,9 @@ export const sweepMarks = <Name extends keyof SweepMarks>(
     );
 
 export function stepIn(value: unknown): SweepStep {
-  const { id, fault, target } = fields(value);
-  return { id: String(id), fault: String(fault), target: String(target) };
+  const { id, fault, target, group } = fields(value);
+  const step = { id: String(id), fault: String(fault), target: String(target) };
+  return typeof group === 'string' ? { ...step, group } : step;
 }
 
 const isMark =

@@ -58,12 +58,16 @@ export const derivesSetting = (plan: Pick<Plan, 'sweep'>, setting: DerivedSettin
 
 /**
  * The longest time that the load may take, for a watchdog. Without a time limit it is estimated as
- * ten steps of a sweep for each role, each with 10 s plus the time allowed for recovery.
+ * `stepsPerRole` steps of a sweep for each role, each with 10 s plus the time allowed for recovery.
  */
 export const loadSecondsMaxOf = (plan: Plan): number =>
   modeTraitsOf(plan).hasTimeLimit
     ? plan.timeLimitSeconds
-    : 10 * (plan.roles?.length ?? 1) * (10 + plan.recoveryBoundSeconds);
+    : stepsPerRole(plan) * (plan.roles?.length ?? 1) * (10 + plan.recoveryBoundSeconds);
+
+/** A replicated role has more steps, and a system without roles counts as one. */
+const stepsPerRole = ({ roles }: Plan): number =>
+  (roles?.some(({ replicated }) => replicated) ?? true) ? 60 : 10;
 
 const randomTraits = (plan: Plan): ModeTraits => ({
   hasPlannedLoad: true,

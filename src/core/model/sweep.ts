@@ -27,6 +27,8 @@ export interface SweepStep {
   readonly fault: string;
   /** The table's row: a role or a link between roles, such as `api → db`. Empty for `calm`. */
   readonly target: string;
+  /** In a sweep of a cluster, the table that it belongs to: `nodes`, `partitions`. */
+  readonly group?: string;
 }
 
 export const leftoverTypes = ['idle-in-transaction', 'pool-shrunk', 'consumer-stopped'] as const;
@@ -54,13 +56,16 @@ export interface SweepMarks {
     readonly clients: number;
     readonly rateOpsPerSec: number;
     readonly timeoutMs: number;
-    readonly latencyMs: number;
+    /** Only the sweep of a service measures it. */
+    readonly latencyMs?: number;
     readonly steps: readonly SweepStep[];
     /** The actions that need not write. Only real runs record it, and check the others. */
     readonly readOnly?: readonly string[];
     /** With the flags of `dsp test` that try it, if there are any. */
     readonly notTried: readonly (SweepStep & { readonly why: string; readonly flags?: string })[];
   };
+  /** Further steps, for crash points that a step has shown. */
+  'sweep-extended': Pick<SweepMarks['sweep-planned'], 'steps' | 'notTried'>;
   'sweep-leftover': Leftover;
   /** Absent for a step that a time limit or an interruption has cut off. */
   'sweep-step-ended': {
@@ -69,5 +74,7 @@ export interface SweepMarks {
     readonly recoverySeconds?: number;
     /** Whether all checks of the workload (`once` and invariants) gave a result. */
     readonly isInspected: boolean;
+    /** What the step did not reach, although one of its faults may have hit something. */
+    readonly missed?: string;
   };
 }

@@ -22,10 +22,10 @@ export interface MaintenanceContext {
   readonly others: readonly NodeId[];
   /** Where the controller reaches a node, without a link. */
   readonly addressOf: (node: NodeId) => Address;
-  /** Kills `node`, and removes everything from its disk. */
-  readonly wipe: () => Promise<void>;
-  /** Starts `node`, and resolves when it is ready. */
-  readonly start: () => Promise<void>;
+  /** Kills `node`. Healing starts it again if the task does not. */
+  readonly kill: () => Promise<void>;
+  /** Starts `node` on an empty disk, and resolves when it is ready. */
+  readonly startEmpty: () => Promise<void>;
   /** Repeats `attempt` until it succeeds. Throws its last error at the time limit. */
   readonly retry: <Result>(attempt: () => Promise<Result>) => Promise<Result>;
   /** Aborts at the time limit. */

@@ -89,6 +89,8 @@ export interface Nemesis {
   readonly custom?: CustomNemesis;
   /** The built-in system whose maintenance it performs, and the only one that it runs on. */
   readonly onlyFor?: string;
+  /** On fewer nodes, each of its faults is skipped [1]. */
+  readonly nodesMin?: number;
   /** Its `start` is an action that leaves nothing to undo, such as a compaction. */
   readonly isOneShot?: true;
   /** Another nemesis could undo its work halfway, so a run has no other besides it. */

@@ -156,6 +156,8 @@ export interface Workload<Calls extends object = object> {
   readonly refusalsMayLast?: true;
   /** Its keys count from 1 and may work only once, so the run chooses those of repeated trials. */
   readonly usesFreshKeys?: true;
+  /** How long a node must be down before the checkers can judge how the others treat it [0]. */
+  outageSecondsMin?(options: WorkloadContext['options']): number;
   /** The keys of an operation, where they are not in its `key`. */
   keysOf?(operation: Pick<OperationSpec, 'value'>): readonly Key[];
   /**

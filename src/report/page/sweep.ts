@@ -42,7 +42,8 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
       step.requests === undefined ? undefined : el('span', { class: 'hint' }, figuresText(step)),
     );
   // The step without a fault comes first, as a grid of one cell.
-  const calm = { faults: ['no fault'], rows: [{ target: 'calm', cells: steps.filter(isCalm) }] };
+  const calmRow = { target: 'calm', cells: steps.filter(isCalm) };
+  const calm = { title: '', faults: ['no fault'], rows: [calmRow] };
   return el(
     'section',
     { class: 'sweep', 'aria-label': 'The steps of the sweep' },
@@ -64,11 +65,11 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
   );
 }
 
-const bodyOf = ({ faults, rows }: StepGrid, cell: (step: StepResult) => DomChild): HTMLElement =>
+const bodyOf = ({ title, faults, rows }: StepGrid, cell: (step: StepResult) => DomChild): HTMLElement =>
   el(
     'tbody',
     {},
-    el('tr', {}, el('td'), ...faults.map((fault) => el('th', { scope: 'col' }, fault))),
+    el('tr', {}, el('td', { class: 'hint' }, title), ...faults.map((fault) => el('th', { scope: 'col' }, fault))),
     ...rows.map(({ target, cells }) =>
       el(
         'tr',

@@ -36,36 +36,16 @@ export function sweepLines(
   const calm = steps.find(isCalm);
   if (calm === undefined) return [];
   const width = Number.isFinite(columns) ? columns : 80;
-  const labelWidth = Math.min(
-    width >> 1,
-    Math.max(8, ...steps.map(({ target }) => widthOf(target))),
+  const tried = steps.filter(({ outcome }) => outcome !== 'not-tried');
+  // Grids with a title have their own widths, because their names differ much in length.
+  const common = layoutOf(
+    tried.filter(({ group }) => group === undefined),
+    width,
   );
-  const row = (label: string, cells: readonly string[]): string =>
-    `  ${padded(cutToWidth(label, labelWidth), labelWidth)}   ${cells.join('')}`.trimEnd();
-  const cellWidth =
-    2 + Math.max(...steps.flatMap((step) => [step.fault, cellText(step)]).map(widthOf));
-  // Pad before painting, because colour codes must not count for the width.
-  const cell = (text: string, colour: Parameters<Paint>[0]): string =>
-    padded(text, cellWidth).replace(text, () => paint(colour, text));
-  const cellsPerLine = Math.max(1, Math.floor((width - labelWidth - 3) / cellWidth));
-  /**
-   * The lines of a grid from the fault at index `from` on. Faults that do not fit the width
-   * continue in a further block.
-   */
-  const gridLines = ({ faults, rows }: StepGrid, from = 0): string[] => {
-    if (from >= faults.length) return [];
-    const head = faults.slice(from, from + cellsPerLine).map((fault) => cell(fault, 'dim'));
-    const body = rows.flatMap(({ target, cells }) => {
-      const shown = cells.slice(from, from + cellsPerLine);
-      const cellTexts = shown.map((step) =>
-        step ? cell(cellText(step), colourOf(step)) : cell('', 'dim'),
-      );
-      return shown.some((step) => step && step.outcome !== 'not-run') ? row(target, cellTexts) : [];
-    });
-    const rest = gridLines({ faults, rows }, from + cellsPerLine);
-    return body.length === 0 ? rest : ['', row('', head), ...body, ...rest];
-  };
-  const grids = gridsOf(steps).flatMap((grid) => gridLines(grid));
+  const grids = gridsOf(steps).flatMap((grid) => {
+    const ofGrid = tried.filter(({ group }) => group === grid.title);
+    return gridLines(grid, grid.title === '' ? common : layoutOf(ofGrid, width), paint);
+  });
   const notRun = steps.filter(({ outcome }) => outcome === 'not-run').length;
   const notes = [
     grids.length > 0 &&
@@ -74,12 +54,52 @@ export function sweepLines(
   ];
   return [
     '',
-    row('no fault', [paint(colourOf(calm), longText(calm))]),
+    rowLine('no fault', [paint(colourOf(calm), longText(calm))], common),
     ...grids,
     ...(grids.length > 0 ? [''] : []),
     ...notes.filter((note) => note !== false).map((note) => `  ${paint('dim', note)}`),
     '',
   ];
+}
+
+interface Layout {
+  readonly labelWidth: number;
+  readonly cellWidth: number;
+  readonly cellsPerLine: number;
+}
+
+function layoutOf(steps: readonly StepResult[], width: number): Layout {
+  const labels = steps.flatMap(({ target, group = '' }) => [target, group]);
+  const labelWidth = Math.min(width >> 1, Math.max(8, ...labels.map(widthOf)));
+  const cells = steps.flatMap((step) => [step.fault, cellText(step)]);
+  const cellWidth = 2 + Math.max(0, ...cells.map(widthOf));
+  const cellsPerLine = Math.max(1, Math.floor((width - labelWidth - 3) / cellWidth));
+  return { labelWidth, cellWidth, cellsPerLine };
+}
+
+const rowLine = (label: string, cells: readonly string[], { labelWidth }: Layout): string =>
+  `  ${padded(cutToWidth(label, labelWidth), labelWidth)}   ${cells.join('')}`.trimEnd();
+
+/**
+ * The lines of a grid from the fault at index `from` on. Faults that do not fit the width continue
+ * in a further block.
+ */
+function gridLines(grid: StepGrid, layout: Layout, paint: Paint, from = 0): string[] {
+  const { title, faults, rows } = grid;
+  if (from >= faults.length) return [];
+  const to = from + layout.cellsPerLine;
+  // Pad before painting, because colour codes must not count for the width.
+  const cell = (text: string, colour: Parameters<Paint>[0]): string =>
+    padded(text, layout.cellWidth).replace(text, () => paint(colour, text));
+  const head = faults.slice(from, to).map((fault) => cell(fault, 'dim'));
+  const body = rows.flatMap(({ target, cells }) => {
+    const shown = cells.slice(from, to);
+    if (!shown.some((step) => step && step.outcome !== 'not-run')) return [];
+    const line = shown.map((step) => (step ? cell(cellText(step), colourOf(step)) : cell('', 'dim')));
+    return rowLine(target, line, layout);
+  });
+  const rest = gridLines(grid, layout, paint, to);
+  return body.length === 0 ? rest : ['', rowLine(title, head, layout), ...body, ...rest];
 }
 
 const notRunHint = (steps: readonly StepResult[], options: Plan['options']): string =>
@@ -109,9 +129,9 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
     replay === undefined ? [markdownText(text)] : [markdownText(text), codeBlock(replay, 'sh')];
   return [
     `Without a fault: ${longText(calm)}. Each step has its failed requests and the time to recover.`,
-    ...gridsOf(steps).map(({ faults, rows }) =>
+    ...gridsOf(steps).map(({ title, faults, rows }) =>
       markdownTable(
-        ['', ...faults.map(markdownText)],
+        [title, ...faults].map(markdownText),
         rows.map(({ target, cells }) =>
           [target].concat(cells.map((step) => (step ? longText(step) : ''))),
         ),

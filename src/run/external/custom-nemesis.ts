@@ -36,12 +36,14 @@ export function customNemesis(defined: DefinedNemesis): Nemesis {
       seed: String(drawn.fork('seed').integer(0, 2 ** 30)),
     });
   };
+  const runsAlone = 'runsAlone' in definition && definition.runsAlone === true;
   const steps = definition.stop === undefined ? (['start'] as const) : (['start', 'stop'] as const);
   return {
     family,
     description,
     needs: [],
     ...(definition.verify === undefined && { isOneShot: true }),
+    ...(runsAlone && { runsAlone: true, isOnlyByName: true }),
     options: targetOption(family),
     custom: {
       ...present({ system, role }),

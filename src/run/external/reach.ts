@@ -7,7 +7,7 @@
 import { type DspError, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
-import type { Nemesis } from '../../core/seams/nemesis.ts';
+import type { Nemesis, NemesisContext } from '../../core/seams/nemesis.ts';
 import type { Capability, Cluster } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { faultNodes, type Topology } from '../../core/model/topology.ts';
@@ -45,14 +45,18 @@ export function withinReach(nemesis: Nemesis, system: System): Nemesis {
     ...cluster,
     topology: reachOf(nemesis, system, cluster.topology),
   });
+  const narrowContext = (context: NemesisContext): NemesisContext => {
+    const topology = reachOf(nemesis, system, context.topology!, context.options);
+    if (faultNodes(topology).length === 0 && context.nodes.length > 0)
+      throw usageError(`--nemesis: ${topology.roles.find(({ why }) => why)!.why}`);
+    return { ...context, topology, nodes: faultNodes(topology) };
+  };
   return {
     ...nemesis,
-    generator(context) {
-      const topology = reachOf(nemesis, system, context.topology!, context.options);
-      if (faultNodes(topology).length === 0 && context.nodes.length > 0)
-        throw usageError(`--nemesis: ${topology.roles.find(({ why }) => why)!.why}`);
-      return nemesis.generator({ ...context, topology, nodes: faultNodes(topology) });
-    },
+    generator: (context) => nemesis.generator(narrowContext(context)),
+    ...(nemesis.drawFault !== undefined && {
+      drawFault: (context: NemesisContext) => nemesis.drawFault!(narrowContext(context)),
+    }),
     apply: (operation, cluster, clients) => nemesis.apply(operation, narrow(cluster), clients),
     heal: (cluster, clients) => nemesis.heal(narrow(cluster), clients),
   };

@@ -1,14 +1,16 @@
 /**
  * The mode of `--nemesis sweep`: one fault at a time, on each role and link (ADR 31). It has the
- * phases and checkers of a random run, with another load.
+ * phases and checkers of a random run, with another load: that for a service, or for a cluster.
  */
 import { clientNodes } from '../../core/model/topology.ts';
 import type { ActiveRun, ClientSettings } from '../phases/active-run.ts';
 import { beginLoad, type Load } from '../phases/load.ts';
 import type { RunContext } from '../phases/run-context.ts';
 import { testUnderFaults } from '../phases/under-faults.ts';
-import { sweepEntry, validateSweep } from '../plan/sweep-settings.ts';
+import { sweepEntry, sweepsCluster, validateSweep } from '../plan/sweep-settings.ts';
 import { firstTimeoutMs, threadCount } from '../sweep/calibration.ts';
+import { clusterClients, clusterSweepLoadOf } from '../sweep/cluster/cluster-sweep.ts';
+import { validateClusterSteps } from '../sweep/cluster/plan-steps.ts';
 import { validateSteps } from '../sweep/steps.ts';
 import { Sweep } from '../sweep/sweep.ts';
 import { leftoversCheck, withSweep } from '../verdict/sweep-check.ts';
@@ -18,8 +20,9 @@ import { randomMode } from './random.ts';
 export const sweepMode: Mode = {
   planning: {
     validate(plan, resolved) {
-      validateSweep(plan, resolved.workload);
-      validateSteps(plan, resolved);
+      validateSweep(plan);
+      if (sweepsCluster(resolved.workload)) validateClusterSteps(plan, resolved);
+      else validateSteps(plan, resolved);
     },
     checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
     requiredNemeses: () => [],
@@ -27,8 +30,10 @@ export const sweepMode: Mode = {
   },
   running: {
     controlsCluster: false,
-    clientSettings,
-    test: (run) => testUnderFaults(run, sweepLoadOf),
+    clientSettings: (context) =>
+      sweepsCluster(context.resolved.workload) ? clusterClients(context) : serviceClients(context),
+    test: (run) =>
+      testUnderFaults(run, sweepsCluster(run.resolved.workload) ? clusterSweepLoadOf : sweepLoadOf),
   },
   judging: {
     generalCheckers: (plan) => randomMode.judging.generalCheckers(plan),
@@ -42,7 +47,7 @@ export const sweepMode: Mode = {
  * The most clients that the sweep can use, and its first timeout. It measures the service first,
  * and then chooses how many it does use.
  */
-function clientSettings({ resolved, cluster }: RunContext): ClientSettings {
+function serviceClients({ resolved, cluster }: RunContext): ClientSettings {
   const settings = resolved.sweep!;
   return {
     concurrency: threadCount(settings, clientNodes(cluster.topology).length),

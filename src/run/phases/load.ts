@@ -57,7 +57,11 @@ export function beginLoad(
 export function heal(run: ActiveRun): Promise<Interpretation> {
   run.cluster.onLoad?.(false);
   run.wire?.onLoad(false);
-  return runPhase(run, 'heal', healGenerator(run.resolved.nemeses), run.stopNow);
+  // A sweep has nemeses that this host may be unable to use.
+  const usable = run.resolved.nemeses.filter(({ needs }) =>
+    needs.every((need) => run.cluster.unavailable?.[need] === undefined),
+  );
+  return runPhase(run, 'heal', healGenerator(usable), run.stopNow);
 }
 
 /**

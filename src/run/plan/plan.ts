@@ -5,7 +5,6 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { makeChecker } from '../../../checkers/registry.ts';
-import { nemeses as builtInNemeses } from '../../../nemeses/registry.ts';
 import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
 import type { Settings } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
@@ -24,7 +23,7 @@ import { needsConfig } from '../../config/definitions/checker-of-spec.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from './runtimes.ts';
 import { allNemesesOf, type Definitions, helperImages } from './definitions.ts';
-import { unreachable, withinReach } from '../external/reach.ts';
+import { withinReach } from '../external/reach.ts';
 import { validateExternal } from '../external/refusals.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import { faultTargets } from '../phases/generators.ts';
@@ -32,7 +31,7 @@ import { checkLoadOptions, loadOptionNames } from './load-options.ts';
 import { withPlannedPorts } from './planned-ports.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
-import { sweepFamilies } from '../sweep/steps-faults.ts';
+import { sweepNemeses } from './sweep-nemeses.ts';
 import { fixedSettings, isSweep, sweepEntry, sweepSettingsOf } from './sweep-settings.ts';
 import { checkWireOptions, wireOptions } from './wire-options.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
@@ -92,13 +91,8 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
   const workload = lookUp('--workload', plan.workload, definitions.workloads);
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
-    // A sweep tries one fault at a time. It gets every nemesis of its catalogue that can work here.
-    const nemeses = sweepFamilies
-      .map((family): Nemesis => builtInNemeses[family])
-      .filter(({ needs }) => missingCapabilities(runtime, system, needs).length === 0)
-      .filter((nemesis) => suitsWorkload(nemesis, workload) && !unreachable(nemesis, system))
-      .map((nemesis) => withinReach(nemesis, system));
-    return { system, workload, nemeses, runtime, sweep: sweepSettingsOf(plan) };
+    const swept = { system, workload, runtime, sweep: sweepSettingsOf(plan) };
+    return { ...swept, nemeses: sweepNemeses(swept, definitions) };
   }
   return {
     system,

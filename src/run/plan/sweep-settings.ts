@@ -14,25 +14,36 @@ import {
   sweepName,
 } from '../../core/model/sweep.ts';
 import type { Workload } from '../../core/seams/workload.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
 import type { Definitions } from './definitions.ts';
 
 /** Contains only the fixed settings of the load. */
 export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   /** The ids of the steps to run; all by default. */
   readonly only?: readonly string[] | undefined;
+  /** The ids of steps, and the names of faults, that are left out. */
+  readonly skip?: readonly string[] | undefined;
   /** Whether to continue after a violation. */
   readonly keepsGoing: boolean;
 }
 
 export const sweepOnly = 'sweep.only';
+export const sweepSkip = 'sweep.skip';
+
+/** Why a step that `sweep.skip` names is not tried. */
+export const skippedByOption = `${sweepSkip} leaves it out`;
+
+/** A workload of actions gets the steps for a service, and any other those for a cluster. */
+export const sweepsCluster = (workload: Workload): boolean => workload.openRun === undefined;
 
 /** Implied by `--known`: a known violation must not hide the steps after it. */
 export const pastKnownFailures = { [sweepKeepGoing]: 'true' };
 
 export const sweepEntry = {
-  description: 'tries every fault on each role and link of a service, one at a time',
+  description: 'tries every fault on a cluster, or on each role and link of a service, one at a time',
   options: {
     [sweepOnly]: 'the steps to run after the calm one, such as kill:db,slow:api:db [all]',
+    [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
     [sweepKeepGoing]: 'true: continue after a violation [false]',
   },
 };
@@ -57,20 +68,26 @@ export function fixedSettings(settings: Settings): DerivedSetting[] {
 export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
   ...Object.fromEntries(plan.sweep?.fixed.map((name) => [name, plan[name]]) ?? []),
   only: plan.options?.[sweepOnly]?.split(','),
+  skip: plan.options?.[sweepSkip]?.split(','),
   keepsGoing: plan.options?.[sweepKeepGoing] === 'true',
 });
 
-export function validateSweep({ nemeses, options }: Plan, workload: Workload): void {
+export function validateSweep({ nemeses, options }: Plan): void {
   const others = nemeses.filter((family) => family !== sweepName).join();
   if (others !== '')
     throw usageError(
       `--nemesis: sweep injects one fault at a time, so it cannot be combined with ${others}`,
       `--nemesis sweep, or --nemesis ${others}`,
     );
-  if (workload.openRun === undefined)
-    throw usageError(
-      `--nemesis: sweep needs a workload of actions, and ${workload.name} is not one`,
-      'dsp campaign --nemesis all tries each kind of fault with any workload',
-    );
   choice(options, sweepKeepGoing, ['true', 'false']);
+}
+
+/** Rejects a word of `sweep.skip` that is not one of these ids of steps and names of faults. */
+export function validateSkip(skip: readonly string[], valid: readonly string[]): void {
+  const wrong = skip.find((word) => !valid.includes(word));
+  if (wrong !== undefined)
+    throw usageError(
+      `option ${sweepSkip}: "${wrong}" is neither a step nor a fault`,
+      nearestHint(wrong, [...new Set(valid)]),
+    );
 }

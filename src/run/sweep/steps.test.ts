@@ -79,6 +79,11 @@ test('gives a reason or flags for each step that it leaves out', async () => {
   });
 });
 
+test('leaves out the steps and faults that sweep.skip names', async () => {
+  const { ids } = await planned({ option: ['sweep.skip=pause,kill:db'] });
+  expect(ids.filter((id) => /^(kill|pause):/.test(id))).toEqual(['kill:api']);
+});
+
 test('runs a named step even if its link was idle', async () => {
   expect((await planned({ option: ['sweep.only=slow:db:api'] })).ids).toEqual(['slow:db:api']);
 });
@@ -103,7 +108,7 @@ test.each([
   [{ option: ['sweep.keep-going=yes'] }, 'yes is not known'],
   [{ option: ['kill.target=db'] }, 'not an option of this run'],
   [{ nemesis: ['sweep,kill'] }, 'cannot be combined with kill'],
-  [{ system: ['replicated-log'], workload: ['register'] }, 'needs a workload of actions'],
+  [{ option: ['sweep.skip=kil'] }, '"kil" is neither a step nor a fault'],
 ])('rejects %j', async (flags, message) => {
   await expect(planned(flags)).rejects.toThrow(message);
 });

@@ -16,6 +16,7 @@ import type { Unavailable } from '../../core/seams/runtime.ts';
 import { reachOf } from '../external/reach.ts';
 import { suitsWorkload } from '../plan/families.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import { skippedByOption, validateSkip } from '../plan/sweep-settings.ts';
 import type { UsedLink } from './leaks/leaks.ts';
 import { duplicate, type Fault, giveUp, linkFaults, roleFaults } from './steps-faults.ts';
 
@@ -53,7 +54,8 @@ export function stepsOf(
   const whyUnavailable = ({ family }: Fault): string | undefined =>
     nemeses[family].needs.map((need) => unavailable[need]).find((why) => why !== undefined);
   const withUnavailability = (each: (typeof chosen)[number]): typeof each => {
-    const why = each.why ?? whyUnavailable(each);
+    const isSkipped = namesOf(each).some((name) => resolved.sweep?.skip?.includes(name));
+    const why = each.why ?? (isSkipped ? skippedByOption : whyUnavailable(each));
     return why === undefined ? each : { ...each, why };
   };
   const checked = chosen.map(withUnavailability);
@@ -70,6 +72,7 @@ export function stepsOf(
 export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
   const topology = topologyOf(plan);
   const all = candidates(plan, resolved, topology, possibleLinks(topology));
+  validateSkip(resolved.sweep?.skip ?? [], all.flatMap(namesOf));
   const valid = all.filter(({ why }) => why === undefined).map(({ step }) => step.id);
   if (valid.length === 0)
     throw usageError(`--nemesis: sweep has no fault to try: ${all[0]!.why}`, '--nemesis none');
@@ -81,6 +84,9 @@ export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
     `valid: ${[calmStep.id, ...valid].join(', ')}`,
   );
 }
+
+/** The words by which `sweep.skip` can name the step. */
+const namesOf = ({ step, family }: PlannedStep): string[] => [step.id, step.fault, family];
 
 /** Lists all links that could carry traffic. Any role may receive, as ports are detected later. */
 function possibleLinks({ roles }: Topology): UsedLink[] {

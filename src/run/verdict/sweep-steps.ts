@@ -56,15 +56,15 @@ export function stepResults(
 
   // A planned step was not reached because the sweep stopped at a problem (`not-run`), or else
   // because it ran out of time or was interrupted (`cut-off`).
-  const [planned] = sweepMarks(marks, 'sweep-planned');
+  const planned = [...sweepMarks(marks, 'sweep-planned'), ...sweepMarks(marks, 'sweep-extended')];
   const hasStopped =
     findings.some(({ kind }) => kind !== 'note') ||
     ran.at(-1)?.outcome === 'undecided' ||
     actionMarks(marks, 'workload-error').length > 0;
   const outcome: StepResult['outcome'] = hasStopped ? 'not-run' : 'cut-off';
-  // The mark comes from a file, so `[x].flat()` and `stepIn` tolerate values of another shape.
-  const skipped = [planned?.steps ?? []]
-    .flat()
+  // The mark comes from a file, so `flatMap` and `stepIn` tolerate values of another shape.
+  const skipped = planned
+    .flatMap(({ steps }) => steps ?? [])
     .map((step) => Object.assign(stepIn(step), { outcome }))
     .filter(({ id }) => !ran.some((step) => step.id === id));
 
@@ -73,7 +73,9 @@ export function stepResults(
     ...step,
     replay: testCommand({ ...plan, options: { ...plan.options, 'sweep.only': step.id } }),
   });
-  const notTried = [planned?.notTried ?? []].flat().map((step) => notTriedResult(plan, step));
+  const notTried = planned
+    .flatMap((each) => each.notTried ?? [])
+    .map((step) => notTriedResult(plan, step));
   return [...ran.concat(skipped).map(withCommand), ...notTried];
 }
 
@@ -120,6 +122,8 @@ function inconclusiveOutcome(
 function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Outcome | undefined {
   if (isCalm(span)) return undefined;
   const outcome = 'hit-nothing';
+  const missed: unknown = span.ended?.missed;
+  if (typeof missed === 'string') return { outcome, why: missed };
   if (counts.writes === 0 && calm.writes > 0)
     return { outcome, why: 'no write succeeded; if the load used up its data, seed more' };
   // This fault makes clients time out early, so only a timeout shows its effect.

@@ -40,6 +40,7 @@ import { connectByProxyContainer } from './connected.ts';
 import { connectDocker, daemonMessage } from './daemon.ts';
 import { probeDaemon } from './daemon-probe.ts';
 import { watchDaemon } from './daemon-watch.ts';
+import { withoutUnavailable } from '../optional-faults.ts';
 import { emptyDiskOf } from './disks.ts';
 import { type DockerRun, dockerName, type NewRun, userOfNodes } from './docker-run.ts';
 import { nodeVersions } from '../versions.ts';
@@ -112,7 +113,7 @@ async function openBackend(
   // The supervisor tracks helper processes on this host. Separate networks need some, and so do
   // served disks, the file systems through which servers get disk faults.
   const supervisor =
-    choice === 'own' || needServedDisks(spec)
+    choice === 'own' || needServedDisks(run.spec)
       ? resources.use(superviseRun(spec.runFolder))
       : undefined;
   const { links, addressing, agent, ...connected } = resources.use(
@@ -122,7 +123,7 @@ async function openBackend(
   );
   const programFaults = hostFaultsOfPrograms(spec, agent);
   const versions = nodeVersions();
-  const disks = needServedDisks(spec) ? await disksOfContainers(run, supervisor!) : undefined;
+  const disks = needServedDisks(run.spec) ? await disksOfContainers(run, supervisor!) : undefined;
   // The offset of the containers' clock is measured through the agent, a helper container. Without
   // an agent, the containers are in namespaces of this host, and have its clock.
   const offsetNs = agent ? await clockOffsetNs(() => agent.relay.nowNs()) : 0;
@@ -138,7 +139,7 @@ async function openBackend(
   });
   if (spec.keepDisks) resources.defer(() => containers.keepDisks());
   resources.use(disks);
-  const clocks = resources.use(await clocksOfServers(spec));
+  const clocks = resources.use(await clocksOfServers(run.spec));
   return {
     async launch(node) {
       await files.beforeStart(node);
@@ -229,17 +230,18 @@ interface Prepared {
  * before it pulls or builds the images of nodes.
  */
 async function prepare(run: NewRun, choice: ChosenNetwork, signal: AbortSignal): Promise<Prepared> {
-  const { docker, runId, labels, spec } = run;
+  const { docker, runId, labels, spec: wanted } = run;
   const networkLabels = { ...labels, [label.role]: 'network' };
   const network =
     choice === 'own'
       ? undefined
       : await createNetwork(docker, dockerName(runId, 'network'), networkLabels);
-  const base = baseImageOf(spec);
-  const triesPause = spec.needs.includes('nodes.pause');
+  const base = baseImageOf(wanted);
+  const triesPause = wanted.needs.includes('nodes.pause');
   const daemon = await probeDaemon(run, { image: base, network: network?.name, triesPause });
-  const unavailable = await unavailableFaults(docker, daemon, spec, signal);
-  refuseUnavailable(spec, unavailable);
+  const unavailable = await unavailableFaults(docker, daemon, wanted, signal);
+  refuseUnavailable(wanted, unavailable);
+  const spec = withoutUnavailable(wanted, unavailable);
   if (choice === 'own' && !daemon.showsProcesses) throw hiddenProcesses();
   signal.throwIfAborted();
   const { toxiproxy = publicImages.toxiproxy } = spec.images;
@@ -253,5 +255,6 @@ async function prepare(run: NewRun, choice: ChosenNetwork, signal: AbortSignal):
     choice === 'own' || ensureImage(docker, 'toxiproxy', toxiproxy),
   ]);
   signal.throwIfAborted();
-  return { run: { ...run, daemon, images: { node, toxiproxy, roles } }, network, unavailable };
+  const images = { node, toxiproxy, roles };
+  return { run: { ...run, spec, daemon, images }, network, unavailable };
 }

@@ -5,6 +5,7 @@ import type { ClusterSpec, Unavailable } from '../../core/seams/runtime.ts';
 import { hostCapabilities } from '../capabilities.ts';
 import { needServedDisks } from '../disks/served/disks-of-servers.ts';
 import { noDisksInContainers } from '../disks/served/no-disks.ts';
+import { unavailableClocks } from '../optional-faults.ts';
 import type { Docker } from './daemon.ts';
 import type { DaemonTraits } from './docker-run.ts';
 
@@ -59,7 +60,7 @@ export async function unavailableFaults(
   if (noDisks !== undefined)
     for (const need of hostCapabilities.filter((each) => each.startsWith('disks.')))
       unavailable[need] = `the disks of containers cannot have faults here: ${noDisks}`;
-  return unavailable;
+  return { ...unavailable, ...(await unavailableClocks(spec, 'containers')) };
 }
 
 /** Throws an environment error that names the first nemesis which cannot work. */

@@ -34,6 +34,7 @@ import { directHealthChecks } from '../health.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { type HostFaultInjector, injectHostFaults } from '../host-faults.ts';
 import { dataSince, nodeFolder } from '../nodes.ts';
+import { unavailableClocks, unavailableDisks, withoutUnavailable } from '../optional-faults.ts';
 import { linkBypassChecks } from './link-bypass.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
 import { nodeVersions } from '../versions.ts';
@@ -86,12 +87,17 @@ export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
     clock: hostClock,
     isVirtual: false,
     date: hostDate,
-    async start(spec, signal) {
-      refuseFewFiles(spec.topology.links.length, plan.concurrency ?? 0);
+    async start(wanted, signal) {
+      refuseFewFiles(wanted.topology.links.length, plan.concurrency ?? 0);
+      const unavailable = {
+        ...(await unavailableClocks(wanted, 'processes')),
+        ...(await unavailableDisks(wanted, signal)),
+      };
+      const spec = withoutUnavailable(wanted, unavailable);
       const open = inBestNetwork(spec, plan.network ?? 'auto', (choice, resources) =>
         openBackend(spec, plan, choice, resources, signal),
       );
-      return startCluster(spec, open, signal);
+      return { ...(await startCluster(spec, open, signal)), unavailable };
     },
   };
 }

@@ -1,0 +1,98 @@
+/**
+ * The generator of a cluster's sweep. It runs the workload without a break from the first step to
+ * the last, and between its operations emits those that the steps request from the nemeses. So a
+ * step can be an ordinary async function, and the checkers see an ordinary load.
+ *
+ * Unlike other generators it has state, which is safe only because it is the outermost one: the
+ * interpreter invokes every operation that it returns.
+ */
+import { onClients } from '../../../core/generator/on-threads.ts';
+import { done, earliest, nothing, operationStep, pending } from '../../../core/generator/step.ts';
+import { type Entry, nemesisProcess, type ProcessId } from '../../../core/history/entry.ts';
+import type { Random } from '../../../core/random.ts';
+import type {
+  Generator,
+  GeneratorContext,
+  OperationSpec,
+  Step,
+} from '../../../core/seams/generator.ts';
+import { nsPerMs, nsPerSecond } from '../../../core/time.ts';
+
+/** A request cannot wake the interpreter, so the driver asks to be polled this often. */
+const pollNs = 10 * nsPerMs;
+/** The load makes up for a delay of at most this length, so that no outage ends in a burst. */
+const latenessNsMax = 100 * nsPerMs;
+
+interface FaultRequest {
+  readonly operation: OperationSpec & Required<Pick<OperationSpec, 'thread'>>;
+  readonly onCompletion: (entry: Entry) => void;
+}
+
+export class SweepDriver implements Generator {
+  /** Operations per second; 0 is unlimited. */
+  rateOpsPerSec: number;
+  readonly #random: Random;
+  #load: Generator;
+  #dueNs = 0;
+  readonly #waiting: FaultRequest[] = [];
+  readonly #invoked = new Map<ProcessId, FaultRequest>();
+  #hasEnded = false;
+
+  constructor(operations: Generator, random: Random, rateOpsPerSec: number) {
+    this.#load = onClients(operations);
+    this.#random = random;
+    this.rateOpsPerSec = rateOpsPerSec;
+  }
+
+  /** Resolves with the completion. The operations of one nemesis run in the order of the calls. */
+  perform(family: string, f: 'start' | 'stop', value: object | null): Promise<Entry> {
+    return new Promise((onCompletion) => {
+      this.#waiting.push({ operation: { f, value, thread: nemesisProcess(family) }, onCompletion });
+    });
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  step(context: GeneratorContext): Step {
+    if (this.#hasEnded) return done;
+    const index = this.#waiting.findIndex(({ operation }) =>
+      context.free.includes(operation.thread),
+    );
+    if (index < 0) return this.#stepLoad(context);
+    const request = this.#waiting.splice(index, 1)[0]!;
+    this.#invoked.set(request.operation.thread, request);
+    return operationStep(request.operation, this);
+  }
+
+  update(context: GeneratorContext, entry: Entry): Generator {
+    this.#load = this.#load.update(context, entry);
+    if (entry.type === 'invoke') return this;
+    this.#invoked.get(entry.process)?.onCompletion(entry);
+    this.#invoked.delete(entry.process);
+    return this;
+  }
+
+  #stepLoad(context: GeneratorContext): Step {
+    const { timeNs } = context;
+    const pollAt = (untilNs?: number): Step =>
+      pending(this, earliest(timeNs, untilNs, timeNs + pollNs));
+    const step = this.#load.step(context);
+    if (step.kind !== 'operation') {
+      this.#load = step.kind === 'done' ? nothing : step.next;
+      return pollAt(step.kind === 'pending' ? step.untilNs : undefined);
+    }
+    // The workload's generator is pure, so it offers an operation that is not due yet again.
+    if (timeNs < this.#dueNs && step.operation.atOnce !== true) return pollAt(this.#dueNs);
+    this.#load = step.next;
+    this.#dueNs = Math.max(this.#dueNs, timeNs - latenessNsMax) + this.#drawIntervalNs();
+    return operationStep(step.operation, this);
+  }
+
+  /** Exponential intervals, as between the requests of many independent clients. */
+  #drawIntervalNs(): number {
+    if (this.rateOpsPerSec === 0) return 0;
+    return (-Math.log(1 - this.#random.fraction()) * nsPerSecond) / this.rateOpsPerSec;
+  }
+}

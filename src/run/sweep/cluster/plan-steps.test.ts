@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import { configSchema } from '../../../config/schema.ts';
+import { settingsFromConfig } from '../../../config/settings.ts';
+import { topologyOf } from '../../../core/model/topology.ts';
+import { builtIn } from '../../plan/definitions.ts';
+import { makePlan, resolvePlan } from '../../plan/plan.ts';
+import { plannedSteps, type SweptCluster } from './plan-steps.ts';
+
+/** Plans a sweep of etcd in containers, which can be planned on any host. */
+function planned(settings: object = {}, cluster: Partial<SweptCluster> = {}) {
+  const defaults = { system: 'etcd', runtime: 'docker', nodes: 3, nemesis: ['sweep'], seed: '1' };
+  const plan = makePlan(
+    settingsFromConfig(configSchema.parse({ ...defaults, ...settings })),
+    builtIn,
+  );
+  const { steps, notTried } = plannedSteps({
+    plan,
+    resolved: resolvePlan(plan, builtIn),
+    topology: topologyOf(plan),
+    unavailable: {},
+    hasLeader: () => true,
+    ...cluster,
+  });
+  return { ids: steps.map(({ step }) => step.id), notTried };
+}
+
+test('a cluster gets crashes, partitions, a catch-up and its maintenance, each once', () => {
+  const { ids, notTried } = planned();
+  expect(ids).toEqual(
+    expect.arrayContaining([
+      'kill:leader',
+      'power-loss:majority',
+      'slow-power-loss:all',
+      'kill-again:follower',
+      'partition:deaf-leader',
+      'catch-up+kill:follower',
+      'defragment+kill',
+    ]),
+  );
+  expect(new Set(ids).size).toBe(ids.length);
+  expect(notTried).toEqual([]);
+});
+
+test('a single node has no leader, follower or partition to test', () => {
+  expect(planned({ nodes: 1 }).ids.join()).not.toMatch(/leader|follower|partition|replace/);
+});
+
+test('the steps that cannot run are listed once for each reason', () => {
+  const unavailable = { 'clocks.offset': 'no ptrace' };
+  const { ids, notTried } = planned(
+    { option: { 'sweep.skip': 'pause' } },
+    { unavailable, hasLeader: () => false },
+  );
+  expect(ids.join()).not.toMatch(/clock|pause|:leader/);
+  expect(notTried.map(({ why }) => why).toSorted()).toEqual([
+    'no node names a leader',
+    'no ptrace',
+    'sweep.skip leaves it out',
+  ]);
+});
+
+test('skipping a crash skips every step that includes it', () => {
+  const { ids } = planned({ option: { 'sweep.skip': 'kill:all,kill:majority' } });
+  expect(ids.filter((id) => id.includes('kill'))).toEqual([
+    'kill:leader',
+    'kill:follower',
+    'slow-kill:leader',
+    'kill-again:follower',
+    'catch-up+kill:follower',
+  ]);
+  const option = { 'sweep.skip': 'power-loss', 'sweep.only': 'before-sync:log' };
+  expect(() => planned({ option })).toThrow('cannot run');
+});
+
+test('a crash point can be named before the sweep has seen it', () => {
+  const id = 'defragment+after-rename:member/snap/db.tmp.*';
+  expect(planned({ option: { 'sweep.only': id } }).ids).toEqual([id]);
+});
+
+test.each([
+  [{ option: { 'sweep.only': 'kill:leadre' } }, '"kill:leadre" is not a step'],
+  [{ option: { 'sweep.only': 'kill:all+after-sync:log' } }, 'is not a step'],
+  [{ option: { 'sweep.only': 'pause:all', 'sweep.skip': 'pause' } }, 'cannot run'],
+  [{ option: { 'sweep.skip': 'clocks' } }, 'neither a step nor a fault'],
+  [{ nemesis: ['compact'], system: 'replicated-log' }, 'is for the system etcd'],
+  [{ nemesis: ['replace-member', 'kill'] }, 'cannot be combined with others'],
+])('rejects %j', (settings, message) => {
+  expect(() => planned(settings)).toThrow(message);
+});

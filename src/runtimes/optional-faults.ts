@@ -1,0 +1,50 @@
+/**
+ * Leaves out the clock and disk faults that this host cannot inject into servers, in a run that
+ * does not depend on them. A sweep then lists their steps as not tried, instead of failing.
+ */
+import { hasCapability } from '../core/host/privileges.ts';
+import { usesEnv } from '../core/model/roles.ts';
+import type { Capability, ClusterSpec, Unavailable } from '../core/seams/runtime.ts';
+import { noClockSkew } from './clocks/try.ts';
+import { noServedDisks } from './disks/served/no-disks.ts';
+
+/** The run's needs in an area, such as `disks.slow`. Empty if the run cannot do without them. */
+function optionalNeeds(spec: ClusterSpec, area: 'clocks' | 'disks'): readonly Capability[] {
+  const { system, needs, requiredFaults } = spec;
+  const isInArea = (need: Capability): boolean => need.startsWith(`${area}.`);
+  const isRequired = requiredFaults?.some((fault) => fault.needs.some(isInArea)) ?? true;
+  return usesEnv(system) || isRequired ? [] : needs.filter(isInArea);
+}
+
+const allBecause = (needs: readonly Capability[], why: string | undefined): Unavailable =>
+  why === undefined ? {} : Object.fromEntries(needs.map((need) => [need, why]));
+
+export async function unavailableClocks(
+  spec: ClusterSpec,
+  nodes: 'processes' | 'containers',
+): Promise<Unavailable> {
+  const needs = optionalNeeds(spec, 'clocks');
+  if (needs.length === 0) return {};
+  const mayTraceOthers = process.getuid?.() === 0 && hasCapability('SYS_PTRACE');
+  if (nodes === 'containers' && !mayTraceOthers)
+    return allBecause(needs, 'clock skew in containers needs root with CAP_SYS_PTRACE');
+  return allBecause(needs, (await noClockSkew())?.why);
+}
+
+/** For nodes that run as processes. */
+export async function unavailableDisks(
+  spec: ClusterSpec,
+  signal: AbortSignal,
+): Promise<Unavailable> {
+  const needs = optionalNeeds(spec, 'disks');
+  return needs.length === 0 ? {} : allBecause(needs, await noServedDisks({ signal }));
+}
+
+/** The spec without the unavailable needs. A disk is served with all its faults, or not at all. */
+export function withoutUnavailable(spec: ClusterSpec, unavailable: Unavailable): ClusterSpec {
+  const lacksDisks = unavailable['disks.lose-power'] !== undefined;
+  const needs = spec.needs.filter(
+    (need) => unavailable[need] === undefined && !(lacksDisks && need.startsWith('disks.')),
+  );
+  return needs.length === spec.needs.length ? spec : { ...spec, needs };
+}

@@ -1,0 +1,64 @@
+/** `--nemesis sweep` with the workloads of stores: on a simulated cluster, and on real servers. */
+import { rmSync } from 'node:fs';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { dsp, freshFolder } from '../support/dsp.ts';
+import { hasProgram } from '../support/needs.ts';
+import { canServeDisks } from '../support/served-disk.ts';
+
+const hasDisks = canServeDisks() && hasProgram('perl', 'perl');
+
+let out: string;
+beforeEach(() => void (out = freshFolder()));
+afterEach(() => rmSync(out, { recursive: true, force: true }));
+
+async function sweep(flags: string, status: number): Promise<VerdictFile> {
+  const command = `test --nemesis sweep --seed 1 --no-shrink --json --out ${out} ${flags}`;
+  const { exitCode, stdout, stderr } = await dsp(command);
+  expect(exitCode, stderr + stdout.slice(0, 2000)).toBe(status);
+  return JSON.parse(stdout) as VerdictFile;
+}
+
+const stepsWith = ({ sweep: steps }: VerdictFile, outcome: string): string[] =>
+  steps!.filter((step) => step.outcome === outcome).map(({ id }) => id);
+
+test('a correct cluster passes, and the sweep says what it has not tried', async () => {
+  const verdict = await sweep('--runtime sim --nodes 3 --rate 30', 0);
+  expect(stepsWith(verdict, 'passed')).toEqual(
+    expect.arrayContaining(['kill:leader', 'partition:leader-alone', 'catch-up:follower']),
+  );
+  expect(stepsWith(verdict, 'not-tried')).toEqual(['crash-point', 'snapshot', 'bad-disks']);
+});
+
+test('a time limit that cuts off steps makes the verdict unknown', async () => {
+  const verdict = await sweep('--runtime sim --nodes 3 --time-limit 8', 2);
+  expect(stepsWith(verdict, 'passed')).toContain('calm');
+  expect(stepsWith(verdict, 'cut-off')).toContain('partition:halves');
+});
+
+const server = '--config test/fixtures/configs/disk-habits.config.ts --rate 30';
+
+test.runIf(hasDisks)('learns the crash points of a server', { tags: 'full' }, async () => {
+  const skip = 'pause,restart,clock,slow-disk,kill-again,slow-link,flaky-link';
+  const flags = `--option habit=rename-and-sync-folder --option sweep.skip=${skip}`;
+  expect(stepsWith(await sweep(`${server} ${flags}`, 0), 'passed')).toEqual(
+    expect.arrayContaining(['before-write:next', 'after-sync:next', 'after-sync:/']),
+  );
+});
+
+test.runIf(hasDisks)('finds a window of microseconds', { tags: 'full' }, async () => {
+  const flags = '--option habit=empty-and-write --option sweep.only=before-write:sets';
+  const { findings } = await sweep(`${server} ${flags}`, 1);
+  expect(findings[0]).toMatchObject({ type: 'lost-element' });
+});
+
+test.runIf(hasDisks && hasProgram('etcd', 'etcd'))(
+  'a follower of etcd installs a snapshot, and the cluster survives its maintenance',
+  { tags: 'full' },
+  async () => {
+    const steps = 'catch-up:follower,compact,defragment,transfer-leadership,replace-member';
+    const verdict = await sweep(`--system etcd --nodes 3 --option sweep.only=${steps}`, 0);
+    expect(stepsWith(verdict, 'passed')).toEqual(['calm', ...steps.split(',')]);
+    expect(verdict.summary).not.toContain('never reached');
+  },
+);
