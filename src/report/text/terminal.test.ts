@@ -37,6 +37,9 @@ describe('the last lines of a run', () => {
     expect(closingText(judgedRun({ checks }), plain).slice(1)).toEqual([
       '  6 checks passed, 1 judged nothing · seed 42 · report results/run/report.html',
     ]);
+    expect(closing(judgedRun({ checks: [...checks, { ...check!, judged: 0 }] }))).toContain(
+      '6 checks passed, 2 judged nothing',
+    );
     expect(closing(judgedRun({ findings: [note] }))).toContain('n1 led on');
   });
 

@@ -180,7 +180,9 @@ const noneText = (sentences: readonly string[]): string =>
 /** `1 of 24 checks failed · 3,187 operations · 6 faults · seed 1` */
 function totalsOf({ verdict, checks, counts, seed }: VerdictFile): string {
   const [wanted, outcome] = verdict === 'invalid' ? ['invalid', 'failed'] : ['valid', 'passed'];
-  const count = checks.filter((check) => check.verdict.verdict === wanted).length;
+  // A valid check that had no case to judge has not passed anything.
+  const counted = verdict === 'valid' ? checks.filter(({ judged }) => judged !== 0) : checks;
+  const count = counted.filter((check) => check.verdict.verdict === wanted).length;
   const idle = checks.length - count;
   // The headline of a valid run has the other figures.
   if (verdict === 'valid')

@@ -13,6 +13,7 @@ import {
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import { eventNotReached } from './event-notes.ts';
+import { neverRead } from './missing-final-reads.ts';
 
 export interface Judged {
   readonly plan: Pick<Plan, 'nemeses'>;
@@ -40,7 +41,9 @@ export function headlineOf(judged: Judged): string {
     const { summary } = mostSevere.kind === 'safety' ? (check ?? mostSevere) : mostSevere;
     if (quotesLog.has(mostSevere.type)) return summary;
     const [headline] = headlineAndRest(summary);
-    return headline;
+    // An outage may hide a loss of data.
+    const unread = findings.find(({ type }) => type === neverRead);
+    return unread && mostSevere.kind === 'liveness' ? `${headline}; ${unread.summary}` : headline;
   }
   if (verdict.verdict === 'valid') return describeCoverage(judged);
   // Quote the checks that have the same verdict as the run.
