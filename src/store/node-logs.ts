@@ -7,7 +7,7 @@ import type { NodeLog } from '../core/seams/checker.ts';
 import { everyLineOf } from './lines.ts';
 import { logFiles, timesPathOf } from './log-times.ts';
 import { runFiles } from './run-folder.ts';
-import { stampedLog } from './stamped-log.ts';
+import { readStamps, stampedLog } from './stamped-log.ts';
 
 /** Longer lines are truncated. */
 const lineLengthMax = 2 ** 16;
@@ -38,8 +38,15 @@ export function readNodeLogs(folder: string): NodeLog[] {
       lines: { [Symbol.iterator]: () => everyLineOf(path, lineLengthMax) },
       until: (timeNs) =>
         stampedLog(path, lastLinesMax)(timeNs).filter((line) => line.timeNs <= timeNs),
+      sizeAt: (timeNs) => sizeAt(path, timeNs),
       timeOf: (line) => timeOfLine(path, line),
     }));
+}
+
+function sizeAt(path: string, timeNs: number): number | undefined {
+  if (!existsSync(timesPathOf(path))) return undefined;
+  const { timesNs, sizes } = readStamps(timesPathOf(path));
+  return sizes[timesNs.findLastIndex((each) => each <= timeNs)] ?? 0;
 }
 
 /**

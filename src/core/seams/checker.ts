@@ -38,6 +38,8 @@ export interface NodeLog {
   readonly until?: (
     timeNs: number,
   ) => readonly { readonly timeNs: number; readonly text: string }[];
+  /** How many of its bytes had been written at a true time; undefined without stamps. */
+  readonly sizeAt?: (timeNs: number) => number | undefined;
   /** The true time of a line, counted from 1; undefined without a stamp. */
   readonly timeOf?: (line: number) => number | undefined;
 }

@@ -13,6 +13,7 @@ import { withInjected } from './injected-story.ts';
 import { lastLines } from './last-lines.ts';
 import { servingNodeStory } from './leadership.ts';
 import { occurrenceOf } from './occurrence.ts';
+import { sinceLastFault } from './since-last-fault.ts';
 import type { StoryInput } from './story-input.ts';
 import { inStep } from '../finding-steps.ts';
 
@@ -44,7 +45,7 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
     const clueNodes = clues.flatMap(({ moments }) => moments.map(({ node }) => node));
     const [observer] = occurrence.calls;
     // In order: a crashed node's last log lines, the clues, the checker's own sentences, the node
-    // that served the client, and the faults of nemeses and of the simulator.
+    // that served the client and its log, and the faults of nemeses and of the simulator.
     const story = [
       ...lastLines(finding, input),
       ...clues.map(({ sentence }) => sentence),
@@ -52,6 +53,7 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
       ...(observer === undefined
         ? []
         : servingNodeStory(observer, events, history.header.originNs)),
+      ...(isFirstOfType && observer ? sinceLastFault(occurrence, faults, input) : []),
       ...withInjected(
         faultStory(
           { ...occurrence, nodes: [...occurrence.nodes, ...clueNodes] },

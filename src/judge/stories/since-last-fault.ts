@@ -1,0 +1,74 @@
+/**
+ * Quotes what the node that showed a violation has logged since its last fault. The cause is often
+ * a line that occurs once among thousands, so the rarest messages come first.
+ */
+import { stripVTControlCharacters } from 'node:util';
+import type { FaultImpact } from '../../../checkers/availability/disturbances.ts';
+import type { CheckInput, NodeLog } from '../../core/seams/checker.ts';
+import { offsetText } from '../../core/text/duration.ts';
+import { messageTitle } from '../../core/text/log-message.ts';
+import { lineBreak } from '../../core/text/quoted-lines.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+import { faultInWords } from './circumstances.ts';
+import type { Occurrence } from './occurrence.ts';
+
+const quotedMax = 3;
+const lineLengthMax = 160;
+/** Only this many lines before the fault, and after it, are compared. */
+const comparedLinesMax = 20_000;
+
+/** Empty if no fault has touched the node, or it has logged nothing since. */
+export function sinceLastFault(
+  { nodes: [node], toNs }: Pick<Occurrence, 'nodes' | 'toNs'>,
+  faults: readonly FaultImpact[],
+  { history, logs, nodes }: CheckInput,
+): string[] {
+  if (node === undefined) return [];
+  const fault = faults.findLast((each) => each.fromNs < toNs && touches(each, node));
+  if (fault === undefined) return [];
+  const { originNs } = history.header;
+  const ownLogs = (logs?.() ?? []).filter((log) => log.node === node);
+  const lines = rarestLines(ownLogs, originNs + fault.fromNs, originNs + toNs);
+  if (lines.length === 0) return [];
+  const point = fault.source?.evidence.point;
+  const name = point === undefined ? faultInWords(fault, nodes) : `a crash ${point}`;
+  return [
+    `The last fault of ${node} was ${name}, started ${offsetText(fault.fromNs, toNs)}.`,
+    `Since then ${node} logged, rare lines first: ${lines.join(lineBreak)}`,
+  ];
+}
+
+/** `touched` has nodes, and links such as `n1→n2`. */
+const touches = ({ touched }: FaultImpact, node: string): boolean =>
+  touched?.values().some((name) => name.split('→').includes(node)) ?? false;
+
+/** One line for each of the rarest messages between two true times. */
+function rarestLines(logs: readonly NodeLog[], fromNs: number, toNs: number): string[] {
+  const counts = new Map<string, number>();
+  /** The first line of each message in the period, by its title. */
+  const inPeriod = new Map<string, string>();
+  for (const log of logs) {
+    const from = log.sizeAt?.(fromNs) ?? 0;
+    const to = log.sizeAt?.(toNs) ?? 0;
+    if (to <= from) continue;
+    const compared = { before: 0, inPeriod: 0 };
+    let offset = 0;
+    for (const line of log.lines) {
+      const part = offset < from ? 'before' : 'inPeriod';
+      if (offset >= to || compared.inPeriod >= comparedLinesMax) break;
+      offset += Buffer.byteLength(line) + 1;
+      if (compared[part]++ >= comparedLinesMax) continue;
+      const text = stripVTControlCharacters(line).replaceAll(/\s+/g, ' ').trim();
+      const title = messageTitle(text);
+      counts.set(title, (counts.get(title) ?? 0) + 1);
+      const isQuotable = part === 'inPeriod' && /\p{L}/u.test(title);
+      if (isQuotable && !inPeriod.has(title)) inPeriod.set(title, text);
+    }
+  }
+  // Among equally rare messages, the later ones are nearer to the violation.
+  return [...inPeriod]
+    .toReversed()
+    .toSorted(([a], [b]) => counts.get(a)! - counts.get(b)!)
+    .slice(0, quotedMax)
+    .map(([, text]) => shortened(text, lineLengthMax));
+}
