@@ -6,22 +6,40 @@
  * So a correct system loses nothing, and any number of nodes may be affected, as in a power
  * failure. Bits that could belong to an interrupted write are never flipped: a correct log
  * truncates such a write, and must not be made to truncate acknowledged data.
+ *
+ * A truncation and lasting damage are different: the node may run on with less than it had. So they
+ * hit the same minority throughout a run, and the others always have a whole copy.
  */
-import { harnessError } from '../src/core/errors.ts';
+import { harnessError, usageError } from '../src/core/errors.ts';
+import { majorityOf } from '../src/core/model/ids.ts';
+import type { DamageRequest } from '../src/core/seams/host-faults.ts';
+import type { Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-disk.ts';
 import { hostFaultNemesis } from './host-fault.ts';
+import { choice } from './options.ts';
+import { isReplicated } from './roles.ts';
 
-export const diskDamage = hostFaultNemesis<object, FaultyDisk>({
+const targetOption = 'disk-damage.target';
+const damageOptions = {
+  'disk-damage.files': 'a glob of the files to damage, such as wal/*.wal [all, by their size]',
+  'disk-damage.mode': 'flip a bit, or truncate a file on a minority [flip]',
+  'disk-damage.lasting': 'true: damage on a minority stays while the node runs on it [false]',
+};
+
+const damageAnyTarget = hostFaultNemesis<DamageRequest, FaultyDisk>({
   family: 'disk-damage',
   description:
     'flips a bit on the disks of nodes and restarts them on it; a node that refuses to start stays down until the bit is flipped back',
   needs: ['nodes.kill', 'disks.damage'],
-  options: {},
-  drawFaults: () => () => ({}),
-  async install(cluster, node) {
-    const damaged = await disksOf(cluster).damage(node);
+  options: damageOptions,
+  drawFaults(options) {
+    const request = requestIn(options);
+    return () => request;
+  },
+  async install(cluster, node, request) {
+    const damaged = await disksOf(cluster).damage(node, request);
     await cluster.nodes.restart(node);
     if (damaged === undefined) throw harnessError(`the disk of ${node} has nothing to damage`);
     return damaged;
@@ -38,3 +56,41 @@ export const diskDamage = hostFaultNemesis<object, FaultyDisk>({
       otherwise: 'no data had been synced long enough ago to be damaged',
     }),
 });
+
+export const diskDamage: Nemesis = {
+  ...damageAnyTarget,
+  optionNeeds: Object.fromEntries(
+    Object.keys(damageOptions).map((name) => [name, 'disks.aim-damage'] as const),
+  ),
+  generator(context) {
+    const { truncates, lasting } = requestIn(context.options);
+    if (!(truncates ?? lasting) || targetOption in context.options)
+      return damageAnyTarget.generator(context);
+    const options = { ...context.options, [targetOption]: drawMinority(context).join() };
+    return damageAnyTarget.generator({ ...context, options });
+  },
+};
+
+function requestIn(options: Readonly<Record<string, string>>): DamageRequest {
+  const has = (name: string, value: string, other: string): boolean =>
+    name in options && choice(options, name, [other, value]).includes(value);
+  const files = options['disk-damage.files'];
+  return {
+    ...(files !== undefined && { files }),
+    ...(has('disk-damage.mode', 'truncate', 'flip') && { truncates: true }),
+    ...(has('disk-damage.lasting', 'true', 'false') && { lasting: true }),
+  };
+}
+
+/** A minority of each replicated role. */
+function drawMinority({ nodes, topology, random }: NemesisContext): readonly string[] {
+  const groups = topology?.roles.filter((role) => role.faults && isReplicated(role)) ?? [{ nodes }];
+  const minority = groups.flatMap((group) =>
+    random.fork('minority').shuffle(group.nodes).slice(majorityOf(group.nodes.length)),
+  );
+  if (minority.length > 0) return minority;
+  throw usageError(
+    'options of disk-damage: truncated files and lasting damage need a majority that is spared',
+    `--nodes 3, or name the nodes in ${targetOption}`,
+  );
+}

@@ -76,6 +76,7 @@ const realNodeCapabilities = {
   serverCapabilities: new Set<Capability>([
     'nodes.upgrade',
     'disks.crash-points',
+    'disks.aim-damage',
     ...hostCapabilities,
   ]),
 };

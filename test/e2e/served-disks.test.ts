@@ -35,14 +35,17 @@ describe.runIf(hasRedis && canServeDisks())('Redis on a disk with faults', () =>
     expect(globSync('*/*/nodes/n1/data/appendonlydir/*.aof', { cwd: out })).not.toEqual([]);
   });
 
-  // A failed sync may leave zeros in the log, on which Redis refuses to start.
-  test.each(['slow-disk', 'disk-error --option disk-error.of=write', 'disk-damage', 'disk-full'])(
-    'bears %s',
-    async (nemesis) => {
-      const verdict = await run(`--nemesis ${nemesis} --option fsync=always`);
-      expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
-    },
-  );
+  // A failed sync may leave zeros in the log, on which Redis refuses to start. The log has no
+  // checksum either, so Redis would load a flipped digit as another element.
+  test.each([
+    'slow-disk',
+    'disk-error --option disk-error.of=write',
+    'disk-damage --option disk-damage.files=appendonlydir/*.rdb',
+    'disk-full',
+  ])('bears %s', async (nemesis) => {
+    const verdict = await run(`--nemesis ${nemesis} --option fsync=always`);
+    expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
+  });
 
   test('leaves no process and no disk behind if the controller is killed', async () => {
     const running = start('--nemesis power-loss --time-limit 60');

@@ -52,8 +52,8 @@ export function effectsIn(value: unknown): Record<string, unknown> {
  * evidence of a custom nemesis.
  */
 export function effectText(effect: unknown): string | undefined {
-  if (typeof effect === 'string')
-    return effect.startsWith('bit ') ? `${effect} flipped` : undefined;
+  if (typeof effect === 'string' && effect.startsWith('bit ')) return `${effect} flipped`;
+  if (typeof effect === 'string') return effect.includes(' cut to ') ? effect : undefined;
   const {
     bytesLost,
     aheadMsMin: min,

@@ -27,6 +27,7 @@ export type Capability =
   | 'clocks.strobe'
   | 'disks.lose-power'
   | 'disks.damage'
+  | 'disks.aim-damage'
   | 'disks.fail'
   | 'disks.fill'
   | 'disks.slow'

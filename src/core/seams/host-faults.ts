@@ -54,6 +54,17 @@ export interface DiskReading {
   readonly isFull: boolean;
   /** The bits that were flipped and have not been overwritten: `bit 1234 of log`. */
   readonly damage: readonly string[];
+  /** The damage is to stay as long as the node runs on it. */
+  readonly isDamageLasting?: true;
+}
+
+/** What to damage, and how. Only runtimes with `disks.aim-damage` follow it. */
+export interface DamageRequest {
+  /** A glob of paths in the data folder. */
+  readonly files?: string;
+  /** Cuts the file off, instead of flipping a bit. */
+  readonly truncates?: true;
+  readonly lasting?: true;
 }
 
 /** What a node has done with its disk. */
@@ -81,7 +92,7 @@ export interface Disks {
    * the disk has too little data. No program can mistake the damage for a write that a crash
    * interrupted.
    */
-  damage(node: NodeId): Promise<string | undefined>;
+  damage(node: NodeId, request?: DamageRequest): Promise<string | undefined>;
   /** Makes operations fail. A node may crash while its disk has errors or damage. */
   fail(node: NodeId, errors: DiskErrors): Promise<void>;
   /** Ends the node, stops the errors of its disk, and flips damaged bits back. */

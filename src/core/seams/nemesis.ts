@@ -111,6 +111,8 @@ export interface Nemesis {
   readonly needsCalls?: readonly string[];
   /** Names and descriptions for `--option NAME=VALUE`. */
   readonly options: Readonly<Record<string, string>>;
+  /** The options that need a further capability of the runtime. */
+  readonly optionNeeds?: Readonly<Record<string, Capability>>;
   /**
    * Whether these options request faults of the leader. A run without such a fault then does not
    * pass.

@@ -265,6 +265,11 @@ function validateNemeses({ system, workload, nemeses, sweep }: ResolvedPlan): vo
 
 function validateCapabilities(plan: Plan, resolved: ResolvedPlan): void {
   for (const nemesis of resolved.nemeses) {
+    for (const [name, need] of Object.entries(nemesis.optionNeeds ?? {})) {
+      const isMissing = missingCapabilities(resolved.runtime, resolved.system, [need]).length > 0;
+      if (name in plan.options && isMissing)
+        throw usageError(`--option ${name} works only for servers in processes or containers`);
+    }
     const missing = missingCapabilities(resolved.runtime, resolved.system, nemesis.needs);
     if (missing.length === 0) continue;
     throw usageError(

@@ -122,10 +122,10 @@ export function serveDisks(
     // expected.
     disks: ({ whileDead, mayExit }) => ({
       losePower: (node) => whileDead(node, () => of(node).disk.losePower()),
-      damage: (node) =>
+      damage: (node, request = {}) =>
         whileDead(node, async () => {
           faulty.add(node);
-          return of(node).disk.damage();
+          return of(node).disk.damage(request);
         }),
       async fail(node, errors) {
         faulty.add(node);

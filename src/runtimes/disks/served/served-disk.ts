@@ -5,12 +5,13 @@
  */
 import { join } from 'node:path';
 import { type Random, seededRandom } from '../../../core/random.ts';
-import type { DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/host-faults.ts';
+import type { DamageRequest, DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/host-faults.ts';
 import type { CountedDiskCall, CrashKind, CrashPoint } from '../../../core/faults/crash-point.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
 import { CrashTrap } from './crash-trap.ts';
 import { DiskCallNames, isChange } from './disk-calls.ts';
+import { FileDamage } from './file-damage.ts';
 import type { FuseContext } from './fuse/handler.ts';
 import { OperationError } from './fuse/protocol.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
@@ -26,6 +27,8 @@ export class ServedDisk {
   readonly #random: Random;
   readonly #onLost: (() => void) | undefined;
   readonly #crashTrap = new CrashTrap();
+  readonly #damage: FileDamage;
+  #isDamageLasting = false;
   #mount: Mount | undefined;
   /** Detects `sync` and `syncfs` calls on the most recent mount. */
   #syncWatch: SyncWatch | undefined;
@@ -39,6 +42,7 @@ export class ServedDisk {
     this.#folder = folder;
     this.#onLost = onLost;
     this.#volume = new Volume(join(this.#hostFolder, storeName));
+    this.#damage = new FileDamage(this.#volume.disk.tree);
     this.#random = seededRandom(seed);
   }
 
@@ -116,13 +120,15 @@ export class ServedDisk {
     return {};
   }
 
-  async damage(): Promise<string | undefined> {
+  async damage(request: DamageRequest = {}): Promise<string | undefined> {
     await this.#unmount();
-    return this.#volume.disk.flipAnyBit(this.#random);
+    this.#isDamageLasting = request.lasting === true;
+    return this.#damage.inflict(request, this.#random);
   }
 
   async repair(): Promise<void> {
     await this.#unmount();
+    this.#damage.repair();
     this.#volume.disk.repair();
   }
 
@@ -145,7 +151,14 @@ export class ServedDisk {
 
   read(): DiskReading {
     const { syncMs, normalSyncMs, errors, isFull, damage } = this.#volume.disk;
-    return { syncMs, usualSyncMs: normalSyncMs, errors, isFull, damage };
+    return {
+      syncMs,
+      usualSyncMs: normalSyncMs,
+      errors,
+      isFull,
+      damage: [...damage, ...this.#damage.truncations],
+      ...(this.#isDamageLasting && { isDamageLasting: true }),
+    };
   }
 
   activity(): DiskActivity {
