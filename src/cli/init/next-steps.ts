@@ -16,6 +16,12 @@ import { stockServerNames, stockServers } from './stock-servers.ts';
 import type { ProjectSurvey } from './survey.ts';
 import type { WrittenExample } from './write-example.ts';
 
+const sweepRow: InitRow = [
+  'next',
+  'npx dsp test --nemesis sweep',
+  'whether it keeps its promises under each fault',
+];
+
 /** The project's files that could not be read, each with its error. */
 export const brokenRows = ({ parseErrors }: ProjectSurvey): readonly InitRow[] =>
   parseErrors.map(({ from, value }) => ['broken', `${from}, left out`, value]);
@@ -59,7 +65,7 @@ export function ownServerRows(surveyed: ProjectSurvey, dspPackage: URL): readonl
       'node_modules/dsp-harness/docs/guides/your-own-system.md has a complete example',
     ],
     ['next', 'npx dsp test --dry-run', 'whether it can be read'],
-    ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
+    sweepRow,
     ...(findings.image === undefined ? [stockServerRow] : []),
   ];
 }
@@ -118,7 +124,7 @@ const jobRows = (jobs: readonly SetUpJob[]): readonly InitRow[] =>
 const composeClusterSteps: readonly InitRow[] = [
   ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/guides/compose.md'],
   ['next', 'npx dsp test --dry-run', 'whether it can be read'],
-  ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
+  sweepRow,
 ];
 
 const clusterRow: InitRow = [
@@ -134,8 +140,8 @@ const stockServerRow: InitRow = [
 ];
 
 /**
- * The next steps after copying a bundled example: run its safe setting, then its unsafe one. `name`
- * is the example's folder, and `from` says why it was chosen.
+ * The next steps after copying a bundled example: run its safe setting, its unsafe one, and a
+ * sweep. `name` is the example's folder, and `from` says why it was chosen.
  */
 export function exampleRows(
   name: string,
@@ -163,6 +169,7 @@ export function exampleRows(
       exampleCommand(unsafe, seconds),
       `${unsafe.setting}: exit status 1, ${finding.finding}`,
     ],
+    sweepRow,
     [
       'next',
       `read node_modules/dsp-harness/examples/${name}/README.md`,
