@@ -72,5 +72,10 @@ export function readOptions(given: Readonly<Record<string, string>>): EtcdOption
       `--option serializable-reads is "${serializable}", neither true nor false`,
       nearestHint(serializable, booleans),
     );
-  return { heartbeatMs, electionTimeoutMs, snapshotCount, serializableReads: serializable === 'true' };
+  return {
+    heartbeatMs,
+    electionTimeoutMs,
+    snapshotCount,
+    serializableReads: serializable === 'true',
+  };
 }

@@ -14,7 +14,13 @@ function storyAfter(touched: string, node = 'n1'): string[] {
   };
   const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
   const history = { header, entries: [], torn: false };
-  const fault = { index: 0, what: 'pause one', fromNs: 2e9, toNs: 3e9, touched: new Set([touched]) };
+  const fault = {
+    index: 0,
+    what: 'pause one',
+    fromNs: 2e9,
+    toNs: 3e9,
+    touched: new Set([touched]),
+  };
   const input = { history, trace: traceOf([]), nodes: [], logs: () => [log] };
   return sinceLastFault({ nodes: [node], toNs: 5e9 }, [fault], input);
 }

@@ -65,11 +65,19 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
   );
 }
 
-const bodyOf = ({ title, faults, rows }: StepGrid, cell: (step: StepResult) => DomChild): HTMLElement =>
+const bodyOf = (
+  { title, faults, rows }: StepGrid,
+  cell: (step: StepResult) => DomChild,
+): HTMLElement =>
   el(
     'tbody',
     {},
-    el('tr', {}, el('td', { class: 'hint' }, title), ...faults.map((fault) => el('th', { scope: 'col' }, fault))),
+    el(
+      'tr',
+      {},
+      el('td', { class: 'hint' }, title),
+      ...faults.map((fault) => el('th', { scope: 'col' }, fault)),
+    ),
     ...rows.map(({ target, cells }) =>
       el(
         'tr',

@@ -95,7 +95,9 @@ function gridLines(grid: StepGrid, layout: Layout, paint: Paint, from = 0): stri
   const body = rows.flatMap(({ target, cells }) => {
     const shown = cells.slice(from, to);
     if (!shown.some((step) => step && step.outcome !== 'not-run')) return [];
-    const line = shown.map((step) => (step ? cell(cellText(step), colourOf(step)) : cell('', 'dim')));
+    const line = shown.map((step) =>
+      step ? cell(cellText(step), colourOf(step)) : cell('', 'dim'),
+    );
     return rowLine(target, line, layout);
   });
   const rest = gridLines(grid, layout, paint, to);

@@ -40,7 +40,8 @@ export const sweepsCluster = (workload: Workload): boolean => workload.openRun =
 export const pastKnownFailures = { [sweepKeepGoing]: 'true' };
 
 export const sweepEntry = {
-  description: 'tries every fault on a cluster, or on each role and link of a service, one at a time',
+  description:
+    'tries every fault on a cluster, or on each role and link of a service, one at a time',
   options: {
     [sweepOnly]: 'the steps to run after the calm one, such as kill:db,slow:api:db [all]',
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',

@@ -6,9 +6,14 @@ import { withoutFinalReads } from './missing-final-reads.ts';
 function logCheckAfter(phases: readonly string[], recordsPolled: number): CheckResult {
   const figures = { recordsAcknowledged: 500, recordsPolled };
   const check = { checker: 'log', verdict: valid, summary: '', findings: [], figures };
-  const marks = phases.map(
-    (f, index): Entry => ({ index, timeNs: 0, process: phaseProcess, type: 'info', f, value: null }),
-  );
+  const marks = phases.map((f, index): Entry => ({
+    index,
+    timeNs: 0,
+    process: phaseProcess,
+    type: 'info',
+    f,
+    value: null,
+  }));
   return withoutFinalReads([check], marks)[0]!;
 }
 

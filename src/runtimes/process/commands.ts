@@ -103,7 +103,12 @@ function serverCommand(
     to === node ? listenHost : addressPlan.link({ from: node, to }).host;
   const clientAddress = addressPlan.client(node);
   const placement = { listenHost, clientAddress, dataFolder, temporaryFolder, ipAddressOf };
-  const launched = launchSpec(spec, node, { runtime: 'process', ...placement, ...restart }, version);
+  const launched = launchSpec(
+    spec,
+    node,
+    { runtime: 'process', ...placement, ...restart },
+    version,
+  );
   const { command = [], temporaryFiles = {} } = launched;
   for (const [name, content] of Object.entries(temporaryFiles))
     writeFileSync(join(temporaryFolder, name), content);

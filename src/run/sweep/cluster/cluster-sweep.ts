@@ -223,7 +223,9 @@ class ClusterSweep {
     const hasDisks = whyNotInjectable('power-loss', undefined, this.#swept) === undefined;
     const badDisks = untriedStep('bad-disks', 'bad disks', 'a node may refuse to run on one');
     return [
-      ...(whyNoPoints === undefined ? [] : [untriedStep('crash-point', 'crash points', whyNoPoints)]),
+      ...(whyNoPoints === undefined
+        ? []
+        : [untriedStep('crash-point', 'crash points', whyNoPoints)]),
       ...(mayLag && events?.isObserved(snapshotInstalled) !== true
         ? [untriedStep('snapshot', 'snapshots', whyNoSnapshot)]
         : []),

@@ -176,7 +176,9 @@ export class LiveControls implements StepControls {
   }
 
   async #leaderOf(role: RoleNodes): Promise<NodeId | undefined> {
-    const { leader, isKnown } = await findLeader(restrictToRole(this.#run.cluster, role.name).nodes);
+    const { leader, isKnown } = await findLeader(
+      restrictToRole(this.#run.cluster, role.name).nodes,
+    );
     return isKnown ? leader : undefined;
   }
 

@@ -3,7 +3,12 @@ import { diskCallsOf } from '../../../../nemeses/crash-point.ts';
 import { crashPointsAround, type DiskCall } from '../../../core/faults/crash-point.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
-import { type SelectedSteps, selectRunnable, type SweptCluster, untriedStep } from './plan-steps.ts';
+import {
+  type SelectedSteps,
+  selectRunnable,
+  type SweptCluster,
+  untriedStep,
+} from './plan-steps.ts';
 import type { ClusterStep } from './step.ts';
 import { crashStep } from './triggers.ts';
 
@@ -47,6 +52,10 @@ export function stepsForCalls(
   );
   const left = 2 * Math.max(0, calls.length - callsMax);
   if (left === 0) return { steps, notTried };
-  const more = untriedStep('crash-point', `${left} more crash points`, 'a sweep would take too long');
+  const more = untriedStep(
+    'crash-point',
+    `${left} more crash points`,
+    'a sweep would take too long',
+  );
   return { steps, notTried: [...notTried, { ...more, flags: '--nemesis crash-point' }] };
 }

@@ -38,11 +38,16 @@ export function plannedSteps(cluster: SweptCluster): SelectedSteps {
 }
 
 /** Those that cannot run are listed by their reason, of which there are few. */
-export function selectRunnable(steps: readonly ClusterStep[], cluster: SweptCluster): SelectedSteps {
+export function selectRunnable(
+  steps: readonly ClusterStep[],
+  cluster: SweptCluster,
+): SelectedSteps {
   const byReason = Map.groupBy(steps, (step) => whyNotRunnable(step, cluster));
   const notTried = [...byReason].flatMap(([why, same]) => {
     if (why === undefined) return [];
-    const faults = new Set(same.map(({ step }) => (step.group === 'actions' ? step.id : step.fault)));
+    const faults = new Set(
+      same.map(({ step }) => (step.group === 'actions' ? step.id : step.fault)),
+    );
     return [untriedStep(same[0]!.step.id, [...faults].join(', '), why)];
   });
   return { steps: byReason.get(undefined) ?? [], notTried };

@@ -113,8 +113,12 @@ function nodeSteps(role: RoleNodes, stepOf: StepOf): ClusterStep[] {
   const lastGroup = 'clocks, restart';
   const clockJumps = ([1, -1] as const).flatMap((direction) =>
     among('leader', 'follower').map((target) =>
-      stepOf(lastGroup, direction > 0 ? 'clock-ahead' : 'clock-back', target, ['clock'], (controls) =>
-        jumpClock(controls, role, direction, target),
+      stepOf(
+        lastGroup,
+        direction > 0 ? 'clock-ahead' : 'clock-back',
+        target,
+        ['clock'],
+        (controls) => jumpClock(controls, role, direction, target),
       ),
     ),
   );

@@ -73,7 +73,11 @@ async function repeatUnderLoad(controls: StepControls, family: string): Promise<
 }
 
 /** Kills all nodes halfway through the action. It may end only when they are back. */
-async function killAllDuring(controls: StepControls, family: string, trigger: Trigger): Promise<void> {
+async function killAllDuring(
+  controls: StepControls,
+  family: string,
+  trigger: Trigger,
+): Promise<void> {
   const prepared = await trigger(controls);
   const crash = async (): Promise<void> => {
     await controls.wait((controls.secondsOfStart(family) ?? defaultActionSeconds) / 2);

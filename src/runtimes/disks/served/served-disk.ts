@@ -5,7 +5,12 @@
  */
 import { join } from 'node:path';
 import { type Random, seededRandom } from '../../../core/random.ts';
-import type { DamageRequest, DiskActivity, DiskErrors, DiskReading } from '../../../core/seams/host-faults.ts';
+import type {
+  DamageRequest,
+  DiskActivity,
+  DiskErrors,
+  DiskReading,
+} from '../../../core/seams/host-faults.ts';
 import type { CountedDiskCall, CrashKind, CrashPoint } from '../../../core/faults/crash-point.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
