@@ -31,7 +31,7 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
   const refusalsMayLast = fieldOf(begin, 'refusalsMayLast') === true;
   for (const entry of refusalsMayLast ? withoutStrayLosses(phase) : tried) progress.note(entry);
   const isOutage = (failure: Entry, thread: number): boolean => {
-    if (!progress.isAnswered(thread)) return true;
+    if (!progress.gotResponse(thread)) return true;
     if (baseline.isNormalFailure(failure)) return false;
     if (!isRefusal(failure)) return true;
     // A new refusal is an outage only if no client gets through and no business rule explains it.
@@ -128,7 +128,7 @@ function notRecovered(
   const threads = clientsIn(phase);
   const failures = [...outages.values()];
   const clients = `${outages.size} of ${threads} clients`;
-  const problem = outages.keys().every((thread) => progress.isAnswered(thread))
+  const problem = outages.keys().every((thread) => progress.gotResponse(thread))
     ? `no ${kindsIn(failures, 'or')} succeeded for ${clients}`
     : `${clients} could not work again`;
   return {

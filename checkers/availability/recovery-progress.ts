@@ -48,7 +48,7 @@ export class RecoveryProgress {
     return this.#succeeded.has(kind);
   }
 
-  isAnswered(thread: number): boolean {
+  gotResponse(thread: number): boolean {
     return this.#threads.get(thread)?.gotResponse === true;
   }
 
@@ -59,7 +59,7 @@ export class RecoveryProgress {
   /** Returns the thread's latest failure of each kind that has not recovered for it yet. */
   failuresOf(thread: number): readonly Entry[] {
     const results = [...(this.#threads.get(thread)?.results.values() ?? [])];
-    if (!this.isAnswered(thread)) return results;
+    if (!this.gotResponse(thread)) return results;
     // A failure is excused if its kind never worked, or if it is a normal error and the kind has
     // succeeded for another client.
     return results.filter((result) => {
@@ -70,6 +70,6 @@ export class RecoveryProgress {
   }
 
   isRecovered(thread: number): boolean {
-    return this.isAnswered(thread) && this.failuresOf(thread).length === 0;
+    return this.gotResponse(thread) && this.failuresOf(thread).length === 0;
   }
 }

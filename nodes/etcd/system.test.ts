@@ -21,7 +21,7 @@ describe('the command of a node', () => {
     seed: 's',
   };
 
-  test('listens where it is settings and knows its peers by their names', () => {
+  test('listens at its address and knows its peers by their names', () => {
     expect(command({ ...settings, options: {} }).join(' ')).toBe(
       'etcd --name n2 --data-dir /disk' +
         ' --listen-peer-urls http://127.9.0.2:2380 --initial-advertise-peer-urls http://n2:2380' +
@@ -33,7 +33,8 @@ describe('the command of a node', () => {
   });
 
   test('names a file as a process, in which only a restart joins an existing cluster', () => {
-    const node = { ...settings, options: {}, runtime: 'process' } as RoleNode;
+    const server: ServerNode = { ...settings, options: {} };
+    const node: RoleNode = { ...(server as RoleNode), runtime: 'process' };
     const fileOf = (each: RoleNode): unknown =>
       JSON.parse(roleIn(etcd).temporaryFiles!(each)['etcd.json']!);
     expect(command(node)).toEqual(['etcd', '--config-file', '/tmp/dsp/etcd.json']);

@@ -111,7 +111,7 @@ function needOfOtherClients({ concurrency }: Plan, progress: RecoveryProgress, c
     checkedNs = clock.now();
     waiting = waiting.filter((thread) => !progress.isRecovered(thread));
     if (waiting.length === 0) need = 'nothing';
-    else need = waiting.some((thread) => progress.isAnswered(thread)) ? 'trial' : 'wait';
+    else need = waiting.some((thread) => progress.gotResponse(thread)) ? 'trial' : 'wait';
     return need;
   };
 }

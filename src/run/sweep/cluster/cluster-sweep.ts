@@ -203,7 +203,7 @@ class ClusterSweep {
     this.#progress = progress;
     // A lock whose holder has crashed may stay taken. The phase `recover` uses fresh ones.
     const works = (thread: number): boolean =>
-      progress.isAnswered(thread) && progress.failuresOf(thread).every(isWorkloadRefusal);
+      progress.gotResponse(thread) && progress.failuresOf(thread).every(isWorkloadRefusal);
     const doAllWork = (): boolean =>
       progress.anyGotResponse && this.#servedThreads.values().every(works);
     const hasRecovered = await this.#controls.waitFor(doAllWork, boundSeconds);

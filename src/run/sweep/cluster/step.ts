@@ -42,7 +42,7 @@ export interface RoleMembers {
 
 /** Every promise rejects when the run is interrupted, which ends the step. */
 export interface StepControls {
-  /** Injects a fault. The step is a miss unless it is confirmed; with `mayFail`, unless it began. */
+  /** Injects a fault. The step is a miss unless it is confirmed, or begins and `mayFail`. */
   start(family: string, value: object, mayFail?: boolean): Promise<void>;
   stop(family: string): Promise<void>;
   /** Records why the step has not tested what it is meant to. */
