@@ -6,7 +6,6 @@
  * The kernel does not let a process die while the file system holds one of its requests. So a held
  * request fails as soon as its thread has a pending SIGKILL, and the program never sees the error.
  */
-import { readFileSync } from 'node:fs';
 import {
   type CountedDiskCall,
   type CrashMoment,
@@ -14,10 +13,10 @@ import {
   type DiskCall,
   diskCallName,
 } from '../../../core/faults/crash-point.ts';
+import { isBeingKilled, killPollMs } from './pending-kill.ts';
 
 /** Bounds the memory for a server whose files have random names. */
 const callsMax = 200;
-const pollMs = 5;
 /** A request is held no longer than this, in case its thread cannot be seen in /proc. */
 const holdMsMax = 5000;
 
@@ -74,7 +73,7 @@ export class CrashTrap {
     if (this.#armed === undefined && this.#timer === undefined) return false;
     this.#armed?.end(true);
     this.#armed = undefined;
-    this.#timer ??= setInterval(() => this.#releaseKilled(), pollMs);
+    this.#timer ??= setInterval(() => this.#releaseKilled(), killPollMs);
     this.#held.add({ pid, sinceMs: performance.now(), fail });
     return true;
   }
@@ -94,18 +93,5 @@ export class CrashTrap {
       this.#held.delete(request);
       request.fail();
     }
-  }
-}
-
-/** SIGKILL is signal 9, and the masks of proc_pid_status(5) begin with signal 1 at bit 0. */
-const sigkillBit = 1n << 8n;
-
-function isBeingKilled(pid: number): boolean {
-  try {
-    const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-    const masks = status.matchAll(/^(?:SigPnd|ShdPnd):\s*(\w+)$/gm);
-    return masks.some(([, mask]) => (BigInt(`0x${mask}`) & sigkillBit) !== 0n);
-  } catch {
-    return false;
   }
 }

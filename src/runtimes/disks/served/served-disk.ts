@@ -13,14 +13,14 @@ import type {
 } from '../../../core/seams/host-faults.ts';
 import type { CountedDiskCall, CrashKind, CrashPoint } from '../../../core/faults/crash-point.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
-import { hostClock, hostDate, nsPerMs } from '../../../core/time.ts';
+import { hostDate } from '../../../core/time.ts';
 import { CrashTrap } from './crash-trap.ts';
 import { DiskCallNames, isChange } from './disk-calls.ts';
 import { FileDamage } from './file-damage.ts';
 import type { FuseContext } from './fuse/handler.ts';
-import { OperationError } from './fuse/protocol.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
 import { mount, type Mount } from './mount.ts';
+import { SlowSyncs } from './slow-syncs.ts';
 import { SyncWatch } from './sync-watch.ts';
 import { Volume } from './volume.ts';
 
@@ -198,8 +198,7 @@ function servedFrom(
   isReady: () => boolean,
 ): FuseContext {
   const names = new DiskCallNames(volume.disk.tree);
-  // For each delayed sync, by request id, the function that aborts it.
-  const pendingSyncs = new Map<bigint, (error: Error) => void>();
+  const slowSyncs = new SlowSyncs();
   return {
     volume,
     syncWatch,
@@ -214,25 +213,8 @@ function servedFrom(
     nowMs: () => hostDate().getTime(),
     afterSync(request, sync) {
       const syncMs = volume.disk.beginSync();
-      if (syncMs === 0) return sync();
-      return new Promise((resolve, reject) => {
-        const cancel = hostClock.after(syncMs * nsPerMs, () => {
-          pendingSyncs.delete(request);
-          try {
-            resolve(sync());
-          } catch (error) {
-            reject(error);
-          }
-        });
-        pendingSyncs.set(request, (error) => {
-          cancel();
-          reject(error);
-        });
-      });
+      return syncMs === 0 ? sync() : slowSyncs.wait(request, syncMs).then(sync);
     },
-    cancel(request) {
-      pendingSyncs.get(request)?.(new OperationError('EINTR'));
-      pendingSyncs.delete(request);
-    },
+    onSignal: (request) => slowSyncs.signal(request),
   };
 }

@@ -74,18 +74,18 @@ export const fileOperations = {
     markModified(served, inode);
   },
 
-  fsync({ volume, afterSync }, { id, inode, body }) {
-    const isDataOnly = (body.readUInt32LE(8) & dataOnly) !== 0;
-    return afterSync(id, () => volume.syncFile(volume.file(inode), isDataOnly));
+  fsync({ volume, afterSync }, request) {
+    const isDataOnly = (request.body.readUInt32LE(8) & dataOnly) !== 0;
+    return afterSync(request, () => volume.syncFile(volume.file(request.inode), isDataOnly));
   },
 
   /**
    * Syncing one folder makes the names of all folders durable, because ext4 commits its whole
    * journal.
    */
-  fsyncdir: ({ volume, afterSync }, { id, inode }) =>
-    afterSync(id, () => {
-      volume.disk.syncNames(volume.folder(inode));
+  fsyncdir: ({ volume, afterSync }, request) =>
+    afterSync(request, () => {
+      volume.disk.syncNames(volume.folder(request.inode));
       volume.commit();
     }),
 

@@ -22,7 +22,8 @@ export interface FuseContext {
   /** The names in each open folder, by its handle. */
   readonly openFolders: Map<number, readonly string[]>;
   readonly nowMs: () => number;
-  /** Calls `sync` after the disk's sync latency, unless the request is cancelled first. */
-  readonly afterSync: (request: bigint, sync: () => void) => Promise<void> | void;
-  readonly cancel: (request: bigint) => void;
+  /** Calls `sync` after the disk's sync latency, unless the caller is killed first. */
+  readonly afterSync: (request: FuseRequest, sync: () => void) => Promise<void> | void;
+  /** Called when the thread that waits for the request with this id gets a signal. */
+  readonly onSignal: (request: bigint) => void;
 }

@@ -13,7 +13,7 @@ const controlOperations = {
     for (let i = 0; i < body.readUInt32LE(0); i++)
       volume.forget(uint64(body, 8 + 16 * i), uint64(body, 16 + 16 * i));
   },
-  interrupt: ({ cancel }, { body }) => cancel(body.readBigUInt64LE(0)),
+  interrupt: ({ onSignal }, { body }) => onSignal(body.readBigUInt64LE(0)),
 } satisfies Operations;
 
 export const allOperations: Operations = {
