@@ -36,7 +36,7 @@ export function customNemesis(defined: DefinedNemesis): Nemesis {
       seed: String(drawn.fork('seed').integer(0, 2 ** 30)),
     });
   };
-  const runsAlone = 'runsAlone' in definition && definition.runsAlone === true;
+  const runsAlone = 'runsAlone' in definition && definition.runsAlone;
   const steps = definition.stop === undefined ? (['start'] as const) : (['start', 'stop'] as const);
   return {
     family,

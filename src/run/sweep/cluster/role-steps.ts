@@ -81,6 +81,8 @@ type StepOf = (
   run: (controls: StepControls) => Promise<void>,
 ) => ClusterStep;
 
+const withCrash = (step: ClusterStep, crash: string): ClusterStep => ({ ...step, crash });
+
 function nodeSteps(role: RoleNodes, stepOf: StepOf): ClusterStep[] {
   // Without replication, there is neither a leader nor a quorum.
   const among = (...targets: NodeTarget[]): readonly NodeTarget[] =>
@@ -97,19 +99,19 @@ function nodeSteps(role: RoleNodes, stepOf: StepOf): ClusterStep[] {
     stepOf('nodes', 'pause', target, ['pause'], (controls) => pauseNodes(controls, role, target)),
   );
   const onSlowDisks = crashFamilies.flatMap((family) =>
-    among('leader', 'all').map((target) => ({
-      ...stepOf('recovery', `slow-${family}`, target, ['slow-disk', family], (controls) =>
+    among('leader', 'all').map((target) => {
+      const step = stepOf('recovery', `slow-${family}`, target, ['slow-disk', family], (controls) =>
         crashOnSlowDisks(controls, role, family, target),
-      ),
-      crash: `${family}:${target}`,
-    })),
+      );
+      return withCrash(step, `${family}:${target}`);
+    }),
   );
-  const secondCrashes = among('follower', 'all').map((target) => ({
-    ...stepOf('recovery', 'kill-again', target, ['kill'], (controls) =>
+  const secondCrashes = among('follower', 'all').map((target) => {
+    const step = stepOf('recovery', 'kill-again', target, ['kill'], (controls) =>
       crashNodes(controls, role, 'kill', target, { again: true }),
-    ),
-    crash: `kill:${target}`,
-  }));
+    );
+    return withCrash(step, `kill:${target}`);
+  });
   const lastGroup = 'clocks, restart';
   const clockJumps = ([1, -1] as const).flatMap((direction) =>
     among('leader', 'follower').map((target) =>
@@ -160,7 +162,7 @@ function replicationSteps(role: RoleNodes, stepOf: StepOf): ClusterStep[] {
   );
   return [
     // Two nodes are down at once.
-    { ...killSuccessor, ...(role.nodes.length < 5 && { crash: 'kill:majority' }) },
+    role.nodes.length < 5 ? withCrash(killSuccessor, 'kill:majority') : killSuccessor,
     stepOf('elections', 'succession', 'leader', ['succession'], (controls) =>
       cutSuccessiveLeaders(controls, role),
     ),
