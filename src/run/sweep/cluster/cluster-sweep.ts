@@ -135,7 +135,10 @@ class ClusterSweep {
     await work();
     controls.calmDown();
     const recoverySeconds = await this.#awaitRecovery();
-    if (recoverySeconds !== undefined) await controls.wait(afterRecoverySeconds);
+    if (recoverySeconds !== undefined) {
+      await controls.wait(afterRecoverySeconds);
+      await controls.missWithoutWrites();
+    }
     const results = present({ recoverySeconds, missed: controls.missed });
     this.#note('sweep-step-ended', { id: step.id, ...results, isInspected: true });
     return recoverySeconds !== undefined;

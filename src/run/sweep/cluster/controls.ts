@@ -18,6 +18,7 @@ const pollNs = 50 * nsPerMs;
 const surgeRate = { real: 2000, virtual: 300 };
 /** How long to wait for a new leader of a role that has once failed to elect one. */
 const briefFailoverSeconds = 2;
+const lateWriteSeconds = 2;
 
 export class LiveControls implements StepControls {
   readonly faultNodes: readonly NodeId[];
@@ -33,6 +34,7 @@ export class LiveControls implements StepControls {
   readonly #interrupted: Promise<never>;
   #random: Random;
   #writes = 0;
+  #writesBeforeStep = 0;
   #isSurging = false;
   readonly #activeFamilies = new Set<string>();
   readonly #startSeconds = new Map<string, number>();
@@ -65,6 +67,14 @@ export class LiveControls implements StepControls {
   beginStep(id: string): void {
     this.#random = seededRandom(this.#run.plan.seed).fork(`sweep/${id}`);
     this.missed = undefined;
+    this.#writesBeforeStep = this.#writes;
+  }
+
+  /** A step has tested nothing if all its writes were refused, as when every lock stays taken. */
+  async missWithoutWrites(): Promise<void> {
+    if (this.#writesBeforeStep === 0) return;
+    const hasWritten = (): boolean => this.#writes > this.#writesBeforeStep;
+    if (!(await this.waitFor(hasWritten, lateWriteSeconds))) this.miss('no write succeeded');
   }
 
   async start(family: string, value: object, mayFail = false): Promise<void> {
