@@ -54,6 +54,7 @@ const earlyRules: Readonly<Record<string, EarlyRule>> = {
   'list-append': { byKey: false },
   'rw-register': { byKey: false },
   watch: { byKey: false },
+  revisions: { byKey: false },
 };
 
 /** Undefined for a check that needs the whole history. */

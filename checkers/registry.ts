@@ -48,6 +48,7 @@ import { stats } from './stats.ts';
 import { unexpectedExits } from './unexpected-exits.ts';
 import { unhandledErrors } from './unhandled-errors.ts';
 import { uniqueIds } from './unique-ids.ts';
+import { revisionsClaim } from './revisions/revisions.ts';
 import { watchDelivery } from './watch/delivery.ts';
 import { watch } from './watch/watch.ts';
 
@@ -118,6 +119,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   scans: { description: scansFrom({}).description, make: scansFrom },
   watch: fixedClaim(watch),
   'watch-delivery': fixed(watchDelivery),
+  revisions: fixedClaim(revisionsClaim),
   siblings: fixed(siblings),
   converged: { description: convergedFrom({}).description, make: convergedFrom },
   'external-times': { description: externalTimesFrom({}).description, make: externalTimesFrom },

@@ -15,6 +15,7 @@ import { longFork } from './long-fork.ts';
 import { membership } from './membership.ts';
 import { queue } from './queue.ts';
 import { register } from './register.ts';
+import { revisions } from './revisions.ts';
 import { scan } from './scan.ts';
 import { session } from './session.ts';
 import { set } from './set.ts';
@@ -36,6 +37,7 @@ export const workloads = {
   causal,
   lock,
   watch,
+  revisions,
   detection,
   membership,
   append,

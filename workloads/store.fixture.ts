@@ -24,11 +24,12 @@ import type { ExternalCalls } from './external.ts';
 import type { LockCalls } from './lock.ts';
 import type { MembershipCalls } from './membership.ts';
 import type { RegisterCalls } from './register-calls.ts';
+import type { RevisionCalls } from './revisions.ts';
 import type { ScanCalls, ScannedRow } from './scan.ts';
 import type { SiblingCalls } from './siblings.ts';
 import type { SnapshotCalls } from './snapshot.ts';
 import type { Step } from './transactions.ts';
-import type { WatchCalls, WatchedEvent } from './watch.ts';
+import type { WatchedEvent } from './watch.ts';
 
 /** The bugs of a store; each occurs once every few calls. */
 export type Mistake =
@@ -121,7 +122,7 @@ type Store = RegisterCalls &
   DetectionCalls &
   LockCalls &
   MembershipCalls &
-  WatchCalls &
+  RevisionCalls &
   SiblingCalls &
   SnapshotCalls &
   ScanCalls &
@@ -223,7 +224,7 @@ function locks(isDue: IsDue): LockCalls {
   };
 }
 
-function events(isDue: IsDue): WatchCalls {
+function events(isDue: IsDue): RevisionCalls {
   const all: WatchedEvent[] = [];
   let revision = 0;
   return {
@@ -233,6 +234,14 @@ function events(isDue: IsDue): WatchCalls {
       return revision;
     },
     'read-events': async (from) => all.filter(([at]) => at >= from),
+    async 'read-key'(key) {
+      const values = all.filter(([, each]) => each === key).map(([, , value]) => value);
+      return { value: values.at(isDue('shows-an-old-value') ? -2 : -1) ?? null, revision };
+    },
+    'read-progress': async (from) => ({
+      progress: from > revision ? null : revision,
+      delivered: all.map(([at]) => at).filter((at) => at >= from),
+    }),
   };
 }
 

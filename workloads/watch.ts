@@ -28,7 +28,7 @@ import { recoveryKey } from './objects.ts';
 export interface WatchCalls {
   /**
    * Resolves to the revision of the write. Revisions increase across all keys. Null deletes the
-   * key; it is only used with the option `deletes`.
+   * key; `watch` uses it only with the option `deletes`.
    */
   'write-key'(key: string, value: number | null, signal: AbortSignal): Promise<number>;
   /**
@@ -69,7 +69,7 @@ const calls: CallTable<WatchCalls> = {
 };
 
 const keyCount = 5;
-const firstRevision = 1;
+export const firstRevision = 1;
 
 export const watch = {
   name: 'watch',
@@ -139,7 +139,7 @@ function readDeletes({ deletes = 'false' }: Readonly<Record<string, string>>): b
 /** The error of a system that no longer has the requested events. */
 const compacted: SessionErrorCode = 'revision-compacted';
 
-const watchFrom = (from: number): OperationSpec => ({ f: 'watch', value: { from } });
+export const watchFrom = (from: number): OperationSpec => ({ f: 'watch', value: { from } });
 
 /**
  * A watch or a write, with equal chances. The value written depends on `n` and the thread, so none
@@ -205,7 +205,7 @@ function following(
 }
 
 /** The revision that a watch has reached; undefined if its response has no new events. */
-const newestIn = (response: unknown): number | undefined =>
+export const newestIn = (response: unknown): number | undefined =>
   Array.isArray(response)
     ? (response as readonly WatchedEvent[]).at(-1)?.[0]
     : compactedIn(response);

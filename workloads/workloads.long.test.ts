@@ -35,7 +35,8 @@ describe.each(all)('%s', (name, workload) => {
 /** Workloads in which each client has a separate sequence. */
 const perClient = new Set(['lock', 'watch', 'siblings']);
 
-test.each(all.filter(([name]) => !perClient.has(name)))(
+// The clients of `revisions` share their keys and the newest revision.
+test.each(all.filter(([name]) => !perClient.has(name) && name !== 'revisions'))(
   'the same seed asks the same operations of %s, however long the answers take',
   (_, workload) => {
     const slow = asked(workload, 'a', 'slow').map(what);
@@ -102,6 +103,7 @@ const shows: readonly [string, readonly Mistake[]][] = [
   ['causal', ['shows-an-old-value', 'stamps-too-early']],
   ['lock', ['locks-what-is-held', 'accepts-old-tokens']],
   ['watch', ['forgets-a-change']],
+  ['revisions', ['forgets-a-change', 'shows-an-old-value']],
   ['detection', ['suspects-live-replicas']],
   ['append', ['forgets-a-change', 'shows-an-old-value']],
   ['write-read', ['forgets-a-change', 'shows-an-old-value']],

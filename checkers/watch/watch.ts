@@ -13,7 +13,7 @@ import type { Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import { disagreements } from './agreement.ts';
 import { stretchesOf } from './responses.ts';
-import { knownEvents } from './events.ts';
+import { type KnownEvents, knownEvents } from './events.ts';
 import { gapsIn, disorderIn } from './stretches.ts';
 import { withStory } from '../claims/findings.ts';
 
@@ -23,12 +23,16 @@ export const watch: Claim = {
     'events of a watch arrive in order, once, complete, each revision whole, also when it is resumed',
   reads: ['write', 'watch'],
   objects: 'together',
-  judge,
+  judge: judgeWatches,
   held: ({ events = 0, watches = 0 }) =>
     `${counted(events, 'event')} in ${watches} watches, in order and complete`,
 };
 
-function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
+/** Ignores other functions than `write` and `watch`. */
+export function judgeWatches(
+  operations: readonly Operation[],
+  meter: Meter,
+): ClaimJudgement & { readonly known: KnownEvents } {
   const stretches = stretchesOf(operations);
   const events = stretches.flatMap((stretch) => stretch.events);
   const known = knownEvents(operations, events);
@@ -49,8 +53,8 @@ function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
     watches: new Set(stretches.map(({ watch }) => watch)).size,
   };
   return events.length === 0
-    ? { findings, figures, vacuous: 'no event was seen' }
-    : { findings, figures };
+    ? { findings, figures, known, vacuous: 'no event was seen' }
+    : { findings, figures, known };
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * A client's session with one etcd node: each call is one request of the JSON gateway on one
- * connection, never retried. Only a watch has another connection.
+ * connection, never retried. Only watches have other connections.
  *
  * A link accepts connections even if there is no node behind it. So the session first asks the node
  * for its version, which changes nothing, and sends other requests only after the response.
@@ -10,10 +10,11 @@ import { messageOf } from '../../src/core/errors.ts';
 import { fail } from '../../src/core/seams/client.ts';
 import type { Address } from '../../src/core/seams/system.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
-import type { WatchCalls } from '../../workloads/watch.ts';
+import type { RevisionCalls } from '../../workloads/revisions.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
 import { callGateway, type GatewayJson } from './gateway.ts';
 import type { EtcdOptions } from './options.ts';
+import { readProgress } from './progress.ts';
 import {
   compareAndSetOf,
   putOf,
@@ -24,7 +25,7 @@ import {
 } from './requests.ts';
 import { EtcdWatch } from './watch.ts';
 
-export type EtcdSession = RegisterSession & WatchCalls;
+export type EtcdSession = RegisterSession & RevisionCalls;
 
 const openMsMax = 2000;
 /**
@@ -41,15 +42,15 @@ export async function openSession(
   const connection = await openConnection(address, AbortSignal.timeout(openMsMax));
   const ask = ({ path, body }: GatewayRequest, signal: AbortSignal): Promise<GatewayJson> =>
     callGateway(connection, path, body, signal);
+  const read = (key: string, signal: AbortSignal) =>
+    ask(rangeRequestOf(key, serializableReads), signal)
+      .then((response) => ({ value: valueIn(response), revision: revisionIn(response) }))
+      .catch(throwAsRead);
   let watch: EtcdWatch | undefined;
   let writesSinceOpen = 0;
   return {
     async get(key, signal) {
-      try {
-        return valueIn(await ask(rangeRequestOf(key, serializableReads), signal));
-      } catch (error) {
-        throw asRead(error);
-      }
+      return (await read(key, signal)).value;
     },
     async put(key, value, signal) {
       await ask(putOf(key, value), signal);
@@ -61,6 +62,7 @@ export async function openSession(
     },
     async 'write-key'(key, value, signal) {
       writesSinceOpen += 1;
+      if (writesSinceOpen === writesPerWatch) watch?.close();
       const response = await ask(putOf(key, value), signal);
       if (value === null && response['deleted'] === undefined) throw fail('no such key');
       return revisionIn(response);
@@ -72,12 +74,10 @@ export async function openSession(
         writesSinceOpen = 0;
         watch = new EtcdWatch(address, fromRevision);
       }
-      try {
-        return await watch.read();
-      } catch (error) {
-        throw asRead(error);
-      }
+      return watch.read().catch(throwAsRead);
     },
+    'read-key': (key, signal) => read(key, signal) as ReturnType<RevisionCalls['read-key']>,
+    'read-progress': (fromRevision) => readProgress(address, fromRevision).catch(throwAsRead),
     isOpen: () => connection.isOpen,
     close() {
       watch?.close();
@@ -85,6 +85,10 @@ export async function openSession(
       return Promise.resolve();
     },
   };
+}
+
+function throwAsRead(error: unknown): never {
+  throw asRead(error);
 }
 
 async function openConnection(address: Address, signal: AbortSignal): Promise<HttpConnection> {

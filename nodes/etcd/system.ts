@@ -33,7 +33,15 @@ export const etcd: System<EtcdSession> = {
   description:
     "etcd as it is, through its JSON gateway: each client asks one node's key-value store",
   nodesMin: 1,
-  offers: ['get', 'put', 'compare-and-set', 'write-key', 'read-events'],
+  offers: [
+    'get',
+    'put',
+    'compare-and-set',
+    'write-key',
+    'read-key',
+    'read-events',
+    'read-progress',
+  ],
   promises: () => ({ deletes: 'true' }),
   bugs: [],
   patterns: [],

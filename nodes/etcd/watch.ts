@@ -73,20 +73,29 @@ export class EtcdWatch {
     const { path, body } = watchRequestOf(fromRevision);
     const lines = connection.lines({ method: 'POST', path: `/v3/${path}`, body }, signal);
     for await (const line of lines) {
-      const { result } = JSON.parse(line) as GatewayJson;
-      if (!isGatewayJson(result)) throw new SessionError('node-failed', line.slice(0, 200));
+      const result = watchResultOf(line);
       // etcd still has the events of the revision that it has compacted to.
       const compactRevision = Number(result['compact_revision'] ?? 0);
       if (compactRevision > 0) return { compacted: compactRevision - 1 };
       if (result['canceled'] === true) throw new SessionError('node-failed', line.slice(0, 200));
-      const events = Array.isArray(result['events']) ? (result['events'] as GatewayEvent[]) : [];
+      const events = eventsIn(result);
       if (events.length === 0) continue;
-      this.#events = this.#events.concat(events.map(eventOf));
+      this.#events = this.#events.concat(events);
       this.#onChange?.();
     }
     throw new SessionError('connection-lost', 'the stream of events ended');
   }
 }
+
+/** One message of a watch's stream. Throws if it reports an error. */
+export function watchResultOf(line: string): GatewayJson {
+  const { result } = JSON.parse(line) as GatewayJson;
+  if (!isGatewayJson(result)) throw new SessionError('node-failed', line.slice(0, 200));
+  return result;
+}
+
+export const eventsIn = ({ events }: GatewayJson): WatchedEvent[] =>
+  Array.isArray(events) ? (events as GatewayEvent[]).map(eventOf) : [];
 
 interface GatewayEvent {
   readonly type?: 'DELETE';
