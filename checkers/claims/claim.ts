@@ -7,8 +7,10 @@
  */
 import { dataError } from '../../src/core/errors.ts';
 import type { History } from '../../src/core/history/entry.ts';
-import { eachEntry } from '../../src/core/history/entry-columns.ts';
+import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
+import { stepSpans } from '../../src/core/history/sweep-spans.ts';
+import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
 import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import { splitByObject } from '../linearizability/split.ts';
@@ -38,6 +40,11 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
       const meter = meterOf(budget);
       const ending = historyEndingOf(history);
       const judged: JudgedObject[] = [];
+      const resultSoFar = (): CheckResult =>
+        claimResultOf(claim, judged, objects.length, {
+          lacksFinalReads: ending.lacksFinalReads,
+          stepStarts: stepSpans(marksIn(history)).map(({ from }) => from),
+        });
       let isViolated = false;
       try {
         for (const { key, operations } of objects) {
@@ -46,16 +53,16 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
           // Report the first violation at once through `found`, then judge the remaining objects.
           if (isViolated || !judgement.findings.some(({ kind }) => kind === 'safety')) continue;
           isViolated = true;
-          found?.(claimResultOf(claim, judged, objects.length));
+          found?.(resultSoFar());
         }
       } catch (thrown) {
         if (!(thrown instanceof BudgetEnded)) throw thrown;
-        const result = claimResultOf(claim, judged, objects.length);
+        const result = resultSoFar();
         return isViolated
           ? { ...result, findings: [...result.findings, unfinishedNote()] }
           : result;
       }
-      return claimResultOf(claim, judged, objects.length);
+      return resultSoFar();
     },
   };
 }

@@ -20,7 +20,12 @@ export interface Claim {
   /** Checks one object; its operations are in the order of their invocations. */
   judge(operations: readonly Operation[], meter: Meter, ending: HistoryEnding): ClaimJudgement;
   /** Returns the summary of a valid result: one sentence that says what was checked. */
-  held(figures: Figures): string;
+  readonly held: (figures: Figures) => string;
+  /**
+   * For a claim that only the final reads decide: how many things were written and never read. A
+   * store that has lost everything may be the very reason why those reads did not run.
+   */
+  readonly unread?: (figures: Figures) => [unread: number, all: number, noun: string];
   /** Notes on what a valid result could not rule out, from the figures of all objects. */
   readonly caveats?: (figures: Figures) => readonly Finding[];
   /**

@@ -14,6 +14,8 @@ export interface HistoryEnding {
   readonly hasPhases: boolean;
   /** The index of the mark `final-reads`, if the run got that far. */
   readonly finalReadsFrom: number | undefined;
+  /** The run got as far as recovery, but not to its final reads. */
+  readonly lacksFinalReads: boolean;
   /** The run repeated its final reads until the nodes agreed, which `converged` judges. */
   readonly awaitsAgreement: boolean;
   /**
@@ -38,6 +40,7 @@ export function historyEndingOf(history: History): HistoryEnding {
   return {
     hasPhases: phases.length > 0,
     finalReadsFrom: mark?.index,
+    lacksFinalReads: mark === undefined && phases.some(({ f }) => f === 'settle'),
     awaitsAgreement: mark !== undefined && numberInMark(mark, 'agreeWithinSeconds') !== undefined,
     finalReadsIn(operations) {
       if (phases.length === 0 && flaggedFinal === undefined) return undefined;

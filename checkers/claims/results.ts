@@ -3,6 +3,7 @@
  * checked separately for each object, which is usually one key. A violation always determines the
  * verdict, and an unfinished object prevents `valid`.
  */
+import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Key } from '../../src/core/history/entry.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import {
@@ -14,23 +15,36 @@ import {
   valid,
 } from '../../src/core/findings/verdict.ts';
 import type { Claim, Figures, ClaimJudgement } from './definition.ts';
+import { note } from './findings.ts';
+import { share } from './shown.ts';
 
 export interface JudgedObject {
   readonly key: Key | undefined;
   readonly judgement: ClaimJudgement;
 }
 
+/** What the marks of a history say about its run. */
+export interface RunShape {
+  readonly lacksFinalReads: boolean;
+  /** The history index at which each step of a sweep begins. */
+  readonly stepStarts: readonly number[];
+}
+
+/** The type of the note that counts what was never read. */
+export const neverRead = 'never-read';
+
 /** `count` is the number of objects to check; fewer were checked if the budget ended. */
 export function claimResultOf(
-  { name, held, caveats, violated }: Pick<Claim, 'name' | 'held' | 'caveats' | 'violated'>,
+  { name, held, caveats, violated, unread }: Claim,
   judged: readonly JudgedObject[],
   count: number,
+  { lacksFinalReads, stepStarts }: RunShape,
 ): CheckResult {
   const findings = earliestFirst(judged.flatMap(keyedFindings));
   const violations = findings.filter(({ kind }) => kind !== 'note');
   const vacuous = judged.filter(({ judgement }) => judgement.vacuous !== undefined);
   const figures = figuresOf(judged, count, vacuous.length);
-  const result = { checker: name, findings: firstOfEach(findings), figures };
+  const result = { checker: name, findings: firstOfEach(findings, stepStarts), figures };
   if (violations.length > 0)
     return { ...result, verdict: invalid('safety'), summary: headline(violations) };
   if (judged.length < count) {
@@ -47,6 +61,16 @@ export function claimResultOf(
   if (vacuous.length === judged.length) {
     const summary = vacuous[0]?.judgement.vacuous ?? 'there were no client operations';
     return { ...result, verdict: unknown('vacuous'), summary };
+  }
+  const unreadShare = lacksFinalReads ? unread?.(figures) : undefined;
+  if (unreadShare !== undefined && unreadShare[0] > 0) {
+    const summary = `${share(...unreadShare)} ${unreadShare[0] === 1 ? 'was' : 'were'} never read`;
+    return {
+      ...result,
+      verdict: unknown('vacuous'),
+      summary: `${summary}, because the final reads could not run`,
+      findings: [...result.findings, note(neverRead, summary, [])],
+    };
   }
   const unjudgedNote =
     vacuous.length > 0
@@ -78,14 +102,18 @@ function keyedFindings({ key, judgement }: JudgedObject): Finding[] {
 
 /**
  * Keeps the first few findings of each type, violations first. A thousand lost elements say no more
- * than ten.
+ * than ten. Each step of a sweep keeps its first of each type too, or it would seem to pass.
  */
-function firstOfEach(findings: readonly Finding[]): Finding[] {
+function firstOfEach(findings: readonly Finding[], stepStarts: readonly number[]): Finding[] {
   const seen = new Map<string, number>();
-  const kept = findings.filter(({ type }) => {
+  const seenInStep = new Set<string>();
+  const kept = findings.filter(({ type, entries: [entry = 0] }) => {
     const before = seen.get(type) ?? 0;
     seen.set(type, before + 1);
-    return before < findingsPerTypeMax;
+    const inStep = `${type} ${firstWhere(0, stepStarts.length, (i) => stepStarts[i]! > entry)}`;
+    const isFirstInStep = !seenInStep.has(inStep);
+    seenInStep.add(inStep);
+    return before < findingsPerTypeMax || isFirstInStep;
   });
   return kept.toSorted((a, b) => Number(a.kind === 'note') - Number(b.kind === 'note'));
 }

@@ -38,6 +38,11 @@ export function logFrom(options: RawCheckerOptions): Claim {
       judge(operations, consumersAlone, meter, consumersAlone ? finalReadsFrom : undefined),
     held: ({ recordsAcknowledged = 0, recordsPolled = 0 }) =>
       `${counted(recordsAcknowledged, 'acknowledged record')}, ${grouped(recordsPolled)} of them polled, each at its own offset`,
+    unread: ({ recordsAcknowledged = 0, recordsPolled = 0 }) => [
+      recordsAcknowledged - recordsPolled,
+      recordsAcknowledged,
+      'acknowledged record',
+    ],
     violated: {
       'lost-record': (count, { recordsAcknowledged = 0 }) =>
         `${share(count, recordsAcknowledged, 'acknowledged record')} are lost`,

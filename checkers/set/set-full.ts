@@ -69,6 +69,11 @@ export function setFullFrom(options: RawCheckerOptions): Claim {
           ? [`${elementsStale} stale${longestMs === undefined ? '' : ` for up to ${longestMs} ms`}`]
           : []),
       ].join(', '),
+    unread: ({ elementsNeverRead = 0, elementsStable = 0 }) => [
+      elementsNeverRead,
+      elementsNeverRead + elementsStable,
+      'element',
+    ],
     violated: {
       'lost-element': (count, { elementsStable = 0 }) =>
         `${share(count, count + elementsStable, 'element')} known to be in the set are lost`,

@@ -3,6 +3,7 @@
  * Callers must escape control characters (`src/cli/output.ts`).
  */
 import { headlineLines } from '../../core/findings/headline-lines.ts';
+import { sweepKeepGoing } from '../../core/model/sweep.ts';
 import { isUnreadNote, unreadNotes } from '../../core/findings/unread-notes.ts';
 import { linesOf, sentencesOf } from '../../core/text/sentences.ts';
 import { sampleFindings } from '../../core/findings/finding-title.ts';
@@ -75,6 +76,8 @@ export function closingText(
       : { 're-check': verdict.recheck };
   return [
     ...opening,
+    ...lateViolationLines(verdict, columns),
+    ...otherViolationLines(run, columns),
     ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint, columns),
     `  ${paint('dim', totalsOf(verdict))}`,
     ...fieldLines(
@@ -91,6 +94,30 @@ export function closingText(
 function stepField({ verdict, sweep, findings, replay }: VerdictFile): Fields {
   const command = verdict === 'invalid' ? stepCommand(sweep, findings[0]) : undefined;
   return command === undefined || command === replay ? {} : { 'this step': command };
+}
+
+/** Explains a cluster's table in which every step has passed, although the run has not. */
+function lateViolationLines({ verdict, sweep = [] }: VerdictFile, columns: number): string[] {
+  const isCluster = sweep.some(({ group }) => group !== undefined);
+  const isInNoStep = sweep.every(({ outcome }) => outcome !== 'violation');
+  if (verdict !== 'invalid' || !isCluster || !isInNoStep) return [];
+  const text = 'the violation was seen after the last step, and any step may have caused it';
+  return wrapAtWords(field('note', text, plain), columns);
+}
+
+const otherViolationsMax = 8;
+
+/** A sweep that keeps going may find several bugs. Shows the first violation of each other kind. */
+function otherViolationLines({ plan, verdict }: JudgedRun, columns: number): string[] {
+  if (plan.options[sweepKeepGoing] !== 'true') return [];
+  const violations = verdict.findings.filter(({ kind }) => kind !== 'note');
+  const others = sampleFindings(violations, 0)
+    .slice(1)
+    .map(({ summary }) => summary);
+  const more = others.splice(otherViolationsMax).length;
+  return [...others, ...(more > 0 ? [`${more} more kinds in the report`] : [])].flatMap((text) =>
+    wrapAtWords(field('also', text, plain), columns),
+  );
 }
 
 const notTriedLines = ({ sweep = [] }: VerdictFile, paint: Paint, columns: number): string[] =>

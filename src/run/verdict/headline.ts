@@ -13,7 +13,7 @@ import {
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import { eventNotReached } from './event-notes.ts';
-import { neverRead } from './missing-final-reads.ts';
+import { neverRead } from '../../../checkers/claims/results.ts';
 
 export interface Judged {
   readonly plan: Pick<Plan, 'nemeses'>;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { nemesis, phase } from '../../../checkers/availability/history.fixture.ts';
 import { historyOf, type RecordedEntry } from '../../../checkers/check-history.ts';
 import { makeChecker } from '../../../checkers/registry.ts';
-import type { CheckResult } from '../../core/findings/verdict.ts';
+import { type CheckResult, type Finding, invalid } from '../../core/findings/verdict.ts';
 import { traceOf } from '../../core/model/trace.ts';
 import { defaultBudget } from '../../core/seams/checker.ts';
 import { runChecks } from '../../judge/run-checks.ts';
@@ -160,6 +160,29 @@ describe('the steps of a sweep', () => {
     const { verdict, sweep } = await judged(...ran);
     expect(`${verdict}: ${sweep!.map(({ outcome }) => outcome).join(' ')}`).toBe(
       `${expected} not-tried`,
+    );
+  });
+
+  test("after a cluster's third violation, a step without a finding has not passed", () => {
+    const ids = ['calm', 'first', 'clean', 'second', 'later'];
+    const stepEntries = (id: string) => [
+      ...phase('sweep-step', { id, fault: id, target: '', group: 'nodes' }),
+      ...nemesis('start', 'ok'),
+      ...nemesis('stop', 'ok'),
+      ...phase('sweep-step-ended', { recoverySeconds: 0.5, isInspected: true }),
+    ];
+    const history = historyOf([...phase('load'), ...ids.flatMap(stepEntries)]);
+    const findings = ['first', 'first', 'second'].map((step): Finding => ({
+      type: 'stale',
+      kind: 'safety',
+      summary: '',
+      entries: [],
+      step,
+    }));
+    const result = { checker: 'linearizable', verdict: invalid('safety'), summary: '', findings };
+    const { sweep = [] } = verdictFrom(simPlan(), history, [result], 0);
+    expect(sweep.map(({ outcome }) => outcome).join(' ')).toBe(
+      'passed violation passed violation undecided',
     );
   });
 

@@ -35,11 +35,13 @@ export function stepResults(
   const brokenUnderLoad = actionMarks(marks, 'invariant').find(
     (each) => each.failure && each.underLoad,
   );
-  const ran = stepSpans(marks).map((span, index): StepResult => {
+  const spans = stepSpans(marks);
+  const listsEndAt = firstStepPastLists(spans, findings);
+  const ran = spans.map((span, index): StepResult => {
     const { requests, failed } = counts[index]!;
     const ofStep = findings.filter(({ step }) => step === span.id);
     // `span.from` and the mark's `index` are positions in the history.
-    const lacksInvariant = span.from > (brokenUnderLoad?.index ?? Infinity);
+    const lacksInvariant = span.from > (brokenUnderLoad?.index ?? Infinity) || index >= listsEndAt;
     const passed: Outcome = { outcome: ofStep.some(isWarning) ? 'warning' : 'passed' };
     const hasViolation = ofStep.some(({ kind }) => kind !== 'note');
     const calmCounts = counts[0]!;
@@ -77,6 +79,23 @@ export function stepResults(
     .flatMap((each) => each.notTried ?? [])
     .map((step) => notTriedResult(plan, step));
   return [...ran.concat(skipped).map(withCommand), ...notTried];
+}
+
+/** Every checker lists at least this many of its first violations. */
+const violationsListedMin = 3;
+
+/**
+ * The checkers of a cluster may not list the violations from this step on. Such a step without a
+ * finding has not passed.
+ */
+function firstStepPastLists(spans: readonly StepSpan[], findings: readonly Finding[]): number {
+  if (spans.every(({ group }) => group === undefined)) return Infinity;
+  const stepIndexes = findings
+    .filter(({ kind }) => kind === 'safety')
+    .map(({ step }) => spans.findIndex(({ id }) => id === step))
+    .filter((index) => index >= 0)
+    .toSorted((a, b) => a - b);
+  return stepIndexes[violationsListedMin - 1] ?? Infinity;
 }
 
 /**

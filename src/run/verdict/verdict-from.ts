@@ -31,7 +31,6 @@ import { eventNotes } from './event-notes.ts';
 import { headlineOf } from './headline.ts';
 import { clientsWaited, slowClientProgram } from '../clients/client-admission.ts';
 import { hostLate } from '../phases/host-lateness.ts';
-import { withoutFinalReads } from './missing-final-reads.ts';
 import { withOverload } from './overload.ts';
 import { replayCommand } from '../plan/replay.ts';
 import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts';
@@ -69,7 +68,7 @@ export function verdictFrom(
   const recorded = judging.recordedChecks?.(marks) ?? [];
   // A finding's story is the text below its headline. `withInsideStory` adds the invariant that
   // broke first.
-  const explained = withInsideStory(withoutFinalReads(results, phases)).map(withShortLines);
+  const explained = withInsideStory(results).map(withShortLines);
   const allResults = [...explained, ...recorded];
 
   // Weaken liveness violations that a late host, a slow client program or an early end may explain.
