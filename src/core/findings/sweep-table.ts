@@ -72,9 +72,20 @@ export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
       target,
       cells: faults.map((fault) => targetSteps.find((step) => step.fault === fault)),
     }));
-    return { title: group[0]!.group ?? '', faults, rows };
+    const grid = { title: group[0]!.group ?? '', faults, rows };
+    const isOneLongRow = grid.title !== '' && rows.length === 1 && faults.length > faultsInRowMax;
+    return isOneLongRow ? asColumn(grid) : grid;
   });
 }
+
+const faultsInRowMax = 5;
+
+/** Turns a grid of one row, such as the shapes of partitions, so that it fits a page. */
+const asColumn = ({ title, faults, rows: [row] }: StepGrid): StepGrid => ({
+  title,
+  faults: [row!.target],
+  rows: faults.map((fault, index) => ({ target: fault, cells: [row!.cells[index]] })),
+});
 
 export const notTriedOf = (steps: readonly StepResult[]): StepResult[] =>
   steps.filter(({ outcome }) => outcome === 'not-tried');

@@ -42,10 +42,9 @@ export function sweepLines(
     tried.filter(({ group }) => group === undefined),
     width,
   );
-  const grids = gridsOf(steps).flatMap((grid) => {
-    const ofGrid = tried.filter(({ group }) => group === grid.title);
-    return gridLines(grid, grid.title === '' ? common : layoutOf(ofGrid, width), paint);
-  });
+  const grids = gridsOf(steps).flatMap((grid) =>
+    gridLines(grid, grid.title === '' ? common : layoutOf(cellsOf(grid), width), paint),
+  );
   const notRun = steps.filter(({ outcome }) => outcome === 'not-run').length;
   const notes = [
     grids.length > 0 &&
@@ -61,6 +60,12 @@ export function sweepLines(
     '',
   ];
 }
+
+/** The steps of a grid, named by their row and column. */
+const cellsOf = ({ faults, rows }: StepGrid): StepResult[] =>
+  rows.flatMap(({ target, cells }) =>
+    cells.flatMap((step, index) => (step ? [{ ...step, target, fault: faults[index]! }] : [])),
+  );
 
 interface Layout {
   readonly labelWidth: number;
