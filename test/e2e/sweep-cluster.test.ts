@@ -56,9 +56,27 @@ test.runIf(hasDisks && hasProgram('etcd', 'etcd'))(
   'a follower of etcd installs a snapshot, and the cluster survives its maintenance',
   { tags: 'full' },
   async () => {
-    const steps = 'catch-up:follower,compact,defragment,transfer-leadership,replace-member';
+    // A slow disk once failed a sync with EINTR, and etcd was blamed for its exit.
+    const slow = 'slow-kill:leader,slow-power-loss:all';
+    const steps = `${slow},catch-up:follower,compact,defragment,transfer-leadership,replace-member`;
     const verdict = await sweep(`--system etcd --nodes 3 --option sweep.only=${steps}`, 0);
     expect(stepsWith(verdict, 'passed')).toEqual(['calm', ...steps.split(',')]);
     expect(verdict.summary).not.toContain('never reached');
+  },
+);
+
+test.runIf(hasDisks && hasProgram('etcd', 'etcd'))(
+  "finds several known bugs of Debian's etcd 3.4.23 in one run",
+  { tags: 'full' },
+  async () => {
+    const steps = '--option sweep.only=catch-up:follower --option sweep.keep-going=true';
+    const { findings } = await sweep(`--system etcd --nodes 3 --workload revisions ${steps}`, 1);
+    expect(findings).toEqual(
+      expect.arrayContaining([
+        // etcd issues 15220 and 15271.
+        expect.objectContaining({ type: 'progress-before-event' }),
+        expect.objectContaining({ type: 'event-before-start', step: 'catch-up:follower' }),
+      ]),
+    );
   },
 );

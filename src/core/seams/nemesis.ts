@@ -121,7 +121,7 @@ export interface Nemesis {
   /** Alternates `start` and `stop` operations endlessly. */
   generator(context: NemesisContext): Generator;
   /** Draws the value of one `start`. A sweep of a cluster has a step for each nemesis with it. */
-  drawFault?(context: NemesisContext): object;
+  drawFault?(context: NemesisContext): { readonly order: readonly NodeId[] };
   apply(operation: OperationSpec, cluster: Cluster, clients?: ClientFaults): Promise<FaultReport>;
   /** Undoes every fault that this nemesis may have injected, and verifies it. Idempotent. */
   heal(cluster: Cluster, clients?: ClientFaults): Promise<FaultReport>;

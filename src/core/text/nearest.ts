@@ -22,6 +22,14 @@ export function nearestHint(input: string, candidates: readonly string[]): strin
   return suggestion === undefined ? all : `did you mean ${suggestion}? (${all})`;
 }
 
+/** Like `nearestHint`, for a list that may be too long to read. `listedIn` says where it is. */
+export function briefHint(input: string, candidates: readonly string[], listedIn: string): string {
+  if (candidates.length <= listedMax) return nearestHint(input, candidates);
+  const suggestion = nearest(input, candidates);
+  return suggestion === undefined ? `see ${listedIn}` : `did you mean ${suggestion}?`;
+}
+
+const listedMax = 30;
 const abbreviationLengthMin = 3;
 
 const distanceOf = (input: string, candidate: string): number =>

@@ -14,7 +14,7 @@ import {
   sweepName,
 } from '../../core/model/sweep.ts';
 import type { Workload } from '../../core/seams/workload.ts';
-import { nearestHint } from '../../core/text/nearest.ts';
+import { briefHint } from '../../core/text/nearest.ts';
 import type { Definitions } from './definitions.ts';
 
 /** Contains only the fixed settings of the load. */
@@ -89,6 +89,9 @@ export function validateSkip(skip: readonly string[], valid: readonly string[]):
   if (wrong !== undefined)
     throw usageError(
       `option ${sweepSkip}: "${wrong}" is neither a step nor a fault`,
-      nearestHint(wrong, [...new Set(valid)]),
+      stepHint(wrong, [...new Set(valid)]),
     );
 }
+
+export const stepHint = (input: string, valid: readonly string[]): string =>
+  briefHint(input, valid, 'the steps in docs/guides/cluster-sweep.md');

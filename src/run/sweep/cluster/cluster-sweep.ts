@@ -35,13 +35,14 @@ import {
   whyNotInjectable,
 } from './plan-steps.ts';
 import type { ClusterStep } from './step.ts';
+import { untestedCalls } from './untested-calls.ts';
 
 /** Enough for requests to be batched, and for readers and writers at each of up to six nodes. */
 const clientsMin = 12;
 /** The calm step has a steady load and then a surge, which may get to a snapshot. */
 const calmSeconds = { steady: 2, surge: 1.5 };
 /** Time for reads to show what a step has lost, so that the next step is not blamed. */
-const afterRecoverySeconds = 0.3;
+const afterRecoverySeconds = 0.2;
 /** The calm step may end during an election. */
 const electionSecondsMax = 3;
 
@@ -124,6 +125,8 @@ class ClusterSweep {
       const position = ` (${index + 2}/${this.#steps.length + 1})`;
       hasRecovered = await this.#runStep(step.step, position, () => this.#runFaults(step));
     }
+    const notTried = await this.#crashPoints?.leftOut(this.#controls.faultNodes);
+    if (notTried !== undefined) this.#note('sweep-extended', { steps: [], notTried });
   }
 
   /** Resolves with whether the cluster has recovered. */
@@ -183,13 +186,14 @@ class ClusterSweep {
     if (this.#crashPoints === undefined || step.trigger === undefined)
       return step.run(this.#controls);
     const prepared = await step.trigger(this.#controls);
-    const calls = await this.#crashPoints.newCallsDuring(prepared.nodes, async () => {
+    const work = async (): Promise<void> => {
       await prepared.fire(false);
       await prepared.finish(false);
-    });
+    };
+    const calls = await this.#crashPoints.newCallsDuring(prepared.nodes, work, prepared.mayRepeat);
     if (calls.length === 0) return;
     const { steps, notTried } = stepsForCalls(calls, this.#swept, step);
-    this.#steps.push(...steps);
+    this.#steps.splice(this.#steps.indexOf(step) + 1, 0, ...steps);
     this.#note('sweep-extended', { steps: steps.map((each) => each.step), notTried });
   }
 
@@ -232,6 +236,7 @@ class ClusterSweep {
       ...(mayLag && events?.isObserved(snapshotInstalled) !== true
         ? [untriedStep('snapshot', 'snapshots', whyNoSnapshot)]
         : []),
+      ...untestedCalls(resolved),
       ...(hasDisks ? [{ ...badDisks, flags: '--nemesis disk-damage,disk-error,disk-full' }] : []),
     ];
   }

@@ -16,6 +16,7 @@ import type { RoleMembers, StepControls } from './step.ts';
 const pollNs = 50 * nsPerMs;
 /** Operations per second in a surge. In a simulation they cost CPU time, while seconds are free. */
 const surgeRate = { real: 2000, virtual: 300 };
+const lullRate = 20;
 /** How long to wait for a new leader of a role that has once failed to elect one. */
 const briefFailoverSeconds = 2;
 const lateWriteSeconds = 2;
@@ -35,7 +36,7 @@ export class LiveControls implements StepControls {
   #random: Random;
   #writes = 0;
   #writesBeforeStep = 0;
-  #isSurging = false;
+  #pace: 'lull' | 'usual' | 'surge' = 'usual';
   readonly #activeFamilies = new Set<string>();
   readonly #startSeconds = new Map<string, number>();
   /** The nemeses whose last undisturbed `start` was not confirmed. */
@@ -105,7 +106,10 @@ export class LiveControls implements StepControls {
   }
 
   canInject(family: string): boolean {
-    return this.#run.resolved.nemeses.some((each) => each.family === family);
+    const { resolved, cluster } = this.#run;
+    const nemesis = resolved.nemeses.find((each) => each.family === family);
+    if (nemesis === undefined || resolved.sweep!.skip?.includes(family)) return false;
+    return nemesis.needs.every((need) => cluster.unavailable?.[need] === undefined);
   }
 
   miss(why: string): void {
@@ -113,12 +117,17 @@ export class LiveControls implements StepControls {
   }
 
   surge(): void {
-    this.#isSurging = true;
+    this.#pace = 'surge';
+    this.#setRate();
+  }
+
+  lull(): void {
+    this.#pace = 'lull';
     this.#setRate();
   }
 
   calmDown(): void {
-    this.#isSurging = false;
+    this.#pace = 'usual';
     this.#setRate();
   }
 
@@ -168,7 +177,7 @@ export class LiveControls implements StepControls {
     return nodes.reduce((sum, node) => sum + events.countOf(name, node), 0);
   }
 
-  faultOf(family: string): object {
+  faultOf(family: string): { readonly order: readonly NodeId[] } {
     const { plan, resolved, cluster } = this.#run;
     const nemesis = resolved.nemeses.find((each) => each.family === family)!;
     return nemesis.drawFault!({
@@ -202,7 +211,12 @@ export class LiveControls implements StepControls {
     const maySurge =
       resolved.sweep!.rateOpsPerSec === undefined &&
       (!hasCalmBounds || this.#activeFamilies.size > 0);
-    this.#driver.rateOpsPerSec =
-      this.#isSurging && maySurge ? surgeRate[isVirtual ? 'virtual' : 'real'] : plan.rateOpsPerSec;
+    const usual = plan.rateOpsPerSec;
+    this.#driver.rateOpsPerSec = {
+      // A rate of 0 is unlimited.
+      lull: Math.min(usual || Infinity, lullRate),
+      usual,
+      surge: maySurge ? surgeRate[isVirtual ? 'virtual' : 'real'] : usual,
+    }[this.#pace];
   }
 }

@@ -8,6 +8,7 @@ import {
   selectRunnable,
   type SweptCluster,
   untriedStep,
+  type UntriedSteps,
 } from './plan-steps.ts';
 import type { ClusterStep } from './step.ts';
 import { crashStep } from './triggers.ts';
@@ -24,16 +25,48 @@ export class CrashPointSteps {
     this.#cluster = cluster;
   }
 
-  /** Runs `work`, and returns the calls that the nodes made meanwhile and that are new. */
-  async newCallsDuring(nodes: readonly NodeId[], work: () => Promise<void>): Promise<DiskCall[]> {
+  /**
+   * Runs `work`, and returns the calls that the nodes made meanwhile and that are new. With
+   * `confirms`, they must recur in a second run, which those of a server's timers rarely do.
+   */
+  async newCallsDuring(
+    nodes: readonly NodeId[],
+    work: () => Promise<void>,
+    confirms = false,
+  ): Promise<DiskCall[]> {
+    const first = await this.#unknownCallsDuring(nodes, work);
+    const calls = confirms && first.size > 0 ? await this.#unknownCallsDuring(nodes, work) : first;
+    const added = [...calls].filter(([name]) => first.has(name));
+    for (const [name] of added) this.#known.add(name);
+    return added.map(([, call]) => call);
+  }
+
+  /** The crash points that no step can reach: the nodes' other calls, and mapped writes. */
+  async leftOut(nodes: readonly NodeId[]): Promise<UntriedSteps> {
+    const names = [...(await diskCallsOf(this.#cluster, nodes)).keys()];
+    const others = names.filter((name) => !this.#known.has(name));
+    const mapped = untriedStep(
+      'mapped-writes',
+      'crash points of writes through mmap',
+      'the disk does not see when they happen',
+    );
+    if (others.length === 0) return [mapped];
+    const why = `they came only with restarts, timers or rare events, such as ${others.slice(0, 2).join(' and ')}`;
+    return [untriedStep('other-calls', `${2 * others.length} other crash points`, why), mapped];
+  }
+
+  async #unknownCallsDuring(
+    nodes: readonly NodeId[],
+    work: () => Promise<void>,
+  ): Promise<ReadonlyMap<string, DiskCall>> {
     const before = await diskCallsOf(this.#cluster, nodes);
     await work();
     const after = await diskCallsOf(this.#cluster, nodes);
-    const added = [...after].filter(
-      ([name, { count }]) => !this.#known.has(name) && count > (before.get(name)?.count ?? 0),
+    return new Map(
+      [...after].filter(
+        ([name, { count }]) => !this.#known.has(name) && count > (before.get(name)?.count ?? 0),
+      ),
     );
-    for (const [name] of added) this.#known.add(name);
-    return added.map(([, call]) => call);
   }
 }
 

@@ -62,7 +62,8 @@ export async function lagFollower(
   const others = order.slice(1);
   const countAt = (name: string, nodes: typeof order) => controls.countEvent(name, nodes);
   const boundSeconds = controls.recoveryBoundSeconds;
-  await controls.start('partition', { shape: 'one', ...scope, mode: 'blackhole', order });
+  // After a black hole, TCP would deliver what was sent meanwhile, and no snapshot would be needed.
+  await controls.start('partition', { shape: 'one', ...scope, mode: 'disconnect', order });
   controls.surge();
   const takenBefore = countAt(snapshotTaken, others);
   const installedBefore = countAt(snapshotInstalled, follower);
@@ -86,14 +87,24 @@ export async function lagFollower(
   };
 }
 
+/** For each sweep, how many snapshots had been installed when it last forgot them. */
+const installedWhenForgotten = new WeakMap<StepControls, number>();
+
 /**
  * A node that has just sent a snapshot may keep its whole log for a while, as etcd does for 30 s.
- * No follower would then need the next snapshot. A rolling restart ends that.
+ * No follower would then need the next snapshot. A restart ends that. If the only snapshot was that
+ * of the previous catch-up, the leader has sent it.
  */
 async function forgetSentSnapshots(controls: StepControls, role: RoleNodes): Promise<void> {
   const installed = controls.countEvent(snapshotInstalled, role.nodes) ?? 0;
   if (installed === 0 || !controls.canInject('restart')) return;
-  await restartNodes(controls, role);
+  const { leader, order } = await controls.membersOf(role);
+  const sentSince = installed - (installedWhenForgotten.get(controls) ?? -Infinity);
+  installedWhenForgotten.set(controls, installed);
+  // Otherwise a restarted node might need a snapshot itself.
+  controls.lull();
+  await restartNodes(controls, leader !== undefined && sentSince <= 1 ? [leader] : order);
+  controls.calmDown();
   await controls.waitForWrites(5, controls.recoveryBoundSeconds);
 }
 

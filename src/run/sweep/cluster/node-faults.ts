@@ -1,4 +1,5 @@
 /** The scripts of the steps that crash, pause or skew the nodes of one role. */
+import type { NodeId } from '../../../core/model/ids.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { RoleMembers, StepControls } from './step.ts';
 
@@ -8,7 +9,7 @@ export type CrashFamily = 'kill' | 'power-loss';
 /** A crash comes this far into a surge, so that it meets requests in every stage. */
 const leadSeconds = 0.3;
 /** Long enough for a crash between any two syncs, and well below common election timeouts. */
-const slowSyncMs = 150;
+export const slowSyncMs = 150;
 /** Longer than common leases and lock timeouts. */
 const clockJumpMs = 60_000;
 
@@ -100,7 +101,10 @@ export async function jumpClock(
   await controls.stop('clock');
 }
 
-export async function restartNodes(controls: StepControls, role: RoleNodes): Promise<void> {
-  await controls.start('restart', { order: (await controls.membersOf(role)).order });
+export async function restartNodes(
+  controls: StepControls,
+  order: readonly NodeId[],
+): Promise<void> {
+  await controls.start('restart', { order });
   await controls.stop('restart');
 }

@@ -35,6 +35,7 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
       'partition:deaf-leader',
       'catch-up+kill:follower',
       'defragment+kill',
+      'defragment+catch-up',
     ]),
   );
   expect(new Set(ids).size).toBe(ids.length);
@@ -42,7 +43,9 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
 });
 
 test('a single node has no leader, follower or partition to test', () => {
-  expect(planned({ nodes: 1 }).ids.join()).not.toMatch(/leader|follower|partition|replace/);
+  expect(planned({ nodes: 1 }).ids.join()).not.toMatch(
+    /leader|follower|partition|replace|catch-up/,
+  );
 });
 
 test('the steps that cannot run are listed once for each reason', () => {
@@ -86,4 +89,9 @@ test.each([
   [{ nemesis: ['replace-member', 'kill'] }, 'cannot be combined with others'],
 ])('rejects %j', (settings, message) => {
   expect(() => planned(settings)).toThrow(message);
+});
+
+test('a mistyped step gets the nearest one as its hint, and not all', () => {
+  const mistyped = () => planned({ option: { 'sweep.only': 'kill:leadre' } });
+  expect(mistyped).toThrow(expect.objectContaining({ hint: 'did you mean kill:leader?' }));
 });

@@ -4,14 +4,14 @@ import type { Plan } from '../../../core/model/plan.ts';
 import type { SweepMarks } from '../../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../../core/model/topology.ts';
 import type { Unavailable } from '../../../core/seams/runtime.ts';
-import { nearestHint } from '../../../core/text/nearest.ts';
 import { reachOf } from '../../external/reach.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
-import { skippedByOption, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
+import { skippedByOption, stepHint, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
 import { calmStep } from '../steps.ts';
+import { stepsOfNemesis } from './action-steps.ts';
 import { clusterFamilies, stepsOfRole } from './role-steps.ts';
 import type { ClusterStep } from './step.ts';
-import { crashStepNamed, stepsOfNemesis } from './triggers.ts';
+import { crashStepNamed } from './triggers.ts';
 
 export type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
 
@@ -81,7 +81,7 @@ export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
     if (step !== undefined && why === undefined) continue;
     throw usageError(
       `option ${sweepOnly}: "${id}" ${why === undefined ? 'is not a step' : `cannot run: ${why}`}`,
-      nearestHint(id, [calmStep.id, ...steps.map((each) => each.step.id)]),
+      stepHint(id, [calmStep.id, ...steps.map((each) => each.step.id)]),
     );
   }
 }
@@ -90,7 +90,9 @@ function allSteps({ plan, resolved, topology }: SweptCluster): ClusterStep[] {
   const roles = topology.roles.filter(({ job, faults }) => !job && faults);
   return [
     ...roles.flatMap((role) => stepsOfRole(role, plan.roles !== undefined)),
-    ...resolved.nemeses.filter((each) => each.drawFault !== undefined).flatMap(stepsOfNemesis),
+    ...resolved.nemeses
+      .filter((each) => each.drawFault !== undefined)
+      .flatMap((nemesis) => stepsOfNemesis(nemesis, roles)),
   ];
 }
 

@@ -124,8 +124,8 @@ function nodeSteps(role: RoleNodes, stepOf: StepOf): ClusterStep[] {
       ),
     ),
   );
-  const restart = stepOf(lastGroup, 'restart', 'all', ['restart'], (controls) =>
-    restartNodes(controls, role),
+  const restart = stepOf(lastGroup, 'restart', 'all', ['restart'], async (controls) =>
+    restartNodes(controls, (await controls.membersOf(role)).order),
   );
   return [...crashes, ...onSlowDisks, ...secondCrashes, ...pauses, ...clockJumps, restart];
 }

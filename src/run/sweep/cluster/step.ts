@@ -25,6 +25,8 @@ export type Trigger = (controls: StepControls) => Promise<PreparedTrigger>;
 export interface PreparedTrigger {
   /** The nodes whose files will change. */
   readonly nodes: readonly NodeId[];
+  /** It can fire again after it has finished. */
+  readonly mayRepeat?: true;
   /** Begins the change. With `mayFail`, a crash is about to interrupt it. */
   fire(mayFail: boolean): Promise<void>;
   /** Called when all nodes are up again. Waits for the change to end, and cleans up. */
@@ -49,6 +51,8 @@ export interface StepControls {
   miss(why: string): void;
   /** Raises the rate of the load until `calmDown`, or the end of the step. */
   surge(): void;
+  /** Lowers the rate until `calmDown`, so that a node can be down without falling behind. */
+  lull(): void;
   calmDown(): void;
   wait(seconds: number): Promise<void>;
   /** Resolves with whether the condition became true in time. */
@@ -61,7 +65,7 @@ export interface StepControls {
   /** How often an event has happened at these nodes; undefined if the run does not observe it. */
   countEvent(name: string, nodes: readonly NodeId[]): number | undefined;
   /** The value of a `start` of a nemesis that draws its own. It is the same in every step. */
-  faultOf(family: string): object;
+  faultOf(family: string): { readonly order: readonly NodeId[] };
   /** How long the last confirmed `start` of the nemesis took; undefined if there was none. */
   secondsOfStart(family: string): number | undefined;
   canInject(family: string): boolean;

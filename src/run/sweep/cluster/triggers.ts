@@ -9,14 +9,10 @@ import {
   crashPointName,
   parseCrashPoint,
 } from '../../../core/faults/crash-point.ts';
-import type { Nemesis } from '../../../core/seams/nemesis.ts';
 import type { ClusterStep, StepControls, Trigger } from './step.ts';
 
 /** The crash point must be set before the trigger fires, and that takes a call to each disk. */
 const armSeconds = 0.1;
-const repeatSeconds = 3;
-/** Assumed for an action that has not run by itself, as with `sweep.only`. */
-const defaultActionSeconds = 0.1;
 
 export const loadTrigger: Trigger = async (controls) => ({
   nodes: controls.faultNodes,
@@ -28,64 +24,6 @@ export async function runTrigger(controls: StepControls, trigger: Trigger): Prom
   const prepared = await trigger(controls);
   await prepared.fire(false);
   await prepared.finish(false);
-}
-
-/** The steps of a maintenance task or a custom nemesis. */
-export function stepsOfNemesis({ family, isOneShot, runsAlone }: Nemesis): ClusterStep[] {
-  const trigger: Trigger = async (controls) => ({
-    nodes: controls.faultNodes,
-    async fire(mayFail) {
-      await controls.start(family, controls.faultOf(family), mayFail);
-      await controls.wait(isOneShot ? 0.3 : 2);
-    },
-    finish: () => controls.stop(family),
-  });
-  const mayCrash = isOneShot === true && runsAlone !== true;
-  const alone: ClusterStep = {
-    step: { id: family, fault: 'alone', target: family, group: 'actions' },
-    families: [family],
-    run: (controls) => runTrigger(controls, trigger),
-    ...(mayCrash && { trigger }),
-  };
-  const withKill: ClusterStep = {
-    step: { id: `${family}+kill`, fault: 'with kill', target: family, group: 'actions' },
-    families: [family, 'kill'],
-    crash: 'kill:all',
-    run: (controls) => killAllDuring(controls, family, trigger),
-  };
-  const repeated: ClusterStep = {
-    step: { id: `${family}+repeat`, fault: 'repeated', target: family, group: 'actions' },
-    families: [family],
-    run: (controls) => repeatUnderLoad(controls, family),
-  };
-  return mayCrash ? [alone, repeated, withKill] : [alone];
-}
-
-/** An action is brief, so it must run many times to meet a request at the wrong moment. */
-async function repeatUnderLoad(controls: StepControls, family: string): Promise<void> {
-  controls.surge();
-  const runOnce = async (): Promise<boolean> => {
-    await controls.start(family, controls.faultOf(family), true);
-    await controls.stop(family);
-    return false;
-  };
-  await controls.waitFor(runOnce, repeatSeconds);
-}
-
-/** Kills all nodes halfway through the action. It may end only when they are back. */
-async function killAllDuring(
-  controls: StepControls,
-  family: string,
-  trigger: Trigger,
-): Promise<void> {
-  const prepared = await trigger(controls);
-  const crash = async (): Promise<void> => {
-    await controls.wait((controls.secondsOfStart(family) ?? defaultActionSeconds) / 2);
-    await controls.start('kill', { target: 'all', order: prepared.nodes });
-    await controls.stop('kill');
-  };
-  await Promise.all([prepared.fire(true), crash()]);
-  await prepared.finish(true);
 }
 
 /** `source` is the step whose trigger showed the point; absent for the load. */
