@@ -14,7 +14,12 @@ const locks = defineSystem({
     `--listen-peer-urls=http://${listenHost}:2380`,
     `--initial-advertise-peer-urls=http://${id}:2380`,
     `--initial-cluster=${members.map((each) => `${each}=http://${each}:2380`).join()}`,
+    '--snapshot-count=100',
   ],
+  events: {
+    'snapshot-taken': { log: 'saved snapshot' },
+    election: { log: 'became leader at term' },
+  },
   ports: { client: 2379, peers: [2380] },
   probe: 'etcd',
   options: {

@@ -13,7 +13,13 @@ const watched = defineSystem({
     `--initial-cluster=${members.map((each) => `${each}=http://${each}:2380`).join()}`,
     '--auto-compaction-mode=periodic',
     '--auto-compaction-retention=200ms', // So short that watches often have to start over.
+    '--snapshot-count=100',
   ],
+  events: {
+    'snapshot-taken': { log: 'saved snapshot' },
+    election: { log: 'became leader at term' },
+    compaction: { log: 'finished scheduled compaction' },
+  },
   ports: { client: 2379, peers: [2380] },
   probe: 'etcd',
   options: {

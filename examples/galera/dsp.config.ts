@@ -21,6 +21,7 @@ const galera = defineSystem({
   environment: ({ id, dataFolder }) => ({ NAME: id, DATA: dataFolder }),
   ports: { client: 3306, peers: [3306, 4567] },
   probe: 'mysql',
+  events: { 'state-copied': { log: 'WSREP: SST received' } },
   options: {
     'wsrep-sync-wait': {
       description: 'whether a read waits for all that was committed before it (1) or not (0) [1]',

@@ -22,6 +22,8 @@ const kafka = defineSystem({
   }),
   ports: { client: 9092, peers: [9092, 9093] },
   probe: 'kafka',
+  // The first segment has no snapshot of the producers' state.
+  events: { 'segment-rolled': { file: `logs/${topic}-${partition}/*.snapshot` } },
   options: {
     acks: {
       description: 'who has a record when it is acknowledged: its leader (1), or all in sync [all]',
@@ -89,7 +91,18 @@ async function leaderOf(connection: Connection) {
 
 const bytesMax = 100_000_000;
 
+/** A response has the records of one segment at most. */
 async function recordsFrom(connection: Connection, fromOffset: number) {
+  const { records, end } = await fetchFrom(connection, fromOffset);
+  while (records.length > 0 && records.at(-1)!.offset + 1 < end) {
+    const next = await fetchFrom(connection, records.at(-1)!.offset + 1);
+    if (next.records.length === 0) throw new Error('the log has become shorter during the read');
+    records.push(...next.records);
+  }
+  return records;
+}
+
+async function fetchFrom(connection: Connection, fromOffset: number) {
   const wanted = {
     partition,
     fetchOffset: BigInt(fromOffset),
@@ -109,8 +122,8 @@ async function recordsFrom(connection: Connection, fromOffset: number) {
     [],
     '',
   );
-  const batches = responses[0].partitions[0].records ?? [];
-  return batches
+  const { records: batches, highWatermark } = responses[0].partitions[0];
+  const all = (batches ?? [])
     .flatMap(({ firstOffset, records }) =>
       records.map(({ offsetDelta, key, value }) => ({
         offset: Number(firstOffset) + offsetDelta,
@@ -119,6 +132,7 @@ async function recordsFrom(connection: Connection, fromOffset: number) {
       })),
     )
     .filter(({ offset }) => offset >= fromOffset); // A batch is always sent as a whole.
+  return { records: all, end: Number(highWatermark) };
 }
 
 export default defineConfig({

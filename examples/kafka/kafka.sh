@@ -26,6 +26,8 @@ log.dirs=$DATA/logs
 broker.heartbeat.interval.ms=500
 broker.session.timeout.ms=3000
 replica.lag.time.max.ms=3000
+# So low that a short run has several segments.
+log.roll.ms=5000
 END
   kafka-storage.sh format --ignore-formatted -c "$settings.new" -t 5L6g3nShT-eMCtK--X86sw || exit
   mv "$settings.new" "$settings"

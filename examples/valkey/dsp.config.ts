@@ -20,6 +20,10 @@ const valkey = defineSystem({
   }),
   ports: { client: 6379, peers: [6379, 26379], others: { sentinel: 26379 } },
   probe: 'redis',
+  events: {
+    'snapshot-installed': { log: '<-> REPLICA sync: Finished with success' },
+    'log-rewritten': { log: 'Background AOF rewrite finished successfully' },
+  },
   options: {
     failover: {
       description:

@@ -25,6 +25,10 @@ appendonly yes
 appendfsync $FSYNC
 replica-announce-ip $NAME
 repl-diskless-sync-delay 0
+# So low that a short run rewrites the log, and a replica that lags needs a full copy.
+auto-aof-rewrite-min-size 4kb
+auto-aof-rewrite-percentage 10
+repl-backlog-size 16kb
 END
 fi
 

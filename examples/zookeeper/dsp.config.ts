@@ -18,6 +18,7 @@ const zookeeper = defineSystem({
     'syncLimit=4',
     'initLimit=20',
     'admin.enableServer=false',
+    'snapCount=200', // So low that a short run takes snapshots.
     ...members.map((member) => `server.${numberOf(member)}=${member}:2888:3888`),
   ],
   environment: ({ id, listenHost, dataFolder }) => ({
@@ -27,6 +28,7 @@ const zookeeper = defineSystem({
   }),
   ports: { client: 2181, peers: [2181, 2888, 3888] },
   probe: 'zookeeper',
+  events: { 'snapshot-taken': { file: 'version-2/snapshot.*' } },
   options: {
     reads: {
       description: 'what a client reads: what its server has, or that after a sync [synced]',
