@@ -16,11 +16,8 @@ import { stockServerNames, stockServers } from './stock-servers.ts';
 import type { ProjectSurvey } from './survey.ts';
 import type { WrittenExample } from './write-example.ts';
 
-const sweepRow: InitRow = [
-  'next',
-  'npx dsp test --nemesis sweep',
-  'whether it keeps its promises under each fault',
-];
+const sweepPurpose = 'whether it keeps its promises under each fault';
+const sweepRow: InitRow = ['next', 'npx dsp test --nemesis sweep', sweepPurpose];
 
 /** The project's files that could not be read, each with its error. */
 export const brokenRows = ({ parseErrors }: ProjectSurvey): readonly InitRow[] =>
@@ -155,6 +152,11 @@ export function exampleRows(
   const missing = missingPrograms(needs);
   // Each package is given as `name@version`.
   const isNew = (each: string) => !dependencies.includes(each.slice(0, each.lastIndexOf('@')));
+  // The written configuration selects the sweep, which the example's own does not.
+  const commandOf = (setting: typeof safe): string => {
+    const command = exampleCommand(setting, seconds);
+    return command.includes('--nemesis') ? command : `${command} --nemesis none`;
+  };
   const install = stockServer?.install ?? `install ${server}`;
   return [
     ['system', stockServer?.title ?? server, from],
@@ -163,13 +165,9 @@ export function exampleRows(
     ...(host.isLinux
       ? []
       : [['next', 'add --runtime docker, or use Linux', 'servers run as processes only on Linux']]),
-    ['next', exampleCommand(safe, seconds), `${safe.setting}: exit status 0, valid`],
-    [
-      'next',
-      exampleCommand(unsafe, seconds),
-      `${unsafe.setting}: exit status 1, ${finding.finding}`,
-    ],
-    sweepRow,
+    ['next', 'npx dsp test', sweepPurpose],
+    ['next', commandOf(safe), `${safe.setting}: exit status 0, valid`],
+    ['next', commandOf(unsafe), `${unsafe.setting}: exit status 1, ${finding.finding}`],
     [
       'next',
       `read node_modules/dsp-harness/examples/${name}/README.md`,

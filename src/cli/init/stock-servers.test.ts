@@ -3,7 +3,12 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { folderWith } from './folder.fixture.ts';
 import { init } from './init.ts';
-import { serverOfImage, serversOfDrivers, stockServers } from './stock-servers.ts';
+import {
+  stockServerNames,
+  serverOfImage,
+  serversOfDrivers,
+  stockServers,
+} from './stock-servers.ts';
 
 const dspPackage = new URL('../../../', import.meta.url);
 
@@ -88,6 +93,15 @@ describe('dsp init', () => {
       begin();
       expect(readdirSync(folder)).toEqual(['dsp.config.mts', 'server.js', 'valkey.sh']);
     }
+  });
+
+  test.each(stockServerNames)('the configuration of %s selects the sweep', (name) => {
+    const { folder, rows } = initIn({}, name);
+    const commands = rows().filter((row) => row.includes('exit status'));
+    expect(commands).toEqual(Array(2).fill(expect.stringContaining('--nemesis ')));
+    expect(readFileSync(join(folder, 'dsp.config.mts'), 'utf8')).toMatch(
+      /,( \/\/.*)?\n {2}nemesis: \['sweep'\],\n\}\);\n$/,
+    );
   });
 
   test('an unknown name gets the list, and nothing is written', () => {

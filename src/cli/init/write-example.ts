@@ -1,5 +1,12 @@
 /** Copies the example of a stock server into a folder; never overwrites a file. */
-import { constants, copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import {
+  constants,
+  copyFileSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
@@ -44,7 +51,8 @@ export function writeExample(folder: string, isModule: boolean, example: URL): W
   if (existing !== undefined) throw alreadyExists(existing.to, 'run dsp init in an empty folder');
   for (const { from, to } of files) {
     try {
-      copyFileSync(from, to, constants.COPYFILE_EXCL);
+      if (to === config) writeFileSync(to, withSweep(readFileSync(from, 'utf8')), { flag: 'wx' });
+      else copyFileSync(from, to, constants.COPYFILE_EXCL);
     } catch (cause) {
       throw environmentError(`${to} cannot be written: ${messageOf(cause)}`, undefined, cause);
     }
@@ -55,6 +63,10 @@ export function writeExample(folder: string, isModule: boolean, example: URL): W
     packages: packagesOf(fileURLToPath(new URL('package.json', example))),
   };
 }
+
+/** Selects the sweep. The configuration is the last statement of every example. */
+const withSweep = (config: string): string =>
+  config.replace(/\}\);\s*$/, "  nemesis: ['sweep'],\n});\n");
 
 function packagesOf(manifest: string): readonly string[] {
   const { dependencies = {}, devDependencies = {} } = JSON.parse(
