@@ -34,7 +34,7 @@ export const revisionsClaim: Claim = {
 
 function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
   const watches = judgeWatches(operations, meter);
-  const events = [...watches.known.values()].flatMap((byKey) => [...byKey.values()]);
+  const events = [...watches.known.values()].flatMap((byKey) => byKey.values().toArray());
   const writes = possibleWrites(operations);
   const reads = acknowledged(operations, 'read');
   const progressRequests = acknowledged(operations, 'read-progress');

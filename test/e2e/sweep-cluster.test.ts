@@ -27,7 +27,12 @@ test('a correct cluster passes, and the sweep says what it has not tried', async
   expect(stepsWith(verdict, 'passed')).toEqual(
     expect.arrayContaining(['kill:leader', 'partition:leader-alone', 'catch-up:follower']),
   );
-  expect(stepsWith(verdict, 'not-tried')).toEqual(['crash-point', 'snapshot', 'bad-disks']);
+  expect(stepsWith(verdict, 'not-tried')).toEqual([
+    'crash-point',
+    'snapshot',
+    'other-workloads',
+    'bad-disks',
+  ]);
 });
 
 test('a time limit that cuts off steps makes the verdict unknown', async () => {
