@@ -25,7 +25,7 @@ const revisionsAhead = 300;
 const revisionsPassed = 30;
 const progressShare = 0.3;
 
-type ClientKind = 'writer' | 'follower' | 'ahead';
+type ClientKind = 'writer' | 'live-watcher' | 'future-watcher';
 
 interface LoadState {
   /** How many operations there have been. It is also the next value, so none is written twice. */
@@ -46,13 +46,13 @@ export function revisionOperations({ random, concurrency, lacks }: WorkloadConte
   const offersProgress = lacks?.includes('read-progress') !== true;
   const kindOf = (thread: number): ClientKind => {
     if (thread < concurrency / 2) return 'writer';
-    return thread < concurrency * 0.75 ? 'follower' : 'ahead';
+    return thread < concurrency * 0.75 ? 'live-watcher' : 'future-watcher';
   };
   const choose = (state: LoadState, thread: number): Choice => {
     const drawn = random.fork(String(state.count));
     const kind = kindOf(thread);
     if (kind === 'writer') return writerChoice(state, thread, drawn);
-    if (kind === 'follower') return [watchFrom(state.positions.get(thread) ?? firstRevision)];
+    if (kind === 'live-watcher') return [watchFrom(state.positions.get(thread) ?? firstRevision)];
     if (offersProgress && drawn.chance(progressShare)) return [askProgress(state, drawn)];
     return watchAhead(state, thread);
   };
@@ -131,7 +131,7 @@ function learnedFrom(
   const isCompacted = compactedIn(value) !== undefined;
   const hasSeenCompaction = state.hasSeenCompaction || isCompacted;
   // A watch of the future that has got its first events begins again.
-  if (kind === 'ahead') return { hasSeenCompaction, ...moved(state, thread, undefined) };
+  if (kind === 'future-watcher') return { hasSeenCompaction, ...moved(state, thread, undefined) };
   // A writer continues only at the edge of a compaction, and only if few events follow it.
   const continues =
     kind === 'writer'

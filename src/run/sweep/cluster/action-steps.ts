@@ -12,8 +12,8 @@ import type { ClusterStep, StepControls, Trigger } from './step.ts';
 import { runTrigger } from './triggers.ts';
 
 const repeatSeconds = 3;
-/** An action may end together with a catch-up. The sweep sees that event within this time. */
-const noticeSeconds = 0.25;
+/** A pause between runs of an action, so that none starts before the end of a catch-up is seen. */
+const eventDelaySeconds = 0.25;
 /** Assumed for an action that has not run by itself, as with `sweep.only`. */
 const defaultActionSeconds = 0.1;
 
@@ -101,8 +101,11 @@ async function repeatDuringCatchUp(
   const catchUp = await lagFollower(controls, role);
   const follower = { target: 'one', order: catchUp.nodes };
   const fault = controls.faultOf(family);
-  const isFollower = (node: NodeId): number => Number(catchUp.nodes.includes(node));
-  const order = fault.order.toSorted((a, b) => isFollower(b) - isFollower(a));
+  const isLagging = (node: NodeId): boolean => catchUp.nodes.includes(node);
+  const order = [
+    ...fault.order.filter(isLagging),
+    ...fault.order.filter((node) => !isLagging(node)),
+  ];
   // On a slow disk, the action is running most of the time.
   const hasSlowDisk = controls.canInject('slow-disk');
   if (hasSlowDisk) await controls.start('slow-disk', { ...follower, syncMs: slowSyncMs });
@@ -111,7 +114,7 @@ async function repeatDuringCatchUp(
     do {
       await controls.start(family, { ...fault, order }, true);
       await controls.stop(family);
-      await controls.wait(noticeSeconds);
+      await controls.wait(eventDelaySeconds);
     } while (!state.hasCaughtUp);
   };
   // The kill does not wait for the action, whose next run might repair the files.

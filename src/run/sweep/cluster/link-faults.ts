@@ -56,7 +56,7 @@ export async function lagFollower(
   controls: StepControls,
   role: RoleNodes,
 ): Promise<PreparedTrigger> {
-  await forgetSentSnapshots(controls, role);
+  await restartSnapshotSenders(controls, role);
   const { order, scope } = await controls.membersOf(role);
   const follower = order.slice(0, 1);
   const others = order.slice(1);
@@ -87,20 +87,20 @@ export async function lagFollower(
   };
 }
 
-/** For each sweep, how many snapshots had been installed when it last forgot them. */
-const installedWhenForgotten = new WeakMap<StepControls, number>();
+/** For each sweep, how many snapshots had been installed when it last restarted their senders. */
+const installedAtLastRestart = new WeakMap<StepControls, number>();
 
 /**
  * A node that has just sent a snapshot may keep its whole log for a while, as etcd does for 30 s.
  * No follower would then need the next snapshot. A restart ends that. If the only snapshot was that
  * of the previous catch-up, the leader has sent it.
  */
-async function forgetSentSnapshots(controls: StepControls, role: RoleNodes): Promise<void> {
+async function restartSnapshotSenders(controls: StepControls, role: RoleNodes): Promise<void> {
   const installed = controls.countEvent(snapshotInstalled, role.nodes) ?? 0;
   if (installed === 0 || !controls.canInject('restart')) return;
   const { leader, order } = await controls.membersOf(role);
-  const sentSince = installed - (installedWhenForgotten.get(controls) ?? -Infinity);
-  installedWhenForgotten.set(controls, installed);
+  const sentSince = installed - (installedAtLastRestart.get(controls) ?? -Infinity);
+  installedAtLastRestart.set(controls, installed);
   // Otherwise a restarted node might need a snapshot itself.
   controls.lull();
   await restartNodes(controls, leader !== undefined && sentSince <= 1 ? [leader] : order);
