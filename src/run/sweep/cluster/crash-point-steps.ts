@@ -41,18 +41,19 @@ export class CrashPointSteps {
     return added.map(([, call]) => call);
   }
 
-  /** The crash points that no step can reach: the nodes' other calls, and mapped writes. */
+  /** The crash points that no step can reach: the nodes' other calls, and uncounted ones. */
   async leftOut(nodes: readonly NodeId[]): Promise<UntriedSteps> {
     const names = [...(await diskCallsOf(this.#cluster, nodes)).keys()];
     const others = names.filter((name) => !this.#known.has(name));
-    const mapped = untriedStep(
+    const unseen = untriedStep(
       'mapped-writes',
-      'crash points of writes through mmap',
-      'the disk does not see when they happen',
+      'crash points during startup, and of writes through mmap',
+      'dsp does not count these calls',
     );
-    if (others.length === 0) return [mapped];
-    const why = `they came only with restarts, timers or rare events, such as ${others.slice(0, 2).join(' and ')}`;
-    return [untriedStep('other-calls', `${2 * others.length} other crash points`, why), mapped];
+    if (others.length === 0) return [unseen];
+    const examples = others.slice(0, 2).join(' and ');
+    const why = `they came only with restarts, timers or rare events, such as ${examples}`;
+    return [untriedStep('other-calls', `${2 * others.length} other crash points`, why), unseen];
   }
 
   async #unknownCallsDuring(
