@@ -20,6 +20,7 @@ import { convergedFrom } from './converged/converged.ts';
 import { counterFrom } from './counter/counter.ts';
 import { detectionFrom } from './detection/detection.ts';
 import { echo } from './echo.ts';
+import { effectsFrom } from './effects/checker.ts';
 import { explore } from './explore/checker.ts';
 import { externalTimesFrom } from './external/external-times.ts';
 import { invariantCheckers } from './invariants.ts';
@@ -127,6 +128,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   once: fixed(once),
   'service-invariants': fixed(serviceInvariants),
   actions: { description: actionsFrom({}).description, make: actionsFrom },
+  effects: { description: effectsFrom({}).description, make: effectsFrom },
   explore: fixed(explore),
   members: fixed(members),
   messages: { description: messagesFrom({}).description, make: messagesFrom },

@@ -119,7 +119,11 @@ function inspectEffects(
   const backlog = missing.length + (awaitsUndo ? refused.length : 0);
   const broken = { state: 'broken', missing: backlog, record } as const;
   if (repeated.length > 0)
-    return { ...broken, problem: `returns ${list(repeated)} more than once` };
+    return {
+      ...broken,
+      repeatedAction: action,
+      problem: `returns ${list(repeated)} more than once`,
+    };
   if (refused.length > 0)
     return {
       ...broken,

@@ -10,6 +10,7 @@
 import type { Key } from '../core/history/entry.ts';
 import type { Random } from '../core/random.ts';
 import type { Generator, OperationSpec } from '../core/seams/generator.ts';
+import type { LoadVariation } from '../core/seams/workload.ts';
 import { inOrder } from '../core/generator/operations.ts';
 import { operationStep, pending } from '../core/generator/step.ts';
 import type { ActionsDefinition } from './define-actions.ts';
@@ -28,7 +29,7 @@ const openingBurstsMax = 20;
 /** The most keys that are prepared before the load. */
 const firstKeysMax = 100;
 
-export function actionLoad(mix: Mix, random: Random): Generator {
+export function actionLoad(mix: Mix, random: Random, variation?: LoadVariation): Generator {
   /**
    * `n` counts the operations so far, and `round` the single actions and bursts. `due` holds the
    * operations of the current burst that have not started.
@@ -39,7 +40,7 @@ export function actionLoad(mix: Mix, random: Random): Generator {
       step({ free }) {
         if (free.length === 0) return pending(self);
         if (operations.length === 0)
-          operations = drawRound(mix, random.fork(String(round)), n, round);
+          operations = drawRound(mix, random.fork(String(round)), n, round, variation);
         const [first, ...rest] = operations;
         return operationStep(
           first!,
@@ -85,18 +86,25 @@ export function unusedKey(mix: Mix, n: number, used: readonly Key[]): Key {
 }
 
 /** Draws one action, or a burst of several on one key. */
-function drawRound(mix: Mix, random: Random, n: number, round: number): readonly OperationSpec[] {
+function drawRound(
+  mix: Mix,
+  random: Random,
+  n: number,
+  round: number,
+  variation: LoadVariation | undefined,
+): readonly OperationSpec[] {
   const isOpening = mix.keys !== 'fresh' && round < Math.min(keyCount(mix), openingBurstsMax);
   const size = isOpening || random.chance(burstShare) ? random.integer(2, burstSizeMax) : 1;
-  const key =
+  const drawn =
     mix.keys === 'fresh'
       ? freshKey(random, n, size > 1)
       : fixedKey(mix, isOpening ? round : drawKeyIndex(mix, random));
+  const key = variation && mix.keys !== 'fresh' ? variation.replaceKey(drawn, size > 1) : drawn;
   const first = drawAction(mix, random);
   return Array.from({ length: size }, (_, index) => ({
     f: index === 0 || random.chance(sameActionShare) ? first : drawAction(mix, random),
     key,
-    value: loadNumber(n + index),
+    value: loadNumber(variation ? withGaps(n + index) : n + index),
     ...(index > 0 && { atOnce: true }),
   }));
 }
@@ -113,6 +121,9 @@ const freshKey = (random: Random, n: number, isBurst: boolean): number =>
 
 /** The nth number that is not a multiple of ten: 1 to 9, 11 to 19, … */
 export const loadNumber = (n: number): number => n + Math.floor(n / 9) + 1;
+
+/** Leaves out every fifth number, which tells ids from the serial numbers of a database. */
+const withGaps = (n: number): number => n + Math.floor(n / 4);
 
 const keyCount = ({ keys = 5 }: Mix): number => (typeof keys === 'number' ? keys : keys.length);
 const drawKeyIndex = (mix: Mix, random: Random): number => random.integer(0, keyCount(mix) - 1);

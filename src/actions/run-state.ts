@@ -138,6 +138,15 @@ export class RunState {
     await this.#runOnce('prepare', JSON.stringify(key), isFirst, () => attempt(mayRepeat));
   }
 
+  /** Prepares a key that the user has not asked for, so a refusal is not their error. */
+  tryPrepare(key: Key): Promise<boolean> {
+    this.#triedKeys.add(key);
+    return this.prepare(key, this.#run.clientNodes[0]!).then(
+      () => true,
+      () => false,
+    );
+  }
+
   /**
    * Reports a workload error for each hook that was refused and never worked again. The actions
    * that needed it were never sent. Without this error they would look like legitimate refusals,

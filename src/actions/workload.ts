@@ -13,7 +13,7 @@ import type { ActionsDefinition } from './define-actions.ts';
 import { inspectionsOf } from './inspections.ts';
 import { actionLoad, actionTrial } from './load.ts';
 import { ActionRequests } from './requests/requests.ts';
-import { RunState } from './run-state.ts';
+import { hasCheckFunctions, RunState } from './run-state.ts';
 
 /**
  * `path` locates the definition in error messages, and `system` names the system that it is bound
@@ -35,13 +35,14 @@ export function actionsWorkloadFrom(
   const checksNothing = inspected.length === 0 && !checksInActions(definition);
   return {
     ...commonWorkloadFields(path, name, system, definition),
-    generator: ({ random }) => actionLoad(definition, random),
+    generator: ({ random, variation }) => actionLoad(definition, random, variation),
     // `recovery` is required, but never used here: only plans of rules version 1 call it, and those
     // have no actions. Later plans use `trial`, which performs every action once.
     recovery: () => nothing,
     trial: ({ random }, _unique, _phase, ordinal = 0) => actionTrial(definition, random, ordinal),
     refusalsMayLast: true,
     ...(definition.keys === 'fresh' && { usesFreshKeys: true }),
+    ...(ignoresKeys(definition) && { mayGetNewKeys: true }),
     namesItsKeys: true,
     actions: Object.keys(definition.actions),
     readOnly: definition.readOnly ?? [],
@@ -71,6 +72,11 @@ function runOf(state: RunState, run: WorkloadRunContext): WorkloadRun {
     client: (session, context) => actionsClient(state, session, context),
     clientLimit: () => state.clientLimit,
     afterRecovery: () => state.reportRefusals(),
+    tryPrepare: (key) => state.tryPrepare(key),
+    queryRows: async (node, text) =>
+      (await state.databases.query(text, [], node)).at(-1)?.rows ?? [],
+    mailAt: (node) => state.common.nodes[node]!.messages(),
+    ignoredData: state.definition.explore?.ignore ?? [],
     [Symbol.dispose]: () => (requests?.close(), state.close()),
   };
 }
@@ -81,3 +87,10 @@ function runOf(state: RunState, run: WorkloadRunContext): WorkloadRun {
  */
 const checksInActions = ({ actions, checks }: ActionsDefinition): boolean =>
   checks !== undefined || Object.values(actions).some(hasAssertions);
+
+/** An invariant or a function may add up or read the default keys, so it must see no others. */
+const ignoresKeys = (definition: ActionsDefinition): boolean =>
+  definition.keys === undefined &&
+  Object.keys(definition.invariants ?? {}).length === 0 &&
+  !hasCheckFunctions(definition) &&
+  !checksInActions(definition);

@@ -7,6 +7,9 @@ export const actionFindings: ReadonlySet<string> = new Set([
   'refused-but-took-effect',
   'assertion-failed',
   'invariant-broken',
+  'half-done',
+  'write-not-read',
+  'overwritten-under-lease',
 ]);
 
 export interface SequenceStep {

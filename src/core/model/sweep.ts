@@ -2,6 +2,7 @@
  * The data model of `--nemesis sweep`, and the marks that it leaves in the history. A sweep starts
  * with a calm step without faults, and then tries one fault on one target in each further step.
  */
+import type { Census } from './effects.ts';
 
 export const sweepName = 'sweep';
 
@@ -31,7 +32,12 @@ export interface SweepStep {
   readonly group?: string;
 }
 
-export const leftoverTypes = ['idle-in-transaction', 'pool-shrunk', 'consumer-stopped'] as const;
+export const leftoverTypes = [
+  'idle-in-transaction',
+  'pool-shrunk',
+  'pool-starved',
+  'consumer-stopped',
+] as const;
 
 /** Damage that outlasts a fault. */
 export interface Leftover {
@@ -67,6 +73,7 @@ export interface SweepMarks {
   /** Further steps, for crash points that a step has shown. */
   'sweep-extended': Pick<SweepMarks['sweep-planned'], 'steps' | 'notTried'>;
   'sweep-leftover': Leftover;
+  'sweep-effects': Census;
   /** Absent for a step that a time limit or an interruption has cut off. */
   'sweep-step-ended': {
     readonly id: string;

@@ -8,6 +8,7 @@
 import type { ProtocolName, Sent } from '../wire/exchange.ts';
 import type { Access } from '../wire/sql-access.ts';
 import type { Dialect } from '../wire/tokens.ts';
+import type { StoredEntry, TableQueries } from './common/contents.ts';
 import type { ReaderListener, ProtocolReader } from './common/reader.ts';
 import type { Redactable, Redacted } from './common/redaction.ts';
 import type { StateDriver } from './common/store.ts';
@@ -61,6 +62,11 @@ export interface Protocol {
   trustedUrl?(url: string): string;
   /** Whether `dsp explore` terminates TLS on the links from services to such a server. */
   readonly isTlsTerminated?: boolean;
+
+  /** How a sweep reads the data of an `sql` server. */
+  readonly tableQueries?: TableQueries;
+  /** How a sweep reads the data of a `key-value` server. */
+  readonly readEntries?: (url: string) => Promise<StoredEntry[]>;
 
   /** Absent if dsp injects no errors into the protocol. */
   readonly errors?: ProtocolErrors;

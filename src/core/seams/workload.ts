@@ -35,6 +35,14 @@ export interface WorkloadContext {
    * (`src/core/model/rules.ts`); 1 if absent.
    */
   readonly rules?: number | undefined;
+  /** Only in the sweep of a real service. */
+  readonly variation?: LoadVariation;
+}
+
+/** Lets a sweep follow the effects of actions, and see what its faults leave behind. */
+export interface LoadVariation {
+  /** Replaces the key that was drawn for one action, or for a burst of several. */
+  replaceKey(key: Key, isBurst: boolean): Key;
 }
 
 /**
@@ -112,7 +120,19 @@ export interface WorkloadRun extends Disposable {
    */
   requests(): Requests;
   afterRecovery(): void;
+  /** Runs `prepare` for a key. Resolves to false if that fails, which is not recorded. */
+  tryPrepare(key: Key): Promise<boolean>;
+  /** The rows of a query's last result, from a node's database and past all faults. */
+  queryRows(node: string, text: string): Promise<readonly (readonly unknown[])[]>;
+  /** What a mail sink has received. */
+  mailAt(node: string): Promise<readonly ReceivedMail[]>;
+  /** The tables and columns that the user wants no check to compare. */
+  readonly ignoredData: readonly string[];
 }
+
+type ReceivedMail = Readonly<
+  Record<'subject' | 'text' | 'html', string> & { to: readonly string[] }
+>;
 
 /** When a trial runs: before the load, or after the faults were healed. */
 export type TrialPhase = 'warm-up' | 'recover';
@@ -156,6 +176,8 @@ export interface Workload<Calls extends object = object> {
   readonly refusalsMayLast?: true;
   /** Its keys count from 1 and may work only once, so the run chooses those of repeated trials. */
   readonly usesFreshKeys?: true;
+  /** Nothing in it depends on which keys there are, so a sweep may add some. */
+  readonly mayGetNewKeys?: true;
   /** How long a node must be down before the checkers can judge how the others treat it [0]. */
   outageSecondsMin?(options: WorkloadContext['options']): number;
   /** The keys of an operation, where they are not in its `key`. */

@@ -15,6 +15,8 @@ export interface Sent {
   readonly parameters: readonly string[];
   /** The id of the action that caused it, if a header, a comment or the simulator gives that. */
   readonly action?: number;
+  /** A digest of an HTTP call's idempotency headers, if it has any. */
+  readonly idempotency?: string;
 }
 
 /** A request with its route, times and result. Times count from the run's origin. */

@@ -24,6 +24,7 @@ import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, verdictWords } from './judged-run.ts';
 import { wrapAtWords } from './wrap.ts';
 import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
+import { isEffectNote, labelledEffectNotes } from '../../core/findings/effect-notes.ts';
 import { sweepLines } from './sweep-lines.ts';
 import { shownTrial } from './exploration.ts';
 import { coverageRows, explorationLines, tableLines } from './explore-lines.ts';
@@ -65,6 +66,7 @@ export function closingText(
     return [
       ...opening,
       ...noteLines(verdict, paint, columns),
+      ...effectLines(verdict, paint, columns),
       ...notTriedLines(verdict, paint, columns),
       ...fieldLines(more, paint),
       `  ${paint('dim', `${totalsOf(verdict)} · report`)} ${report}`,
@@ -119,6 +121,13 @@ function otherViolationLines({ plan, verdict }: JudgedRun, columns: number): str
     wrapAtWords(field('also', text, plain), columns),
   );
 }
+
+const effectLines = ({ findings }: VerdictFile, paint: Paint, columns: number): string[] =>
+  labelledEffectNotes(findings).flatMap(([label, text]) =>
+    wrapAtWords(field(label, text, plain), columns).map((line, index) =>
+      index === 0 ? line.replace(label, paint('dim', label)) : line,
+    ),
+  );
 
 const notTriedLines = ({ sweep = [] }: VerdictFile, paint: Paint, columns: number): string[] =>
   notTriedOf(sweep).flatMap((step) =>
@@ -243,6 +252,7 @@ export function showText(run: JudgedRun, paint: Paint, columns = Infinity): stri
   return [
     ...openingLines(run, paint, columns, explanationOf(verdict)),
     ...(verdict.verdict === 'valid' ? judgedByLines(verdict, paint, columns) : []),
+    ...effectLines(verdict, paint, columns),
     ...notTriedLines(verdict, paint, columns),
     ...fieldLines(stepField(verdict), paint),
     field('seed', verdict.seed, paint),
@@ -298,7 +308,7 @@ function judgedByLines(verdict: VerdictFile, paint: Paint, columns: number): str
  */
 const noteLines = ({ findings }: VerdictFile, paint: Paint, columns: number): string[] =>
   findings
-    .filter((finding) => !isWarning(finding) && !isUnreadNote(finding))
+    .filter((finding) => !isWarning(finding) && !isUnreadNote(finding) && !isEffectNote(finding))
     .toSorted((a, b) => Number(b.type === 'message-figures') - Number(a.type === 'message-figures'))
     .slice(0, notesMax)
     .flatMap(({ summary }) => wrapAtWords(field('note', summary, plain), columns))

@@ -2,6 +2,11 @@
  * The mode of `--nemesis sweep`: one fault at a time, on each role and link (ADR 31). It has the
  * phases and checkers of a random run, with another load: that for a service, or for a cluster.
  */
+import { effectsChecker } from '../../core/model/effects.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import type { CheckerSpec } from '../../core/seams/checker.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import type { ActiveRun, ClientSettings } from '../phases/active-run.ts';
 import { beginLoad, type Load } from '../phases/load.ts';
@@ -24,7 +29,7 @@ export const sweepMode: Mode = {
       if (sweepsCluster(resolved.workload)) validateClusterSteps(plan, resolved);
       else validateSteps(plan, resolved);
     },
-    checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
+    checks: sweepChecks,
     requiredNemeses: () => [],
     optionNames: () => Object.keys(sweepEntry.options),
   },
@@ -42,6 +47,19 @@ export const sweepMode: Mode = {
   },
   replayCommand: (settings) => randomMode.replayCommand(settings),
 };
+
+/** The sweep of a real service also judges the effects of its actions, so it needs no other check. */
+function sweepChecks(plan: Plan, resolved: ResolvedPlan): readonly CheckerSpec[] {
+  const checks = randomMode.planning.checks(plan, resolved);
+  const { workload } = resolved;
+  if (sweepsCluster(workload) || traitsOf(plan.runtime).isVirtual) return checks;
+  const complaint = checks.find(({ options }) => options?.['checksNothing'] === true);
+  const options = { isOnlyCheck: complaint !== undefined, idempotent: workload.idempotent ?? [] };
+  return [
+    ...checks.map((check) => (check === complaint ? { checker: check.checker } : check)),
+    { checker: effectsChecker, options },
+  ];
+}
 
 /**
  * The most clients that the sweep can use, and its first timeout. It measures the service first,
@@ -62,6 +80,7 @@ function sweepLoadOf(run: ActiveRun): Load {
     includesRecovery: true,
     hasStopped: () => sweep.hasStopped,
     async run() {
+      if (!run.isVirtual) await sweep.prepare();
       // Holds (delays of database statements that provoke races) start off. Each step turns them on
       // for as long as it needs them.
       const { until, mark } = beginLoad(run, { holdsStatements: false });

@@ -20,6 +20,7 @@
  */
 import { isResponse } from '../../../checkers/availability/error-classes.ts';
 import type { InspectionEnding } from '../../core/model/action-marks.ts';
+import { followsEffects } from '../../core/model/effects.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
 import type { Inspection } from '../../core/seams/inspection.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
@@ -70,6 +71,8 @@ const cutShort: InspectionEnding = { unfinished: 'cut-short' };
 const throwHint = "use assert for a violation, or throw info('…') if the service cannot be read";
 
 export class Inspector {
+  /** What `once` has listed twice before the load. A sweep finds out whose mistake that is. */
+  readonly earlyRepeats: { readonly action: string; readonly message: string }[] = [];
   readonly #options: InspectorOptions;
   readonly #rules: Rules;
   /** One caller for each inspection of the workload. */
@@ -125,7 +128,10 @@ export class Inspector {
         continue;
       }
       const when = result.state === 'mistaken' ? '' : 'before any load or fault, ';
-      note('workload-error', { message: `${when}${check.inspection.name} ${result.problem}` });
+      const message = `${when}${check.inspection.name} ${result.problem}`;
+      const action = 'repeatedAction' in result ? result.repeatedAction : undefined;
+      if (action !== undefined && followsEffects(plan)) this.earlyRepeats.push({ action, message });
+      else note('workload-error', { message });
     }
   }
 

@@ -11,6 +11,7 @@ import { type Entry, isClient } from '../../core/history/entry.ts';
 import type { Links } from '../../core/seams/runtime.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { nsPerMs } from '../../core/time.ts';
+import type { Exchange, UnreadLink } from '../../core/wire/exchange.ts';
 import { WireLogWriter } from '../../store/wire-writer.ts';
 
 export interface WireSettings {
@@ -19,6 +20,12 @@ export interface WireSettings {
   /** The share of statements to hold. */
   readonly holdShare: number;
   readonly operationTimeoutMs: number;
+}
+
+/** Receives the traffic as it was sent, also after the log is full. It must keep no secret. */
+export interface WireObserver {
+  noteExchange(exchange: Exchange): void;
+  noteUnread(link: UnreadLink): void;
 }
 
 const pollMs = 50;
@@ -31,6 +38,7 @@ const exchangesPerTurn = 50;
  * An action that took half of its timeout counts as slow until it is faster this often in a row.
  */
 const quickRunsMin = 5;
+const unreadKeptMax = 1000;
 
 export class WireRecording implements AsyncDisposable {
   readonly #failure = new AbortController();
@@ -44,6 +52,11 @@ export class WireRecording implements AsyncDisposable {
   readonly #slow = new Map<string, number>();
   #writer: WireLogWriter | undefined;
   #polling: Promise<void> | undefined;
+  #observer: WireObserver | undefined;
+  /** The links that were not read, for an observer that comes later. */
+  readonly #unread: UnreadLink[] = [];
+  /** Resolved when the next round of polling has ended. */
+  #nextRound = Promise.withResolvers<void>();
   #timeoutMs: number;
   #isLoading = false;
   #isEnding = false;
@@ -61,11 +74,19 @@ export class WireRecording implements AsyncDisposable {
     const writer = (this.#writer = new WireLogWriter(this.#settings.runFolder));
     const { all, wire } = this.#links;
     if (wire === undefined)
-      return all.forEach((link) =>
-        writer.addUnread({ ...link, reason: 'the relay did not start' }),
-      );
+      return all.forEach((link) => this.#addUnread({ ...link, reason: 'the relay did not start' }));
     await wire.record(true);
     this.#polling = this.#poll(wire, writer).catch((error: unknown) => this.#failure.abort(error));
+  }
+
+  observe(observer: WireObserver): void {
+    this.#observer = observer;
+    for (const link of this.#unread.splice(0)) observer.noteUnread(link);
+  }
+
+  /** Resolves when the exchanges that have ended so far have been logged and observed. */
+  async flush(): Promise<void> {
+    await Promise.race([this.#nextRound.promise, this.#polling]);
   }
 
   /** Called when the load starts or stops. A sweep passes the timeout that it has derived. */
@@ -111,22 +132,32 @@ export class WireRecording implements AsyncDisposable {
       .catch((error: unknown) => this.#failure.abort(error));
   }
 
+  #addUnread(link: UnreadLink): void {
+    this.#writer!.addUnread(link);
+    if (this.#observer) this.#observer.noteUnread(link);
+    else if (this.#unread.length < unreadKeptMax) this.#unread.push(link);
+  }
+
   /** Moves exchanges from the relay to the log. One last round follows disposal. */
   async #poll(wire: Wire, writer: WireLogWriter): Promise<void> {
     for (let isLast = false; !isLast;) {
       await setTimeout(pollMs);
       isLast = this.#isEnding;
-      if (isLast || writer.isFull) await wire.record(false);
+      const round = this.#nextRound;
+      this.#nextRound = Promise.withResolvers();
+      if (isLast || (writer.isFull && !this.#observer)) await wire.record(false);
       const { exchanges, unread, offsetNs } = await wire.take();
       // Convert the relay's times to times since the run's origin.
       const shiftNs = offsetNs - this.#settings.originNs;
-      for (const link of unread) writer.addUnread(link);
+      for (const link of unread) this.#addUnread(link);
       for (const [index, exchange] of exchanges.entries()) {
         exchange.arrivedNs += shiftNs;
         if (exchange.endedNs !== undefined) exchange.endedNs += shiftNs;
         writer.add(exchange);
+        this.#observer?.noteExchange(exchange);
         if (index % exchangesPerTurn === 0) await setImmediate();
       }
+      round.resolve();
     }
   }
 }

@@ -16,11 +16,18 @@ import { phases } from '../../core/generator/phases.ts';
 import { sequence } from '../../core/generator/sequence.ts';
 import { done, mapNext, nothing } from '../../core/generator/step.ts';
 import { sleep, timeLimit } from '../../core/generator/time-limit.ts';
-import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
+import { map } from '../../core/generator/transform.ts';
+import { type Entry, isClient, isNemesis, type Key } from '../../core/history/entry.ts';
 import type { Random } from '../../core/random.ts';
 import type { Generator, Step } from '../../core/seams/generator.ts';
 import type { LoadSettings } from './calibration.ts';
 import type { Fault } from './steps-faults.ts';
+
+/** One reading action on one key. */
+export interface KeyRead {
+  readonly action: string;
+  readonly key: Key;
+}
 
 /** The steady load runs this long before the fault begins. */
 const leadSeconds = 0.2;
@@ -73,6 +80,16 @@ export class SweepLoad {
   /** One action on each thread, all at once. */
   burst(threads: number): Generator {
     return onFirstClients(threads, eachThread(limit(1, this.#actions)));
+  }
+
+  /** These actions on these keys, one after the other, on each thread. */
+  onKeys(threads: number, reads: readonly KeyRead[]): Generator {
+    const one = ({ action: f, key }: KeyRead): Generator =>
+      limit(
+        1,
+        map(({ value }) => ({ f, key, value }), this.#actions),
+      );
+    return onFirstClients(threads, eachThread(sequence(reads.map(one))));
   }
 
   /** The load of the step without a fault, with one surge in the middle. */

@@ -10,13 +10,16 @@ import { isRefusal } from '../../../checkers/availability/error-classes.ts';
 import type { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { isSoldOut } from '../../../checkers/availability/sold-out.ts';
+import { map } from '../../core/generator/transform.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { clientNodes } from '../../core/model/topology.ts';
+import type { Generator } from '../../core/seams/generator.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { drainBacklog } from '../phases/drain.ts';
 import { untilRestarted } from '../phases/slow-starts.ts';
 import { recoveryTrials } from '../phases/trials.ts';
+import type { SweepKeys } from './keys.ts';
 import { onFirstClients, until } from './load.ts';
 
 /** A client must begin more trials than this before its refusals can end the wait as sold out. */
@@ -24,13 +27,14 @@ const trialsBeforeSoldOut = 3;
 
 /**
  * Resolves to the seconds that recovery took since `healedNs`, or to undefined if it failed.
- * `baseline` has what worked earlier, and so must work again.
+ * `baseline` has what worked earlier, and so must work again. The trials avoid the retired `keys`.
  */
 export async function awaitRecovery(
   run: ActiveRun,
   baseline: RecoveryBaseline,
   healedNs: number,
   shouldGiveUp: () => boolean,
+  keys?: SweepKeys,
 ): Promise<number | undefined> {
   const { plan, cluster, interpreter, listeners, history, signal } = run;
   const { clock, nodes } = cluster;
@@ -60,7 +64,7 @@ export async function awaitRecovery(
       (each) => progress.isRecovered(each) || trialCounts[each]! > trialsBeforeSoldOut,
     );
     endsEarly ||= haveAllTried && areAllFailuresSoldOut();
-    return run.trials('recover');
+    return keys ? onLiveKey(run.trials('recover'), keys) : run.trials('recover');
   };
 
   // Run the trials between two marks, from which the checkers judge the recovery.
@@ -89,3 +93,6 @@ export async function awaitRecovery(
   const tookMs = Math.round((clock.now() - healedNs) / nsPerMs);
   return hasRecovered ? (tookMs * nsPerMs) / nsPerSecond : undefined;
 }
+
+const onLiveKey = (trial: Generator, keys: SweepKeys): Generator =>
+  map((operation) => ({ ...operation, key: keys.live(operation.key!) }), trial);

@@ -3,9 +3,9 @@
  *
  * The first step, called calm, has no fault: it measures the service, and shows which links are in
  * use. Each further step injects one fault under load, heals it, waits for recovery, looks for
- * leftovers (such as leaked connections) and runs the inspections (the user's invariants). The
- * sweep stops at the first problem. It only writes marks to the history; the verdict is made from
- * them later.
+ * leftovers (such as leaked connections), runs the inspections (the user's invariants) and follows
+ * the effects of its actions. The sweep stops at the first problem. It only writes marks to the
+ * history; the verdict is made from them later.
  *
  * A sweep always has a workload of actions (the user's requests to a service), so `run.actions` is
  * present.
@@ -13,6 +13,7 @@
 import { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
 import { present } from '../../core/data/present.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
+import { followsEffects } from '../../core/model/effects.ts';
 import { onThreads } from '../../core/generator/on-threads.ts';
 import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
 import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
@@ -23,8 +24,13 @@ import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { workloadContext } from '../phases/generators.ts';
 import { calibrate, eased, type LoadSettings } from './calibration.ts';
+import { EffectWatcher } from './effects/watcher.ts';
+import { SweepKeys } from './keys.ts';
 import { type LeftoverWatcher, watchLeftovers } from './leaks/leaks.ts';
-import { SweepLoad } from './load.ts';
+import { starvedPools } from './leaks/starved-pools.ts';
+import type { WatchContext } from './leaks/view.ts';
+import { type KeyRead, SweepLoad } from './load.ts';
+import { acceptsNewKeys } from './new-keys.ts';
 import { awaitRecovery } from './recovery.ts';
 import { effectBoundSeconds } from './redelivery.ts';
 import { calmStep, type PlannedStep, stepsOf } from './steps.ts';
@@ -43,6 +49,10 @@ const sampledFaultLength = { requests: 60, secondsMax: 30 };
 const measuring = { roundsMax: 5, secondsMax: 2 };
 /** With more timeouts than this in the calm step, the load is reduced. */
 const calmTimeoutShareMax = 0.05;
+/** The limits of the reads that look for stale keys after a step. */
+const staleSearch = { keysMin: 5, keysMax: 60, ms: 300 };
+/** These faults show a bug only if other clients keep using the key of a request that they hold. */
+const contendedFaults = ['pause', 'lease'];
 
 export class Sweep {
   /** Whether it ended at a problem, so that the final phases could only repeat its waits. */
@@ -51,6 +61,9 @@ export class Sweep {
   /** What the user has set explicitly. It overrides what the sweep derives. */
   readonly #userSettings: NonNullable<ActiveRun['resolved']['sweep']>;
   readonly #load: SweepLoad;
+  /** Both are absent in a simulation, whose recorded runs must replay unchanged. */
+  readonly #keys: SweepKeys | undefined;
+  readonly #effects: EffectWatcher | undefined;
   /** What has worked so far, with which recovery is compared. */
   readonly #baseline = new RecoveryBaseline();
   /** The kinds of problem seen so far. `undefined` stands for entries that show none. */
@@ -74,7 +87,16 @@ export class Sweep {
     this.#userSettings = resolved.sweep!;
     const { timeLimitSeconds = Infinity, rateOpsPerSec } = this.#userSettings;
     this.#deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
-    const actions = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
+    if (followsEffects(plan)) {
+      this.#keys = new SweepKeys(cluster.clock);
+      this.#effects = new EffectWatcher(run, {
+        read: (reads) => this.#read(reads),
+        keysMax: () => this.#staleKeysMax(),
+      });
+    }
+    const variation = this.#keys && { replaceKey: this.#keys.replace.bind(this.#keys) };
+    const context = { ...workloadContext(plan, resolved, 'load'), ...present({ variation }) };
+    const actions = resolved.workload.generator(context);
     const random = seededRandom(plan.seed).fork('pace');
     // Surges of extra actions would exceed a rate that the user has set.
     const maySurge = rateOpsPerSec === undefined;
@@ -89,6 +111,13 @@ export class Sweep {
     run.listeners.add(observe);
   }
 
+  /** What must precede the load, because a failure in it says nothing about the service. */
+  async prepare(): Promise<void> {
+    if (this.#effects === undefined) return;
+    this.#keys!.usesNewKeys = await acceptsNewKeys(this.#run, this.#effects.traffic);
+    await this.#effects.begin();
+  }
+
   /** Runs all steps. Once `ending` has aborted, no further step begins. */
   async run(ending: AbortSignal): Promise<void> {
     const { plan, resolved, cluster, actions, signal } = this.#run;
@@ -99,8 +128,7 @@ export class Sweep {
     // Run the calm step.
     this.#beginStep(calmStep);
     const boundSeconds = plan.recoveryBoundSeconds;
-    const burst = () => this.#burst();
-    this.#leakWatcher = await watchLeftovers({ cluster, boundSeconds, burst, signal });
+    this.#leakWatcher = await watchLeftovers(this.#watchContext());
     this.#settings = await this.#measure();
     const { timeoutMs } = this.#settings;
     await this.#runLoad(this.#load.calm(this.#settings, this.#lengthOf(calmLength)), timeoutMs);
@@ -129,10 +157,19 @@ export class Sweep {
       await this.#injectEnough(plannedStep);
       await this.#finishStep(plannedStep.step, effectBoundSeconds(plan, plannedStep.step, links));
     }
+    if (this.#effects === undefined || this.hasStopped || signal.aborted) return;
+    await this.#effects.finish();
+    if (this.#effects.hasViolation) this.#problems.add('violation');
+  }
+
+  #watchContext(): WatchContext {
+    const { plan, cluster, signal } = this.#run;
+    return { cluster, boundSeconds: plan.recoveryBoundSeconds, burst: () => this.#burst(), signal };
   }
 
   #beginStep(step: SweepStep, position = ''): void {
     this.#note('sweep-step', step);
+    this.#keys?.beginStep();
     this.#run.interpreter.showStep(`${step.id}${position}`);
   }
 
@@ -197,6 +234,7 @@ export class Sweep {
     const actionsBefore = actions!.log.actions.length;
     const wantedLength = planned.isSampled ? sampledFaultLength : faultLength;
     const seconds = this.#lengthOf({ ...wantedLength, seconds: planned.seconds });
+    this.#keys?.beginFault(seconds, contendedFaults.includes(planned.step.fault));
     const load = this.#load.around({ ...planned, seconds }, this.#settings);
     await this.#runLoad(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
     if (planned.isSampled && actions!.log.actions.length - actionsBefore < wantedLength.requests)
@@ -233,6 +271,57 @@ export class Sweep {
     interpreter.setOperationTimeout(this.#settings.timeoutMs);
   }
 
+  /** Performs reading actions on given keys, at every instance. */
+  async #read(reads: readonly KeyRead[]): Promise<void> {
+    const { plan, cluster, interpreter, signal } = this.#run;
+    const threads = Math.min(plan.concurrency, clientNodes(cluster.topology).length);
+    await interpreter.interpret(this.#load.onKeys(threads, reads), signal);
+  }
+
+  #staleKeysMax(): number {
+    const { keysMin, keysMax, ms } = staleSearch;
+    return Math.min(keysMax, Math.max(keysMin, Math.floor(ms / this.#settings.latencyMs)));
+  }
+
+  /**
+   * Waits for recovery and checks for leaks. Resolves to the seconds that recovery took, or to
+   * undefined if the service did not recover.
+   */
+  async #recover(isCalm: boolean): Promise<number | undefined> {
+    const { cluster, actions, isVirtual, signal } = this.#run;
+    const healedNs = this.#healedNs ?? cluster.clock.now();
+    const hasCrashed = () => this.#problems.has('crash');
+    const recover = () =>
+      awaitRecovery(this.#run, this.#baseline, healedNs, hasCrashed, this.#keys);
+    let seconds = await recover();
+    if (seconds !== undefined && !this.#mustStop()) {
+      const actionsBefore = actions!.log.actions.length;
+      // The calm step shows what is normal, and later steps are compared with it.
+      if (isCalm) await this.#leakWatcher.baseline();
+      else for (const each of await this.#leakWatcher.check()) this.#note('sweep-leftover', each);
+      // Both send bursts. If one has hung the service, the next fault must not be blamed.
+      const hasHung = actions!.log.actions
+        .slice(actionsBefore)
+        .some(({ error }) => error === 'timeout');
+      if (hasHung && !isVirtual && !signal.aborted && (await recover()) === undefined)
+        seconds = undefined;
+    }
+    if (seconds === undefined && !isVirtual && !signal.aborted && !hasCrashed())
+      for (const each of await starvedPools(this.#watchContext()))
+        this.#note('sweep-leftover', each);
+    return seconds;
+  }
+
+  /**
+   * `once` has listed an id twice before the load. That is the service's bug if the effect is there
+   * twice, and otherwise an error in the workload, such as a join that repeats rows.
+   */
+  #settleEarlyRepeats(): void {
+    const { inspector, note } = this.#run.actions!;
+    for (const { action, message } of inspector.earlyRepeats.splice(0))
+      if (!this.#effects!.hasRepeated(action)) note('workload-error', { message });
+  }
+
   /**
    * Waits for recovery, checks for leaks, runs the inspections and records the step's end. The
    * inspections wait up to `effectSecondsMax` for missing effects.
@@ -240,27 +329,30 @@ export class Sweep {
   async #finishStep({ id }: SweepStep, effectSecondsMax: number): Promise<void> {
     const { cluster, actions, isVirtual, signal } = this.#run;
     if (signal.aborted) return;
-    const healedNs = this.#healedNs ?? cluster.clock.now();
-    const hasCrashed = () => this.#problems.has('crash');
-    // Undefined if the service did not recover.
-    const recoverySeconds = await awaitRecovery(this.#run, this.#baseline, healedNs, hasCrashed);
-    if (recoverySeconds !== undefined && !this.#mustStop()) {
-      // The calm step shows what is normal, and later steps are compared with it.
-      if (id === calmStep.id) await this.#leakWatcher.baseline();
-      else for (const each of await this.#leakWatcher.check()) this.#note('sweep-leftover', each);
-    }
+    const isCalm = id === calmStep.id;
+    const recoverySeconds = await this.#recover(isCalm);
     if (signal.aborted) return;
-    const isDecided = recoverySeconds === undefined || this.#mustStop();
+    const isDecided = (): boolean => recoverySeconds === undefined || this.#mustStop();
+    if (isCalm && this.#effects) {
+      await this.#effects.afterCalm(isDecided());
+      this.#settleEarlyRepeats();
+      if (this.#effects.hasViolation) this.#problems.add('violation');
+      if (this.#problems.has('mistake')) return void (this.hasStopped = true);
+    }
     // Only the calm step may end once traffic stops: after a fault, a retry may still be scheduled.
     const { connections } = cluster.links;
-    const mayEndEarly = id === calmStep.id && !isVirtual && connections !== undefined;
+    const mayEndEarly = isCalm && !isVirtual && connections !== undefined;
     const isStill = mayEndEarly ? watchStillness(() => connections.activity()) : undefined;
     const { isInspected, hasFailed } = await actions!.inspector.afterStep(
-      isDecided,
+      isDecided(),
       isStill,
       effectSecondsMax,
     );
     if (hasFailed) this.#problems.add('violation');
+    if (!isCalm && this.#effects) {
+      await this.#effects.afterStep(isDecided(), effectSecondsMax);
+      if (this.#effects.hasViolation) this.#problems.add('violation');
+    }
     this.hasStopped = recoverySeconds === undefined || !isInspected || this.#mustStop();
     // A step without an end mark is reported as cut off. That is right for a step that the time
     // limit shortened, unless the service failed to recover from it.

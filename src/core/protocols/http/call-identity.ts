@@ -1,5 +1,5 @@
 /** Computes a digest by which two HTTP calls can be compared without keeping their content. */
-import { createHmac, randomBytes } from 'node:crypto';
+import { createHmac, hash, randomBytes } from 'node:crypto';
 import type { CallIdentity } from '../common/reader.ts';
 
 /** Headers with an idempotency key. `X-Request-Id` is for tracing, so it does not count. */
@@ -15,6 +15,19 @@ const overlapChars = 80;
  */
 let salt: Buffer | undefined;
 
+/** `headers` alternates names and values. */
+const keysIn = (headers: readonly string[]): string[] =>
+  headers.filter((value, i) => i % 2 === 1 && value && keyHeader.test(headers[i - 1]!));
+
+/** Equal for calls with the same idempotency headers, and undefined for a call without any. */
+export function idempotencyOf(headers: readonly string[]): string | undefined {
+  const keys = keysIn(headers);
+  return keys.length === 0 ? undefined : hash('sha256', keys.join('\n')).slice(0, 8);
+}
+
+/** Whether a target or a body has an idempotency key. */
+export const hasKeyField = (text: string): boolean => keyField.test(text);
+
 /** Hashes one call's method, target, idempotency headers and body. */
 export class CallHasher {
   readonly #hash = createHmac('sha256', (salt ??= randomBytes(16)));
@@ -24,9 +37,7 @@ export class CallHasher {
 
   /** `headers` alternates names and values. */
   constructor(method: number, target: string, headers: readonly string[]) {
-    const keys = headers.filter(
-      (value, i) => i % 2 === 1 && value && keyHeader.test(headers[i - 1]!),
-    );
+    const keys = keysIn(headers);
     this.#hasKey = keys.length > 0 || keyField.test(target);
     this.#hash.update(JSON.stringify([method, target, keys]));
   }

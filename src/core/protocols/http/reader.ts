@@ -1,12 +1,13 @@
 /**
  * Reads requests and responses of HTTP/1.1, and reports them to a listener. Of the headers, only
- * the id of the workload's action that caused the call is recorded.
+ * the id of the workload's action that caused the call, and a digest of idempotency keys, are kept.
  *
  * If the listener has an `injector`, the reader also carries out injected errors. It either
  * withholds the request and responds itself, or lets the request pass and replaces the response
  * (`isAfter`).
  */
 import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
+import { present } from '../../data/present.ts';
 import { actionOfTraceparent } from '../../wire/tags.ts';
 import {
   type Injection,
@@ -15,7 +16,7 @@ import {
   type WireResult,
   Unreadable,
 } from '../common/reader.ts';
-import { CallHasher } from './call-identity.ts';
+import { CallHasher, idempotencyOf } from './call-identity.ts';
 import { isBinary, truncateAtWord } from '../common/literals.ts';
 import { Queue } from '../common/queue.ts';
 
@@ -92,7 +93,8 @@ export class HttpReader implements ProtocolReader {
     const action = /^\d{1,15}$/.test(id)
       ? Number(id)
       : actionOfTraceparent(headerOf(head, 'traceparent'));
-    const sent = { text, parameters: body ? [body] : [], ...(action !== undefined && { action }) };
+    const idempotency = idempotencyOf(head.headers);
+    const sent = { text, parameters: body ? [body] : [], ...present({ action, idempotency }) };
     const finish = this.#listener.onRequest(sent, offset, hasher?.finish());
     const pending: Pending = { method, finish };
     this.#pending.push(pending);

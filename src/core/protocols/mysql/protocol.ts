@@ -2,6 +2,7 @@
 import { sqlProtocol } from '../common/sql-protocol.ts';
 import type { Protocol } from '../protocol.ts';
 import { mysqlDialect } from './dialect.ts';
+import { mysqlTables } from './contents.ts';
 import { mysqlErrors } from './errors.ts';
 import { MysqlReader } from './reader.ts';
 
@@ -24,6 +25,7 @@ export const mysql: Protocol = {
   // MySQL's drivers accept any certificate by default.
   isTlsTerminated: true,
   errors: mysqlErrors,
+  tableQueries: mysqlTables,
   state: {
     defaultPort: 3306,
     dataFolderHint: 'use mysql(), or keep --datadir and the logs in the dataFolder',

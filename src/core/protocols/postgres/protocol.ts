@@ -2,6 +2,7 @@
 import { sqlProtocol } from '../common/sql-protocol.ts';
 import type { Protocol } from '../protocol.ts';
 import { postgresDialect } from './dialect.ts';
+import { postgresTables } from './contents.ts';
 import { postgresErrors } from './errors.ts';
 import { PostgresReader } from './reader.ts';
 
@@ -23,6 +24,7 @@ export const postgres: Protocol = {
   resembles: () => true,
   driverPackage: 'pg',
   errors: postgresErrors,
+  tableQueries: postgresTables,
   state: {
     defaultPort: 5432,
     dataFolderHint: 'use postgres(), or run initdb and postgres -D in the dataFolder',

@@ -1,6 +1,7 @@
 /** The protocol of Redis and Valkey. */
 import type { Protocol } from '../protocol.ts';
 import { classifyCommand, resemblesCommand } from './classify.ts';
+import { readEntries } from './contents.ts';
 import { redisErrors } from './errors.ts';
 import { RedisReader } from './reader.ts';
 import { redactCommand } from './redaction.ts';
@@ -22,6 +23,7 @@ export const redis: Protocol = {
   isBlockingPop: (text) => /^(B[LRZ]M?(POP|MOVE)|XREAD.* '?BLOCK\b)/i.test(text),
   redact: redactCommand,
   errors: redisErrors,
+  readEntries,
   state: {
     defaultPort: 6379,
     dataFolderHint:

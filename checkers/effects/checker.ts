@@ -1,0 +1,125 @@
+/**
+ * The `effects` checker, which needs no invariant: an action of a sweep ends with all of its usual
+ * effects or none, has each once, and is seen by the reads that follow it (ADR 36). It also says
+ * what it has checked, and what it could not.
+ */
+import { effectNotes } from '../../src/core/findings/effect-notes.ts';
+import {
+  type CheckResult,
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+} from '../../src/core/findings/verdict.ts';
+import { eachEntry } from '../../src/core/history/entry-columns.ts';
+import { effectsChecker } from '../../src/core/model/effects.ts';
+import { grouped } from '../../src/core/text/numbers.ts';
+import { nsPerSecond } from '../../src/core/time.ts';
+import { booleanOption, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
+import { counted } from '../claims/shown.ts';
+import type { NamedChecker } from '../spec.ts';
+import { checkedTexts, untestedTexts } from './coverage.ts';
+import { EffectJudge, type StepFlaw } from './judge.ts';
+
+const description = 'in a sweep, an action has all of its usual effects or none, and each once';
+
+const nothingChecked =
+  'the workload checks nothing, and no action showed an effect with its id: send id in a field that the service stores, or add once or invariants';
+
+/** `isOnlyCheck` means that the workload has no check of its own. */
+export function effectsFrom(options: RawCheckerOptions): NamedChecker {
+  const { isOnlyCheck = false, idempotent = [] } = readCheckerOptions(effectsChecker, options, {
+    isOnlyCheck: booleanOption,
+    idempotent: (_checker, _name, names) => [names].flat().map(String),
+  });
+  return {
+    name: effectsChecker,
+    description,
+    spec: { checker: effectsChecker, options },
+    check({ history }) {
+      const judge = new EffectJudge(idempotent);
+      for (const entry of eachEntry(history)) judge.note(entry);
+      return resultOf(judge, isOnlyCheck);
+    },
+  };
+}
+
+function resultOf(judge: EffectJudge, isOnlyCheck: boolean): CheckResult {
+  const violations = findingsOf([...judge.violations.values()], judge);
+  const checked = checkedTexts(judge);
+  const findings = [
+    ...violations,
+    ...findingsOf([...judge.guesses.values(), ...longOpen(judge)], judge),
+    ...checked.map((text) => noteOf(effectNotes.checked, text)),
+    ...untestedTexts(judge).map((text) => noteOf(effectNotes.untested, text)),
+  ];
+  const result = { checker: effectsChecker, findings };
+  const [first] = violations;
+  if (first) return { ...result, verdict: invalid('safety'), summary: first.summary };
+  const [awaited] = judge.awaited;
+  if (awaited) {
+    const summary = `${sentenceOf(awaited)}, and the run did not wait for it to finish`;
+    return { ...result, verdict: unknown('undecided'), summary };
+  }
+  const problem = judge.lastCensus?.problem;
+  if (isOnlyCheck && problem !== undefined)
+    return { ...result, verdict: unknown('undecided'), summary: problem };
+  if (checked.length > 0) {
+    const summary = `none of ${counted(judge.judged.length, 'action')} was half done, done twice or not read`;
+    return { ...result, verdict: valid, summary };
+  }
+  return isOnlyCheck
+    ? { ...result, verdict: unknown('vacuous'), summary: nothingChecked }
+    : { ...result, verdict: valid, summary: 'no action showed an effect with its id', judged: 0 };
+}
+
+/** The doubtful flaws that are older than the bound. Younger ones may be ordinary pending work. */
+function longOpen({ open, lastCensus }: EffectJudge): readonly StepFlaw[] {
+  if (lastCensus === undefined) return [];
+  const limitNs = lastCensus.timeNs - lastCensus.boundSeconds * nsPerSecond;
+  return open.filter(({ doubt, actions }) => doubt !== undefined && actions[0].returnNs < limitNs);
+}
+
+const noteOf = (type: string, summary: string): Finding => ({
+  type,
+  kind: 'note',
+  summary,
+  entries: [],
+});
+
+const sentenceOf = ({ type, actions: [{ action, id }], text }: StepFlaw): string =>
+  type === 'overwritten-under-lease' ? text : `${action} ${id} ${text}`;
+
+const leads = {
+  'half-done': 'half done',
+  'acknowledged-but-lost': 'lost',
+  'took-effect-twice': 'done twice',
+  'write-not-read': 'stale',
+  'overwritten-under-lease': 'overwritten',
+} as const;
+
+/** One finding for the flaws that have their step, action and subject in common. */
+function findingsOf(flaws: readonly StepFlaw[], { lastCensus }: EffectJudge): Finding[] {
+  const groups = Map.groupBy(flaws, ({ step, type, subject, actions }) =>
+    [step, type, subject, actions[0].action].join('\n'),
+  );
+  return Array.from(groups.values(), (group) => {
+    const flaw = group[0]!;
+    const { type, step, subject, doubt, mayHeal, actions } = flaw;
+    const { action, id } = actions[0];
+    const count = `${grouped(group.length)} of ${action} ${group.length === 1 ? 'is' : 'are'}`;
+    const after = mayHeal ? ` after ${lastCensus!.boundSeconds} s` : '';
+    const guess = doubt === undefined ? '' : `; this is a guess, because ${doubt}`;
+    // `once` reports these types too, and one line of a `--known` file must cover both.
+    const isSharedType = type === 'took-effect-twice' || type === 'acknowledged-but-lost';
+    return {
+      type,
+      title: isSharedType && doubt === undefined ? action : `${action} ${subject}`.trim(),
+      ...(doubt === undefined ? { kind: 'safety' } : { kind: 'note', warning: true }),
+      step,
+      summary: `${count} ${leads[type]}${after}: ${sentenceOf(flaw)}${guess}`,
+      entries: actions.map(({ index }) => index),
+      details: { action, id, affected: group.length },
+    } satisfies Finding;
+  });
+}

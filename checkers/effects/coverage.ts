@@ -1,0 +1,39 @@
+/** Says what the `effects` checker has checked, and what it could not check. */
+import type { EffectJudge } from './judge.ts';
+import { sampleMin, writingRequests } from './usual.ts';
+import { briefList, effectText } from './words.ts';
+
+const effectsShownMax = 5;
+
+export function checkedTexts({ usual, reads }: EffectJudge): string[] {
+  const ofWrites = Array.from(usual, ([action, { effects }]) => {
+    const all = effects.map(({ place, count }) => effectText(place, count));
+    return `${action} has all or none of, and no more than: ${briefList(all, effectsShownMax)}`;
+  });
+  const ofReads = Array.from(reads.pairs, (pair) => pair.replace(' ', ' shows the last '));
+  return [...ofWrites, ...ofReads];
+}
+
+export function untestedTexts({ usual, judged, lastCensus }: EffectJudge): string[] {
+  if (lastCensus === undefined) return [];
+  const writers = judged.filter(
+    (each) => each.outcome === 'ok' && writingRequests(each).length > 0,
+  );
+  const unfollowed = [...new Set(writers.map(({ action }) => action))].filter(
+    (action) => !usual.has(action),
+  );
+  const inSeveralRequests = [...usual]
+    .filter(([, { isOneRequest, effects }]) => !isOneRequest && effects.length > 1)
+    .map(([action]) => action);
+  const names = (actions: readonly string[]): string => briefList(actions, effectsShownMax);
+  const texts = [
+    unfollowed.length > 0 &&
+      `the effects of ${names(unfollowed)}: fewer than ${sampleMin} successes, or nothing keeps their id`,
+    inSeveralRequests.length > 0 &&
+      `whether ${names(inSeveralRequests)} is half done after an error: it is not one writing request`,
+    'changes that carry no id, such as those of a counter: they need an invariant',
+    ...(lastCensus.blindSpots ?? []),
+    lastCensus.problem !== undefined && `the effects of the last actions: ${lastCensus.problem}`,
+  ];
+  return texts.filter((text) => text !== false);
+}

@@ -1,0 +1,136 @@
+/**
+ * The rule that an action ends with all of its usual effects, or with none. An effect is incomplete
+ * if it is missing, or if its row stays in a state that other rows only pass through.
+ *
+ * The flaw is certain only if nothing that dsp has seen could still finish the action, and nothing
+ * shows that the service gave it up on purpose.
+ */
+import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import type { Flaw } from './flaw.ts';
+import { countIn, type KnownPlace, mayHave } from './ledger.ts';
+import { isAcknowledged, type UsualAction, type UsualEffect } from './usual.ts';
+import { briefList, effectText } from './words.ts';
+
+export interface HalfDoneContext {
+  readonly usual: UsualAction;
+  /** The places in which this action has no usual effect. */
+  readonly otherPlaces: readonly KnownPlace[];
+  /** Where a job for the action may still wait. */
+  readonly waitingAt: (id: number) => string | undefined;
+  /** Whether clients send the action again if its outcome is unknown. */
+  readonly isIdempotent: boolean;
+  /** Whether the id is also a key, so that a row with this number may not be the action's. */
+  readonly isAmbiguous: (id: number) => boolean;
+}
+
+/** A column whose value is not the usual one. */
+interface Deviation {
+  /** `orders.status`. */
+  readonly name: string;
+  readonly value: string;
+  readonly usual: string;
+  readonly isPassing: boolean;
+  readonly isSought: boolean;
+}
+
+/** What an action has of its usual effects. */
+interface Progress {
+  readonly isPromised: boolean;
+  readonly present: readonly UsualEffect[];
+  readonly missing: readonly UsualEffect[];
+  readonly deviations: readonly Deviation[];
+}
+
+export function halfDone(action: PerformedAction, context: HalfDoneContext): Flaw | undefined {
+  const { id, outcome } = action;
+  const { usual } = context;
+  if (outcome === 'fail') return undefined;
+  const missing = usual.effects.filter(({ place }) => !mayHave(place, id));
+  const present = usual.effects.filter(({ place }) => countIn(place, id) > 0);
+  const deviations = present.flatMap((effect) => deviationsOf(effect, id));
+  const stuck = deviations.find(({ isPassing }) => isPassing);
+  if (missing.length === 0 && stuck === undefined) return undefined;
+  const isPromised = isAcknowledged(action, usual);
+  const mayBeUntouched = present.length === 0 || !usual.isOneRequest || context.isAmbiguous(id);
+  if (!isPromised && mayBeUntouched) return undefined;
+  const progress = { isPromised, present, missing, deviations };
+  // A service that records the failure of a request that failed has done nothing wrong.
+  if (!isPromised && deviations.some(isFinalMark)) return undefined;
+  return {
+    type: present.length === 0 ? 'acknowledged-but-lost' : 'half-done',
+    actions: [action],
+    text: describe(id, progress, stuck),
+    subject: missing.length > 0 ? missing[0]!.place.label : stuck!.name,
+    doubt: mayStillFinish(id, progress, context) ?? mayBeIntended(id, progress, context),
+    mayHeal: true,
+  };
+}
+
+function deviationsOf({ place, state: usualState }: UsualEffect, id: number): Deviation[] {
+  const { state = {}, passing = [], sought = [] } = place.effects.get(id)!;
+  const deviations: Deviation[] = [];
+  for (const column in usualState) {
+    const value = state[column];
+    if (value === undefined || value === usualState[column]) continue;
+    deviations.push({
+      name: `${place.label}.${column}`,
+      value,
+      usual: usualState[column]!,
+      isPassing: passing.includes(column),
+      isSought: sought.includes(column),
+    });
+  }
+  return deviations;
+}
+
+/** A word such as `'failed'`, which no row has without a fault. */
+const isFinalMark = ({ value, isPassing }: Deviation): boolean =>
+  !isPassing && value.startsWith("'");
+
+function mayStillFinish(
+  id: number,
+  { isPromised, deviations }: Progress,
+  { otherPlaces, waitingAt, isIdempotent }: HalfDoneContext,
+): string | undefined {
+  const sought = deviations.find(({ isSought }) => isSought);
+  if (sought) return `a poll of ${sought.name} may still find it`;
+  const other = otherPlaces.find((place) => !place.isTransient && countIn(place, id) > 0);
+  if (other) return `it also has ${effectText(other, 1)}, which may finish or undo it`;
+  const where = waitingAt(id);
+  if (where) return `its job may still wait in ${where}`;
+  return isIdempotent && !isPromised ? "the client's retry may finish it" : undefined;
+}
+
+function mayBeIntended(
+  id: number,
+  { isPromised, present, missing, deviations }: Progress,
+  { usual }: HalfDoneContext,
+): string | undefined {
+  const mark = deviations.find(isFinalMark);
+  if (mark) return `the service has set ${mark.name} to ${mark.value}`;
+  if (missing.length > 0 && missing.every(({ doubt }) => doubt)) return missing[0]!.doubt;
+  const isRejected = ({ place }: UsualEffect): boolean => (place.effects.get(id)?.failed ?? 0) > 0;
+  if (isPromised)
+    return missing.length > 0 && missing.every(isRejected)
+      ? 'the call failed, and may be optional'
+      : undefined;
+  const certain = present.filter(({ place }) => !place.traits.isGuess);
+  if (certain.every(({ place }) => place.kind === 'call')) return 'the call may change nothing';
+  // A row that says "started" is no effect yet, and the client got no promise.
+  const isOnlyStarted = deviations.length > 0 && present.length === 1;
+  if (isOnlyStarted) return 'the row may only record an attempt';
+  return missing.length === 0 && usual.effects.every(({ place }) => place.kind === 'row')
+    ? 'the rows may only record an attempt'
+    : undefined;
+}
+
+function describe(id: number, { present, missing }: Progress, stuck?: Deviation): string {
+  const lacks = briefList(missing.map(({ place }) => effectText(place, 0)));
+  if (present.length === 0) return `was acknowledged, but has ${lacks}`;
+  if (stuck === undefined) {
+    const has = present.map(({ place }) => effectText(place, countIn(place, id)));
+    return `has ${briefList(has)}, but ${lacks}`;
+  }
+  const state = `is left with ${stuck.name} = ${stuck.value} instead of ${stuck.usual}`;
+  return missing.length === 0 ? state : `${state}, and has ${lacks}`;
+}

@@ -1,0 +1,162 @@
+/**
+ * Judges the effects of a sweep's actions, entry by entry. The sweep uses it to decide how long to
+ * wait and when to stop, and the checker runs it again over the recorded history.
+ *
+ * Each census gives every action a fresh ruling. A flaw that may heal becomes a violation once it
+ * has been certain for the recovery bound. A flaw with a doubt is a warning.
+ */
+import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { ActionLog, type PerformedAction } from '../../src/core/history/performed-actions.ts';
+import { stepIn } from '../../src/core/history/sweep-spans.ts';
+import type { Census, ReadSource } from '../../src/core/model/effects.ts';
+import { nsPerSecond } from '../../src/core/time.ts';
+import { doneTwice } from './done-twice.ts';
+import type { Flaw } from './flaw.ts';
+import { halfDone } from './half-done.ts';
+import { countIn, EffectLedger } from './ledger.ts';
+import { overwriteFlaw } from './overwrites.ts';
+import { ReadJudge } from './read-judge.ts';
+import { notReadBack } from './stale-reads.ts';
+import { learnUsual, type UsualAction } from './usual.ts';
+
+export interface StepFlaw extends Flaw {
+  readonly step: string;
+}
+
+interface Step {
+  readonly id: string;
+  /** The index of its first entry. */
+  readonly from: number;
+}
+
+/** A stale read is identified by the write that it misses, because the read is repeated. */
+const identityOf = ({ type, actions, mayHeal }: Flaw): string =>
+  `${type} ${(mayHeal ? actions.at(-1)! : actions[0]).id}`;
+
+export class EffectJudge {
+  readonly log = new ActionLog();
+  readonly reads = new ReadJudge();
+  /** What each action usually does. One that shows no effect has no entry. */
+  readonly usual = new Map<string, UsualAction>();
+  readonly violations = new Map<string, StepFlaw>();
+  /** The warnings that no time can repair. */
+  readonly guesses = new Map<string, StepFlaw>();
+  /** The flaws of the last census that may heal and are not violations yet. */
+  open: readonly StepFlaw[] = [];
+  lastCensus: (Census & Pick<Entry, 'timeNs'>) | undefined;
+  readonly #idempotent: readonly string[];
+  readonly #ledger = new EffectLedger();
+  readonly #steps: Step[] = [];
+  readonly #sources = new Map<number, ReadSource>();
+  /** When each open flaw without a doubt was first seen. */
+  #certainSinceNs = new Map<string, number>();
+  /** When the number of those last fell. */
+  #progressNs = -Infinity;
+
+  constructor(idempotent: readonly string[]) {
+    this.#idempotent = idempotent;
+  }
+
+  /** The open flaws that become violations unless they heal. */
+  get awaited(): readonly StepFlaw[] {
+    return this.open.filter(({ doubt }) => doubt === undefined);
+  }
+
+  /** The actions from the start of the calm step on. Those of the warm-up precede the census. */
+  get judged(): readonly PerformedAction[] {
+    const from = this.#steps[0]?.from ?? Infinity;
+    return this.log.actions.filter(({ index, returnNs }) => index > from && returnNs < Infinity);
+  }
+
+  note(entry: Entry): void {
+    this.log.note(entry);
+    if (entry.process !== phaseProcess) return;
+    if (entry.f === 'sweep-step')
+      this.#steps.push({ id: stepIn(entry.value).id, from: entry.index });
+    if (entry.f === 'sweep-effects' && this.#steps.length > 0)
+      this.#noteCensus(entry.value as Census, entry.timeNs);
+  }
+
+  #noteCensus(census: Census, timeNs: number): void {
+    this.lastCensus = { ...census, timeNs };
+    const actions = this.judged;
+    const calm = actions.filter(({ index }) => index < (this.#steps[1]?.from ?? Infinity));
+    const calmIds = new Set(this.#steps.length > 1 ? calm.map(({ id }) => id) : []);
+    this.#ledger.add(census.places, (id) => calmIds.has(id));
+    for (const source of census.reads ?? []) this.#sources.set(source.id, source);
+    const successes = calm.filter(({ outcome }) => outcome === 'ok');
+    for (const [name, sameName] of Map.groupBy(successes, ({ action }) => action)) {
+      const usual = learnUsual(sameName, this.#ledger.places);
+      if (usual) this.usual.set(name, usual);
+    }
+    const flaws = [
+      ...(census.problem === undefined ? this.#flawsOfWrites(actions, census) : []),
+      ...this.reads.update(actions, this.#sources),
+      ...(census.overwrites ?? []).flatMap((each) => overwriteFlaw(each, actions) ?? []),
+    ];
+    this.#rule(flaws, timeNs, census.boundSeconds * nsPerSecond);
+  }
+
+  #flawsOfWrites(actions: readonly PerformedAction[], { waiting = [] }: Census): Flaw[] {
+    const keys = new Set(actions.map(({ key }) => Number(key)));
+    const waitingById = new Map(waiting.map(({ id, where }) => [id, where]));
+    const isCalm = this.#steps.length === 1;
+    const { places } = this.#ledger;
+    const tables = places.filter(({ kind }) => kind === 'row');
+    const flaws: (Flaw | undefined)[] = [];
+    for (const [name, sameName] of Map.groupBy(actions, ({ action }) => action)) {
+      for (const action of sameName) {
+        if (action.outcome !== 'info') continue;
+        const isStored = tables.some((table) => countIn(table, action.id) > 0);
+        flaws.push(notReadBack(action, this.#sources.get(action.id), isStored));
+      }
+      const usual = this.usual.get(name);
+      if (usual === undefined) continue;
+      const context = {
+        usual,
+        otherPlaces: places.filter((place) => usual.effects.every((each) => each.place !== place)),
+        waitingAt: (id: number) => waitingById.get(id),
+        isIdempotent: this.#idempotent.includes(name),
+        isAmbiguous: (id: number) => keys.has(id),
+      };
+      for (const action of sameName) {
+        flaws.push(halfDone(action, context));
+        if (!keys.has(action.id)) flaws.push(doneTwice(action, usual, isCalm));
+      }
+    }
+    return flaws.filter((flaw) => flaw !== undefined);
+  }
+
+  /** Sorts the flaws of one census into violations, guesses and open ones. */
+  #rule(flaws: readonly Flaw[], nowNs: number, boundNs: number): void {
+    const fresh = flaws.filter((flaw) => !this.violations.has(identityOf(flaw)));
+    const certain = fresh.filter(({ mayHeal, doubt }) => mayHeal && doubt === undefined);
+    const sinceNs = new Map(
+      certain.map(identityOf).map((id) => [id, this.#certainSinceNs.get(id) ?? nowNs]),
+    );
+    if (sinceNs.size < this.#certainSinceNs.size) this.#progressNs = nowNs;
+    // A backlog that is still shrinking may only be slow.
+    const isCatchingUp = nowNs - this.#progressNs < boundNs / 4;
+    const open: StepFlaw[] = [];
+    for (const flaw of fresh) {
+      const id = identityOf(flaw);
+      const inStep = { ...flaw, step: this.#stepOf(flaw) };
+      const isOverdue = nowNs - (sinceNs.get(id) ?? nowNs) >= boundNs && !isCatchingUp;
+      if (flaw.mayHeal && !isOverdue) open.push(inStep);
+      else if (flaw.doubt === undefined) {
+        this.violations.set(id, inStep);
+        this.guesses.delete(id);
+        sinceNs.delete(id);
+      } else if (!this.guesses.has(id)) this.guesses.set(id, inStep);
+    }
+    this.open = open;
+    this.#certainSinceNs = sinceNs;
+  }
+
+  /** A flaw belongs to its action's step. But a later fault may repeat the work of the calm one. */
+  #stepOf({ actions: [{ index }], type, doubt }: Flaw): string {
+    const step = this.#steps.findLast(({ from }) => from < index)!;
+    const isRepeatedLater = step === this.#steps[0] && type === 'took-effect-twice' && !doubt;
+    return (isRepeatedLater ? this.#steps.at(-1)! : step).id;
+  }
+}

@@ -1,0 +1,64 @@
+/** Adds up the censuses of a sweep into the current effects of every action, place by place. */
+import {
+  type Effect,
+  type Place,
+  type PlaceCensus,
+  placeId,
+  type PlaceTraits,
+} from '../../src/core/model/effects.ts';
+
+export interface KnownPlace extends Place {
+  traits: PlaceTraits;
+  /** By action id. An effect that has disappeared stays here: the action did have it. */
+  readonly effects: Map<number, Effect>;
+  /** Whether an effect has disappeared, so that the service seems to clean this place up. */
+  isTransient: boolean;
+  /** Whether effects of the calm step arrived only after it, as those of a rare timer do. */
+  isLate: boolean;
+}
+
+export class EffectLedger {
+  readonly #places = new Map<string, KnownPlace>();
+
+  get places(): readonly KnownPlace[] {
+    return [...this.#places.values()];
+  }
+
+  /** `isOverdue` says whether an action's first effect in a place should have come earlier. */
+  add(census: readonly PlaceCensus[], isOverdue: (id: number) => boolean): void {
+    for (const { kind, server, label, changes, ...traits } of census) {
+      const place = this.#placeOf({ kind, server, label });
+      place.traits = traits;
+      for (const { ids, ...effect } of changes)
+        for (const id of ids) {
+          if (effect.count === 0 && (place.effects.get(id)?.count ?? 0) > 0) {
+            place.isTransient = true;
+            continue;
+          }
+          place.isLate ||= !place.effects.has(id) && isOverdue(id);
+          place.effects.set(id, effect);
+        }
+    }
+  }
+
+  #placeOf(place: Place): KnownPlace {
+    const id = placeId(place);
+    if (!this.#places.has(id))
+      this.#places.set(id, {
+        ...place,
+        traits: {},
+        effects: new Map(),
+        isTransient: false,
+        isLate: false,
+      });
+    return this.#places.get(id)!;
+  }
+}
+
+/** A request without a response counts, because its receiver may have acted on it. */
+export const mayHave = (place: KnownPlace, id: number): boolean => {
+  const { count = 0, inDoubt = 0 } = place.effects.get(id) ?? {};
+  return count + inDoubt > 0;
+};
+
+export const countIn = (place: KnownPlace, id: number): number => place.effects.get(id)?.count ?? 0;

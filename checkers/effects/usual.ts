@@ -1,0 +1,96 @@
+/** Learns what a successful action does, from the actions of a sweep's calm step. */
+import { fields } from '../../src/core/data/fields.ts';
+import { largestGroup } from '../../src/core/data/largest-group.ts';
+import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import { countIn, type KnownPlace } from './ledger.ts';
+
+export interface UsualEffect {
+  readonly place: KnownPlace;
+  /** The most frequent count. */
+  readonly count: number;
+  /** Whether every calm action has that count. */
+  readonly isUniform: boolean;
+  /** Why a successful action may rightly lack it, if there is such a reason. */
+  readonly doubt: string | undefined;
+  /** The columns that have the same value for every calm action. */
+  readonly state: Readonly<Record<string, string>>;
+}
+
+export interface UsualAction {
+  readonly effects: readonly UsualEffect[];
+  /** Whether it is one writing request. An action of several may stop between them. */
+  readonly isOneRequest: boolean;
+  readonly resultShapes: ReadonlySet<string>;
+}
+
+/** Fewer successes than this show too little. */
+export const sampleMin = 20;
+/** An effect is usual if this share of the successes has it. */
+const usualShareMin = 0.9;
+
+/** `calm` are the successes of one action in the calm step. Undefined if they show no effect. */
+export function learnUsual(
+  calm: readonly PerformedAction[],
+  places: readonly KnownPlace[],
+): UsualAction | undefined {
+  if (calm.length < sampleMin) return undefined;
+  const effects = places.flatMap((place) => usualEffectIn(place, calm) ?? []);
+  if (effects.length === 0) return undefined;
+  return {
+    effects,
+    isOneRequest: calm.every((action) => writingRequests(action).length === 1),
+    resultShapes: new Set(calm.map(resultShapeOf)),
+  };
+}
+
+function usualEffectIn(
+  place: KnownPlace,
+  calm: readonly PerformedAction[],
+): UsualEffect | undefined {
+  const having = calm.filter(({ id }) => countIn(place, id) > 0);
+  if (having.length < usualShareMin * calm.length) return undefined;
+  const commonest = largestGroup(having, ({ id }) => countIn(place, id));
+  const states = having.map(({ id }) => place.effects.get(id)!.state ?? {});
+  const constant = Object.entries(states[0]!).filter(([column, value]) =>
+    states.every((state) => state[column] === value),
+  );
+  return {
+    place,
+    count: countIn(place, commonest[0]!.id),
+    isUniform: commonest.length === having.length,
+    doubt: having.length < calm.length ? 'some lack it without a fault' : doubtAbout(place),
+    state: Object.fromEntries(constant),
+  };
+}
+
+function doubtAbout({ traits, isTransient, isLate }: KnownPlace): string | undefined {
+  if (traits.isGuess) return 'no foreign key links it to the action';
+  if (traits.isPartial) return 'dsp saw only a part of that traffic';
+  if (traits.isOptional || isTransient) return 'the service may drop it on purpose';
+  return isLate ? 'it took longer than a step even without a fault' : undefined;
+}
+
+/** Leaves out the duplicates that dsp sent, whose lines begin with `again`. */
+export const writingRequests = ({ requests }: PerformedAction): readonly string[] =>
+  requests.filter((request) => !/^(GET|HEAD|OPTIONS|again) /.test(request));
+
+/**
+ * Whether the client was promised the action's effects. An action that returns normally may have
+ * caught an error, or have got one in the body of a 200.
+ */
+export const isAcknowledged = (action: PerformedAction, usual: UsualAction): boolean =>
+  action.outcome === 'ok' &&
+  writingRequests(action).every((request) => / → [23]\d\d$/.test(request)) &&
+  usual.resultShapes.has(resultShapeOf(action));
+
+/** The names in a result, with the values of its flags, to a depth of two. */
+function resultShapeOf({ result }: PerformedAction): string {
+  const shape = (value: unknown, depth: number): string => {
+    if (typeof value === 'boolean') return String(value);
+    if (depth === 0 || typeof value !== 'object' || value === null || Array.isArray(value))
+      return '';
+    const members = Object.entries(fields(value));
+    return members.map(([name, member]) => `${name}(${shape(member, depth - 1)})`).join();
+  };
+  return shape(result, 2);
+}

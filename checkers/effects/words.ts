@@ -1,0 +1,25 @@
+/** Describes effects in the sentences of findings. */
+import type { Place } from '../../src/core/model/effects.ts';
+
+const nouns = { row: 'row', call: 'call', message: 'message', mail: 'mail' } as const;
+
+function whereText({ kind, server, label }: Place): string {
+  if (kind === 'call') return `of ${label} at ${server}`;
+  if (kind === 'mail') return `at ${server}`;
+  return kind === 'row' ? `in ${label}` : `in ${label} at ${server}`;
+}
+
+/** `a row in orders`, `no call of POST /charges at payments`, or `2 rows in notices`. */
+export function effectText(place: Place, count: number): string {
+  const amount = ['no', 'a'][count] ?? String(count);
+  return `${amount} ${nouns[place.kind]}${count > 1 ? 's' : ''} ${whereText(place)}`;
+}
+
+const listedMax = 2;
+
+/** `a and b`, or `a, b and 3 more`. */
+export function briefList(items: readonly string[], shownMax = listedMax): string {
+  const more = items.length - shownMax;
+  const shown = more > 0 ? [...items.slice(0, shownMax), `${more} more`] : items;
+  return shown.length < 2 ? shown.join() : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+}

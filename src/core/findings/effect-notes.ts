@@ -1,0 +1,17 @@
+/** The notes in which a sweep says what it has checked without an invariant, and what it has not. */
+import type { Finding } from './verdict.ts';
+
+export const effectNotes = { checked: 'effects-checked', untested: 'effects-not-tested' } as const;
+
+const labels = new Map<string, string>([
+  [effectNotes.checked, 'checked'],
+  [effectNotes.untested, 'not tested'],
+]);
+
+export const isEffectNote = ({ type }: Pick<Finding, 'type'>): boolean => labels.has(type);
+
+/** Each note with the label that outputs put before it. */
+export const labelledEffectNotes = (
+  findings: readonly Pick<Finding, 'type' | 'summary'>[],
+): [label: string, text: string][] =>
+  findings.filter(isEffectNote).map(({ type, summary }) => [labels.get(type)!, summary]);

@@ -1,0 +1,137 @@
+/** Reduces an action's sightings in one place to an `Effect`, which has none of their data. */
+import { present } from '../../../core/data/present.ts';
+import type { Effect } from '../../../core/model/effects.ts';
+import { redactor } from '../../../core/redaction/current.ts';
+import type { Ownership } from './owners.ts';
+import { type Collection, type Sighting, withoutGenerated, withoutNumbers } from './sightings.ts';
+import type { TableUses } from './table-use.ts';
+
+type Owned = NonNullable<ReturnType<Ownership['byId']['get']>>;
+type RowState = Pick<Effect, 'state' | 'passing' | 'sought'>;
+
+/** A column with more states than this holds data, such as names. */
+const statesMax = 8;
+/** A column is generated if nearly every row has another value in it. */
+const generatedShareMin = 0.9;
+
+/** A short word stays, as does a flag or a digit. Any other value counts only as being set. */
+export function stateOf(value: string | null): string {
+  if (value === null) return 'NULL';
+  if (/^(true|false|\d)$/.test(value)) return value;
+  return /^[a-z][a-z _-]{0,29}$/i.test(value) ? `'${value}'` : 'a value';
+}
+
+export class EffectDescriber {
+  readonly #collection: Collection;
+  readonly #uses: TableUses;
+  readonly #stateColumns: readonly string[];
+  readonly #rowStates = new Map<string, RowState>();
+  /** Computed when an action first has two sightings, which is rare. */
+  #generated: ReadonlySet<string> | undefined;
+
+  /** `isShared` says that a row holds the ids of several actions, so it has the state of none. */
+  constructor(collection: Collection, uses: TableUses, isShared: boolean) {
+    this.#collection = collection;
+    this.#uses = uses;
+    this.#stateColumns = collection.table && !isShared ? stateColumnsOf(collection) : [];
+  }
+
+  describe(owned: Owned): Effect {
+    const countOf = (outcome: string): number | undefined =>
+      owned.filter(({ sighting }) => sighting.request?.outcome === outcome).length || undefined;
+    const accepted = owned.filter(
+      ({ sighting }) => (sighting.request?.outcome ?? 'accepted') === 'accepted',
+    );
+    const { table } = this.#collection;
+    return {
+      count: accepted.length,
+      ...(table
+        ? this.#rowState(accepted)
+        : present({ inDoubt: countOf('in-doubt'), failed: countOf('failed') })),
+      ...(accepted.length > 1 && this.#copiesIn(accepted)),
+    };
+  }
+
+  /** A column in which the action's rows differ has no state. */
+  #rowState(owned: Owned): RowState {
+    const [first, ...others] = owned.map(({ sighting }) => sighting.cells);
+    const values = this.#stateColumns.map((column) => {
+      const state = stateOf(first![column]!);
+      return others.every((cells) => stateOf(cells[column]!) === state) ? state : '';
+    });
+    const name = values.join('\n');
+    if (!this.#rowStates.has(name)) this.#rowStates.set(name, this.#judgeState(values));
+    return this.#rowStates.get(name)!;
+  }
+
+  #judgeState(values: readonly string[]): RowState {
+    const table = this.#collection.table!;
+    const cells = this.#stateColumns
+      .map((column, index) => [column, values[index]!] as const)
+      .filter(([, state]) => state !== '');
+    const columnsThat = (test: 'isPassing' | 'isSought'): string[] =>
+      cells.filter((cell) => this.#uses[test](table, ...cell)).map(([column]) => column);
+    return {
+      state: Object.fromEntries(cells),
+      passing: columnsThat('isPassing'),
+      sought: columnsThat('isSought'),
+    };
+  }
+
+  #copiesIn(owned: Owned): Pick<Effect, 'hasCopies' | 'hasTwoSenders' | 'hasTwoResults'> {
+    const groups = Map.groupBy(owned, ({ sighting }) => this.#contentOf(sighting));
+    const copies = groups.values().find(areRepeated);
+    if (copies === undefined) return {};
+    const { table } = this.#collection;
+    const requests = copies.flatMap(({ sighting }) => sighting.request ?? []);
+    const hasTwoSenders = table
+      ? this.#uses.hasTwoSenders(table, copies[0]!.via)
+      : new Set(requests.map(({ from }) => from)).size > 1;
+    const results = requests.map(({ result }) => result);
+    // The same response but for a number is that of a new object. Another one may say "duplicate".
+    const hasTwoResults =
+      new Set(results.map(idsOf)).size > 1 && new Set(results.map(withoutNumbers)).size === 1;
+    return {
+      hasCopies: true,
+      ...(hasTwoSenders && { hasTwoSenders }),
+      ...(hasTwoResults && { hasTwoResults }),
+    };
+  }
+
+  /** Equal for two sightings that differ only in generated values. */
+  #contentOf({ cells }: Sighting): string {
+    const { table } = this.#collection;
+    const generated = (this.#generated ??= table ? generatedColumns(this.#collection) : new Set());
+    const masked = Object.entries(cells).map(([column, value]) => {
+      if (value === null || table?.references.has(column)) return value;
+      return generated.has(column) ? withoutNumbers(value) : withoutGenerated(value);
+    });
+    return JSON.stringify(masked);
+  }
+}
+
+/** Calls with one idempotency key are one call to their receiver. */
+const areRepeated = (alike: Owned): boolean =>
+  new Set(alike.map(({ sighting }, index) => sighting.request?.idempotency ?? index)).size > 1;
+
+/** The values of a response's fields that are called `id`, or end with it. */
+const idsOf = (result: string): string => String(result.match(/id"\s*:\s*"?[\w-]+/gi));
+
+function stateColumnsOf({ sightings, place }: Collection): string[] {
+  return Object.keys(sightings[0]?.cells ?? {}).filter((column) => {
+    if (redactor().names.secrecyIn(place.label, column) !== undefined) return false;
+    const states = new Set<string>();
+    for (const { cells } of sightings)
+      if (states.add(stateOf(cells[column]!)).size > statesMax) return false;
+    // A column of numbers has the first few as digits, which are not states.
+    return !states.has('a value') || states.values().every((state) => !/^\d$/.test(state));
+  });
+}
+
+function generatedColumns({ sightings }: Collection): Set<string> {
+  const columns = Object.keys(sightings[0]!.cells).filter((column) => {
+    const values = sightings.map(({ cells }) => cells[column]).filter((value) => value !== null);
+    return new Set(values).size >= generatedShareMin * values.length;
+  });
+  return new Set(columns);
+}

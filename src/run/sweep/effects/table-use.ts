@@ -1,0 +1,131 @@
+/**
+ * Learns from the statements on the links how a service uses a table: whether it is a queue, which
+ * states its rows pass through, and by which states a poll would find a row again.
+ */
+import { accessOf } from '../../../core/wire/access.ts';
+import type { Exchange } from '../../../core/wire/exchange.ts';
+import { protocolNamed } from '../../../core/protocols/registry.ts';
+import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
+import { type TableSchema, tokensOf, withoutNumbers } from './sightings.ts';
+
+interface TableUse {
+  /** The values that the calm step sent, and the columns that it updated. */
+  readonly calmValues: Set<string>;
+  readonly calmColumns: Set<string>;
+  isDeletedFrom: boolean;
+  /** The conditions of its polls, each with its parameters, in lower case. */
+  readonly polls: Set<string>;
+  /** For each inserted value, its senders, each as `column node`. */
+  readonly senders: Map<string, Set<string>>;
+}
+
+const pollsMax = 200;
+const wordLengthMax = 40;
+
+export const hasFoundNothing = ({ result = '' }: Exchange): boolean =>
+  /^(no rows|(INSERT|UPDATE|DELETE) 0|0 rows)$/.test(result);
+
+export class TableUses {
+  /** Until the first fault. */
+  isCalm = true;
+  readonly #byName = new Map<string, TableUse>();
+  /** Whether a poll calls a function, which may look at any table. */
+  #hasOpaquePoll = false;
+
+  /** `isBackground` says whether the statement's sender was serving no request. */
+  note(exchange: Exchange, isBackground: () => boolean): void {
+    const { protocol, text, parameters, from, isError } = exchange;
+    const access = accessOf(protocol, text);
+    if (isError || (access.kind !== 'read' && access.kind !== 'write')) return;
+    const isClaim = protocolNamed(protocol!).isClaim?.(text) === true;
+    if (isClaim || (hasFoundNothing(exchange) && !namesRow(exchange) && isBackground())) {
+      this.#hasOpaquePoll ||= access.isOpaque === true && access.writes.length === 0;
+      const condition = text.slice(Math.max(0, text.search(/\bWHERE\b/i)));
+      const poll = withoutNumbers(`${condition} ${parameters.join(' ')}`).toLowerCase();
+      for (const { polls } of [...access.reads, ...access.writes].map((name) => this.#useOf(name)))
+        if (polls.size < pollsMax) polls.add(poll);
+    }
+    for (const use of access.writes.map((name) => this.#useOf(name))) {
+      if (!this.isCalm) continue;
+      const { sent } = valuesOf(exchange);
+      use.isDeletedFrom ||= access.writes.length === 1 && /\bDELETE\s+FROM\b/i.test(text);
+      for (const column of access.assigns ?? []) use.calmColumns.add(column.toLowerCase());
+      for (const [, value] of sent) if (value.length <= wordLengthMax) use.calmValues.add(value);
+      if (/\bINSERT\b/i.test(text)) addSenders(use, sent, from);
+    }
+  }
+
+  isQueue(table: TableSchema): boolean {
+    return this.#usesOf(table).some(({ polls }) => polls.size > 0);
+  }
+
+  isDeletedFrom(table: TableSchema): boolean {
+    return this.#usesOf(table).some(({ isDeletedFrom }) => isDeletedFrom);
+  }
+
+  /** Whether two nodes inserted this value into one column, without any fault. */
+  hasTwoSenders(table: TableSchema, value: string): boolean {
+    const senders = this.#usesOf(table).flatMap((use) => Array.from(use.senders.get(value) ?? []));
+    return new Set(senders.map((sender) => sender.split(' ', 1)[0])).size < senders.length;
+  }
+
+  /** Whether rows start with this state or pass through it, and are then updated. */
+  isPassing(table: TableSchema, column: string, state: string): boolean {
+    const uses = this.#usesOf(table);
+    if (!uses.some(({ calmColumns }) => calmColumns.has(column.toLowerCase()))) return false;
+    const word = /^'(.*)'$/.exec(state)?.[1];
+    const byDefault = table.defaults.get(column);
+    if (word === undefined) return state === (byDefault ?? 'NULL');
+    const isDefault = byDefault === word || byDefault?.startsWith(state) === true;
+    return isDefault || uses.some(({ calmValues }) => calmValues.has(word));
+  }
+
+  /** Whether a poll may find a row in this state. In doubt it may. */
+  isSought(table: TableSchema, column: string, state: string): boolean {
+    if (this.#hasOpaquePoll) return true;
+    const name = column.toLowerCase().replaceAll(/\W/g, '.');
+    const mention = new RegExp(String.raw`\b${name}\b`);
+    // Only an equality with another word rules this state out.
+    const otherTest = new RegExp(String.raw`\b${name}\b["\x60]?\s*(<|>|!|not\b|is\b|::)`);
+    return this.#usesOf(table).some(({ polls }) =>
+      polls.values().some((poll) => {
+        if (!mention.test(poll)) return false;
+        const word = state.slice(1, -1).toLowerCase();
+        return !state.startsWith("'") || poll.includes(word) || otherTest.test(poll);
+      }),
+    );
+  }
+
+  #usesOf({ names }: TableSchema): TableUse[] {
+    return names.flatMap((name) => this.#byName.get(name) ?? []);
+  }
+
+  #useOf(table: string): TableUse {
+    const name = table.toLowerCase();
+    if (!this.#byName.has(name))
+      this.#byName.set(name, {
+        calmValues: new Set(),
+        calmColumns: new Set(),
+        isDeletedFrom: false,
+        polls: new Set(),
+        senders: new Map(),
+      });
+    return this.#byName.get(name)!;
+  }
+}
+
+/** A statement that asks for one id is a look-up, also if a worker sends it. */
+const namesRow = (exchange: Exchange): boolean =>
+  valuesOf(exchange).rows.some(([column, value]) => tokensOf(column, value).length > 0);
+
+function addSenders(
+  { senders }: TableUse,
+  cells: readonly (readonly [string, string])[],
+  node: string,
+): void {
+  for (const [column, text] of cells)
+    for (const { value } of tokensOf(column, text)) {
+      if (!senders.has(value)) senders.set(value, new Set());
+      senders.get(value)!.add(`${column} ${node}`);
+    }
+}

@@ -1,0 +1,187 @@
+/**
+ * Follows the effects of a sweep's actions (ADR 36). After each step it takes censuses until no
+ * action is incomplete without an excuse. It only writes marks, and asks the checker's own judge
+ * what they mean.
+ */
+import { EffectJudge } from '../../../../checkers/effects/judge.ts';
+import { writingRequests } from '../../../../checkers/effects/usual.ts';
+import type { Census } from '../../../core/model/effects.ts';
+import { nsPerSecond, sleep } from '../../../core/time.ts';
+import type { ActiveRun } from '../../phases/active-run.ts';
+import { directUrl } from '../../phases/actions-run.ts';
+import type { KeyRead } from '../load.ts';
+import { CensusTaker } from './census.ts';
+import { EffectStores } from './stores.ts';
+import { EffectTraffic } from './traffic.ts';
+
+export interface Reader {
+  /** Performs these reads at every instance. */
+  read(reads: readonly KeyRead[]): Promise<void>;
+  /** How many keys can be read in a moment. */
+  keysMax(): number;
+}
+
+const pauseSeconds = 0.25;
+/** The calm step's effects are complete once nothing has changed for this long. */
+const calmQuietSeconds = 1.2;
+/** A backlog that keeps shrinking is awaited for this many bounds. */
+const boundsMax = 3;
+
+export class EffectWatcher {
+  readonly traffic: EffectTraffic;
+  readonly #run: ActiveRun;
+  readonly #reader: Reader;
+  readonly #judge: EffectJudge;
+  readonly #stores: EffectStores;
+  readonly #taker: CensusTaker;
+  /** Whether the first read has failed, so that waiting for a later one is pointless. */
+  #hasFailed = false;
+  /** How many actions preceded the current step. */
+  #stepStart = 0;
+
+  constructor(run: ActiveRun, reader: Reader) {
+    const { cluster, resolved, actions, history, listeners, wire } = run;
+    const { topology, clientAddresses: addresses = {} } = cluster;
+    this.#run = run;
+    this.#reader = reader;
+    this.#judge = new EffectJudge(resolved.workload.idempotent ?? []);
+    for (const entry of history) this.#judge.note(entry);
+    listeners.add((entry) => this.#judge.note(entry));
+    this.traffic = new EffectTraffic(topology, actions!.log);
+    wire?.observe(this.traffic);
+    this.#stores = new EffectStores({
+      topology,
+      addresses,
+      directUrl: (node) => directUrl(cluster, resolved.system, node),
+      workload: actions!.workload,
+    });
+    this.#taker = new CensusTaker(this.#stores, this.traffic);
+  }
+
+  get hasViolation(): boolean {
+    return this.#judge.violations.size > 0;
+  }
+
+  /** Whether an effect of this action was found twice. */
+  hasRepeated(action: string): boolean {
+    return [...this.#judge.violations.values()].some(
+      ({ type, actions }) => type === 'took-effect-twice' && actions[0].action === action,
+    );
+  }
+
+  /** Reads the data that exists before the load. A failure shows again in each census. */
+  async begin(): Promise<void> {
+    await this.#stores.begin().catch(() => (this.#hasFailed = true));
+  }
+
+  /** Waits until the background work of the calm step is done, so that its effects are known. */
+  async afterCalm(isDecided: boolean): Promise<void> {
+    const startSeconds = this.#nowSeconds();
+    let changedSeconds = startSeconds;
+    let census = await this.#takeCensus(true);
+    while (!isDecided && !this.hasViolation) {
+      if (census.places.some(({ changes }) => changes.length > 0))
+        changedSeconds = this.#nowSeconds();
+      const isQuiet = this.#nowSeconds() - changedSeconds >= calmQuietSeconds;
+      const isLate = this.#nowSeconds() - startSeconds >= this.#run.plan.recoveryBoundSeconds;
+      if (isQuiet || isLate || !(await this.#pause(calmQuietSeconds / 2))) break;
+      census = await this.#takeCensus(false);
+    }
+    if (!isDecided && !this.hasViolation) await this.afterStep(false);
+    this.traffic.endCalm();
+  }
+
+  /** If the step has failed already (`isDecided`), nothing is awaited. */
+  async afterStep(isDecided: boolean, boundSeconds?: number): Promise<void> {
+    if (!isDecided) await this.#read(this.#readsOfWrittenKeys());
+    this.#stepStart = this.#judge.log.actions.length;
+    await this.#takeCensus(true, boundSeconds);
+    if (!isDecided) await this.#awaitWhile(() => this.#judge.awaited.length > 0, boundSeconds);
+  }
+
+  /** Gives the work that is still pending after the last step the whole bound, too. */
+  async finish(): Promise<void> {
+    const { plan, originNs, cluster } = this.#run;
+    const limitNs = (): number =>
+      cluster.clock.now() - originNs - (plan.recoveryBoundSeconds + 1) * nsPerSecond;
+    await this.#awaitWhile(() =>
+      this.#judge.open.some(({ doubt, actions }) => !doubt || actions[0].returnNs > limitNs()),
+    );
+  }
+
+  async #awaitWhile(
+    isOpen: () => boolean,
+    boundSeconds = this.#run.plan.recoveryBoundSeconds,
+  ): Promise<void> {
+    const startSeconds = this.#nowSeconds();
+    const violationCount = this.#judge.violations.size;
+    const isUnread = (): boolean =>
+      this.#judge.lastCensus?.problem !== undefined && !this.#hasFailed;
+    for (let round = 1; isOpen() || isUnread(); round++) {
+      const limitSeconds = isUnread() ? boundSeconds : boundsMax * boundSeconds;
+      if (this.#nowSeconds() - startSeconds >= limitSeconds) return;
+      if (!(await this.#pause(Math.min(1, round * pauseSeconds)))) return;
+      await this.#read(this.#staleReads());
+      await this.#takeCensus(isUnread(), boundSeconds);
+      // The sweep ends at a violation, unless the user has asked it to continue.
+      const isNew = this.#judge.violations.size > violationCount;
+      if (isNew && !this.#run.resolved.sweep!.keepsGoing) return;
+    }
+  }
+
+  /** The reading actions on the keys that this step wrote, the earliest retired first. */
+  #readsOfWrittenKeys(): KeyRead[] {
+    const { log, reads } = this.#judge;
+    const written = log.actions
+      .slice(this.#stepStart)
+      .filter((each) => writingRequests(each).length > 0);
+    const keys = [...new Set(written.toReversed().map(({ key }) => key))].toReversed();
+    const stride = Math.ceil(keys.length / this.#reader.keysMax());
+    const chosen = keys.filter((_, index) => index % stride === 0);
+    return reads.actions.flatMap((action) => chosen.map((key) => ({ action, key })));
+  }
+
+  #staleReads(): KeyRead[] {
+    const stale = this.#judge.awaited.filter(({ type }) => type === 'write-not-read');
+    const reads = stale.map(({ actions: [{ action, key }] }) => ({ action, key }));
+    return [...new Map(reads.map((read) => [`${read.action} ${read.key}`, read])).values()];
+  }
+
+  async #read(reads: readonly KeyRead[]): Promise<void> {
+    if (reads.length === 0) return;
+    this.traffic.reads.followsAll = true;
+    await this.#reader.read(reads);
+    await this.#run.wire?.flush();
+    this.traffic.reads.followsAll = false;
+  }
+
+  async #takeCensus(
+    withSchema: boolean,
+    boundSeconds = this.#run.plan.recoveryBoundSeconds,
+  ): Promise<Census> {
+    const { interpreter, wire } = this.#run;
+    const incomplete = this.#judge.open.filter(({ type }) => type !== 'write-not-read');
+    const request = {
+      actions: this.#judge.log.actions,
+      incomplete: new Set(incomplete.map(({ actions }) => actions[0].id)),
+      withSchema,
+    };
+    const taken = await this.#taker.take(request, async () => wire?.flush());
+    const unread = wire ? [] : ['calls, messages, leases and rows left pending: wire.read is off'];
+    const census = { ...taken, boundSeconds, blindSpots: [...(taken.blindSpots ?? []), ...unread] };
+    interpreter.note('sweep-effects', census);
+    return census;
+  }
+
+  #nowSeconds(): number {
+    return this.#run.cluster.clock.now() / nsPerSecond;
+  }
+
+  /** Resolves to false if the run is interrupted. */
+  #pause(seconds: number): Promise<boolean> {
+    return sleep(this.#run.cluster.clock, seconds * nsPerSecond, this.#run.signal).then(
+      () => true,
+      () => false,
+    );
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Varies the keys of a sweep's load. With a few fixed keys, each write repairs what a fault did to
+ * the one before, such as a stale entry of a cache. So a step retires keys while its fault lasts,
+ * and the checks that follow see them as the fault left them.
+ *
+ * If the service accepts new keys, most keys are also replaced now and then. Each new key starts
+ * with a burst, which races its first write.
+ */
+import type { Key } from '../../core/history/entry.ts';
+import { type Clock, nsPerSecond } from '../../core/time.ts';
+
+/** Far above ids and seeded data, and within a 32-bit integer. */
+export const firstNewKey = 1_000_001;
+
+/** A fault takes effect about this long after its load has started. */
+const leadNs = 0.3 * nsPerSecond;
+const retiredShareMax = 0.6;
+/** This many keys are never replaced, so that some data grows and stays contended. */
+const lastingKeys = 2;
+const roundsPerNewKey = 12;
+
+export class SweepKeys {
+  usesNewKeys = false;
+  readonly #clock: Pick<Clock, 'now'>;
+  /** The workload's keys, each with its position in the order of their first use. */
+  readonly #positions = new Map<Key, number>();
+  /** The new key that stands for each of those, and how often it has been drawn. */
+  readonly #replacements = new Map<Key, { readonly key: Key; rounds: number }>();
+  #newKeyCount = 1;
+  #stepCount = 0;
+  #isFrozen = false;
+  /** The current fault, if it retires keys. */
+  #fault: { readonly fromNs: number; readonly lengthNs: number } | undefined;
+
+  constructor(clock: Pick<Clock, 'now'>) {
+    this.#clock = clock;
+  }
+
+  /** Brings the retired keys back. */
+  beginStep(): void {
+    this.#stepCount += 1;
+    this.#fault = undefined;
+  }
+
+  /**
+   * Starts to retire keys, unless the step has done so already. `needsContention` is for a fault
+   * that shows only if clients stay on the key that it holds.
+   */
+  beginFault(seconds: number, needsContention: boolean): void {
+    this.#isFrozen = needsContention;
+    if (needsContention) return;
+    this.#fault ??= { fromNs: this.#clock.now() + leadNs, lengthNs: seconds * nsPerSecond };
+  }
+
+  /** The key to use instead of one that the workload has drawn. */
+  replace(drawn: Key, isBurst: boolean): Key {
+    if (!this.#positions.has(drawn)) this.#positions.set(drawn, this.#positions.size);
+    const key = this.live(drawn);
+    if (!this.usesNewKeys || this.#positions.get(key)! < lastingKeys) return key;
+    let current = this.#replacements.get(key) ?? { key, rounds: 0 };
+    if (isBurst && current.rounds >= roundsPerNewKey && !this.#isFrozen)
+      current = { key: firstNewKey + this.#newKeyCount++, rounds: 0 };
+    current.rounds += 1;
+    this.#replacements.set(key, current);
+    return current.key;
+  }
+
+  /** The key itself, or another of the workload's keys if it is retired. */
+  live(key: Key): Key {
+    const position = this.#positions.get(key);
+    if (this.#fault === undefined || position === undefined) return key;
+    const { size } = this.#positions;
+    const progress = Math.min(1, (this.#clock.now() - this.#fault.fromNs) / this.#fault.lengthNs);
+    const retiredCount = Math.floor(progress * retiredShareMax * size);
+    // Each step retires other keys, so that none sells out sooner.
+    const rank = (position + this.#stepCount) % size;
+    if (rank >= retiredCount) return key;
+    const liveRank = retiredCount + (rank % (size - retiredCount));
+    const livePosition = (((liveRank - this.#stepCount) % size) + size) % size;
+    return this.#positions.keys().drop(livePosition).next().value!;
+  }
+}
