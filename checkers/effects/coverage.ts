@@ -8,7 +8,7 @@ const effectsShownMax = 5;
 export function checkedTexts({ usual, reads }: EffectJudge): string[] {
   const ofWrites = Array.from(usual, ([action, { effects }]) => {
     const all = effects.map(({ place, count }) => effectText(place, count));
-    return `${action} has all or none of, and no more than: ${briefList(all, effectsShownMax)}`;
+    return `${action} ends with all or none of these, once: ${briefList(all, effectsShownMax)}`;
   });
   const ofReads = Array.from(reads.pairs, (pair) => pair.replace(' ', ' shows the last '));
   return [...ofWrites, ...ofReads];

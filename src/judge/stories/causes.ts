@@ -41,12 +41,15 @@ export function withInsideStory(checks: readonly CheckResult[]): readonly CheckR
 /**
  * Moves broken invariants up, the earliest first. Only the first of `findings` stays before them,
  * because it names the damage, unless it is a cycle of transactions, which says little about its
- * cause. For a liveness violation, a node's exit comes before the clients that it left waiting.
+ * cause. For a liveness violation, a node's exit or a starved pool comes before the clients that it
+ * left waiting.
  */
 export function causesFirst(findings: readonly Finding[]): Finding[] {
-  const exit = findings.find(({ type }) => type === 'unexpected-exit');
-  if (exit !== undefined && findings[0]!.kind === 'liveness')
-    return [...new Set([exit, ...findings])];
+  const cause =
+    findings.find(({ type }) => type === 'unexpected-exit') ??
+    findings.find(({ type, kind }) => type === 'pool-starved' && kind === 'liveness');
+  if (cause !== undefined && findings[0]!.kind === 'liveness')
+    return [...new Set([cause, ...findings])];
   // A lost append is a cycle too, but its summary does name the damage.
   const harm = findings
     .slice(0, 1)

@@ -16,7 +16,7 @@ import { faultTimeline } from '../../core/faults/timeline.ts';
 import { followsEffects } from '../../core/model/effects.ts';
 import { onThreads } from '../../core/generator/on-threads.ts';
 import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
-import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
+import type { Leftover, SweepMarks, SweepStep } from '../../core/model/sweep.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Generator } from '../../core/seams/generator.ts';
@@ -49,6 +49,8 @@ const sampledFaultLength = { requests: 60, secondsMax: 30 };
 const measuring = { roundsMax: 5, secondsMax: 2 };
 /** With more timeouts than this in the calm step, the load is reduced. */
 const calmTimeoutShareMax = 0.05;
+/** A service hangs if one of this many last actions has timed out. */
+const recentActions = 10;
 /** The limits of the reads that look for stale keys after a step. */
 const staleSearch = { keysMin: 5, keysMax: 60, ms: 300 };
 /** These faults show a bug only if other clients keep using the key of a request that they hold. */
@@ -293,22 +295,21 @@ export class Sweep {
     const hasCrashed = () => this.#problems.has('crash');
     const recover = () =>
       awaitRecovery(this.#run, this.#baseline, healedNs, hasCrashed, this.#keys);
+    const hasTimedOutSince = (start: number): boolean =>
+      !isVirtual &&
+      !signal.aborted &&
+      actions!.log.actions.slice(start).some(({ error }) => error === 'timeout');
     let seconds = await recover();
     if (seconds !== undefined && !this.#mustStop()) {
       const actionsBefore = actions!.log.actions.length;
       // The calm step shows what is normal, and later steps are compared with it.
       if (isCalm) await this.#leakWatcher.baseline();
-      else for (const each of await this.#leakWatcher.check()) this.#note('sweep-leftover', each);
+      else this.#noteLeftovers(await this.#leakWatcher.check());
       // Both send bursts. If one has hung the service, the next fault must not be blamed.
-      const hasHung = actions!.log.actions
-        .slice(actionsBefore)
-        .some(({ error }) => error === 'timeout');
-      if (hasHung && !isVirtual && !signal.aborted && (await recover()) === undefined)
-        seconds = undefined;
+      if (hasTimedOutSince(actionsBefore) && (await recover()) === undefined) seconds = undefined;
     }
-    if (seconds === undefined && !isVirtual && !signal.aborted && !hasCrashed())
-      for (const each of await starvedPools(this.#watchContext()))
-        this.#note('sweep-leftover', each);
+    if (seconds === undefined && hasTimedOutSince(-recentActions))
+      this.#noteLeftovers(await starvedPools(this.#watchContext()));
     return seconds;
   }
 
@@ -389,6 +390,10 @@ export class Sweep {
   /** The derived timeout plus `extraMs`. A timeout that the user has set is never extended. */
   #timeoutPlus(extraMs: number): number {
     return this.#userSettings.operationTimeoutMs ?? Math.ceil(this.#settings.timeoutMs + extraMs);
+  }
+
+  #noteLeftovers(leftovers: readonly Leftover[]): void {
+    for (const each of leftovers) this.#note('sweep-leftover', each);
   }
 
   #note<Name extends keyof SweepMarks>(name: Name, value: SweepMarks[Name]): void {

@@ -121,7 +121,7 @@ function withStepNames(check: CheckResult): CheckResult {
     if (step === undefined || (kind === 'note' && !warning)) return text;
     if (!isCalm({ id: step })) return `in step ${step}, ${text}`;
     // Remove the checker's own words for the same fact, so that it is not stated twice.
-    return `without any fault, ${text.replace(/^without any fault, | with no fault on their path/, '')}`;
+    return `without any fault, ${text.replace(/^without any fault, | with no fault on their path| after healing/, '')}`;
   };
   const rename = (finding: Finding) => ({
     ...finding,

@@ -122,6 +122,7 @@ function inconclusiveOutcome(
     ended.isInspected !== true && 'once or an invariant gave no result',
     hasWeakened(
       'pool-shrunk',
+      'pool-starved',
       'consumer-stopped',
       'idle-in-transaction',
       'stall',

@@ -36,6 +36,8 @@ import { type FaultHit, faultHitsIn } from './fault-hits.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
 import { type Culprits, culpritsOf, othersSentence, rivalOf, withRow } from './wire/culprits.ts';
 import { interleavingOf, actionLabel } from './wire/interleaving.ts';
+import { lastWriteStory, lockStory } from './wire/other-writers.ts';
+import { wasHitByFault } from './wire/statement.ts';
 import { leadingMisses } from './wire/relevance.ts';
 import { findingSubjectsOf } from './wire/subject.ts';
 import { periodNs, type AttributedTraffic, trafficReader } from './wire/traffic.ts';
@@ -148,7 +150,8 @@ function explainFinding(context: FindingContext, culprits: Culprits | undefined)
   const subject = culprits?.subject ?? { tables: [], columns: [], values: [String(id)] };
   // If the finding names one action, looks for a second one that it may have raced with. An effect
   // that happened twice, or in spite of a refusal, needs no second action.
-  const mayHaveRival = !/took-effect/.test(finding.type) && traffic.actions.has(id);
+  const mayHaveRival =
+    !/took-effect|half-done|not-read/.test(finding.type) && traffic.actions.has(id);
   const acceptsAnyWriter = finding.type === 'assertion-failed';
   const secondId =
     other?.id ??
@@ -160,16 +163,27 @@ function explainFinding(context: FindingContext, culprits: Culprits | undefined)
   );
   const race = raceSentences(misses, (each) => actionLabel(traffic, each));
   const singleStory = other === undefined ? singleActionStory(context) : undefined;
+  const othersStory =
+    race.length > 0
+      ? lockStory(
+          ids.flatMap((each) => traffic.statementsOf(each)),
+          misses.map(({ write }) => write),
+          traffic,
+        )
+      : isIncomplete(finding.type)
+        ? lastWriteStory(traffic.mentionsOf(id))
+        : undefined;
   // The statements that the diagram and the table highlight.
   const central = [
     ...misses.flatMap(({ read, write }) => [read, write]),
     ...(singleStory?.named ?? []),
+    ...(othersStory?.named ?? []),
   ];
   const { story, faults } = storyOf(
     context,
     singleStory,
     race,
-    culprits ? othersSentence(culprits) : '',
+    othersStory?.sentences.join(' ') ?? (culprits ? othersSentence(culprits) : ''),
   );
   // Without a race or a single writer, an action with an unknown outcome may be the real culprit.
   const stepStartIndex = stepOf(finding, input)?.from ?? 0;
@@ -207,6 +221,9 @@ function explainFinding(context: FindingContext, culprits: Culprits | undefined)
     ...present({ interleaving }),
   };
 }
+
+const isIncomplete = (type: string): boolean =>
+  type === 'acknowledged-but-lost' || type === 'half-done';
 
 /** What went wrong among the statements of a single action. */
 function singleActionStory({
@@ -273,9 +290,12 @@ function storyOf(
     (!singleStory || isRepeat) &&
     copied.length === 0;
   const outlook = race.length > 0 ? 'none' : outlookOf(finding.type, actions);
+  const onBackground = actions
+    .flatMap(({ id }) => traffic.mentionsOf(id).filter(wasHitByFault))
+    .flatMap((each) => strikeAt(each, faultHits) ?? []);
   const onPath =
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
-    pathStory(actions, relevant, outlook, input);
+    pathStory(actions, relevant, outlook, input, onBackground);
   const connections = new Set([...drawn].flatMap((faultHit) => faultHit?.connection ?? []));
   const undrawn = onPath.hits.filter(({ connection }) => !connections.has(connection!));
   return { story: [...story, onPath.sentence], faults: undrawn.map(stepOfFaultHit) };
@@ -286,7 +306,8 @@ function storyOf(
  * one, may be lost or repeated.
  */
 function outlookOf(type: string, actions: readonly RecordedAction[]): LaterFaults {
-  if (type === 'acknowledged-but-lost') return 'all';
+  const isPromised = type === 'half-done' && actions[0]!.outcome === 'ok';
+  if (type === 'acknowledged-but-lost' || isPromised) return 'all';
   const isUnexplained = type === 'took-effect-twice' && actions[0]!.copy === undefined;
   return isUnexplained || actions.some(({ outcome }) => outcome === 'info') ? 'near' : 'none';
 }

@@ -50,6 +50,7 @@ export function shownIds({ sequence = [], interleaving }: Finding): number[] {
 }
 
 const candidatesMax = 50;
+const namesSeveral = new Set(['invariant-broken', 'write-not-read', 'overwritten-under-lease']);
 
 /** All actions that the finding names. `actionsOf` chooses among them. */
 function candidatesOf({ type, entries }: Finding, history: History): RecordedAction[] {
@@ -57,7 +58,7 @@ function candidatesOf({ type, entries }: Finding, history: History): RecordedAct
   const named = entries
     .slice(0, candidatesMax)
     .flatMap((index) => actionAt(eachEntry(history, index).next().value, history) ?? []);
-  return type === 'invariant-broken' ? named : named.slice(0, 1);
+  return namesSeveral.has(type) ? named : named.slice(0, 1);
 }
 
 /** The one or two actions to show, preferring an overlapping pair. Empty for other findings. */

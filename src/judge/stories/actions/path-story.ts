@@ -39,12 +39,16 @@ const lateNs = 2 * nsPerSecond;
 /** Which faults after the actions may matter: all, only nearby ones of a new kind, or none. */
 export type LaterFaults = 'all' | 'near' | 'none';
 
-/** Writes which faults hit the path while the actions ran, and which came first afterwards. */
+/**
+ * Writes which faults hit the path while the actions ran, and which came first afterwards.
+ * `onBackground` are those that hit the work of others for them, such as a job or a callback.
+ */
 export function pathStory(
   actions: readonly RecordedAction[],
   faults: readonly FaultHit[],
   outlook: LaterFaults,
   input: StoryInput,
+  onBackground: readonly FaultHit[] = [],
 ): PathStory {
   const path = new Set(actions.flatMap((action) => Array.from(hostsOnPath(action, input))));
   const fromNs = Math.min(...actions.map((action) => action.fromNs));
@@ -53,7 +57,8 @@ export function pathStory(
   const onPath = faults
     .filter((faultHit) => isOn(faultHit, path) && mayAffect(faultHit, actions))
     .flatMap((faultHit) => faultAsSeenBy(faultHit, actions) ?? []);
-  const during = onPath.filter((faultHit) => overlaps(faultHit, fromNs, endNs));
+  const concurrent = onPath.filter((faultHit) => overlaps(faultHit, fromNs, endNs));
+  const during = [...new Set([...concurrent, ...onBackground])];
   // Equal faults are named once. The most important ones are chosen, and listed by time.
   const byText = Map.groupBy(during, ({ text }) => text);
   const named = Array.from(byText.values(), ([first]) => first!)
@@ -65,14 +70,17 @@ export function pathStory(
     outlook === 'all' ||
     (outlook === 'near' &&
       (during.length === 0 || (later.fromNs < endNs + lateNs && !byText.has(later.text))));
+  // A fault that is known to have hit the background work makes later ones a distraction.
+  const candidates = onBackground.length > 0 ? [] : onPath;
   const after = firstLaterFaults(
-    onPath.filter((faultHit) => faultHit.fromNs > endNs && matters(faultHit)),
+    candidates.filter((faultHit) => faultHit.fromNs > endNs && matters(faultHit)),
     outlook,
   );
   const descriptions = named.map((each) =>
     describeDuring(each, byText.get(each.text)!.length, fromNs),
   );
   const [it, its] = actions.length === 1 ? ['it', 'its'] : ['they', 'their'];
+  const andBackground = during.length > concurrent.length ? ` or ${its} background work` : '';
   const more = byText.size > named.length ? `; ${during.length} faults in all` : '';
   // The simulator's random delays are mentioned only if there is no fault to name.
   const delays = input.injected === undefined ? [] : delayStory(input.injected);
@@ -80,7 +88,7 @@ export function pathStory(
   const duringSentence =
     named.length === 0
       ? `No ${hasOtherFault ? 'other ' : ''}fault struck ${its} path while ${it} ran.`
-      : `On ${its} path while ${it} ran: ${descriptions.join('; ')}${more}.`;
+      : `On ${its} path while ${it}${andBackground} ran: ${descriptions.join('; ')}${more}.`;
   const sentences = [duringSentence, ...ownershipCaveat(named, actions, input)];
   if (after.length > 0) {
     const later = after.map((each) => describeLater(each, endNs)).join('; ');

@@ -6,11 +6,12 @@
 import { present } from '../../../../core/data/present.ts';
 import type { SequenceStep } from '../../../../core/findings/sequence.ts';
 import type { Interleaving, InterleavingRow } from '../../../../core/findings/statements.ts';
+import { otherWrites } from './other-writers.ts';
 import { rankStatements, relevanceRanks } from './relevance.ts';
 import { requestRows, statementRows } from './rows.ts';
 import { endNs, type LoggedStatement } from './statement.ts';
 import type { FindingSubject } from './subject.ts';
-import type { AttributedTraffic } from './traffic.ts';
+import { type AttributedTraffic, isRequest } from './traffic.ts';
 
 /** Selects what a picture shows. */
 export interface Focus {
@@ -28,6 +29,8 @@ interface Column {
   readonly name: string;
   readonly statements: readonly LoggedStatement[];
   readonly requests?: readonly LoggedStatement[];
+  /** Whether several nodes share it, so that each row names its sender. */
+  readonly isShared?: true;
 }
 
 const columnsMax = 3;
@@ -48,17 +51,18 @@ export function interleavingOf(focus: Focus, traffic: AttributedTraffic): Interl
   );
   const assigned = central.flatMap(({ access }) => access.assigns ?? []);
   const resultColumnsToKeep = [...assigned, ...subject.columns].map((name) => name.toLowerCase());
+  const named = new Set([...central, ...focus.ids.flatMap((id) => traffic.mentionsOf(id))]);
   const rowsOf = (statement: LoggedStatement): InterleavingRow[] => {
     const column = columnOf.get(statement);
     if (column === undefined) return [];
     const { action, from = 'another client' } = holderOf(statement, traffic) ?? {};
     const holder = action === undefined ? from : actionLabel(traffic, action);
-    return statementRows(
-      statement,
-      { column, relevance: ranked.get(statement)! },
-      holder,
-      resultColumnsToKeep,
-    );
+    // The writes of other actions are context, unless the story names them.
+    const isContext = columns[column]!.isShared && !named.has(statement);
+    const rankMax = isContext ? relevanceRanks.related : Infinity;
+    const position = { column, relevance: Math.min(rankMax, ranked.get(statement)!) };
+    const rows = statementRows(statement, position, holder, resultColumnsToKeep);
+    return columns[column]!.isShared ? rows.map((row) => withSender(row, statement)) : rows;
   };
   const ofRequests = columns.flatMap(({ requests = [] }, column) =>
     requests.flatMap((request) => {
@@ -91,8 +95,16 @@ export function interleavingOf(focus: Focus, traffic: AttributedTraffic): Interl
   };
 }
 
-/** The columns are the actions, then workers that wrote their ids, then holders of their locks. */
-function columnsOf({ ids }: Focus, traffic: AttributedTraffic): Column[] {
+const withSender = (row: InterleavingRow, { from }: LoggedStatement): InterleavingRow => ({
+  ...row,
+  note: row.note === undefined ? from : `${from}; ${row.note}`,
+});
+
+/**
+ * The columns are the actions, then workers that wrote their ids, then holders of their locks. The
+ * last one also takes every other write to their rows and keys, and the workers without a column.
+ */
+function columnsOf({ ids, central }: Focus, traffic: AttributedTraffic): Column[] {
   const ofAction = (id: number): Column => ({
     name: actionLabel(traffic, id),
     statements: traffic.statementsOf(id),
@@ -104,6 +116,7 @@ function columnsOf({ ids }: Focus, traffic: AttributedTraffic): Column[] {
       ([from, statements]) => ({ name: `${from}, with the value ${id}`, statements }),
     ),
   );
+  const background = workers.flatMap(({ statements }) => statements);
   // When two actions raced, a third that only delayed them is irrelevant.
   const holders = (ids.length > 1 ? [] : traffic.statementsOf(ids[0]!))
     .flatMap((waiter) => holderOf(waiter, traffic) ?? [])
@@ -111,7 +124,22 @@ function columnsOf({ ids }: Focus, traffic: AttributedTraffic): Column[] {
       action === undefined ? { name: from, statements: transaction } : ofAction(action),
     );
   const all = [...ids.map(ofAction), ...workers, ...holders];
-  return [...new Map(all.map((column) => [column.name, column])).values()].slice(0, columnsMax);
+  const distinct = [...new Map(all.map((column) => [column.name, column])).values()];
+  const missingFrom = (columns: readonly Column[]): LoggedStatement[] => {
+    const shown = columns.flatMap(({ statements }) => statements);
+    const own = [...ids.flatMap((id) => traffic.statementsOf(id)), ...background];
+    const wanted = [
+      ...background,
+      ...otherWrites(own, traffic),
+      ...central.filter((each) => !isRequest(each)),
+    ];
+    return [...new Set(wanted).difference(new Set(shown))];
+  };
+  const fitting = distinct.slice(0, columnsMax);
+  if (missingFrom(fitting).length === 0) return fitting;
+  const kept = distinct.slice(0, columnsMax - 1);
+  const statements = missingFrom(kept).toSorted((a, b) => a.arrivedNs - b.arrivedNs);
+  return [...kept, { name: 'others', statements, isShared: true }];
 }
 
 /** Finds the last statement of the connection whose lock `waiter` waited for. */

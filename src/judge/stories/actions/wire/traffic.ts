@@ -29,7 +29,7 @@ export const periodNs = 60 * nsPerSecond;
 /** Margins around a period. A queue may give a stalled job to another worker after 30 s. */
 const beforeNs = 10 * nsPerSecond;
 const afterNs = 45 * nsPerSecond;
-const mentionsMax = 4;
+const mentionsMax = 12;
 
 /** Returns a function that loads the traffic around a time. Without a log, that is empty. */
 export function trafficReader(
@@ -54,6 +54,10 @@ export function trafficReader(
 /** Whether the statement is an HTTP request from a client, as opposed to one between nodes. */
 export const isRequest = ({ from, protocol }: LoggedStatement): boolean =>
   from === clientsHost && isServiceCall(protocol);
+
+/** Whether the statement has an array of values. */
+const isBatch = ({ parameters }: LoggedStatement): boolean =>
+  parameters.some((parameter) => /^'\{[^:]*$/.test(parameter));
 
 function trafficOf(
   all: readonly LoggedStatement[],
@@ -84,13 +88,13 @@ function trafficOf(
     mentionsOf(id) {
       const { action = '', callNs = 0, returnNs = 0 } = actions.get(id) ?? {};
       if (!sendsId.has(action)) return [];
-      // A background job on a node that also serves requests may have been attributed to one.
+      // A background job on a node that also serves requests may have been attributed to one: by a
+      // guess, or because its batch has that request's id too.
       const isMisattributed = (each: LoggedStatement): boolean =>
-        each.isGuess === true &&
         each.action !== id &&
         each.arrivedNs > returnNs &&
         !keys.has(String(id)) &&
-        hasValue(valuesOf(each).rows, id);
+        ((each.isGuess === true && hasValue(valuesOf(each).rows, id)) || isBatch(each));
       // Skip key-value stores: queues in Redis number their jobs, and those numbers look like ids.
       const found = internal
         .filter((each) => each.action === undefined || isMisattributed(each))

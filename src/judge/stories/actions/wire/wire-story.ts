@@ -8,7 +8,7 @@ import { durationText } from '../../../../core/text/duration.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
 import { nsPerMs } from '../../../../core/time.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
-import { isOn, overlaps, type FaultHit } from '../fault-hits.ts';
+import { endsProcess, isOn, overlaps, type FaultHit } from '../fault-hits.ts';
 import type { MissedWrite } from './conflicts.ts';
 import {
   brief,
@@ -145,6 +145,7 @@ export function fateOf(statement: LoggedStatement, faultHits: readonly FaultHit[
 
 /** A reply may still be in transit for this long when its connection breaks. */
 const transitNs = 50 * nsPerMs;
+const startupNs = 5000 * nsPerMs;
 
 /** Finds the fault that hit the statement's connection, or else its link or one of its nodes. */
 export function strikeAt(
@@ -160,5 +161,10 @@ export function strikeAt(
     .filter(({ connection }) => connection?.from === from && connection.to === to)
     .toSorted((a, b) => Math.abs(a.fromNs - atNs) - Math.abs(b.fromNs - atNs));
   if (onConnection !== undefined && (isReplyLost || result === undefined)) return onConnection;
-  return concurrent.find((faultHit) => !faultHit.connection && isOn(faultHit, new Set([from, to])));
+  const onLink = concurrent.find((each) => !each.connection && isOn(each, new Set([from, to])));
+  if (onLink !== undefined || result !== undefined) return onLink;
+  // A restart is recorded until its process has ended, but the new one does not listen at once.
+  return faultHits.findLast(
+    (each) => endsProcess(each) && each.touched?.has(to) && overlaps(each, atNs - startupNs, atNs),
+  );
 }
