@@ -81,6 +81,7 @@ const typesWithSpan = new Set([
   'too-many-failures',
   'first-reads-differ',
   'pool-shrunk',
+  'pool-starved',
   'consumer-stopped',
 ]);
 

@@ -20,6 +20,8 @@ export interface CensusRequest {
   readonly actions: readonly PerformedAction[];
   /** The actions for which waiting jobs are sought. */
   readonly incomplete: ReadonlySet<number>;
+  /** The ids of the places that hold effects. A row in one of them is not a job. */
+  readonly effectPlaces: ReadonlySet<string>;
   readonly withSchema: boolean;
 }
 
@@ -38,7 +40,7 @@ export class CensusTaker {
 
   /** `flush` resolves when the traffic so far has been observed. */
   async take(
-    { actions, incomplete, withSchema }: CensusRequest,
+    { actions, incomplete, effectPlaces, withSchema }: CensusRequest,
     flush: () => Promise<void>,
   ): Promise<Omit<Census, 'boundSeconds'>> {
     let queued: readonly Collection[];
@@ -58,7 +60,10 @@ export class CensusTaker {
     };
     const collections = [...stored, ...this.#traffic.requests.collections];
     const owners = ownersOf(collections, issued);
-    const queues = [...queued, ...stored.filter(({ table }) => table !== undefined)];
+    const otherTables = stored.filter(
+      ({ table, place }) => table && !effectPlaces.has(placeId(place)),
+    );
+    const queues = [...queued, ...otherTables];
     return {
       places: collections.flatMap((each) => this.#changesIn(each, owners.byCollection.get(each))),
       waiting: incomplete.size > 0 ? waitingJobs(incomplete, queues, owners, issued) : [],

@@ -5,7 +5,7 @@
  */
 import { EffectJudge } from '../../../../checkers/effects/judge.ts';
 import { writingRequests } from '../../../../checkers/effects/usual.ts';
-import type { Census } from '../../../core/model/effects.ts';
+import { type Census, placeId } from '../../../core/model/effects.ts';
 import { nsPerSecond, sleep } from '../../../core/time.ts';
 import type { ActiveRun } from '../../phases/active-run.ts';
 import { directUrl } from '../../phases/actions-run.ts';
@@ -161,9 +161,13 @@ export class EffectWatcher {
   ): Promise<Census> {
     const { interpreter, wire } = this.#run;
     const incomplete = this.#judge.open.filter(({ type }) => type !== 'write-not-read');
+    const lasting = [...this.#judge.usual.values()]
+      .flatMap(({ effects }) => effects)
+      .filter(({ place }) => !place.isTransient);
     const request = {
       actions: this.#judge.log.actions,
       incomplete: new Set(incomplete.map(({ actions }) => actions[0].id)),
+      effectPlaces: new Set(lasting.map(({ place }) => placeId(place))),
       withSchema,
     };
     const taken = await this.#taker.take(request, async () => wire?.flush());

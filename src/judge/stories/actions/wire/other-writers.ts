@@ -67,7 +67,9 @@ export function lockStory(
   const granted = `${next.from} took it for a second holder`;
   if (release === undefined)
     return {
-      sentences: [`Nothing freed ${key}: it had expired when ${granted}, ${durationText(next.arrivedNs - held.arrivedNs)} later.`],
+      sentences: [
+        `Nothing freed ${key}: it had expired when ${granted}, ${durationText(next.arrivedNs - held.arrivedNs)} later.`,
+      ],
       named: [held, next],
     };
   const earlier = onKey.findLast(
