@@ -10,6 +10,7 @@ import { diskError } from './disk-error.ts';
 import { diskFull } from './disk-full.ts';
 import { duplicateRequest } from './duplicate-request.ts';
 import { errorReply } from './error-reply.ts';
+import { expiredLease } from './expired-lease.ts';
 import { failover } from './failover.ts';
 import { failpoint } from './failpoint.ts';
 import { flakyLink } from './flaky-link.ts';
@@ -22,6 +23,7 @@ import { narrowLink } from './narrow-link.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 import { powerLoss } from './power-loss.ts';
+import { replicaLag } from './replica-lag.ts';
 import { restart } from './restart.ts';
 import { slowDisk } from './slow-disk.ts';
 import { slowLink } from './slow-link.ts';
@@ -56,6 +58,8 @@ export const nemeses = {
   'error-reply': errorReply,
   failover,
   'crash-point': crashPoint,
+  'replica-lag': replicaLag,
+  'expired-lease': expiredLease,
 } satisfies Record<string, Nemesis>;
 
 export type NemesisName = keyof typeof nemeses;

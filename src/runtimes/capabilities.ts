@@ -60,7 +60,7 @@ export const hasHostFaults = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
 
 /** Whether the run has faults that need the relay on its links. */
 export const needsRelay = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
-  needs.some((each) => relayCapabilities.includes(each));
+  needs.some((each) => relayCapabilities.includes(each) || each === 'links.stall');
 
 export interface RuntimeProfile extends RuntimeTraits {
   readonly capabilities: ReadonlySet<Capability>;
@@ -71,7 +71,7 @@ export interface RuntimeProfile extends RuntimeTraits {
 }
 
 const realNodeCapabilities = {
-  capabilities: new Set(commonCapabilities),
+  capabilities: new Set<Capability>([...commonCapabilities, 'links.stall']),
   programCapabilities: new Set(hostCapabilities),
   serverCapabilities: new Set<Capability>([
     'nodes.upgrade',

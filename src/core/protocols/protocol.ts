@@ -49,6 +49,8 @@ export interface Protocol {
   isClaim?(text: string): boolean;
   /** Whether a request waits on the server until a job arrives. */
   isBlockingPop?(text: string): boolean;
+  /** What a request would do to a lease, which is a lock that expires. */
+  leaseCommandOf?(text: string): LeaseCommand | undefined;
   /** Removes the secrets from a request, and says how to remove them from its result. */
   redact(exchange: Redactable): Redacted;
 
@@ -73,6 +75,22 @@ export interface Protocol {
   /** Absent if `dsp explore` cannot restore the data of such a server. */
   readonly state?: ProtocolState;
 }
+
+/** `token` is the value by which an owner knows its lease. `ms` is the lease's duration. */
+export type LeaseCommand = { readonly key: string } & (
+  | {
+      readonly kind: 'take';
+      readonly token: string | undefined;
+      /** Absent if a later `extend` sets it. */
+      readonly ms?: number | undefined;
+      /** Only its arguments suggest a lease. With the owner's token, it is a renewal. */
+      readonly isScript?: true;
+      readonly isGranted: (result: string) => boolean;
+    }
+  | { readonly kind: 'extend'; readonly ms: number }
+  // Without a token, it frees the lease of any owner.
+  | { readonly kind: 'free'; readonly token?: string }
+);
 
 /** The code of an error as the server reports it: `40001`, `READONLY` or `503`. */
 export type ServerErrorCode = string;

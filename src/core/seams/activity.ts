@@ -16,6 +16,17 @@ export interface LinkActivity extends Link {
   readonly waiting: number;
   readonly idleTransactions: readonly IdleTransaction[];
   readonly consumers: readonly Consumer[];
+  /** Present if the receiver streams its changes to the sender, as a primary does to a replica. */
+  readonly replicates?: true;
+  /** The leases that the sender was granted, one for each duration. Absent if there were none. */
+  readonly leases?: readonly LeaseUse[];
+}
+
+/** Locks that expire after the same time. */
+export interface LeaseUse {
+  readonly ms: number;
+  /** Whether one of them was asked for more than once. */
+  readonly isShared: boolean;
 }
 
 /** A database transaction that is open while its connection sends nothing. */

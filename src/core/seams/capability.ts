@@ -17,6 +17,7 @@ export type Capability =
   | 'links.lose-replies'
   | 'links.errors'
   | 'links.late'
+  | 'links.stall'
   | 'links.half-open'
   | 'links.count'
   | 'messages.lose'

@@ -97,6 +97,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
       connections: relayed.connections,
       errors: relayed.errors,
       wire: relayed.wire,
+      stalls: relayed.stalls,
       scheduler: relayed.scheduler,
     }),
     address: (link) => linkOf(link).address,

@@ -14,6 +14,7 @@ import { seededRandom } from '../../core/random.ts';
 import type { Connections } from '../../core/seams/connections.ts';
 import type { Errors } from '../../core/seams/errors.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
+import type { Stalls } from '../../core/seams/stalls.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { hostClock, trueTimeNow } from '../../core/time.ts';
@@ -25,8 +26,10 @@ import { holdPolicy } from '../wire/holds.ts';
 import { ExchangeBacklog } from './backlog.ts';
 import { LateMessages } from './late-messages.ts';
 import { type Ends, MysqlTls } from './mysql-tls.ts';
+import { OwnerStalls } from './owner-stalls.ts';
 import { RationedHolds } from './rationed-holds.ts';
 import { RelayedConnection, type RelayState } from './relayed-connection.ts';
+import { ReplicationStalls } from './replication-stalls.ts';
 import type { TlsFailure } from './tls-failures.ts';
 
 /** One port of a link. */
@@ -40,7 +43,8 @@ export interface RelayRoute {
   readonly decrypts?: boolean;
 }
 
-export interface RelayApi extends Connections, Errors, Replies, Pick<Wire, 'record' | 'hold'> {
+export interface RelayApi
+  extends Connections, Errors, Replies, Stalls, Pick<Wire, 'record' | 'hold'> {
   /** Listens for all routes, or rejects and listens for none. `reads` turns protocol reading on. */
   open(routes: readonly RelayRoute[], seed: string, reads: boolean): Promise<void>;
   /** Stops listening for the link, so that new connections are refused, or listens again. */
@@ -64,14 +68,22 @@ export function createRelay(): RelayApi & Disposable {
   const backlog = new ExchangeBacklog();
   const { policy, errors } = errorPolicy({ fraction, lastConnection: () => state.accepted });
   const scheduler = new RelayScheduler(hostClock);
-  const policies = [holds, dropper, policy, scheduler.policy];
+  const replication = new ReplicationStalls();
+  const owners = new OwnerStalls({
+    now: trueTimeNow,
+    after: (delayMs, act) => void setTimeout(act, delayMs).unref(),
+  });
+  const activity = new Activity();
+  activity.leases.listener = owners;
+  const policies = [holds, dropper, policy, scheduler.policy, owners];
   const state: RelayState = {
     policies,
     scheduler,
     late,
     backlog,
     reads: false,
-    activity: new Activity(),
+    activity,
+    replication,
     gone: new Set(),
     open: new Set(),
     accepted: 0,
@@ -120,6 +132,12 @@ export function createRelay(): RelayApi & Disposable {
     delay: async (pairs, delayMs) => late.start(pairs, delayMs),
     lateCount: async () => late.count,
     stopDelaying: async () => late.stop(performance.now()),
+    stallReplication: async (links) => replication.start(links),
+    stalledStreams: async () => replication.count,
+    resumeReplication: async () => replication.stop(),
+    stallOwners: async (links, leaseMsMax, holdable) => owners.start(links, leaseMsMax, holdable),
+    stalledOwners: async () => owners.totals,
+    resumeOwners: async () => owners.stop(),
     async vanish(node, mode) {
       state.gone.add(node);
       return [...state.open].filter((each) => each.abandon(node, mode)).length;

@@ -21,6 +21,7 @@ import type { OpenExchange, Policy } from '../wire/policy.ts';
 import { type Chunk, Tap } from '../wire/tap.ts';
 import type { ExchangeBacklog } from './backlog.ts';
 import type { LateMessages } from './late-messages.ts';
+import type { ReplicationStalls } from './replication-stalls.ts';
 
 /** What the connections of a relay share. */
 export interface RelayState {
@@ -31,6 +32,7 @@ export interface RelayState {
   /** Whether new connections have their protocol read. */
   reads: boolean;
   readonly late: LateMessages;
+  readonly replication: ReplicationStalls;
   /** The hosts that have vanished. */
   readonly gone: Set<HostId>;
   readonly open: Set<RelayedConnection>;
@@ -195,7 +197,8 @@ export class RelayedConnection {
         this.#record(request);
         if (this.#channel) this.#state.scheduler.statementEnded(this.#channel, request);
       },
-      unread: (link) => (this.#unread = link),
+      // A replication stream has no requests, so the log misses nothing.
+      unread: (link) => (this.#unread = this.#tap.isReplication ? undefined : link),
     });
   }
 
@@ -246,7 +249,12 @@ export class RelayedConnection {
       const waiting = queued!;
       queued = undefined;
       from.resume();
-      for (const act of waiting) act();
+      // One of them may begin a stall, behind which the others wait again.
+      for (const act of waiting) next(act);
+    };
+    const block = (): void => {
+      queued = [];
+      from.pause();
     };
     const pass = (bytes: Uint8Array, chunk?: Chunk): void => {
       const state = this.#state;
@@ -259,12 +267,19 @@ export class RelayedConnection {
       const lateMs = mayBeLate ? state.late.delayMsOf(pair, performance.now()) : 0;
       const delayMs = Math.max(lateMs, chunk?.holdMs ?? 0);
       if (delayMs > 0 && queued === undefined) {
-        queued = [];
-        from.pause();
+        block();
         setTimeout(release, delayMs).unref();
       }
+      const stall = chunk === undefined ? state.replication.stall(this.#tap) : chunk.stall;
+      const sentMs = stall && performance.now();
+      if (stall !== undefined)
+        next(() => {
+          block();
+          void stall.then(release);
+        });
       next(() => {
-        if (chunk !== undefined && !this.#tap.deliver(chunk, chunk.holdMs)) return;
+        const heldMs = sentMs === undefined ? chunk?.holdMs : performance.now() - sentMs;
+        if (chunk !== undefined && !this.#tap.deliver(chunk, heldMs)) return;
         if (chunk?.edited?.length !== 0) write(chunk?.edited ?? bytes);
         // For a forged response, close the receiver's side and act as if it had sent the response.
         if (chunk?.response) to.end().emit('data', chunk.response);

@@ -18,6 +18,7 @@ import {
   withoutTimes,
 } from './consumers.ts';
 import { isDurable } from './dropper.ts';
+import { Leases } from './leases.ts';
 import type { OpenExchange } from './policy.ts';
 import type { WireResult } from '../../core/protocols/common/reader.ts';
 import type { Chunk, Tap, TapObserver } from './tap.ts';
@@ -44,6 +45,7 @@ interface Session {
 const pollsMax = 200;
 
 export class Activity implements TapObserver {
+  readonly leases = new Leases();
   readonly #links = new Map<string, LinkTotals>();
   readonly #sessions = new WeakMap<Tap, Session>();
   /** Counting starts with the first `view`, since most runs need not classify every request. */
@@ -76,7 +78,9 @@ export class Activity implements TapObserver {
       const shown = earlier?.hasLocks ? earlier : { text, hasLocks: kind === 'write' || locks };
       session.transaction = { ...shown, id: ++this.#statements };
     }
-    if (this.#isCounting && !result.isError) countPoll(session.totals, request, result);
+    if (!this.#isCounting || result.isError) return;
+    countPoll(session.totals, request, result);
+    if (isKeyValue(protocol)) this.leases.replied(tap, request.exchange, result.text);
   }
 
   /** `open` has the taps of the connections that are open at both ends. */
@@ -114,7 +118,15 @@ export class Activity implements TapObserver {
           shape: shapeOf({ ...transaction, protocol: tap.protocol }),
         });
     }
-    return { ...totals, waiting, idleTransactions, consumers: [...consumers.values()] };
+    const leases = this.leases.usesOf(totals);
+    return {
+      ...totals,
+      waiting,
+      idleTransactions,
+      consumers: [...consumers.values()],
+      ...(taps.some((tap) => tap.isReplication) && { replicates: true }),
+      ...(leases.length > 0 && { leases }),
+    };
   }
 
   #sessionOf(tap: Tap): Session {

@@ -53,6 +53,11 @@ export interface ErrorDecision {
 export interface Policy {
   /** Called before the receiver gets the request. `arrivedNs` is still the time it was sent. */
   request?(request: OpenExchange): RequestDecision | undefined;
+  /**
+   * Holds the request until the returned promise resolves. Only the relay supports it. On an unread
+   * link it is called for each chunk, without a request.
+   */
+  stall?(link: Link, request: OpenExchange | undefined): Promise<void> | undefined;
   /** Called before the sender gets the reply. */
   reply?(reply: WireReply): ReplyDecision | undefined;
   /** Whether `error` should be called for the requests of this connection. */

@@ -52,6 +52,8 @@ export interface Chunk {
   /** The requests that this chunk completes. */
   readonly requests: readonly OpenExchange[];
   readonly holdMs: number;
+  /** If present, the chunk also waits until this resolves. */
+  readonly stall?: Promise<void> | undefined;
   /** Describes data that is not an exchange: a login, a `PREPARE`, or a simulated message. */
   readonly brief: (() => string) | undefined;
   /** The bytes that the receiver gets instead, if an injection changed them. */
@@ -124,6 +126,11 @@ export class Tap {
     return this.#reader?.protocol;
   }
 
+  /** Whether the receiver streams its changes over this connection. */
+  get isReplication(): boolean {
+    return this.unreadReason === 'replication';
+  }
+
   /** Whether the sender awaits a reply. If the protocol is not read, any unreplied chunk counts. */
   get isWaiting(): boolean {
     // Some messages get no reply, such as the one that closes a prepared statement of MySQL.
@@ -153,7 +160,9 @@ export class Tap {
     let holdMs = 0;
     for (const request of requests)
       for (const policy of this.#options.policies) holdMs ||= policy.request?.(request)?.ms ?? 0;
-    const chunk = { requests, holdMs, brief: this.#preamble, edited: this.#edited(data, true) };
+    const stall = this.#stallOf(requests);
+    const edited = this.#edited(data, true);
+    const chunk = { requests, holdMs, stall, brief: this.#preamble, edited };
     const { response } = this.#injector;
     if (response === undefined) return chunk;
     this.#injector.response = undefined;
@@ -198,6 +207,15 @@ export class Tap {
     this.#reader = undefined;
     for (const request of this.open) this.#options.ended?.(request);
     this.open.clear();
+  }
+
+  #stallOf(requests: readonly OpenExchange[]): Chunk['stall'] {
+    const { link, policies } = this.#options;
+    const isUnread = this.unreadReason !== undefined && !this.isReplication;
+    let stall: Chunk['stall'];
+    for (const request of isUnread ? [undefined] : requests)
+      for (const policy of policies) stall ??= policy.stall?.(link, request);
+    return stall;
   }
 
   /** Applies the injector's edits to one side's data. Returns undefined if it passes unchanged. */

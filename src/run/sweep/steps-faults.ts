@@ -32,6 +32,8 @@ export const sweepFamilies: readonly NemesisName[] = [
   'slow-link',
   'pause',
   'duplicate-request',
+  'replica-lag',
+  'expired-lease',
 ];
 
 /** Targets one or all nodes of the role, or its leader if the role is replicated. */
@@ -112,6 +114,9 @@ export const giveUp: Fault = {
   seconds: 2,
   giveUpMs: 200,
 };
+
+/** A replica gets nothing from its primary for longer than a short wait or retry would cover. */
+export const lag: Fault = { family: 'replica-lag', value: {}, seconds: 3 };
 
 /** Makes clients send idempotent actions twice: at once, to another instance, or afterwards. */
 export const duplicate: Fault = {

@@ -4,6 +4,7 @@
  * rest are ordered by bugs found per second.
  */
 import { nemeses } from '../../../nemeses/registry.ts';
+import { present } from '../../core/data/present.ts';
 import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -16,17 +17,18 @@ import type { Unavailable } from '../../core/seams/runtime.ts';
 import { reachOf } from '../external/reach.ts';
 import { suitsWorkload } from '../plan/families.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-import { skippedByOption, validateSkip } from '../plan/sweep-settings.ts';
+import { skippedByOption, sweepOnly, validateSkip } from '../plan/sweep-settings.ts';
 import type { UsedLink } from './leaks/leaks.ts';
-import { duplicate, type Fault, giveUp, linkFaults, roleFaults } from './steps-faults.ts';
+import { duplicate, type Fault, giveUp, lag, linkFaults, roleFaults } from './steps-faults.ts';
+import { leasePlanOf } from './steps-leases.ts';
 
 export interface PlannedStep extends Fault {
   readonly step: SweepStep;
 }
 
 type NotTried = SweepMarks['sweep-planned']['notTried'];
-/** `why` is the reason why the step cannot run, if there is one. */
-type Candidate = PlannedStep & { readonly why: string | undefined };
+/** `why` is the reason why the step cannot run, if there is one. `flags` run it anyway. */
+type Candidate = PlannedStep & { readonly why: string | undefined; readonly flags?: string };
 
 /** The first step of a sweep. It has no fault, and shows which links carry traffic. */
 export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
@@ -62,7 +64,9 @@ export function stepsOf(
   return {
     steps: checked.filter(({ why }) => why === undefined),
     notTried: [
-      ...checked.flatMap(({ step, why }) => (why === undefined ? [] : [{ ...step, why }])),
+      ...checked.flatMap(({ step, why, flags }) =>
+        why === undefined ? [] : [{ ...step, why, ...present({ flags }) }],
+      ),
       ...(only ? [] : [...idleRoles(topology, links), ...optInFaults(topology, links)]),
     ],
   };
@@ -105,6 +109,8 @@ function possibleLinks({ roles }: Topology): UsedLink[] {
     protocol: 'http',
     requests: 1,
     writes: 1,
+    replicates: true,
+    leases: [{ ms: 1000, isShared: true }],
   }));
 }
 
@@ -118,7 +124,8 @@ function candidates(
   const roles = topology.roles.filter(({ job }) => !job);
   const stores = roles.filter(({ name }) => isDatabase(resolved.system.roles[name]!));
   const services = roles.filter((role) => !stores.includes(role));
-  const internalLinks = links.filter(({ from }) => from !== clientsHost);
+  const nodeLinks = links.filter(({ from }) => from !== clientsHost);
+  const internalLinks = nodeLinks.filter((link) => !isStandbyLink(link, links, stores));
   const clientLinks = links.filter(({ from }) => from === clientsHost);
   const whyNot = obstacles(plan, resolved, topology);
   const hostsOf = (name: string): readonly string[] =>
@@ -148,6 +155,24 @@ function candidates(
     step: { id: name, fault: name, target: clientsHost },
     why,
   });
+  const onReplicas = Array.from(
+    Map.groupBy(
+      nodeLinks.filter(({ replicates }) => replicates),
+      ({ from }) => from,
+    ),
+    ([replica, streams]): Candidate => {
+      const reasons = streams.map(({ to }) => whyNot(lag, replica, to));
+      const why = reasons.includes(undefined) ? undefined : reasons[0];
+      return { ...aimAt(lag, streams), step: stepAt('lag', replica), why };
+    },
+  );
+  const onLeases = (link: UsedLink): Candidate => {
+    const { fault, whyOptional } = leasePlanOf(link.leases!);
+    const step = stepAt('lease', link.from, link.to);
+    const candidate = { ...aimAt(fault, [link]), step, why: whyNot(fault, link.from, link.to) };
+    if (candidate.why || !whyOptional || resolved.sweep?.only) return candidate;
+    return { ...candidate, why: whyOptional, flags: `--option ${sweepOnly}=${step.id}` };
+  };
   // The `give-up` step slows the internal links that allow it, or else those of the clients.
   const slowed = [internalLinks, clientLinks]
     .map((group) => group.filter(({ from, to }) => !whyNot(giveUp, from, to)))
@@ -155,6 +180,9 @@ function candidates(
   return [
     ...onRoles('restart', services),
     ...onRoles('kill', services),
+    ...onReplicas,
+    // Lost replies leave leases without an owner, which nobody can take until they expire.
+    ...nodeLinks.filter(({ leases = [] }) => leases.length > 0).map(onLeases),
     ...onLinks('lost-reply', internalLinks),
     onClients('duplicate', duplicate),
     ...onLinks('error-reply', internalLinks),
@@ -166,6 +194,20 @@ function candidates(
     ...onRoles('pause', [...services, ...stores]),
     ...onRoles('restart', stores),
   ];
+}
+
+/**
+ * Whether the link only feeds a database's replica. Its faults would test the database, unlike
+ * those of a service that follows the stream.
+ */
+function isStandbyLink(
+  { from, to, protocol, replicates }: UsedLink,
+  links: readonly UsedLink[],
+  stores: readonly RoleNodes[],
+): boolean {
+  if (replicates !== true || from === to || isServiceCall(protocol)) return false;
+  const isQueried = links.some((each) => each.to === from && isSql(each.protocol));
+  return isQueried || stores.some(({ name }) => name === from);
 }
 
 const stepAt = (fault: string, ...roles: readonly string[]): SweepStep => ({

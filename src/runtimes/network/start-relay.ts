@@ -35,7 +35,10 @@ export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions
   };
   // Unless the plan decides, traffic is read only for the faults that must understand it.
   const reads =
-    readsLinks ?? (needs.includes('links.lose-replies') || needs.includes('links.errors'));
+    readsLinks ??
+    (['links.lose-replies', 'links.errors', 'links.stall'] as const).some((need) =>
+      needs.includes(need),
+    );
   const options = { api: start(), scripts: probeScripts(spec), seed, reads, decrypts };
   return needsRelay(spec) ? options : { ...options, onFailure };
 }

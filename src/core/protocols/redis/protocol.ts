@@ -3,6 +3,7 @@ import type { Protocol } from '../protocol.ts';
 import { classifyCommand, resemblesCommand } from './classify.ts';
 import { readEntries } from './contents.ts';
 import { redisErrors } from './errors.ts';
+import { leaseCommandOf } from './leases.ts';
 import { RedisReader } from './reader.ts';
 import { redactCommand } from './redaction.ts';
 
@@ -21,6 +22,7 @@ export const redis: Protocol = {
   resembles: resemblesCommand,
   isClaim: (text) => /^(B?[LRSZ]M?POP|B?LMOVE|XREAD)/.test(text),
   isBlockingPop: (text) => /^(B[LRZ]M?(POP|MOVE)|XREAD.* '?BLOCK\b)/i.test(text),
+  leaseCommandOf,
   redact: redactCommand,
   errors: redisErrors,
   readEntries,

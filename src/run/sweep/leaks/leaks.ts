@@ -4,6 +4,7 @@
  * the calm step, which has no fault.
  */
 import type { Leftover } from '../../../core/model/sweep.ts';
+import type { LeaseUse } from '../../../core/seams/activity.ts';
 import type { ProtocolName } from '../../../core/wire/exchange.ts';
 import { watchConsumers } from './consumers.ts';
 import { watchPools } from './pools.ts';
@@ -19,6 +20,8 @@ export interface UsedLink {
   readonly writes: number;
   readonly durable?: number;
   readonly takesJobs?: boolean;
+  readonly replicates?: boolean;
+  readonly leases?: readonly LeaseUse[];
 }
 
 /**
@@ -55,6 +58,8 @@ export async function watchLeftovers(context: WatchContext): Promise<LeftoverWat
         writes: sumBy(links, ({ writes }) => writes) / actions,
         durable: sumBy(links, ({ durable = 0 }) => durable) / actions,
         takesJobs: links.some(({ consumers }) => consumers.some(({ kind }) => kind === 'claim')),
+        replicates: links.some(({ replicates }) => replicates),
+        leases: links.flatMap(({ leases = [] }) => leases),
       }));
     },
     async baseline() {

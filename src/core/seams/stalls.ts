@@ -1,0 +1,39 @@
+/**
+ * The runtime's interface for stalls: data that waits on its connection, chosen by what it means.
+ * Nothing is lost or reordered, so to both ends a stall is only a slow network.
+ */
+import type { Link } from '../model/ids.ts';
+
+export interface Stalls {
+  /** Holds back what the receivers of these links stream to their replicas. */
+  stallReplication(links: readonly Link[]): Promise<void>;
+  /** How many streams have data that waits. */
+  stalledStreams(): Promise<number>;
+  resumeReplication(): Promise<void>;
+  /**
+   * Holds one owner at a time of the leases that are taken over these links, until another owner
+   * has had its lease. Leases that last longer than `leaseMsMax` are left alone. Only data
+   * on the links `holdable` waits.
+   */
+  stallOwners(links: readonly Link[], leaseMsMax: number, holdable: readonly Link[]): Promise<void>;
+  /** What has happened since the last `stallOwners`. */
+  stalledOwners(): Promise<StalledOwners>;
+  resumeOwners(): Promise<void>;
+}
+
+export interface StalledOwners {
+  /** The leases that were granted. */
+  readonly granted: number;
+  /** The requests that were held while their sender had a lease. */
+  readonly held: number;
+  /** The leases that went to another owner while the first was held. */
+  readonly takeovers: readonly Takeover[];
+}
+
+/** It has no key, because a key may contain a secret. The wire log shows the held request. */
+export interface Takeover {
+  /** The nodes of the two owners, which may be the same. */
+  readonly owner: string;
+  readonly successor: string;
+  readonly leaseMs: number;
+}

@@ -1,0 +1,32 @@
+/** Holds back the streams that servers send to their replicas, while other connections flow. */
+import { type Link, linkName } from '../../core/model/ids.ts';
+import type { Tap } from '../wire/tap.ts';
+
+export class ReplicationStalls {
+  #links: ReadonlySet<string> = new Set();
+  #end = Promise.withResolvers<void>();
+  readonly #stalled = new Set<Tap>();
+
+  get count(): number {
+    return this.#stalled.size;
+  }
+
+  start(links: readonly Link[]): void {
+    this.stop();
+    this.#links = new Set(links.map(linkName));
+  }
+
+  /** If the data that the connection's receiver has just sent must wait, resolves when it may go. */
+  stall(tap: Tap): Promise<void> | undefined {
+    if (!tap.isReplication || !this.#links.has(linkName(tap.link))) return undefined;
+    this.#stalled.add(tap);
+    return this.#end.promise;
+  }
+
+  stop(): void {
+    this.#links = new Set();
+    this.#stalled.clear();
+    this.#end.resolve();
+    this.#end = Promise.withResolvers();
+  }
+}
