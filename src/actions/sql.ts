@@ -20,7 +20,7 @@ export class SqlError extends Error {
   sqlState = '';
 }
 
-type Cluster = Pick<WorkloadRunContext, 'nodes' | 'directUrl'>;
+type Cluster = Pick<WorkloadRunContext, 'nodes' | 'replicaNodes' | 'directUrl'>;
 
 /** These statements leave state in their session, so their connection must not be reused. */
 const changesSession =
@@ -109,8 +109,10 @@ export class SqlDatabases {
   }
 
   #onlyDatabase(): string {
-    const { nodes } = this.#cluster;
-    const names = Object.keys(nodes).filter((name) => driverFor(nodes[name]!.url) !== undefined);
+    const { nodes, replicaNodes = [] } = this.#cluster;
+    const names = Object.keys(nodes).filter(
+      (name) => driverFor(nodes[name]!.url) !== undefined && !replicaNodes.includes(name),
+    );
     if (names.length === 1) return names[0]!;
     throw new TypeError(
       names.length === 0

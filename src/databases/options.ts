@@ -74,6 +74,11 @@ const rules = {
   init: ['a path or a list of paths', (value) => [value].flat().every(isNonEmptyString)],
   settings: [settingsShape, (value) => isSettings(value) || typeof value === 'function'],
   arguments: ['a list of strings', (value) => Array.isArray(value) && value.every(isString)],
+  // PostgreSQL has 10 replication slots and senders by default, and a copy needs two senders.
+  replicas: [
+    'a whole number from 0 to 8',
+    (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= 8,
+  ],
   port: ['a number', Number.isFinite],
   user: ['a non-empty string', isNonEmptyString],
   database: ['a non-empty string', isNonEmptyString],

@@ -2,7 +2,7 @@
  * Builds a template: a cached data folder for PostgreSQL, initialised as its official image does,
  * which each node starts from.
  */
-import { appendFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
 import { environmentError, usageError } from '../core/errors.ts';
@@ -23,12 +23,14 @@ export interface Account {
 }
 
 /** Everything that determines the contents of a template. */
-interface Content extends InitVariables {
+export interface TemplateContent extends InitVariables {
   readonly script?: ImageScript | undefined;
   readonly account: Account;
   readonly settings: DatabaseSettings;
   readonly init: SqlOptions['init'];
   readonly isSimulated?: boolean;
+  /** Present if it gets standbys. `accessRules` replace its pg_hba.conf. */
+  readonly primary?: { readonly accessRules?: string };
 }
 
 /** What an image's own init script does, and how many of the user's files run before it. */
@@ -51,7 +53,7 @@ async function localeOfHost(signal: AbortSignal): Promise<string> {
  */
 export async function postgresTemplate(
   server: string,
-  content: Content,
+  content: TemplateContent,
   signal: AbortSignal,
   confine?: Confine,
 ): Promise<string> {
@@ -78,6 +80,9 @@ export async function postgresTemplate(
     giveToOtherUser(dataFolder);
     await initdb(content, locale, dataFolder, { ...setup, workingFolder: scratch.path });
     await populate(content, scratch.path, { ...setup, prefix }, clockVariables);
+    const { accessRules } = content.primary ?? {};
+    if (accessRules !== undefined)
+      writeFileSync(join(dataFolder, 'pg_hba.conf'), `${accessRules}\n`);
     takeFromOtherUser(dataFolder);
   });
 }
@@ -130,7 +135,7 @@ function hasPasswdEntry(): boolean {
 const setupPort = '1';
 
 async function initdb(
-  { account: { user, password }, isSimulated }: Content,
+  { account: { user, password }, isSimulated }: TemplateContent,
   locale: string,
   dataFolder: string,
   setup: Setup & { readonly workingFolder: string },
@@ -155,7 +160,7 @@ async function initdb(
 
 /** Starts the server on a socket only, creates the database, and runs the init files. */
 async function populate(
-  content: Content,
+  content: TemplateContent,
   socketFolder: string,
   setup: Setup,
   serverVariables: readonly string[],
@@ -167,6 +172,8 @@ async function populate(
     listen_addresses: '',
     port: setupPort,
     unix_socket_directories: socketFolder,
+    // No standby exists yet.
+    ...(content.primary && { synchronous_standby_names: '' }),
   };
   const flags = postgresFlags({ ...settings, ...overrides, fsync: 'off' });
   const inPostgres = [...psql, '--dbname=postgres', `--set=name=${account.database}`];
@@ -193,8 +200,9 @@ async function populate(
       if (!ok) throw usageError(`cannot create the database: ${errorIn(output)}`);
     }
     const forInit = { ...setup, environment: { ...content.variables, ...setup.environment } };
+    const runScript = content.primary ? runPrimaryScript : runInitScript;
     const steps = initFiles(init).map(
-      (path) => () => (path.endsWith('.sh') ? runInitScript : runSql)(path, forInit),
+      (path) => () => (path.endsWith('.sh') ? runScript : runSql)(path, forInit),
     );
     if (script) steps.splice(script.position, 0, () => runImageScript(script, setup));
     for (const step of steps) await step();
@@ -202,6 +210,21 @@ async function populate(
 }
 
 const psql = ['psql', '--no-psqlrc', '--no-password', '--quiet', '--set=ON_ERROR_STOP=1'];
+
+/**
+ * A primary's init scripts edit its configuration files, often by their path in the image, and then
+ * call pg_ctl, which refuses root.
+ */
+function runPrimaryScript(path: string, setup: Setup): Promise<void> {
+  const script = readFileSync(path, 'utf8').replaceAll(
+    imageDataFolder,
+    () => setup.environment!['PGDATA']!,
+  );
+  const pgCtl = `pg_ctl() { ${[...asAcceptedUser(setup), 'env', 'pg_ctl'].join(' ')} "$@"; }; `;
+  return runInitScript(path, setup, pgCtl + script);
+}
+
+const imageDataFolder = /\/var\/lib\/postgresql\/(?:data(?:\/pgdata)?|\d+\/docker)(?![\w-])/g;
 
 async function runImageScript({ sql }: ImageScript, setup: Setup): Promise<void> {
   const { ok, output } = await runTool(psql, setup, sql);

@@ -1,4 +1,6 @@
 /** `postgres()`: a ready-made role with one PostgreSQL server. */
+import { readFileSync } from 'node:fs';
+import { messageOf, usageError } from '../core/errors.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { Address } from '../core/seams/system.ts';
 import { refuseUnsteppable } from '../simulator/stepping/steppable.ts';
@@ -17,11 +19,13 @@ import {
 } from './options.ts';
 import { asProcess } from './postgres-process.ts';
 import { findPostgres } from './postgres-programs.ts';
+import { postgresStandby, type Primary } from './postgres-standby.ts';
 import {
   postgresFlags,
   postgresTemplate,
   postgresImageVariables,
   type Account,
+  type TemplateContent,
   type ImageScript,
 } from './postgres-template.ts';
 import { shortVersion, versionOf } from './setup.ts';
@@ -36,6 +40,8 @@ export interface PostgresOptions extends SqlOptions {
   readonly password?: string | undefined;
   /** Created at the start; `init` runs in it [the user's name]. */
   readonly database?: string | undefined;
+  /** The number of streaming standbys. For the role `db` they are the role `db-replica` [0]. */
+  readonly replicas?: number | undefined;
 }
 
 /** The installed PostgreSQL, or the official image under Docker. It is empty in each run. */
@@ -48,12 +54,14 @@ export interface PostgresService {
   readonly variables?: ServiceVariables | undefined;
   readonly extension?: Extension;
   readonly script?: ImageScript;
+  /** Another service of the project is its standby. */
+  readonly hasStandby?: boolean;
 }
 
 /** Like `postgres`, with the additional options of a Compose service. */
 export function postgresService(
   given: PostgresOptions,
-  { variables, extension, script }: PostgresService,
+  { variables, extension, script, hasStandby = false }: PostgresService,
 ): RoleDefinition {
   checkRoleOptions('postgres', given, [
     'image',
@@ -62,8 +70,10 @@ export function postgresService(
     'user',
     'password',
     'database',
+    'replicas',
   ]);
-  const { user = 'postgres', password = '', database = user, init } = given;
+  const { user = 'postgres', password = '', database = user, init, replicas = 0 } = given;
+  const replicates = hasStandby || replicas > 0;
   const account: Account = { user, password, database };
   const port = validatedPort('postgres', databaseSettingsOf(given, {})['port'] ?? 5432);
   const flush = (address: Address) => flushPostgres(address, account);
@@ -74,17 +84,30 @@ export function postgresService(
     refusesRoot: true,
     flush,
   } as const;
-  return {
+  const shared = {
     image: given.image ?? 'postgres:17',
-    ports: { client: port },
     probe: 'postgresql',
     readyMade: true,
     // As in the official image. After SIGTERM it would wait until all its clients have left.
     stopSignal: 'SIGINT',
     dataFolder: '/var/lib/postgresql/data',
+    ready: (address, context) => acceptsSessions(address, account, context),
+    url: (address) => urlOf('postgres', address, account),
+  } satisfies RoleDefinition;
+  const primary: Primary = {
+    shared,
+    account,
+    port,
+    settings: (options) => databaseSettingsOf(given, options),
+    findServer: (signal) => findPostgres(given.image, extension, signal),
+  };
+  return {
+    ...shared,
+    ports: { client: port },
+    standbys: { count: replicas, define: (options) => postgresStandby(primary, options) },
     // Outside Docker, nodes run the installed server on a copy of a template, a cached data folder.
     ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal, confine, note }) => {
-      const server = await findPostgres(given.image, extension, signal);
+      const server = await primary.findServer(signal);
       if (isSimulated) refuseUnsteppable(server);
       const version = shortVersion(await versionOf(server, signal), 'PostgreSQL');
       if (given.image !== undefined) note?.(`${version} stands in for ${given.image}`);
@@ -95,6 +118,7 @@ export function postgresService(
         script,
         ...initVariables(init, variables),
         ...(isSimulated && { isSimulated }),
+        ...(replicates && forStandbys(settings)),
       };
       return {
         version,
@@ -105,7 +129,7 @@ export function postgresService(
             listen_addresses: node.listenHost,
             unix_socket_directories: '',
           };
-          const command = [server, ...postgresFlags(settings), ...postgresFlags(overrides)];
+          const command = [server, ...postgresFlags(content.settings), ...postgresFlags(overrides)];
           if (isSimulated)
             return [...command, ...postgresFlags(steppedSettings(version)), '-D', dataFolder];
           return asProcess(node, dataFolder, command);
@@ -115,17 +139,38 @@ export function postgresService(
     // PGDATA is explicit because its default differs between versions of the image.
     environment: ({ runtime, dataFolder }) =>
       traitsOf(runtime).usesImages
-        ? { ...postgresImageVariables(account), PGDATA: `${dataFolder}/db` }
+        ? {
+            ...postgresImageVariables(account),
+            PGDATA: `${dataFolder}/db`,
+            ...(replicates && withoutStandbys),
+          }
         : {},
     container: ({ options }) => ({
       command: ['postgres', ...postgresFlags(databaseSettingsOf(given, options))],
       files: initMounts(init),
       startPeriodMs,
     }),
-    ready: (address, context) => acceptsSessions(address, account, context),
-    url: (address) => urlOf('postgres', address, account),
   };
 }
+
+/**
+ * A standby adds its access rule to the file in the data folder. So a primary gets a copy of the
+ * user's `hba_file` there, and the user's file is never written.
+ */
+function forStandbys({
+  hba_file: path,
+  ...settings
+}: DatabaseSettings): Pick<TemplateContent, 'settings' | 'primary'> {
+  if (path === undefined) return { settings, primary: {} };
+  try {
+    return { settings, primary: { accessRules: readFileSync(String(path), 'utf8') } };
+  } catch (cause) {
+    throw usageError(`postgres(): cannot read the hba_file: ${messageOf(cause)}`);
+  }
+}
+
+/** The image's init scripts run before any standby exists, so they must not wait for one. */
+const withoutStandbys = { PGOPTIONS: '-c synchronous_commit=local' };
 
 /** For the simulator: shared memory that ends with the server, and no I/O between its turns. */
 const steppedSettings = (version: string): DatabaseSettings => ({

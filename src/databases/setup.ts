@@ -71,9 +71,10 @@ export function shortVersion(output: string, otherwise: string): string {
   return number === undefined ? name : `${name} ${number}`;
 }
 
-/** Runs an init script with bash, as the images do. */
-export async function runInitScript(path: string, setup: Setup): Promise<void> {
-  const { ok, output } = await runTool(['bash', '-e', path], setup);
+/** Runs an init script with bash, as the images do. `text` replaces the file's content. */
+export async function runInitScript(path: string, setup: Setup, text?: string): Promise<void> {
+  const source = text === undefined ? [] : ['-c', text];
+  const { ok, output } = await runTool(['bash', '-e', ...source, path], setup);
   if (!ok)
     throw usageError(`the init file ${displayPath(path)} failed: ${errorIn(output)}`, scriptHint);
 }

@@ -48,6 +48,8 @@ export function whyNotSimulated(system: System): string | undefined {
   if (usesEnv(system) && Object.hasOwn(simulatedSystems, system.name)) return undefined;
   const topology = topologyOf({ nodes: 1, roles: system.plannedRoles });
   for (const { name, nodes } of topology.roles) {
+    if (system.roles[name]!.replicaOf !== undefined && system.roles[name]!.readyMade)
+      return `${name} is a database's replica, which the simulator cannot run; --runtime process or docker runs it`;
     // A role with `stepped` is a database that the simulator can run step by step.
     if (system.roles[name]!.stepped !== undefined) continue;
     const program = commandExecutableOf({ system, topology, seed: '', options: {} }, nodes[0]!);

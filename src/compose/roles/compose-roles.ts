@@ -15,6 +15,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import type { ComposeService, RuntimeName } from '../../core/seams/role.ts';
 import { clusterRole, overridden } from './combine.ts';
+import { replicationIn } from './replication.ts';
 import { type FileSettings, serviceRole } from './service-role.ts';
 import { sharedVolumesOf } from './shared-volumes.ts';
 import type { SharedVolumes } from './storage.ts';
@@ -48,13 +49,14 @@ export function rolesFromCompose(
   const volumes: SharedVolumes = followsImages
     ? sharedVolumesOf(project, groups, overrides)
     : new Map();
+  const replication = replicationIn(project, groups, overrides);
   const converted = groups.map((group) => {
     // A command from the user is written for the build context, and bypasses the image's shell.
     const { command, workingFolder } = ownValue(overrides, group.name) ?? {};
     const followsCopies = followsImages && !command && workingFolder === undefined;
     const sink = followsImages ? sinkRole(group, overrides) : undefined;
     const { shell, ...rest } =
-      sink ?? groupRole(group, groups, project, { volumes, followsCopies });
+      sink ?? groupRole(group, groups, project, { volumes, followsCopies, replication });
     return {
       ...rest,
       service: { ...serviceOf(group, project), ...(!command && shell && { shell }) },
@@ -121,6 +123,8 @@ function groupRole(group: Group, groups: readonly Group[], project: Project, fil
     ),
   );
   const needed = new Set(members.flatMap(({ dependsOn }) => dependsOn));
+  // A standby in a container waits in a loop of its own, and often has no `depends_on`.
+  for (const { role } of converted) if (role.replicaOf !== undefined) needed.add(role.replicaOf);
   const dependsOn = groups
     .filter((other) => other !== group && other.members.some((each) => needed.has(each.name)))
     .map((other) => other.name);

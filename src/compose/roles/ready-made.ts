@@ -12,7 +12,7 @@ import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { ServiceVariables } from '../../databases/init-files.ts';
 import { mysqlService } from '../../databases/mysql.ts';
 import type { DatabaseSettings } from '../../databases/options.ts';
-import { postgresService } from '../../databases/postgres.ts';
+import { type PostgresService, postgresService } from '../../databases/postgres.ts';
 import { redis } from '../../databases/redis.ts';
 import { valueFor } from './combine.ts';
 import { additionsOf } from './extensions.ts';
@@ -36,6 +36,7 @@ export function readyMadeRole(
   kind: ReadyMade,
   service: Service,
   storage: ServiceStorage,
+  asPrimary: PostgresService = {},
 ): Converted | undefined {
   const { environment, image = '' } = service;
   const data = service.mounts.find(
@@ -68,6 +69,7 @@ export function readyMadeRole(
       variables,
       init: initFiles,
       scripts,
+      asPrimary,
     });
   try {
     const words = serverArguments(service, files.read);
@@ -166,10 +168,12 @@ interface Input extends Pick<Service, 'environment'> {
   readonly init: string[] | undefined;
   /** The paths of the init scripts in the container. */
   readonly scripts: readonly string[];
+  /** What a PostgreSQL server with standbys needs besides. */
+  readonly asPrimary: PostgresService;
 }
 
 const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> = {
-  postgres({ image, environment, settings, variable, variables, init, scripts }) {
+  postgres({ image, environment, settings, variable, variables, init, scripts, asPrimary }) {
     const { defaults, ...additions } = additionsOf(image, scripts);
     const user = variable('POSTGRES_USER');
     const password = variable('POSTGRES_PASSWORD');
@@ -186,7 +190,7 @@ const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> 
       database,
       password: trusts ? undefined : password,
     };
-    const role = postgresService(present(options), { ...additions, variables });
+    const role = postgresService(present(options), { ...additions, ...asPrimary, variables });
     // Extensions have their own variables, such as POSTGIS_GDAL_ENABLED_DRIVERS.
     return additions.extension ? { ...role, environment } : role;
   },

@@ -21,6 +21,7 @@ import { imageLayoutOf } from './image-layout.ts';
 import { withUsableRoot } from './mysql-root.ts';
 import { builtOnHost } from './on-host.ts';
 import { readyMadeRole } from './ready-made.ts';
+import type { Replication } from './replication.ts';
 import { type SharedVolumes, storageOf, type ServiceStorage } from './storage.ts';
 
 export interface ServiceRole {
@@ -38,6 +39,7 @@ export interface FileSettings {
   readonly volumes: SharedVolumes;
   /** Whether to follow `COPY`. If not, the build context is used as the `WORKDIR`. */
   readonly followsCopies: boolean;
+  readonly replication: Replication;
 }
 
 /** `stage` is the service's Dockerfile stage, if it is built here. */
@@ -45,7 +47,7 @@ export function serviceRole(
   original: Service,
   stage: DockerfileStage | undefined,
   project: Project,
-  { volumes, followsCopies }: FileSettings,
+  { volumes, followsCopies, replication }: FileSettings,
 ): ServiceRole {
   const build = buildOf(original, project);
   const databaseKind = build || original.isJob ? undefined : readyMadeFor(original.image);
@@ -54,7 +56,11 @@ export function serviceRole(
   const storage = storageOf(service, stage?.volumes ?? [], project.folder, volumes);
   const layout = stage && imageLayoutOf(service, stage, followsCopies);
   const built = stage && builtOnHost(service, stage, layout!, storage);
-  const readyMade = databaseKind && readyMadeRole(databaseKind, service, storage);
+  const replicaOf = replication.primaries.get(service.name);
+  // A standby is never converted like a server of its own, which would run its init scripts.
+  const readyMade =
+    replication.converted.get(service.name) ??
+    (databaseKind && !replicaOf ? readyMadeRole(databaseKind, service, storage) : undefined);
   // Other images' commands, such as `chown -R 1000 /data`, are never run on this host.
   const onHost = readyMade?.role ?? built?.role;
   const inContainers = [
@@ -79,6 +85,7 @@ export function serviceRole(
       ...present({
         stopSignal: service.stopSignal ?? stage?.stopSignal,
         stopGraceSeconds: service.stopGraceSeconds,
+        replicaOf,
         ...service.lifecycle,
       }),
       ...(!service.build && knownImage(service.image) && { readyMade: true }),

@@ -57,6 +57,13 @@ export interface RoleDefinition<
   readonly readyMade?: boolean;
   /** Set by `postgres()`, `redis()` and `mysql()`, whose servers `--runtime sim` can run. */
   readonly stepped?: SteppedServer;
+  /** The role whose data it replicates. `sql` and the clients then leave it out by default. */
+  readonly replicaOf?: string;
+  /** Set by `postgres()`: how many standbys it asks for, and how to define their role. */
+  readonly standbys?: {
+    readonly count: number;
+    readonly define: (options: StandbyOptions) => RoleDefinition;
+  };
   /** Set by `mail()`, which needs no image and is not a role for clients. */
   readonly mailSink?: boolean;
   /** Additional host names for its nodes. */
@@ -82,6 +89,16 @@ export interface RoleDefinition<
   url?(address: Address): string;
   /** A superuser's URL, if `url` is not one. `dsp explore` restores the database through it. */
   adminUrl?(address: Address): string;
+}
+
+export interface StandbyOptions {
+  /** The primary's role. */
+  readonly primary: string;
+  /** These replace the primary's. */
+  readonly settings?: Readonly<Record<string, string>>;
+  readonly port?: number;
+  /** The name by which the primary knows it [its node's]. */
+  readonly applicationName?: string;
 }
 
 /** The target of a command or custom nemesis, with its direct address rather than a proxy's. */

@@ -10,6 +10,7 @@ import { type PlannedRole, roleNameForm, topologyOf } from '../../core/model/top
 import { rolesFromCompose, type ComposeRoles } from '../../compose/roles/compose-roles.ts';
 import type { RoleDefinition } from './define-role.ts';
 import type { RolesDefinition } from './define-system.ts';
+import { withStandbys } from './standbys.ts';
 import { checkedRole, checkRoleFields } from './system-schema.ts';
 
 export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
@@ -27,19 +28,24 @@ export function rolesOf(
   folder: string,
   followsImages = true,
 ): Pick<ComposeRoles, 'roles'> & Partial<ComposeRoles> {
-  if (compose === undefined) return { roles: checkedRoles(configPath, declared) };
   for (const [name, role] of Object.entries(declared))
     checkRoleFields(`${configPath}.roles.${name}`, role);
+  if (compose === undefined) return { roles: checkedRoles(configPath, declared) };
   const { roles, ...rest } = rolesFromCompose(compose, declared, folder, followsImages);
   return { roles: checkedRoles(configPath, roles), ...rest };
 }
 
-function checkedRoles(configPath: string, roles: RoleDefinitions): RoleDefinitions {
+function checkedRoles(configPath: string, given: RoleDefinitions): RoleDefinitions {
+  const roles = withStandbys(configPath, given);
   if (Object.keys(roles).length === 0) throw usageError(`${configPath}.roles must have a role`);
   for (const [name, role] of Object.entries(roles)) {
     checkedRole(`${configPath}.roles.${name}`, role);
     for (const other of role.dependsOn ?? [])
       refuseUnknown(`${configPath}.roles.${name}.dependsOn`, other, roles);
+    if (role.replicaOf === name)
+      throw usageError(`${configPath}.roles.${name}.replicaOf must name another role`);
+    if (role.replicaOf !== undefined)
+      refuseUnknown(`${configPath}.roles.${name}.replicaOf`, role.replicaOf, roles);
   }
   refuseCycles(configPath, roles);
   return roles;
@@ -130,12 +136,16 @@ function clientRoles(
     }
     return named;
   }
+  const isReplica = (name: string): boolean => roles[name]!.replicaOf !== undefined;
   // The listening roles that none of `dependents` needs, directly or through other roles.
   const unneededBy = (dependents: readonly string[]): string[] => {
-    const needed = new Set(dependents.flatMap((other) => roles[other]!.dependsOn ?? []));
+    const users = dependents.filter((other) => !isReplica(other));
+    const needed = new Set(users.flatMap((other) => roles[other]!.dependsOn ?? []));
     // The loop also visits the names that it adds, so it finds the transitive dependencies.
     for (const name of needed) for (const next of roles[name]!.dependsOn ?? []) needed.add(next);
-    return listening.filter((name) => !needed.has(name) && !roles[name]!.mailSink);
+    return listening.filter(
+      (name) => !needed.has(name) && !roles[name]!.mailSink && !isReplica(name),
+    );
   };
   const unneeded = unneededBy(Object.keys(roles));
   return [unneeded, unneededBy(listening)].find(({ length }) => length > 0) ?? listening;

@@ -268,6 +268,11 @@ const roleSchema = z.strictObject(
       'left as postgres(), redis() or mysql() sets it',
       (value) => isObject(value) && isFunction((value as { prepared?: unknown }).prepared),
     ).optional(),
+    replicaOf: optionalString('the name of a role'),
+    standbys: is(
+      'left as postgres({ replicas }) sets it',
+      (value) => isObject(value) && isFunction((value as { define?: unknown }).define),
+    ).optional(),
     aliases: is('a list of host names', isNames).optional(),
     workingFolder: optionalString('the path of a folder'),
     mailSink: flag,

@@ -161,6 +161,7 @@ function roleFrom(
     startPeriodSeconds: definition.startPeriodSeconds,
     restart: restartPolicyOf(definition),
     readyMade: definition.readyMade,
+    replicaOf: definition.replicaOf,
     snapshot: definition.snapshot,
     // `stepped` lets the simulator run the server of a built-in role such as `postgres()`. Their
     // command is a function, so an array means that the user has replaced the server.

@@ -57,6 +57,8 @@ export interface Role extends Program {
   readonly stopGraceSeconds?: number;
   /** A database or the like, which deployments of the user's code do not restart. */
   readonly readyMade?: boolean;
+  /** The role whose data it replicates. */
+  readonly replicaOf?: string;
   /** Present if the simulator can run its real server. */
   readonly stepped?: SteppedServer;
   /** Whether a snapshot of its databases may replace this job; by default dsp decides. */

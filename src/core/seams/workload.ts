@@ -96,6 +96,8 @@ export interface WorkloadRunContext {
   readonly originNs: number;
   readonly nodes: NodeAddresses;
   readonly clientNodes: readonly NodeId[];
+  /** The nodes of roles that replicate another. */
+  readonly replicaNodes?: readonly string[];
   /** The current URL, without a link, of a node or role in `nodes` that has a `url`. */
   readonly directUrl: (name: string) => string;
   /** Opens a session of the system. */

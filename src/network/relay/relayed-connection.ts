@@ -165,14 +165,21 @@ export class RelayedConnection {
     });
   }
 
+  /** A replication stream belongs to no request, so an exploration lets it flow. */
+  #scheduledChannel(): ScheduledChannel | undefined {
+    return this.#tap.isReplication ? undefined : this.#channel;
+  }
+
   #fromSender(bytes: Buffer, pass: (bytes: Uint8Array, chunk: Chunk) => void): void {
     const send = (chunk: Chunk): void => pass(bytes, chunk);
-    if (this.#channel) this.#state.scheduler.fromSender(this.#channel, bytes, send);
+    const channel = this.#scheduledChannel();
+    if (channel) this.#state.scheduler.fromSender(channel, bytes, send);
     else send(this.#tap.fromSender(bytes));
   }
 
   #fromReceiver(bytes: Buffer, pass: (bytes: Uint8Array) => void): void {
-    if (this.#channel) this.#state.scheduler.fromReceiver(this.#channel, bytes, pass);
+    const channel = this.#scheduledChannel();
+    if (channel) this.#state.scheduler.fromReceiver(channel, bytes, pass);
     else if (this.#tap.fromReceiver(bytes)) pass(this.#tap.editedReply ?? bytes);
   }
 

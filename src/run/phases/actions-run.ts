@@ -53,6 +53,9 @@ export function actionsRun(
     originNs,
     nodes: cluster.clientAddresses ?? {},
     clientNodes: clientNodes(cluster.topology),
+    replicaNodes: cluster.topology.roles
+      .filter(({ name }) => resolved.system.roles[name]!.replicaOf !== undefined)
+      .flatMap(({ nodes }) => nodes),
     directUrl: (name) => directUrl(cluster, resolved.system, name),
     connect: (client, node) => cluster.connect({ client, node, options: plan.options }),
     signal,

@@ -171,7 +171,11 @@ function candidates(
     const step = stepAt('lease', link.from, link.to);
     const candidate = { ...aimAt(fault, [link]), step, why: whyNot(fault, link.from, link.to) };
     if (candidate.why || !whyOptional || resolved.sweep?.only) return candidate;
-    return { ...candidate, why: whyOptional, flags: `--option ${sweepOnly}=${step.id}` };
+    return {
+      ...candidate,
+      why: whyOptional,
+      flags: `--nemesis sweep --option ${sweepOnly}=${step.id}`,
+    };
   };
   // The `give-up` step slows the internal links that allow it, or else those of the clients.
   const slowed = [internalLinks, clientLinks]

@@ -323,6 +323,8 @@ export const endLeaked = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
 const standbys = `pg_stat_replication JOIN pg_stat_activity USING (pid)
   WHERE datid IS NULL AND replay_lsn IS NOT NULL`;
 
+export const listStandbys = `SELECT FROM ${standbys}`;
+
 /** With a standby, writes and flushes a record behind all commits, and selects its position. */
 export const flushForStandbys = `SET LOCAL synchronous_commit = local;
   SELECT pg_logical_emit_message(true, 'dsp', '')::text AS lsn FROM ${standbys} LIMIT 1`;

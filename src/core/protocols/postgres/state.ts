@@ -38,6 +38,12 @@ export const openStores: OpenStores = async (url, stack) => {
   // Make deadlocks repeatable: with so short a timeout, the victim is always the transaction that
   // closes the cycle.
   await main.query("ALTER SYSTEM SET deadlock_timeout = '1ms'");
+  // Make reads from standbys repeatable: a commit returns only when all of them show it.
+  const standbys = (await main.query(sql.listStandbys)).rowCount;
+  if (standbys) {
+    await main.query(`ALTER SYSTEM SET synchronous_standby_names = '${standbys} (*)'`);
+    await main.query('ALTER SYSTEM SET synchronous_commit = remote_apply');
+  }
   await main.query('SELECT pg_reload_conf()');
   const stores: Store[] = [];
   for (const { datname } of (await main.query<{ datname: string }>(sql.databases)).rows)
