@@ -18,8 +18,8 @@ const drawn = (nemesis: Nemesis, options: Readonly<Record<string, string>> = {})
 describe.each(all)('%s', (family, nemesis) => {
   test('draws the same faults from the same seed, and others from another', () => {
     expect(firstFaults(nemesis, 'a')).toEqual(firstFaults(nemesis, 'a'));
-    // Its faults are all alike: the seed decides for each action whether it is repeated.
-    if (family === 'duplicate-request') return;
+    // Their faults are all alike: the traffic decides what they hit.
+    if (['duplicate-request', 'replica-lag', 'expired-lease'].includes(family)) return;
     expect(firstFaults(nemesis, 'a')).not.toEqual(firstFaults(nemesis, 'b'));
   });
 

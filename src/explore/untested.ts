@@ -76,7 +76,7 @@ export function describeMissingWrite(
 
 /** Each phrase names something that the run has not tested. */
 export function methodLimitsOf(
-  { settings, instances, requests }: ExploreContext,
+  { settings, instances, requests, state }: ExploreContext,
   surveyed: readonly SurveyedRequest[],
   keepsWarmUp: boolean,
   backgroundWrites: readonly string[],
@@ -93,6 +93,11 @@ export function methodLimitsOf(
   if (surveyed.some(hasBackgroundWork)) limits.push('races of background jobs');
   if (statements.some(({ protocol }) => isKeyValue(protocol)))
     limits.push('data in Redis that no action reads');
+  // A SQL server whose data is not restored is a standby, which dsp keeps in step with its primary.
+  const standbys = statements
+    .filter(({ protocol, to }) => isSql(protocol) && !state.nodes.some((node) => node === to))
+    .map(({ to }) => to);
+  if (standbys.length > 0) limits.push(`stale reads from ${[...new Set(standbys)].join(', ')}`);
   if (keepsWarmUp) limits.push('the first use of each action, because the warm-up had to be kept');
   if (requests.ignore.length > 0) limits.push(`${requests.ignore.join(', ')} (explore.ignore)`);
   const uncompared = [...requests.ignore, ...backgroundWrites];

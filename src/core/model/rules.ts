@@ -43,6 +43,7 @@ const introducedIn = {
   fileSemantics: 10, // `fs` has devices, `signal`, options for iterables, and a bare `close`.
   pausedSockets: 10, // A socket that starts paused reads nothing, so its close is a reset.
   indirectDates: 10, // `date.constructor` and `File.lastModified` use the program's clock.
+  listsStalls: 11, // A simulated sweep lists the steps `lag` and `lease` as not tried.
 };
 
 /**

@@ -8,12 +8,12 @@
  */
 import { type Link, linkName } from '../../core/model/ids.ts';
 import type { StalledOwners, Takeover } from '../../core/seams/stalls.ts';
-import { type Clock, nsPerMs } from '../../core/time.ts';
+import { nsPerMs } from '../../core/time.ts';
 import { type Lease, leaseCommandIn, type LeaseListener, leaseName } from '../wire/leases.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 
-/** A write that follows a read does the most harm. After this time, any write will do. */
-const readPatienceMs = 300;
+/** A write to another server that follows a read does the most harm. Later, others will do. */
+const writePatienceMs = 300;
 /** How long after the lease's end a successor may come, and how long it then has for its work. */
 const successorPatienceMs = 2000;
 const successorWorkMs = 1000;
@@ -31,7 +31,8 @@ interface Stall extends PromiseWithResolvers<void> {
   successor?: Lease;
 }
 
-export interface StallTimers extends Pick<Clock, 'now'> {
+export interface StallTimers {
+  now(): number;
   after(delayMs: number, act: () => void): void;
 }
 
@@ -43,6 +44,7 @@ export class OwnerStalls implements Policy, LeaseListener {
   /** By name. An older lease is not among them, since its owner may have been killed. */
   readonly #owned = new Map<string, Ownership>();
   #firstWriteNs: number | undefined;
+  #writesElsewhere = false;
   #stall: Stall | undefined;
   #totals = { granted: 0, held: 0, takeovers: [] as Takeover[] };
 
@@ -66,6 +68,7 @@ export class OwnerStalls implements Policy, LeaseListener {
     this.#links = new Set();
     this.#owned.clear();
     this.#firstWriteNs = undefined;
+    this.#writesElsewhere = false;
     this.#resume(this.#stall);
   }
 
@@ -92,7 +95,7 @@ export class OwnerStalls implements Policy, LeaseListener {
     if (this.#stall !== undefined)
       return request && renews(this.#stall, link, request) ? this.#stall.promise : undefined;
     const owned = this.#ownedBy(link.from);
-    if (owned.length === 0 || (request && isAboutLease(link, request, owned))) return undefined;
+    if (owned.length === 0 || (request && leaseCommandIn(request.exchange))) return undefined;
     const hasRead = owned.some((each) => each.hasRead);
     // On a link that dsp cannot read, the first message is taken for the read.
     const kind = request?.access.kind ?? (hasRead ? 'write' : 'read');
@@ -100,7 +103,13 @@ export class OwnerStalls implements Policy, LeaseListener {
     if (kind !== 'write' || !this.#holdable.has(linkName(link))) return undefined;
     const nowNs = this.#timers.now();
     this.#firstWriteNs ??= nowNs;
-    if (!hasRead && nowNs - this.#firstWriteNs < readPatienceMs * nsPerMs) return undefined;
+    // Requests often share one connection to the leases' server. A write on it would hold back the
+    // releases of owners that have finished, and their leases would expire without any effect.
+    const isElsewhere = owned.every(({ lease }) => lease.link.to !== link.to);
+    this.#writesElsewhere ||= isElsewhere;
+    if (this.#writesElsewhere && !isElsewhere) return undefined;
+    const isPatient = nowNs - this.#firstWriteNs < writePatienceMs * nsPerMs;
+    if (isPatient && !(hasRead && isElsewhere)) return undefined;
     return this.#begin(link.from, owned);
   }
 
@@ -142,14 +151,6 @@ export class OwnerStalls implements Policy, LeaseListener {
     stall?.resolve();
     if (this.#stall === stall) this.#stall = undefined;
   }
-}
-
-/** Whether the request takes any lease, or frees or renews one of these. */
-function isAboutLease(link: Link, request: OpenExchange, owned: readonly Ownership[]): boolean {
-  const command = leaseCommandIn(request.exchange);
-  if (command === undefined) return false;
-  const name = leaseName(link, command.key);
-  return command.kind === 'take' || owned.some(({ lease }) => lease.name === name);
 }
 
 /** A process that stands still does not renew its lease, so a renewal waits too. */

@@ -1,13 +1,15 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { resolveWithFile, type TypedFlags } from '../../config/resolve.ts';
 import { settingsFromConfig } from '../../config/settings.ts';
 import { projectFolder } from '../../compose/project/folder.fixture.ts';
 import { topologyOf } from '../../core/model/topology.ts';
+import type { LeaseUse } from '../../core/seams/activity.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
 import { planSchema } from '../../store/plan-schema.ts';
 import { definitionsWith } from '../plan/definitions.ts';
 import { makePlan, resolvePlan } from '../plan/plan.ts';
 import { replayCommand } from '../plan/replay.ts';
+import type { UsedLink } from './leaks/leaks.ts';
 import { stepsOf } from './steps.ts';
 
 // Containers can be planned on any host, and the processes of roles only on Linux.
@@ -16,6 +18,7 @@ const config = (more: string): string => `
   const shop = { clients: 'api', roles: {
     api: role(3000, { count: 2 }),
     db: role(5432),
+    copy: role(5432),
     mail: role(2525, { faults: 'links' }),
     auth: role(4000, { faults: false }),
     migrate: { image: 'shop', job: true },
@@ -33,13 +36,18 @@ const used = [
   { from: 'api', to: 'auth', protocol: 'http', requests: 9, writes: 0 },
 ] as const;
 
-async function planned(flags: TypedFlags = {}, more = '', unavailable: Unavailable = {}) {
+async function planned(
+  flags: TypedFlags = {},
+  more = '',
+  unavailable: Unavailable = {},
+  links: readonly UsedLink[] = used,
+) {
   const folder = projectFolder({ 'dsp.config.mts': config(more) });
   const loaded = await resolveWithFile({ flags, environment: {}, path: undefined, folder });
   const definitions = definitionsWith(loaded.file);
   const plan = makePlan(settingsFromConfig(loaded.config, loaded.given), definitions);
   const resolved = resolvePlan(planSchema.parse(plan), definitions);
-  const { steps, notTried } = stepsOf(plan, resolved, topologyOf(plan), used, unavailable);
+  const { steps, notTried } = stepsOf(plan, resolved, topologyOf(plan), links, unavailable);
   return { plan, sweep: resolved.sweep, steps, notTried, ids: steps.map(({ step }) => step.id) };
 }
 
@@ -80,12 +88,46 @@ test('gives a reason or flags for each step that it leaves out', async () => {
 });
 
 test('leaves out the steps and faults that sweep.skip names', async () => {
-  const { ids } = await planned({ option: ['sweep.skip=pause,kill:db'] });
+  const { ids } = await planned({ option: ['sweep.skip=pause,kill:db,kill:copy'] });
   expect(ids.filter((id) => /^(kill|pause):/.test(id))).toEqual(['kill:api']);
 });
 
 test('runs a named step even if its link was idle', async () => {
   expect((await planned({ option: ['sweep.only=slow:db:api'] })).ids).toEqual(['slow:db:api']);
+});
+
+test('delays a standby, and gives its stream no other step', async () => {
+  const stream = { from: 'copy', to: 'db', requests: 1, writes: 1 };
+  const idsWith = async (replicates: boolean) =>
+    (await planned({}, '', {}, [...used, { ...stream, replicates }])).ids;
+  expect((await idsWith(true)).filter((id) => /^lag|copy:db/.test(id))).toEqual(['lag:copy']);
+  expect((await idsWith(false)).join()).toMatch(/^(?!.*lag:).*slow:copy:db/);
+});
+
+describe('the step for a lease', () => {
+  const id = 'lease:api:db';
+  async function leaseStep(leases: readonly LeaseUse[], flags: TypedFlags = {}) {
+    const { steps, notTried } = await planned(flags, '', {}, [{ ...used[2], leases }]);
+    return steps.find(({ step }) => step.id === id) ?? notTried.find((step) => step.id === id);
+  }
+  const lease = (ms: number, isShared = true) => ({ ms, isShared });
+
+  test('outlasts the longest lease within the limit, and needs a lease', async () => {
+    expect(await leaseStep([lease(500), lease(4000), lease(60_000)])).toMatchObject({
+      seconds: 5.5,
+    });
+    expect(await leaseStep([])).toBeUndefined();
+  });
+
+  test('runs only by name if the lease is long, or is never asked for again', async () => {
+    expect(await leaseStep([lease(60_000)])).toMatchObject({
+      why: expect.stringContaining('lasts 60 s'),
+      flags: `--nemesis sweep --option sweep.only=${id}`,
+    });
+    expect(await leaseStep([lease(500, false)])).toHaveProperty('why');
+    const byName = { option: [`sweep.only=${id}`] };
+    expect(await leaseStep([lease(60_000)], byName)).toMatchObject({ seconds: 61.5 });
+  });
 });
 
 test('keeps a setting that equals its default, and derives the others', async () => {

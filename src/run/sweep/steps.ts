@@ -9,6 +9,7 @@ import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { isDatabase } from '../../core/model/roles.ts';
+import { rulesOf } from '../../core/model/rules.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../core/model/topology.ts';
@@ -155,9 +156,10 @@ function candidates(
     step: { id: name, fault: name, target: clientsHost },
     why,
   });
+  const stallable = rulesOf(plan).listsStalls ? nodeLinks : [];
   const onReplicas = Array.from(
     Map.groupBy(
-      nodeLinks.filter(({ replicates }) => replicates),
+      stallable.filter(({ replicates }) => replicates),
       ({ from }) => from,
     ),
     ([replica, streams]): Candidate => {
@@ -186,7 +188,7 @@ function candidates(
     ...onRoles('kill', services),
     ...onReplicas,
     // Lost replies leave leases without an owner, which nobody can take until they expire.
-    ...nodeLinks.filter(({ leases = [] }) => leases.length > 0).map(onLeases),
+    ...stallable.filter(({ leases = [] }) => leases.length > 0).map(onLeases),
     ...onLinks('lost-reply', internalLinks),
     onClients('duplicate', duplicate),
     ...onLinks('error-reply', internalLinks),
