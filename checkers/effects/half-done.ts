@@ -114,7 +114,7 @@ function mayBeIntended(
     return missing.length > 0 && missing.every(isRejected)
       ? 'the call failed, and may be optional'
       : undefined;
-  const certain = present.filter(({ place }) => !place.traits.isGuess);
+  const certain = present.filter(({ place }) => !place.traits.isGuess && !place.traits.isOptional);
   if (certain.every(({ place }) => place.kind === 'call')) return 'the call may change nothing';
   // A row that says "started" is no effect yet, and the client got no promise.
   const isOnlyStarted = deviations.length > 0 && present.length === 1;

@@ -51,12 +51,12 @@ export class ReadJudge {
           (each) => this.#isStale(each) && lastWriteNs.get(each.read.key)! < each.read.callNs,
         ),
     );
-    const passing = judged.filter((each) => this.#isStale(each) && !lasting.has(each));
+    const stale = judged.filter((each) => this.#isStale(each));
     const flawOf = (each: ReadAfterWrite, doubt?: string): Flaw =>
       staleRead(each, sources.get(each.read.id), doubt);
     return [
       ...Array.from(lasting, (each) => flawOf(each)),
-      ...passing.map((each) => flawOf(each, 'the service may accept a short delay')),
+      ...stale.map((each) => flawOf(each, 'the service may accept a short delay')),
     ];
   }
 

@@ -3,11 +3,13 @@
  * tokens to the traffic: the grants of a lease are numbered, and a write has the number of the last
  * grant to its node.
  *
- * A write overwrites another if it has effect, assigns a column without reading it, and follows a
- * write of another grant to the same row that came after its own holder's read. A conditional write
- * that finds the row changed has no effect, so it is never reported.
+ * A write overwrites another if it assigns a column without reading or testing it, and follows a
+ * write of another holder to the same row that came after its own holder's read. Two holders on one
+ * node may get the same number. They show as two writes without a read between them, if the calm
+ * step never had that.
  */
 import type { Overwrite } from '../../../core/model/effects.ts';
+import { protocolNamed } from '../../../core/protocols/registry.ts';
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
@@ -20,7 +22,7 @@ interface Grant {
   readonly atNs: number;
   /** The values in the lease's name, such as 3 in `lock:wallet:3`. */
   readonly values: readonly string[];
-  /** When the holder first read each column, by `table.column`. */
+  /** When the holder last read each column, by `table.column`. */
   readonly reads: Map<string, number>;
   isReleased: boolean;
 }
@@ -45,19 +47,19 @@ export class LeaseWatch {
   readonly #grants = new Map<string, Grant[]>();
   /** How often each column was written under a lease, or -Infinity if once without. */
   readonly #guarded = new Map<string, number>();
+  /** The columns that one holder wrote twice after one read, in the calm step. */
+  readonly #writtenTwice = new Set<string>();
   /** The writes of open transactions, by connection. */
   readonly #uncommitted = new Map<number, GuardedWrite[]>();
   readonly #lastWrites = new Map<string, GuardedWrite>();
   #found: Overwrite[] = [];
 
-  noteCommand({ protocol, text, result, from, arrivedNs, isReplyLost }: Exchange): void {
-    const isTaken = /^SET .* NX\b/is.test(text)
-      ? result === 'OK'
-      : /^SETNX /i.test(text) && result === '1';
-    const mayRelease = /^(DEL|UNLINK|EVAL|EVALSHA) /i.test(text);
-    if (!isTaken && !mayRelease) return;
-    const [lease] = accessOf(protocol, text).writes;
-    if (lease === undefined) return;
+  noteCommand({ protocol, text, result = '', from, arrivedNs, isReplyLost }: Exchange): void {
+    const command = protocolNamed(protocol!).leaseCommandOf?.(text);
+    if (command === undefined) return;
+    const { key: lease } = command;
+    const isTaken = command.kind === 'take' && command.isGranted(result);
+    const mayRelease = command.kind === 'free';
     const values = tokensOf('', lease).map(({ value }) => value);
     const grant = {
       lease,
@@ -104,13 +106,12 @@ export class LeaseWatch {
     const [grant] = this.#grantFor(exchange) ?? [];
     if (grant === undefined) return;
     for (const table of tables)
-      for (const [column] of valuesOf(exchange).returned) {
-        const name = `${table}.${column}`.toLowerCase();
-        if (!grant.reads.has(name)) grant.reads.set(name, exchange.endedNs!);
-      }
+      for (const [column] of valuesOf(exchange).returned)
+        grant.reads.set(`${table}.${column}`.toLowerCase(), exchange.endedNs!);
   }
 
   #noteUpdate(exchange: Exchange, tables: readonly string[], assigns: readonly string[]): void {
+    if (isConditional(exchange.text, assigns)) return;
     const [grant, value] = this.#grantFor(exchange) ?? [];
     const columns = assigns
       .filter((column) => isBlind(exchange.text, column))
@@ -131,12 +132,15 @@ export class LeaseWatch {
     const { grant, row, columns, exchange } = write;
     const before = this.#lastWrites.get(row);
     this.#lastWrites.set(row, write);
-    if (before === undefined || before.grant === grant || before.grant.lease !== grant.lease)
-      return;
+    if (before === undefined || before.grant.lease !== grant.lease) return;
     const column = columns.find(
       (each) => before.columns.includes(each) && grant.reads.get(each)! < before.exchange.arrivedNs,
     );
     if (column === undefined) return;
+    if (before.grant === grant) {
+      if (this.isCalm) this.#writtenTwice.add(column);
+      if (this.#writtenTwice.has(column) || isRepetition(exchange, before.exchange)) return;
+    }
     const writes = [before, write].map((each) => ({
       node: each.grant.node,
       numbers: numbersOf(each),
@@ -156,6 +160,16 @@ export class LeaseWatch {
     return undefined;
   }
 }
+
+/** Whether the statement tests a column that it assigns, such as a version or a fencing token. */
+function isConditional(text: string, assigns: readonly string[]): boolean {
+  const conditions = (text.match(/\bWHERE\b.*?(?=\bRETURNING\b|\bINSERT\b|$)/gis) ?? []).join(' ');
+  const words = new Set(conditions.toLowerCase().match(/\w+/g));
+  return assigns.some((column) => words.has(column.toLowerCase()));
+}
+
+const isRepetition = (a: Exchange, b: Exchange): boolean =>
+  a.text === b.text && a.parameters.join() === b.parameters.join();
 
 /** Whether the statement assigns the column without reading it, unlike `SET n = n + 1`. */
 function isBlind(text: string, column: string): boolean {

@@ -58,6 +58,7 @@ export class EffectTraffic implements WireObserver {
   }
 
   noteUnread({ from, to, reason }: UnreadLink): void {
+    if (reason === 'replication') return;
     const [sender, receiver] = [from, to].map((host) => this.#roles.get(host)?.name ?? host);
     this.unread.set(`${sender} ${receiver}`, { from: sender!, to: receiver!, reason });
     this.requests.markPartial(receiver!);

@@ -2,7 +2,8 @@
  * Finds the writes of others to the rows and keys of a finding's actions, and describes the two
  * kinds that often decide it: a write that freed an action's lock, and the last write to its row.
  */
-import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
+import type { LeaseCommand } from '../../../../core/protocols/protocol.ts';
+import { isKeyValue, isServiceCall, protocolNamed } from '../../../../core/protocols/registry.ts';
 import { durationText } from '../../../../core/text/duration.ts';
 import { overlapOf } from './conflicts.ts';
 import { brief, endNs, type LoggedStatement, tookEffect } from './statement.ts';
@@ -37,8 +38,13 @@ export function otherWrites(
   );
 }
 
-const isLockGrant = ({ protocol, text, result }: LoggedStatement): boolean =>
-  isKeyValue(protocol) && /^SET .* NX\b/is.test(text) && result === 'OK';
+const leaseCommand = ({ protocol, text }: LoggedStatement): LeaseCommand | undefined =>
+  protocol === undefined ? undefined : protocolNamed(protocol).leaseCommandOf?.(text);
+
+function isLockGrant(statement: LoggedStatement): boolean {
+  const command = leaseCommand(statement);
+  return command?.kind === 'take' && command.isGranted(statement.result ?? '');
+}
 
 /** Says how a lock came to be granted again before the two racing `writes` were done. */
 export function lockStory(
@@ -63,7 +69,7 @@ export function lockStory(
   if (held === undefined || next === undefined) return undefined;
   const release = onKey
     .slice(onKey.indexOf(held) + 1, onKey.indexOf(next))
-    .findLast((each) => hasChanged(each) && /^(DEL|UNLINK|EVAL)/i.test(each.text));
+    .findLast((each) => hasChanged(each) && leaseCommand(each)?.kind === 'free');
   const granted = `${next.from} took it for a second holder`;
   if (release === undefined)
     return {

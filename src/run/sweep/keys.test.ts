@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { nsPerSecond } from '../../core/time.ts';
+import { firstNewKey, SweepKeys } from './keys.ts';
+
+const drawn = [1, 2, 3, 4, 5];
+
+function started() {
+  let seconds = 0;
+  const keys = new SweepKeys({ now: () => seconds * nsPerSecond });
+  const usedAt = (at: number, isBurst = false) => {
+    seconds = at;
+    return new Set(drawn.map((key) => keys.replace(key, isBurst)));
+  };
+  usedAt(0);
+  return { keys, usedAt };
+}
+
+test('retires keys while a fault lasts, and other ones in the next step', () => {
+  const { keys, usedAt } = started();
+  keys.beginStep();
+  keys.beginFault(3, false);
+  const [early, middle, late] = [0, 1.5, 9].map((at) => usedAt(at));
+  expect([early, middle, late].map((used) => used!.size)).toEqual([5, 4, 2]);
+  expect(late!.isSubsetOf(middle!)).toBe(true);
+  keys.beginStep();
+  expect(usedAt(9).size).toBe(5);
+  keys.beginFault(3, false);
+  expect(usedAt(20)).not.toEqual(late);
+});
+
+test('keeps every key for a fault that needs contention', () => {
+  const { keys, usedAt } = started();
+  keys.usesNewKeys = true;
+  keys.beginFault(3, true);
+  for (let round = 0; round < 20; round++) expect(usedAt(9, true)).toEqual(new Set(drawn));
+});
+
+test('a new key starts with a burst, and only if the service accepts new keys', () => {
+  const { keys, usedAt } = started();
+  for (let round = 0; round < 20; round++) expect(usedAt(0, true)).toEqual(new Set(drawn));
+  keys.usesNewKeys = true;
+  for (let round = 0; round < 20; round++) expect(usedAt(0)).toEqual(new Set(drawn));
+  expect([...usedAt(0, true)]).toEqual([1, 2, firstNewKey + 1, firstNewKey + 2, firstNewKey + 3]);
+});

@@ -1,0 +1,55 @@
+/** What a sweep finds with actions alone, on real databases. */
+import { cpSync } from 'node:fs';
+import { beforeEach, describe, expect, test } from 'vitest';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { hasDatabases } from '../support/database-project.ts';
+import { ownProject, type OwnProject } from '../support/own-project.ts';
+
+const full = { tags: 'full' };
+
+let project: OwnProject;
+beforeEach(async () => {
+  project = await ownProject(['pg', 'redis']);
+  cpSync('test/fixtures/effects', project.folder, { recursive: true });
+  return () => project[Symbol.dispose]();
+});
+
+async function dsp(command: string, status: number): Promise<VerdictFile> {
+  const { exitCode, stdout, stderr } = await project.dsp(...command.split(' '), '--json');
+  expect(exitCode, stderr + stdout).toBe(status);
+  return JSON.parse(stdout) as VerdictFile;
+}
+
+const sweepOf = (system: string, workload: string, step: string): string =>
+  `test --quiet --seed 1 --system ${system} --workload ${workload} --option sweep.only=${step}`;
+
+describe.runIf(hasDatabases())('a sweep with actions alone', () => {
+  test.each([
+    ['dual-write', 'plain', 'orders', 'lost-reply:api:db', /half done.*no row in receipts/],
+    ['timer', 'mailing', 'orders', 'calm', /done twice.*2 mails/],
+    ['retry', 'paying', 'payments', 'lost-reply:api:bank', /done twice.*POST \/charges/],
+    ['cache', 'cached', 'names', 'reset:api:cache', /stale.*read from cache/],
+    ['pool', 'plain', 'orders', 'calm', /pool of api-\d to db is starved/],
+  ])(
+    'finds the bug %s, and passes without it',
+    full,
+    async (bug, system, workload, step, cause) => {
+      const command = sweepOf(system, workload, step);
+      const [found] = (await dsp(`${command} --option bug=${bug}`, 1)).findings;
+      expect([found!.step, found!.summary]).toEqual([step, expect.stringMatching(cause)]);
+      expect((await dsp('check results/latest', 1)).findings[0]!.summary).toBe(found!.summary);
+      const { findings } = await dsp(command, 0);
+      expect(findings.map(({ type }) => type)).toContain('effects-checked');
+    },
+  );
+
+  test('blames the workload for a once that repeats rows itself', full, async () => {
+    const { summary } = await dsp(sweepOf('plain', 'wrong-once', 'calm'), 2);
+    expect(summary).toMatch(/error in the workload: .*more than once/);
+  });
+
+  test('is unknown if no action sends its id', full, async () => {
+    const { summary } = await dsp(sweepOf('plain', 'without-id', 'calm'), 2);
+    expect(summary).toContain('no action showed an effect with its id');
+  });
+});
