@@ -69,11 +69,16 @@ describe('half done', () => {
     ['a job waits', { waiting: [200, 201].map((id) => ({ id, where: 'jobs' })) }, shipments],
     ['the link is a guess', {}, { ...shipments, isGuess: true }],
     ['the service deletes such rows', {}, { ...shipments, isOptional: true }],
-    ['requests were cut off', {}, { ...charges, isPartial: true }],
   ])('is a warning that says so if %s', async (_, more, place) => {
     const { verdict, findings } = await lacksShipment('ok', more, place).check();
     expect(verdict.verdict).toBe('valid');
     expect(findings[0]!.summary).toContain('this is a guess, because');
+  });
+
+  test('an effect is not required if dsp saw only a part of its traffic, and the run says so', async () => {
+    const { findings } = await lacksShipment('ok', {}, { ...charges, isPartial: true }).check();
+    expect(findings.some(({ warning }) => warning)).toBe(false);
+    expect(findings.map(({ summary }) => summary).join()).toContain('only a part');
   });
 
   test('a refusal is left to once, and a retry may finish an idempotent action', async () => {
@@ -92,6 +97,16 @@ describe('half done', () => {
     const { verdict, findings } = await history.settle([holding(orders, [200])]).check();
     expect(verdict.verdict).toBe('valid');
     expect(findings.map(({ summary }) => summary).join()).toContain('not one writing request');
+  });
+
+  test('one side of a transfer is too few, and a refund is not half done', async () => {
+    const sums = { kind: 'update', server: 'db', label: 'accounts.balance' } as const;
+    const oneSide = learned([sums], { count: 2 }).perform([200], { type: 'info' });
+    expect((await oneSide.settle([holding(sums, [200])]).check()).summary).toContain(
+      'has an update of accounts.balance, but not 2 updates of accounts.balance',
+    );
+    const refunded = learned([sums, orders]).perform([200], { type: 'info' });
+    expect(await refunded.settle([holding(sums, [200], { count: 2 })]).grade()).toBe('warning');
   });
 
   test('an effect that the service cleans up is not required', async () => {

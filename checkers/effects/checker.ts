@@ -68,9 +68,10 @@ function resultOf(judge: EffectJudge, isOnlyCheck: boolean): CheckResult {
     const summary = `none of ${counted(judge.judged.length, 'action')} was half done, done twice or not read`;
     return { ...result, verdict: valid, summary };
   }
-  return isOnlyCheck
-    ? { ...result, verdict: unknown('vacuous'), summary: nothingChecked }
-    : { ...result, verdict: valid, summary: 'no action showed an effect with its id', judged: 0 };
+  const hasCensus = judge.lastCensus !== undefined;
+  const summary = hasCensus ? 'no action showed an effect with its id' : 'no step has ended';
+  if (!isOnlyCheck) return { ...result, verdict: valid, summary, judged: 0 };
+  return { ...result, verdict: unknown('vacuous'), summary: hasCensus ? nothingChecked : summary };
 }
 
 /** The doubtful flaws that are older than the bound. Younger ones may be ordinary pending work. */

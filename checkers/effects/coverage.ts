@@ -7,7 +7,9 @@ const effectsShownMax = 5;
 
 export function checkedTexts({ usual, reads }: EffectJudge): string[] {
   const ofWrites = Array.from(usual, ([action, { effects }]) => {
-    const all = effects.map(({ place, count }) => effectText(place, count));
+    const all = effects
+      .filter(({ place }) => !place.traits.isPartial)
+      .map(({ place, count }) => effectText(place, count));
     return `${action} ends with all or none of these, once: ${briefList(all, effectsShownMax)}`;
   });
   const ofReads = Array.from(reads.pairs, (pair) => pair.replace(' ', ' shows the last '));
@@ -25,13 +27,18 @@ export function untestedTexts({ usual, judged, lastCensus }: EffectJudge): strin
   const inSeveralRequests = [...usual]
     .filter(([, { isOneRequest, effects }]) => !isOneRequest && effects.length > 1)
     .map(([action]) => action);
+  const partial = [...usual.values()]
+    .flatMap(({ effects }) => effects.filter(({ place }) => place.traits.isPartial))
+    .map(({ place }) => effectText(place, 1));
   const names = (actions: readonly string[]): string => briefList(actions, effectsShownMax);
   const texts = [
     unfollowed.length > 0 &&
       `the effects of ${names(unfollowed)}: fewer than ${sampleMin} successes, or nothing keeps their id`,
     inSeveralRequests.length > 0 &&
       `whether ${names(inSeveralRequests)} is half done after an error: it is not one writing request`,
-    'changes that carry no id, such as those of a counter: they need an invariant',
+    partial.length > 0 &&
+      `whether ${names([...new Set(partial)])} is missing: dsp saw only a part of that traffic`,
+    'changes that carry no id, such as a count that grows by 1: they need an invariant',
     ...(lastCensus.blindSpots ?? []),
     lastCensus.problem !== undefined && `the effects of the last actions: ${lastCensus.problem}`,
   ];

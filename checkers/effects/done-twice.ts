@@ -48,6 +48,6 @@ function doubtAbout(
   if (place.kind === 'mail') return isCalm ? undefined : 'a fault may rightly repeat a mail';
   if (isCalm && effect.hasTwoSenders) return undefined;
   if (!isUniform) return 'their number varies without a fault';
-  if (place.kind === 'row' || effect.hasTwoResults) return undefined;
+  if (place.kind !== 'call' || effect.hasTwoResults) return undefined;
   return 'the receiver may ignore the second';
 }

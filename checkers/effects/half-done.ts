@@ -7,7 +7,7 @@
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import type { Flaw } from './flaw.ts';
-import { countIn, type KnownPlace, mayHave } from './ledger.ts';
+import { countIn, type KnownPlace, mostIn } from './ledger.ts';
 import { isAcknowledged, type UsualAction, type UsualEffect } from './usual.ts';
 import { briefList, effectText } from './words.ts';
 
@@ -45,7 +45,7 @@ export function halfDone(action: PerformedAction, context: HalfDoneContext): Fla
   const { id, outcome } = action;
   const { usual } = context;
   if (outcome === 'fail') return undefined;
-  const missing = usual.effects.filter(({ place }) => !mayHave(place, id));
+  const missing = usual.effects.filter((effect) => isMissing(effect, id));
   const present = usual.effects.filter(({ place }) => countIn(place, id) > 0);
   const deviations = present.flatMap((effect) => deviationsOf(effect, id));
   const stuck = deviations.find(({ isPassing }) => isPassing);
@@ -65,6 +65,10 @@ export function halfDone(action: PerformedAction, context: HalfDoneContext): Fla
     mayHeal: true,
   };
 }
+
+/** If every action has two entries, as both sides of a transfer, one is too few. */
+const isMissing = ({ place, count, isUniform }: UsualEffect, id: number): boolean =>
+  mostIn(place, id) < (isUniform ? count : 1) && !place.traits.isPartial;
 
 function deviationsOf({ place, state: usualState }: UsualEffect, id: number): Deviation[] {
   const { state = {}, passing = [], sought = [] } = place.effects.get(id)!;
@@ -108,6 +112,8 @@ function mayBeIntended(
 ): string | undefined {
   const mark = deviations.find(isFinalMark);
   if (mark) return `the service has set ${mark.name} to ${mark.value}`;
+  const surplus = present.find(({ place, count }) => countIn(place, id) > count);
+  if (surplus) return `another entry of ${surplus.place.label} may undo the first`;
   if (missing.length > 0 && missing.every(({ doubt }) => doubt)) return missing[0]!.doubt;
   const isRejected = ({ place }: UsualEffect): boolean => (place.effects.get(id)?.failed ?? 0) > 0;
   if (isPromised)
@@ -125,7 +131,9 @@ function mayBeIntended(
 }
 
 function describe(id: number, { present, missing }: Progress, stuck?: Deviation): string {
-  const lacks = briefList(missing.map(({ place }) => effectText(place, 0)));
+  const lackText = ({ place, count }: UsualEffect): string =>
+    countIn(place, id) === 0 ? effectText(place, 0) : `not ${effectText(place, count)}`;
+  const lacks = briefList(missing.map(lackText));
   if (present.length === 0) return `was acknowledged, but has ${lacks}`;
   if (stuck === undefined) {
     const has = present.map(({ place }) => effectText(place, countIn(place, id)));

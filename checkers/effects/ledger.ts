@@ -56,9 +56,9 @@ export class EffectLedger {
 }
 
 /** A request without a response counts, because its receiver may have acted on it. */
-export const mayHave = (place: KnownPlace, id: number): boolean => {
+export const mostIn = (place: KnownPlace, id: number): number => {
   const { count = 0, inDoubt = 0 } = place.effects.get(id) ?? {};
-  return count + inDoubt > 0;
+  return count + inDoubt;
 };
 
 export const countIn = (place: KnownPlace, id: number): number => place.effects.get(id)?.count ?? 0;

@@ -65,7 +65,6 @@ function usualEffectIn(
 
 function doubtAbout({ traits, isTransient, isLate }: KnownPlace): string | undefined {
   if (traits.isGuess) return 'no foreign key links it to the action';
-  if (traits.isPartial) return 'dsp saw only a part of that traffic';
   if (traits.isOptional || isTransient) return 'the service may drop it on purpose';
   return isLate ? 'it took longer than a step even without a fault' : undefined;
 }

@@ -1,18 +1,17 @@
 /** Describes effects in the sentences of findings. */
 import type { Place } from '../../src/core/model/effects.ts';
 
-const nouns = { row: 'row', call: 'call', message: 'message', mail: 'mail' } as const;
-
 function whereText({ kind, server, label }: Place): string {
   if (kind === 'call') return `of ${label} at ${server}`;
+  if (kind === 'update') return `of ${label}`;
   if (kind === 'mail') return `at ${server}`;
   return kind === 'row' ? `in ${label}` : `in ${label} at ${server}`;
 }
 
 /** `a row in orders`, `no call of POST /charges at payments`, or `2 rows in notices`. */
 export function effectText(place: Place, count: number): string {
-  const amount = ['no', 'a'][count] ?? String(count);
-  return `${amount} ${nouns[place.kind]}${count > 1 ? 's' : ''} ${whereText(place)}`;
+  const amount = ['no', place.kind === 'update' ? 'an' : 'a'][count] ?? String(count);
+  return `${amount} ${place.kind}${count > 1 ? 's' : ''} ${whereText(place)}`;
 }
 
 const listedMax = 2;

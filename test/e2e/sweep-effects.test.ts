@@ -37,7 +37,11 @@ describe.runIf(hasDatabases())('a sweep with actions alone', () => {
       const command = sweepOf(system, workload, step);
       const [found] = (await dsp(`${command} --option bug=${bug}`, 1)).findings;
       expect([found!.step, found!.summary]).toEqual([step, expect.stringMatching(cause)]);
-      expect((await dsp('check results/latest', 1)).findings[0]!.summary).toBe(found!.summary);
+      const checked = await project.dsp('check', 'results/latest');
+      expect([checked.exitCode, checked.stdout]).toEqual([
+        1,
+        expect.stringContaining(found!.summary),
+      ]);
       const { findings } = await dsp(command, 0);
       expect(findings.map(({ type }) => type)).toContain('effects-checked');
     },

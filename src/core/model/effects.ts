@@ -1,7 +1,8 @@
 /**
  * What a sweep records about the effects of actions (ADR 36). An effect is something that carries
- * an action's id: a row, a call of another service, a message in a queue, or a mail. A census lists
- * the effects that have changed since the previous one, as the mark `sweep-effects`.
+ * an action's id: a row, an update that adds the id to a sum, a call of another service, a message
+ * in a queue, or a mail. A census lists the effects that have changed since the previous one, as
+ * the mark `sweep-effects`.
  */
 import type { Plan } from './plan.ts';
 
@@ -13,10 +14,10 @@ export const followsEffects = ({ checks = [] }: Pick<Plan, 'checks'>): boolean =
 
 /** Where effects are found. */
 export interface Place {
-  readonly kind: 'row' | 'call' | 'message' | 'mail';
+  readonly kind: 'row' | 'update' | 'call' | 'message' | 'mail';
   /** The role that has the table or the queue, or that receives the call. */
   readonly server: string;
-  /** The table, the route or the key. Empty for mail. */
+  /** The table, the column, the route or the key. Empty for mail. */
   readonly label: string;
 }
 

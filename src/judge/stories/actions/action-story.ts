@@ -36,8 +36,7 @@ import { type FaultHit, faultHitsIn } from './fault-hits.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
 import { type Culprits, culpritsOf, othersSentence, rivalOf, withRow } from './wire/culprits.ts';
 import { interleavingOf, actionLabel } from './wire/interleaving.ts';
-import { lastWriteStory, lockStory } from './wire/other-writers.ts';
-import { wasHitByFault } from './wire/statement.ts';
+import { faultsOnBackground, lastWriteStory, lockStory } from './wire/other-writers.ts';
 import { leadingMisses } from './wire/relevance.ts';
 import { findingSubjectsOf } from './wire/subject.ts';
 import { periodNs, type AttributedTraffic, trafficReader } from './wire/traffic.ts';
@@ -290,9 +289,9 @@ function storyOf(
     (!singleStory || isRepeat) &&
     copied.length === 0;
   const outlook = race.length > 0 ? 'none' : outlookOf(finding.type, actions);
-  const onBackground = actions
-    .flatMap(({ id }) => traffic.mentionsOf(id).filter(wasHitByFault))
-    .flatMap((each) => strikeAt(each, faultHits) ?? []);
+  const onBackground = actions.flatMap((each) =>
+    faultsOnBackground(each, traffic.mentionsOf(each.id), faultHits),
+  );
   const onPath =
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
     pathStory(actions, relevant, outlook, input, onBackground);

@@ -13,6 +13,8 @@ import { protocolNamed } from '../../../core/protocols/registry.ts';
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
+import { isBlind, isConditional } from './assignments.ts';
+import type { OnCommit } from './commits.ts';
 import { tokensOf } from './sightings.ts';
 import { hasFoundNothing } from './table-use.ts';
 
@@ -49,8 +51,6 @@ export class LeaseWatch {
   readonly #guarded = new Map<string, number>();
   /** The columns that one holder wrote twice after one read, in the calm step. */
   readonly #writtenTwice = new Set<string>();
-  /** The writes of open transactions, by connection. */
-  readonly #uncommitted = new Map<number, GuardedWrite[]>();
   readonly #lastWrites = new Map<string, GuardedWrite>();
   #found: Overwrite[] = [];
 
@@ -78,19 +78,15 @@ export class LeaseWatch {
     }
   }
 
-  noteStatement(exchange: Exchange): void {
-    if (this.#grants.size === 0) return;
-    const { protocol, text, connection, isError } = exchange;
+  /** Returns what to do if the statement is committed. */
+  noteStatement(exchange: Exchange): OnCommit | undefined {
+    const { protocol, text, isError, result } = exchange;
+    if (this.#grants.size === 0 || isError || result === undefined || hasFoundNothing(exchange))
+      return undefined;
     const access = accessOf(protocol, text);
-    if (access.transaction === 'open') this.#uncommitted.set(connection, []);
-    else if (access.transaction === 'closed') {
-      const isCommitted = access.kind === 'commit' && !isError && exchange.result !== 'ROLLBACK';
-      if (isCommitted)
-        for (const write of this.#uncommitted.get(connection) ?? []) this.#commit(write);
-      this.#uncommitted.delete(connection);
-    } else if (isError || exchange.result === undefined || hasFoundNothing(exchange)) return;
-    else if (access.kind === 'read') this.#noteRead(exchange, access.reads);
-    else if (access.assigns) this.#noteUpdate(exchange, access.writes, access.assigns);
+    if (access.kind === 'read') this.#noteRead(exchange, access.reads);
+    const write = access.assigns && this.#guardedWrite(exchange, access.writes, access.assigns);
+    return write && ((isCertain) => (isCertain ? this.#commit(write) : undefined));
   }
 
   /** The overwrites since the last call. */
@@ -110,8 +106,12 @@ export class LeaseWatch {
         grant.reads.set(`${table}.${column}`.toLowerCase(), exchange.endedNs!);
   }
 
-  #noteUpdate(exchange: Exchange, tables: readonly string[], assigns: readonly string[]): void {
-    if (isConditional(exchange.text, assigns)) return;
+  #guardedWrite(
+    exchange: Exchange,
+    tables: readonly string[],
+    assigns: readonly string[],
+  ): GuardedWrite | undefined {
+    if (isConditional(exchange.text, assigns)) return undefined;
     const [grant, value] = this.#grantFor(exchange) ?? [];
     const columns = assigns
       .filter((column) => isBlind(exchange.text, column))
@@ -121,11 +121,7 @@ export class LeaseWatch {
         const isHeld = grant !== undefined && !grant.isReleased;
         this.#guarded.set(column, isHeld ? (this.#guarded.get(column) ?? 0) + 1 : -Infinity);
       }
-    if (grant === undefined) return;
-    const write = { grant, exchange, row: `${tables.join()} ${value}`, columns };
-    const open = this.#uncommitted.get(exchange.connection);
-    if (open) open.push(write);
-    else this.#commit(write);
+    return grant && { grant, exchange, row: `${tables.join()} ${value}`, columns };
   }
 
   #commit(write: GuardedWrite): void {
@@ -161,26 +157,8 @@ export class LeaseWatch {
   }
 }
 
-/** Whether the statement tests a column that it assigns, such as a version or a fencing token. */
-function isConditional(text: string, assigns: readonly string[]): boolean {
-  const conditions = (text.match(/\bWHERE\b.*?(?=\bRETURNING\b|\bINSERT\b|$)/gis) ?? []).join(' ');
-  const words = new Set(conditions.toLowerCase().match(/\w+/g));
-  return assigns.some((column) => words.has(column.toLowerCase()));
-}
-
 const isRepetition = (a: Exchange, b: Exchange): boolean =>
   a.text === b.text && a.parameters.join() === b.parameters.join();
-
-/** Whether the statement assigns the column without reading it, unlike `SET n = n + 1`. */
-function isBlind(text: string, column: string): boolean {
-  const name = column.replaceAll(/\W/g, '.');
-  const assignment = new RegExp(
-    String.raw`\b${name}\W?\s*=(.*?)(?:,\s*\W?\w+\W?\s*=|\bWHERE\b|$)`,
-    'is',
-  );
-  const [, value] = assignment.exec(text) ?? [];
-  return value !== undefined && !new RegExp(String.raw`\b${name}\b`, 'i').test(value);
-}
 
 /** The write's integers besides the lease's. One of them may be its action's id. */
 const numbersOf = ({ exchange, grant }: GuardedWrite): number[] =>

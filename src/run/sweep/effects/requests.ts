@@ -1,8 +1,15 @@
-/** Collects the effects that leave no row: calls of other services, and messages for queues. */
+/**
+ * Collects the effects that leave no row with an id: calls of other services, messages for queues,
+ * and updates that add an id to a sum.
+ */
 import { type Place, placeId, type PlaceTraits } from '../../../core/model/effects.ts';
 import { hasKeyField } from '../../../core/protocols/http/call-identity.ts';
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
+import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
+import { isAddition } from './assignments.ts';
+import type { OnCommit } from './commits.ts';
+import { hasFoundNothing } from './table-use.ts';
 import {
   type Cells,
   type Collection,
@@ -19,6 +26,7 @@ interface SeenPlace extends Collection {
 
 /** Routes with a name in them would each be a place, without end. */
 const placesMax = 500;
+const rowCell = 'row';
 
 export class SeenRequests {
   readonly #places = new Map<string, SeenPlace>();
@@ -56,6 +64,28 @@ export class SeenRequests {
     if (seen && !isPush) seen.traits = { ...seen.traits, isOptional: true };
   }
 
+  /** Takes any SQL statement. For one like `SET n = n + 17`, returns what to do at its commit. */
+  addUpdate(exchange: Exchange, server: string): OnCommit | undefined {
+    const { protocol, text, isError } = exchange;
+    const { assigns, writes } = accessOf(protocol, text);
+    if (assigns === undefined || writes.length > 1 || isError || hasFoundNothing(exchange))
+      return undefined;
+    const column = assigns.find((each) => isAddition(text, each));
+    if (column === undefined) return undefined;
+    // The values that are compared or assigned have a column, and an operand of the sum has none.
+    const { sent, rows } = valuesOf(exchange);
+    const cells = {
+      amount: sent.flatMap(([name, value]) => (name === '' ? value : [])).join(' '),
+      // Hidden from the search for ids, because an id in a condition only names the row.
+      [rowCell]: `${withoutNumbers(text)} ${rows.join()}`,
+    };
+    const place = { kind: 'update', server, label: `${writes[0]}.${column}` } as const;
+    return (isCertain) => {
+      const { result: _, ...unfinished } = exchange;
+      this.#add(place, cells, isCertain ? exchange : unfinished, undefined);
+    };
+  }
+
   /** Notes that some of the traffic to a role was not read. */
   markPartial(server: string): void {
     for (const seen of this.#places.values())
@@ -75,13 +105,17 @@ export class SeenRequests {
     if (seen === undefined) return undefined;
     const { from, action, result = '' } = exchange;
     const request = { from, action, idempotency, result, outcome: outcomeOf(exchange) };
-    seen.sightings.push({ ...sightingOf(cells), request });
-    // The readers cut a long request, which may be a batch with more ids.
-    if (Object.values(cells).some((text) => text?.includes('…')))
+    const sighting = { ...sightingOf(cells, (column) => column !== rowCell), request };
+    seen.sightings.push(sighting);
+    // The readers cut a long request. If it is a batch, it may have more ids.
+    if (Object.values(cells).some((text) => text?.includes('…')) && isBatch(sighting))
       seen.traits = { ...seen.traits, isPartial: true };
     return seen;
   }
 }
+
+const isBatch = ({ tokens }: Sighting): boolean =>
+  new Set(tokens.map(({ slot }) => slot)).size < tokens.length;
 
 /** What the receiver did. Whether the sender got the response does not matter. */
 function outcomeOf({ result, isError, replacedStatus }: Exchange): SeenRequest['outcome'] {

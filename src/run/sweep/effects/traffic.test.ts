@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Exchange } from '../../../core/wire/exchange.ts';
+import { Commits } from './commits.ts';
 import { LeaseWatch } from './lease-watch.ts';
 import { ReadSources } from './read-sources.ts';
 import { SeenRequests } from './requests.ts';
@@ -74,13 +75,14 @@ describe('a lease', () => {
   /** A line that starts with `2 ` is sent by a second node. */
   function overwritesIn(write: (n: number) => string, lines: readonly string[]): string[] {
     const watch = new LeaseWatch();
+    const commits = new Commits();
     const send = (line: string): void => {
       const exchange = exchangeOf(
         line.replace(/^2 /, ''),
         line.startsWith('2 ') ? { from: 'api-2' } : {},
       );
       if (exchange.protocol === 'redis') watch.noteCommand(exchange);
-      else watch.noteStatement(exchange);
+      else commits.note(exchange, [watch.noteStatement(exchange) ?? []].flat());
     };
     for (let n = 0; n < 20; n++) [take, read, write(n), 'DEL lock:3 → 1'].forEach(send);
     watch.isCalm = false;
@@ -122,12 +124,34 @@ test('keeps calls that may write and pushes to queues, and notes a request that 
   const requests = new SeenRequests();
   for (const line of ['POST /v1/orders/17/pay → 201', 'GET /orders → 200'])
     requests.addCall(exchangeOf(line), 'bank');
-  for (const line of ['SET order:17 x → OK', 'RPUSH placed 17 … → 50'])
+  for (const line of ['SET order:17 x → OK', 'RPUSH placed 17 18 … → 50'])
     requests.addMessage(exchangeOf(line), 'redis');
   expect(requests.collections.map(({ place, traits }) => [place.label, traits])).toEqual([
     ['POST /v1/orders/_/pay', {}],
     ['placed', { isPartial: true }],
   ]);
+});
+
+const addition = 'UPDATE t SET n = n + 17 WHERE id = 3 → UPDATE 1';
+
+test.each([
+  [[addition], ['accepted 17']],
+  [['BEGIN → BEGIN', addition, 'COMMIT → COMMIT'], ['accepted 17']],
+  [['BEGIN → BEGIN', addition, 'COMMIT'], ['in-doubt 17']],
+  [['BEGIN → BEGIN', addition, 'ROLLBACK TO s → ROLLBACK', 'COMMIT → COMMIT'], ['in-doubt 17']],
+  [['BEGIN → BEGIN', addition, 'COMMIT → ROLLBACK'], []],
+  [['BEGIN → BEGIN', addition], []],
+  [['COMMIT → OK', addition], []],
+  [['UPDATE t SET n = 17 WHERE id = 3 → UPDATE 1'], []],
+  [['UPDATE t SET tries = tries + 1 WHERE id = 17 → UPDATE 1'], ['accepted 1']],
+])('%j adds to a sum: %j', (lines, expected) => {
+  const requests = new SeenRequests();
+  const commits = new Commits();
+  for (const exchange of lines.map((line) => exchangeOf(line)))
+    commits.note(exchange, [requests.addUpdate(exchange, 'db') ?? []].flat());
+  const sightings = requests.collections.flatMap((each) => each.sightings);
+  const texts = sightings.map(({ request, tokens }) => `${request!.outcome} ${tokens[0]!.value}`);
+  expect(texts).toEqual(expected);
 });
 
 test('names the server that was asked for the row of a 404', () => {

@@ -6,6 +6,7 @@ import { isKeyValue, isServiceCall, isSql } from '../../../core/protocols/regist
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
 import type { WireObserver } from '../../recording/record-wire.ts';
+import { Commits } from './commits.ts';
 import { LeaseWatch } from './lease-watch.ts';
 import { ReadSources } from './read-sources.ts';
 import { SeenRequests } from './requests.ts';
@@ -23,6 +24,7 @@ export class EffectTraffic implements WireObserver {
   readonly unread = new Map<string, UnreadLink>();
   /** How many SQL statements have changed something. */
   writeCount = 0;
+  readonly #commits = new Commits();
   readonly #roles = new Map<string, RoleNodes>();
   readonly #log: ActionLog;
 
@@ -51,7 +53,14 @@ export class EffectTraffic implements WireObserver {
     } else if (isSql(protocol)) {
       this.reads.noteStatement(exchange);
       this.tables.note(exchange, () => this.#isBackground(exchange));
-      this.leases.noteStatement(exchange);
+      const onCommit = [
+        this.leases.noteStatement(exchange),
+        this.requests.addUpdate(exchange, receiver.name),
+      ];
+      this.#commits.note(
+        exchange,
+        onCommit.filter((each) => each !== undefined),
+      );
       const isWrite = accessOf(protocol, text).kind === 'write';
       if (isWrite && !exchange.isError && !hasFoundNothing(exchange)) this.writeCount += 1;
     }

@@ -5,10 +5,12 @@
 import type { LeaseCommand } from '../../../../core/protocols/protocol.ts';
 import { isKeyValue, isServiceCall, protocolNamed } from '../../../../core/protocols/registry.ts';
 import { durationText } from '../../../../core/text/duration.ts';
+import type { RecordedAction } from '../action.ts';
+import { type FaultHit, isOn, overlaps } from '../fault-hits.ts';
 import { overlapOf } from './conflicts.ts';
-import { brief, endNs, type LoggedStatement, tookEffect } from './statement.ts';
+import { brief, endNs, type LoggedStatement, tookEffect, wasHitByFault } from './statement.ts';
 import type { AttributedTraffic } from './traffic.ts';
-import type { WireStory } from './wire-story.ts';
+import { strikeAt, type WireStory } from './wire-story.ts';
 
 /** Redis replies 0 to a `DEL` or a script that found nothing to do. */
 const hasChanged = (statement: LoggedStatement): boolean =>
@@ -99,6 +101,26 @@ export function lastWriteStory(background: readonly LoggedStatement[]): WireStor
   const before = writes.slice(0, -1).findLast((each) => overlapOf(each, last!) > 0);
   if (last === undefined || before === undefined) return undefined;
   const later = durationText(last.arrivedNs - before.arrivedNs);
-  const sentence = `${last.from} wrote its row in ${last.access.writes[0]} last, ${later} after ${before.from}.`;
+  const sentence = `${last.from} wrote its row in ${last.access.writes[0]} last, ${later} after another write of ${before.from}.`;
   return { sentences: [sentence], named: [before, last] };
+}
+
+/**
+ * The faults that hit an action's background work. A call of a node that is down leaves no trace on
+ * the wire, so a fault of a node that did the work later counts too.
+ */
+export function faultsOnBackground(
+  { fromNs }: Pick<RecordedAction, 'fromNs'>,
+  background: readonly LoggedStatement[],
+  faultHits: readonly FaultHit[],
+): FaultHit[] {
+  const direct = background
+    .filter(wasHitByFault)
+    .flatMap((each) => strikeAt(each, faultHits) ?? []);
+  if (direct.length > 0 || background.length === 0) return direct;
+  const hosts = new Set(background.flatMap(({ from, to }) => [from, to]));
+  const toNs = background.reduce((last, each) => Math.max(last, endNs(each)), fromNs);
+  return faultHits.filter(
+    (each) => each.connection === undefined && overlaps(each, fromNs, toNs) && isOn(each, hosts),
+  );
 }

@@ -55,6 +55,8 @@ export function trafficReader(
 export const isRequest = ({ from, protocol }: LoggedStatement): boolean =>
   from === clientsHost && isServiceCall(protocol);
 
+const isCall = ({ protocol }: LoggedStatement): boolean => isServiceCall(protocol);
+
 /** Whether the statement has an array of values. */
 const isBatch = ({ parameters }: LoggedStatement): boolean =>
   parameters.some((parameter) => /^'\{[^:]*$/.test(parameter));
@@ -94,7 +96,8 @@ function trafficOf(
         each.action !== id &&
         each.arrivedNs > returnNs &&
         !keys.has(String(id)) &&
-        ((each.isGuess === true && hasValue(valuesOf(each).rows, id)) || isBatch(each));
+        (isBatch(each) ||
+          (each.isGuess === true && (isCall(each) || hasValue(valuesOf(each).rows, id))));
       // Skip key-value stores: queues in Redis number their jobs, and those numbers look like ids.
       const found = internal
         .filter((each) => each.action === undefined || isMisattributed(each))
