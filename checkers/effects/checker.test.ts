@@ -99,6 +99,19 @@ describe('half done', () => {
     expect(findings.map(({ summary }) => summary).join()).toContain('not one writing request');
   });
 
+  test('rows that disappear in a crash of their server are lost, unless it deletes some', async () => {
+    const emptied = (place: Place) =>
+      learned([orders])
+        .step('kill:db')
+        .settle([holding(place, calmIds, { count: 0 })]);
+    expect((await emptied(orders).check()).findings[0]).toMatchObject({
+      type: 'acknowledged-but-lost',
+      step: 'kill:db',
+      details: { affected: calmIds.length },
+    });
+    expect(await emptied({ ...orders, hasDeletes: true }).grade()).toBe('valid');
+  });
+
   test('one side of a transfer is too few, and a refund is not half done', async () => {
     const sums = { kind: 'update', server: 'db', label: 'accounts.balance' } as const;
     const oneSide = learned([sums], { count: 2 }).perform([200], { type: 'info' });

@@ -9,6 +9,7 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { ActionLog, type PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { stepIn } from '../../src/core/history/sweep-spans.ts';
 import type { Census, ReadSource } from '../../src/core/model/effects.ts';
+import type { SweepStep } from '../../src/core/model/sweep.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import { doneTwice } from './done-twice.ts';
 import type { Flaw } from './flaw.ts';
@@ -23,8 +24,7 @@ export interface StepFlaw extends Flaw {
   readonly step: string;
 }
 
-interface Step {
-  readonly id: string;
+interface Step extends SweepStep {
   /** The index of its first entry. */
   readonly from: number;
 }
@@ -48,6 +48,8 @@ export class EffectJudge {
   readonly #ledger = new EffectLedger();
   readonly #steps: Step[] = [];
   readonly #sources = new Map<number, ReadSource>();
+  /** For the actions that have lost an effect in a crash, the step of that crash. */
+  readonly #lostIn = new Map<number, Step>();
   /** When each open flaw without a doubt was first seen. */
   #certainSinceNs = new Map<string, number>();
   /** When the number of those last fell. */
@@ -71,8 +73,7 @@ export class EffectJudge {
   note(entry: Entry): void {
     this.log.note(entry);
     if (entry.process !== phaseProcess) return;
-    if (entry.f === 'sweep-step')
-      this.#steps.push({ id: stepIn(entry.value).id, from: entry.index });
+    if (entry.f === 'sweep-step') this.#steps.push({ ...stepIn(entry.value), from: entry.index });
     if (entry.f === 'sweep-effects' && this.#steps.length > 0)
       this.#noteCensus(entry.value as Census, entry.timeNs);
   }
@@ -82,9 +83,15 @@ export class EffectJudge {
     const actions = this.judged;
     const calm = actions.filter(({ index }) => index < (this.#steps[1]?.from ?? Infinity));
     const calmIds = new Set(this.#steps.length > 1 ? calm.map(({ id }) => id) : []);
-    this.#ledger.add(census.places, (id) => calmIds.has(id));
+    const step = this.#steps.at(-1)!;
+    const lost = this.#ledger.add(census.places, {
+      isOverdue: (id) => calmIds.has(id),
+      stoppedServer: step.fault === 'kill' || step.fault === 'restart' ? step.target : undefined,
+    });
+    for (const id of lost) this.#lostIn.set(id, step);
     for (const source of census.reads ?? []) this.#sources.set(source.id, source);
-    const successes = calm.filter(({ outcome }) => outcome === 'ok');
+    // After a loss, the actions of the calm step no longer show what is usual.
+    const successes = this.#lostIn.size > 0 ? [] : calm.filter(({ outcome }) => outcome === 'ok');
     for (const [name, sameName] of Map.groupBy(successes, ({ action }) => action)) {
       const usual = learnUsual(sameName, this.#ledger.places);
       if (usual) this.usual.set(name, usual);
@@ -154,8 +161,8 @@ export class EffectJudge {
   }
 
   /** A flaw belongs to its action's step. But a later fault may repeat the work of the calm one. */
-  #stepOf({ actions: [{ index }], type, doubt }: Flaw): string {
-    const step = this.#steps.findLast(({ from }) => from < index)!;
+  #stepOf({ actions: [{ id, index }], type, doubt }: Flaw): string {
+    const step = this.#lostIn.get(id) ?? this.#steps.findLast(({ from }) => from < index)!;
     const isRepeatedLater = step === this.#steps[0] && type === 'took-effect-twice' && !doubt;
     return (isRepeatedLater ? this.#steps.at(-1)! : step).id;
   }

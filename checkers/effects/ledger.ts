@@ -9,12 +9,19 @@ import {
 
 export interface KnownPlace extends Place {
   traits: PlaceTraits;
-  /** By action id. An effect that has disappeared stays here: the action did have it. */
+  /** By action id. An effect that the service has removed stays here: the action did have it. */
   readonly effects: Map<number, Effect>;
   /** Whether an effect has disappeared, so that the service seems to clean this place up. */
   isTransient: boolean;
   /** Whether effects of the calm step arrived only after it, as those of a rare timer do. */
   isLate: boolean;
+}
+
+interface Circumstances {
+  /** Whether an action's first effect in a place should have come earlier. */
+  readonly isOverdue: (id: number) => boolean;
+  /** The role that the current step kills or restarts. */
+  readonly stoppedServer: string | undefined;
 }
 
 export class EffectLedger {
@@ -24,21 +31,26 @@ export class EffectLedger {
     return [...this.#places.values()];
   }
 
-  /** `isOverdue` says whether an action's first effect in a place should have come earlier. */
-  add(census: readonly PlaceCensus[], isOverdue: (id: number) => boolean): void {
+  /** Returns the ids of the actions that have lost an effect in a crash of its server. */
+  add(census: readonly PlaceCensus[], { isOverdue, stoppedServer }: Circumstances): number[] {
+    const lost: number[] = [];
     for (const { kind, server, label, changes, ...traits } of census) {
       const place = this.#placeOf({ kind, server, label });
       place.traits = traits;
+      const mayLose = server === stoppedServer && !place.isTransient && !traits.hasDeletes;
       for (const { ids, ...effect } of changes)
         for (const id of ids) {
-          if (effect.count === 0 && (place.effects.get(id)?.count ?? 0) > 0) {
+          const hasDisappeared = effect.count === 0 && countIn(place, id) > 0;
+          if (hasDisappeared && !mayLose) {
             place.isTransient = true;
             continue;
           }
+          if (hasDisappeared) lost.push(id);
           place.isLate ||= !place.effects.has(id) && isOverdue(id);
           place.effects.set(id, effect);
         }
     }
+    return lost;
   }
 
   #placeOf(place: Place): KnownPlace {

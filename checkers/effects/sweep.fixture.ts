@@ -35,7 +35,13 @@ export class SweepHistory {
   }
 
   step(id: string): this {
-    return this.#add({ process: 'phase', type: 'info', f: 'sweep-step', value: { id } });
+    const [fault, target] = id.split(':');
+    return this.#add({
+      process: 'phase',
+      type: 'info',
+      f: 'sweep-step',
+      value: { id, fault, target },
+    });
   }
 
   perform(ids: readonly number[], performed: Performed = {}): this {

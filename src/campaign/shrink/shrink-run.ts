@@ -10,6 +10,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasSteppedRoles } from '../../core/model/roles.ts';
 import { isFault, scheduleOf } from '../../core/model/schedule.ts';
+import { effectsChecker } from '../../core/model/effects.ts';
 import { leftoverTypes } from '../../core/model/sweep.ts';
 import { exploreDetailsOf } from '../../core/findings/explore.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
@@ -39,6 +40,8 @@ export interface FailedRun {
   readonly evidence: FailureEvidence;
   /** A sweep of only the failed step, or an exploration of only the failed subject. */
   readonly narrowed?: Plan;
+  /** Whether only the checks between a sweep's steps see the failure, which no schedule has. */
+  readonly needsSweep?: boolean;
 }
 
 export interface ShrinkRunOptions {
@@ -68,7 +71,13 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
       'dsp test --until-fail repeats the test until a run fails',
     );
   const findings = verdict.findings.filter((finding) => isFindingOf(failure, finding));
-  return { failure, ...startingPoints[modeNameOf(plan)]({ plan, history, findings, chosen }) };
+  const needsSweep =
+    verdict.checks
+      .filter((check) => check.findings.some((finding) => isFindingOf(failure, finding)))
+      .map(({ checker }) => checker)
+      .join() === effectsChecker;
+  const start = startingPoints[modeNameOf(plan)]({ plan, history, findings, chosen });
+  return { failure, needsSweep, ...start };
 }
 
 interface RecordedFailure {
@@ -134,8 +143,8 @@ export async function shrinkWith(
   { definitions, trials, signal, onProgress }: Omit<ShrinkRunOptions, 'stopNow' | 'budgetMs'>,
 ): Promise<Shrunk | undefined> {
   const { failure, start } = failed;
-  // Findings about what a run left behind are not shrunk.
-  if (leftoverTypes.some((type) => type === failure.finding)) return undefined;
+  // Findings about what a run left behind, or about the effects of actions, are not shrunk.
+  if (failed.needsSweep || leftoverTypes.some((type) => type === failure.finding)) return undefined;
   const { system, workload } = checkPlan(start, definitions);
   const trialOptions = { worker, failure, trials, signal };
   const { isVirtual } = traitsOf(start.runtime);

@@ -5,6 +5,7 @@
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { effectsChecker } from '../../core/model/effects.ts';
 import { type SweepMarks, sweepName } from '../../core/model/sweep.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
 import { nsPerSecond } from '../../core/time.ts';
@@ -53,6 +54,9 @@ export function asOrdinaryRun(
     entries,
     plan: {
       ...plan,
+      ...(plan.checks && {
+        checks: plan.checks.filter(({ checker }) => checker !== effectsChecker),
+      }),
       nemeses: [...new Set(families)],
       options: Object.fromEntries(options),
       concurrency,

@@ -40,7 +40,11 @@ const exploreCommand = (code: string): CiCommand => ({
   why: 'the configuration has actions, and a database that dsp can restore',
 });
 
-const checksRow: InitRow = ['next', 'write once or invariants', 'without them the job cannot pass'];
+const checksRow: InitRow = [
+  'next',
+  'write once or invariants',
+  'without them only stored ids are checked',
+];
 
 /** Whether the code has a property `actions`, possibly in shorthand: it describes a service. */
 const hasActions = (code: string): boolean => /\bactions\s*[:,}]/.test(code);

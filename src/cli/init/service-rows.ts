@@ -31,7 +31,7 @@ export const serviceSteps = ({ api }: ProjectSurvey): readonly InitRow[] => [
   ...credentialRows(api),
   ['next', 'check what is marked FILL IN', 'see node_modules/dsp-harness/docs/guides/actions.md'],
   ['next', 'npx dsp explore', 'tries races and failed statements; needs no invariant'],
-  ['next', 'fill in once or invariants', 'until then dsp test checks nothing'],
+  ['next', 'fill in once or invariants', 'optional: for the rules of your business'],
   ['next', 'npx dsp test --nemesis none', 'whether every action can succeed'],
   ['next', 'npx dsp test', 'whether it keeps its promises under faults'],
 ];

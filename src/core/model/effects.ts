@@ -29,6 +29,8 @@ export interface PlaceTraits {
   readonly isQueue?: true;
   /** An entry may be absent by design: the service deletes some, or may do without them. */
   readonly isOptional?: true;
+  /** The service has deleted from it at some time, so a row that disappears is not lost. */
+  readonly hasDeletes?: true;
   /** Some of its requests were too long to read, or were not recorded. */
   readonly isPartial?: true;
 }

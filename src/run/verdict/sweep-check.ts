@@ -8,6 +8,8 @@
  * checkers.
  */
 import { counted, shownList } from '../../../checkers/claims/shown.ts';
+import { effectNotes } from '../../core/findings/effect-notes.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { isCalm, outcomeText, type StepResult } from '../../core/findings/sweep-table.ts';
 import { unfinishedNote } from '../../core/findings/unfinished-check.ts';
 import {
@@ -78,12 +80,25 @@ export function withSweep(
   const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
   const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
   const gap = whyIncomplete(steps, isPlanned, isInterrupted(outline.marks));
+  const notes = traitsOf(plan.runtime).isVirtual && isService(steps) ? [effectsUntested] : [];
   const complete = (check: CheckResult): CheckResult =>
     check.checker === sweepName
-      ? withCoverage({ ...check, findings: [...check.findings, ...hangs] }, steps, gap)
+      ? withCoverage({ ...check, findings: [...check.findings, ...hangs, ...notes] }, steps, gap)
       : check;
   return { checks: checks.map(withStepNames).map(complete), sweep };
 }
+
+/** Only the steps of a cluster's sweep are in groups. */
+const isService = (steps: readonly StepResult[]): boolean =>
+  steps.length > 1 && steps.every(({ group }) => group === undefined);
+
+const effectsUntested: Finding = {
+  type: effectNotes.untested,
+  kind: 'note',
+  summary:
+    'actions that are half done, done twice or not read back: the simulator does not follow them',
+  entries: [],
+};
 
 /** These faults delay nothing, so the service knows of each failure at once. */
 const instantFaults = new Set(['lost-reply', 'error-reply', 'reset']);

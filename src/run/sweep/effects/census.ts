@@ -93,8 +93,7 @@ export class CensusTaker {
         ...place,
         ...traits,
         ...(ownership?.isGuess && { isGuess: true }),
-        ...(table && uses.isQueue(table) && { isQueue: true }),
-        ...(table && uses.isDeletedFrom(table) && { isOptional: true }),
+        ...(table && uses.traitsOf(table)),
         changes,
       },
     ];

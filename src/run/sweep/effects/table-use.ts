@@ -2,6 +2,7 @@
  * Learns from the statements on the links how a service uses a table: whether it is a queue, which
  * states its rows pass through, and by which states a poll would find a row again.
  */
+import type { PlaceTraits } from '../../../core/model/effects.ts';
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
 import { protocolNamed } from '../../../core/protocols/registry.ts';
@@ -12,7 +13,8 @@ interface TableUse {
   /** The values that the calm step sent, and the columns that it updated. */
   readonly calmValues: Set<string>;
   readonly calmColumns: Set<string>;
-  isDeletedFrom: boolean;
+  /** When the service first deleted from it. */
+  deletedFrom: 'calm' | 'later' | undefined;
   /** The conditions of its polls, each with its parameters, in lower case. */
   readonly polls: Set<string>;
   /** For each inserted value, its senders, each as `column node`. */
@@ -46,21 +48,23 @@ export class TableUses {
         if (polls.size < pollsMax) polls.add(poll);
     }
     for (const use of access.writes.map((name) => this.#useOf(name))) {
+      if (/\b(DELETE\s+FROM|TRUNCATE)\b/i.test(text))
+        use.deletedFrom ??= this.isCalm && access.writes.length === 1 ? 'calm' : 'later';
       if (!this.isCalm) continue;
       const { sent } = valuesOf(exchange);
-      use.isDeletedFrom ||= access.writes.length === 1 && /\bDELETE\s+FROM\b/i.test(text);
       for (const column of access.assigns ?? []) use.calmColumns.add(column.toLowerCase());
       for (const [, value] of sent) if (value.length <= wordLengthMax) use.calmValues.add(value);
       if (/\bINSERT\b/i.test(text)) addSenders(use, sent, from);
     }
   }
 
-  isQueue(table: TableSchema): boolean {
-    return this.#usesOf(table).some(({ polls }) => polls.size > 0);
-  }
-
-  isDeletedFrom(table: TableSchema): boolean {
-    return this.#usesOf(table).some(({ isDeletedFrom }) => isDeletedFrom);
+  traitsOf(table: TableSchema): PlaceTraits {
+    const uses = this.#usesOf(table);
+    return {
+      ...(uses.some(({ polls }) => polls.size > 0) && { isQueue: true }),
+      ...(uses.some(({ deletedFrom }) => deletedFrom === 'calm') && { isOptional: true }),
+      ...(uses.some(({ deletedFrom }) => deletedFrom !== undefined) && { hasDeletes: true }),
+    };
   }
 
   /** Whether two nodes inserted this value into one column, without any fault. */
@@ -106,7 +110,7 @@ export class TableUses {
       this.#byName.set(name, {
         calmValues: new Set(),
         calmColumns: new Set(),
-        isDeletedFrom: false,
+        deletedFrom: undefined,
         polls: new Set(),
         senders: new Map(),
       });

@@ -42,7 +42,7 @@ describe('the use of a table', () => {
     ['SELECT id FROM jobs FOR UPDATE SKIP LOCKED → id=1', true],
     ['SELECT id FROM jobs WHERE id = 17 → no rows', false],
   ])('%s makes it a queue: %s', (line, isQueue) => {
-    expect(usesAfter(line).isQueue(jobs)).toBe(isQueue);
+    expect(usesAfter(line).traitsOf(jobs)).toEqual(isQueue ? { isQueue } : {});
   });
 
   test.each([
