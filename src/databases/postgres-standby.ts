@@ -73,10 +73,7 @@ export function postgresStandby(primary: Primary, given: StandbyOptions): RoleDe
     },
     container: (node) => ({
       entrypoint: ['sh', '-c', cloneOnce, 'sh', '', ...cloneArguments(node)],
-      command: [
-        ...['sh', '-c', asImageUser, copyOf(node)],
-        ...['postgres', '-D', copyOf(node), ...flagsOf(node, { listen_addresses: '*' })],
-      ],
+      command: ['sh', '-c', asImageUser, copyOf(node), ...flagsOf(node, { listen_addresses: '*' })],
       startPeriodMs,
     }),
   };
@@ -130,11 +127,12 @@ fi
 exec "$@"`;
 
 /**
- * A script that gives the data folder ($0) to the image's user, and runs its arguments as that
- * user. The official images have gosu or su-exec.
+ * A script that gives the data folder ($0) to the image's user, and starts the server on it as that
+ * user, with its arguments. The official images have gosu or su-exec.
  */
 const asImageUser = `set -e
 rm -f "$0/postmaster.pid"
+set -- postgres -D "$0" "$@"
 [ "$(id -u)" = 0 ] || exec "$@"
 mkdir -p /run/postgresql
 chown -R postgres "\${0%/*}" /run/postgresql

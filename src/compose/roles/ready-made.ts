@@ -137,7 +137,7 @@ function replayable(current: RoleDefinition, older: () => RoleDefinition): RoleD
 }
 
 /** A role that runs the image unchanged, so what dsp cannot translate still works under Docker. */
-function inContainersOnly(
+export function inContainersOnly(
   base: RoleDefinition,
   { name, environment }: Service,
   why: string,

@@ -46,8 +46,18 @@ test.each([
 test("a standby with the user's own command keeps its variables", () => {
   const copy = { image, ...shell('pg_basebackup -h main -R; postgres'), environment: { A: 'b' } };
   const role = rolesOf({ main, copy }, {}, { copy: { command: ['mine'] } })['copy']!;
-  expect(role.replicaOf).toBe('main');
+  expect([role.replicaOf, role.mounts]).toEqual(['main', undefined]);
   expect(valueFor(role.environment!, { runtime: 'process' } as RoleNode)).toEqual({ A: 'b' });
+});
+
+test('a standby of another image runs only in a container', () => {
+  const copy = { image, volumes: ['./start.sh:/docker-entrypoint-initdb.d/start.sh'] };
+  const role = rolesOf({ main: { image: 'custom' }, copy }, { 'start.sh': script })['copy']!;
+  const context = { role: 'copy', options: {}, signal: new AbortController().signal };
+  expect(() => role.prepare!({ ...context, runtime: 'process' })).toThrow(
+    'its primary main is not',
+  );
+  expect(role.prepare!({ ...context, runtime: 'docker' })).toBeUndefined();
 });
 
 test('the delay, settings and name of a standby are read from its script', () => {

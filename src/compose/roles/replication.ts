@@ -12,12 +12,12 @@ import type { Service } from '../project/service.ts';
 import { ownValue, withLocation } from '../project/values.ts';
 import { bitnamiServerOf } from './bitnami.ts';
 import { mountedFiles } from './mounted-files.ts';
-import { type Converted, readyMadeRole } from './ready-made.ts';
+import { type Converted, inContainersOnly, readyMadeRole } from './ready-made.ts';
 import { settingsInCommand, withFiles } from './server-settings.ts';
 import { type StandbyScript, standbyScriptOf } from './standby-script.ts';
 import { type ServiceStorage, storageOf } from './storage.ts';
 
-export interface Replication {
+export interface ReplicatedServices {
   /** By the name of a service, the role that stands in for it. */
   readonly converted: ReadonlyMap<string, Converted>;
   /** By the name of a standby's service, its primary. */
@@ -33,7 +33,7 @@ export function replicationIn(
   project: Project,
   groups: readonly Group[],
   overrides: Readonly<Record<string, RoleDefinition>>,
-): Replication {
+): ReplicatedServices {
   const storage = (service: Service) => storageOf(service, [], project.folder);
   const located = <T>({ name }: Service, read: () => T): T =>
     withLocation(`${project.file}: services.${name}`, read);
@@ -49,18 +49,20 @@ export function replicationIn(
   for (const standby of standbys) {
     const { service, primary } = standby;
     primaries.set(service.name, primary.name);
-    // A standby of a standby runs only in a container.
-    if (standbys.some((each) => each.service === primary)) continue;
-    const primaryRole = located(primary, () => primaryRoleOf(primary, storage(primary)));
+    const isCascading = standbys.some((each) => each.service === primary);
+    const primaryRole = isCascading
+      ? undefined
+      : located(primary, () => primaryRoleOf(primary, storage(primary)));
     if (primaryRole !== undefined) converted.set(primary.name, primaryRole);
-    const define = (ownValue(overrides, primary.name)?.standbys ?? primaryRole?.role.standbys)
-      ?.define;
+    const { define } =
+      ownValue(overrides, primary.name)?.standbys ?? primaryRole?.role.standbys ?? {};
     const { name } = groups.find(({ members }) => members.includes(service))!;
-    if (define === undefined || ownValue(overrides, name)?.command) continue;
-    converted.set(
-      service.name,
-      located(service, () => standbyRoleOf(standby, storage(service), define)),
+    const role = located(service, () =>
+      define === undefined || ownValue(overrides, name)?.command
+        ? asWritten(standby, storage(service))
+        : standbyRoleOf(standby, storage(service), define),
     );
+    if (role !== undefined) converted.set(service.name, role);
   }
   return { converted, primaries };
 }
@@ -93,7 +95,7 @@ function scriptOf(service: Service, { files }: ServiceStorage): StandbyScript | 
   try {
     return standbyScriptOf(service, mountedFiles(files));
   } catch (error) {
-    // A command may name a mounted file that is no script, such as a large dump.
+    // A command may name a mounted file that is not a script, such as a large dump.
     if (error instanceof DspError) return undefined;
     throw error;
   }
@@ -111,9 +113,16 @@ function primaryRoleOf(service: Service, storage: ServiceStorage): Converted | u
     script,
   })!;
   const admin = { user: 'postgres', password, database: official.environment['POSTGRES_DB'] };
-  // In a container the service's own account is no superuser.
+  // In a container the service's own account is not a superuser.
   const adminUrl: RoleDefinition['adminUrl'] = (address) => urlOf('postgres', address, admin);
   return { role: { ...role, ...(password !== undefined && { adminUrl }) }, ignored };
+}
+
+/** Runs only in a container, or with the user's command. Its init scripts must not run here. */
+function asWritten({ service, primary }: Standby, storage: ServiceStorage): Converted | undefined {
+  const own = readyMadeFor(service.image) && readyMadeRole('postgres', service, storage);
+  const why = `its primary ${primary.name} is not a ready-made PostgreSQL`;
+  return own && { role: inContainersOnly(own.role, service, why), ignored: [] };
 }
 
 /** PostgreSQL's own name for a standby, on which `synchronous_standby_names` may rely. */

@@ -21,7 +21,7 @@ import { imageLayoutOf } from './image-layout.ts';
 import { withUsableRoot } from './mysql-root.ts';
 import { builtOnHost } from './on-host.ts';
 import { readyMadeRole } from './ready-made.ts';
-import type { Replication } from './replication.ts';
+import type { ReplicatedServices } from './replication.ts';
 import { type SharedVolumes, storageOf, type ServiceStorage } from './storage.ts';
 
 export interface ServiceRole {
@@ -39,7 +39,7 @@ export interface FileSettings {
   readonly volumes: SharedVolumes;
   /** Whether to follow `COPY`. If not, the build context is used as the `WORKDIR`. */
   readonly followsCopies: boolean;
-  readonly replication: Replication;
+  readonly replication: ReplicatedServices;
 }
 
 /** `stage` is the service's Dockerfile stage, if it is built here. */
@@ -57,10 +57,9 @@ export function serviceRole(
   const layout = stage && imageLayoutOf(service, stage, followsCopies);
   const built = stage && builtOnHost(service, stage, layout!, storage);
   const replicaOf = replication.primaries.get(service.name);
-  // A standby is never converted like a server of its own, which would run its init scripts.
   const readyMade =
     replication.converted.get(service.name) ??
-    (databaseKind && !replicaOf ? readyMadeRole(databaseKind, service, storage) : undefined);
+    (databaseKind && readyMadeRole(databaseKind, service, storage));
   // Other images' commands, such as `chown -R 1000 /data`, are never run on this host.
   const onHost = readyMade?.role ?? built?.role;
   const inContainers = [

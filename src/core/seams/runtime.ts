@@ -18,7 +18,7 @@ import type { Assertions } from './assertions.ts';
 import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
 import type { Errors } from './errors.ts';
-import type { Stalls } from './stalls.ts';
+import type { LinkStalls } from './stalls.ts';
 import type { StatementScheduler } from './statement-scheduler.ts';
 import type { FaultLedger } from './external.ts';
 import type { Clocks, Disks } from './host-faults.ts';
@@ -378,7 +378,7 @@ export interface Links {
   readonly errors?: Errors;
   /** Present if real links have a relay. */
   readonly wire?: Wire;
-  readonly stalls?: Stalls;
+  readonly stalls?: LinkStalls;
   /** Holds single statements back, for `dsp explore`. */
   readonly scheduler?: StatementScheduler;
   /** Present, like `Cluster.messageCounts`, where dsp passes the messages itself. */

@@ -4,7 +4,7 @@
  */
 import type { Link } from '../model/ids.ts';
 
-export interface Stalls {
+export interface LinkStalls {
   /** Holds back what the receivers of these links stream to their replicas. */
   stallReplication(links: readonly Link[]): Promise<void>;
   /** How many streams have data that waits. */

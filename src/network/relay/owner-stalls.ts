@@ -9,7 +9,12 @@
 import { type Link, linkName } from '../../core/model/ids.ts';
 import type { StalledOwners, Takeover } from '../../core/seams/stalls.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { type Lease, leaseCommandIn, type LeaseListener, leaseName } from '../wire/leases.ts';
+import {
+  type GrantedLease,
+  leaseCommandIn,
+  type LeaseListener,
+  leaseName,
+} from '../wire/leases.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 
 /** A write to another server that follows a read does the most harm. Later, others will do. */
@@ -19,7 +24,7 @@ const successorPatienceMs = 2000;
 const successorWorkMs = 1000;
 
 interface Ownership {
-  readonly lease: Lease;
+  readonly lease: GrantedLease;
   readonly endsNs: number;
   hasRead: boolean;
 }
@@ -28,7 +33,7 @@ interface Stall extends PromiseWithResolvers<void> {
   readonly node: string;
   /** By name, the leases that the held request may be working under. */
   readonly suspects: Map<string, Ownership>;
-  successor?: Lease;
+  successor?: GrantedLease;
 }
 
 export interface StallTimers {
@@ -72,7 +77,7 @@ export class OwnerStalls implements Policy, LeaseListener {
     this.#resume(this.#stall);
   }
 
-  granted(lease: Lease): void {
+  granted(lease: GrantedLease): void {
     this.#owned.delete(lease.name);
     this.#noteSuccessor(lease);
     if (!this.#links.has(linkName(lease.link)) || lease.ms > this.#leaseMsMax) return;
@@ -81,7 +86,7 @@ export class OwnerStalls implements Policy, LeaseListener {
     if (lease.isShared) this.#owned.set(lease.name, { lease, endsNs, hasRead: false });
   }
 
-  freed(lease: Lease): void {
+  freed(lease: GrantedLease): void {
     this.#owned.delete(lease.name);
     const stall = this.#stall;
     if (stall === undefined) return;
@@ -131,7 +136,7 @@ export class OwnerStalls implements Policy, LeaseListener {
     return stall.promise;
   }
 
-  #noteSuccessor(successor: Lease): void {
+  #noteSuccessor(successor: GrantedLease): void {
     const stall = this.#stall;
     const lost = stall?.suspects.get(successor.name);
     if (stall === undefined || lost === undefined || stall.successor !== undefined) return;

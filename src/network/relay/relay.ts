@@ -14,7 +14,7 @@ import { seededRandom } from '../../core/random.ts';
 import type { Connections } from '../../core/seams/connections.ts';
 import type { Errors } from '../../core/seams/errors.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
-import type { Stalls } from '../../core/seams/stalls.ts';
+import type { LinkStalls } from '../../core/seams/stalls.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { hostClock, trueTimeNow } from '../../core/time.ts';
@@ -44,7 +44,7 @@ export interface RelayRoute {
 }
 
 export interface RelayApi
-  extends Connections, Errors, Replies, Stalls, Pick<Wire, 'record' | 'hold'> {
+  extends Connections, Errors, Replies, LinkStalls, Pick<Wire, 'record' | 'hold'> {
   /** Listens for all routes, or rejects and listens for none. `reads` turns protocol reading on. */
   open(routes: readonly RelayRoute[], seed: string, reads: boolean): Promise<void>;
   /** Stops listening for the link, so that new connections are refused, or listens again. */

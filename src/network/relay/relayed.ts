@@ -9,7 +9,7 @@ import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
 import type { Connections } from '../../core/seams/connections.ts';
 import type { Errors } from '../../core/seams/errors.ts';
-import type { Stalls } from '../../core/seams/stalls.ts';
+import type { LinkStalls } from '../../core/seams/stalls.ts';
 import type { StatementScheduler } from '../../core/seams/statement-scheduler.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
@@ -36,7 +36,7 @@ export interface Relayed {
   readonly connections: Connections;
   readonly errors: Errors;
   readonly wire: Wire;
-  readonly stalls: Stalls;
+  readonly stalls: LinkStalls;
   readonly scheduler: StatementScheduler;
   /** Stops listening for the link, or listens again, as its proxies do. */
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;

@@ -16,7 +16,7 @@ export class ReplicationStalls {
     this.#links = new Set(links.map(linkName));
   }
 
-  /** If the data that the connection's receiver has just sent must wait, resolves when it may go. */
+  /** Resolves when the receiver's latest data may go on. Undefined if it need not wait. */
   stall(tap: Tap): Promise<void> | undefined {
     if (!tap.isReplication || !this.#links.has(linkName(tap.link))) return undefined;
     this.#stalled.add(tap);

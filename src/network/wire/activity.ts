@@ -18,7 +18,7 @@ import {
   withoutTimes,
 } from './consumers.ts';
 import { isDurable } from './dropper.ts';
-import { Leases } from './leases.ts';
+import { LeaseTracker } from './leases.ts';
 import type { OpenExchange } from './policy.ts';
 import type { WireResult } from '../../core/protocols/common/reader.ts';
 import type { Chunk, Tap, TapObserver } from './tap.ts';
@@ -45,7 +45,7 @@ interface Session {
 const pollsMax = 200;
 
 export class Activity implements TapObserver {
-  readonly leases = new Leases();
+  readonly leases = new LeaseTracker();
   readonly #links = new Map<string, LinkTotals>();
   readonly #sessions = new WeakMap<Tap, Session>();
   /** Counting starts with the first `view`, since most runs need not classify every request. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Leases } from './leases.ts';
+import { LeaseTracker } from './leases.ts';
 import { link } from './tap.fixture.ts';
 
 const token = '0123456789abcdef0123';
@@ -7,7 +7,7 @@ const other = 'fedcba9876543210fedc';
 
 /** Each exchange is `COMMAND → result`. */
 function usesAfter(exchanges: readonly string[]) {
-  const leases = new Leases();
+  const leases = new LeaseTracker();
   const connection = { link };
   for (const [text, result] of exchanges.map((each) => each.split(' → ')))
     leases.replied(connection, { protocol: 'redis', text: text! }, result!);

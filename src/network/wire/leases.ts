@@ -8,7 +8,7 @@ import { protocolNamed } from '../../core/protocols/registry.ts';
 import type { LeaseUse } from '../../core/seams/activity.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 
-export interface Lease {
+export interface GrantedLease {
   /** From the owner's node to the server. */
   readonly link: Link;
   /** Unique for a server and a key. */
@@ -20,8 +20,8 @@ export interface Lease {
 }
 
 export interface LeaseListener {
-  granted(lease: Lease): void;
-  freed(lease: Lease): void;
+  granted(lease: GrantedLease): void;
+  freed(lease: GrantedLease): void;
 }
 
 interface KeyState {
@@ -31,9 +31,9 @@ interface KeyState {
   grant?: Grant | undefined;
 }
 
-interface Grant extends Pick<Lease, 'link' | 'token'> {
+interface Grant extends Pick<GrantedLease, 'link' | 'token'> {
   readonly ms: number | undefined;
-  lease?: Lease;
+  lease?: GrantedLease;
 }
 
 type Request = Pick<Exchange, 'protocol' | 'text'>;
@@ -47,7 +47,7 @@ export const leaseCommandIn = ({ protocol, text }: Request): LeaseCommand | unde
 
 export const leaseName = ({ to }: Link, key: string): string => `${to} ${key}`;
 
-export class Leases {
+export class LeaseTracker {
   listener: LeaseListener | undefined;
   /** By `leaseName`, the least recently requested first. */
   readonly #keys = new Map<string, KeyState>();

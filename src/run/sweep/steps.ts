@@ -187,7 +187,7 @@ function candidates(
     ...onRoles('restart', services),
     ...onRoles('kill', services),
     ...onReplicas,
-    // Lost replies leave leases without an owner, which nobody can take until they expire.
+    // Lost replies leave leases without an owner, which stay taken until they expire.
     ...stallable.filter(({ leases = [] }) => leases.length > 0).map(onLeases),
     ...onLinks('lost-reply', internalLinks),
     onClients('duplicate', duplicate),
