@@ -10,7 +10,7 @@ import { type Link, linkName } from '../../core/model/ids.ts';
 import type { StalledOwners, Takeover } from '../../core/seams/stalls.ts';
 import { nsPerMs } from '../../core/time.ts';
 import {
-  type GrantedLease,
+  type ObservedLease,
   leaseCommandIn,
   type LeaseListener,
   leaseName,
@@ -24,7 +24,7 @@ const successorPatienceMs = 2000;
 const successorWorkMs = 1000;
 
 interface Ownership {
-  readonly lease: GrantedLease;
+  readonly lease: ObservedLease;
   readonly endsNs: number;
   hasRead: boolean;
 }
@@ -33,7 +33,7 @@ interface Stall extends PromiseWithResolvers<void> {
   readonly node: string;
   /** By name, the leases that the held request may be working under. */
   readonly suspects: Map<string, Ownership>;
-  successor?: GrantedLease;
+  successor?: ObservedLease;
 }
 
 export interface StallTimers {
@@ -77,7 +77,7 @@ export class OwnerStalls implements Policy, LeaseListener {
     this.#resume(this.#stall);
   }
 
-  granted(lease: GrantedLease): void {
+  granted(lease: ObservedLease): void {
     this.#owned.delete(lease.name);
     this.#noteSuccessor(lease);
     if (!this.#links.has(linkName(lease.link)) || lease.ms > this.#leaseMsMax) return;
@@ -86,7 +86,7 @@ export class OwnerStalls implements Policy, LeaseListener {
     if (lease.isShared) this.#owned.set(lease.name, { lease, endsNs, hasRead: false });
   }
 
-  freed(lease: GrantedLease): void {
+  freed(lease: ObservedLease): void {
     this.#owned.delete(lease.name);
     const stall = this.#stall;
     if (stall === undefined) return;
@@ -136,7 +136,7 @@ export class OwnerStalls implements Policy, LeaseListener {
     return stall.promise;
   }
 
-  #noteSuccessor(successor: GrantedLease): void {
+  #noteSuccessor(successor: ObservedLease): void {
     const stall = this.#stall;
     const lost = stall?.suspects.get(successor.name);
     if (stall === undefined || lost === undefined || stall.successor !== undefined) return;

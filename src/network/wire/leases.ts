@@ -8,7 +8,7 @@ import { protocolNamed } from '../../core/protocols/registry.ts';
 import type { LeaseUse } from '../../core/seams/activity.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 
-export interface GrantedLease {
+export interface ObservedLease {
   /** From the owner's node to the server. */
   readonly link: Link;
   /** Unique for a server and a key. */
@@ -20,8 +20,8 @@ export interface GrantedLease {
 }
 
 export interface LeaseListener {
-  granted(lease: GrantedLease): void;
-  freed(lease: GrantedLease): void;
+  granted(lease: ObservedLease): void;
+  freed(lease: ObservedLease): void;
 }
 
 interface KeyState {
@@ -31,9 +31,9 @@ interface KeyState {
   grant?: Grant | undefined;
 }
 
-interface Grant extends Pick<GrantedLease, 'link' | 'token'> {
+interface Grant extends Pick<ObservedLease, 'link' | 'token'> {
   readonly ms: number | undefined;
-  lease?: GrantedLease;
+  lease?: ObservedLease;
 }
 
 type Request = Pick<Exchange, 'protocol' | 'text'>;
