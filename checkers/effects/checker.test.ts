@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Census, Effect, PlaceCensus } from '../../src/core/model/effects.ts';
+import type { Census, RecordedEffect, LocationCensus } from '../../src/core/model/effects.ts';
 import { calmIds, holding, SweepHistory, table } from './sweep.fixture.ts';
 
-type Place = Omit<PlaceCensus, 'changes'>;
+type Location = Omit<LocationCensus, 'changes'>;
 
 const orders = table('orders');
 const shipments = table('shipments');
@@ -10,21 +10,24 @@ const charges = { kind: 'call', server: 'bank', label: 'POST /charges' } as cons
 const mails = { kind: 'mail', server: 'mail', label: '' } as const;
 
 /** A calm step in which every order has these effects, and the start of a step with a fault. */
-const learned = (places: readonly Place[], effect: Partial<Effect> = {}): SweepHistory =>
+const learned = (
+  locations: readonly Location[],
+  effect: Partial<RecordedEffect> = {},
+): SweepHistory =>
   new SweepHistory()
     .perform(calmIds)
-    .census(places.map((place) => holding(place, calmIds, effect)))
+    .census(locations.map((location) => holding(location, calmIds, effect)))
     .step('kill:api');
 
 describe('half done', () => {
   const lacksShipment = (
     type: 'ok' | 'info' | 'fail',
     more?: Partial<Census>,
-    place: Place = shipments,
+    location: Location = shipments,
   ) =>
-    learned([orders, place])
+    learned([orders, location])
       .perform([200, 201], { type })
-      .settle([holding(orders, [200, 201]), holding(place, [])], more);
+      .settle([holding(orders, [200, 201]), holding(location, [])], more);
 
   test('an unknown outcome does not excuse it, and the finding counts the actions', async () => {
     expect((await lacksShipment('info').check()).findings[0]).toMatchObject({
@@ -65,12 +68,12 @@ describe('half done', () => {
     expect(await history.wait(6).census([]).grade()).toBe('invalid');
   });
 
-  test.each<[string, Partial<Census>, Place]>([
+  test.each<[string, Partial<Census>, Location]>([
     ['a job waits', { waiting: [200, 201].map((id) => ({ id, where: 'jobs' })) }, shipments],
     ['the link is a guess', {}, { ...shipments, isGuess: true }],
     ['the service deletes such rows', {}, { ...shipments, isOptional: true }],
-  ])('is a warning that says so if %s', async (_, more, place) => {
-    const { verdict, findings } = await lacksShipment('ok', more, place).check();
+  ])('is a warning that says so if %s', async (_, more, location) => {
+    const { verdict, findings } = await lacksShipment('ok', more, location).check();
     expect(verdict.verdict).toBe('valid');
     expect(findings[0]!.summary).toContain('this is a guess, because');
   });
@@ -100,10 +103,10 @@ describe('half done', () => {
   });
 
   test('rows that disappear in a crash of their server are lost, unless it deletes some', async () => {
-    const emptied = (place: Place) =>
+    const emptied = (location: Location) =>
       learned([orders])
         .step('kill:db')
-        .settle([holding(place, calmIds, { count: 0 })]);
+        .settle([holding(location, calmIds, { count: 0 })]);
     expect((await emptied(orders).check()).findings[0]).toMatchObject({
       type: 'acknowledged-but-lost',
       step: 'kill:db',
@@ -128,7 +131,7 @@ describe('half done', () => {
     expect(await history.settle([holding(orders, [200]), cleaned]).grade()).toBe('warning');
   });
 
-  test.each<[string, 'ok' | 'info', PlaceCensus[], string]>([
+  test.each<[string, 'ok' | 'info', LocationCensus[], string]>([
     ['was never made', 'ok', [holding(orders, [200])], 'invalid'],
     [
       'failed',
@@ -139,16 +142,16 @@ describe('half done', () => {
     [
       'got no response',
       'ok',
-      [holding(orders, [200]), holding(charges, [200], { count: 0, inDoubt: 1 })],
+      [holding(orders, [200]), holding(charges, [200], { count: 0, unconfirmed: 1 })],
       'valid',
     ],
     ['is all that happened', 'info', [holding(charges, [200])], 'warning'],
-  ])('grades a call that %s', async (_, type, places, grade) => {
+  ])('grades a call that %s', async (_, type, locations, grade) => {
     const history = learned([orders, charges]).perform([200], { type });
-    expect(await history.settle(places).grade()).toBe(grade);
+    expect(await history.settle(locations).grade()).toBe(grade);
   });
 
-  test.each<[string, Partial<Effect>, string]>([
+  test.each<[string, Partial<RecordedEffect>, string]>([
     ['that nothing looks for', { state: { status: "'new'" }, passing: ['status'] }, 'invalid'],
     [
       'that a poll looks for',
@@ -165,25 +168,25 @@ describe('half done', () => {
 describe('done twice', () => {
   const twice = { count: 2, hasCopies: true } as const;
 
-  test.each<[string, Place, Partial<Effect>, string]>([
+  test.each<[string, Location, Partial<RecordedEffect>, string]>([
     ['equal rows', orders, twice, 'invalid'],
     ['different rows', orders, { count: 2 }, 'valid'],
     ['equal rows of a queue', { ...orders, isQueue: true }, twice, 'valid'],
     ['calls that each made an object', charges, { ...twice, hasTwoResults: true }, 'invalid'],
     ['calls with one response', charges, twice, 'warning'],
     ['mails', mails, twice, 'warning'],
-  ])('grades two %s after a fault', async (_, place, effect, grade) => {
-    const history = learned([place]).perform([200]);
-    expect(await history.census([holding(place, [200], effect)]).grade()).toBe(grade);
+  ])('grades two %s after a fault', async (_, location, effect, grade) => {
+    const history = learned([location]).perform([200]);
+    expect(await history.census([holding(location, [200], effect)]).grade()).toBe(grade);
   });
 
-  test.each<[string, Place, Partial<Effect>, string]>([
+  test.each<[string, Location, Partial<RecordedEffect>, string]>([
     ['rows from two instances', orders, { ...twice, hasTwoSenders: true }, 'invalid'],
     ['rows from one instance', orders, twice, 'valid'],
     ['mails', mails, twice, 'invalid'],
-  ])('grades two %s for every action without a fault', async (_, place, effect, grade) => {
+  ])('grades two %s for every action without a fault', async (_, location, effect, grade) => {
     const history = new SweepHistory().perform(calmIds);
-    expect(await history.census([holding(place, calmIds, effect)]).grade()).toBe(grade);
+    expect(await history.census([holding(location, calmIds, effect)]).grade()).toBe(grade);
   });
 
   test('an id that is also a key is not judged', async () => {

@@ -18,7 +18,7 @@ import { nsPerSecond } from '../../src/core/time.ts';
 import { booleanOption, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
-import { checkedTexts, untestedTexts } from './coverage.ts';
+import { checkedLines, untestedLines } from './coverage.ts';
 import { EffectJudge, type StepFlaw } from './judge.ts';
 
 const description = 'in a sweep, an action has all of its usual effects or none, and each once';
@@ -46,12 +46,12 @@ export function effectsFrom(options: RawCheckerOptions): NamedChecker {
 
 function resultOf(judge: EffectJudge, isOnlyCheck: boolean): CheckResult {
   const violations = findingsOf([...judge.violations.values()], judge);
-  const checked = checkedTexts(judge);
+  const checked = checkedLines(judge);
   const findings = [
     ...violations,
     ...findingsOf([...judge.guesses.values(), ...longOpen(judge)], judge),
     ...checked.map((text) => noteOf(effectNotes.checked, text)),
-    ...untestedTexts(judge).map((text) => noteOf(effectNotes.untested, text)),
+    ...untestedLines(judge).map((text) => noteOf(effectNotes.untested, text)),
   ];
   const result = { checker: effectsChecker, findings };
   const [first] = violations;
@@ -74,11 +74,13 @@ function resultOf(judge: EffectJudge, isOnlyCheck: boolean): CheckResult {
   return { ...result, verdict: unknown('vacuous'), summary: hasCensus ? nothingChecked : summary };
 }
 
-/** The doubtful flaws that are older than the bound. Younger ones may be ordinary pending work. */
+/** The uncertain flaws that are older than the bound. Younger ones may be ordinary pending work. */
 function longOpen({ open, lastCensus }: EffectJudge): readonly StepFlaw[] {
   if (lastCensus === undefined) return [];
   const limitNs = lastCensus.timeNs - lastCensus.boundSeconds * nsPerSecond;
-  return open.filter(({ doubt, actions }) => doubt !== undefined && actions[0].returnNs < limitNs);
+  return open.filter(
+    ({ caveat, actions }) => caveat !== undefined && actions[0].returnNs < limitNs,
+  );
 }
 
 const noteOf = (type: string, summary: string): Finding => ({
@@ -106,17 +108,17 @@ function findingsOf(flaws: readonly StepFlaw[], { lastCensus }: EffectJudge): Fi
   );
   return Array.from(groups.values(), (group) => {
     const flaw = group[0]!;
-    const { type, step, subject, doubt, mayHeal, actions } = flaw;
+    const { type, step, subject, caveat, mayHeal, actions } = flaw;
     const { action, id } = actions[0];
     const count = `${grouped(group.length)} of ${action} ${group.length === 1 ? 'is' : 'are'}`;
     const after = mayHeal ? ` after ${lastCensus!.boundSeconds} s` : '';
-    const guess = doubt === undefined ? '' : `; this is a guess, because ${doubt}`;
+    const guess = caveat === undefined ? '' : `; this is a guess, because ${caveat}`;
     // `once` reports these types too, and one line of a `--known` file must cover both.
     const isSharedType = type === 'took-effect-twice' || type === 'acknowledged-but-lost';
     return {
       type,
-      title: isSharedType && doubt === undefined ? action : `${action} ${subject}`.trim(),
-      ...(doubt === undefined ? { kind: 'safety' } : { kind: 'note', warning: true }),
+      title: isSharedType && caveat === undefined ? action : `${action} ${subject}`.trim(),
+      ...(caveat === undefined ? { kind: 'safety' } : { kind: 'note', warning: true }),
       step,
       summary: `${count} ${leads[type]}${after}: ${sentenceOf(flaw)}${guess}`,
       entries: actions.map(({ index }) => index),

@@ -1,22 +1,22 @@
 /** Says what the `effects` checker has checked, and what it could not check. */
 import type { EffectJudge } from './judge.ts';
 import { sampleMin, writingRequests } from './usual.ts';
-import { briefList, effectText } from './words.ts';
+import { briefList, effectPhrase } from './words.ts';
 
 const effectsShownMax = 5;
 
-export function checkedTexts({ usual, reads }: EffectJudge): string[] {
+export function checkedLines({ usual, reads }: EffectJudge): string[] {
   const ofWrites = Array.from(usual, ([action, { effects }]) => {
     const all = effects
-      .filter(({ place }) => !place.traits.isPartial)
-      .map(({ place, count }) => effectText(place, count));
+      .filter(({ location }) => !location.traits.isPartial)
+      .map(({ location, count }) => effectPhrase(location, count));
     return `${action} ends with all or none of these, once: ${briefList(all, effectsShownMax)}`;
   });
   const ofReads = Array.from(reads.pairs, (pair) => pair.replace(' ', ' shows the last '));
   return [...ofWrites, ...ofReads];
 }
 
-export function untestedTexts({ usual, judged, lastCensus }: EffectJudge): string[] {
+export function untestedLines({ usual, judged, lastCensus }: EffectJudge): string[] {
   if (lastCensus === undefined) return [];
   const writers = judged.filter(
     (each) => each.outcome === 'ok' && writingRequests(each).length > 0,
@@ -28,10 +28,10 @@ export function untestedTexts({ usual, judged, lastCensus }: EffectJudge): strin
     .filter(([, { isOneRequest, effects }]) => !isOneRequest && effects.length > 1)
     .map(([action]) => action);
   const partial = [...usual.values()]
-    .flatMap(({ effects }) => effects.filter(({ place }) => place.traits.isPartial))
-    .map(({ place }) => effectText(place, 1));
+    .flatMap(({ effects }) => effects.filter(({ location }) => location.traits.isPartial))
+    .map(({ location }) => effectPhrase(location, 1));
   const names = (actions: readonly string[]): string => briefList(actions, effectsShownMax);
-  const texts = [
+  const lines = [
     unfollowed.length > 0 &&
       `the effects of ${names(unfollowed)}: fewer than ${sampleMin} successes, or nothing keeps their id`,
     inSeveralRequests.length > 0 &&
@@ -42,5 +42,5 @@ export function untestedTexts({ usual, judged, lastCensus }: EffectJudge): strin
     ...(lastCensus.blindSpots ?? []),
     lastCensus.problem !== undefined && `the effects of the last actions: ${lastCensus.problem}`,
   ];
-  return texts.filter((text) => text !== false);
+  return lines.filter((text) => text !== false);
 }

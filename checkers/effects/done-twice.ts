@@ -4,10 +4,10 @@
  * what their consumers do decides.
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
-import type { Effect } from '../../src/core/model/effects.ts';
+import type { RecordedEffect } from '../../src/core/model/effects.ts';
 import type { Flaw } from './flaw.ts';
 import type { UsualAction, UsualEffect } from './usual.ts';
-import { effectText } from './words.ts';
+import { effectPhrase } from './words.ts';
 
 /** `isCalm` means that no fault has been injected yet. */
 export function doneTwice(
@@ -17,37 +17,37 @@ export function doneTwice(
 ): Flaw | undefined {
   let guess: Flaw | undefined;
   for (const usual of effects) {
-    const { place } = usual;
-    const effect = place.effects.get(action.id);
-    if (!effect?.hasCopies || place.traits.isQueue || place.kind === 'message') continue;
+    const { location } = usual;
+    const effect = location.effects.get(action.id);
+    if (!effect?.hasCopies || location.traits.isQueue || location.kind === 'message') continue;
     // If every action has its copies, they are a bug only if two nodes each made one, or if they
     // are mails. An order of two tickets has two equal rows too.
-    const isAlwaysWrong = effect.hasTwoSenders === true || place.kind === 'mail';
+    const isAlwaysWrong = effect.hasTwoSenders === true || location.kind === 'mail';
     if (effect.count <= usual.count && !(isCalm && isAlwaysWrong)) continue;
     const senders = effect.hasTwoSenders ? ', from two instances' : '';
     const flaw: Flaw = {
       type: 'took-effect-twice',
       actions: [action],
-      text: `has ${effectText(place, effect.count)}${senders}`,
-      subject: place.label,
-      doubt: doubtAbout(effect, usual, isCalm),
+      text: `has ${effectPhrase(location, effect.count)}${senders}`,
+      subject: location.label,
+      caveat: caveatFor(effect, usual, isCalm),
       mayHeal: false,
     };
-    if (flaw.doubt === undefined) return flaw;
+    if (flaw.caveat === undefined) return flaw;
     guess ??= flaw;
   }
   return guess;
 }
 
-function doubtAbout(
-  effect: Effect,
-  { place, isUniform }: UsualEffect,
+function caveatFor(
+  effect: RecordedEffect,
+  { location, isUniform }: UsualEffect,
   isCalm: boolean,
 ): string | undefined {
-  if (place.traits.isGuess) return 'no foreign key links them to the action';
-  if (place.kind === 'mail') return isCalm ? undefined : 'a fault may rightly repeat a mail';
+  if (location.traits.isGuess) return 'no foreign key links them to the action';
+  if (location.kind === 'mail') return isCalm ? undefined : 'a fault may rightly repeat a mail';
   if (isCalm && effect.hasTwoSenders) return undefined;
   if (!isUniform) return 'their number varies without a fault';
-  if (place.kind !== 'call' || effect.hasTwoResults) return undefined;
+  if (location.kind !== 'call' || effect.hasTwoResults) return undefined;
   return 'the receiver may ignore the second';
 }

@@ -15,7 +15,7 @@ export interface Flaw {
   /** Equal for flaws that are counted together. It is the same in every run. */
   readonly subject: string;
   /** Why this is a guess, and so only a warning. */
-  readonly doubt: string | undefined;
+  readonly caveat: string | undefined;
   /** Whether more time may repair it. */
   readonly mayHeal: boolean;
 }

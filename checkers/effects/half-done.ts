@@ -7,14 +7,14 @@
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import type { Flaw } from './flaw.ts';
-import { countIn, type KnownPlace, mostIn } from './ledger.ts';
+import { countIn, type KnownLocation, mostIn } from './ledger.ts';
 import { isAcknowledged, type UsualAction, type UsualEffect } from './usual.ts';
-import { briefList, effectText } from './words.ts';
+import { briefList, effectPhrase } from './words.ts';
 
 export interface HalfDoneContext {
   readonly usual: UsualAction;
-  /** The places in which this action has no usual effect. */
-  readonly otherPlaces: readonly KnownPlace[];
+  /** The locations in which this action has no usual effect. */
+  readonly otherLocations: readonly KnownLocation[];
   /** Where a job for the action may still wait. */
   readonly waitingAt: (id: number) => string | undefined;
   /** Whether clients send the action again if its outcome is unknown. */
@@ -46,7 +46,7 @@ export function halfDone(action: PerformedAction, context: HalfDoneContext): Fla
   const { usual } = context;
   if (outcome === 'fail') return undefined;
   const missing = usual.effects.filter((effect) => isMissing(effect, id));
-  const present = usual.effects.filter(({ place }) => countIn(place, id) > 0);
+  const present = usual.effects.filter(({ location }) => countIn(location, id) > 0);
   const deviations = present.flatMap((effect) => deviationsOf(effect, id));
   const stuck = deviations.find(({ isPassing }) => isPassing);
   if (missing.length === 0 && stuck === undefined) return undefined;
@@ -60,24 +60,24 @@ export function halfDone(action: PerformedAction, context: HalfDoneContext): Fla
     type: present.length === 0 ? 'acknowledged-but-lost' : 'half-done',
     actions: [action],
     text: describe(id, progress, stuck),
-    subject: missing.length > 0 ? missing[0]!.place.label : stuck!.name,
-    doubt: mayStillFinish(id, progress, context) ?? mayBeIntended(id, progress, context),
+    subject: missing.length > 0 ? missing[0]!.location.label : stuck!.name,
+    caveat: mayStillFinish(id, progress, context) ?? mayBeIntended(id, progress, context),
     mayHeal: true,
   };
 }
 
 /** If every action has two entries, as both sides of a transfer, one is too few. */
-const isMissing = ({ place, count, isUniform }: UsualEffect, id: number): boolean =>
-  mostIn(place, id) < (isUniform ? count : 1) && !place.traits.isPartial;
+const isMissing = ({ location, count, isUniform }: UsualEffect, id: number): boolean =>
+  mostIn(location, id) < (isUniform ? count : 1) && !location.traits.isPartial;
 
-function deviationsOf({ place, state: usualState }: UsualEffect, id: number): Deviation[] {
-  const { state = {}, passing = [], sought = [] } = place.effects.get(id)!;
+function deviationsOf({ location, state: usualState }: UsualEffect, id: number): Deviation[] {
+  const { state = {}, passing = [], sought = [] } = location.effects.get(id)!;
   const deviations: Deviation[] = [];
   for (const column in usualState) {
     const value = state[column];
     if (value === undefined || value === usualState[column]) continue;
     deviations.push({
-      name: `${place.label}.${column}`,
+      name: `${location.label}.${column}`,
       value,
       usual: usualState[column]!,
       isPassing: passing.includes(column),
@@ -94,12 +94,14 @@ const isFinalMark = ({ value, isPassing }: Deviation): boolean =>
 function mayStillFinish(
   id: number,
   { isPromised, deviations }: Progress,
-  { otherPlaces, waitingAt, isIdempotent }: HalfDoneContext,
+  { otherLocations, waitingAt, isIdempotent }: HalfDoneContext,
 ): string | undefined {
   const sought = deviations.find(({ isSought }) => isSought);
   if (sought) return `a poll of ${sought.name} may still find it`;
-  const other = otherPlaces.find((place) => !place.isTransient && countIn(place, id) > 0);
-  if (other) return `it also has ${effectText(other, 1)}, which may finish or undo it`;
+  const other = otherLocations.find(
+    (location) => !location.isTransient && countIn(location, id) > 0,
+  );
+  if (other) return `it also has ${effectPhrase(other, 1)}, which may finish or undo it`;
   const where = waitingAt(id);
   if (where) return `its job may still wait in ${where}`;
   return isIdempotent && !isPromised ? "the client's retry may finish it" : undefined;
@@ -112,31 +114,37 @@ function mayBeIntended(
 ): string | undefined {
   const mark = deviations.find(isFinalMark);
   if (mark) return `the service has set ${mark.name} to ${mark.value}`;
-  const surplus = present.find(({ place, count }) => countIn(place, id) > count);
-  if (surplus) return `another entry of ${surplus.place.label} may undo the first`;
-  if (missing.length > 0 && missing.every(({ doubt }) => doubt)) return missing[0]!.doubt;
-  const isRejected = ({ place }: UsualEffect): boolean => (place.effects.get(id)?.failed ?? 0) > 0;
+  const surplus = present.find(({ location, count }) => countIn(location, id) > count);
+  if (surplus) return `another entry of ${surplus.location.label} may undo the first`;
+  if (missing.length > 0 && missing.every(({ caveat }) => caveat)) return missing[0]!.caveat;
+  const isRejected = ({ location }: UsualEffect): boolean =>
+    (location.effects.get(id)?.failed ?? 0) > 0;
   if (isPromised)
     return missing.length > 0 && missing.every(isRejected)
       ? 'the call failed, and may be optional'
       : undefined;
-  const certain = present.filter(({ place }) => !place.traits.isGuess && !place.traits.isOptional);
-  if (certain.every(({ place }) => place.kind === 'call')) return 'the call may change nothing';
-  // A row that says "started" is no effect yet, and the client got no promise.
+  const certain = present.filter(
+    ({ location }) => !location.traits.isGuess && !location.traits.isOptional,
+  );
+  if (certain.every(({ location }) => location.kind === 'call'))
+    return 'the call may change nothing';
+  // A row that says "started" has no effect yet, and the client got no promise.
   const isOnlyStarted = deviations.length > 0 && present.length === 1;
   if (isOnlyStarted) return 'the row may only record an attempt';
-  return missing.length === 0 && usual.effects.every(({ place }) => place.kind === 'row')
+  return missing.length === 0 && usual.effects.every(({ location }) => location.kind === 'row')
     ? 'the rows may only record an attempt'
     : undefined;
 }
 
 function describe(id: number, { present, missing }: Progress, stuck?: Deviation): string {
-  const lackText = ({ place, count }: UsualEffect): string =>
-    countIn(place, id) === 0 ? effectText(place, 0) : `not ${effectText(place, count)}`;
+  const lackText = ({ location, count }: UsualEffect): string =>
+    countIn(location, id) === 0
+      ? effectPhrase(location, 0)
+      : `not ${effectPhrase(location, count)}`;
   const lacks = briefList(missing.map(lackText));
   if (present.length === 0) return `was acknowledged, but has ${lacks}`;
   if (stuck === undefined) {
-    const has = present.map(({ place }) => effectText(place, countIn(place, id)));
+    const has = present.map(({ location }) => effectPhrase(location, countIn(location, id)));
     return `has ${briefList(has)}, but ${lacks}`;
   }
   const state = `is left with ${stuck.name} = ${stuck.value} instead of ${stuck.usual}`;

@@ -3,12 +3,12 @@
  * wait and when to stop, and the checker runs it again over the recorded history.
  *
  * Each census gives every action a fresh ruling. A flaw that may heal becomes a violation once it
- * has been certain for the recovery bound. A flaw with a doubt is a warning.
+ * has been certain for the recovery bound. A flaw with a caveat is a warning.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { ActionLog, type PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { stepIn } from '../../src/core/history/sweep-spans.ts';
-import type { Census, ReadSource } from '../../src/core/model/effects.ts';
+import type { Census, ServersRead } from '../../src/core/model/effects.ts';
 import type { SweepStep } from '../../src/core/model/sweep.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import { doneTwice } from './done-twice.ts';
@@ -47,10 +47,10 @@ export class EffectJudge {
   readonly #idempotent: readonly string[];
   readonly #ledger = new EffectLedger();
   readonly #steps: Step[] = [];
-  readonly #sources = new Map<number, ReadSource>();
+  readonly #sources = new Map<number, ServersRead>();
   /** For the actions that have lost an effect in a crash, the step of that crash. */
   readonly #lostIn = new Map<number, Step>();
-  /** When each open flaw without a doubt was first seen. */
+  /** When each open flaw without a caveat was first seen. */
   #certainSinceNs = new Map<string, number>();
   /** When the number of those last fell. */
   #progressNs = -Infinity;
@@ -61,7 +61,7 @@ export class EffectJudge {
 
   /** The open flaws that become violations unless they heal. */
   get awaited(): readonly StepFlaw[] {
-    return this.open.filter(({ doubt }) => doubt === undefined);
+    return this.open.filter(({ caveat }) => caveat === undefined);
   }
 
   /** The actions from the start of the calm step on. Those of the warm-up precede the census. */
@@ -84,7 +84,7 @@ export class EffectJudge {
     const calm = actions.filter(({ index }) => index < (this.#steps[1]?.from ?? Infinity));
     const calmIds = new Set(this.#steps.length > 1 ? calm.map(({ id }) => id) : []);
     const step = this.#steps.at(-1)!;
-    const lost = this.#ledger.add(census.places, {
+    const lost = this.#ledger.add(census.locations, {
       isOverdue: (id) => calmIds.has(id),
       stoppedServer: step.fault === 'kill' || step.fault === 'restart' ? step.target : undefined,
     });
@@ -93,7 +93,7 @@ export class EffectJudge {
     // After a loss, the actions of the calm step no longer show what is usual.
     const successes = this.#lostIn.size > 0 ? [] : calm.filter(({ outcome }) => outcome === 'ok');
     for (const [name, sameName] of Map.groupBy(successes, ({ action }) => action)) {
-      const usual = learnUsual(sameName, this.#ledger.places);
+      const usual = learnUsual(sameName, this.#ledger.locations);
       if (usual) this.usual.set(name, usual);
     }
     const flaws = [
@@ -108,8 +108,8 @@ export class EffectJudge {
     const keys = new Set(actions.map(({ key }) => Number(key)));
     const waitingById = new Map(waiting.map(({ id, where }) => [id, where]));
     const isCalm = this.#steps.length === 1;
-    const { places } = this.#ledger;
-    const tables = places.filter(({ kind }) => kind === 'row');
+    const { locations } = this.#ledger;
+    const tables = locations.filter(({ kind }) => kind === 'row');
     const flaws: (Flaw | undefined)[] = [];
     for (const [name, sameName] of Map.groupBy(actions, ({ action }) => action)) {
       for (const action of sameName) {
@@ -121,7 +121,9 @@ export class EffectJudge {
       if (usual === undefined) continue;
       const context = {
         usual,
-        otherPlaces: places.filter((place) => usual.effects.every((each) => each.place !== place)),
+        otherLocations: locations.filter((location) =>
+          usual.effects.every((each) => each.location !== location),
+        ),
         waitingAt: (id: number) => waitingById.get(id),
         isIdempotent: this.#idempotent.includes(name),
         isAmbiguous: (id: number) => keys.has(id),
@@ -137,7 +139,7 @@ export class EffectJudge {
   /** Sorts the flaws of one census into violations, guesses and open ones. */
   #rule(flaws: readonly Flaw[], nowNs: number, boundNs: number): void {
     const fresh = flaws.filter((flaw) => !this.violations.has(identityOf(flaw)));
-    const certain = fresh.filter(({ mayHeal, doubt }) => mayHeal && doubt === undefined);
+    const certain = fresh.filter(({ mayHeal, caveat }) => mayHeal && caveat === undefined);
     const sinceNs = new Map(
       certain.map(identityOf).map((id) => [id, this.#certainSinceNs.get(id) ?? nowNs]),
     );
@@ -150,7 +152,7 @@ export class EffectJudge {
       const inStep = { ...flaw, step: this.#stepOf(flaw) };
       const isOverdue = nowNs - (sinceNs.get(id) ?? nowNs) >= boundNs && !isCatchingUp;
       if (flaw.mayHeal && !isOverdue) open.push(inStep);
-      else if (flaw.doubt === undefined) {
+      else if (flaw.caveat === undefined) {
         this.violations.set(id, inStep);
         this.guesses.delete(id);
         sinceNs.delete(id);
@@ -161,9 +163,9 @@ export class EffectJudge {
   }
 
   /** A flaw belongs to its action's step. But a later fault may repeat the work of the calm one. */
-  #stepOf({ actions: [{ id, index }], type, doubt }: Flaw): string {
+  #stepOf({ actions: [{ id, index }], type, caveat }: Flaw): string {
     const step = this.#lostIn.get(id) ?? this.#steps.findLast(({ from }) => from < index)!;
-    const isRepeatedLater = step === this.#steps[0] && type === 'took-effect-twice' && !doubt;
+    const isRepeatedLater = step === this.#steps[0] && type === 'took-effect-twice' && !caveat;
     return (isRepeatedLater ? this.#steps.at(-1)! : step).id;
   }
 }

@@ -1,76 +1,77 @@
-/** Adds up the censuses of a sweep into the current effects of every action, place by place. */
+/** Adds up the censuses of a sweep into the current effects of every action. */
 import {
-  type Effect,
-  type Place,
-  type PlaceCensus,
-  placeId,
-  type PlaceTraits,
+  type RecordedEffect,
+  type Location,
+  type LocationCensus,
+  locationId,
+  type LocationTraits,
 } from '../../src/core/model/effects.ts';
 
-export interface KnownPlace extends Place {
-  traits: PlaceTraits;
+export interface KnownLocation extends Location {
+  traits: LocationTraits;
   /** By action id. An effect that the service has removed stays here: the action did have it. */
-  readonly effects: Map<number, Effect>;
-  /** Whether an effect has disappeared, so that the service seems to clean this place up. */
+  readonly effects: Map<number, RecordedEffect>;
+  /** Whether an effect has disappeared, so that the service seems to clean this location up. */
   isTransient: boolean;
   /** Whether effects of the calm step arrived only after it, as those of a rare timer do. */
   isLate: boolean;
 }
 
 interface Circumstances {
-  /** Whether an action's first effect in a place should have come earlier. */
+  /** Whether an action's first effect in a location should have come earlier. */
   readonly isOverdue: (id: number) => boolean;
   /** The role that the current step kills or restarts. */
   readonly stoppedServer: string | undefined;
 }
 
 export class EffectLedger {
-  readonly #places = new Map<string, KnownPlace>();
+  readonly #locations = new Map<string, KnownLocation>();
 
-  get places(): readonly KnownPlace[] {
-    return [...this.#places.values()];
+  get locations(): readonly KnownLocation[] {
+    return [...this.#locations.values()];
   }
 
   /** Returns the ids of the actions that have lost an effect in a crash of its server. */
-  add(census: readonly PlaceCensus[], { isOverdue, stoppedServer }: Circumstances): number[] {
+  add(census: readonly LocationCensus[], { isOverdue, stoppedServer }: Circumstances): number[] {
     const lost: number[] = [];
     for (const { kind, server, label, changes, ...traits } of census) {
-      const place = this.#placeOf({ kind, server, label });
-      place.traits = traits;
-      const mayLose = server === stoppedServer && !place.isTransient && !traits.hasDeletes;
+      const location = this.#locationOf({ kind, server, label });
+      location.traits = traits;
+      const mayLose = server === stoppedServer && !location.isTransient && !traits.hasDeletes;
       for (const { ids, ...effect } of changes)
         for (const id of ids) {
-          const hasDisappeared = effect.count === 0 && countIn(place, id) > 0;
+          const hasDisappeared = effect.count === 0 && countIn(location, id) > 0;
           if (hasDisappeared && !mayLose) {
-            place.isTransient = true;
+            location.isTransient = true;
             continue;
           }
           if (hasDisappeared) lost.push(id);
-          place.isLate ||= !place.effects.has(id) && isOverdue(id);
-          place.effects.set(id, effect);
+          location.isLate ||= !location.effects.has(id) && isOverdue(id);
+          location.effects.set(id, effect);
         }
     }
     return lost;
   }
 
-  #placeOf(place: Place): KnownPlace {
-    const id = placeId(place);
-    if (!this.#places.has(id))
-      this.#places.set(id, {
-        ...place,
+  #locationOf(location: Location): KnownLocation {
+    const id = locationId(location);
+    if (!this.#locations.has(id))
+      this.#locations.set(id, {
+        ...location,
         traits: {},
         effects: new Map(),
         isTransient: false,
         isLate: false,
       });
-    return this.#places.get(id)!;
+    return this.#locations.get(id)!;
   }
 }
 
 /** A request without a response counts, because its receiver may have acted on it. */
-export const mostIn = (place: KnownPlace, id: number): number => {
-  const { count = 0, inDoubt = 0 } = place.effects.get(id) ?? {};
-  return count + inDoubt;
+export const mostIn = (location: KnownLocation, id: number): number => {
+  const { count = 0, unconfirmed = 0 } = location.effects.get(id) ?? {};
+  return count + unconfirmed;
 };
 
-export const countIn = (place: KnownPlace, id: number): number => place.effects.get(id)?.count ?? 0;
+export const countIn = (location: KnownLocation, id: number): number =>
+  location.effects.get(id)?.count ?? 0;

@@ -20,7 +20,7 @@ export function overwriteFlaw(
     actions: lost && lost !== action ? [action, lost] : [action],
     text: `${second} overwrote the change of ${first} to ${column}, because both held the lease ${lease}`,
     subject: column,
-    doubt: undefined,
+    caveat: undefined,
     mayHeal: false,
   };
 }

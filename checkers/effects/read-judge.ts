@@ -1,6 +1,6 @@
 /** Follows the reading actions of a sweep from census to census, and finds those that are stale. */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
-import type { ReadSource } from '../../src/core/model/effects.ts';
+import type { ServersRead } from '../../src/core/model/effects.ts';
 import type { Flaw } from './flaw.ts';
 import {
   isReading,
@@ -28,7 +28,7 @@ export class ReadJudge {
   }
 
   /** Takes all actions so far. Returns the flaws of the new reads, and of those that still last. */
-  update(actions: readonly PerformedAction[], sources: ReadonlyMap<number, ReadSource>): Flaw[] {
+  update(actions: readonly PerformedAction[], sources: ReadonlyMap<number, ServersRead>): Flaw[] {
     const added = readsAfterWrites(actions.slice(this.#position).filter(isReading), actions);
     // The first census follows the load of the calm step.
     if (this.#position === 0) this.pairs = usuallyCurrent(added);
@@ -52,8 +52,8 @@ export class ReadJudge {
         ),
     );
     const stale = judged.filter((each) => this.#isStale(each));
-    const flawOf = (each: ReadAfterWrite, doubt?: string): Flaw =>
-      staleRead(each, sources.get(each.read.id), doubt);
+    const flawOf = (each: ReadAfterWrite, caveat?: string): Flaw =>
+      staleRead(each, sources.get(each.read.id), caveat);
     return [
       ...Array.from(lasting, (each) => flawOf(each)),
       ...stale.map((each) => flawOf(each, 'the service may accept a short delay')),

@@ -6,12 +6,12 @@
  */
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
-import type { ReadSource } from '../../src/core/model/effects.ts';
+import type { ServersRead } from '../../src/core/model/effects.ts';
 import type { Flaw } from './flaw.ts';
 import { sampleMin, writingRequests } from './usual.ts';
 import { briefList } from './words.ts';
 
-const sourceText = (source: ReadSource | undefined): string =>
+const sourceText = (source: ServersRead | undefined): string =>
   source?.servers.length ? `, read from ${briefList(source.servers)}` : '';
 
 /**
@@ -20,7 +20,7 @@ const sourceText = (source: ReadSource | undefined): string =>
  */
 export function notReadBack(
   action: PerformedAction,
-  source: ReadSource | undefined,
+  source: ServersRead | undefined,
   isStored: boolean,
 ): Flaw | undefined {
   const request = action.requests.at(-1) ?? '';
@@ -34,7 +34,7 @@ export function notReadBack(
     actions: [action],
     text: `was acknowledged, and then got ${request}${sourceText(source)}`,
     subject: source?.servers.join(' ') ?? '',
-    doubt: source?.namesOwnRow ? undefined : "the request does not name the action's row",
+    caveat: source?.namesOwnRow ? undefined : "the request does not name the action's row",
     mayHeal: false,
   };
 }
@@ -109,13 +109,13 @@ export function usuallyCurrent(calm: readonly ReadAfterWrite[]): Set<string> {
 
 export const staleRead = (
   { read, write }: ReadAfterWrite,
-  source: ReadSource | undefined,
-  doubt: string | undefined,
+  source: ServersRead | undefined,
+  caveat: string | undefined,
 ): Flaw => ({
   type: 'write-not-read',
   actions: [read, write],
   text: `does not show the acknowledged ${write.action} ${write.id}${sourceText(source)}`,
   subject: write.action,
-  doubt,
-  mayHeal: doubt === undefined,
+  caveat,
+  mayHeal: caveat === undefined,
 });

@@ -1,22 +1,27 @@
 /** Builds small histories of a sweep, with the censuses that it would have taken. */
 import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
-import type { Census, Effect, Place, PlaceCensus } from '../../src/core/model/effects.ts';
+import type {
+  Census,
+  RecordedEffect,
+  Location,
+  LocationCensus,
+} from '../../src/core/model/effects.ts';
 import { traceOf } from '../../src/core/model/trace.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
 import { effectsFrom } from './checker.ts';
 
-export const table = (label: string): Place => ({ kind: 'row', server: 'db', label });
+export const table = (label: string): Location => ({ kind: 'row', server: 'db', label });
 
 /** The ids of the calm step. They are not keys, which start at 1. */
 export const calmIds = Array.from({ length: 30 }, (_, index) => 101 + index);
 
 export const holding = (
-  place: Omit<PlaceCensus, 'changes'>,
+  location: Omit<LocationCensus, 'changes'>,
   ids: readonly number[],
-  effect: Partial<Effect> = {},
-): PlaceCensus => ({ ...place, changes: [{ count: 1, ...effect, ids }] });
+  effect: Partial<RecordedEffect> = {},
+): LocationCensus => ({ ...location, changes: [{ count: 1, ...effect, ids }] });
 
 interface Performed {
   readonly f?: string;
@@ -55,8 +60,8 @@ export class SweepHistory {
     return this;
   }
 
-  census(places: readonly PlaceCensus[], more: Partial<Census> = {}): this {
-    const value: Census = { places, boundSeconds: 20, ...more };
+  census(locations: readonly LocationCensus[], more: Partial<Census> = {}): this {
+    const value: Census = { locations, boundSeconds: 20, ...more };
     return this.#add({ process: 'phase', type: 'info', f: 'sweep-effects', value });
   }
 
@@ -66,9 +71,9 @@ export class SweepHistory {
   }
 
   /** Takes a census, and another one without changes after the bound. */
-  settle(places: readonly PlaceCensus[], more: Partial<Census> = {}): this {
-    const unchanged = places.map((place) => Object.assign({}, place, { changes: [] }));
-    return this.census(places, more).wait(21).census(unchanged, more);
+  settle(locations: readonly LocationCensus[], more: Partial<Census> = {}): this {
+    const unchanged = locations.map((location) => Object.assign({}, location, { changes: [] }));
+    return this.census(locations, more).wait(21).census(unchanged, more);
   }
 
   async check(options: Readonly<Record<string, unknown>> = {}): Promise<CheckResult> {

@@ -2,16 +2,16 @@
 import { fields } from '../../src/core/data/fields.ts';
 import { largestGroup } from '../../src/core/data/largest-group.ts';
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
-import { countIn, type KnownPlace } from './ledger.ts';
+import { countIn, type KnownLocation } from './ledger.ts';
 
 export interface UsualEffect {
-  readonly place: KnownPlace;
+  readonly location: KnownLocation;
   /** The most frequent count. */
   readonly count: number;
   /** Whether every calm action has that count. */
   readonly isUniform: boolean;
   /** Why a successful action may rightly lack it, if there is such a reason. */
-  readonly doubt: string | undefined;
+  readonly caveat: string | undefined;
   /** The columns that have the same value for every calm action. */
   readonly state: Readonly<Record<string, string>>;
 }
@@ -31,10 +31,10 @@ const usualShareMin = 0.9;
 /** `calm` are the successes of one action in the calm step. Undefined if they show no effect. */
 export function learnUsual(
   calm: readonly PerformedAction[],
-  places: readonly KnownPlace[],
+  locations: readonly KnownLocation[],
 ): UsualAction | undefined {
   if (calm.length < sampleMin) return undefined;
-  const effects = places.flatMap((place) => usualEffectIn(place, calm) ?? []);
+  const effects = locations.flatMap((location) => usualEffectIn(location, calm) ?? []);
   if (effects.length === 0) return undefined;
   return {
     effects,
@@ -44,26 +44,26 @@ export function learnUsual(
 }
 
 function usualEffectIn(
-  place: KnownPlace,
+  location: KnownLocation,
   calm: readonly PerformedAction[],
 ): UsualEffect | undefined {
-  const having = calm.filter(({ id }) => countIn(place, id) > 0);
+  const having = calm.filter(({ id }) => countIn(location, id) > 0);
   if (having.length < usualShareMin * calm.length) return undefined;
-  const commonest = largestGroup(having, ({ id }) => countIn(place, id));
-  const states = having.map(({ id }) => place.effects.get(id)!.state ?? {});
+  const commonest = largestGroup(having, ({ id }) => countIn(location, id));
+  const states = having.map(({ id }) => location.effects.get(id)!.state ?? {});
   const constant = Object.entries(states[0]!).filter(([column, value]) =>
     states.every((state) => state[column] === value),
   );
   return {
-    place,
-    count: countIn(place, commonest[0]!.id),
+    location,
+    count: countIn(location, commonest[0]!.id),
     isUniform: commonest.length === having.length,
-    doubt: having.length < calm.length ? 'some lack it without a fault' : doubtAbout(place),
+    caveat: having.length < calm.length ? 'some lack it without a fault' : caveatFor(location),
     state: Object.fromEntries(constant),
   };
 }
 
-function doubtAbout({ traits, isTransient, isLate }: KnownPlace): string | undefined {
+function caveatFor({ traits, isTransient, isLate }: KnownLocation): string | undefined {
   if (traits.isGuess) return 'no foreign key links it to the action';
   if (traits.isOptional || isTransient) return 'the service may drop it on purpose';
   return isLate ? 'it took longer than a step even without a fault' : undefined;

@@ -1,7 +1,7 @@
 /** Describes effects in the sentences of findings. */
-import type { Place } from '../../src/core/model/effects.ts';
+import type { Location } from '../../src/core/model/effects.ts';
 
-function whereText({ kind, server, label }: Place): string {
+function whereText({ kind, server, label }: Location): string {
   if (kind === 'call') return `of ${label} at ${server}`;
   if (kind === 'update') return `of ${label}`;
   if (kind === 'mail') return `at ${server}`;
@@ -9,9 +9,9 @@ function whereText({ kind, server, label }: Place): string {
 }
 
 /** `a row in orders`, `no call of POST /charges at payments`, or `2 rows in notices`. */
-export function effectText(place: Place, count: number): string {
-  const amount = ['no', place.kind === 'update' ? 'an' : 'a'][count] ?? String(count);
-  return `${amount} ${place.kind}${count > 1 ? 's' : ''} ${whereText(place)}`;
+export function effectPhrase(location: Location, count: number): string {
+  const amount = ['no', location.kind === 'update' ? 'an' : 'a'][count] ?? String(count);
+  return `${amount} ${location.kind}${count > 1 ? 's' : ''} ${whereText(location)}`;
 }
 
 const listedMax = 2;

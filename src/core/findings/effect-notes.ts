@@ -1,4 +1,4 @@
-/** The notes in which a sweep says what it has checked without an invariant, and what it has not. */
+/** The notes that say what a sweep has checked without an invariant, and what it has not. */
 import type { Finding } from './verdict.ts';
 
 export const effectNotes = { checked: 'effects-checked', untested: 'effects-not-tested' } as const;

@@ -13,7 +13,7 @@ export const followsEffects = ({ checks = [] }: Pick<Plan, 'checks'>): boolean =
   checks.some(({ checker }) => checker === effectsChecker);
 
 /** Where effects are found. */
-export interface Place {
+export interface Location {
   readonly kind: 'row' | 'update' | 'call' | 'message' | 'mail';
   /** The role that has the table or the queue, or that receives the call. */
   readonly server: string;
@@ -21,8 +21,8 @@ export interface Place {
   readonly label: string;
 }
 
-/** What the traffic has shown about a place. Each of these makes its evidence weaker. */
-export interface PlaceTraits {
+/** What the traffic has shown about a location. Each of these makes its evidence weaker. */
+export interface LocationTraits {
   /** Its entries refer to an action's row by a number and a name, without a foreign key. */
   readonly isGuess?: true;
   /** The service polls it for work, so an entry may be there twice. */
@@ -35,12 +35,12 @@ export interface PlaceTraits {
   readonly isPartial?: true;
 }
 
-/** What one action has in one place. */
-export interface Effect {
+/** What one action has in one location. */
+export interface RecordedEffect {
   /** The rows, or the requests that the receiver accepted. */
   readonly count: number;
   /** Requests without a response, which may have taken effect. */
-  readonly inDoubt?: number;
+  readonly unconfirmed?: number;
   /** Requests that the receiver rejected. */
   readonly failed?: number;
   /** Two of the entries differ only in generated values, such as serial numbers and times. */
@@ -57,13 +57,13 @@ export interface Effect {
   readonly sought?: readonly string[];
 }
 
-export interface PlaceCensus extends Place, PlaceTraits {
+export interface LocationCensus extends Location, LocationTraits {
   /** The actions whose effect here has changed, grouped by the new one. */
-  readonly changes: readonly (Effect & { readonly ids: readonly number[] })[];
+  readonly changes: readonly (RecordedEffect & { readonly ids: readonly number[] })[];
 }
 
 /** The servers that a node read for a client's request. */
-export interface ReadSource {
+export interface ServersRead {
   readonly id: number;
   readonly servers: readonly string[];
   /** Whether the request named the action's id, or the key of a row that has it. */
@@ -82,17 +82,18 @@ export interface Overwrite {
 }
 
 export interface Census {
-  readonly places: readonly PlaceCensus[];
+  readonly locations: readonly LocationCensus[];
   /** How long an incomplete action is awaited. */
   readonly boundSeconds: number;
   /** Where a job for an incomplete action may still wait, such as a key of Redis. */
   readonly waiting?: readonly { readonly id: number; readonly where: string }[];
-  readonly reads?: readonly ReadSource[];
+  readonly reads?: readonly ServersRead[];
   readonly overwrites?: readonly Overwrite[];
   /** What dsp could not see, each as a clause with its reason. */
   readonly blindSpots?: readonly string[];
-  /** Why a database could not be read. Its places are then not current. */
+  /** Why a database could not be read. Its locations are then not current. */
   readonly problem?: string;
 }
 
-export const placeId = ({ kind, server, label }: Place): string => `${kind} ${server} ${label}`;
+export const locationId = ({ kind, server, label }: Location): string =>
+  `${kind} ${server} ${label}`;

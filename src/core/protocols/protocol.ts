@@ -45,6 +45,8 @@ export interface Protocol {
   transactionAfter?(text: string): Access['transaction'];
   /** Whether a request that was stored without its protocol looks like one of this protocol. */
   resembles(text: string): boolean;
+  /** Whether the receiver of a call should treat an equal second one as the same. */
+  isRepeatable?(request: Sent): boolean;
   /** Whether a request takes a job from a queue. */
   isClaim?(text: string): boolean;
   /** Whether a request waits on the server until a job arrives. */

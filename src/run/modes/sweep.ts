@@ -48,7 +48,7 @@ export const sweepMode: Mode = {
   replayCommand: (settings) => randomMode.replayCommand(settings),
 };
 
-/** The sweep of a real service also judges the effects of its actions, so it needs no other check. */
+/** The sweep of a real service also judges the effects of actions, so it needs no other check. */
 function sweepChecks(plan: Plan, resolved: ResolvedPlan): readonly CheckerSpec[] {
   const checks = randomMode.planning.checks(plan, resolved);
   const { workload } = resolved;

@@ -71,7 +71,7 @@ const cutShort: InspectionEnding = { unfinished: 'cut-short' };
 const throwHint = "use assert for a violation, or throw info('…') if the service cannot be read";
 
 export class Inspector {
-  /** What `once` has listed twice before the load. A sweep finds out whose mistake that is. */
+  /** What `once` has listed twice before the load. A sweep finds out whose bug that is. */
   readonly earlyRepeats: { readonly action: string; readonly message: string }[] = [];
   readonly #options: InspectorOptions;
   readonly #rules: Rules;

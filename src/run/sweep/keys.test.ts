@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { nsPerSecond } from '../../core/time.ts';
+import { nsPerSecond, type TrueTimeNs } from '../../core/time.ts';
 import { firstNewKey, SweepKeys } from './keys.ts';
 
 const drawn = [1, 2, 3, 4, 5];
 
 function started() {
   let seconds = 0;
-  const keys = new SweepKeys({ now: () => seconds * nsPerSecond });
+  const keys = new SweepKeys({ now: () => (seconds * nsPerSecond) as TrueTimeNs });
   const usedAt = (at: number, isBurst = false) => {
     seconds = at;
     return new Set(drawn.map((key) => keys.replace(key, isBurst)));

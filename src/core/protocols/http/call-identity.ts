@@ -1,6 +1,6 @@
 /** Computes a digest by which two HTTP calls can be compared without keeping their content. */
 import { createHmac, hash, randomBytes } from 'node:crypto';
-import type { CallIdentity } from '../common/reader.ts';
+import type { CallIdentity, Sent } from '../common/reader.ts';
 
 /** Headers with an idempotency key. `X-Request-Id` is for tracing, so it does not count. */
 const keyHeader = /idempoten|dedup|^(paypal|repeatability)-request-id$|client-token$/i;
@@ -25,8 +25,9 @@ export function idempotencyOf(headers: readonly string[]): string | undefined {
   return keys.length === 0 ? undefined : hash('sha256', keys.join('\n')).slice(0, 8);
 }
 
-/** Whether a target or a body has an idempotency key. */
-export const hasKeyField = (text: string): boolean => keyField.test(text);
+/** Whether HTTP defines the method as idempotent, or the target or the body has a key. */
+export const isRepeatable = ({ text, parameters }: Sent): boolean =>
+  /^(PUT|DELETE) /.test(text) || keyField.test([text, ...parameters].join(' '));
 
 /** Hashes one call's method, target, idempotency headers and body. */
 export class CallHasher {

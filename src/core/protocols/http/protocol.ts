@@ -1,6 +1,7 @@
 /** HTTP/1.1, between the clients and a service or between two services. */
 import { Unreadable } from '../common/reader.ts';
 import type { Protocol } from '../protocol.ts';
+import { isRepeatable } from './call-identity.ts';
 import { classifyHttp } from './classify.ts';
 import { httpErrors } from './errors.ts';
 import { HttpReader } from './reader.ts';
@@ -19,6 +20,7 @@ export const http: Protocol = {
   },
   createReader: (listener) => new HttpReader(listener),
   classify: classifyHttp,
+  isRepeatable,
   resembles: (text) => /^[A-Z]+ (\/|https?:)/.test(text),
   redact: redactHttp,
   errors: httpErrors,

@@ -44,7 +44,7 @@ import {
   doubtStory,
   raceSentences,
   repeatStory,
-  strikeAt,
+  faultHitAt,
   type WireStory,
 } from './wire/wire-story.ts';
 import { inStep, stepOf } from '../../finding-steps.ts';
@@ -265,14 +265,14 @@ function storyOf(
   // If dsp itself made the decisive statement fail, the story already names the fault.
   if (
     isExplained &&
-    (singleStory.named[0]!.injectedBy ?? strikeAt(singleStory.named[0]!, faultHits)?.connection)
+    (singleStory.named[0]!.injectedBy ?? faultHitAt(singleStory.named[0]!, faultHits)?.connection)
   )
     return { story, faults: [] };
   const logged = actions.flatMap(({ id }) =>
     traffic.requestsOf(id).concat(traffic.statementsOf(id)),
   );
   // The faults that hit one of these statements, which the diagram shows with that statement.
-  const drawn = new Set(logged.map((each) => strikeAt(each, faultHits)));
+  const drawn = new Set(logged.map((each) => faultHitAt(each, faultHits)));
   // If a sender's statements are all known, a broken connection without one was another action's.
   const senders = new Set(logged.map(({ from }) => from));
   for (const { from, isGuess } of logged) if (isGuess) senders.delete(from);

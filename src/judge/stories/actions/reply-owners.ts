@@ -10,7 +10,7 @@ import { nsPerSecond } from '../../../core/time.ts';
 import type { FaultHit } from './fault-hits.ts';
 import type { LoggedStatement } from './wire/statement.ts';
 import { valuesOf } from './wire/values.ts';
-import { strikeAt } from './wire/wire-story.ts';
+import { faultHitAt } from './wire/wire-story.ts';
 
 /**
  * How long a worker may take to get to an action. A match with an older id may be a coincidence.
@@ -26,7 +26,7 @@ export function withOwners(
   statements: readonly LoggedStatement[],
 ): FaultHit[] {
   const lost = statements.filter(({ isReplyLost }) => isReplyLost);
-  const statementByFault = new Map(lost.map((each) => [strikeAt(each, faultHits), each]));
+  const statementByFault = new Map(lost.map((each) => [faultHitAt(each, faultHits), each]));
   const byId = new Map(actions.map((action) => [action.id, action]));
   const keys = new Set(actions.map(({ key }) => Number(key)));
   const addOwners = (faultHit: FaultHit): FaultHit => {

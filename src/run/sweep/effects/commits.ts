@@ -10,7 +10,7 @@ interface Session {
   /** Whether its transactions start without `BEGIN`, as those of JDBC do on MySQL. */
   isImplicit: boolean;
   /** Whether an error or a savepoint may have undone some of the pending writes. */
-  isInDoubt: boolean;
+  mayBeUndone: boolean;
   readonly pending: OnCommit[];
 }
 
@@ -23,7 +23,7 @@ export class Commits {
     const { kind, transaction } = accessOf(protocol, text);
     const session = this.#sessionOf(connection);
     session.pending.push(...onCommit);
-    session.isInDoubt ||= isError === true || /^\s*ROLLBACK\s+(\w+\s+)?TO\b/i.test(text);
+    session.mayBeUndone ||= isError === true || /^\s*ROLLBACK\s+(\w+\s+)?TO\b/i.test(text);
     if (transaction !== undefined && /\bAUTOCOMMIT\b/i.test(text))
       session.isImplicit = transaction === 'open';
     else if (kind === 'commit' && !session.isOpen) session.isImplicit = true;
@@ -31,8 +31,8 @@ export class Commits {
     const isEnd = kind === 'commit' || kind === 'rollback' || transaction === 'closed';
     if (!isEnd && (session.isOpen || session.isImplicit)) return;
     const pending = session.pending.splice(0);
-    const isCertain = result !== undefined && !session.isInDoubt;
-    session.isInDoubt = false;
+    const isCertain = result !== undefined && !session.mayBeUndone;
+    session.mayBeUndone = false;
     if (kind === 'rollback' || result === 'ROLLBACK') return;
     for (const call of pending) call(isCertain);
   }
@@ -42,7 +42,7 @@ export class Commits {
       this.#sessions.set(connection, {
         isOpen: false,
         isImplicit: false,
-        isInDoubt: false,
+        mayBeUndone: false,
         pending: [],
       });
     return this.#sessions.get(connection)!;

@@ -1,13 +1,13 @@
-/** Reduces an action's sightings in one place to an `Effect`, which has none of their data. */
+/** Reduces an action's items in one location to a `RecordedEffect`, without their data. */
 import { present } from '../../../core/data/present.ts';
-import type { Effect } from '../../../core/model/effects.ts';
+import type { RecordedEffect } from '../../../core/model/effects.ts';
 import { redactor } from '../../../core/redaction/current.ts';
 import type { Ownership } from './owners.ts';
-import { type Collection, type Sighting, withoutGenerated, withoutNumbers } from './sightings.ts';
+import { type ItemList, type Item, withoutGenerated, withoutNumbers } from './items.ts';
 import type { TableUses } from './table-use.ts';
 
 type Owned = NonNullable<ReturnType<Ownership['byId']['get']>>;
-type RowState = Pick<Effect, 'state' | 'passing' | 'sought'>;
+type RowState = Pick<RecordedEffect, 'state' | 'passing' | 'sought'>;
 
 /** A column with more states than this holds data, such as names. */
 const statesMax = 8;
@@ -15,49 +15,49 @@ const statesMax = 8;
 const generatedShareMin = 0.9;
 
 /** A short word stays, as does a flag or a digit. Any other value counts only as being set. */
-export function stateOf(value: string | null): string {
+export function stateOfValue(value: string | null): string {
   if (value === null) return 'NULL';
   if (/^(true|false|\d)$/.test(value)) return value;
   return /^[a-z][a-z _-]{0,29}$/i.test(value) ? `'${value}'` : 'a value';
 }
 
 export class EffectDescriber {
-  readonly #collection: Collection;
+  readonly #collection: ItemList;
   readonly #uses: TableUses;
   readonly #stateColumns: readonly string[];
   readonly #rowStates = new Map<string, RowState>();
-  /** Computed when an action first has two sightings, which is rare. */
+  /** Computed when an action first has two items, which is rare. */
   #generated: ReadonlySet<string> | undefined;
 
   /** `isShared` says that a row holds the ids of several actions, so it has the state of none. */
-  constructor(collection: Collection, uses: TableUses, isShared: boolean) {
+  constructor(collection: ItemList, uses: TableUses, isShared: boolean) {
     this.#collection = collection;
     this.#uses = uses;
     this.#stateColumns = collection.table && !isShared ? stateColumnsOf(collection) : [];
   }
 
-  describe(owned: Owned): Effect {
+  describe(owned: Owned): RecordedEffect {
     const countOf = (outcome: string): number | undefined =>
-      owned.filter(({ sighting }) => sighting.request?.outcome === outcome).length || undefined;
+      owned.filter(({ item }) => item.request?.outcome === outcome).length || undefined;
     const accepted = owned.filter(
-      ({ sighting }) => (sighting.request?.outcome ?? 'accepted') === 'accepted',
+      ({ item }) => (item.request?.outcome ?? 'accepted') === 'accepted',
     );
     const { table } = this.#collection;
     return {
       count: accepted.length,
       ...(table
         ? this.#rowState(accepted)
-        : present({ inDoubt: countOf('in-doubt'), failed: countOf('failed') })),
+        : present({ unconfirmed: countOf('unconfirmed'), failed: countOf('failed') })),
       ...(accepted.length > 1 && this.#copiesIn(accepted)),
     };
   }
 
   /** A column in which the action's rows differ has no state. */
   #rowState(owned: Owned): RowState {
-    const [first, ...others] = owned.map(({ sighting }) => sighting.cells);
+    const [first, ...others] = owned.map(({ item }) => item.cells);
     const values = this.#stateColumns.map((column) => {
-      const state = stateOf(first![column]!);
-      return others.every((cells) => stateOf(cells[column]!) === state) ? state : '';
+      const state = stateOfValue(first![column]!);
+      return others.every((cells) => stateOfValue(cells[column]!) === state) ? state : '';
     });
     const name = values.join('\n');
     if (!this.#rowStates.has(name)) this.#rowStates.set(name, this.#judgeState(values));
@@ -78,12 +78,12 @@ export class EffectDescriber {
     };
   }
 
-  #copiesIn(owned: Owned): Pick<Effect, 'hasCopies' | 'hasTwoSenders' | 'hasTwoResults'> {
-    const groups = Map.groupBy(owned, ({ sighting }) => this.#contentOf(sighting));
+  #copiesIn(owned: Owned): Pick<RecordedEffect, 'hasCopies' | 'hasTwoSenders' | 'hasTwoResults'> {
+    const groups = Map.groupBy(owned, ({ item }) => this.#contentOf(item));
     const copies = groups.values().find(areRepeated);
     if (copies === undefined) return {};
     const { table } = this.#collection;
-    const requests = copies.flatMap(({ sighting }) => sighting.request ?? []);
+    const requests = copies.flatMap(({ item }) => item.request ?? []);
     const hasTwoSenders = table
       ? this.#uses.hasTwoSenders(table, copies[0]!.via)
       : new Set(requests.map(({ from }) => from)).size > 1;
@@ -98,8 +98,8 @@ export class EffectDescriber {
     };
   }
 
-  /** Equal for two sightings that differ only in generated values. */
-  #contentOf({ cells }: Sighting): string {
+  /** Equal for two items that differ only in generated values. */
+  #contentOf({ cells }: Item): string {
     const { table } = this.#collection;
     const generated = (this.#generated ??= table ? generatedColumns(this.#collection) : new Set());
     const masked = Object.entries(cells).map(([column, value]) => {
@@ -112,25 +112,25 @@ export class EffectDescriber {
 
 /** Calls with one idempotency key are one call to their receiver. */
 const areRepeated = (alike: Owned): boolean =>
-  new Set(alike.map(({ sighting }, index) => sighting.request?.idempotency ?? index)).size > 1;
+  new Set(alike.map(({ item }, index) => item.request?.idempotency ?? index)).size > 1;
 
 /** The values of a response's fields that are called `id`, or end with it. */
 const idsOf = (result: string): string => String(result.match(/id"\s*:\s*"?[\w-]+/gi));
 
-function stateColumnsOf({ sightings, place }: Collection): string[] {
-  return Object.keys(sightings[0]?.cells ?? {}).filter((column) => {
-    if (redactor().names.secrecyIn(place.label, column) !== undefined) return false;
+function stateColumnsOf({ items, location }: ItemList): string[] {
+  return Object.keys(items[0]?.cells ?? {}).filter((column) => {
+    if (redactor().names.secrecyIn(location.label, column) !== undefined) return false;
     const states = new Set<string>();
-    for (const { cells } of sightings)
-      if (states.add(stateOf(cells[column]!)).size > statesMax) return false;
+    for (const { cells } of items)
+      if (states.add(stateOfValue(cells[column]!)).size > statesMax) return false;
     // A column of numbers has the first few as digits, which are not states.
     return !states.has('a value') || states.values().every((state) => !/^\d$/.test(state));
   });
 }
 
-function generatedColumns({ sightings }: Collection): Set<string> {
-  const columns = Object.keys(sightings[0]!.cells).filter((column) => {
-    const values = sightings.map(({ cells }) => cells[column]).filter((value) => value !== null);
+function generatedColumns({ items }: ItemList): Set<string> {
+  const columns = Object.keys(items[0]!.cells).filter((column) => {
+    const values = items.map(({ cells }) => cells[column]).filter((value) => value !== null);
     return new Set(values).size >= generatedShareMin * values.length;
   });
   return new Set(columns);

@@ -15,7 +15,7 @@ import type { Exchange } from '../../../core/wire/exchange.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
 import { isBlind, isConditional } from './assignments.ts';
 import type { OnCommit } from './commits.ts';
-import { tokensOf } from './sightings.ts';
+import { tokensOf } from './items.ts';
 import { hasFoundNothing } from './table-use.ts';
 
 interface Grant {

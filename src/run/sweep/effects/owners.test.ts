@@ -4,7 +4,7 @@ import { seededRandom } from '../../../core/random.ts';
 import type { GeneratorContext } from '../../../core/seams/generator.ts';
 import { EffectDescriber } from './describe.ts';
 import { ownersOf } from './owners.ts';
-import { type Cells, type Collection, sightingOf, tokensOf } from './sightings.ts';
+import { type Cells, type ItemList, itemFrom, tokensOf } from './items.ts';
 import { TableUses } from './table-use.ts';
 import { waitingJobs } from './waiting-jobs.ts';
 
@@ -24,11 +24,11 @@ const ids = sweepIds(40);
 const issued = { ids: new Set(ids.map(String)), keys: new Set(['1', '2', '3', '4', '5']) };
 const uuid = (n: number): string => `0a1b2c3d-0000-4000-8000-${String(n).padStart(12, 'f')}`;
 
-function tableOf(label: string, rows: readonly Cells[], references = {}): Collection {
+function tableOf(label: string, rows: readonly Cells[], references = {}): ItemList {
   return {
-    place: { kind: 'row', server: 'db', label },
+    location: { kind: 'row', server: 'db', label },
     traits: {},
-    sightings: rows.map((cells) => sightingOf(cells)),
+    items: rows.map((cells) => itemFrom(cells)),
     table: {
       id: label,
       names: [label],
@@ -47,7 +47,7 @@ const orders = tableOf(
   rowsOf((id, n) => ({ id: String(n), title: `order-${id}` })),
 );
 
-const ownersIn = (collection: Collection, ...others: Collection[]) =>
+const ownersIn = (collection: ItemList, ...others: ItemList[]) =>
   ownersOf([collection, ...others], issued).byCollection.get(collection);
 
 test.each([

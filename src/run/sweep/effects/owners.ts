@@ -1,12 +1,12 @@
 /**
- * Finds the actions that sightings belong to, by the first of these that applies to their place:
+ * Finds the actions that items belong to, by the first of these that applies to their location:
  *
  * 1. A header names the action, or a slot holds nothing but action ids. The ids of a sweep have
  *    gaps, so a serial number, which has none, cannot pass for one.
  * 2. A foreign key, or a random word such as a UUID, refers to a row that has an owner.
  * 3. A slot that is named after such a row's table holds its key. That is a guess.
  */
-import type { Collection, Sighting, ValueToken } from './sightings.ts';
+import type { ItemList, Item, ValueToken } from './items.ts';
 
 /** The ids and the keys of all actions so far. */
 export interface IssuedValues {
@@ -15,13 +15,13 @@ export interface IssuedValues {
 }
 
 export interface Ownership {
-  /** For each action: its sightings, with the value by which each was recognised. */
-  readonly byId: Map<number, { readonly sighting: Sighting; readonly via: string }[]>;
+  /** For each action: its items, with the value by which each was recognised. */
+  readonly byId: Map<number, { readonly item: Item; readonly via: string }[]>;
   readonly isGuess: boolean;
 }
 
 export interface Owners {
-  readonly byCollection: ReadonlyMap<Collection, Ownership>;
+  readonly byCollection: ReadonlyMap<ItemList, Ownership>;
   /** For each table that has owners: the owner of each key. */
   readonly byKey: ReadonlyMap<string, ReadonlyMap<string, number>>;
   /** The owners of the random words in those tables. */
@@ -34,8 +34,8 @@ const foreignShareMax = 0.02;
 /** References are followed this far: an order, its shipment, and that shipment's label. */
 const referenceDepth = 2;
 
-export function ownersOf(collections: readonly Collection[], issued: IssuedValues): Owners {
-  const byCollection = new Map<Collection, Ownership>();
+export function ownersOf(collections: readonly ItemList[], issued: IssuedValues): Owners {
+  const byCollection = new Map<ItemList, Ownership>();
   const byKey = new Map<string, Map<string, number>>();
   const byWord = new Map<string, number>();
   const owners = { byCollection, byKey, byWord };
@@ -54,9 +54,9 @@ export function ownersOf(collections: readonly Collection[], issued: IssuedValue
 }
 
 /** The integers of each slot. */
-export function valuesBySlot(sightings: readonly Sighting[]): Map<string, Set<string>> {
+export function valuesBySlot(items: readonly Item[]): Map<string, Set<string>> {
   const slots = new Map<string, Set<string>>();
-  for (const { tokens } of sightings)
+  for (const { tokens } of items)
     for (const { slot, value, isRandom } of tokens) {
       if (isRandom) continue;
       if (!slots.has(slot)) slots.set(slot, new Set());
@@ -81,73 +81,70 @@ export function holdsIds(
   return idCount >= idsMin && foreignCount <= foreignShareMax * idCount;
 }
 
-function byIds({ sightings }: Collection, issued: IssuedValues): Ownership {
+function byIds({ items }: ItemList, issued: IssuedValues): Ownership {
   const byId: Ownership['byId'] = new Map();
-  const slots = [...valuesBySlot(sightings)]
+  const slots = [...valuesBySlot(items)]
     .filter(([, values]) => holdsIds(values, issued, slotIdsMin))
     .toSorted(([, a], [, b]) => b.size - a.size);
   // An id counts only in the fullest slot that has it. Other slots repeat it, or refer to it.
   const slotOf = (value: string): string | undefined =>
     slots.find(([, values]) => values.has(value))?.[0];
-  for (const sighting of sightings) {
-    const values = sighting.tokens
+  for (const item of items) {
+    const values = item.tokens
       .filter(({ slot, value }) => issued.ids.has(value) && slotOf(value) === slot)
       .map(({ value }) => value);
-    const tag = sighting.request?.action;
+    const tag = item.request?.action;
     if (values.length === 0 && tag !== undefined) values.push(String(tag));
     // A list of several ids may hold one twice. A text may just mention its id twice.
     for (const value of new Set(values).size > 1 ? values : values.slice(0, 1))
-      addOwner(byId, Number(value), sighting, value);
+      addOwner(byId, Number(value), item, value);
   }
   return { byId, isGuess: false };
 }
 
-function byRows(
-  { sightings, table }: Collection,
-  { byKey, byWord, byCollection }: Owners,
-): Ownership {
+function byRows({ items, table }: ItemList, { byKey, byWord, byCollection }: Owners): Ownership {
   const exactly = (token: ValueToken): number | undefined =>
     token.isRandom
       ? byWord.get(token.value)
       : byKey.get(table?.references.get(token.column) ?? '')?.get(token.value);
-  const exact = ownedBy(sightings, exactly);
+  const exact = ownedBy(items, exactly);
   if (exact.size > 0) return { byId: exact, isGuess: false };
   const keysByStem = new Map<string, ReadonlyMap<string, number> | undefined>();
-  for (const { place, table: owned } of byCollection.keys())
-    if (owned) keysByStem.set(stemOf(place.label), byKey.get(owned.id));
+  for (const { location, table: owned } of byCollection.keys())
+    if (owned) keysByStem.set(stemOf(location.label), byKey.get(owned.id));
   const byName = ({ slot, value }: ValueToken): number | undefined =>
     keysByStem.get(stemOf(slot.trim().split(' ').at(-1)!))?.get(value);
-  return { byId: ownedBy(sightings, byName), isGuess: true };
+  return { byId: ownedBy(items, byName), isGuess: true };
 }
 
 /** Returns `order` for `orders`, `order_id` and `orderId`. */
 const stemOf = (name: string): string => name.toLowerCase().replaceAll(/_|(?<=.)(id|s)$/g, '');
 
 function ownedBy(
-  sightings: readonly Sighting[],
+  items: readonly Item[],
   ownerOf: (token: ValueToken) => number | undefined,
 ): Ownership['byId'] {
   const byId: Ownership['byId'] = new Map();
-  for (const sighting of sightings) {
+  for (const item of items) {
     const seen = new Set<number>();
-    for (const token of sighting.tokens) {
+    for (const token of item.tokens) {
       const id = ownerOf(token);
       if (id === undefined || seen.has(id)) continue;
       seen.add(id);
-      addOwner(byId, id, sighting, token.value);
+      addOwner(byId, id, item, token.value);
     }
   }
   return byId;
 }
 
-function addOwner(byId: Ownership['byId'], id: number, sighting: Sighting, via: string): void {
+function addOwner(byId: Ownership['byId'], id: number, item: Item, via: string): void {
   if (!byId.has(id)) byId.set(id, []);
-  byId.get(id)!.push({ sighting, via });
+  byId.get(id)!.push({ item, via });
 }
 
 /** Returns the owner of each key, and adds random keys to `byWord`. Shared rows have no owner. */
 function indexRows(
-  { table }: Collection,
+  { table }: ItemList,
   { byId }: Ownership,
   byWord: Map<string, number>,
 ): Map<string, number> {
@@ -155,8 +152,8 @@ function indexRows(
   const shared = new Set<string>();
   const keyTokens: ValueToken[] = [];
   for (const [id, owned] of byId)
-    for (const { sighting } of owned) {
-      const token = sighting.tokens.find(({ column }) => column === table!.key);
+    for (const { item } of owned) {
+      const token = item.tokens.find(({ column }) => column === table!.key);
       if (token === undefined) continue;
       if ((byKey.get(token.value) ?? id) !== id) shared.add(token.value);
       byKey.set(token.value, id);

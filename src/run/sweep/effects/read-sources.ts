@@ -1,7 +1,7 @@
 /** Finds the servers that a node read for a client's GET, by the values in its path. */
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
-import { tokensOf } from './sightings.ts';
+import { tokensOf } from './items.ts';
 
 export interface SourcedRead {
   readonly id: number;

@@ -2,8 +2,8 @@
  * Collects the effects that leave no row with an id: calls of other services, messages for queues,
  * and updates that add an id to a sum.
  */
-import { type Place, placeId, type PlaceTraits } from '../../../core/model/effects.ts';
-import { hasKeyField } from '../../../core/protocols/http/call-identity.ts';
+import { type Location, locationId, type LocationTraits } from '../../../core/model/effects.ts';
+import { protocolNamed } from '../../../core/protocols/registry.ts';
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
@@ -12,27 +12,27 @@ import type { OnCommit } from './commits.ts';
 import { hasFoundNothing } from './table-use.ts';
 import {
   type Cells,
-  type Collection,
+  type ItemList,
   type SeenRequest,
-  type Sighting,
-  sightingOf,
+  type Item,
+  itemFrom,
   withoutNumbers,
-} from './sightings.ts';
+} from './items.ts';
 
-interface SeenPlace extends Collection {
-  traits: PlaceTraits;
-  readonly sightings: Sighting[];
+interface SeenLocation extends ItemList {
+  traits: LocationTraits;
+  readonly items: Item[];
 }
 
-/** Routes with a name in them would each be a place, without end. */
-const placesMax = 500;
+/** Routes with a name in them would each be a location, without end. */
+const locationsMax = 500;
 const rowCell = 'row';
 
 export class SeenRequests {
-  readonly #places = new Map<string, SeenPlace>();
+  readonly #locations = new Map<string, SeenLocation>();
 
-  get collections(): Collection[] {
-    return [...this.#places.values()];
+  get collections(): ItemList[] {
+    return [...this.#locations.values()];
   }
 
   /** `server` is the receiver's role. */
@@ -42,11 +42,10 @@ export class SeenRequests {
     if (path === undefined) return;
     const [method, target = ''] = text.split(' ');
     const body = parameters.join(' ');
-    // HTTP defines these methods as idempotent, and a key in the body is equal if the body is.
-    const isRepeatable = /^(PUT|DELETE)$/.test(method!) || hasKeyField(`${target} ${body}`);
-    const place = { kind: 'call', server, label: `${method} ${withoutNumbers(path)}` } as const;
+    const isRepeatable = protocolNamed(protocol!).isRepeatable?.(exchange) === true;
+    const location = { kind: 'call', server, label: `${method} ${withoutNumbers(path)}` } as const;
     const idempotency = isRepeatable ? body : exchange.idempotency;
-    this.#add(place, { target, body }, exchange, idempotency);
+    this.#add(location, { target, body }, exchange, idempotency);
   }
 
   /** Takes any command of a key-value store, and keeps those that hand work on. */
@@ -57,10 +56,10 @@ export class SeenRequests {
     const mayBePush = /^S?PUBLISH /i.test(text) || /^(EVAL(SHA)?|FCALL) .*'\{"/is.test(text);
     if (!isPush && !mayBePush) return;
     const [key = text.split(' ')[1]!] = accessOf(protocol, text).writes;
-    const place = { kind: 'message', server, label: withoutNumbers(key) } as const;
+    const location = { kind: 'message', server, label: withoutNumbers(key) } as const;
     // The first words are left out: a script is sent as its text once, and then as its digest.
     const values = text.slice(text.lastIndexOf(key) + key.length);
-    const seen = this.#add(place, { values }, exchange, undefined);
+    const seen = this.#add(location, { values }, exchange, undefined);
     if (seen && !isPush) seen.traits = { ...seen.traits, isOptional: true };
   }
 
@@ -79,47 +78,47 @@ export class SeenRequests {
       // Hidden from the search for ids, because an id in a condition only names the row.
       [rowCell]: `${withoutNumbers(text)} ${rows.join()}`,
     };
-    const place = { kind: 'update', server, label: `${writes[0]}.${column}` } as const;
+    const location = { kind: 'update', server, label: `${writes[0]}.${column}` } as const;
     return (isCertain) => {
       const { result: _, ...unfinished } = exchange;
-      this.#add(place, cells, isCertain ? exchange : unfinished, undefined);
+      this.#add(location, cells, isCertain ? exchange : unfinished, undefined);
     };
   }
 
   /** Notes that some of the traffic to a role was not read. */
   markPartial(server: string): void {
-    for (const seen of this.#places.values())
-      if (seen.place.server === server) seen.traits = { ...seen.traits, isPartial: true };
+    for (const seen of this.#locations.values())
+      if (seen.location.server === server) seen.traits = { ...seen.traits, isPartial: true };
   }
 
   #add(
-    place: Place,
+    location: Location,
     cells: Cells,
     exchange: Exchange,
     idempotency: string | undefined,
-  ): SeenPlace | undefined {
-    const id = placeId(place);
-    if (!this.#places.has(id) && this.#places.size < placesMax)
-      this.#places.set(id, { place, traits: {}, sightings: [] });
-    const seen = this.#places.get(id);
+  ): SeenLocation | undefined {
+    const id = locationId(location);
+    if (!this.#locations.has(id) && this.#locations.size < locationsMax)
+      this.#locations.set(id, { location, traits: {}, items: [] });
+    const seen = this.#locations.get(id);
     if (seen === undefined) return undefined;
     const { from, action, result = '' } = exchange;
     const request = { from, action, idempotency, result, outcome: outcomeOf(exchange) };
-    const sighting = { ...sightingOf(cells, (column) => column !== rowCell), request };
-    seen.sightings.push(sighting);
+    const item = { ...itemFrom(cells, (column) => column !== rowCell), request };
+    seen.items.push(item);
     // The readers cut a long request. If it is a batch, it may have more ids.
-    if (Object.values(cells).some((text) => text?.includes('…')) && isBatch(sighting))
+    if (Object.values(cells).some((text) => text?.includes('…')) && isBatch(item))
       seen.traits = { ...seen.traits, isPartial: true };
     return seen;
   }
 }
 
-const isBatch = ({ tokens }: Sighting): boolean =>
+const isBatch = ({ tokens }: Item): boolean =>
   new Set(tokens.map(({ slot }) => slot)).size < tokens.length;
 
 /** What the receiver did. Whether the sender got the response does not matter. */
 function outcomeOf({ result, isError, replacedStatus }: Exchange): SeenRequest['outcome'] {
   if (replacedStatus !== undefined) return 'accepted';
-  if (result === undefined) return 'in-doubt';
+  if (result === undefined) return 'unconfirmed';
   return isError ? 'failed' : 'accepted';
 }

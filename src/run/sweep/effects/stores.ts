@@ -5,7 +5,7 @@ import { protocolOfUrl } from '../../../core/protocols/registry.ts';
 import type { NodeAddresses } from '../../../core/seams/system.ts';
 import type { WorkloadRun } from '../../../core/seams/workload.ts';
 import { grouped } from '../../../core/text/numbers.ts';
-import { type Collection, type Sighting, sightingOf, withoutNumbers } from './sightings.ts';
+import { type ItemList, type Item, itemFrom, withoutNumbers } from './items.ts';
 import { TableReader, tableRowsMax } from './tables.ts';
 
 export interface StoreOptions {
@@ -20,7 +20,7 @@ export class EffectStores {
   readonly readRoles = new Set<string>();
   readonly #tables: TableReader[] = [];
   readonly #keyValue = new Map<string, () => Promise<StoredEntry[]>>();
-  readonly #mail = new Map<string, Sighting[]>();
+  readonly #mail = new Map<string, Item[]>();
   readonly #external: string[] = [];
   readonly #workload: WorkloadRun;
 
@@ -59,25 +59,25 @@ export class EffectStores {
   }
 
   /** The current rows and mails. */
-  async read(withSchema: boolean): Promise<Collection[]> {
+  async read(withSchema: boolean): Promise<ItemList[]> {
     for (const reader of this.#tables) await reader.refresh(withSchema);
     const collections = this.#tables.flatMap((reader) => reader.collections);
-    for (const [server, sightings] of this.#mail) {
+    for (const [server, items] of this.#mail) {
       const messages = await this.#workload.mailAt(server);
-      for (const { to, subject, text, html } of messages.slice(sightings.length))
-        sightings.push(sightingOf({ to: to.join(' '), subject, text: text || html }));
-      collections.push({ place: { kind: 'mail', server, label: '' }, traits: {}, sightings });
+      for (const { to, subject, text, html } of messages.slice(items.length))
+        items.push(itemFrom({ to: to.join(' '), subject, text: text || html }));
+      collections.push({ location: { kind: 'mail', server, label: '' }, traits: {}, items });
     }
     return collections;
   }
 
-  /** All values of the key-value stores, with keys that differ only in numbers as one place. */
-  async readKeyValue(): Promise<Collection[]> {
-    const collections: Collection[] = [];
+  /** All values of the key-value stores, with keys that differ only in numbers as one location. */
+  async readKeyValue(): Promise<ItemList[]> {
+    const collections: ItemList[] = [];
     for (const [server, read] of this.#keyValue)
       for (const [label, entries] of Map.groupBy(await read(), ({ key }) => withoutNumbers(key))) {
-        const sightings = entries.map(({ cells }) => sightingOf(cells));
-        collections.push({ place: { kind: 'message', server, label }, traits: {}, sightings });
+        const items = entries.map(({ cells }) => itemFrom(cells));
+        collections.push({ location: { kind: 'message', server, label }, traits: {}, items });
       }
     return collections;
   }

@@ -2,12 +2,12 @@
  * Learns from the statements on the links how a service uses a table: whether it is a queue, which
  * states its rows pass through, and by which states a poll would find a row again.
  */
-import type { PlaceTraits } from '../../../core/model/effects.ts';
+import type { LocationTraits } from '../../../core/model/effects.ts';
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
 import { protocolNamed } from '../../../core/protocols/registry.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
-import { type TableSchema, tokensOf, withoutNumbers } from './sightings.ts';
+import { type TableSchema, tokensOf, withoutNumbers } from './items.ts';
 
 interface TableUse {
   /** The values that the calm step sent, and the columns that it updated. */
@@ -58,7 +58,7 @@ export class TableUses {
     }
   }
 
-  traitsOf(table: TableSchema): PlaceTraits {
+  traitsOf(table: TableSchema): LocationTraits {
     const uses = this.#usesOf(table);
     return {
       ...(uses.some(({ polls }) => polls.size > 0) && { isQueue: true }),
@@ -84,7 +84,7 @@ export class TableUses {
     return isDefault || uses.some(({ calmValues }) => calmValues.has(word));
   }
 
-  /** Whether a poll may find a row in this state. In doubt it may. */
+  /** Whether a poll may find a row in this state. If that is unclear, it may. */
   isSought(table: TableSchema, column: string, state: string): boolean {
     if (this.#hasOpaquePoll) return true;
     const name = column.toLowerCase().replaceAll(/\W/g, '.');

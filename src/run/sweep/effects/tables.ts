@@ -1,12 +1,6 @@
 /** Reads the tables of one SQL database again and again, past all faults, and only what changed. */
 import type { TableQueries } from '../../../core/protocols/common/contents.ts';
-import {
-  type Cells,
-  type Collection,
-  type Sighting,
-  sightingOf,
-  type TableSchema,
-} from './sightings.ts';
+import { type Cells, type ItemList, type Item, itemFrom, type TableSchema } from './items.ts';
 
 /** Resolves to the rows of the query's last result. */
 export type QueryRows = (text: string) => Promise<readonly (readonly unknown[])[]>;
@@ -21,8 +15,8 @@ interface KnownTable {
   /** The rows from before the load, by key. Their values are not those of any judged action. */
   readonly initial: Map<string, Cells>;
   /** The current rows that are new or changed, by their text, which spares parsing them again. */
-  parsed: Map<string, Sighting>;
-  sightings: Sighting[];
+  parsed: Map<string, Item>;
+  items: Item[];
 }
 
 /** A table is left out if it has more rows than this, or a quarter of them before the load. */
@@ -45,11 +39,11 @@ export class TableReader {
     this.#ignored = ignored;
   }
 
-  get collections(): Collection[] {
-    return Array.from(this.#tables.values(), ({ label, schema, sightings }) => ({
-      place: { kind: 'row', server: this.#server, label },
+  get collections(): ItemList[] {
+    return Array.from(this.#tables.values(), ({ label, schema, items }) => ({
+      location: { kind: 'row', server: this.#server, label },
       traits: {},
-      sightings,
+      items,
       table: schema,
     }));
   }
@@ -66,18 +60,18 @@ export class TableReader {
   async refresh(withSchema: boolean): Promise<void> {
     if (withSchema) await this.#readSchema();
     for (const table of await this.#changedTables()) {
-      const parsed = new Map<string, Sighting>();
-      const sightings: Sighting[] = [];
+      const parsed = new Map<string, Item>();
+      const items: Item[] = [];
       for (const cells of await this.#rowsOf(table, tableRowsMax)) {
         const text = textOf(cells);
         const initial = table.initial.get(keyOf(cells, table));
         if (initial && textOf(initial) === text) continue;
         const isNew = (column: string): boolean => initial?.[column] !== cells[column];
-        const sighting = table.parsed.get(text) ?? sightingOf(cells, isNew);
-        parsed.set(text, sighting);
-        sightings.push(sighting);
+        const item = table.parsed.get(text) ?? itemFrom(cells, isNew);
+        parsed.set(text, item);
+        items.push(item);
       }
-      Object.assign(table, { parsed, sightings });
+      Object.assign(table, { parsed, items });
     }
   }
 
@@ -170,6 +164,6 @@ function tableOf(server: string, rows: readonly ReturnType<typeof catalogRowOf>[
     digest: undefined,
     initial: new Map(),
     parsed: new Map(),
-    sightings: [],
+    items: [],
   };
 }

@@ -4,7 +4,7 @@ import { Commits } from './commits.ts';
 import { LeaseWatch } from './lease-watch.ts';
 import { ReadSources } from './read-sources.ts';
 import { SeenRequests } from './requests.ts';
-import type { TableSchema } from './sightings.ts';
+import type { TableSchema } from './items.ts';
 import { TableUses } from './table-use.ts';
 
 let nowNs = 0;
@@ -126,7 +126,7 @@ test('keeps calls that may write and pushes to queues, and notes a request that 
     requests.addCall(exchangeOf(line), 'bank');
   for (const line of ['SET order:17 x → OK', 'RPUSH placed 17 18 … → 50'])
     requests.addMessage(exchangeOf(line), 'redis');
-  expect(requests.collections.map(({ place, traits }) => [place.label, traits])).toEqual([
+  expect(requests.collections.map(({ location, traits }) => [location.label, traits])).toEqual([
     ['POST /v1/orders/_/pay', {}],
     ['placed', { isPartial: true }],
   ]);
@@ -137,8 +137,8 @@ const addition = 'UPDATE t SET n = n + 17 WHERE id = 3 → UPDATE 1';
 test.each([
   [[addition], ['accepted 17']],
   [['BEGIN → BEGIN', addition, 'COMMIT → COMMIT'], ['accepted 17']],
-  [['BEGIN → BEGIN', addition, 'COMMIT'], ['in-doubt 17']],
-  [['BEGIN → BEGIN', addition, 'ROLLBACK TO s → ROLLBACK', 'COMMIT → COMMIT'], ['in-doubt 17']],
+  [['BEGIN → BEGIN', addition, 'COMMIT'], ['unconfirmed 17']],
+  [['BEGIN → BEGIN', addition, 'ROLLBACK TO s → ROLLBACK', 'COMMIT → COMMIT'], ['unconfirmed 17']],
   [['BEGIN → BEGIN', addition, 'COMMIT → ROLLBACK'], []],
   [['BEGIN → BEGIN', addition], []],
   [['COMMIT → OK', addition], []],
@@ -149,9 +149,9 @@ test.each([
   const commits = new Commits();
   for (const exchange of lines.map((line) => exchangeOf(line)))
     commits.note(exchange, [requests.addUpdate(exchange, 'db') ?? []].flat());
-  const sightings = requests.collections.flatMap((each) => each.sightings);
-  const texts = sightings.map(({ request, tokens }) => `${request!.outcome} ${tokens[0]!.value}`);
-  expect(texts).toEqual(expected);
+  const items = requests.collections.flatMap((each) => each.items);
+  const outcomes = items.map(({ request, tokens }) => `${request!.outcome} ${tokens[0]!.value}`);
+  expect(outcomes).toEqual(expected);
 });
 
 test('names the server that was asked for the row of a 404', () => {

@@ -3,9 +3,9 @@
  * the action or its row, and has a form that those of complete actions do not have. A finished job
  * that a queue keeps, and an entry of a cache, have the same form for both.
  */
-import { stateOf } from './describe.ts';
+import { stateOfValue } from './describe.ts';
 import { holdsIds, type IssuedValues, type Owners, valuesBySlot } from './owners.ts';
-import type { Collection, Sighting, ValueToken } from './sightings.ts';
+import type { ItemList, Item, ValueToken } from './items.ts';
 
 export interface WaitingJob {
   readonly id: number;
@@ -14,37 +14,37 @@ export interface WaitingJob {
 
 export function waitingJobs(
   incomplete: ReadonlySet<number>,
-  collections: readonly Collection[],
+  collections: readonly ItemList[],
   owners: Owners,
   issued: IssuedValues,
 ): WaitingJob[] {
   const found = new Map<number, string>();
-  for (const { place, sightings } of collections) {
-    const idSlots = [...valuesBySlot(sightings)].filter(([, all]) => holdsIds(all, issued, 1));
+  for (const { location, items } of collections) {
+    const idSlots = [...valuesBySlot(items)].filter(([, all]) => holdsIds(all, issued, 1));
     const isIdSlot = new Set(idSlots.map(([slot]) => slot));
     // A number in a job's data may be the key of any table. A whole cell is the job's own number.
     const idsOf = ({ slot, value, isRandom, isEmbedded }: ValueToken): (number | undefined)[] => {
       if (isRandom) return [owners.byWord.get(value)];
       if (isIdSlot.has(slot)) return [Number(value)];
-      const mayBeKey = isEmbedded || place.kind === 'message';
+      const mayBeKey = isEmbedded || location.kind === 'message';
       return mayBeKey ? Array.from(owners.byKey.values(), (ids) => ids.get(value)) : [];
     };
     const formsOfComplete = new Set<string>();
     const candidates: [id: number, form: string][] = [];
-    for (const sighting of sightings) {
-      const ids = sighting.tokens.flatMap(idsOf).filter((id) => id !== undefined);
+    for (const item of items) {
+      const ids = item.tokens.flatMap(idsOf).filter((id) => id !== undefined);
       const open = ids.filter((id) => incomplete.has(id));
-      if (open.length === 0 && ids.length > 0) formsOfComplete.add(formOf(sighting));
-      for (const id of open) candidates.push([id, formOf(sighting)]);
+      if (open.length === 0 && ids.length > 0) formsOfComplete.add(formOf(item));
+      for (const id of open) candidates.push([id, formOf(item)]);
     }
     for (const [id, form] of candidates)
-      if (!formsOfComplete.has(form)) found.set(id, `${place.label} at ${place.server}`);
+      if (!formsOfComplete.has(form)) found.set(id, `${location.label} at ${location.server}`);
   }
   return Array.from(found, ([id, where]) => ({ id, where }));
 }
 
-const formOf = ({ cells }: Sighting): string =>
+const formOf = ({ cells }: Item): string =>
   Object.entries(cells)
-    .map(([column, value]) => `${column}=${stateOf(value)}`)
+    .map(([column, value]) => `${column}=${stateOfValue(value)}`)
     .toSorted()
     .join();

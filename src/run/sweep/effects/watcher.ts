@@ -5,7 +5,7 @@
  */
 import { EffectJudge } from '../../../../checkers/effects/judge.ts';
 import { writingRequests } from '../../../../checkers/effects/usual.ts';
-import { type Census, placeId } from '../../../core/model/effects.ts';
+import { type Census, locationId } from '../../../core/model/effects.ts';
 import { nsPerSecond, sleep } from '../../../core/time.ts';
 import type { ActiveRun } from '../../phases/active-run.ts';
 import { directUrl } from '../../phases/actions-run.ts';
@@ -14,7 +14,7 @@ import { CensusTaker } from './census.ts';
 import { EffectStores } from './stores.ts';
 import { EffectTraffic } from './traffic.ts';
 
-export interface Reader {
+export interface KeyReader {
   /** Performs these reads at every instance. */
   read(reads: readonly KeyRead[]): Promise<void>;
   /** How many keys can be read in a moment. */
@@ -30,7 +30,7 @@ const boundsMax = 3;
 export class EffectWatcher {
   readonly traffic: EffectTraffic;
   readonly #run: ActiveRun;
-  readonly #reader: Reader;
+  readonly #reader: KeyReader;
   readonly #judge: EffectJudge;
   readonly #stores: EffectStores;
   readonly #taker: CensusTaker;
@@ -39,7 +39,7 @@ export class EffectWatcher {
   /** How many actions preceded the current step. */
   #stepStart = 0;
 
-  constructor(run: ActiveRun, reader: Reader) {
+  constructor(run: ActiveRun, reader: KeyReader) {
     const { cluster, resolved, actions, history, listeners, wire } = run;
     const { topology, clientAddresses: addresses = {} } = cluster;
     this.#run = run;
@@ -80,7 +80,7 @@ export class EffectWatcher {
     let changedSeconds = startSeconds;
     let census = await this.#takeCensus(true);
     while (!isDecided && !this.hasViolation) {
-      if (census.places.some(({ changes }) => changes.length > 0))
+      if (census.locations.some(({ changes }) => changes.length > 0))
         changedSeconds = this.#nowSeconds();
       const isQuiet = this.#nowSeconds() - changedSeconds >= calmQuietSeconds;
       const isLate = this.#nowSeconds() - startSeconds >= this.#run.plan.recoveryBoundSeconds;
@@ -105,7 +105,7 @@ export class EffectWatcher {
     const limitNs = (): number =>
       cluster.clock.now() - originNs - (plan.recoveryBoundSeconds + 1) * nsPerSecond;
     await this.#awaitWhile(() =>
-      this.#judge.open.some(({ doubt, actions }) => !doubt || actions[0].returnNs > limitNs()),
+      this.#judge.open.some(({ caveat, actions }) => !caveat || actions[0].returnNs > limitNs()),
     );
   }
 
@@ -163,11 +163,11 @@ export class EffectWatcher {
     const incomplete = this.#judge.open.filter(({ type }) => type !== 'write-not-read');
     const lasting = [...this.#judge.usual.values()]
       .flatMap(({ effects }) => effects)
-      .filter(({ place }) => !place.isTransient);
+      .filter(({ location }) => !location.isTransient);
     const request = {
       actions: this.#judge.log.actions,
       incomplete: new Set(incomplete.map(({ actions }) => actions[0].id)),
-      effectPlaces: new Set(lasting.map(({ place }) => placeId(place))),
+      effectLocations: new Set(lasting.map(({ location }) => locationId(location))),
       withSchema,
     };
     const taken = await this.#taker.take(request, async () => wire?.flush());

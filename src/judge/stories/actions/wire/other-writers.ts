@@ -10,7 +10,7 @@ import { type FaultHit, isOn, overlaps } from '../fault-hits.ts';
 import { overlapOf } from './conflicts.ts';
 import { brief, endNs, type LoggedStatement, tookEffect, wasHitByFault } from './statement.ts';
 import type { AttributedTraffic } from './traffic.ts';
-import { strikeAt, type WireStory } from './wire-story.ts';
+import { faultHitAt, type WireStory } from './wire-story.ts';
 
 /** Redis replies 0 to a `DEL` or a script that found nothing to do. */
 const hasChanged = (statement: LoggedStatement): boolean =>
@@ -116,7 +116,7 @@ export function faultsOnBackground(
 ): FaultHit[] {
   const direct = background
     .filter(wasHitByFault)
-    .flatMap((each) => strikeAt(each, faultHits) ?? []);
+    .flatMap((each) => faultHitAt(each, faultHits) ?? []);
   if (direct.length > 0 || background.length === 0) return direct;
   const hosts = new Set(background.flatMap(({ from, to }) => [from, to]));
   const toNs = background.reduce((last, each) => Math.max(last, endNs(each)), fromNs);

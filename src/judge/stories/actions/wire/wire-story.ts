@@ -134,7 +134,7 @@ export function fateOf(statement: LoggedStatement, faultHits: readonly FaultHit[
     const injection = replacedStatus ? `replaced its ${replacedStatus} with a ${error}` : injected;
     return `dsp ${injection} (${injectedBy} ${from} → ${to})`;
   }
-  const faultHit = strikeAt(statement, faultHits);
+  const faultHit = faultHitAt(statement, faultHits);
   // A fault on this very connection caused the loss. Any other fault only coincided with it.
   const during = faultHit?.connection === undefined ? 'during ' : '';
   const lost = during === '' ? 'the reply was lost' : 'never got the reply';
@@ -148,7 +148,7 @@ const transitNs = 50 * nsPerMs;
 const startupNs = 5000 * nsPerMs;
 
 /** Finds the fault that hit the statement's connection, or else its link or one of its nodes. */
-export function strikeAt(
+export function faultHitAt(
   statement: LoggedStatement,
   faultHits: readonly FaultHit[],
 ): FaultHit | undefined {

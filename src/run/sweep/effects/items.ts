@@ -1,8 +1,8 @@
 /**
- * A sighting is one row, call, message or mail, reduced to cells of text. Its tokens are the values
+ * An item is one row, call, message or mail, reduced to cells of text. Its tokens are the values
  * that could identify an action: integers, and long random words such as UUIDs.
  */
-import type { Place, PlaceTraits } from '../../../core/model/effects.ts';
+import type { Location, LocationTraits } from '../../../core/model/effects.ts';
 
 export type Cells = Readonly<Record<string, string | null>>;
 
@@ -16,7 +16,7 @@ export interface ValueToken {
   readonly isEmbedded: boolean;
 }
 
-export interface Sighting {
+export interface Item {
   readonly cells: Cells;
   readonly tokens: readonly ValueToken[];
   /** Only for a request that dsp saw on a link. */
@@ -25,7 +25,7 @@ export interface Sighting {
 
 export interface SeenRequest {
   readonly from: string;
-  readonly outcome: 'accepted' | 'in-doubt' | 'failed';
+  readonly outcome: 'accepted' | 'unconfirmed' | 'failed';
   /** The action that a header names. */
   readonly action: number | undefined;
   /** Equal for calls that the receiver should treat as one. */
@@ -33,11 +33,11 @@ export interface SeenRequest {
   readonly result: string;
 }
 
-/** All sightings of one place. */
-export interface Collection {
-  readonly place: Place;
-  readonly traits: PlaceTraits;
-  readonly sightings: readonly Sighting[];
+/** All items of one location. */
+export interface ItemList {
+  readonly location: Location;
+  readonly traits: LocationTraits;
+  readonly items: readonly Item[];
   /** Only for a table. */
   readonly table?: TableSchema;
 }
@@ -80,7 +80,7 @@ export function tokensOf(column: string, text: string): ValueToken[] {
 }
 
 /** `isNew` selects the cells that are searched for tokens. */
-export function sightingOf(cells: Cells, isNew = (_column: string): boolean => true): Sighting {
+export function itemFrom(cells: Cells, isNew = (_column: string): boolean => true): Item {
   const tokens: ValueToken[] = [];
   for (const [column, text] of Object.entries(cells))
     if (text !== null && isNew(column))
