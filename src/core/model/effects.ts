@@ -4,13 +4,13 @@
  * in a queue, or a mail. A census lists the effects that have changed since the previous one, as
  * the mark `sweep-effects`.
  */
-import type { Plan } from './plan.ts';
 
 export const effectsChecker = 'effects';
 
 /** Whether the plan has the checker, and so needs censuses. */
-export const followsEffects = ({ checks = [] }: Pick<Plan, 'checks'>): boolean =>
-  checks.some(({ checker }) => checker === effectsChecker);
+export const followsEffects = (plan: {
+  readonly checks?: readonly { readonly checker: string }[] | undefined;
+}): boolean => plan.checks?.some(({ checker }) => checker === effectsChecker) === true;
 
 /** Where effects are found. */
 export interface Location {

@@ -54,7 +54,7 @@ const recentActions = 10;
 /** The limits of the reads that look for stale keys after a step. */
 const staleSearch = { keysMin: 5, keysMax: 60, ms: 300 };
 /** These faults show a bug only if other clients keep using the key of a request that they hold. */
-const contendedFaults = ['pause', 'lease'];
+const contendedFaults = new Set(['pause', 'lease']);
 
 export class Sweep {
   /** Whether it ended at a problem, so that the final phases could only repeat its waits. */
@@ -236,7 +236,7 @@ export class Sweep {
     const actionsBefore = actions!.log.actions.length;
     const wantedLength = planned.isSampled ? sampledFaultLength : faultLength;
     const seconds = this.#lengthOf({ ...wantedLength, seconds: planned.seconds });
-    this.#keys?.beginFault(seconds, contendedFaults.includes(planned.step.fault));
+    this.#keys?.beginFault(seconds, contendedFaults.has(planned.step.fault));
     const load = this.#load.around({ ...planned, seconds }, this.#settings);
     await this.#runLoad(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
     if (planned.isSampled && actions!.log.actions.length - actionsBefore < wantedLength.requests)

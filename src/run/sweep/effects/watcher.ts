@@ -74,19 +74,10 @@ export class EffectWatcher {
     await this.#stores.begin().catch(() => (this.#hasFailed = true));
   }
 
-  /** Waits until the background work of the calm step is done, so that its effects are known. */
+  /** Learns the effects of the calm step, and checks them. */
   async afterCalm(isDecided: boolean): Promise<void> {
-    const startSeconds = this.#nowSeconds();
-    let changedSeconds = startSeconds;
-    let census = await this.#takeCensus(true);
-    while (!isDecided && !this.hasViolation) {
-      if (census.locations.some(({ changes }) => changes.length > 0))
-        changedSeconds = this.#nowSeconds();
-      const isQuiet = this.#nowSeconds() - changedSeconds >= calmQuietSeconds;
-      const isLate = this.#nowSeconds() - startSeconds >= this.#run.plan.recoveryBoundSeconds;
-      if (isQuiet || isLate || !(await this.#pause(calmQuietSeconds / 2))) break;
-      census = await this.#takeCensus(false);
-    }
+    await this.#takeCensus(true);
+    if (!isDecided) await this.#awaitQuiet();
     if (!isDecided && !this.hasViolation) await this.afterStep(false);
     this.traffic.endCalm();
   }
@@ -107,6 +98,18 @@ export class EffectWatcher {
     await this.#awaitWhile(() =>
       this.#judge.open.some(({ caveat, actions }) => !caveat || actions[0].returnNs > limitNs()),
     );
+  }
+
+  /** Waits until no effect changes any more, which shows that the background work is done. */
+  async #awaitQuiet(): Promise<void> {
+    const limitSeconds = this.#nowSeconds() + this.#run.plan.recoveryBoundSeconds;
+    let changedSeconds = this.#nowSeconds();
+    while (!this.hasViolation) {
+      const endSeconds = Math.min(limitSeconds, changedSeconds + calmQuietSeconds);
+      if (this.#nowSeconds() >= endSeconds || !(await this.#pause(calmQuietSeconds / 2))) return;
+      const { locations } = await this.#takeCensus(false);
+      if (locations.some(({ changes }) => changes.length > 0)) changedSeconds = this.#nowSeconds();
+    }
   }
 
   async #awaitWhile(
