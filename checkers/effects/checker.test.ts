@@ -115,6 +115,23 @@ describe('half done', () => {
     expect(await emptied({ ...orders, hasDeletes: true }).grade()).toBe('valid');
   });
 
+  test.each<[Partial<Census>, Location, string]>([
+    [{ withTwins: [110] }, shipments, 'invalid'],
+    [{}, shipments, 'warning'],
+    [{ withTwins: [110] }, { ...shipments, isUpdated: true }, 'warning'],
+  ])('a row that one calm action lacks, with %j in %j, is %s', async (more, location, grade) => {
+    const others = calmIds.filter((id) => id !== 110);
+    const census = [holding(orders, calmIds), holding(location, others)];
+    expect(await new SweepHistory().perform(calmIds).settle(census, more).grade()).toBe(grade);
+  });
+
+  test('a state that the calm actions left only later is not required in time', async () => {
+    const fresh = { state: { status: "'held'" }, passing: ['status'] };
+    const expired = holding(orders, calmIds, { state: { status: "'expired'" } });
+    const history = learned([orders], fresh).census([expired]).perform([200]);
+    expect(await history.settle([holding(orders, [200], fresh)]).grade()).toBe('warning');
+  });
+
   test('one side of a transfer is too few, and a refund is not half done', async () => {
     const sums = { kind: 'update', server: 'db', label: 'accounts.balance' } as const;
     const oneSide = learned([sums], { count: 2 }).perform([200], { type: 'info' });

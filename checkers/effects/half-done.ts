@@ -17,6 +17,8 @@ export interface HalfDoneContext {
   readonly otherLocations: readonly KnownLocation[];
   /** Where a job for the action may still wait. */
   readonly waitingAt: (id: number) => string | undefined;
+  /** Whether equal requests before and after this action's were completed. */
+  readonly hasCompleteTwins: (id: number) => boolean;
   /** Whether clients send the action again if its outcome is unknown. */
   readonly isIdempotent: boolean;
   /** Whether the id is also a key, so that a row with this number may not be the action's. */
@@ -31,6 +33,8 @@ interface Deviation {
   readonly usual: string;
   readonly isPassing: boolean;
   readonly isSought: boolean;
+  /** Whether rows of the calm step changed their state only later, too. */
+  readonly isLate: boolean;
 }
 
 /** What an action has of its usual effects. */
@@ -82,6 +86,7 @@ function deviationsOf({ location, state: usualState }: UsualEffect, id: number):
       usual: usualState[column]!,
       isPassing: passing.includes(column),
       isSought: sought.includes(column),
+      isLate: location.isLate,
     });
   }
   return deviations;
@@ -98,6 +103,7 @@ function mayStillFinish(
 ): string | undefined {
   const sought = deviations.find(({ isSought }) => isSought);
   if (sought) return `a poll of ${sought.name} may still find it`;
+  if (deviations.some(({ isLate }) => isLate)) return 'such rows change late even without a fault';
   const other = otherLocations.find(
     (location) => !location.isTransient && countIn(location, id) > 0,
   );
@@ -110,13 +116,19 @@ function mayStillFinish(
 function mayBeIntended(
   id: number,
   { isPromised, present, missing, deviations }: Progress,
-  { usual }: HalfDoneContext,
+  { usual, hasCompleteTwins }: HalfDoneContext,
 ): string | undefined {
   const mark = deviations.find(isFinalMark);
   if (mark) return `the service has set ${mark.name} to ${mark.value}`;
   const surplus = present.find(({ location, count }) => countIn(location, id) > count);
   if (surplus) return `another entry of ${surplus.location.label} may undo the first`;
-  if (missing.length > 0 && missing.every(({ caveat }) => caveat)) return missing[0]!.caveat;
+  // An effect that some calm actions lack may depend on their input, or be replaced by later ones.
+  const caveatOf = ({ caveat, isUniversal, location }: UsualEffect): string | undefined => {
+    const isUnexplained =
+      location.kind === 'row' && !location.traits.isUpdated && hasCompleteTwins(id);
+    return caveat ?? (isUniversal || isUnexplained ? undefined : 'some lack it without a fault');
+  };
+  if (missing.length > 0 && missing.every(caveatOf)) return caveatOf(missing[0]!);
   const isRejected = ({ location }: UsualEffect): boolean =>
     (location.effects.get(id)?.failed ?? 0) > 0;
   if (isPromised)

@@ -104,7 +104,11 @@ export class EffectJudge {
     this.#rule(flaws, timeNs, census.boundSeconds * nsPerSecond);
   }
 
-  #flawsOfWrites(actions: readonly PerformedAction[], { waiting = [] }: Census): Flaw[] {
+  #flawsOfWrites(
+    actions: readonly PerformedAction[],
+    { waiting = [], withTwins = [] }: Census,
+  ): Flaw[] {
+    const twinned = new Set(withTwins);
     const keys = new Set(actions.map(({ key }) => Number(key)));
     const waitingById = new Map(waiting.map(({ id, where }) => [id, where]));
     const isCalm = this.#steps.length === 1;
@@ -125,6 +129,7 @@ export class EffectJudge {
           usual.effects.every((each) => each.location !== location),
         ),
         waitingAt: (id: number) => waitingById.get(id),
+        hasCompleteTwins: (id: number) => twinned.has(id),
         isIdempotent: this.#idempotent.includes(name),
         isAmbiguous: (id: number) => keys.has(id),
       };

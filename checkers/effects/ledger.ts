@@ -13,7 +13,7 @@ export interface KnownLocation extends Location {
   readonly effects: Map<number, RecordedEffect>;
   /** Whether an effect has disappeared, so that the service seems to clean this location up. */
   isTransient: boolean;
-  /** Whether effects of the calm step arrived only after it, as those of a rare timer do. */
+  /** Whether effects of the calm step arrived or changed only after it, as with a rare timer. */
   isLate: boolean;
 }
 
@@ -46,7 +46,7 @@ export class EffectLedger {
             continue;
           }
           if (hasDisappeared) lost.push(id);
-          location.isLate ||= !location.effects.has(id) && isOverdue(id);
+          location.isLate ||= isOverdue(id) && isProgress(location.effects.get(id), effect);
           location.effects.set(id, effect);
         }
     }
@@ -66,6 +66,13 @@ export class EffectLedger {
     return this.#locations.get(id)!;
   }
 }
+
+/** Whether the effect is new, or a column has left a state that rows pass through. */
+const isProgress = (before: RecordedEffect | undefined, { state = {} }: RecordedEffect): boolean =>
+  before === undefined ||
+  (before.passing ?? []).some(
+    (column) => column in state && state[column] !== before.state![column],
+  );
 
 /** A request without a response counts, because its receiver may have acted on it. */
 export const mostIn = (location: KnownLocation, id: number): number => {

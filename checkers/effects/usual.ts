@@ -8,7 +8,9 @@ export interface UsualEffect {
   readonly location: KnownLocation;
   /** The most frequent count. */
   readonly count: number;
-  /** Whether every calm action has that count. */
+  /** Whether every calm action has it. */
+  readonly isUniversal: boolean;
+  /** Whether all that have it have that count. */
   readonly isUniform: boolean;
   /** Why a successful action may rightly lack it, if there is such a reason. */
   readonly caveat: string | undefined;
@@ -58,7 +60,8 @@ function usualEffectIn(
     location,
     count: countIn(location, commonest[0]!.id),
     isUniform: commonest.length === having.length,
-    caveat: having.length < calm.length ? 'some lack it without a fault' : caveatFor(location),
+    isUniversal: having.length === calm.length,
+    caveat: caveatFor(location),
     state: Object.fromEntries(constant),
   };
 }

@@ -29,6 +29,8 @@ export interface LocationTraits {
   readonly isQueue?: true;
   /** An entry may be absent by design: the service deletes some, or may do without them. */
   readonly isOptional?: true;
+  /** The service updates its rows, so one action's id may replace another's. */
+  readonly isUpdated?: true;
   /** The service has deleted from it at some time, so a row that disappears is not lost. */
   readonly hasDeletes?: true;
   /** Some of its requests were too long to read, or were not recorded. */
@@ -87,6 +89,8 @@ export interface Census {
   readonly boundSeconds: number;
   /** Where a job for an incomplete action may still wait, such as a key of Redis. */
   readonly waiting?: readonly { readonly id: number; readonly where: string }[];
+  /** The incomplete actions whose requests equal those of an earlier and a later complete one. */
+  readonly withTwins?: readonly number[];
   readonly reads?: readonly ServersRead[];
   readonly overwrites?: readonly Overwrite[];
   /** What dsp could not see, each as a clause with its reason. */

@@ -69,6 +69,7 @@ export class CensusTaker {
         this.#changesIn(each, owners.byCollection.get(each)),
       ),
       waiting: incomplete.size > 0 ? waitingJobs(incomplete, queues, owners, issued) : [],
+      withTwins: incomplete.size > 0 ? this.#traffic.inputs.withTwins(incomplete, actions) : [],
       reads: this.#readSources(owners),
       overwrites: this.#traffic.leases.take(),
       blindSpots: this.#blindSpots(),

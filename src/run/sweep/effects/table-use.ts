@@ -62,6 +62,7 @@ export class TableUses {
     const uses = this.#usesOf(table);
     return {
       ...(uses.some(({ polls }) => polls.size > 0) && { isQueue: true }),
+      ...(uses.some(({ calmColumns }) => calmColumns.size > 0) && { isUpdated: true }),
       ...(uses.some(({ deletedFrom }) => deletedFrom === 'calm') && { isOptional: true }),
       ...(uses.some(({ deletedFrom }) => deletedFrom !== undefined) && { hasDeletes: true }),
     };

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import type { PerformedAction } from '../../../core/history/performed-actions.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
 import { Commits } from './commits.ts';
+import { ActionInputs } from './inputs.ts';
 import { LeaseWatch } from './lease-watch.ts';
 import { ReadSources } from './read-sources.ts';
 import { SeenRequests } from './requests.ts';
@@ -152,6 +154,15 @@ test.each([
   const items = requests.collections.flatMap((each) => each.items);
   const outcomes = items.map(({ request, tokens }) => `${request!.outcome} ${tokens[0]!.value}`);
   expect(outcomes).toEqual(expected);
+});
+
+test('an action has twins if equal requests with a lower and a higher id are complete', () => {
+  const inputs = new ActionInputs();
+  const actions = [11, 12, 13, 14, 15].map((id) => {
+    inputs.note(exchangeOf(`POST /pay/${id}/${id === 13 ? 'card' : 'cash'}`, { action: id }));
+    return { id, key: 1, outcome: 'ok' } as PerformedAction;
+  });
+  expect(inputs.withTwins(new Set([12, 13, 15]), actions)).toEqual([12]);
 });
 
 test('names the server that was asked for the row of a 404', () => {

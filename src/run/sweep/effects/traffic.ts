@@ -7,6 +7,7 @@ import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
 import type { WireObserver } from '../../recording/record-wire.ts';
 import { Commits } from './commits.ts';
+import { ActionInputs } from './inputs.ts';
 import { LeaseWatch } from './lease-watch.ts';
 import { ReadSources } from './read-sources.ts';
 import { SeenRequests } from './requests.ts';
@@ -19,6 +20,7 @@ export class EffectTraffic implements WireObserver {
   readonly tables = new TableUses();
   readonly requests = new SeenRequests();
   readonly reads = new ReadSources();
+  readonly inputs = new ActionInputs();
   readonly leases = new LeaseWatch();
   /** The links that were not read, between roles. */
   readonly unread = new Map<string, UnreadLink>();
@@ -42,8 +44,10 @@ export class EffectTraffic implements WireObserver {
     const { from, to, protocol, text } = exchange;
     const receiver = this.#roles.get(to);
     if (receiver === undefined) return;
-    if (from === clientsHost && isServiceCall(protocol)) this.reads.noteRequest(exchange);
-    else if (isServiceCall(protocol)) {
+    if (from === clientsHost && isServiceCall(protocol)) {
+      this.reads.noteRequest(exchange);
+      this.inputs.note(exchange);
+    } else if (isServiceCall(protocol)) {
       // A call of the service itself is a callback, which its sender may rightly repeat.
       if (!receiver.servesClients) this.requests.addCall(exchange, receiver.name);
     } else if (isKeyValue(protocol)) {

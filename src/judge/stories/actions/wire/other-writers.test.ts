@@ -53,3 +53,23 @@ test('shows the writes of every node to a row, and the fault that hit a callback
   expect(story!.join(' ')).not.toContain('kill of api-1');
   expect(interleaving!.rows.filter(({ text }) => text.startsWith('UPDATE'))).toHaveLength(2);
 });
+
+test.each([
+  ['a UUID', "id='0a1b2c3d-0000-4000-8000-000000000001'", "'0a1b2c3d-0000-4000-8000-000000000001'"],
+  ['a serial number', 'id=410', '410'],
+])("shows a worker's write that names the action's row by %s", (_, returned, key) => {
+  const update = (ms: number, id: string): Exchange =>
+    sql(2, ms, `UPDATE t SET state = 'busy' WHERE id = ${id}`, {
+      from: 'worker',
+      result: 'UPDATE 1',
+    });
+  const insert = sql(1, 1, "INSERT INTO t (title) VALUES ('a')", {
+    action: 17,
+    result: `INSERT 1: ${returned}`,
+  });
+  const wire = logOf(insert, update(50, key), update(60, '411'));
+  const { interleaving } = told('half-done', [17], [deposit(17, 'api-1', [0, 10]), once], {
+    wire,
+  })!;
+  expect(interleaving!.rows.filter(({ text }) => text.startsWith('UPDATE'))).toHaveLength(1);
+});

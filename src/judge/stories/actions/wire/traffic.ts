@@ -10,6 +10,7 @@ import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.t
 import { nsPerSecond } from '../../../../core/time.ts';
 import type { StoryInput } from '../../story-input.ts';
 import { attribute } from './attribution.ts';
+import { hasIdInText, namesRowOf } from './row-names.ts';
 import { type LoggedStatement, statementsOf } from './statement.ts';
 import { hasValue, valuesOf } from './values.ts';
 
@@ -21,7 +22,7 @@ export interface AttributedTraffic {
   requestsOf(id: number): readonly LoggedStatement[];
   /** The statements that nodes sent to serve an action. */
   statementsOf(id: number): readonly LoggedStatement[];
-  /** The first few background transactions, such as a worker's, that write an action's id. */
+  /** The first few background transactions, such as a worker's, that write an action's id or row. */
   mentionsOf(id: number): readonly LoggedStatement[];
 }
 
@@ -30,6 +31,8 @@ export const periodNs = 60 * nsPerSecond;
 const beforeNs = 10 * nsPerSecond;
 const afterNs = 45 * nsPerSecond;
 const mentionsMax = 12;
+/** A word that this many statements before an action lack is taken for new. */
+const earlierMax = 2000;
 
 /** Returns a function that loads the traffic around a time. Without a log, that is empty. */
 export function trafficReader(
@@ -82,28 +85,43 @@ function trafficOf(
   const statements = Map.groupBy(internal, ({ action }) => action);
   const actions = new Map(performed.map((action) => [action.id, action]));
   const keys = new Set(performed.map(({ key }) => String(key)));
+  const requestsOf = (id: number): readonly LoggedStatement[] => requests.get(id) ?? [];
+  const ownStatements = (id: number): readonly LoggedStatement[] => statements.get(id) ?? [];
+  const findMentions = (id: number): LoggedStatement[] => {
+    const { action = '', callNs = 0, returnNs = 0 } = actions.get(id) ?? {};
+    const earlier = internal.filter(({ arrivedNs }) => arrivedNs < callNs).slice(-earlierMax);
+    const namesRow = namesRowOf([...ownStatements(id), ...requestsOf(id)], earlier);
+    const hasId = (each: LoggedStatement): boolean =>
+      sendsId.has(action) && hasValue(valuesOf(each).sent, id);
+    // A background job on a node that also serves requests may have been attributed to one: by a
+    // guess, or because its batch has that request's id too.
+    const isMisattributed = (each: LoggedStatement): boolean =>
+      each.arrivedNs > returnNs &&
+      !keys.has(String(id)) &&
+      (isBatch(each) ||
+        (each.isGuess === true && (isCall(each) || hasValue(valuesOf(each).rows, id))));
+    const isAbout = (each: LoggedStatement): boolean =>
+      hasId(each)
+        ? each.action === undefined || isMisattributed(each)
+        : (each.action === undefined || each.isGuess === true) &&
+          (namesRow(each) || hasIdInText(each, id));
+    // Skip key-value stores: queues in Redis number their jobs, and those numbers look like ids.
+    const found = internal
+      .filter((each) => each.action !== id && each.arrivedNs >= callNs)
+      .filter((each) => each.access.kind === 'write' && !isKeyValue(each.protocol))
+      .filter(isAbout);
+    const transactions = [...new Set(found.map(({ transaction }) => transaction))];
+    return transactions.slice(0, mentionsMax).flat();
+  };
+  const mentions = new Map<number, readonly LoggedStatement[]>();
   return {
     all,
     actions,
-    requestsOf: (id) => requests.get(id) ?? [],
-    statementsOf: (id) => statements.get(id) ?? [],
+    requestsOf,
+    statementsOf: ownStatements,
     mentionsOf(id) {
-      const { action = '', callNs = 0, returnNs = 0 } = actions.get(id) ?? {};
-      if (!sendsId.has(action)) return [];
-      // A background job on a node that also serves requests may have been attributed to one: by a
-      // guess, or because its batch has that request's id too.
-      const isMisattributed = (each: LoggedStatement): boolean =>
-        each.action !== id &&
-        each.arrivedNs > returnNs &&
-        !keys.has(String(id)) &&
-        (isBatch(each) ||
-          (each.isGuess === true && (isCall(each) || hasValue(valuesOf(each).rows, id))));
-      // Skip key-value stores: queues in Redis number their jobs, and those numbers look like ids.
-      const found = internal
-        .filter((each) => each.action === undefined || isMisattributed(each))
-        .filter((each) => each.arrivedNs >= callNs && !isKeyValue(each.protocol))
-        .filter((each) => each.access.kind === 'write' && hasValue(valuesOf(each).sent, id));
-      return [...new Set(found.map(({ transaction }) => transaction))].slice(0, mentionsMax).flat();
+      if (!mentions.has(id)) mentions.set(id, findMentions(id));
+      return mentions.get(id)!;
     },
   };
 }

@@ -18,6 +18,7 @@ import {
   type LoggedStatement,
   tookEffect,
 } from './statement.ts';
+import { hasIdInText } from './row-names.ts';
 import { hasValue, valuesOf } from './values.ts';
 
 export interface WireStory {
@@ -86,8 +87,10 @@ export function repeatStory(
   statements: readonly LoggedStatement[],
   id: number,
 ): WireStory | undefined {
+  const hasId = (each: LoggedStatement): boolean =>
+    hasValue(valuesOf(each).sent, id) || hasIdInText(each, id);
   const writes = statements.filter(
-    (each) => tookEffect(each) && each.from !== clientsHost && hasValue(valuesOf(each).sent, id),
+    (each) => tookEffect(each) && each.from !== clientsHost && hasId(each),
   );
   const first = writes.find((each) => repetitionOf(each, writes));
   if (first === undefined) return undefined;
