@@ -268,6 +268,15 @@ describe('stale reads', () => {
   });
 });
 
+test('lists an effect that only some actions have as not tested', async () => {
+  const census = [holding(orders, calmIds), holding(shipments, calmIds.slice(0, 15))];
+  const { verdict, findings } = await new SweepHistory().perform(calmIds).settle(census).check();
+  expect(verdict.verdict).toBe('valid');
+  expect(findings.map(({ summary }) => summary)).toContain(
+    'what only some of order have without a fault: a row in shipments (50 %)',
+  );
+});
+
 test('says what it checked, and is unknown only if nothing else checks the workload', async () => {
   const summaries = (await learned([orders, charges]).check()).findings.map(
     ({ summary }) => summary,

@@ -38,9 +38,21 @@ export function untestedLines({ usual, judged, lastCensus }: EffectJudge): strin
       `whether ${names(inSeveralRequests)} is half done after an error: it is not one writing request`,
     partial.length > 0 &&
       `whether ${names([...new Set(partial)])} is missing: dsp saw only a part of that traffic`,
+    ...occasionalLines(usual),
     'changes that carry no id, such as a count that grows by 1: they need an invariant',
     ...(lastCensus.blindSpots ?? []),
     lastCensus.problem !== undefined && `the effects of the last actions: ${lastCensus.problem}`,
   ];
   return lines.filter((text) => text !== false);
 }
+
+/** Such an effect may depend on the input. It may also be lost so often that it is not usual. */
+const occasionalLines = (usual: EffectJudge['usual']): string[] =>
+  [...usual]
+    .filter(([, { occasional }]) => occasional.length > 0)
+    .map(([action, { occasional }]) => {
+      const all = occasional.map(
+        ([location, share]) => `${effectPhrase(location, 1)} (${Math.ceil(100 * share)} %)`,
+      );
+      return `what only some of ${action} have without a fault: ${briefList(all, effectsShownMax)}`;
+    });

@@ -14,6 +14,8 @@ import {
 export class ReadJudge {
   /** The pairs of a reading and a writing action that are judged, such as `read comment`. */
   pairs: ReadonlySet<string> = new Set();
+  /** The pairs whose reads lag even without a fault, so that a short delay is their design. */
+  #lagging: ReadonlySet<string> = new Set();
   /** How many actions have been looked at. */
   #position = 0;
   /** The last read of each pair at each key and node. */
@@ -31,7 +33,10 @@ export class ReadJudge {
   update(actions: readonly PerformedAction[], sources: ReadonlyMap<number, ServersRead>): Flaw[] {
     const added = readsAfterWrites(actions.slice(this.#position).filter(isReading), actions);
     // The first census follows the load of the calm step.
-    if (this.#position === 0) this.pairs = usuallyCurrent(added);
+    if (this.#position === 0) {
+      this.pairs = usuallyCurrent(added);
+      this.#lagging = new Set(added.filter(({ shows }) => shows === 'older').map(pairOf));
+    }
     this.#position = actions.length;
     const judged = added.filter((each) => this.pairs.has(pairOf(each)));
     for (const each of judged) {
@@ -51,7 +56,7 @@ export class ReadJudge {
           (each) => this.#isStale(each) && lastWriteNs.get(each.read.key)! < each.read.callNs,
         ),
     );
-    const stale = judged.filter((each) => this.#isStale(each));
+    const stale = judged.filter((each) => this.#isStale(each) && !this.#lagging.has(pairOf(each)));
     const flawOf = (each: ReadAfterWrite, caveat?: string): Flaw =>
       staleRead(each, sources.get(each.read.id), caveat);
     return [
