@@ -47,6 +47,7 @@ interface Occurrence {
   /** Identifies the trial, and is equal for its repetitions. Absent for a serial run. */
   readonly trial?: string;
   readonly isConfirmed: boolean;
+  readonly isKill?: boolean;
 }
 
 /** An `explore-subject` mark and the trials after it, which are compared with its references. */
@@ -70,9 +71,10 @@ const isViolation = ({ difference }: Occurrence): boolean => difference.grade ==
 
 const isConfirmedViolation = (each: Occurrence): boolean => each.isConfirmed && isViolation(each);
 
-/** A crash needs a restart even where it is only a warning. */
+/** A crash needs a restart even where it is only a warning, and so may a kill. */
 const explainsRestart = (each: Occurrence): boolean =>
-  each.isConfirmed && (isViolation(each) || each.difference.type === 'crash');
+  each.isConfirmed &&
+  (isViolation(each) || each.difference.type === 'crash' || each.isKill === true);
 
 /** How many subjects with unfinished trials a note names. */
 const listedMax = 6;
@@ -183,7 +185,8 @@ class ExplorationReview {
       differences[0] = { ...worst, grade: 'violation' };
     for (const difference of differences) {
       const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
-      occurrences.push({ difference, subject, index, trial, isConfirmed });
+      const isKill = mark.disturbance.kind === 'kill';
+      occurrences.push({ difference, subject, index, trial, isConfirmed, isKill });
     }
   }
 

@@ -142,24 +142,35 @@ export function findWrongReads({
   });
 }
 
-/** Finds an HTTP call to another role that took effect more often than in any reference. */
-export function findRepeatedCalls({ baseline, run, when }: TrialEvidence): Ruling[] {
+/**
+ * Finds an HTTP call to another role that took effect more often than in any reference. After a
+ * failure the service cannot know whether its call has arrived, so that is only a warning.
+ */
+export function findRepeatedCalls({ baseline, disturbance, run, when }: TrialEvidence): Ruling[] {
+  const isWithoutFailure = disturbance.kind === 'stall' || disturbance.kind === 'duplicate';
+  // A handler may ask the sender of each callback to verify it.
+  const senders = new Set(run.statements.filter((each) => each.isCallback).map(({ from }) => from));
   const referenceCalls = baseline.expected.map(effectiveCalls);
   return [...effectiveCalls(run)].flatMap(([route, calls]) => {
     const countMax = Math.max(1, ...referenceCalls.map((each) => each.get(route)?.length ?? 0));
     if (calls.length <= countMax) return [];
     const { to, text } = calls[0]!;
     const summary = `${to} accepted ${briefOf('http', text)} twice without the same idempotency key ${when}`;
-    return [ruling('warning', 'repeated-call', route, summary)];
+    return [
+      ruling(violationIf(isWithoutFailure && !senders.has(to)), 'repeated-call', route, summary),
+    ];
   });
 }
 
 /**
  * The successful POST and PATCH calls, by their route without ids. PUT and DELETE are idempotent by
- * definition, and calls with the same idempotency key count once.
+ * definition, and calls with the same idempotency key count once. A callback is not the service's.
  */
-function effectiveCalls({ statements }: MaskedObservation): Map<string, Statement[]> {
+export function effectiveCalls({
+  statements,
+}: Pick<Observation, 'statements'>): Map<string, Statement[]> {
   const calls = statements
+    .filter(({ isCallback }) => !isCallback)
     .filter(({ protocol, text }) => isServiceCall(protocol) && /^(POST|PATCH) /.test(text))
     .filter(({ replacedStatus, result }) => String(replacedStatus ?? result).startsWith('2'))
     // Key the calls so that the Map below merges those with an idempotency key and equal digests.

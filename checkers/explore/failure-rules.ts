@@ -1,6 +1,6 @@
 /**
- * The rules of `dsp explore` for a trial in which one statement of a request was made to fail. The
- * request must take effect completely or not at all, and only once.
+ * The rules of `dsp explore` for a trial in which one request met a failure or an intervention.
+ * The request must take effect completely or not at all, and only once.
  *
  * The trial (`run`) is compared with references, the undisturbed executions in `baseline`, by their
  * facts: inserted rows, deleted rows and updated cells. `essential` drops the facts that are mere
@@ -13,24 +13,33 @@ import { onePerLabel, factsAt, hasSameRows, namesOf, statusesOf } from './baseli
 import { contentOf, essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
 import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
 import { hasSymbol } from './symbols.ts';
+import { findOverwrittenValues, isIn, judgeKill } from './work-rules.ts';
 
 /** Returns a ruling for each table or column that is doubled or missing, or else one warning. */
 export function judgeFailure(evidence: TrialEvidence): Ruling[] {
-  const { baseline, run, retry, changed, succeeded, when } = evidence;
-  if (essential(changed).length === 0) return [];
+  const { baseline, disturbance, run, retry, changed, succeeded, isFinal, when } = evidence;
+  // A kill may lose an outside call, which no row shows.
+  const undone = disturbance.kind === 'kill' ? judgeKill(evidence) : undefined;
+  if (essential(changed).length === 0) return undone ?? [];
   const once = baseline.alone[0]!;
   const { id } = baseline.subject.requests[0]!;
   const response = `${id} got ${statusesOf(run)} ${when}`;
   const extraFacts = essential(subtractFacts(run.facts, once.facts));
   const doubled = namesOf(onePerLabel(extraFacts).filter((fact) => isDoubled(evidence, fact)));
   const otherFacts = extraFacts.filter(({ name }) => !doubled.includes(name));
+  const isLateDelivery = disturbance.kind === 'reorder' || disturbance.kind === 'duplicate';
   const found = [
     ...doubled.map((name) =>
       ruling('violation', 'applied-twice', name, `${id} took effect twice ${when}`),
     ),
-    ...(succeeded[0] ? findMissing(evidence, response, doubled, otherFacts) : []),
+    ...(isLateDelivery ? findOverwrittenValues(evidence) : []),
+    ...(succeeded[0] && !undone ? findMissing(evidence, response, doubled, otherFacts) : []),
   ];
-  if (found.length > 0) return found;
+  if (found.length > 0 || undone) return found.length > 0 ? found : undone!;
+  // A job that has been retried says so in its row, as in a count of attempts.
+  const isOnlyQueue = essential(changed).every((fact) => isIn(baseline, 'queues', fact));
+  if (isOnlyQueue && !isFinal && disturbance.kind !== 'stall')
+    return [ruling('warning', 'unfinished-work', id, `${response}, and its job ends differently`)];
   // The whole change is stored, although the reply was not a success.
   if (hasSameRows(run, once))
     return [ruling('warning', 'refused-but-applied', id, `${response}, but took effect`)];
@@ -55,7 +64,7 @@ function findMissing(
   doubled: readonly string[],
   otherFacts: readonly RowFact[],
 ): Ruling[] {
-  const { baseline, run, isFinal } = evidence;
+  const { baseline, disturbance, run, isFinal } = evidence;
   const { id, line, isRead = line.startsWith('GET ') } = baseline.subject.requests[0]!;
   const missing = essential(subtractFacts(baseline.alone[0]!.facts, run.facts)).filter(
     ({ name }) => !doubled.includes(name),
@@ -66,7 +75,9 @@ function findMissing(
   // What a read stores, or what is skipped while another service is down, may be optional.
   const mayBeFallback =
     isRead || run.statements.some(({ failure, protocol }) => failure && isServiceCall(protocol));
-  const grade = violationIf(isFinal && !mayBeFallback && !hasRedirect(run));
+  // A handler is right to skip an event that is out of date.
+  const mayBeSkipped = disturbance.kind === 'reorder';
+  const grade = violationIf(isFinal && !mayBeFallback && !mayBeSkipped && !hasRedirect(run));
   const names = namesOf(missing);
   if (essential(run.facts).length === 0)
     return [
@@ -86,11 +97,15 @@ function hasStoppedWriting({ statements }: Observation): boolean {
 }
 
 /** Whether the fact looks like the effect of sending the request twice. */
-function isDoubled({ baseline, run }: TrialEvidence, fact: RowFact): boolean {
+function isDoubled({ baseline, disturbance, run }: TrialEvidence, fact: RowFact): boolean {
   const once = factsAt(baseline.alone[0]!, fact);
   const twice = baseline.serial.flatMap((each) => factsAt(each, fact));
   const found = factsAt(run, fact);
   if (once.length === 0) return false;
+  // A queue may get a job twice, and count its attempts. Only the job's effects must happen once.
+  const isCount = Number(once[0]!.value) - Number(once[0]!.before) === 1;
+  const isRetryCount = isCount && disturbance.kind !== 'stall';
+  if (isIn(baseline, 'queues', fact) && (fact.kind === 'insert' || isRetryCount)) return false;
   if (fact.kind === 'insert') {
     // A row that records a failed attempt, or compensates for it, is not a second effect.
     const knownRows = new Set([...once, ...twice].map(contentOf));

@@ -71,6 +71,15 @@ function markSchemas(): Record<string, z.ZodType> {
     ignore: strings,
     isOpenEnded: flag,
     isSpaced: flag.optional(),
+    tableUse: z
+      .object({
+        written: strings,
+        own: strings,
+        polled: strings,
+        queues: strings,
+        watched: strings,
+      })
+      .optional(),
   });
   return {
     // Starts a subject, the one or two requests under test.
@@ -82,12 +91,22 @@ function markSchemas(): Record<string, z.ZodType> {
     // One execution of the current subject with a race or a failure.
     'explore-trial': z.object({
       disturbance: z.object({
-        kind: z.enum(['race', 'cut', 'lost-reply', 'error']),
+        kind: z.enum([
+          'race',
+          'cut',
+          'lost-reply',
+          'error',
+          'kill',
+          'stall',
+          'duplicate',
+          'reorder',
+        ]),
         error: optionalString,
       }),
       observed,
       again: observed.optional(),
       unrecovered: observed.optional(),
+      deferred: observed.optional(),
       isRepetition: flag,
     }),
     // A reason why the result is inconclusive.

@@ -8,6 +8,10 @@ import type { RowChange } from '../../src/core/model/explore.ts';
 export const delimitedWords = (name: string): string =>
   `_${name.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, '_')}_`.toLowerCase().replaceAll(/[\W_]+/g, '_');
 
+/** `public."Orders"` becomes `orders`. */
+export const bareName = (table: string): string =>
+  table.split('.').at(-1)!.replaceAll(/["`]/g, '').toLowerCase();
+
 /** The name alone is not enough, because a conference has sessions too. */
 const sessionColumns: Readonly<Record<string, readonly string[]>> = {
   Django: ['session_key', 'session_data'],

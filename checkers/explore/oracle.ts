@@ -10,18 +10,24 @@
  * otherwise. The exploration and its checker both use this class.
  */
 import type { ExploreDetails } from '../../src/core/findings/explore.ts';
-import type { Observation, References, Subject, Trial } from '../../src/core/model/explore.ts';
-import { shortened } from '../../src/core/text/visible-text.ts';
-import { accessOf } from '../../src/core/wire/access.ts';
+import type {
+  Disturbance,
+  Observation,
+  References,
+  Subject,
+  Trial,
+} from '../../src/core/model/explore.ts';
 import {
   ReferenceBaseline,
   differingFacts,
+  factsAt,
   hasSameRows,
   ignoreLineOf,
   type MaskedObservation,
   statusesOf,
   varies,
 } from './baseline.ts';
+import { circumstanceOf } from './circumstance.ts';
 import {
   findBrokenChecks,
   findIncidentalChange,
@@ -33,8 +39,10 @@ import { comparisonTable, describeEffect } from './comparison.ts';
 import { essential, type RowFact } from './facts.ts';
 import { judgeFailure } from './failure-rules.ts';
 import { findLastingError, findRaceError } from './error-rules.ts';
+import { withoutDeferredEffects } from './job-race-rules.ts';
 import { findTornReads, judgeRace } from './race-rules.ts';
 import { byHarm, type TrialEvidence, type Ruling, ruling } from './ruling.ts';
+import { hasUnfinishedRows, isIn, isWatched } from './work-rules.ts';
 
 export interface TrialDifference
   extends Ruling, Pick<ExploreDetails, 'effect' | 'comparison' | 'ignoreLine'> {
@@ -62,7 +70,7 @@ export class Oracle {
     this.needsMoreRepetitions = baseline.needsMoreRepetitions;
     this.leftOut = baseline.leftOut;
     this.#brokenSerially = baseline.expected.flatMap((run) => {
-      const isFinal = !references.isOpenEnded && !run.isUnsettled;
+      const isFinal = (!references.isOpenEnded || run.isFinished === true) && !run.isUnsettled;
       return findBrokenChecks(baseline, run, `in a serial run of ${subject.id}`, isFinal).map(
         (found) =>
           Object.assign(withKey(found), {
@@ -106,13 +114,42 @@ export class Oracle {
     );
   }
 
+  /** Whether the trial has only more or fewer new rows, which no mask of a value could explain. */
+  differsOnlyInCounts(trial: Trial): boolean {
+    const { run, allowed, changed } = this.#evidenceOf(trial);
+    return essential(changed).every(
+      (fact) =>
+        fact.kind === 'insert' && factsAt(run, fact).length !== factsAt(allowed[0]!, fact).length,
+    );
+  }
+
   /** Returns all differences, so that a known one cannot hide another. The worst is first. */
   judge(trial: Trial): TrialDifference[] {
     const evidence = this.#evidenceOf(trial);
     const { baseline, run, allowed, changed } = evidence;
-    const isRace = trial.disturbance.kind === 'race';
-    const rulings = [
-      findOutage(evidence, trial.unrecovered),
+    const { disturbance } = trial;
+    let rulings = this.#rulingsOn(evidence, trial.unrecovered);
+    if (disturbance.kind === 'race' && disturbance.stallsJob) {
+      const usual = trial.deferred && this.#evidenceOf({ disturbance, observed: trial.deferred });
+      const deferred = usual && { run: usual.run, rulings: this.#rulingsOn(usual) };
+      rulings = withoutDeferredEffects({ run, rulings }, deferred);
+    }
+    const heading = headings[disturbance.kind] ?? 'after the failure';
+    return distinct(rulings.toSorted(byHarm).map(withKey)).map((found) => {
+      const reportedFacts = [...factsNamedBy(found, changed), ...changed];
+      return Object.assign(found, {
+        effect: describeEffect(run, allowed[0]!, reportedFacts),
+        comparison: comparisonTable(baseline, run, heading, reportedFacts),
+        // Ignoring any other table would hide the bug, and all later ones in that table.
+        ...(found.type === 'incidental-change' && { ignoreLine: ignoreLineOf(changed) }),
+      });
+    });
+  }
+
+  #rulingsOn(evidence: TrialEvidence, unrecovered?: Observation): Ruling[] {
+    const isRace = evidence.disturbance.kind === 'race';
+    return [
+      findOutage(evidence, unrecovered),
       ...this.#findNewlyBrokenChecks(evidence, isRace),
       ...findRepeatedCalls(evidence),
       ...(isRace
@@ -126,16 +163,6 @@ export class Oracle {
       ...findWrongReads(evidence),
       findUnsettled(evidence),
     ].filter((each) => each !== undefined);
-    const heading = isRace ? 'race' : 'after the failure';
-    return distinct(rulings.toSorted(byHarm).map(withKey)).map((found) => {
-      const reportedFacts = [...factsNamedBy(found, changed), ...changed];
-      return Object.assign(found, {
-        effect: describeEffect(run, allowed[0]!, reportedFacts),
-        comparison: comparisonTable(baseline, run, heading, reportedFacts),
-        // Ignoring any other table would hide the bug, and all later ones in that table.
-        ...(found.type === 'incidental-change' && { ignoreLine: ignoreLineOf(changed) }),
-      });
-    });
   }
 
   /** A check that also fails serially is reported for the serial run, and not for each trial. */
@@ -154,7 +181,14 @@ export class Oracle {
   /** Finds the references to compare the trial with, and sorts them by their distance. */
   #evidenceOf(trial: Trial): TrialEvidence {
     const baseline = this.#baseline;
-    const run = baseline.mask(trial.observed);
+    const { disturbance } = trial;
+    // A process that starts may write rows of its own, as when it registers itself.
+    const mask = (observed: Observation): MaskedObservation => {
+      if (disturbance.kind !== 'kill') return baseline.mask(observed);
+      const rows = observed.rows.filter((row) => isIn(baseline, 'written', row));
+      return baseline.mask({ ...observed, rows });
+    };
+    const run = mask(trial.observed);
     // By actor, the index of a request: whether it was accepted, with a status that it also gets
     // undisturbed.
     const succeeded = run.replies.map(
@@ -170,16 +204,39 @@ export class Oracle {
     );
     return {
       baseline,
+      disturbance,
       run,
       acceptingOrders: accepting.length > 0 ? accepting : baseline.serial,
-      retry: trial.again && baseline.mask(trial.again),
+      retry: trial.again && mask(trial.again),
       allowed: ranked.map(({ reference }) => reference),
       changed: ranked[0]!.changed,
       succeeded,
-      isFinal: !baseline.references.isOpenEnded && !run.isUnsettled,
+      isFinal: isFinalIn(baseline, run, disturbance),
       when: circumstanceOf(baseline.subject, trial),
     };
   }
+}
+
+/** The headings of the trial's column, unless it had a failure. */
+const headings: Partial<Record<Disturbance['kind'], string>> = {
+  race: 'race',
+  stall: 'race',
+  kill: 'after the kill',
+  duplicate: 'delivered twice',
+  reorder: 'other order',
+};
+
+/** Whether no background work can still supply a missing effect. */
+function isFinalIn(
+  baseline: ReferenceBaseline,
+  run: MaskedObservation,
+  { kind }: Disturbance,
+): boolean {
+  if (run.isUnsettled) return false;
+  if (kind === 'kill' && isWatched(baseline, run)) return false;
+  // `explore.settled` was written for jobs, and need not cover the recovery from a crash.
+  if (kind !== 'kill' && !baseline.references.isOpenEnded) return true;
+  return run.isFinished === true && !hasUnfinishedRows(baseline, run);
 }
 
 /** The references whose rows the trial may end with, given its replies. There is at least one. */
@@ -230,23 +287,3 @@ const withKey = (found: Ruling): Ruling & { key: string } => ({
 /** Orders two lists of differences: fewer essential ones first, and then fewer in total. */
 const byDistance = (a: readonly RowFact[], b: readonly RowFact[]): number =>
   essential(a).length - essential(b).length || a.length - b.length;
-
-/**
- * Describes the disturbance for the end of a summary: `when buy races restock`, or `after a lost
- * reply to COMMIT`.
- */
-function circumstanceOf({ requests }: Subject, { disturbance, observed }: Trial): string {
-  if (disturbance.kind === 'race') return `when ${requests.map(({ id }) => id).join(' races ')}`;
-  const { protocol, text } =
-    observed.statements.find(({ id }) => id === disturbance.statement) ?? {};
-  let statement = 'a statement';
-  if (text !== undefined) {
-    const { writes, reads } = accessOf(protocol, text);
-    // The statement's first word, after any leading comment.
-    const verb = /\w+/.exec(text.replace(/^\s*\/\*.*?\*\//s, ''))?.[0].toUpperCase() ?? '';
-    statement = shortened(`${verb} ${writes[0] ?? reads[0] ?? ''}`.trim(), 40);
-  }
-  if (disturbance.kind === 'error')
-    return `after error ${disturbance.error?.split(' ')[0]} at ${statement}`;
-  return `after ${disturbance.kind === 'cut' ? 'a connection reset at' : 'a lost reply to'} ${statement}`;
-}

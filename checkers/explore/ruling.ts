@@ -3,12 +3,14 @@
  * two requests with an injected failure or a race. Its references are undisturbed runs of the same
  * requests, an actor is the index of a request, and a fact is a changed row or cell.
  */
+import type { Disturbance } from '../../src/core/model/explore.ts';
 import type { ReferenceBaseline, MaskedObservation } from './baseline.ts';
 import type { RowFact } from './facts.ts';
 
 export interface TrialEvidence {
   /** The references, prepared for comparison. */
   readonly baseline: ReferenceBaseline;
+  readonly disturbance: Disturbance;
   /** How the trial ended. */
   readonly run: MaskedObservation;
   /** How a retry of the requests ended, without a reset. Present only if the trial differed. */
@@ -73,7 +75,10 @@ const typesByHarm = [
   'lost-update',
   'lost-write',
   'acknowledged-but-lost',
+  'lost-work',
+  'stuck-work',
   'applied-twice',
+  'stale-callback',
   'write-skew',
   'wrong-value',
   'reverted-update',
@@ -89,6 +94,8 @@ const typesByHarm = [
   'repeated-call',
   'refused-but-applied',
   'partial',
+  'unrecorded-call',
+  'unfinished-work',
   'loser-left-changes',
   'not-serializable',
   'wrong-read',

@@ -3,8 +3,9 @@
  * first phase, which sends each request without any fault. Each reason makes the request
  * inconclusive, so that it cannot pass without having been tested.
  */
+import { bareName } from '../../checkers/explore/names.ts';
 import { isServiceCall } from '../core/protocols/registry.ts';
-import { bareName, type DatabaseSchema, statementAccess } from './footprint.ts';
+import { type DatabaseSchema, statementAccess } from './footprint.ts';
 import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
 
 type BlindSpot = readonly [type: string, why: string];
@@ -21,8 +22,10 @@ export function blindSpotsOf(
   hasReaders: boolean,
   { tables }: DatabaseSchema,
 ): BlindSpot[] {
-  const { line, observed, unreadLinks, isRead, isOpenEnded, writes, changesRows } = request;
-  const spots = unreadLinks.map((link): BlindSpot => ['unread-link', describeUnreadLink(link)]);
+  const { line, observed, unreadLinks, isRead, isEndless, writes, changesRows } = request;
+  const spots = unreadLinks
+    .filter((link) => !isLinkToBroker(link, [request]))
+    .map((link): BlindSpot => ['unread-link', describeUnreadLink(link)]);
   for (const crash of request.crashes) spots.push(['crash', describeStrayCrash(crash)]);
   if (!isAcceptedInSurvey(request)) {
     const why = `${line} gets ${observed.replies[0]!.status}, alone and after the other actions`;
@@ -33,10 +36,10 @@ export function blindSpotsOf(
       'unseen-statements',
       'it changes rows, but dsp saw no statement that it could hold or fail',
     ]);
-  if (isOpenEnded)
+  if (isEndless)
     spots.push([
       'background-work',
-      'its work continues after the response: add explore.settled to the workload',
+      'its work after the response does not end: add explore.settled to the workload',
     ]);
   const uncomparedName = backgroundWrites.find((name) =>
     writesTo(request, name, Object.hasOwn(tables, name)),
@@ -57,6 +60,23 @@ export function blindSpotsOf(
     ]);
   return spots;
 }
+
+/** `api → broker (an unknown protocol)` gives `broker`. */
+const receiverOf = (link: string): string => link.split(' ')[2]!;
+
+/**
+ * Whether an unread link only carries messages to workers: a request has used its receiver and no
+ * other unread one, and a worker has then written without any poll or callback. Any other link may
+ * hide data, which makes its request inconclusive.
+ */
+export const isLinkToBroker = (link: string, requests: readonly SurveyedRequest[]): boolean =>
+  requests.some(({ unreadLinks, work }) => {
+    const jobs = work?.statements.filter(({ actor }) => actor === undefined) ?? [];
+    const receivers = new Set(unreadLinks.map(receiverOf));
+    const isOnlyReceiver = receivers.size === 1 && receivers.has(receiverOf(link));
+    const isPushed = !jobs.some(({ isPoll, isCallback }) => isPoll ?? isCallback);
+    return isOnlyReceiver && isPushed && jobs.some((job) => statementAccess(job).kind === 'write');
+  });
 
 export const describeUnreadLink = (link: string): string => `dsp cannot read the link ${link}`;
 

@@ -34,6 +34,10 @@ export interface ExploreContext {
   readonly scheduler: Scheduler;
   /** The instances of the service that clients send their requests to. */
   readonly instances: readonly NodeId[];
+  /** The nodes that hold no data, and that faults may target. */
+  readonly killable: readonly NodeId[];
+  /** Those of them that have no port, so that only background work can be their purpose. */
+  readonly workers: readonly NodeId[];
   /** The keys of the warm-up. They are avoided, because the service may have cached their data. */
   readonly usedKeys: readonly Key[];
   /** The actions of the warm-up, if it could not be undone. */

@@ -70,7 +70,7 @@ export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
  * Whether the statement may make a change permanent. If it cannot, losing its reply has the same
  * effect as a cut, and needs no trial.
  */
-function mayCommit(statement: Statement): boolean {
+export function mayCommit(statement: Statement): boolean {
   const { kind, reads, transaction, isOpaque = false } = statementAccess(statement);
   const isFunctionCall = kind === 'read' && reads.length === 0 && statement.text.includes('(');
   const mayWrite = kind === 'write' || kind === 'other' || isOpaque || isFunctionCall;
@@ -96,7 +96,7 @@ export function racesOf(
   const depthPenalty = race.switches.length * (trialRanks.other + 1);
   // Until the request has touched shared data, a preemption only gives a serial order.
   let hasTouchedSharedData = false;
-  // A race ends soon after the responses, so it cannot wait for a worker or a timer.
+  // A race ends soon after the responses, so `job-trials.ts` plans those of slow work.
   const outOfReach = new Set(slowStatementsOf(turn));
   for (const statement of turn) {
     const { kind } = statementAccess(statement);

@@ -10,27 +10,26 @@
  */
 import type { UntestedSubject } from '../core/model/explore.ts';
 import { clockMs } from '../core/time.ts';
-import { blindSpotsOf } from './blind-spots.ts';
+import { blindSpotsOf, isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import { RequestPreparer } from './request-preparer.ts';
 import { Unexplorable } from './seams.ts';
 import { type SharedExploration, SubjectRunner } from './subject-runner.ts';
 import { namesAction, type PlannedSubject, planSubjects, selectSubjects } from './subjects.ts';
-import {
-  isAcceptedInSurvey,
-  isReadOnly,
-  surveyAction,
-  type SurveyedRequest,
-  watchIdleService,
-} from './survey.ts';
+import { isAcceptedInSurvey, isReadOnly, surveyAction, type SurveyedRequest } from './survey.ts';
+import { TimerWatch } from './timers.ts';
 import { TrialQueue } from './trial-queue.ts';
 import {
   describeMissingWrite,
   methodLimitsOf,
+  unscheduledWork,
   untestedSubjects,
   whyNoSubject,
 } from './untested.ts';
+
+/** How often the plan is made again, because a slow timer has shown itself. */
+const replansMax = 2;
 
 /** Also resolves if the run is interrupted, after recording which trials are left. */
 export const explore = (context: ExploreContext): Promise<void> => new Explorer(context).run();
@@ -41,6 +40,12 @@ class Explorer {
   readonly #startMs: number;
   /** The type and subject of each inconclusive result that has been recorded. */
   readonly #inconclusive = new Set<string>();
+  readonly #timers: TimerWatch;
+  #replans = 0;
+  /** The keys of the differences that need no further confirmation. */
+  readonly #reported = new Set<string>();
+  /** The background work that trials could not test, by subject and reason. */
+  readonly #untestedWork = new Map<string, UntestedSubject>();
   #surveyed: SurveyedRequest[] = [];
   /** The actions that ended without any request in the survey. */
   #silentActions: string[] = [];
@@ -58,13 +63,14 @@ class Explorer {
   constructor(context: ExploreContext) {
     this.#context = context;
     this.#preparer = new RequestPreparer(context);
+    this.#timers = new TimerWatch(context);
     this.#startMs = clockMs(context.clock);
   }
 
   async run(): Promise<void> {
     const { note, settings, signal } = this.#context;
     try {
-      await this.#runSubjects(await this.#plan());
+      while ((await this.#runSubjects(await this.#plan())) === 'replan') this.#replans += 1;
       this.#markMissingWrites();
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -78,6 +84,12 @@ class Explorer {
       untested: [
         ...untestedSubjects(this.#subjects, this.#queues, settings),
         ...this.#requestsWithoutSubject(),
+        ...unscheduledWork(
+          this.#context,
+          this.#surveyed.filter(({ action }) => this.#isSelected(action)),
+          [...this.#timers.unscheduled.values()],
+        ),
+        ...this.#untestedWork.values(),
       ],
       limits: [
         ...methodLimitsOf(
@@ -86,6 +98,7 @@ class Explorer {
           this.#preparer.keepsWarmUp,
           this.#backgroundWrites,
         ),
+        `timers that run less often than every ${this.#timers.knownPeriodSecondsMax} s`,
         ...this.#takenForReads.map((action) => `writes of ${action}, which only read in this run`),
       ],
     });
@@ -100,7 +113,7 @@ class Explorer {
   async #plan(): Promise<SharedExploration> {
     const context = this.#context;
     const { requests, state, settings } = context;
-    this.#backgroundWrites = await watchIdleService(context);
+    this.#backgroundWrites = await this.#timers.watchIdleService();
     const schema = {
       tables: state.tables,
       ignore: [...requests.ignore, ...this.#backgroundWrites],
@@ -118,7 +131,7 @@ class Explorer {
     const { idempotent } = requests;
     this.#subjects = planSubjects(this.#surveyed, { idempotent, readers }, schema, settings.only);
     this.#queues = selectSubjects(this.#subjects, settings, this.#inconclusive.size > 0).map(
-      (subject) => new TrialQueue(subject, schema, settings.preemptions),
+      (subject) => new TrialQueue(subject, schema, settings.preemptions, context.killable),
     );
     return {
       context,
@@ -126,7 +139,10 @@ class Explorer {
       schema,
       readers,
       provenReaders: this.#provenReaders,
-      reported: new Set(),
+      reported: this.#reported,
+      markUntested: (subject, why) =>
+        this.#untestedWork.set(subject + why, { subject: `work of ${subject}`, why }),
+      isLinkToBroker: (link) => isLinkToBroker(link, this.#surveyed),
       markInconclusive: (subject, type, why) => this.#markInconclusive(subject, type, why),
       onTrial: (subject) => this.#showProgress(subject),
       isOutOfTime: () => this.#isOutOfTime(),
@@ -193,7 +209,8 @@ class Explorer {
       this.#showProgress(action);
       try {
         if (this.#isOutOfTime()) throw new Unexplorable('not-begun', 'the time limit came first');
-        const requests = await surveyAction(action, this.#context, this.#preparer, schema);
+        const basis = { schema, timers: this.#timers.periodic };
+        const requests = await surveyAction(action, this.#context, this.#preparer, basis);
         this.#surveyed.push(...requests);
         if (requests.length === 0) this.#silentActions.push(action);
       } catch (error) {
@@ -206,14 +223,20 @@ class Explorer {
 
   /**
    * Runs the subjects in two rounds. The first has only the trials that are likeliest to find a
-   * bug, so that a time limit does not leave the later subjects untried.
+   * bug, so that a time limit does not leave the later subjects untried. It stops for a new plan if
+   * a slow timer shows itself, because the trials have not waited for that timer's work.
    */
-  async #runSubjects(shared: SharedExploration): Promise<void> {
+  async #runSubjects(shared: SharedExploration): Promise<'done' | 'replan'> {
+    const hasFoundTimer = async (): Promise<boolean> =>
+      this.#replans < replansMax &&
+      !this.#isOutOfTime() &&
+      (await this.#timers.findSlowTimer(this.#surveyed, shared.schema));
     const unfinished = new Set(this.#queues);
     for (const isFirstRound of [true, false])
       for (const queue of unfinished) {
         const { id } = queue.subject;
-        if (this.#isOutOfTime()) return;
+        if (await hasFoundTimer()) return 'replan';
+        if (this.#isOutOfTime()) return 'done';
         this.#showProgress(id);
         try {
           await new SubjectRunner(shared, queue, isFirstRound).run();
@@ -223,6 +246,9 @@ class Explorer {
           unfinished.delete(queue);
         }
       }
+    if (this.#hasWritten && !this.#isOutOfTime())
+      await this.#timers.completeLookout(this.#surveyed);
+    return (await hasFoundTimer()) ? 'replan' : 'done';
   }
 
   /** An `Unexplorable` ends only its subject. Any other error ends the exploration. */

@@ -3,7 +3,7 @@
  * Two requests can race only if one writes what the other reads or writes. So `dsp explore` uses
  * footprints to decide which pairs to race, and before which statements to pause a request.
  */
-import { isSessionRow } from '../../checkers/explore/names.ts';
+import { bareName, isSessionRow } from '../../checkers/explore/names.ts';
 import type { Observation, RowChange, Statement, TableShape } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
 import { isCurrentTime } from '../core/text/time-forms.ts';
@@ -24,15 +24,14 @@ export interface Footprint {
 /** Stands for the tables behind a view or a function, which are unknown. */
 const anything = '*';
 
-export const statementAccess = ({ protocol, text }: Statement): Access => accessOf(protocol, text);
+type Sent = Pick<Statement, 'protocol' | 'text' | 'to'>;
 
-/** `public."Orders"` becomes `orders`. */
-export const bareName = (table: string): string =>
-  table.split('.').at(-1)!.replaceAll(/["`]/g, '').toLowerCase();
+export const statementAccess = ({ protocol, text }: Omit<Sent, 'to'>): Access =>
+  accessOf(protocol, text);
 
 /** Combines the tables that the statements name with those in which rows really changed. */
 export function footprintOf(
-  { statements, rows }: Pick<Observation, 'statements' | 'rows'>,
+  { statements, rows }: Pick<Observation, 'rows'> & { readonly statements: readonly Sent[] },
   { tables }: DatabaseSchema,
 ): Footprint {
   const shapes = new Map(Object.entries(tables).map(([name, shape]) => [bareName(name), shape]));

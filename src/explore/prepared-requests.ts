@@ -4,8 +4,8 @@
  *
  * `execute` is the basic step of an exploration. It resets the databases, sends the requests
  * through the scheduler, and observes the replies, the statements and the changed rows. The
- * scheduler may add a disturbance, which is a race of the two requests or the failure of one
- * statement.
+ * scheduler may add a disturbance: a race of the two requests, the failure of one statement, or an
+ * intervention in the background work.
  */
 import { present } from '../core/data/present.ts';
 import type { PerformedAction } from '../core/history/performed-actions.ts';
@@ -18,10 +18,14 @@ import {
 } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
+import type { Pace } from '../core/seams/statement-scheduler.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
+import type { BackgroundWork } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { orGiveUp } from './seams.ts';
 import { awaitSettled } from './settle.ts';
+import { quietMsByTrailing } from './trailing.ts';
+import { type WorkOutcome, WorkWatcher } from './work-watcher.ts';
 
 export interface Participants {
   /** By actor: an action, paused before its request. A duplicate is the same action twice. */
@@ -35,6 +39,8 @@ export interface Participants {
   readonly readers: readonly ActionCall[];
   /** The service counts as done with a request after this long without a statement. */
   readonly quietMs: number;
+  /** Unknown during the survey. */
+  readonly work?: BackgroundWork | undefined;
 }
 
 export interface ExecuteOptions {
@@ -43,14 +49,18 @@ export interface ExecuteOptions {
   readonly skipsReset?: true;
   /** Omits the readers, `once` and the invariants. */
   readonly skipsChecks?: true;
-  /** Overrides `Participants.quietMs`. */
-  readonly quietMs?: number;
+  /** For the survey, which knows neither the pace of the work nor when it is done. */
+  readonly survey?: { readonly pace: Pace; readonly awaitWork: (reply: Reply) => Promise<void> };
+  /** After a kill, waits for a slow timer that may repair the rows. */
+  readonly watchesRepair?: boolean;
 }
 
 export interface ExecutionResult {
   readonly observed: Observation;
   /** Whether the disturbance happened as planned. */
   readonly hasFired: boolean;
+  /** See `WorkOutcome.isWaiting`. */
+  readonly isWaiting: boolean;
 }
 
 /** A transaction that is still open this long after an execution counts as leaked. */
@@ -70,46 +80,109 @@ export class PreparedRequests {
   readonly #context: ExploreContext;
   /** By actor, how long the request last took undisturbed. */
   readonly #usualMs: number[] = [];
+  readonly #watcher: WorkWatcher | undefined;
 
   constructor(context: ExploreContext, participants: Participants) {
     this.#context = context;
     this.participants = participants;
+    this.#watcher = participants.work && new WorkWatcher(context, participants.work);
   }
 
   /** Sends these actors' requests: together in a race, and otherwise one after the other. */
   async execute(order: readonly Actor[], options: ExecuteOptions = {}): Promise<ExecutionResult> {
     const { state, scheduler, signal } = this.#context;
-    const { disturbance, quietMs = this.participants.quietMs } = options;
+    const { disturbance, survey } = options;
     signal.throwIfAborted();
     if (!options.skipsReset) await state.reset();
 
-    await scheduler.begin(disturbance, options.skipsReset);
+    await scheduler.begin(disturbance, options.skipsReset, survey?.pace ?? this.#pace);
     const replies = this.participants.actors.map((): Reply | null => null);
-    // The requests of one batch are in flight together.
-    const batches = disturbance?.kind === 'race' ? [order] : order.map((actor) => [actor]);
-    let isSettled = true;
-    for (const batch of batches) {
-      const batchReplies = await this.#send(batch, disturbance === undefined);
-      for (const [index, actor] of batch.entries()) replies[actor] = batchReplies[index]!;
-      isSettled = await awaitSettled(this.#context, quietMs);
-    }
+    const isSettled = disturbance
+      ? await this.#sendDisturbed(order, disturbance, replies)
+      : await this.#sendInOrder(order, options, replies);
+    const { isFinished, isWaiting } = await this.#awaitResumption(order, options);
     const { hasFired, unread, ...traffic } = await scheduler.end(transactionTimeoutMs);
     for (const link of unread) this.unreadLinks.add(link);
 
-    const crash = await this.#takeCrash();
-    const effects = await this.#observeEffects(replies, crash, options.skipsChecks);
+    const effects = await scheduler.withoutTimers(async () => {
+      const crash = await this.#takeCrash();
+      const run = { replies, statements: traffic.statements };
+      return {
+        ...(await this.#observeEffects(run, crash, options.skipsChecks)),
+        ...present({ crash }),
+      };
+    });
     signal.throwIfAborted();
-    const flags = { ...present({ crash }), ...(!isSettled && { isUnsettled: true as const }) };
-    return { observed: { replies, ...traffic, ...effects, ...flags }, hasFired };
+    const flags = {
+      ...(!isSettled && { isUnsettled: true as const }),
+      ...(isFinished && { isFinished }),
+    };
+    return { observed: { replies, ...traffic, ...effects, ...flags }, hasFired, isWaiting };
+  }
+
+  get #pace(): Pace | undefined {
+    return this.participants.work?.pace;
+  }
+
+  /** Lets each request's work end before the next is sent. Resolves to whether it has settled. */
+  async #sendInOrder(
+    order: readonly Actor[],
+    { survey, skipsReset }: ExecuteOptions,
+    replies: (Reply | null)[],
+  ): Promise<boolean> {
+    const { quietMs } = this.participants;
+    let isSettled = true;
+    for (const [index, actor] of order.entries()) {
+      const [reply] = (await this.#send([actor], true)) as [Reply];
+      replies[actor] = reply;
+      const isUsual = this.#watcher !== undefined && !skipsReset && reply.outcome === 'accepted';
+      if (survey) await survey.awaitWork(reply);
+      else if (isUsual) await this.#watcher.awaitUndisturbed(order.slice(0, index + 1), quietMs);
+      const leftMs = isUsual ? Math.min(quietMs, quietMsByTrailing.prompt) : quietMs;
+      isSettled = await awaitSettled(this.#context, leftMs);
+    }
+    return isSettled;
+  }
+
+  async #sendDisturbed(
+    order: readonly Actor[],
+    disturbance: Disturbance,
+    replies: (Reply | null)[],
+  ): Promise<boolean> {
+    const { scheduler, boundMs } = this.#context;
+    const { quietMs } = this.participants;
+    if (disturbance.kind === 'race' && disturbance.stallsJob) {
+      const { first, switches } = disturbance;
+      replies[first] = (await this.#send([first], false))[0]!;
+      if (switches.length > 0) await scheduler.awaitHold(boundMs);
+      replies[1 - first] = (await this.#send([1 - first], false))[0]!;
+    } else {
+      const sent = await this.#send(order, false);
+      for (const [index, actor] of order.entries()) replies[actor] = sent[index]!;
+    }
+    return awaitSettled(this.#context, quietMs);
+  }
+
+  async #awaitResumption(
+    order: readonly Actor[],
+    { disturbance, watchesRepair = false }: ExecuteOptions,
+  ): Promise<WorkOutcome> {
+    const hasSlowWork = this.#pace !== undefined;
+    if (disturbance === undefined) return { isFinished: hasSlowWork, isWaiting: false };
+    if (this.#watcher === undefined || !(hasSlowWork || disturbance.kind === 'kill'))
+      return { isFinished: false, isWaiting: false };
+    return this.#watcher.awaitResumption(order, disturbance, watchesRepair);
   }
 
   /** Observes the last execution again after a pause, in which the service may repair its data. */
   async observeAgain(observed: Observation, afterMs: number): Promise<Observation> {
-    const { clock, signal } = this.#context;
+    const { clock, scheduler, signal } = this.#context;
     await sleep(clock, afterMs * nsPerMs, signal);
-    const crash = (await this.#takeCrash()) ?? observed.crash;
-    const effects = await this.#observeEffects(observed.replies, crash);
-    return { ...observed, ...effects, ...present({ crash }) };
+    return scheduler.withoutTimers(async () => {
+      const crash = (await this.#takeCrash()) ?? observed.crash;
+      const effects = await this.#observeEffects(observed, crash);
+      return { ...observed, ...effects, ...present({ crash }) };
+    });
   }
 
   async #takeCrash(): Promise<string | undefined> {
@@ -136,7 +209,7 @@ export class PreparedRequests {
 
   /** Reads the changed rows, the results of the readers, and which of the user's checks fail. */
   async #observeEffects(
-    replies: Observation['replies'],
+    { replies, statements }: Pick<Observation, 'replies' | 'statements'>,
     crash: string | undefined,
     skipsChecks = false,
   ): Promise<Pick<Observation, 'rows' | 'reads' | 'broken'>> {
@@ -147,8 +220,9 @@ export class PreparedRequests {
     // must still hold.
     const isFatal = crash !== undefined && !isCoveredCrash(crash);
     if (skipsChecks || isFatal) return { rows, reads: {}, broken: {} };
-    // The crash may have ended the readers' sessions, which would change their results.
-    const readers = crash === undefined ? this.participants.readers : [];
+    // A crash or a kill may have ended the readers' sessions, which would change their results.
+    const wasKilled = statements.some(({ handling }) => handling?.startsWith('killed'));
+    const readers = crash === undefined && !wasKilled ? this.participants.readers : [];
     // A reader may write, as to a counter of views. That must not show in a later observation.
     if (readers.length > 0) await state.checkpoint();
     try {

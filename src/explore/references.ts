@@ -54,7 +54,9 @@ export async function collectReferences(
   // If this differs from the first one, a read depends on state that the reset does not restore.
   nothing.push(await run([]));
   const isOpenEnded = requests.some((request) => request.isOpenEnded);
-  return { nothing, ...splitByOrder(repetitions), later, ...schema, isOpenEnded, isSpaced: true };
+  const tableUse = prepared.participants.work?.tableUse;
+  const facts = { ...schema, isOpenEnded, isSpaced: true, ...(tableUse && { tableUse }) };
+  return { nothing, ...splitByOrder(repetitions), later, ...facts };
 }
 
 /** Returns the references with one more repetition of each order. */

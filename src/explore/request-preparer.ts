@@ -8,10 +8,13 @@
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { Actor } from '../core/model/explore.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
+import type { Pace } from '../core/seams/statement-scheduler.ts';
+import type { BackgroundWork } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { PreparedRequests } from './prepared-requests.ts';
 import { orGiveUp } from './seams.ts';
 import { awaitSettled } from './settle.ts';
+import { quietMsByTrailing } from './trailing.ts';
 
 /** How a client gets to one request. */
 export interface RequestPath {
@@ -33,6 +36,7 @@ export interface RequestSetup {
   readonly fillsCaches: boolean;
   /** See `Participants.quietMs`. */
   readonly quietMs: number;
+  readonly work?: BackgroundWork | undefined;
 }
 
 /** The limit on the requests of one action, because an action that polls may never end. */
@@ -47,7 +51,9 @@ const idsPerSlot = 10;
 
 export class RequestPreparer {
   /** The silence to wait for after each preparing step. The survey raises it for slow requests. */
-  quietMs = 25;
+  #quietMs = quietMsByTrailing.prompt;
+  /** By action, the pace of its slowest work. A wait for a timer is too long for every step. */
+  readonly #paces = new Map<string, Pace>();
   readonly #context: ExploreContext;
   #preparations = 0;
   /** The actions whose effects stay in the databases. */
@@ -62,10 +68,17 @@ export class RequestPreparer {
     return this.#warmUp.length > 0;
   }
 
+  /** Takes what the survey has learned about one request of the action. */
+  learnPace(action: string, quietMs: number, pace: Pace | undefined): void {
+    this.#quietMs = Math.max(this.#quietMs, Math.min(quietMs, quietMsByTrailing.slow));
+    if (pace && pace.quietMs > (this.#paces.get(action)?.quietMs ?? 0))
+      this.#paces.set(action, pace);
+  }
+
   /** Runs each action once on a restarted service, and keeps the effects. */
   async warmUpAgain(): Promise<void> {
-    const { requests, instances, usedKeys, restart } = this.#context;
-    await restart();
+    const { requests, instances, usedKeys, scheduler, restart } = this.#context;
+    await scheduler.withoutTimers(restart);
     requests.logOut();
     const key = usedKeys[0] ?? requests.key(this.#preparations, []);
     for (const action of requests.actions) {
@@ -128,7 +141,8 @@ export class RequestPreparer {
       if (fillsCaches)
         for (const call of readers) await this.#runAndSettle(() => requests.read(call, boundMs));
       const actors = actions.map((action, actor) => ({ action, node: nodeOf(actor) }));
-      const prepared = new PreparedRequests(this.#context, { actors, earlier, readers, quietMs });
+      const participants = { actors, earlier, readers, quietMs, work: setup.work };
+      const prepared = new PreparedRequests(this.#context, participants);
       // Each execution resets the databases to this inner checkpoint.
       return this.#withRollback(() => work(prepared));
     });
@@ -142,7 +156,7 @@ export class RequestPreparer {
       await this.#runAndSettle(async () => {
         for (let sent = 0; sent < count && action.line !== undefined; sent++)
           await action.advance(boundMs);
-      });
+      }, this.#paces.get(call.action));
     return action;
   }
 
@@ -150,12 +164,12 @@ export class RequestPreparer {
    * Runs `work`, and waits until the service has finished what it caused. The scheduler records the
    * statements only so that it can tell when the service is quiet again.
    */
-  async #runAndSettle(work: () => Promise<unknown>): Promise<void> {
+  async #runAndSettle(work: () => Promise<unknown>, pace?: Pace): Promise<void> {
     const { scheduler, boundMs, signal } = this.#context;
     signal.throwIfAborted();
-    await scheduler.begin();
+    await scheduler.begin(undefined, false, pace);
     await work();
-    await awaitSettled(this.#context, this.quietMs);
+    await awaitSettled(this.#context, pace?.quietMs ?? this.#quietMs);
     await scheduler.end(boundMs);
   }
 

@@ -6,7 +6,13 @@
 import { messageOf } from '../core/errors.ts';
 import type { Disturbance, Reply, RowChange, TableShape } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import type { AnnouncedRequest, RecordedTraffic } from '../core/seams/statement-scheduler.ts';
+import type { KeyKind } from '../core/protocols/common/store.ts';
+import type {
+  AnnouncedRequest,
+  Pace,
+  RecordedTraffic,
+  Timer,
+} from '../core/seams/statement-scheduler.ts';
 
 /**
  * The data of all the cluster's databases, with a stack of checkpoints. Opening the state makes the
@@ -27,6 +33,16 @@ export interface State extends AsyncDisposable {
   isBlocked(node: NodeId, session: number): Promise<boolean>;
   /** While it is paused, the session waits for a lock at its next write, inside its statement. */
   setPaused?(node: NodeId, session: number, isPaused: boolean): Promise<void>;
+  /** What those of these keys of a Redis server hold that exist. */
+  kindsOfKeys?(node: NodeId, keys: readonly string[]): Promise<KeyKind[]>;
+  /** Removes those of these keys that would expire within `ms`. */
+  expireKeys?(node: NodeId, keys: readonly string[], ms: number): Promise<void>;
+}
+
+/** Prolongs a watch of the idle service. */
+export interface WatchExtension {
+  readonly msMax: number;
+  readonly isEnough: (timers: readonly Timer[]) => boolean;
 }
 
 /** A client request that the scheduler sends when its turn comes. */
@@ -36,17 +52,26 @@ export interface SendableRequest extends AnnouncedRequest {
 
 /** Records, orders and fails the statements on the links between roles. */
 export interface Scheduler {
-  /** Watches the idle service for `ms`. What it sends is never held, failed or recorded later. */
-  learnBackground(ms: number): Promise<void>;
+  /** Watches the idle service for `ms`. What it sends is later recorded only if it finds work. */
+  learnBackground(ms: number, extension?: WatchExtension): Promise<Timer[]>;
+  /** See `StatementScheduler.timers`. */
+  timers(): Promise<Timer[]>;
+  /** Runs `work`, which makes the service send statements that must not be taken for timers. */
+  withoutTimers<T>(work: () => Promise<T>): Promise<T>;
   /**
    * Starts to record, with the race or the failure to cause, if any. A failure stays armed until
    * `end`, so it can also hit a worker. A retry starts from the rows of the previous execution.
+   * With a `pace`, workers take their jobs one at a time.
    */
-  begin(disturbance?: Disturbance, isRetry?: boolean): Promise<void>;
+  begin(disturbance?: Disturbance, isRetry?: boolean, pace?: Pace): Promise<void>;
   /** Sends one request, or two that race. May be called again before `end`. */
   send(requests: readonly SendableRequest[]): Promise<Reply[]>;
-  /** Waits until no statement runs, and none was sent for `ms`. Gives up after `msMax`. */
-  awaitQuiet(ms: number, msMax: number): Promise<void>;
+  /** Waits until no statement runs, and none was sent for `ms`. False if `msMax` passes first. */
+  awaitQuiet(ms: number, msMax: number): Promise<boolean>;
+  /** Waits until the disturbance holds a job, for at most `msMax`. */
+  awaitHold(msMax: number): Promise<void>;
+  /** The recording so far. */
+  peek(): Promise<Pick<RecordedTraffic, 'statements' | 'unread'>>;
   /** Waits up to `timeoutMs` for the recorded transactions to end, and ends the recording. */
   end(timeoutMs: number): Promise<RecordedTraffic>;
 }

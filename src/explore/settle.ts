@@ -12,13 +12,13 @@ const pollMs = 10;
  */
 export async function awaitSettled(context: ExploreContext, quietMs: number): Promise<boolean> {
   const { clock, scheduler, requests, boundMs, signal } = context;
-  await scheduler.awaitQuiet(quietMs, boundMs);
+  await scheduler.awaitQuiet(quietMs, boundMs + quietMs);
   if (requests.isSettled === undefined) return true;
   const deadlineMs = clockMs(clock) + boundMs;
   while (!(await orGiveUp(requests.isSettled()))) {
     if (clockMs(clock) > deadlineMs) return false;
     await sleep(clock, pollMs * nsPerMs, signal);
   }
-  await scheduler.awaitQuiet(quietMs, boundMs);
+  await scheduler.awaitQuiet(quietMs, boundMs + quietMs);
   return true;
 }

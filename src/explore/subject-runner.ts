@@ -10,14 +10,15 @@
  * and the next pass repeats the trial, with new ids and references, before it continues the queue.
  */
 import type { TrialDifference } from '../../checkers/explore/oracle.ts';
-import type { Disturbance, Trial } from '../core/model/explore.ts';
+import { type Disturbance, isInjectedFailure } from '../core/model/explore.ts';
+import { combineWork } from './background-work.ts';
 import { describeStrayCrash, describeUnreadLink } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import type { RequestPreparer, RequestSetup } from './request-preparer.ts';
 import { Unexplorable } from './seams.ts';
 import type { TrialQueue } from './trial-queue.ts';
-import { needsRestart, type TrialOutcome, TrialRunner } from './trial-runner.ts';
+import { type TrialOutcome, TrialRunner } from './trial-runner.ts';
 
 /** What the runners of all subjects share. */
 export interface SharedExploration {
@@ -32,6 +33,10 @@ export interface SharedExploration {
   readonly reported: Set<string>;
   /** Records why a subject cannot pass. Its trials may continue. */
   readonly markInconclusive: (subject: string, type: string, why: string) => void;
+  /** Records background work of a subject that could not be tested, once for each reason. */
+  readonly markUntested: (subject: string, why: string) => void;
+  /** Whether an unread link only carries messages to workers. */
+  readonly isLinkToBroker: (link: string) => boolean;
   readonly onTrial: (subject: string) => void;
   readonly isOutOfTime: () => boolean;
 }
@@ -41,6 +46,8 @@ interface Suspicion {
   readonly difference: TrialDifference;
   /** Absent if a serial run showed the difference. */
   readonly disturbance?: Disturbance;
+  /** See `TrialOutcome.mayBeNoise`. */
+  readonly mayBeNoise: boolean;
 }
 
 /** A restart ends the pass. It has no suspicion if a trial only left the service broken. */
@@ -76,7 +83,7 @@ export class SubjectRunner {
     let result = await this.#runPassUntilStable(undefined);
     while (result.kind === 'restart') {
       const suspicion: Suspicion | undefined = result.suspicion;
-      await context.restart();
+      await context.scheduler.withoutTimers(context.restart);
       result = await this.#runPassUntilStable(suspicion);
       if (result.kind === 'setup-failed') {
         // The restart may have ended the clients' sessions. They log in again only as a last
@@ -110,7 +117,8 @@ export class SubjectRunner {
           return await this.#runTrials(runner, suspicion);
         } finally {
           for (const link of prepared.unreadLinks)
-            this.#markInconclusive('unread-link', describeUnreadLink(link));
+            if (!this.#shared.isLinkToBroker(link))
+              this.#markInconclusive('unread-link', describeUnreadLink(link));
           for (const crash of prepared.unreportedCrashes)
             this.#markInconclusive('crash', describeStrayCrash(crash));
         }
@@ -129,7 +137,8 @@ export class SubjectRunner {
     const paths = isDuplicate ? requests.slice(0, 1) : requests;
     const quietMs = Math.max(...requests.map((request) => request.quietMs));
     const fillsCaches = !requests.some(({ isRead }) => isRead);
-    return { paths, isDuplicate, readers, fillsCaches, quietMs };
+    const work = combineWork(requests.flatMap((request) => request.work ?? []));
+    return { paths, isDuplicate, readers, fillsCaches, quietMs, work };
   }
 
   /**
@@ -162,7 +171,7 @@ export class SubjectRunner {
     runner.recordReferences('new-trials');
     const serialViolation = runner.oracle.serialViolations.find(({ key }) => !reported.has(key));
     if (serialViolation !== undefined)
-      return { kind: 'restart', suspicion: { difference: serialViolation } };
+      return { kind: 'restart', suspicion: { difference: serialViolation, mayBeNoise: true } };
     while (!isOutOfTime()) {
       const disturbance = this.#queue.peek(this.#isFirstRound);
       if (disturbance === undefined) break;
@@ -175,15 +184,33 @@ export class SubjectRunner {
   }
 
   async #runNextTrial(runner: TrialRunner, disturbance: Disturbance): Promise<NextStep> {
-    const outcome = await runner.runTrial(disturbance, this.#shared.reported);
+    const { context, reported, markUntested } = this.#shared;
+    const { id } = this.#queue.subject;
+    const outcome = await runner.runTrial(disturbance, reported);
+    // Workers run on their own time, so a trial cannot always reach their statements.
+    const isOfWork =
+      disturbance.kind === 'race' ? disturbance.stallsJob : !isInjectedFailure(disturbance);
+    if (outcome === undefined && isOfWork) {
+      this.#queue.drop();
+      markUntested(
+        id,
+        `a ${disturbance.kind} did not take effect at ${runner.describeTarget(disturbance)}`,
+      );
+      return { kind: 'continue' };
+    }
     this.#queue.markDone(outcome?.trial.observed);
-    this.#shared.onTrial(this.#queue.subject.id);
+    this.#shared.onTrial(id);
     if (outcome === undefined) {
       const why = `a trial did not take effect at ${runner.describeTarget(disturbance)}`;
       this.#markInconclusive('not-fired', why);
       return { kind: 'continue' };
     }
-    if (outcome.trial.observed.isUnsettled) {
+    const { isUnsettled } = outcome.trial.observed;
+    const isViolation = outcome.differences[0]?.grade === 'violation';
+    if ((outcome.isWaiting && !isViolation) || (isUnsettled && isOfWork)) {
+      const why = `the retry of interrupted work, which did not come within ${context.boundMs / 1000} s`;
+      markUntested(id, `${why}: shorten its lease, or raise --recovery-bound-seconds`);
+    } else if (isUnsettled) {
       const why = 'explore.settled did not come true: raise --recovery-bound-seconds';
       this.#markInconclusive('unsettled', why);
     }
@@ -206,9 +233,12 @@ export class SubjectRunner {
     for (let repetitions = 0; ; repetitions++) {
       const difference = outcome.differences.find(({ key }) => !reported.has(key));
       // Nothing is new: the last warning has been reported, or it did not repeat.
-      if (difference === undefined) return restartIfBroken(outcome.trial);
-      if (difference.grade === 'violation' || needsRestart(outcome.trial))
-        return { kind: 'restart', suspicion: { difference, disturbance } };
+      if (difference === undefined) return restartIfBroken(outcome);
+      if (difference.grade === 'violation' || outcome.mustRestart)
+        return {
+          kind: 'restart',
+          suspicion: { difference, disturbance, mayBeNoise: outcome.mayBeNoise },
+        };
 
       if (repetitions === repetitionsMax) break;
       const repeated = await runner.runTrial(disturbance, reported, difference);
@@ -225,7 +255,7 @@ export class SubjectRunner {
   /** Tries to reproduce the suspicion on the restarted service, and reports it if that works. */
   async #confirmSuspicion(runner: TrialRunner, suspicion: Suspicion): Promise<NextStep> {
     const { difference: suspected, disturbance } = suspicion;
-    await runner.extendReferences();
+    if (suspicion.mayBeNoise) await runner.extendReferences();
     runner.recordReferences('confirmation');
     if (disturbance === undefined) {
       this.#reportOrMarkUnconfirmed(suspected, runner.oracle.serialViolations);
@@ -238,7 +268,7 @@ export class SubjectRunner {
     for (let attempt = 0; attempt < repetitionsMax && !reproduced && !mustRestart; attempt++) {
       const outcome = await runner.runTrial(disturbance, this.#shared.reported, suspected);
       if (outcome?.hasReproduced) reproduced = outcome.differences;
-      mustRestart = outcome !== undefined && needsRestart(outcome.trial);
+      mustRestart = outcome?.mustRestart === true;
     }
     this.#reportOrMarkUnconfirmed(suspected, reproduced);
     return mustRestart ? { kind: 'restart' } : { kind: 'continue' };
@@ -266,5 +296,5 @@ export class SubjectRunner {
   }
 }
 
-const restartIfBroken = (trial: Trial): NextStep =>
-  needsRestart(trial) ? { kind: 'restart' } : { kind: 'continue' };
+const restartIfBroken = ({ mustRestart }: TrialOutcome): NextStep =>
+  mustRestart ? { kind: 'restart' } : { kind: 'continue' };

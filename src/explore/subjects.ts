@@ -53,12 +53,15 @@ export function planSubjects(
       .map((b) => subjectOf([a, b])),
   );
   const repeatable = writers.filter(({ action }) => idempotent.includes(action));
+  const hasSlowWork = ({ work }: SurveyedRequest): boolean => work?.pace !== undefined;
   return [
+    // The trials of a job show its bugs most plainly, and need the fewest waits for a worker.
+    ...writers.filter(hasSlowWork).map((each) => subjectOf([each])),
     // Races of each request with itself from another client, then with its duplicate, then each
     // request's failures, and then the races of different requests.
     ...writers.map((each) => subjectOf([each, each])),
     ...repeatable.map((each) => subjectOf([each, each], true)),
-    ...writers.map((each) => subjectOf([each])),
+    ...writers.filter((each) => !hasSlowWork(each)).map((each) => subjectOf([each])),
     ...pairs,
     // A read cannot damage data, but it can crash the service or see half of a change.
     ...reads.map((each) => subjectOf([each])),

@@ -1,19 +1,25 @@
 /**
- * The first phase of an exploration. It watches the idle service, and then sends each request of
- * each action undisturbed, to learn what the request needs, what it writes and when it is done.
+ * The first phase of an exploration. It sends each request of each action undisturbed, to learn
+ * what the request needs, what it writes and when it is done.
  *
  * An action is a function of the user's workload that sends requests. The service handles a request
  * with statements to its databases. Some may follow the response; see `trailing.ts`.
  */
-import type { Observation, Statement } from '../core/model/explore.ts';
+import { bareName } from '../../checkers/explore/names.ts';
+import type { Observation, Reply, Statement } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
-import { nsPerMs, sleep } from '../core/time.ts';
+import type { Timer } from '../core/seams/statement-scheduler.ts';
+import {
+  type BackgroundWork,
+  describeWork,
+  surveyGapMs,
+  surveyQuietMs,
+} from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { commonStatements } from './disturbances.ts';
-import { bareName, changedNames, type DatabaseSchema, statementAccess } from './footprint.ts';
+import { changedNames, type DatabaseSchema, statementAccess } from './footprint.ts';
 import type { PreparedRequests } from './prepared-requests.ts';
 import { type RequestPath, type RequestPreparer, requestsMax } from './request-preparer.ts';
-import { awaitSettled } from './settle.ts';
 import { isTrailing, quietMsByTrailing, slowStatementsOf } from './trailing.ts';
 
 export interface SurveyedRequest extends RequestPath {
@@ -29,6 +35,9 @@ export interface SurveyedRequest extends RequestPath {
   readonly writes: boolean;
   /** The request has slow trailing writes, and the workload has no `settled` to wait for. */
   readonly isOpenEnded: boolean;
+  /** Those writes did not stop within the bound. */
+  readonly isEndless?: boolean;
+  readonly work?: BackgroundWork;
   /** The service counts as done with the request after this long without a statement. */
   readonly quietMs: number;
   /** The links that the request used, and whose traffic dsp cannot decode. */
@@ -37,23 +46,10 @@ export interface SurveyedRequest extends RequestPath {
   readonly crashes: readonly string[];
 }
 
-const idleWatchMs = 700;
-
-/**
- * Lets the scheduler learn the background traffic. Resolves to the background writes: the tables
- * and columns that change without any request, in two periods in a row.
- */
-export async function watchIdleService(context: ExploreContext): Promise<string[]> {
-  const { clock, state, scheduler, requests: workload, signal } = context;
-  await awaitSettled(context, 0);
-  await sleep(clock, quietMsByTrailing.slow * nsPerMs, signal);
-  const watch = async (): Promise<string[]> => {
-    await state.checkpoint();
-    await scheduler.learnBackground(idleWatchMs);
-    return changedNames(await state.changes(), { tables: state.tables, ignore: workload.ignore });
-  };
-  const first = await watch();
-  return first.length === 0 ? [] : (await watch()).filter((name) => first.includes(name));
+/** What the survey knows about the service. */
+export interface SurveyBasis {
+  readonly schema: DatabaseSchema;
+  readonly timers: readonly Timer[];
 }
 
 /** Surveys the requests of one action, after the other actions that it needs. */
@@ -61,11 +57,11 @@ export async function surveyAction(
   action: string,
   context: ExploreContext,
   preparer: RequestPreparer,
-  schema: DatabaseSchema,
+  basis: SurveyBasis,
 ): Promise<SurveyedRequest[]> {
   const crashes: string[] = [];
   const chosen = await findPrerequisites(action, context.requests, async (after) => {
-    const surveyed = await surveyActionAfter({ after, action }, context, preparer, schema);
+    const surveyed = await surveyActionAfter({ after, action }, context, preparer, basis);
     crashes.push(...surveyed.flatMap((request) => request.crashes));
     return surveyed;
   });
@@ -147,17 +143,17 @@ async function surveyActionAfter(
   { after, action }: Omit<RequestPath, 'index'>,
   context: ExploreContext,
   preparer: RequestPreparer,
-  schema: DatabaseSchema,
+  basis: SurveyBasis,
 ): Promise<SurveyedRequest[]> {
   const surveyed: Omit<SurveyedRequest, 'id'>[] = [];
   for (let index = 0; index < requestsMax; index++) {
     const path = { after, action, index };
     const setup = { paths: [path], readers: [], fillsCaches: false, quietMs: 0 };
     const request = await preparer.withPreparedRequests(setup, (prepared) =>
-      surveyRequest(prepared, context, schema),
+      surveyRequest(prepared, context, basis),
     );
     if (request === undefined) break;
-    preparer.quietMs = Math.max(preparer.quietMs, request.quietMs);
+    preparer.learnPace(action, request.quietMs, request.work?.pace);
     const isRead = request.isRead || context.requests.readOnly.includes(action);
     surveyed.push({ ...path, ...request, isRead });
     if (!isAcceptedInSurvey(request)) break;
@@ -172,19 +168,31 @@ async function surveyActionAfter(
  */
 async function surveyRequest(
   prepared: PreparedRequests,
-  { requests: workload, wallMs }: ExploreContext,
-  schema: DatabaseSchema,
+  context: ExploreContext,
+  basis: SurveyBasis,
 ): Promise<Omit<SurveyedRequest, 'id' | keyof RequestPath>> {
+  const { requests: workload, wallMs } = context;
+  const { schema, timers } = basis;
   const { line, isRead } = prepared.participants.actors[0]!.action;
-  const options = { skipsChecks: true, quietMs: quietMsByTrailing.slow } as const;
-  const { observed } = await prepared.execute([0], options);
+  let hasFallenSilent = true;
+  const survey = {
+    pace: { gapMs: surveyGapMs, quietMs: surveyGapMs },
+    awaitWork: async (reply: Reply) => {
+      if (!(await awaitUnknownWork(reply, context, basis))) hasFallenSilent = false;
+    },
+  };
+  const run = async () => (await prepared.execute([0], { skipsChecks: true, survey })).observed;
+  const observed = await run();
   const runs = [observed];
   // A timer of the service may have fired by chance, so trailing statements must occur twice.
-  if (observed.statements.some(isTrailing))
-    runs.push((await prepared.execute([0], options)).observed);
+  if (observed.statements.some(isTrailing)) runs.push(await run());
 
+  const slowStatements = commonSlowStatements(runs);
+  const isSlow = slowStatements.some((each) => isWrite(each, schema));
+  const work = describeWork(runs, commonStatements(runs), isSlow, timers, schema);
   // If the workload has an `explore.settled`, that waits for the slow statements.
-  const slowStatements = workload.isSettled === undefined ? commonSlowStatements(runs) : [];
+  const unawaited = workload.isSettled === undefined ? slowStatements : [];
+  const isOpenEnded = isSlow && unawaited.length > 0;
 
   const changesRows = changedNames(observed.rows, schema, wallMs()).length > 0;
   const writesElsewhere = observed.statements.some(
@@ -196,11 +204,34 @@ async function surveyRequest(
     observed,
     changesRows,
     writes: changesRows || writesElsewhere,
-    isOpenEnded: slowStatements.some((each) => isWrite(each, schema)),
-    quietMs: chooseQuietMs(runs, slowStatements),
+    isOpenEnded,
+    isEndless: isOpenEnded && !hasFallenSilent,
+    work,
+    quietMs: work.pace?.quietMs ?? chooseQuietMs(runs, unawaited),
     unreadLinks: [...prepared.unreadLinks],
     crashes: [...prepared.unreportedCrashes],
   };
+}
+
+/**
+ * Waits for silence, and for longer whenever what has happened so far may lead to more. Resolves to
+ * false if the service never falls silent.
+ */
+async function awaitUnknownWork(
+  { status }: Reply,
+  { scheduler, state, boundMs }: ExploreContext,
+  { timers, schema }: SurveyBasis,
+): Promise<boolean> {
+  for (let waitedMs = 0, quietMs = quietMsByTrailing.slow; quietMs > waitedMs;) {
+    if (!(await scheduler.awaitQuiet(quietMs, boundMs + quietMs))) return false;
+    waitedMs = quietMs;
+    const { statements, unread } = await scheduler.peek();
+    // 202 says that the work is yet to be done, and an unread link may lead to a broker.
+    const mayHaveDeferred = status.startsWith('202') || unread.length > 0;
+    const rows = await state.changes();
+    quietMs = surveyQuietMs({ statements, rows }, mayHaveDeferred, timers, schema);
+  }
+  return true;
 }
 
 function chooseQuietMs(runs: readonly Observation[], slowStatements: readonly Statement[]): number {
@@ -213,7 +244,8 @@ function chooseQuietMs(runs: readonly Observation[], slowStatements: readonly St
 
 /** Whether the statement writes anything other than ignored tables. */
 function isWrite(statement: Statement, { tables, ignore }: DatabaseSchema): boolean {
-  const { kind, writes } = statementAccess(statement);
+  const { kind, writes, isOpaque = false } = statementAccess(statement);
+  if (isOpaque) return true;
   // The ignored column `users.credits` must not be taken for a table `credits`.
   const ignored = new Set(ignore.filter((name) => Object.hasOwn(tables, name)).map(bareName));
   const isIgnored =

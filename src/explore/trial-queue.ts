@@ -19,6 +19,8 @@ import {
   trialRanks,
 } from './disturbances.ts';
 import { type DatabaseSchema, type Footprint, footprintOf } from './footprint.ts';
+import { interventionsOf, jobRacesOf } from './job-trials.ts';
+import { leaseRacesOf } from './leases.ts';
 import type { PlannedSubject } from './subjects.ts';
 
 /** The first round runs at most this many likely trials of a subject. */
@@ -44,7 +46,18 @@ export class TrialQueue {
   /** By actor, the tables and servers that the request reads and writes. */
   #footprints: Footprint[] = [];
 
-  constructor(subject: PlannedSubject, schema: DatabaseSchema, preemptions: number) {
+  /** The nodes that a trial may kill. */
+  readonly #killable: readonly string[];
+  /** The trials of background work that did not fire, by the JSON of their disturbance. */
+  readonly #dropped = new Set<string>();
+
+  constructor(
+    subject: PlannedSubject,
+    schema: DatabaseSchema,
+    preemptions: number,
+    killable: readonly string[] = [],
+  ) {
+    this.#killable = killable;
     this.subject = subject;
     this.#schema = schema;
     this.#preemptions = preemptions;
@@ -82,14 +95,19 @@ export class TrialQueue {
     const runsByFirstActor = alone.slice(0, this.subject.isDuplicate ? 1 : 2);
     const trials = runsByFirstActor.flatMap((runs, first) => {
       const statements = commonStatements(runs);
-      if (alone.length === 1) return failuresOf(statements);
+      if (alone.length === 1)
+        return interventionsOf(statements, this.#killable).concat(failuresOf(statements));
       const other = this.#footprints[1 - first]!;
-      return racesOf({ kind: 'race', first, switches: [] }, statements, other, this.#schema);
+      const races = racesOf({ kind: 'race', first, switches: [] }, statements, other, this.#schema);
+      const hasSlowWork = this.subject.requests[first]!.work?.pace !== undefined;
+      const jobRaces = hasSlowWork ? jobRacesOf(first, statements, other, this.#schema) : [];
+      return races.concat(leaseRacesOf(races, statements), jobRaces);
     });
     // Races with several preemptions come from finished trials, so they must be kept.
     const deeperRaces = this.#remaining.filter(({ rank }) => rank > trialRanks.other);
     this.#remaining = [...trials, ...deeperRaces]
       .filter(({ disturbance }) => !this.#done.has(JSON.stringify(disturbance)))
+      .filter(({ disturbance }) => !this.#dropped.has(JSON.stringify(disturbance)))
       .toSorted((a, b) => a.rank - b.rank);
   }
 
@@ -111,6 +129,7 @@ export class TrialQueue {
     } else if (
       observed !== undefined &&
       !disturbance.isInside &&
+      !disturbance.stallsJob &&
       disturbance.switches.length < this.#preemptions
     ) {
       // Plan one more preemption, within the statements that ran after the race's last one.
@@ -118,6 +137,11 @@ export class TrialQueue {
       const other = this.#footprints[1 - (lastTurn[0]?.actor ?? 0)]!;
       this.#remaining.push(...racesOf(disturbance, lastTurn, other, this.#schema));
     }
+  }
+
+  /** Removes the next trial from the plan too. The caller lists it as not tested. */
+  drop(): void {
+    this.#dropped.add(JSON.stringify(this.#remaining.shift()!.disturbance));
   }
 
   /** Drops all remaining trials, for a pair whose two requests cannot both be reached. */

@@ -22,7 +22,7 @@ import { clockMs, nsPerMs, sleep } from '../core/time.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
-import type { ExecuteOptions, PreparedRequests } from './prepared-requests.ts';
+import type { ExecuteOptions, ExecutionResult, PreparedRequests } from './prepared-requests.ts';
 import {
   collectReferences,
   outsideStateHint,
@@ -38,6 +38,12 @@ export interface TrialOutcome {
   readonly differences: readonly TrialDifference[];
   /** Whether the trial has reproduced the suspected difference. */
   readonly hasReproduced: boolean;
+  /** The service is broken, or a kill has cost it state that the requests need, like a session. */
+  readonly mustRestart: boolean;
+  /** More repetitions of the references might explain the differences. */
+  readonly mayBeNoise: boolean;
+  /** See `WorkOutcome.isWaiting`. */
+  readonly isWaiting: boolean;
 }
 
 /** Why the next trials run. */
@@ -178,11 +184,13 @@ export class TrialRunner {
     reported: ReadonlySet<string>,
     suspected?: TrialDifference,
   ): Promise<TrialOutcome | undefined> {
-    const observed = await this.#executeUntilFired(disturbance);
-    if (observed === undefined) return undefined;
     const isNew = ({ key }: TrialDifference): boolean => !reported.has(key);
-    let trial = await this.#withEvidence({ disturbance, observed }, isNew);
-    if (disturbance.kind !== 'race' && !needsRestart(trial))
+    const result = await this.#executeTrial(disturbance, isNew, suspected);
+    if (result === undefined) return undefined;
+    let trial = await this.#withEvidence({ disturbance, observed: result.observed }, isNew);
+    const isKill = disturbance.kind === 'kill';
+    const hasLostState = isKill && !needsRestart(trial) && !(await this.#endsAsUsual());
+    if (disturbance.kind !== 'race' && !isKill && !needsRestart(trial))
       try {
         trial = await this.#afterRecovery(trial);
       } catch (error) {
@@ -191,16 +199,42 @@ export class TrialRunner {
         throw error;
       }
 
+    const mustRestart = hasLostState || needsRestart(trial);
     let differences = this.oracle.judge(trial);
     // A difference in the rows may come from a value that the first references shared by chance.
-    const isInQuestion = differences.some((each) => isNew(each) && differsInRows(each));
-    if (isInQuestion && !needsRestart(trial) && (await this.extendReferences()))
+    // Repetitions that each wait for a worker are too slow to be made just in case.
+    const isSlow = this.#prepared.participants.work?.pace !== undefined;
+    const mayBeNoise = !isSlow || !this.oracle.differsOnlyInCounts(trial);
+    const isInQuestion =
+      mayBeNoise && differences.some((each) => isNew(each) && differsInRows(each));
+    if (isInQuestion && !mustRestart && (await this.extendReferences()))
       differences = this.oracle.judge(trial);
     const hasReproduced =
       suspected !== undefined &&
       differences.some((each) => isNew(each) && reproduces(each, suspected));
     this.#record(trial, differences, hasReproduced);
-    return { trial, differences, hasReproduced };
+    return {
+      trial,
+      differences,
+      hasReproduced,
+      mustRestart,
+      mayBeNoise,
+      isWaiting: result.isWaiting,
+    };
+  }
+
+  /** A row that a kill has left may be waiting for a slow timer, which a second execution awaits. */
+  async #executeTrial(
+    disturbance: Disturbance,
+    isNew: (found: TrialDifference) => boolean,
+    suspected: TrialDifference | undefined,
+  ): Promise<ExecutionResult | undefined> {
+    const result = await this.#executeUntilFired({ disturbance });
+    if (result === undefined || suspected?.type === 'stuck-work') return result;
+    const isStuck = this.oracle
+      .judge({ disturbance, observed: result.observed })
+      .some((each) => each.type === 'stuck-work' && isNew(each));
+    return isStuck ? this.#executeUntilFired({ disturbance, watchesRepair: true }) : result;
   }
 
   /** If the trial differs from the references, adds what time and a client's retry make of that. */
@@ -212,7 +246,13 @@ export class TrialRunner {
     const trial = differences.some(isNew) && canRepair ? await this.#afterRepair(first) : first;
     if (needsRestart(trial) || this.oracle.judge(trial).length === 0) return trial;
     const retry = await this.#executeUndisturbed({ skipsReset: true });
-    return { ...trial, again: withFewStatements(retry) };
+    const retried = { ...trial, again: withFewStatements(retry) };
+    const { disturbance } = trial;
+    if (disturbance.kind !== 'race' || !disturbance.stallsJob) return retried;
+    const deferred = await this.#executeUntilFired({
+      disturbance: { ...disturbance, switches: [] },
+    });
+    return deferred ? { ...retried, deferred: withFewStatements(deferred.observed) } : retried;
   }
 
   #record(trial: Trial, differences: readonly TrialDifference[], hasReproduced: boolean): void {
@@ -239,22 +279,27 @@ export class TrialRunner {
 
   /** Throws an `Unexplorable` unless the undisturbed requests still end like their references. */
   async checkDrift(): Promise<void> {
-    for (const ms of retryPausesMs) {
-      await this.#pause(ms);
-      if (this.oracle.matches(await this.#executeUndisturbed({ skipsChecks: true }))) return;
-    }
+    if (await this.#endsAsUsual()) return;
     // A value such as the current minute may have changed for the first time.
     if (await this.#learnFromRepetitions()) return this.checkDrift();
     const why = `it no longer ends as it did at first: ${outsideStateHint}`;
     throw new Unexplorable('unstable', why);
   }
 
-  /** Repeats the execution until the disturbance happens as planned, or the attempts run out. */
-  async #executeUntilFired(disturbance: Disturbance): Promise<Observation | undefined> {
+  async #endsAsUsual(): Promise<boolean> {
     for (const ms of retryPausesMs) {
       await this.#pause(ms);
-      const { observed, hasFired } = await this.#prepared.execute(this.#allActors, { disturbance });
-      if (hasFired) return observed;
+      if (this.oracle.matches(await this.#executeUndisturbed({ skipsChecks: true }))) return true;
+    }
+    return false;
+  }
+
+  /** Repeats the execution until the disturbance happens as planned, or the attempts run out. */
+  async #executeUntilFired(options: ExecuteOptions): Promise<ExecutionResult | undefined> {
+    for (const ms of retryPausesMs) {
+      await this.#pause(ms);
+      const result = await this.#prepared.execute(this.#allActors, options);
+      if (result.hasFired) return result;
     }
     return undefined;
   }
@@ -305,7 +350,7 @@ export class TrialRunner {
 }
 
 /** Whether the trial left the service crashed, hanging or unrecovered. */
-export const needsRestart = ({ observed, again, unrecovered }: Trial): boolean =>
+const needsRestart = ({ observed, again, unrecovered }: Trial): boolean =>
   (unrecovered ?? observed.crash ?? again?.crash) !== undefined ||
   observed.replies.some((reply) => reply?.outcome === 'timeout');
 
@@ -320,6 +365,6 @@ const reproduces = (found: TrialDifference, suspected: TrialDifference): boolean
 const withFewStatements = (observed: Observation): Observation => ({
   ...observed,
   statements: observed.statements.filter(
-    (each) => isServiceCall(each.protocol) || hasTimedOut(each),
+    (each) => isServiceCall(each.protocol) || hasTimedOut(each) || each.handling !== undefined,
   ),
 });

@@ -2,14 +2,19 @@
  * Says what an exploration has not tested: the actions and pairs without any trial, and the limits
  * of the method that apply to this service. A subject is one request or a pair.
  */
-import { isSessionRow } from '../../checkers/explore/names.ts';
+import { bareName, isSessionRow } from '../../checkers/explore/names.ts';
 import type { ExploreSettings, UntestedSubject } from '../core/model/explore.ts';
 import { isKeyValue, isSql } from '../core/protocols/registry.ts';
+import type { Timer } from '../core/seams/statement-scheduler.ts';
+import { briefOf } from '../core/wire/brief.ts';
+import { templateOf } from '../network/scheduler/templates.ts';
+import { roleNameOf } from '../network/scheduler/traffic-profile.ts';
+import { isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
-import { bareName, changedNames, statementAccess } from './footprint.ts';
+import { changedNames, statementAccess } from './footprint.ts';
 import { type PlannedSubject, selectSubjects } from './subjects.ts';
 import { isAcceptedInSurvey, isReadOnly, type SurveyedRequest } from './survey.ts';
-import { slowStatementsOf } from './trailing.ts';
+import { isTrailing } from './trailing.ts';
 import type { TrialQueue } from './trial-queue.ts';
 
 /** The subjects that the flags have left out, and those for which no trial could be planned. */
@@ -27,9 +32,8 @@ export function untestedSubjects(
     if (queue.isUnreachable) return 'two clients cannot both get as far as these requests';
     if (queue.coverage.planned > 0) return undefined;
     if (subject.requests.length === 1) return 'it sends no statement that can fail';
-    return subject.requests.some(hasBackgroundWork)
-      ? 'nothing to interleave before the responses, and background work is not raced'
-      : 'nothing to interleave: each request uses the shared data in one step';
+    const users = subject.requests.some(({ work }) => work?.pace) ? 'request and job' : 'request';
+    return `nothing to interleave: each ${users} uses the shared data in one step`;
   };
   return all.flatMap((subject) => {
     const why = reasonFor(subject);
@@ -37,8 +41,47 @@ export function untestedSubjects(
   });
 }
 
-const hasBackgroundWork = ({ observed }: SurveyedRequest): boolean =>
-  slowStatementsOf(observed.statements).length > 0;
+/** The background work that has been seen, and for which no trial can be planned. */
+export function unscheduledWork(
+  { killable }: ExploreContext,
+  surveyed: readonly SurveyedRequest[],
+  slowTimers: readonly Timer[],
+): UntestedSubject[] {
+  const timerWith = (why: string) => (timer: Timer) => ({
+    subject: `timer of ${roleNameOf(timer.from)}`,
+    why: `${why}: ${briefOf(timer.protocol, timer.text)}`,
+  });
+  const statements = surveyed.flatMap(({ work }) => work?.statements ?? []);
+  const fruitful = new Set(statements.filter(({ isPoll }) => isPoll).map(templateOf));
+  const idleTimers = surveyed
+    .flatMap(({ work }) => work?.idleTimers ?? [])
+    .filter((timer) => !fruitful.has(templateOf(timer)));
+  const all = [
+    ...idleTimers.map(timerWith('no action gives it work')),
+    ...slowTimers.map(timerWith('it runs too rarely')),
+    ...surveyed.flatMap((request) =>
+      gapsInWorkOf(request, killable).map((why) => ({ subject: `work of ${request.id}`, why })),
+    ),
+  ];
+  return [...new Map(all.map((each) => [each.subject + each.why, each])).values()];
+}
+
+function gapsInWorkOf(request: SurveyedRequest, killable: readonly string[]): string[] {
+  const trailing = request.work?.statements.filter(isTrailing) ?? [];
+  const gaps = request.unreadLinks
+    .filter((link) => isLinkToBroker(link, [request]))
+    .slice(0, 1)
+    .map((link) => `lost, repeated and racing messages, because dsp cannot read the link ${link}`);
+  const spared = trailing.find(({ from, isCallback }) => !isCallback && !killable.includes(from));
+  if (spared) gaps.push(`crashes of ${roleNameOf(spared.from)}, which faults may not target`);
+  const pollers = new Set(
+    trailing.filter(({ isPoll }) => isPoll).map(({ from }) => roleNameOf(from)),
+  );
+  for (const role of pollers)
+    if (killable.filter((node) => roleNameOf(node) === role).length === 1)
+      gaps.push(`two instances of ${role} on one job, because only one runs`);
+  return gaps;
+}
 
 export function whyNoSubject(request: SurveyedRequest): string {
   if (!isAcceptedInSurvey(request)) return 'it never succeeds';
@@ -86,11 +129,12 @@ export function methodLimitsOf(
     'bugs that also occur serially, unless a check finds them',
     'three requests at once',
     `races that need more than --preemptions ${settings.preemptions}`,
-    'crashes of nodes',
+    "crashes of databases, and between a request's own writes",
     'stored times that follow the clock',
   ];
   if (instances.length === 1) limits.push('races between instances, because only one runs');
-  if (surveyed.some(hasBackgroundWork)) limits.push('races of background jobs');
+  if (statements.some(({ actor, protocol }) => actor === undefined && isKeyValue(protocol)))
+    limits.push("failures of workers' Redis commands");
   if (statements.some(({ protocol }) => isKeyValue(protocol)))
     limits.push('data in Redis that no action reads');
   // A SQL server whose data is not restored is a standby, which dsp keeps in step with its primary.

@@ -2,9 +2,10 @@
  * The data model of `dsp explore`, and the marks that it leaves in the history.
  *
  * A *subject* is one request, or a pair of requests, under test. Each of its requests is an
- * *actor*. A *trial* executes the subject with one *disturbance*: a forced interleaving or an
- * injected failure. What the trial leaves behind is an *observation*, which is compared with the
- * *references*: the observations of undisturbed executions.
+ * *actor*. A *trial* executes the subject with one *disturbance*: a forced interleaving, an
+ * injected failure, or an intervention in the background work that a request causes. What the trial
+ * leaves behind is an *observation*, which is compared with the *references*: the observations of
+ * undisturbed executions.
  */
 import type { Exchange } from '../wire/exchange.ts';
 
@@ -56,6 +57,12 @@ export interface Statement extends Exchange {
    * No failure is injected here: it is a poll that found work, or a call to a role without faults.
    */
   readonly isSpared?: true;
+  /** The idle service sends it too, and this time it has found work. */
+  readonly isPoll?: true;
+  /** An HTTP call from a node that the service has called, back to the service: a webhook. */
+  readonly isCallback?: true;
+  /** What dsp did at this statement, other than failing it. */
+  readonly handling?: 'killed-before' | 'killed-after' | 'stalled' | 'withheld' | 'delivered';
   /** It writes a table after a read that looked like a poll, and may have been the request's. */
   readonly followsHiddenRead?: true;
   /** It waited for a lock of the other request. */
@@ -78,6 +85,13 @@ export interface Race {
   readonly switches: readonly string[];
   /** The only switch comes inside its statement: the database pauses that at its first write. */
   readonly isInside?: true;
+  /** At the switch, the leases that `first` has taken in Redis expire. */
+  readonly expiresLeases?: true;
+  /**
+   * `first` responds, and its background work stalls after the only switch while the other request
+   * runs. Without a switch, that work starts only when both have responded.
+   */
+  readonly stallsJob?: true;
 }
 
 export interface Failure {
@@ -91,7 +105,28 @@ export interface Failure {
   readonly isOrderly?: true;
 }
 
-export type Disturbance = Race | Failure;
+/**
+ * Something that happens to a process or a callback.
+ *
+ *     kill        its sender is killed after the statement has run, and restarted
+ *     stall       the statement's reply is held, while other workers and timers run
+ *     duplicate   the callback is delivered again, after all others
+ *     reorder     the callback is delivered only after the later ones
+ */
+export interface Intervention {
+  readonly kind: 'kill' | 'stall' | 'duplicate' | 'reorder';
+  /** The id of the statement. */
+  readonly statement: string;
+  /** The kill comes before the statement arrives. */
+  readonly isBefore?: true;
+  /** During the stall, the callback that is being handled is delivered again. */
+  readonly redelivers?: true;
+}
+
+export type Disturbance = Race | Failure | Intervention;
+
+export const isInjectedFailure = (disturbance: Disturbance): disturbance is Failure =>
+  ['cut', 'lost-reply', 'error'].includes(disturbance.kind);
 
 /** A response, classified as the action's own code sees it. */
 export interface Reply {
@@ -144,6 +179,25 @@ export interface Observation {
   readonly crash?: string;
   /** The workload's `settled` never returned true. */
   readonly isUnsettled?: true;
+  /**
+   * The background work has ended, or nothing outside the SQL databases could resume it: no key in
+   * Redis, no undelivered callback and no retry in a process.
+   */
+  readonly isFinished?: true;
+}
+
+/** The parts that tables play in a subject's undisturbed executions. Names are bare. */
+export interface TableUse {
+  /** Written by any statement. */
+  readonly written: readonly string[];
+  /** Written by the requests before their responses, and unknown to their background work. */
+  readonly own: readonly string[];
+  /** Read by the polls that find the work. */
+  readonly polled: readonly string[];
+  /** The polled tables in which the work updates or deletes rows. */
+  readonly queues: readonly string[];
+  /** Used only by timers that find nothing, and that may exist to repair damage. */
+  readonly watched: readonly string[];
 }
 
 /** Undisturbed executions. Each inner list has repetitions of the same one. */
@@ -166,6 +220,8 @@ export interface References {
    * they are not, so all times are masked there.
    */
   readonly isSpaced?: boolean;
+  /** Absent in older recordings. */
+  readonly tableUse?: TableUse;
 }
 
 export interface Trial {
@@ -177,6 +233,11 @@ export interface Trial {
   readonly again?: Observation;
   /** After a failure and a reset, the request kept ending like this, unlike its reference. */
   readonly unrecovered?: Observation;
+  /**
+   * For a race that differs from the references: the outcome if the background work starts only
+   * after both responses. That is no race either, and so it is correct.
+   */
+  readonly deferred?: Observation;
 }
 
 export interface Coverage {
@@ -189,7 +250,7 @@ export interface Coverage {
   readonly statements: number;
 }
 
-/** An action or a pair that has no trial. */
+/** An action, a pair or some background work that has no trial. */
 export interface UntestedSubject {
   readonly subject: string;
   readonly why: string;

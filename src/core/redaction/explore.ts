@@ -92,8 +92,8 @@ export function exploreRedactor(): Redact {
           references: redactReferences(references),
         };
       },
-      'explore-trial': ({ disturbance, observed, again, unrecovered, ...rest }) => {
-        for (const each of [observed, again, unrecovered]) if (each) learnSecrets(each);
+      'explore-trial': ({ disturbance, observed, again, unrecovered, deferred, ...rest }) => {
+        for (const each of [observed, again, unrecovered, deferred]) if (each) learnSecrets(each);
         return {
           ...rest,
           disturbance:
@@ -103,6 +103,7 @@ export function exploreRedactor(): Redact {
           observed: observation(observed),
           ...(again && { again: observation(again) }),
           ...(unrecovered && { unrecovered: observation(unrecovered) }),
+          ...(deferred && { deferred: observation(deferred) }),
         };
       },
       'explore-doubt': (doubt) => ({ ...doubt, why: redactText(doubt.why) }),

@@ -9,6 +9,25 @@
  */
 import type { Actor, Disturbance, Statement } from '../model/explore.ts';
 import type { NodeId } from '../model/ids.ts';
+import type { Exchange } from '../wire/exchange.ts';
+
+/** How long the background work of the requests under test may be silent before it has ended. */
+export interface Pace {
+  /** The longest silence within one job. */
+  readonly gapMs: number;
+  /** The longest silence of all, which includes the wait for the next poll. */
+  readonly quietMs: number;
+}
+
+/** A statement that no request has caused, and that may come again. */
+export interface Timer extends Pick<Exchange, 'protocol' | 'text' | 'from' | 'to'> {
+  /** Identifies it by its sender's role and its text without values. */
+  readonly key: string;
+  /** It has found nothing at least once, so it may look for work. */
+  readonly isPoll: boolean;
+  /** The time between two of one node. Absent until the idle service has repeated it. */
+  readonly periodMs?: number;
+}
 
 /** A client request that the controller is about to send to the service. */
 export interface AnnouncedRequest {
@@ -60,10 +79,23 @@ export interface StatementScheduler {
    */
   learn(isOn: boolean): Promise<void>;
   /**
+   * The learned statements, and those that may be slower timers: they found nothing, on a node that
+   * had neither a request nor a job. Nodes that wait on a blocking pop need no poll, and are left
+   * out.
+   */
+  timers(): Promise<Timer[]>;
+  /** While dsp itself makes the service send statements, none of them counts as a timer. */
+  ignoreTimers(isOn: boolean): Promise<void>;
+  /**
    * Starts to record one execution. The times of its statements count from `originNs`. A retry
    * meets the effects of its first attempt, so it does not show what the request usually sends.
    */
-  begin(originNs: number, disturbance: Disturbance | null, isRetry?: boolean): Promise<void>;
+  begin(
+    originNs: number,
+    disturbance: Disturbance | null,
+    isRetry?: boolean,
+    pace?: Pace | null,
+  ): Promise<void>;
   /** Must precede the requests. If they race, resolves to the actor to send first. */
   announce(requests: readonly AnnouncedRequest[]): Promise<Actor | null>;
   /** Reports that this actor's request has received its response, and if that is a success. */
@@ -73,6 +105,14 @@ export interface StatementScheduler {
    * that wait for a lock.
    */
   advance(blocked: readonly string[]): Promise<RaceStep>;
+  /** Resolves to the node whose statement an intervention holds, or to null after `msMax`. */
+  awaitHold(msMax: number): Promise<NodeId | null>;
+  /** Reports that this node has been killed. The held data is dropped. */
+  killed(): Promise<void>;
+  /** Reports that it runs again. A node without a port is ready only once it sends something. */
+  restarted(hasPort: boolean): Promise<void>;
+  /** The recording so far. */
+  peek(): Promise<Pick<RecordedTraffic, 'statements' | 'unread'>>;
   /** Waits until no statement has run for `ms`. Resolves to false if `msMax` passes first. */
   awaitQuiet(ms: number, msMax: number): Promise<boolean>;
   /** Waits for the recorded transactions to end. Resolves to false if `msMax` passes first. */

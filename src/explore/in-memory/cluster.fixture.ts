@@ -9,6 +9,7 @@ import { ScheduledChannel } from '../../network/scheduler/channel.ts';
 import { RelayScheduler } from '../../network/scheduler/relay-scheduler.ts';
 import { Tap } from '../../network/wire/tap.ts';
 import { VirtualClock } from '../../run/interpreter/virtual-clock.fixture.ts';
+import type { KillAndRestart } from '../scheduler/pending-kill.ts';
 import { openScheduler } from '../scheduler/scheduler.ts';
 import type { Scheduler, State } from '../seams.ts';
 import { MemoryDatabase, parseReply, queryMessage, startupMessage } from './database.fixture.ts';
@@ -33,11 +34,37 @@ export class MemoryCluster {
   readonly scheduler: Scheduler;
   readonly #relay = new RelayScheduler(this.clock);
   #connections = 0;
+  readonly #processes = new Map<NodeId, AbortController>();
+  readonly #mains = new Map<NodeId, (query: Query) => Promise<void>>();
 
   constructor() {
     const { clock, state, interruption } = this;
     const cluster = { clock, links: { scheduler: this.#relay.api }, topology: { roles: [] } };
-    this.scheduler = openScheduler(cluster, state, { originNs: 0, signal: interruption.signal });
+    const options = { originNs: 0, signal: interruption.signal, killAndRestart: this.#kill };
+    this.scheduler = openScheduler(cluster, state, options);
+  }
+
+  /** Runs `main` as the node's process: now, and again after each kill. */
+  start(node: NodeId, main: (query: Query) => Promise<void>): void {
+    this.#mains.set(node, main);
+    void main(this.connect(node));
+  }
+
+  /** Ends the node's requests and connections. The code that used them never continues. */
+  readonly #kill: KillAndRestart = async (node, onKilled) => {
+    const killed = this.#processOf(node);
+    this.#processes.delete(node);
+    killed.abort();
+    await onKilled();
+    await this.sleep(50);
+    const main = this.#mains.get(node);
+    if (main) this.start(node, main);
+    return true;
+  };
+
+  #processOf(node: NodeId): AbortController {
+    if (!this.#processes.has(node)) this.#processes.set(node, new AbortController());
+    return this.#processes.get(node)!;
   }
 
   sleep(ms: number): Promise<void> {
@@ -54,15 +81,24 @@ export class MemoryCluster {
       (status) => replyWith(status ?? 200),
       () => replyWith(500),
     );
-    return Promise.race([handled, timeout.promise]).finally(cancel);
+    const { signal } = this.#processOf(node);
+    const onKill = () => timeout.resolve({ outcome: 'failed', status: 'no reply' });
+    signal.addEventListener('abort', onKill);
+    return Promise.race([handled, timeout.promise]).finally(() => {
+      cancel();
+      signal.removeEventListener('abort', onKill);
+    });
   }
 
   /** Returns a connection that, like a driver's pool, connects again after a reset. */
   connect(node: NodeId): Query {
     let connection: ReturnType<MemoryCluster['openConnection']> | undefined;
-    return (sql) => {
+    const { signal } = this.#processOf(node);
+    const never = new Promise<never>(() => {});
+    return async (sql) => {
+      if (signal.aborted) return never;
       if (connection === undefined || connection.isClosed()) connection = this.openConnection(node);
-      return connection.query(sql);
+      return connection.query(sql).finally(() => signal.aborted && never);
     };
   }
 

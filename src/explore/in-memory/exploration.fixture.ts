@@ -4,6 +4,7 @@ import { inputOf } from '../../../checkers/input.fixture.ts';
 import { describeVerdict } from '../../core/findings/verdict.ts';
 import { phaseProcess } from '../../core/history/entry.ts';
 import type { ExploreMarks, ExploreSettings } from '../../core/model/explore.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import { defaultBudget } from '../../core/seams/checker.ts';
 import type { ActionCall, PausedAction, Requests } from '../../core/seams/requests.ts';
 import type { ExploreContext } from '../context.ts';
@@ -15,6 +16,8 @@ export interface MemoryService {
   readonly actions: Record<string, (query: Query, key: number) => Promise<number | void>>;
   readonly idempotent?: readonly string[];
   readonly readOnly?: readonly string[];
+  readonly killable?: readonly NodeId[];
+  readonly isSettled?: () => Promise<boolean>;
   readonly onRestart?: () => void;
   /** Describes the exit of a node since the last call, if there was one. */
   readonly takeCrash?: () => string | undefined;
@@ -37,6 +40,8 @@ export async function exploreInMemory(
     state: cluster.state,
     scheduler: cluster.scheduler,
     instances: [api1],
+    killable: service.killable ?? [],
+    workers: [],
     wallMs: () => 0,
     usedKeys: [],
     warmUp: [],
@@ -76,7 +81,7 @@ export async function exploreInMemory(
 }
 
 function requestsOf(
-  { actions, idempotent = [], readOnly = [], inspect }: MemoryService,
+  { actions, idempotent = [], readOnly = [], inspect, isSettled }: MemoryService,
   cluster: MemoryCluster,
 ): Requests {
   function begin({ action, node, key, id }: ActionCall): PausedAction {
@@ -110,7 +115,7 @@ function requestsOf(
     read: async (call, timeoutMs) => [await begin(call).send(timeoutMs)],
     checkpoint: () => () => {},
     logOut() {},
-    isSettled: undefined,
+    isSettled,
     inspect: async () => inspect?.() ?? {},
   };
 }

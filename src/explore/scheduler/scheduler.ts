@@ -3,15 +3,18 @@
  * database statements. The controller is dsp's main process. The other half
  * (`src/network/scheduler`) runs in the relay, the proxy between the nodes, where it holds and
  * releases statements. This half does what the relay cannot: it sends the client requests when they
- * are due, and asks the databases which statements wait for a lock.
+ * are due, asks the databases which statements wait for a lock, ends leases, and kills nodes.
  */
 import { environmentError } from '../../core/errors.ts';
-import type { Reply } from '../../core/model/explore.ts';
+import type { Disturbance, Reply } from '../../core/model/explore.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import type { Links } from '../../core/seams/runtime.ts';
 import type { StatementInSession } from '../../core/seams/statement-scheduler.ts';
-import { type Clock, nsPerMs, sleep } from '../../core/time.ts';
+import { type Clock, clockMs, nsPerMs, sleep } from '../../core/time.ts';
+import { leaseKeysOf, leaseMsMax } from '../leases.ts';
 import type { Scheduler, SendableRequest, State } from '../seams.ts';
+import { type KillAndRestart, PendingKill } from './pending-kill.ts';
 
 interface ScheduledCluster {
   readonly clock: Clock;
@@ -22,10 +25,16 @@ interface ScheduledCluster {
 /** The longest wait in one call to the relay. A longer one would delay Ctrl-C. */
 const callMsMax = 200;
 
+interface SchedulerOptions {
+  readonly originNs: number;
+  readonly signal: AbortSignal;
+  readonly killAndRestart: KillAndRestart;
+}
+
 export function openScheduler(
   { clock, links, topology }: ScheduledCluster,
-  state: Pick<State, 'isBlocked' | 'setPaused' | 'nodes'>,
-  { originNs, signal }: { readonly originNs: number; readonly signal: AbortSignal },
+  state: Pick<State, 'isBlocked' | 'setPaused' | 'expireKeys' | 'nodes'>,
+  { originNs, signal, killAndRestart }: SchedulerOptions,
 ): Scheduler {
   if (links.scheduler === undefined)
     throw environmentError('cannot explore: the relay on the links did not start');
@@ -33,12 +42,25 @@ export function openScheduler(
   const nodesWithoutFaults = new Set<string>(
     topology.roles.flatMap((role) => (role.faults || role.linkFaults ? [] : role.nodes)),
   );
+  let current: Disturbance | undefined;
+  let kill: PendingKill | undefined;
 
   /** Repeats a waiting call until it resolves to true, or `msMax` has passed. */
-  async function waitInSteps(msMax: number, call: (ms: number) => Promise<boolean>): Promise<void> {
+  async function waitInSteps(
+    msMax: number,
+    call: (ms: number) => Promise<boolean>,
+  ): Promise<boolean> {
     for (let leftMs = msMax; leftMs > 0; leftMs -= callMsMax) {
       signal.throwIfAborted();
-      if (await call(Math.min(leftMs, callMsMax))) return;
+      if (await call(Math.min(leftMs, callMsMax))) return true;
+    }
+    return false;
+  }
+
+  async function expireLeases(): Promise<void> {
+    for (const statement of (await relay.peek()).statements) {
+      const keys = statement.actor === undefined ? [] : leaseKeysOf(statement);
+      if (keys.length > 0) await state.expireKeys?.(statement.to as NodeId, keys, leaseMsMax);
     }
   }
 
@@ -62,6 +84,7 @@ export function openScheduler(
       if (paused && !held) await state.setPaused?.(paused.node, paused.session, true);
       if (held && !paused) await state.setPaused?.(held.node, held.session, false);
       held = paused;
+      if (isSecondDue && current?.kind === 'race' && current.expiresLeases) await expireLeases();
       if (isSecondDue) sendSecond();
       if (isOver) return;
       blocked = [];
@@ -72,12 +95,31 @@ export function openScheduler(
   }
 
   return {
-    async learnBackground(ms) {
+    async learnBackground(ms, extension) {
+      const deadlineMs = clockMs(clock) + (extension?.msMax ?? 0);
       await relay.learn(true);
       await sleep(clock, ms * nsPerMs, signal);
+      while (clockMs(clock) < deadlineMs && !extension!.isEnough(await relay.timers()))
+        await sleep(clock, callMsMax * nsPerMs, signal);
       await relay.learn(false);
+      return relay.timers();
     },
-    begin: (disturbance, isRetry = false) => relay.begin(originNs, disturbance ?? null, isRetry),
+    timers: () => relay.timers(),
+    async withoutTimers(work) {
+      await relay.ignoreTimers(true);
+      try {
+        return await work();
+      } finally {
+        if (!signal.aborted) await relay.ignoreTimers(false);
+      }
+    },
+    async begin(disturbance, isRetry = false, pace) {
+      await kill?.cancel();
+      await relay.begin(originNs, disturbance ?? null, isRetry, pace ?? null);
+      current = disturbance;
+      kill =
+        disturbance?.kind === 'kill' ? new PendingKill(relay, killAndRestart, signal) : undefined;
+    },
     async send(requests) {
       const announced = requests.map(({ actor, node, usualMs }) => ({ actor, node, usualMs }));
       const first = await relay.announce(announced);
@@ -91,8 +133,20 @@ export function openScheduler(
       const [replies] = await Promise.all([Promise.all(sent), driveRace(secondDue.resolve)]);
       return replies;
     },
-    awaitQuiet: (ms, msMax) => waitInSteps(msMax, (callMs) => relay.awaitQuiet(ms, callMs)),
+    async awaitQuiet(ms, msMax) {
+      const awaitSilence = () => waitInSteps(msMax, (callMs) => relay.awaitQuiet(ms, callMs));
+      if (await awaitSilence()) return true;
+      // A restart may take longer than any request.
+      return (await kill?.awaitRestart()) === true && (await awaitSilence());
+    },
+    async awaitHold(msMax) {
+      await waitInSteps(msMax, async (callMs) => (await relay.awaitHold(callMs)) !== null);
+    },
+    peek: () => relay.peek(),
     async end(timeoutMs) {
+      const ending = kill;
+      kill = undefined;
+      await ending?.cancel();
       await waitInSteps(timeoutMs, (callMs) => relay.awaitTransactions(callMs));
       const traffic = await relay.end();
       // Mark the statements of roles that the user excluded from faults, so that none is made to

@@ -65,6 +65,15 @@ export async function openState(servers: readonly Server[]): Promise<State> {
       for (const { store } of stores.filter((each) => each.node === node))
         await orUnexplorable(node, async () => store.setPaused?.(session, isPaused));
     },
+    async kindsOfKeys(node, keys) {
+      const store = stores.find((each) => each.node === node)?.store;
+      // The keys of a server that is not tracked may hold anything.
+      return await orUnexplorable(node, async () => store?.kindsOfKeys?.(keys) ?? ['collection']);
+    },
+    async expireKeys(node, keys, ms) {
+      const store = stores.find((each) => each.node === node)?.store;
+      await orUnexplorable(node, async () => store?.expireKeys?.(keys, ms));
+    },
     [Symbol.asyncDispose]: () => connections.disposeAsync(),
   };
 }

@@ -8,6 +8,7 @@ import type { Interleaving, InterleavingRow } from '../../core/findings/statemen
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
 import type { Failure, Statement as Recorded, Trial } from '../../core/model/explore.ts';
+import { isKeyValue } from '../../core/protocols/registry.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { accessOf } from '../../core/wire/access.ts';
 import { sortRows, mostRelevantRows } from './actions/wire/interleaving.ts';
@@ -49,15 +50,34 @@ const injections: Record<Failure['kind'], string> = {
   error: 'dsp caused',
 };
 
+/** The note on a statement at which dsp intervened. */
+const interventions: Record<NonNullable<Recorded['handling']>, string> = {
+  'killed-before': 'dsp killed the process first',
+  'killed-after': 'dsp then killed the process',
+  stalled: 'dsp held the reply',
+  withheld: 'dsp acknowledged it, and kept it back',
+  delivered: 'dsp delivered it now',
+};
+
+/** A picture has room for this many columns. */
+const columnsMax = 3;
+
 /**
  * Builds the table. A statement's `actor` is the index of the request that sent it. The subject is
  * the data that differs from the undisturbed executions.
  */
 function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): Interleaving {
   const { requests } = details.subject;
-  const statements = assignColumns(trial.observed.statements, requests.length);
-  const columns = requests.map(({ id, line, node }) => `${id}, ${line} (${node})`);
-  if (statements.some(({ actor }) => actor === undefined)) columns.push('in the background');
+  const workers = workersByColumn(trial.observed.statements, columnsMax - requests.length);
+  const statements = assignColumns(
+    trial.observed.statements,
+    (statement) =>
+      requests.length + workers.findIndex((nodes) => nodes.includes(workerOf(statement))),
+  );
+  const columns = [
+    ...requests.map(({ id, line, node }) => `${id}, ${line} (${node})`),
+    ...workers.map((nodes) => `in the background (${nodes.join(', ')})`),
+  ];
   const byColumn = columns.map((_, column) => statements.filter(({ action }) => action === column));
   const subject = differingData(details, statements);
   const ranked = rankTrial(trial, byColumn, subject);
@@ -67,6 +87,10 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
     const rows = statementRows(statement, position, 'the other request', subject.columns);
     if (statement.wasPaused)
       return rows.with(0, { ...rows[0]!, trouble: 'dsp paused it at its first write' });
+    if (statement.handling)
+      return rows.with(-1, { ...rows.at(-1)!, trouble: interventions[statement.handling] });
+    if (isBeforeExpiry(statement, trial))
+      return rows.with(0, { ...rows[0]!, trouble: 'dsp held it until its lease had expired' });
     if (failure === undefined) return rows;
     // The statement's last row notes the failure: `dsp caused error 40P01`, or `… this error`.
     const error = failure === 'error' && isError ? ` error ${result}` : '';
@@ -93,8 +117,25 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
   };
 }
 
-/** Assigns the statements to columns. Those of no request go to `workerColumn`. */
-function assignColumns(recorded: readonly Recorded[], workerColumn: number): ColumnStatement[] {
+const isBeforeExpiry = ({ id }: Recorded, { disturbance }: Trial): boolean =>
+  disturbance.kind === 'race' &&
+  disturbance.expiresLeases === true &&
+  disturbance.switches[0] === id;
+
+/** A callback is shown with the statements that handle it. */
+const workerOf = ({ from, to, isCallback }: Recorded): string => (isCallback ? to : from);
+
+/** Gives each node with background work a column. The last column takes all that remain. */
+function workersByColumn(recorded: readonly Recorded[], room: number): string[][] {
+  const nodes = [...new Set(recorded.filter(({ actor }) => actor === undefined).map(workerOf))];
+  return [...Map.groupBy(nodes, (_, index) => Math.min(index, room - 1)).values()];
+}
+
+/** Assigns the statements to columns. `workerColumnOf` decides for those of no request. */
+function assignColumns(
+  recorded: readonly Recorded[],
+  workerColumnOf: (statement: Recorded) => number,
+): ColumnStatement[] {
   const exchanges = recorded.map((statement) => {
     const { heldNs: _, injectedBy: __, ...each } = statement;
     // A blocked statement waited for a lock. Its holder is taken to be the other request's last
@@ -106,7 +147,11 @@ function assignColumns(recorded: readonly Recorded[], workerColumn: number): Col
           actor !== each.actor && to === each.to && arrivedNs <= endNs(each),
       );
     const waitedFor = holder && { connection: holder.connection, until: brief(holder) };
-    return { ...(waitedFor && { waitedFor }), ...each, action: each.actor ?? workerColumn };
+    return {
+      ...(waitedFor && { waitedFor }),
+      ...each,
+      action: each.actor ?? workerColumnOf(statement),
+    };
   });
   const statements = statementsOf(exchanges) as ColumnStatement[];
   // Statements that only set up a session are left out, unless one was made to fail.
@@ -166,7 +211,18 @@ function rankTrial(
           each.access.assigns?.some((name) => subject.columns.includes(name.toLowerCase())),
       ) ?? [],
   );
+  // In background work, the polls and callbacks show why a node acted, and any write may decide.
+  const isDeciding = (each: ColumnStatement): boolean =>
+    each.handling !== undefined ||
+    each.isCallback === true ||
+    (each.isPoll === true && !isKeyValue(each.protocol)) ||
+    (each.actor === undefined && tookEffect(each) && isOnTables(each, subject));
+  const leases = statements.filter(
+    (each) => isRace && disturbance.expiresLeases && isKeyValue(each.protocol) && tookEffect(each),
+  );
   const central = [
+    ...statements.filter(isDeciding),
+    ...leases,
     ...targeted,
     ...assignments,
     ...retries,

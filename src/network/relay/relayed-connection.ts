@@ -20,6 +20,7 @@ import type { Activity } from '../wire/activity.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 import { type Chunk, Tap } from '../wire/tap.ts';
 import type { ExchangeBacklog } from './backlog.ts';
+import { callDeliveryOn } from './call-delivery.ts';
 import type { LateMessages } from './late-messages.ts';
 import type { ReplicationStalls } from './replication-stalls.ts';
 
@@ -157,7 +158,8 @@ export class RelayedConnection {
 
   #joinScheduler(): void {
     const { scheduler } = this.#state;
-    this.#channel = new ScheduledChannel(this.#tap, (isOrderly) => this.#cut(isOrderly));
+    const delivery = callDeliveryOn(this.#sender, this.#receiver);
+    this.#channel = new ScheduledChannel(this.#tap, (isOrderly) => this.#cut(isOrderly), delivery);
     scheduler.addChannel(this.#number, this.#channel);
     this.#receiver.on('close', () => {
       this.#channel = undefined;

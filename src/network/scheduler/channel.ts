@@ -51,6 +51,16 @@ export interface HeldChunk {
   readonly statements: readonly TrackedStatement[];
   /** Sends the data on to its destination. */
   readonly release: () => void;
+  /** The polls in the data. They are recorded only once their results show work. */
+  readonly polls?: readonly OpenExchange[];
+}
+
+/** What the owner of an HTTP connection's sockets does to deliver a call at another time. */
+export interface CallDelivery {
+  /** Sends this response in place of the receiver, and closes the connection. */
+  respond(response: Uint8Array): void;
+  /** Sends a request to the same receiver on a new connection. Resolves to its status, if any. */
+  resend(request: Uint8Array): Promise<number | undefined>;
 }
 
 /** One connection between two roles, with a queue of held chunks for each direction. */
@@ -59,10 +69,12 @@ export class ScheduledChannel {
   readonly tap: Tap;
   readonly outbound: HeldChunk[] = [];
   readonly replies: HeldChunk[] = [];
+  readonly delivery: CallDelivery | undefined;
   readonly #reset: (isOrderly: boolean) => void;
 
-  constructor(tap: Tap, reset: (isOrderly: boolean) => void) {
+  constructor(tap: Tap, reset: (isOrderly: boolean) => void, delivery?: CallDelivery) {
     this.tap = tap;
+    this.delivery = delivery;
     this.#reset = reset;
   }
 

@@ -6,32 +6,57 @@
  *
  * Every chunk of data takes the same path. The recorder identifies its statements, an armed failure
  * may drop it, and then it joins its channel's queue. It leaves the queue at once, unless a race is
- * under way and the race scheduler holds it.
+ * under way and the race scheduler holds it, an intervention holds it, or it is a poll that must
+ * wait for another worker's job.
  */
-import type { Actor, Disturbance, Race, Statement } from '../../core/model/explore.ts';
-import type { AnnouncedRequest, RecordedTraffic } from '../../core/seams/statement-scheduler.ts';
-import { type Clock, clockMs } from '../../core/time.ts';
+import {
+  type Actor,
+  type Disturbance,
+  isInjectedFailure,
+  type Race,
+  type Statement,
+} from '../../core/model/explore.ts';
+import type {
+  AnnouncedRequest,
+  Pace,
+  RecordedTraffic,
+} from '../../core/seams/statement-scheduler.ts';
+import { type Clock, clockMs, nsPerMs } from '../../core/time.ts';
 import { isBlockingPop } from '../wire/consumers.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
+import { Callbacks } from './callbacks.ts';
 import type { ClientRequest, HeldChunk, ScheduledChannel, TrackedStatement } from './channel.ts';
 import { ArmedFailure, injectableErrors, outageErrorsOf } from './failures.ts';
+import { type ArmedIntervention, armIntervention, Kill } from './interventions.ts';
+import { PollGate } from './poll-gate.ts';
 import { type PreemptionPoint, RaceScheduler } from './race-scheduler.ts';
 import { StatementRecorder } from './statement-recorder.ts';
 import type { TrafficProfile } from './traffic-profile.ts';
 
 /** The silence to wait for if a failed statement may be sent again after a pause. */
 const delayedRetryMs = 1000;
+/** How often the gate and the intervention, which act after a silence, are checked. */
+const tickMs = 5;
+/** The pace of requests whose background work, if any, follows their responses at once. */
+const promptPace: Pace = { gapMs: 25, quietMs: 25 };
 
 interface ExecutionKind {
   readonly disturbance: Disturbance | null;
   readonly isRetry: boolean;
+  readonly pace: Pace | null;
 }
 
 export class ScheduledExecution {
   readonly recorder: StatementRecorder;
   /** Present once two racing requests have been announced. */
   race: RaceScheduler | undefined;
+  /** Present if the disturbance acts on a process, a job or a callback. */
+  readonly intervention: ArmedIntervention | undefined;
+  readonly #gate: PollGate | undefined;
+  readonly #callbacks: Callbacks;
+  #hasEnded = false;
+  #isTickDue = false;
   readonly #clock: Clock;
   readonly #channels: ReadonlyMap<number, ScheduledChannel>;
   /** What earlier executions have shown about the service's traffic. */
@@ -50,7 +75,7 @@ export class ScheduledExecution {
     clock: Clock,
     channels: ReadonlyMap<number, ScheduledChannel>,
     profile: TrafficProfile,
-    { disturbance, isRetry }: ExecutionKind,
+    { disturbance, isRetry, pace }: ExecutionKind,
   ) {
     this.#clock = clock;
     this.#channels = channels;
@@ -58,7 +83,36 @@ export class ScheduledExecution {
     this.#disturbance = disturbance;
     this.#isTypical = disturbance === null && !isRetry;
     this.recorder = new StatementRecorder(clock, profile);
-    if (disturbance && disturbance.kind !== 'race') this.#armed = new ArmedFailure(disturbance);
+    const { recorder } = this;
+    const callbacks = (this.#callbacks = new Callbacks(clock, recorder));
+    if (disturbance && isInjectedFailure(disturbance)) this.#armed = new ArmedFailure(disturbance);
+    else if (disturbance) {
+      const scene = { clock, recorder, callbacks, pace: pace ?? promptPace };
+      this.intervention = armIntervention(disturbance, scene);
+    }
+    if (pace) this.#gate = new PollGate(clock, recorder, pace.gapMs);
+  }
+
+  get kill(): Kill | undefined {
+    return this.intervention instanceof Kill ? this.intervention : undefined;
+  }
+
+  /** Whether a statement of this node may be a reaction to what dsp has sent or done. */
+  mayHaveCaused(node: string): boolean {
+    const isDisturbed = this.#armed?.hasFired ?? this.intervention?.hasFired ?? false;
+    return isDisturbed || this.recorder.mayBeBusy(node);
+  }
+
+  /** Stops with the last connection, so that an abandoned execution keeps no process alive. */
+  #scheduleTick(): void {
+    const isNeeded = (this.#gate ?? this.intervention) !== undefined && this.#channels.size > 0;
+    if (!isNeeded || this.#hasEnded || this.#isTickDue) return;
+    this.#isTickDue = true;
+    this.#clock.after(tickMs * nsPerMs, () => {
+      this.#isTickDue = false;
+      if (!this.#hasEnded) this.intervention?.step();
+      this.releaseChunks();
+    });
   }
 
   /** Registers client requests. If they start a race, returns the actor that goes first. */
@@ -76,6 +130,7 @@ export class ScheduledExecution {
       };
     });
     recorder.requests.push(...requests);
+    this.#gate?.open();
     recorder.current = requests.find(({ isSent }) => isSent);
     if (!startsRace) return null;
     const second = requests.find(({ isSent }) => !isSent)!;
@@ -109,7 +164,12 @@ export class ScheduledExecution {
   }
 
   /** Queues a chunk that is on its way to a server. */
-  fromSender(channel: ScheduledChannel, chunk: Chunk, release: () => void): void {
+  fromSender(
+    channel: ScheduledChannel,
+    bytes: Uint8Array,
+    chunk: Chunk,
+    release: () => void,
+  ): void {
     const { recorder } = this;
     const { tap } = channel;
     const { requests: decodedStatements, brief } = chunk;
@@ -131,7 +191,12 @@ export class ScheduledExecution {
       if (decoded.access.kind === 'commit' && isBehindUnfinished) facts.possibleErrors = [];
     }
     if (this.#armed?.tryCut(statements)) return this.closed(channel);
-    channel.outbound.push({ statements, release });
+    if (this.intervention) {
+      this.#callbacks.capture(channel, bytes, statements, decodedStatements.length > 0);
+      if (this.intervention.intercept(channel, statements)) return this.closed(channel);
+    }
+    const polls = this.#pollsAmong(decodedStatements);
+    channel.outbound.push({ statements, release, polls });
     this.releaseChunks();
   }
 
@@ -152,6 +217,18 @@ export class ScheduledExecution {
     this.recorder.statementEnded(channel, decoded);
     const statement = this.recorder.tracked.get(decoded);
     if (statement) this.race?.statementEnded(statement);
+    this.#gate?.statementEnded(decoded, statement?.facts.isPoll === true);
+  }
+
+  /** A query on a node with an open request may be that request's, and must not be delayed. */
+  #pollsAmong(statements: readonly OpenExchange[]): OpenExchange[] {
+    if (this.#gate === undefined) return [];
+    return statements.filter(
+      (each) =>
+        !this.recorder.tracked.has(each) &&
+        this.#profile.isPoll(each.exchange) &&
+        !this.recorder.hasOpenRequestAt(each.exchange.from),
+    );
   }
 
   /** Stops waiting for the statements of a closed connection, and empties its queues. */
@@ -164,21 +241,23 @@ export class ScheduledExecution {
 
   /** Whether no recorded statement is running, and none has run for `ms`. */
   isQuiet(ms: number): boolean {
+    this.intervention?.step();
     const { pending, tracked, activeMs } = this.recorder;
     const silentMs = clockMs(this.#clock) - activeMs;
-    if (pending.size > 0 || silentMs < ms) return false;
+    if (pending.size > 0 || silentMs < ms || this.intervention?.isUnderWay) return false;
     const last = [...tracked.values()].findLast(
       ({ decoded }) => decoded.access.kind !== 'rollback',
     );
     return last === undefined || !mayBeRetriedLater(last) || silentMs >= delayedRetryMs;
   }
 
-  /** Releases each queued chunk that the race, if there is one, allows to pass. */
+  /** Releases each queued chunk that is allowed to pass. */
   releaseChunks(): void {
     for (const { outbound, replies } of this.#channels.values()) {
       this.#drain(replies, true);
       this.#drain(outbound, false);
     }
+    this.#scheduleTick();
   }
 
   /**
@@ -193,11 +272,20 @@ export class ScheduledExecution {
     return this.recorder.openTransactions.length === 0;
   }
 
+  /** The recording so far, with its times counted from `originNs`. */
+  peek(originNs: number): Pick<RecordedTraffic, 'statements' | 'unread'> {
+    const statements = [...this.recorder.tracked.values()]
+      .map((each) => toStatement(each, originNs))
+      .toSorted((a, b) => a.arrivedNs - b.arrivedNs);
+    return { statements, unread: [...this.#unreadLinks] };
+  }
+
   /**
    * Releases all data, resets leaked transactions, and returns the recording, with its times
    * counted from `originNs`. A typical execution also updates the profile.
    */
   end(originNs: number): RecordedTraffic {
+    this.#hasEnded = true;
     if (this.race) this.race.isOver = true;
     this.releaseChunks();
     const { tracked, requests, inheritedTransaction } = this.recorder;
@@ -211,11 +299,8 @@ export class ScheduledExecution {
         statements.filter(({ owner }) => owner === first),
       );
     return {
-      statements: statements
-        .map((each) => toStatement(each, originNs))
-        .toSorted((a, b) => a.arrivedNs - b.arrivedNs),
+      ...this.peek(originNs),
       hasFired: this.#hasFired(),
-      unread: [...this.#unreadLinks],
       ...(leaked && { openTransaction: leaked.decoded.exchange.text }),
     };
   }
@@ -224,6 +309,7 @@ export class ScheduledExecution {
   #hasFired(): boolean {
     if (!this.#disturbance) return true;
     if (this.#armed) return this.#armed.hasFired;
+    if (this.intervention) return this.intervention.hasFired;
     // The race has not started if its requests were never announced.
     return this.race?.hasFired ?? false;
   }
@@ -256,19 +342,27 @@ export class ScheduledExecution {
     return leaked;
   }
 
-  /** Releases chunks from the front of the queue, until the race holds one. */
+  /** Releases chunks from the front of the queue, until one is held. */
   #drain(queue: HeldChunk[], isReply: boolean): void {
     while (queue.length > 0) {
       const decision = this.race?.decisionFor(queue[0]!, isReply) ?? 'pass';
       if (decision === 'preempt') this.race!.preemptAt(queue[0]!);
-      if (decision !== 'pass') return;
-      const { statements, release } = queue.shift()!;
+      if (decision !== 'pass' || this.#holdsBackgroundWork(queue[0]!, isReply)) return;
+      const { statements, release, polls = [] } = queue.shift()!;
+      this.#gate?.admit(polls);
       for (const each of statements) {
         each.isDelivered = true;
         this.recorder.markActive(each.owner);
       }
       release();
     }
+  }
+
+  #holdsBackgroundWork(chunk: HeldChunk, isReply: boolean): boolean {
+    if (this.#hasEnded) return false;
+    if (this.intervention?.holds(chunk, isReply)) return true;
+    // A stalled job is meant to meet the other workers.
+    return !this.intervention?.isStalling && this.#gate?.holds(chunk.polls ?? []) === true;
   }
 }
 

@@ -14,6 +14,7 @@ import type { OpenExchange, Policy } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
 import type { ScheduledChannel } from './channel.ts';
 import { ScheduledExecution } from './execution.ts';
+import { isHousekeeping } from './templates.ts';
 import { TrafficProfile } from './traffic-profile.ts';
 
 /** The longest that one call of `advance` waits. */
@@ -28,6 +29,8 @@ export class RelayScheduler {
   #execution: ScheduledExecution | undefined;
   /** Whether the service is idle, so that its statements are learned as background traffic. */
   #isLearning = false;
+  /** Before the first watch of the idle service, statements come from its start and warm-up. */
+  #looksForTimers = false;
   #originNs = 0;
 
   /** Each connection's tap asks this policy whether to replace a statement with an error. */
@@ -42,19 +45,36 @@ export class RelayScheduler {
   readonly api: StatementScheduler = {
     learn: async (isOn) => {
       this.#isLearning = isOn;
-      if (!isOn) this.#learnLongPolls();
+      this.#looksForTimers = true;
+      if (isOn) this.#profile.resumeLearning();
+      else this.#learnLongPolls();
     },
-    begin: async (originNs, disturbance, isRetry = false) => {
+    timers: async () => {
+      for (const { tap } of this.#channels.values())
+        for (const { exchange } of tap.open) this.#profile.noteIfBlocking(exchange);
+      return this.#profile.timers;
+    },
+    ignoreTimers: async (isOn) => void (this.#looksForTimers = !isOn),
+    begin: async (originNs, disturbance, isRetry = false, pace = null) => {
       this.#execution?.end(originNs);
       this.#originNs = originNs;
       this.#execution = new ScheduledExecution(this.#clock, this.#channels, this.#profile, {
         disturbance,
         isRetry,
+        pace,
       });
     },
     announce: async (requests) => this.#execution?.announce(requests) ?? null,
     responded: async (actor, isAccepted = false) => this.#execution?.responded(actor, isAccepted),
     advance: (blocked) => this.#advance(blocked),
+    awaitHold: async (msMax) => {
+      const heldNode = () => this.#execution?.intervention?.heldNode;
+      await this.#pollUntil(msMax, () => heldNode() !== undefined);
+      return heldNode() ?? null;
+    },
+    killed: async () => this.#execution?.kill?.killed(),
+    restarted: async (hasPort) => this.#execution?.kill?.restarted(hasPort),
+    peek: async () => this.#execution?.peek(this.#originNs) ?? { statements: [], unread: [] },
     awaitQuiet: (ms, msMax) => this.#pollUntil(msMax, () => this.#execution?.isQuiet(ms) ?? true),
     awaitTransactions: (msMax) =>
       this.#pollUntil(msMax, () => {
@@ -90,7 +110,7 @@ export class RelayScheduler {
   /** Reads data from the side that opened the connection, and calls `send` when it may pass. */
   fromSender(channel: ScheduledChannel, bytes: Uint8Array, send: (chunk: Chunk) => void): void {
     const chunk = channel.tap.fromSender(bytes);
-    if (this.#execution) this.#execution.fromSender(channel, chunk, () => send(chunk));
+    if (this.#execution) this.#execution.fromSender(channel, bytes, chunk, () => send(chunk));
     else send(chunk);
   }
 
@@ -103,16 +123,22 @@ export class RelayScheduler {
     const { tap } = channel;
     const execution = this.#execution;
     // Reading the data ends statements, so the open ones must be listed first.
-    const awaited = execution?.recorder.trackedOf(tap.open) ?? [];
+    const open = execution ? [...tap.open] : [];
+    const recorded = execution?.recorder.trackedOf(open) ?? [];
     if (!tap.fromReceiver(bytes)) return;
     const reply = tap.editedReply ?? bytes;
-    if (execution) execution.fromReceiver(channel, awaited, () => send(reply));
-    else send(reply);
+    if (execution === undefined) return send(reply);
+    // A poll is recorded only now, if this data shows that it has found work.
+    const awaited = new Set([...recorded, ...execution.recorder.trackedOf(open)]);
+    execution.fromReceiver(channel, [...awaited], () => send(reply));
   }
 
   /** Called by a channel's tap when a statement has its result, or can no longer get one. */
   statementEnded(channel: ScheduledChannel, request: OpenExchange): void {
-    if (this.#isLearning) this.#profile.learnBackground(request.exchange);
+    const { exchange } = request;
+    if (this.#isLearning) this.#profile.learnBackground(exchange, clockMs(this.#clock));
+    else if (this.#looksForTimers && !this.#execution?.mayHaveCaused(exchange.from))
+      if (!isHousekeeping(exchange)) this.#profile.noteStray(exchange);
     this.#execution?.statementEnded(channel, request);
   }
 

@@ -13,13 +13,13 @@
  * Requests, pollers and a pool's health checks all send the same BEGIN. So a transaction is
  * recorded, and gets its owner, only with its first statement that touches data.
  */
-import { isKeyValue, protocolNamed } from '../../core/protocols/registry.ts';
+import { isKeyValue, isServiceCall, protocolNamed } from '../../core/protocols/registry.ts';
 import { type Clock, clockMs } from '../../core/time.ts';
 import { isClaim } from '../wire/consumers.ts';
 import type { OpenExchange } from '../wire/policy.ts';
 import type { ClientRequest, ScheduledChannel, TrackedStatement } from './channel.ts';
 import { isHousekeeping, templateOf } from './templates.ts';
-import type { SenderState, TrafficProfile } from './traffic-profile.ts';
+import { keyOf, roleNameOf, type SenderState, type TrafficProfile } from './traffic-profile.ts';
 
 /** The latest transaction on a connection. A statement in autocommit mode counts as one. */
 interface Transaction {
@@ -54,8 +54,10 @@ export class StatementRecorder {
   readonly #counts = new Map<string, number>();
   /** The statements that `track` has decided on, whether it recorded them or not. */
   readonly #seen = new WeakSet<OpenExchange>();
-  /** The nodes whose poll has found a job. */
+  /** The nodes whose poll has found a job, or that have received a callback. */
   readonly #nodesWithJob = new Set<string>();
+  /** The plain reads that have found work, by node and key, since the last write. */
+  readonly #fruitfulReads = new Set<string>();
   /** The tables that were read, apparently by a poll, at the node of an open request. */
   readonly #hiddenReads = new Set<string>();
 
@@ -115,6 +117,24 @@ export class StatementRecorder {
     // A BEGIN is recorded later, with the next statement, unless it is the one that must fail.
     if (isBegin(decoded) && this.#nextId(decoded, owner) !== targetId) return undefined;
     return this.#startTransaction(transaction, channel, decoded, owner);
+  }
+
+  /** Records a copy of a callback, which dsp itself is sending. */
+  trackDelivery(channel: ScheduledChannel, decoded: OpenExchange): TrackedStatement {
+    const statement = this.#add(channel, decoded, undefined);
+    statement.isDelivered = true;
+    return statement;
+  }
+
+  hasOpenRequestAt(node: string): boolean {
+    return this.#requestsAt(node).some(isOpen);
+  }
+
+  /** Whether a request or a job may be the reason for a statement of this node. */
+  mayBeBusy(node: string): boolean {
+    return (
+      this.requests.length === 0 || this.hasOpenRequestAt(node) || this.#nodesWithJob.has(node)
+    );
   }
 
   /** The recorded statements among these. */
@@ -221,11 +241,21 @@ export class StatementRecorder {
   /** A poll is background traffic until it finds a job. Then it starts the worker's statements. */
   #recordIfPollFoundWork(channel: ScheduledChannel, decoded: OpenExchange): void {
     if (isHousekeeping(decoded.exchange) || !this.#profile.hasFoundWork(decoded.exchange)) return;
-    this.#nodesWithJob.add(decoded.exchange.from);
-    // A plain read may only refresh a cache, and would then find the same rows forever.
-    if (decoded.access.kind === 'read' && !decoded.access.locks) return;
+    const { exchange, access } = decoded;
+    this.#nodesWithJob.add(exchange.from);
+    const isPlainRead = access.kind === 'read' && !access.locks;
+    if (isPlainRead) {
+      // It may only refresh a cache, and would then find the same rows forever. Or it may be a
+      // request's own query.
+      const read = `${exchange.from} ${keyOf(exchange)}`;
+      if (this.#fruitfulReads.has(read) || this.hasOpenRequestAt(exchange.from)) return;
+      if (!this.#profile.isBackground(exchange)) return;
+      this.#fruitfulReads.add(read);
+    }
     const poll = this.#add(channel, decoded, undefined);
     poll.facts.isSpared = true;
+    poll.facts.isPoll = true;
+    if (isPlainRead) return;
     const transaction = this.#transactions.get(channel) ?? {};
     transaction.first ??= poll;
     this.#transactions.set(channel, transaction);
@@ -236,6 +266,8 @@ export class StatementRecorder {
     if (this.requests.length === 0) return undefined;
     const sender = decoded.exchange.from;
     const candidates = this.#requestsAt(sender);
+    // A callback may reach any instance, and its statements must have the same ids on each.
+    if (this.#isHandlingCallback(sender) && !candidates.some(isOpen)) return undefined;
     const senderState: SenderState = {
       request: requestStateOf(candidates),
       hasJob: this.#nodesWithJob.has(sender),
@@ -243,6 +275,26 @@ export class StatementRecorder {
     this.#profile.learnSource(decoded.exchange, senderState);
     if (this.#profile.isFromWorker(decoded.exchange, senderState)) return undefined;
     return this.#chooseOwner(decoded, candidates);
+  }
+
+  #isHandlingCallback(node: string): boolean {
+    return this.pending
+      .values()
+      .some(({ facts, decoded }) => facts.isCallback && decoded.exchange.to === node);
+  }
+
+  /** Whether a node that the service has called is now calling the service, to change something. */
+  #isCallback({ exchange, access }: OpenExchange): boolean {
+    if (!isServiceCall(exchange.protocol) || access.kind !== 'write') return false;
+    const callers = this.tracked
+      .keys()
+      .filter((call) => isServiceCall(call.exchange.protocol) && call.exchange.to === exchange.from)
+      .filter((call) => !this.tracked.get(call)!.facts.isCallback)
+      .map((call) => call.exchange.from)
+      .toArray();
+    if (callers.length === 0) return false;
+    const service = [...callers, ...this.requests.map(({ node }) => node)].map(roleNameOf);
+    return service.includes(roleNameOf(exchange.to));
   }
 
   /** Chooses among the client requests that the statement's sender has handled. */
@@ -296,12 +348,16 @@ export class StatementRecorder {
   ): TrackedStatement {
     const isLate = owner?.respondedMs !== undefined;
     const followsHiddenRead = decoded.access.writes.some((table) => this.#hiddenReads.has(table));
+    const isCallback = this.#isCallback(decoded);
+    if (isCallback) this.#nodesWithJob.add(decoded.exchange.to);
+    if (decoded.access.kind === 'write') this.#fruitfulReads.clear();
     const facts = {
       id: this.#nextId(decoded, owner),
       isInTransaction: decoded.isInTransaction,
       possibleErrors: [],
       ...(owner && { actor: owner.actor }),
       ...(isLate && { isLate }),
+      ...(isCallback && { isCallback }),
       ...(followsHiddenRead && { followsHiddenRead }),
       ...decoded.identity,
     };

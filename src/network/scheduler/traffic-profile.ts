@@ -6,11 +6,15 @@
  * background traffic, such as polls and health checks, which the idle service also sends; workers,
  * which run a job after a poll has found one; and the client requests under test.
  */
+import { present } from '../../core/data/present.ts';
 import type { Actor } from '../../core/model/explore.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
+import type { Timer } from '../../core/seams/statement-scheduler.ts';
+import { accessOf } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import { isBlockingPop, isClaim, isEmptyResult, withoutTimes } from '../wire/consumers.ts';
 import type { ClientRequest, TrackedStatement } from './channel.ts';
+import { Rhythm } from './rhythm.ts';
 import { templateOf } from './templates.ts';
 
 /** What a client request did in its latest undisturbed execution. */
@@ -27,6 +31,8 @@ interface BackgroundStatement {
   isPoll: boolean;
   /** Its text with its values. Undefined if they vary, so that any values match. */
   values: string | undefined;
+  readonly sample: Exchange;
+  readonly rhythm: Rhythm;
 }
 
 /** What the node that sent a statement is doing. */
@@ -44,12 +50,49 @@ export class TrafficProfile {
   readonly #background = new Map<string, BackgroundStatement>();
   /** Who sent each statement before. `late` is a request that had already responded. */
   readonly #sources = new Map<string, 'request' | 'late' | 'worker'>();
+  /** Statements that may come from a timer too slow to be seen while the service was idle. */
+  readonly #strays = new Map<string, Exchange>();
+  /** The roles that wait for their jobs with a blocking pop. */
+  readonly #blockingRoles = new Set<string>();
 
-  /** Notes a statement as one that the idle service sends. */
-  learnBackground(exchange: Exchange): void {
+  get timers(): Timer[] {
+    const strays = [...this.#strays]
+      .filter(([key]) => !this.#background.has(key))
+      .map(([, exchange]) => timerOf(exchange, true));
+    const learned = Array.from(this.#background.values(), ({ sample, isPoll, rhythm }) =>
+      timerOf(sample, isPoll, rhythm.periodMs),
+    );
+    return [...learned, ...strays].filter(
+      ({ protocol, from }) => !(isKeyValue(protocol) && this.#blockingRoles.has(roleNameOf(from))),
+    );
+  }
+
+  /** Starts a period of learning. The silence since the last one says nothing about a timer. */
+  resumeLearning(): void {
+    for (const { rhythm } of this.#background.values()) rhythm.interrupt();
+  }
+
+  noteIfBlocking(exchange: Exchange): void {
+    if (isBlockingPop(exchange)) this.#blockingRoles.add(roleNameOf(exchange.from));
+  }
+
+  /** Takes a statement that has ended on a node with neither a request nor a job. */
+  noteStray(exchange: Exchange): void {
+    if (exchange.result === undefined || !hasEmptyResult(exchange)) return;
+    this.#strays.set(keyOf(exchange), exchange);
+  }
+
+  /** Notes a statement as one that the idle service sends. `atMs` is known while it is watched. */
+  learnBackground(exchange: Exchange, atMs?: number): void {
     const key = keyOf(exchange);
     const values = withoutTimes(exchange);
-    const known = this.#background.get(key) ?? { isPoll: false, values };
+    const known = this.#background.get(key) ?? {
+      isPoll: false,
+      values,
+      sample: exchange,
+      rhythm: new Rhythm(),
+    };
+    if (atMs !== undefined) known.rhythm.beat(exchange.from, atMs);
     known.isPoll ||= hasEmptyResult(exchange);
     // From now on any values match if they have changed, or if the statement claims a job.
     if (known.values !== values || isClaim(exchange)) known.values = undefined;
@@ -87,6 +130,12 @@ export class TrafficProfile {
     if (known === undefined) return false;
     // The values matter, because a request may send a health check's query for another row.
     return known.values === undefined || known.values === withoutTimes(exchange);
+  }
+
+  /** Whether the statement asks for work, and returns at once if there is none. */
+  isPoll(exchange: Exchange): boolean {
+    if (isBlockingPop(exchange) || !this.isBackground(exchange)) return false;
+    return this.#background.get(keyOf(exchange))!.isPoll;
   }
 
   /** Whether the exchange is a poll that returned a job. */
@@ -146,12 +195,22 @@ function predecessorsOf(statements: readonly TrackedStatement[]): RequestProfile
  * Identifies a statement by its sender and its text without values. The key has the role and not
  * the node, because `api-1` and `api-2` behave alike.
  */
-const keyOf = (exchange: Exchange): string =>
-  `${exchange.from.replace(/-?\d+$/, '')} ${templateOf(exchange)}`;
+export const keyOf = (exchange: Exchange): string =>
+  `${roleNameOf(exchange.from)} ${templateOf(exchange)}`;
+
+export const roleNameOf = (node: string): string => node.replace(/-?\d+$/, '');
+
+function timerOf(exchange: Exchange, isPoll: boolean, periodMs?: number): Timer {
+  const { protocol, text, from, to } = exchange;
+  return { key: keyOf(exchange), text, from, to, isPoll, ...present({ protocol, periodMs }) };
+}
 
 /**
  * A result of only zeros counts as empty too: the Lua scripts of job queues return that when there
- * are no jobs.
+ * are no jobs. So do an INSERT that has selected no row, and a count of zero.
  */
-const hasEmptyResult = ({ result = '' }: Exchange): boolean =>
-  isEmptyResult(result) || /^[[\]0, ]*$/.test(result);
+function hasEmptyResult({ protocol, text, result = '' }: Exchange): boolean {
+  if (isEmptyResult(result) || /^(INSERT 0|[[\]0, ]*)$/.test(result)) return true;
+  // A lock that was refused gives a zero too.
+  return /^[\w?]+=('?0'?|NULL)$/.test(result) && !accessOf(protocol, text).locks;
+}

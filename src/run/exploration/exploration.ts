@@ -60,7 +60,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
     const restored = isUndone ? beforeActions : undefined;
     restored?.forget();
     const state = restored?.state ?? resources.use(await stateOf(run));
-    const restarts = restartsOf(run);
+    const { killAndRestart, ...restarts } = restartsOf(run);
     const noteStrayCrash = async (): Promise<void> => {
       const crash = signal.aborted ? undefined : await restarts.takeCrash();
       if (crash) note('explore-doubt', { type: 'crash', why: describeStrayCrash(crash) });
@@ -74,7 +74,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
       requests,
       state,
       scheduler: whileDecrypted(
-        openScheduler(cluster, state, { originNs, signal }),
+        openScheduler(cluster, state, { originNs, signal, killAndRestart }),
         cluster.links.wire!,
       ),
       instances: clientNodes(cluster.topology),

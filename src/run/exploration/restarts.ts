@@ -1,19 +1,26 @@
 /**
  * Restarts nodes for an exploration: the service's instances, to clear what they hold in memory,
- * and any node that has crashed. The history does not record these restarts as faults.
+ * a node that a trial kills, and any node that has crashed. The history does not record these restarts as faults.
  */
 import { messageOf } from '../../core/errors.ts';
 import { coveredByPolicy } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { isDatabase, roleAt } from '../../core/model/roles.ts';
+import { faultNodes, roleOf } from '../../core/model/topology.ts';
 import type { ExploreContext } from '../../explore/context.ts';
+import type { KillAndRestart } from '../../explore/scheduler/pending-kill.ts';
 import { Unexplorable } from '../../explore/seams.ts';
 import type { RunContext } from '../phases/run-context.ts';
 import { settle } from '../phases/settle.ts';
 import { untilRestarted } from '../phases/slow-starts.ts';
 import { isStore } from './refusals.ts';
 
-export type Restarts = Pick<ExploreContext, 'restart' | 'takeCrash'>;
+export interface Restarts extends Pick<
+  ExploreContext,
+  'restart' | 'takeCrash' | 'killable' | 'workers'
+> {
+  readonly killAndRestart: KillAndRestart;
+}
 
 export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunContext): Restarts {
   const { nodes, topology, clock } = cluster;
@@ -32,8 +39,12 @@ export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunC
   isFromStartup = false;
 
   // Kills and starts the nodes, and waits until the cluster is ready.
-  const restart = async (targets: readonly NodeId[]): Promise<void> => {
+  const restart = async (
+    targets: readonly NodeId[],
+    onKilled?: () => Promise<void>,
+  ): Promise<void> => {
     await Promise.all(targets.map((node) => nodes.kill(node)));
+    await onKilled?.();
     const starts = await Promise.allSettled(targets.map((node) => nodes.restart(node)));
     const failed = starts.find((start) => start.status === 'rejected');
     if (failed) throw new Unexplorable('not-restarted', messageOf(failed.reason));
@@ -54,7 +65,15 @@ export function restartsOf({ plan, resolved: { system }, cluster, signal }: RunC
     // be a mock that holds what `setUp` has created.
     return (faults || servesClients) && !isDatabase(role) && !isStore(role);
   };
+  const hasPort = (node: NodeId): boolean => roleOf(topology, node)!.listens;
+  const killable = faultNodes(topology).filter(isStateless);
   return {
+    killable,
+    workers: killable.filter((node) => !hasPort(node)),
+    async killAndRestart(node, onKilled) {
+      await restart([node], onKilled);
+      return hasPort(node);
+    },
     restart: () => restart(nodes.ids.filter(isStateless)),
     // Restarts all crashed nodes, including any that crash meanwhile, and describes the first
     // crash.

@@ -29,7 +29,13 @@ export interface Store {
   isBlocked?(session: number): Promise<boolean>;
   /** While it is paused, the session waits for a lock at its next write, inside its statement. */
   setPaused?(session: number, isPaused: boolean): Promise<void>;
+  /** What those of these keys hold that exist. */
+  kindsOfKeys?(keys: readonly string[]): Promise<KeyKind[]>;
+  /** Removes those of these keys that would expire within `ms`. */
+  expireKeys?(keys: readonly string[], ms: number): Promise<void>;
 }
+
+export type KeyKind = 'value' | 'collection';
 
 /** Opens the stores of one server, and adds their connections to `stack` for closing. */
 export type OpenStores = (url: string, stack: AsyncDisposableStack) => Promise<Store[]>;

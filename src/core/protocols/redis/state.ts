@@ -9,7 +9,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ChainableCommander, Redis } from 'ioredis';
-import { statementMsMax, type OpenStores, type ReadOrigin, type Store } from '../common/store.ts';
+import {
+  statementMsMax,
+  type KeyKind,
+  type OpenStores,
+  type ReadOrigin,
+  type Store,
+} from '../common/store.ts';
 
 /** Limits the passes of one reset. */
 const passesMax = 3;
@@ -160,6 +166,31 @@ class RedisStore implements Store {
         }
       }
       await execAll(writes);
+    }
+  }
+
+  async kindsOfKeys(keys: readonly string[]): Promise<KeyKind[]> {
+    await this.sync();
+    const reads = this.#client.multi();
+    for (const database of this.#databases) {
+      reads.select(database);
+      for (const key of keys) reads.type(key);
+    }
+    // SELECT replies with OK.
+    const types = (await execAll(reads)).filter((reply) => reply !== 'OK' && reply !== 'none');
+    return types.map((type) => (type === 'string' ? 'value' : 'collection'));
+  }
+
+  async expireKeys(keys: readonly string[], ms: number): Promise<void> {
+    await this.sync();
+    for (const database of this.#databases) {
+      await this.#client.select(database);
+      for (const key of keys) {
+        const ttlMs = await this.#client.pttl(key);
+        if (ttlMs < 0 || ttlMs > ms) continue;
+        await this.#client.del(key);
+        this.#markDirty([Buffer.from(key)]);
+      }
     }
   }
 

@@ -1,0 +1,141 @@
+/**
+ * Describes the work that a request leaves to workers, timers, callbacks or its own process: which
+ * statements belong to it, how long it may be silent, and which part each table plays in it.
+ */
+import { bareName } from '../../checkers/explore/names.ts';
+import type { Observation, Statement, TableUse } from '../core/model/explore.ts';
+import { isKeyValue, isServiceCall, isSql } from '../core/protocols/registry.ts';
+import type { Pace, Timer } from '../core/seams/statement-scheduler.ts';
+import { nsPerMs } from '../core/time.ts';
+import { templateOf } from '../network/scheduler/templates.ts';
+import { type DatabaseSchema, footprintOf, statementAccess } from './footprint.ts';
+import { mayFindWorkOf } from './timers.ts';
+import { isTrailing, quietMsByTrailing } from './trailing.ts';
+
+export interface BackgroundWork {
+  /** The statements of each undisturbed execution, including the request's own. */
+  readonly statements: readonly Statement[];
+  /** Present if some of the work is slow, so that a short wait after the response would miss it. */
+  readonly pace: Pace | undefined;
+  readonly tableUse: TableUse;
+  /** The timers that use what the request writes, and have found no work in it. */
+  readonly idleTimers: readonly Timer[];
+}
+
+/** The silence that the survey waits for, once a request seems to have left work to others. */
+export const surveyGapMs = 1500;
+/** Timers and jobs run late on a busy host, so each measured time is stretched. */
+const stretch = { gap: 1.5, period: 1.25 };
+
+const longestPeriodMs = (timers: readonly Timer[]): number =>
+  stretch.period * Math.max(0, ...timers.map(({ periodMs = 0 }) => periodMs));
+
+/** The silence after which the survey takes a request as done, given what it has caused so far. */
+export function surveyQuietMs(
+  soFar: Pick<Observation, 'statements' | 'rows'>,
+  mayHaveDeferred: boolean,
+  timers: readonly Timer[],
+  schema: DatabaseSchema,
+): number {
+  const footprint = footprintOf(soFar, schema);
+  const relevant = timers.filter((timer) => mayFindWorkOf(timer, footprint, schema));
+  const leadsToMore = (statement: Statement): boolean =>
+    isTrailing(statement) ||
+    (isServiceCall(statement.protocol) && statementAccess(statement).kind === 'write');
+  const isHandedOver = mayHaveDeferred || soFar.statements.some(leadsToMore);
+  return (isHandedOver ? surveyGapMs : quietMsByTrailing.slow) + longestPeriodMs(relevant);
+}
+
+/** `statements` are those that all `runs` share. */
+export function describeWork(
+  runs: readonly Observation[],
+  statements: readonly Statement[],
+  isSlow: boolean,
+  timers: readonly Timer[],
+  schema: DatabaseSchema,
+): BackgroundWork {
+  const polls = runs.flatMap((run) => run.statements).filter(({ isPoll }) => isPoll);
+  const fruitful = new Set(polls.map(templateOf));
+  const finders = timers.filter((timer) => fruitful.has(templateOf(timer)));
+  const footprint = footprintOf(runs[0]!, schema);
+  const idleTimers = timers.filter(
+    (timer) => !finders.includes(timer) && mayFindWorkOf(timer, footprint, schema),
+  );
+  return {
+    statements,
+    pace: isSlow ? paceOf(runs, longestPeriodMs(finders)) : undefined,
+    tableUse: tableUseOf(statements, polls, idleTimers, footprint.writes),
+    idleTimers: idleTimers.filter(({ protocol }) => !isKeyValue(protocol)),
+  };
+}
+
+function paceOf(runs: readonly Observation[], periodMs: number): Pace {
+  const gapsMs = runs.flatMap(({ statements }) =>
+    statements.map((statement, index) => {
+      const endsNs = statements.slice(0, index).map(({ endedNs = 0 }) => endedNs);
+      if (!isTrailing(statement)) return 0;
+      // Without an earlier statement, the delay after the response is unknown.
+      if (index === 0) return surveyGapMs;
+      const gapMs = (statement.arrivedNs - Math.max(...endsNs)) / nsPerMs;
+      // A longer wait for a poll means that the job was not due at once.
+      return statement.isPoll && gapMs <= periodMs ? 0 : gapMs;
+    }),
+  );
+  // Only `explore.settled` can have waited through a longer gap, and it will do so again.
+  const longestMs = Math.min(surveyGapMs, Math.max(...gapsMs));
+  const gapMs = Math.max(quietMsByTrailing.slow, stretch.gap * longestMs);
+  return { gapMs, quietMs: gapMs + periodMs };
+}
+
+type Request = Pick<Statement, 'protocol' | 'text'>;
+
+const tablesIn = (requests: readonly Request[], sides: ('reads' | 'writes')[]): Set<string> =>
+  new Set(
+    requests
+      .filter(({ protocol }) => isSql(protocol))
+      .flatMap((request) => sides.flatMap((side) => statementAccess(request)[side]))
+      .map(bareName),
+  );
+
+function tableUseOf(
+  statements: readonly Statement[],
+  polls: readonly Statement[],
+  idleTimers: readonly Timer[],
+  written: ReadonlySet<string>,
+): TableUse {
+  const trailing = statements.filter(isTrailing);
+  const polled = tablesIn(polls, ['reads', 'writes']);
+  const consuming = trailing.filter(({ text }) => /\b(?<!DO |KEY )(UPDATE|DELETE)\b/i.test(text));
+  const ownWrites = tablesIn(
+    statements.filter((each) => !isTrailing(each)),
+    ['writes'],
+  );
+  return {
+    written: [...written],
+    own: [...ownWrites.difference(polled).difference(tablesIn(trailing, ['writes']))],
+    polled: [...polled],
+    queues: [...polled.intersection(tablesIn(consuming, ['writes']))],
+    watched: [...tablesIn(idleTimers, ['reads', 'writes']).difference(polled)],
+  };
+}
+
+/** The work of a subject's requests together. */
+export function combineWork(all: readonly BackgroundWork[]): BackgroundWork {
+  const paces = all.flatMap(({ pace }) => pace ?? []);
+  const longest = (time: keyof Pace): number => Math.max(...paces.map((pace) => pace[time]));
+  const tables = (part: keyof TableUse): string[] => [
+    ...new Set(all.flatMap(({ tableUse }) => tableUse[part])),
+  ];
+  return {
+    statements: all.flatMap(({ statements }) => statements),
+    pace: paces.length > 0 ? { gapMs: longest('gapMs'), quietMs: longest('quietMs') } : undefined,
+    tableUse: {
+      written: tables('written'),
+      own: tables('own'),
+      polled: tables('polled'),
+      queues: tables('queues'),
+      watched: tables('watched'),
+    },
+    idleTimers: all.flatMap(({ idleTimers }) => idleTimers),
+  };
+}

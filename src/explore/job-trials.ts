@@ -1,0 +1,143 @@
+/**
+ * Plans the trials that act on background work: kills, stalled jobs, and callbacks that come twice
+ * or late. The candidates come from the statements of undisturbed executions.
+ */
+import type { Actor, Intervention, Statement } from '../core/model/explore.ts';
+import { isKeyValue, isServiceCall } from '../core/protocols/registry.ts';
+import { mayCommit, type PlannedTrial, trialRanks } from './disturbances.ts';
+import {
+  canConflict,
+  type DatabaseSchema,
+  type Footprint,
+  footprintOf,
+  statementAccess,
+} from './footprint.ts';
+import { isTrailing, slowStatementsOf } from './trailing.ts';
+
+const isWrite = (statement: Statement): boolean => {
+  const { kind, isOpaque = false } = statementAccess(statement);
+  return kind === 'write' || isOpaque;
+};
+
+const isOutsideCall = (statement: Statement): boolean =>
+  isServiceCall(statement.protocol) && isWrite(statement);
+
+const isDurable = (statement: Statement): boolean =>
+  mayCommit(statement) && !statement.isError && !statement.isCallback;
+
+const trialOf = (disturbance: Intervention, rank: number): PlannedTrial => ({ disturbance, rank });
+
+/** `killable` lists the nodes that dsp may kill. */
+export const interventionsOf = (
+  statements: readonly Statement[],
+  killable: readonly string[],
+): PlannedTrial[] => [
+  ...callbackTrialsOf(statements),
+  ...stallsOf(statements),
+  ...killsOf(statements, killable),
+];
+
+/**
+ * A kill costs a restart, so it is planned only between effects that no transaction can join. A cut
+ * between two of a request's own SQL writes leaves the same rows.
+ */
+function killsOf(statements: readonly Statement[], killable: readonly string[]): PlannedTrial[] {
+  const hasWork = statements.some((each) => isTrailing(each) && isWrite(each));
+  const hasPoll = statements.some(({ isPoll }) => isPoll);
+  const durable = statements.filter(isDurable);
+  const after = durable.filter((statement, index) => {
+    const next = durable[index + 1];
+    // A job that no poll has fetched may be acknowledged later, by a response or to a broker.
+    if (next === undefined) return statement.actor === undefined && !hasPoll;
+    if (hasWork) return true;
+    const isOfCache = isKeyValue(statement.protocol) || isKeyValue(next.protocol);
+    return !isOfCache && (isOutsideCall(statement) || isOutsideCall(next));
+  });
+  // Until its first write, work that no poll has fetched may exist only in memory.
+  const unpolled = statements.filter(
+    (each) => isTrailing(each) && (each.isPoll || isWrite(each)) && !each.isCallback,
+  );
+  const before = Array.from(
+    Map.groupBy(unpolled, ({ from }) => from).values(),
+    ([first]) => first!,
+  );
+  const canKill = ({ from }: Statement): boolean => killable.includes(from);
+  return [
+    ...after
+      .filter(canKill)
+      .map(({ id }) => trialOf({ kind: 'kill', statement: id }, trialRanks.likely)),
+    ...before
+      .filter((each) => canKill(each) && !each.isPoll)
+      .map(({ id }) => trialOf({ kind: 'kill', statement: id, isBefore: true }, trialRanks.likely)),
+  ];
+}
+
+/**
+ * The statements after which a job can be stalled: it has seen or done something, and has a write
+ * ahead. A write to Redis is atomic, and its connection may also renew the job's lease.
+ */
+function stallPointsOf(work: readonly Statement[]): Statement[] {
+  return work.filter((statement, index) => {
+    const { kind } = statementAccess(statement);
+    if (statement.isCallback || (isKeyValue(statement.protocol) && kind !== 'read')) return false;
+    const hasWriteAhead = work
+      .slice(index + 1)
+      .some((later) => later.from === statement.from && isWrite(later));
+    return hasWriteAhead && kind !== 'begin' && kind !== 'session';
+  });
+}
+
+const stallRankOf = (statement: Statement): number =>
+  statement.isPoll || !isWrite(statement) ? trialRanks.likeliest : trialRanks.likely;
+
+/** Another worker can take the same job only if it polls. */
+function stallsOf(statements: readonly Statement[]): PlannedTrial[] {
+  const pollers = new Set(statements.filter(({ isPoll }) => isPoll).map(({ from }) => from));
+  const jobs = statements.filter(({ actor, from }) => actor === undefined && pollers.has(from));
+  return stallPointsOf(jobs).map((each) =>
+    trialOf({ kind: 'stall', statement: each.id }, stallRankOf(each)),
+  );
+}
+
+/**
+ * The callbacks of outside systems. A node with a database is part of the service, and need not
+ * repeat or reorder its calls.
+ */
+function callbackTrialsOf(statements: readonly Statement[]): PlannedTrial[] {
+  const insiders = new Set(
+    statements.filter(({ protocol }) => !isServiceCall(protocol)).map(({ from }) => from),
+  );
+  const callbacks = statements.filter(({ isCallback, from }) => isCallback && !insiders.has(from));
+  return callbacks.flatMap((callback, index) => {
+    const next = callbacks[index + 1];
+    const handling = statements
+      .slice(statements.indexOf(callback), next && statements.indexOf(next))
+      .filter(({ from }) => from === callback.to);
+    const trials = stallPointsOf(handling).map((each) =>
+      trialOf({ kind: 'stall', statement: each.id, redelivers: true }, stallRankOf(each)),
+    );
+    const kinds = next ? (['reorder', 'duplicate'] as const) : (['duplicate'] as const);
+    const late = kinds.map((kind) =>
+      trialOf({ kind, statement: callback.id }, trialRanks.likeliest),
+    );
+    return late.concat(trials);
+  });
+}
+
+/** Races the slow work of the request `first` against the other request, with this footprint. */
+export function jobRacesOf(
+  first: Actor,
+  statements: readonly Statement[],
+  other: Footprint,
+  schema: DatabaseSchema,
+): PlannedTrial[] {
+  const work = slowStatementsOf(statements);
+  const isShared = (statement: Statement): boolean =>
+    canConflict(footprintOf({ statements: [statement], rows: [] }, schema), other);
+  return stallPointsOf(work)
+    .filter(isShared)
+    .map(({ id }) => ({
+      disturbance: { kind: 'race', first, switches: [id], stallsJob: true },
+      rank: trialRanks.likely,
+    }));
+}
