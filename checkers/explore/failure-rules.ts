@@ -17,7 +17,7 @@ import { findOverwrittenValues, isIn, judgeKill } from './work-rules.ts';
 
 /** Returns a ruling for each table or column that is doubled or missing, or else one warning. */
 export function judgeFailure(evidence: TrialEvidence): Ruling[] {
-  const { baseline, disturbance, run, retry, changed, succeeded, isFinal, when } = evidence;
+  const { baseline, disturbance, run, retry, changed, succeeded, when } = evidence;
   // A kill may lose an outside call, which no row shows.
   const undone = disturbance.kind === 'kill' ? judgeKill(evidence) : undefined;
   if (essential(changed).length === 0) return undone ?? [];
@@ -38,7 +38,7 @@ export function judgeFailure(evidence: TrialEvidence): Ruling[] {
   if (found.length > 0 || undone) return found.length > 0 ? found : undone!;
   // A job that has been retried says so in its row, as in a count of attempts.
   const isOnlyQueue = essential(changed).every((fact) => isIn(baseline, 'queues', fact));
-  if (isOnlyQueue && !isFinal && disturbance.kind !== 'stall')
+  if (isOnlyQueue && succeeded[0] && disturbance.kind !== 'stall')
     return [ruling('warning', 'unfinished-work', id, `${response}, and its job ends differently`)];
   // The whole change is stored, although the reply was not a success.
   if (hasSameRows(run, once))

@@ -24,6 +24,8 @@ export interface BackgroundWork {
 
 /** The silence that the survey waits for, once a request seems to have left work to others. */
 export const surveyGapMs = 1500;
+/** The same for a request whose work has been found to start even later. */
+export const patientGapMs = 3500;
 /** Timers and jobs run late on a busy host, so each measured time is stretched. */
 const stretch = { gap: 1.5, period: 1.25 };
 
@@ -46,11 +48,14 @@ export function surveyQuietMs(
   return (isHandedOver ? surveyGapMs : quietMsByTrailing.slow) + longestPeriodMs(relevant);
 }
 
-/** `statements` are those that all `runs` share. */
+/**
+ * `statements` are those that all `runs` share. If the work is slow, `awaitedGapMs` is the silence
+ * that the runs have waited for.
+ */
 export function describeWork(
   runs: readonly Observation[],
   statements: readonly Statement[],
-  isSlow: boolean,
+  awaitedGapMs: number | undefined,
   timers: readonly Timer[],
   schema: DatabaseSchema,
 ): BackgroundWork {
@@ -63,26 +68,26 @@ export function describeWork(
   );
   return {
     statements,
-    pace: isSlow ? paceOf(runs, longestPeriodMs(finders)) : undefined,
+    pace: awaitedGapMs ? paceOf(runs, longestPeriodMs(finders), awaitedGapMs) : undefined,
     tableUse: tableUseOf(statements, polls, idleTimers, footprint.writes),
     idleTimers: idleTimers.filter(({ protocol }) => !isKeyValue(protocol)),
   };
 }
 
-function paceOf(runs: readonly Observation[], periodMs: number): Pace {
+function paceOf(runs: readonly Observation[], periodMs: number, awaitedGapMs: number): Pace {
   const gapsMs = runs.flatMap(({ statements }) =>
     statements.map((statement, index) => {
       const endsNs = statements.slice(0, index).map(({ endedNs = 0 }) => endedNs);
       if (!isTrailing(statement)) return 0;
       // Without an earlier statement, the delay after the response is unknown.
-      if (index === 0) return surveyGapMs;
+      if (index === 0) return awaitedGapMs;
       const gapMs = (statement.arrivedNs - Math.max(...endsNs)) / nsPerMs;
       // A longer wait for a poll means that the job was not due at once.
       return statement.isPoll && gapMs <= periodMs ? 0 : gapMs;
     }),
   );
   // Only `explore.settled` can have waited through a longer gap, and it will do so again.
-  const longestMs = Math.min(surveyGapMs, Math.max(...gapsMs));
+  const longestMs = Math.min(awaitedGapMs, Math.max(...gapsMs));
   const gapMs = Math.max(quietMsByTrailing.slow, stretch.gap * longestMs);
   return { gapMs, quietMs: gapMs + periodMs };
 }
@@ -110,9 +115,14 @@ function tableUseOf(
     statements.filter((each) => !isTrailing(each)),
     ['writes'],
   );
+  const hasWork = trailing.some((each) => statementAccess(each).kind !== 'read');
+  // No statement names the tables that a trigger or a function writes.
+  const own = hasWork
+    ? ownWrites.difference(polled).difference(tablesIn(trailing, ['writes']))
+    : written;
   return {
     written: [...written],
-    own: [...ownWrites.difference(polled).difference(tablesIn(trailing, ['writes']))],
+    own: [...own],
     polled: [...polled],
     queues: [...polled.intersection(tablesIn(consuming, ['writes']))],
     watched: [...tablesIn(idleTimers, ['reads', 'writes']).difference(polled)],

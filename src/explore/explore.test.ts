@@ -267,16 +267,21 @@ describe('inconclusive results', () => {
     expect(explored.types).toEqual(['not-compared', 'tables-left-out']);
   });
 
-  test('work that continues after the response needs explore.settled', async () => {
+  test('work that never ends after the response needs explore.settled', async () => {
     const cluster = new MemoryCluster();
+    let requests = 0;
     const deposit = async (query: Query, id: number): Promise<number> => {
-      void cluster.sleep(100).then(() => query(addTen(id)).catch(() => {}));
+      const request = ++requests;
+      const isLatest = () => request === requests;
+      void (async () => {
+        while (await cluster.sleep(200).then(isLatest)) await query(addTen(id)).catch(() => {});
+      })();
       return 202;
     };
-    const explored = await exploreInMemory({ actions: { deposit } }, races, cluster);
-    expect(explored).toMatchObject({ verdict: 'unknown (undecided)', types: ['background-work'] });
-    expect(explored.ended.limits).toContain('races of background jobs');
-    expect(explored.ended.untested![0]!.why).toContain('background work is not raced');
+    const settings = { ...races, timeLimitSeconds: 5 };
+    const explored = await exploreInMemory({ actions: { deposit } }, settings, cluster);
+    expect(explored.verdict).toMatch(/^unknown/);
+    expect(explored.types).toContain('background-work');
   });
 
   test('a service that writes nothing does not pass', async () => {

@@ -8,10 +8,12 @@
  * no verdict: it records marks (entries) in the history, which `checkers/explore` judges
  * afterwards.
  */
-import type { UntestedSubject } from '../core/model/explore.ts';
+import type { ExploreMarks, UntestedSubject } from '../core/model/explore.ts';
+import type { Timer } from '../core/seams/statement-scheduler.ts';
 import { clockMs } from '../core/time.ts';
 import { blindSpotsOf, isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
+import { findDelayingActions, untracedWritesIn } from './delayed-work.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import { RequestPreparer } from './request-preparer.ts';
 import { Unexplorable } from './seams.ts';
@@ -28,7 +30,7 @@ import {
   whyNoSubject,
 } from './untested.ts';
 
-/** How often the plan is made again, because a slow timer has shown itself. */
+/** How often the plan is made again, because slow background work has shown itself. */
 const replansMax = 2;
 
 /** Also resolves if the run is interrupted, after recording which trials are left. */
@@ -38,10 +40,14 @@ class Explorer {
   readonly #context: ExploreContext;
   readonly #preparer: RequestPreparer;
   readonly #startMs: number;
-  /** The type and subject of each inconclusive result that has been recorded. */
-  readonly #inconclusive = new Set<string>();
+  /** By type and subject. They are recorded at the end, because a new plan may remove their cause. */
+  readonly #inconclusive = new Map<string, ExploreMarks['explore-doubt']>();
   readonly #timers: TimerWatch;
   #replans = 0;
+  /** The writes that belong to no known request or timer. */
+  #untracedWrites: readonly Timer[] = [];
+  /** The actions that start work after a long delay. Undefined until such writes are seen. */
+  #delayingActions: readonly string[] | undefined;
   /** The keys of the differences that need no further confirmation. */
   readonly #reported = new Set<string>();
   /** The background work that trials could not test, by subject and reason. */
@@ -69,13 +75,18 @@ class Explorer {
 
   async run(): Promise<void> {
     const { note, settings, signal } = this.#context;
+    let isInterrupted = false;
     try {
-      while ((await this.#runSubjects(await this.#plan())) === 'replan') this.#replans += 1;
+      while ((await this.#runSubjects(await this.#plan())) === 'replan') this.#discardPlan();
       this.#markMissingWrites();
     } catch (error) {
       if (!signal.aborted) throw error;
-      note('explore-doubt', { type: 'interrupted', why: 'the exploration was interrupted' });
+      isInterrupted = true;
+    } finally {
+      for (const doubt of this.#inconclusive.values()) note('explore-doubt', doubt);
     }
+    if (isInterrupted)
+      note('explore-doubt', { type: 'interrupted', why: 'the exploration was interrupted' });
     note('explore-ended', {
       coverage: this.#queues.map(({ coverage }) => coverage),
       seconds: Number(this.#elapsedSeconds().toFixed(1)),
@@ -86,8 +97,9 @@ class Explorer {
         ...this.#requestsWithoutSubject(),
         ...unscheduledWork(
           this.#context,
-          this.#surveyed.filter(({ action }) => this.#isSelected(action)),
-          [...this.#timers.unscheduled.values()],
+          this.#selected,
+          this.#timers.unscheduled,
+          this.#untracedWrites,
         ),
         ...this.#untestedWork.values(),
       ],
@@ -109,6 +121,40 @@ class Explorer {
     return this.#surveyed.some((each) => (each.isRead ? each.changesRows : each.writes));
   }
 
+  get #selected(): SurveyedRequest[] {
+    return this.#surveyed.filter(({ action }) => this.#isSelected(action));
+  }
+
+  /** Work that no execution waited for may have caused any doubt so far, except a crash. */
+  #discardPlan(): void {
+    this.#replans += 1;
+    this.#untestedWork.clear();
+    for (const [key, { type }] of this.#inconclusive)
+      if (type !== 'crash') this.#inconclusive.delete(key);
+  }
+
+  /** Looks for slow timers and delayed work, which the present plan does not wait for. */
+  async #needsNewPlan(schema: DatabaseSchema): Promise<boolean> {
+    const context = this.#context;
+    const mayReplan = this.#replans < replansMax && !this.#isOutOfTime();
+    if (mayReplan && (await this.#timers.findSlowTimer(this.#surveyed, schema))) return true;
+    const writes = untracedWritesIn(await context.scheduler.timers(), this.#surveyed, schema);
+    this.#untracedWrites = writes;
+    if (!mayReplan || writes.length === 0 || this.#delayingActions !== undefined) return false;
+    this.#delayingActions = [];
+    try {
+      this.#delayingActions = await findDelayingActions(
+        writes,
+        this.#selected,
+        context,
+        this.#preparer,
+      );
+    } catch (error) {
+      this.#giveUp(this.#selected[0]!.id, error);
+    }
+    return this.#delayingActions.length > 0;
+  }
+
   /** Surveys the service, and fills a trial queue for each selected subject. */
   async #plan(): Promise<SharedExploration> {
     const context = this.#context;
@@ -123,7 +169,7 @@ class Explorer {
     const byAction = Map.groupBy(this.#surveyed, ({ action }) => action);
     // The read-only actions run after each execution, to show what clients would see.
     const readers = requests.actions.filter((name) => byAction.get(name)?.every(isReadOnly));
-    for (const request of this.#surveyed.filter(({ action }) => this.#isSelected(action))) {
+    for (const request of this.#selected) {
       const spots = blindSpotsOf(request, this.#backgroundWrites, readers.length > 0, schema);
       for (const [type, why] of spots) this.#markInconclusive(request.id, type, why);
     }
@@ -209,7 +255,8 @@ class Explorer {
       this.#showProgress(action);
       try {
         if (this.#isOutOfTime()) throw new Unexplorable('not-begun', 'the time limit came first');
-        const basis = { schema, timers: this.#timers.periodic };
+        const isDelaying = this.#delayingActions?.includes(action) === true;
+        const basis = { schema, timers: this.#timers.periodic, isDelaying };
         const requests = await surveyAction(action, this.#context, this.#preparer, basis);
         this.#surveyed.push(...requests);
         if (requests.length === 0) this.#silentActions.push(action);
@@ -224,18 +271,14 @@ class Explorer {
   /**
    * Runs the subjects in two rounds. The first has only the trials that are likeliest to find a
    * bug, so that a time limit does not leave the later subjects untried. It stops for a new plan if
-   * a slow timer shows itself, because the trials have not waited for that timer's work.
+   * slow work shows itself, because the trials have not waited for that.
    */
   async #runSubjects(shared: SharedExploration): Promise<'done' | 'replan'> {
-    const hasFoundTimer = async (): Promise<boolean> =>
-      this.#replans < replansMax &&
-      !this.#isOutOfTime() &&
-      (await this.#timers.findSlowTimer(this.#surveyed, shared.schema));
     const unfinished = new Set(this.#queues);
     for (const isFirstRound of [true, false])
       for (const queue of unfinished) {
         const { id } = queue.subject;
-        if (await hasFoundTimer()) return 'replan';
+        if (await this.#needsNewPlan(shared.schema)) return 'replan';
         if (this.#isOutOfTime()) return 'done';
         this.#showProgress(id);
         try {
@@ -248,7 +291,7 @@ class Explorer {
       }
     if (this.#hasWritten && !this.#isOutOfTime())
       await this.#timers.completeLookout(this.#surveyed);
-    return (await hasFoundTimer()) ? 'replan' : 'done';
+    return (await this.#needsNewPlan(shared.schema)) ? 'replan' : 'done';
   }
 
   /** An `Unexplorable` ends only its subject. Any other error ends the exploration. */
@@ -260,9 +303,7 @@ class Explorer {
   /** Records why a subject cannot pass, once for each type of cause. */
   #markInconclusive(subject: string, type: string, why: string): void {
     const key = `${type} ${subject}`;
-    if (this.#inconclusive.has(key)) return;
-    this.#inconclusive.add(key);
-    this.#context.note('explore-doubt', { subject, type, why });
+    if (!this.#inconclusive.has(key)) this.#inconclusive.set(key, { subject, type, why });
   }
 
   #showProgress(subject: string): void {

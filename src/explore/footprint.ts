@@ -60,6 +60,17 @@ export function footprintOf(
   return { reads, writes };
 }
 
+/** Whether the statement writes anything other than ignored tables. */
+export function isComparedWrite(statement: Sent, { tables, ignore }: DatabaseSchema): boolean {
+  const { kind, writes, isOpaque = false } = statementAccess(statement);
+  if (isOpaque) return true;
+  // The ignored column `users.credits` must not be taken for a table `credits`.
+  const ignored = new Set(ignore.filter((name) => Object.hasOwn(tables, name)).map(bareName));
+  const isIgnored =
+    isSql(statement.protocol) && writes.every((table) => ignored.has(bareName(table)));
+  return kind === 'write' && !isIgnored;
+}
+
 export const canConflict = (a: Footprint, b: Footprint): boolean => affects(a, b) || affects(b, a);
 
 /** Whether the first footprint writes something that the other reads or writes. */

@@ -10,6 +10,7 @@ import {
   type DatabaseSchema,
   type Footprint,
   footprintOf,
+  isComparedWrite,
   statementAccess,
 } from './footprint.ts';
 import { isTrailing, slowStatementsOf } from './trailing.ts';
@@ -31,31 +32,37 @@ const trialOf = (disturbance: Intervention, rank: number): PlannedTrial => ({ di
 export const interventionsOf = (
   statements: readonly Statement[],
   killable: readonly string[],
+  schema: DatabaseSchema,
 ): PlannedTrial[] => [
   ...callbackTrialsOf(statements),
   ...stallsOf(statements),
-  ...killsOf(statements, killable),
+  ...killsOf(statements, killable, schema),
 ];
 
 /**
  * A kill costs a restart, so it is planned only between effects that no transaction can join. A cut
  * between two of a request's own SQL writes leaves the same rows.
  */
-function killsOf(statements: readonly Statement[], killable: readonly string[]): PlannedTrial[] {
-  const hasWork = statements.some((each) => isTrailing(each) && isWrite(each));
+function killsOf(
+  statements: readonly Statement[],
+  killable: readonly string[],
+  schema: DatabaseSchema,
+): PlannedTrial[] {
+  const isEffect = (each: Statement) => !isKeyValue(each.protocol) && isComparedWrite(each, schema);
+  const hasWork = statements.some((each) => isTrailing(each) && isEffect(each));
   const hasPoll = statements.some(({ isPoll }) => isPoll);
   const durable = statements.filter(isDurable);
   const after = durable.filter((statement, index) => {
     const next = durable[index + 1];
     // A job that no poll has fetched may be acknowledged later, by a response or to a broker.
-    if (next === undefined) return statement.actor === undefined && !hasPoll;
+    if (next === undefined) return hasWork && statement.actor === undefined && !hasPoll;
     if (hasWork) return true;
     const isOfCache = isKeyValue(statement.protocol) || isKeyValue(next.protocol);
     return !isOfCache && (isOutsideCall(statement) || isOutsideCall(next));
   });
   // Until its first write, work that no poll has fetched may exist only in memory.
   const unpolled = statements.filter(
-    (each) => isTrailing(each) && (each.isPoll || isWrite(each)) && !each.isCallback,
+    (each) => isTrailing(each) && (each.isPoll || isEffect(each)) && !each.isCallback,
   );
   const before = Array.from(
     Map.groupBy(unpolled, ({ from }) => from).values(),

@@ -5,19 +5,24 @@
  * An action is a function of the user's workload that sends requests. The service handles a request
  * with statements to its databases. Some may follow the response; see `trailing.ts`.
  */
-import { bareName } from '../../checkers/explore/names.ts';
 import type { Observation, Reply, Statement } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
 import type { Timer } from '../core/seams/statement-scheduler.ts';
 import {
   type BackgroundWork,
   describeWork,
+  patientGapMs,
   surveyGapMs,
   surveyQuietMs,
 } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { commonStatements } from './disturbances.ts';
-import { changedNames, type DatabaseSchema, statementAccess } from './footprint.ts';
+import {
+  changedNames,
+  type DatabaseSchema,
+  isComparedWrite,
+  statementAccess,
+} from './footprint.ts';
 import type { PreparedRequests } from './prepared-requests.ts';
 import { type RequestPath, type RequestPreparer, requestsMax } from './request-preparer.ts';
 import { isTrailing, quietMsByTrailing, slowStatementsOf } from './trailing.ts';
@@ -50,6 +55,8 @@ export interface SurveyedRequest extends RequestPath {
 export interface SurveyBasis {
   readonly schema: DatabaseSchema;
   readonly timers: readonly Timer[];
+  /** The action is known to start work after a long delay. */
+  readonly isDelaying: boolean;
 }
 
 /** Surveys the requests of one action, after the other actions that it needs. */
@@ -172,11 +179,12 @@ async function surveyRequest(
   basis: SurveyBasis,
 ): Promise<Omit<SurveyedRequest, 'id' | keyof RequestPath>> {
   const { requests: workload, wallMs } = context;
-  const { schema, timers } = basis;
+  const { schema, isDelaying } = basis;
+  const gapMs = isDelaying ? patientGapMs : surveyGapMs;
   const { line, isRead } = prepared.participants.actors[0]!.action;
   let hasFallenSilent = true;
   const survey = {
-    pace: { gapMs: surveyGapMs, quietMs: surveyGapMs },
+    pace: { gapMs, quietMs: gapMs },
     awaitWork: async (reply: Reply) => {
       if (!(await awaitUnknownWork(reply, context, basis))) hasFallenSilent = false;
     },
@@ -188,15 +196,21 @@ async function surveyRequest(
   if (observed.statements.some(isTrailing)) runs.push(await run());
 
   const slowStatements = commonSlowStatements(runs);
-  const isSlow = slowStatements.some((each) => isWrite(each, schema));
-  const work = describeWork(runs, commonStatements(runs), isSlow, timers, schema);
+  const isSlow = slowStatements.some((each) => isComparedWrite(each, schema));
+  const work = describeWork(
+    runs,
+    commonStatements(runs),
+    isSlow ? gapMs : undefined,
+    basis.timers,
+    schema,
+  );
   // If the workload has an `explore.settled`, that waits for the slow statements.
   const unawaited = workload.isSettled === undefined ? slowStatements : [];
   const isOpenEnded = isSlow && unawaited.length > 0;
 
   const changesRows = changedNames(observed.rows, schema, wallMs()).length > 0;
   const writesElsewhere = observed.statements.some(
-    (each) => !isSql(each.protocol) && isWrite(each, schema),
+    (each) => !isSql(each.protocol) && isComparedWrite(each, schema),
   );
   return {
     line: line!,
@@ -220,9 +234,12 @@ async function surveyRequest(
 async function awaitUnknownWork(
   { status }: Reply,
   { scheduler, state, boundMs }: ExploreContext,
-  { timers, schema }: SurveyBasis,
+  { timers, schema, isDelaying }: SurveyBasis,
 ): Promise<boolean> {
-  for (let waitedMs = 0, quietMs = quietMsByTrailing.slow; quietMs > waitedMs;) {
+  for (
+    let waitedMs = 0, quietMs = isDelaying ? patientGapMs : quietMsByTrailing.slow;
+    quietMs > waitedMs;
+  ) {
     if (!(await scheduler.awaitQuiet(quietMs, boundMs + quietMs))) return false;
     waitedMs = quietMs;
     const { statements, unread } = await scheduler.peek();
@@ -240,17 +257,6 @@ function chooseQuietMs(runs: readonly Observation[], slowStatements: readonly St
   if (slowStatements.length > 0) return quietMsByTrailing.slow;
   if (commonStatements(runs).some(isTrailing)) return quietMsByTrailing.prompt;
   return quietMsByTrailing.none;
-}
-
-/** Whether the statement writes anything other than ignored tables. */
-function isWrite(statement: Statement, { tables, ignore }: DatabaseSchema): boolean {
-  const { kind, writes, isOpaque = false } = statementAccess(statement);
-  if (isOpaque) return true;
-  // The ignored column `users.credits` must not be taken for a table `credits`.
-  const ignored = new Set(ignore.filter((name) => Object.hasOwn(tables, name)).map(bareName));
-  const isIgnored =
-    isSql(statement.protocol) && writes.every((table) => ignored.has(bareName(table)));
-  return kind === 'write' && !isIgnored;
 }
 
 /** The trailing statements that are slow in every run. */

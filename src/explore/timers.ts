@@ -23,6 +23,7 @@ import { quietMsByTrailing } from './trailing.ts';
 
 interface Surveyed {
   readonly observed: Observation;
+  readonly work?: Pick<Observation, 'statements'>;
 }
 
 /** The first watch is just long enough for a timer that fires each second. */
@@ -53,7 +54,7 @@ export class TimerWatch {
   /** The timers that the idle service has repeated. */
   periodic: readonly Timer[] = [];
   /** The candidates that it has not repeated in time, and that may find a request's work. */
-  readonly unscheduled = new Map<string, Timer>();
+  unscheduled: readonly Timer[] = [];
   readonly #context: ExploreContext;
   /** The keys of the candidates that have had their watch. */
   readonly #awaited = new Set<string>();
@@ -107,7 +108,7 @@ export class TimerWatch {
    * proved periodic. The requests must then be surveyed again.
    */
   async findSlowTimer(surveyed: readonly Surveyed[], schema: DatabaseSchema): Promise<boolean> {
-    const { scheduler, state } = this.#context;
+    const { scheduler } = this.#context;
     const footprints = surveyed.map(({ observed }) => footprintOf(observed, schema));
     const usual = new Set(
       surveyed
@@ -122,15 +123,16 @@ export class TimerWatch {
     const candidates = this.#newIn(all).filter(matters);
     const isCandidate = ({ key }: Timer): boolean => candidates.some((each) => each.key === key);
     if (candidates.length > 0 && !this.#hasWatchedInVain) {
-      // What the last execution has left would give a timer work, which is not idle traffic.
-      await state.reset();
       const pending = (timers: readonly Timer[]) => timers.filter(isCandidate).filter(lacksPeriod);
       await this.#learn(0, 2 * periodMsMax, pending);
       if (this.periodic.some(isCandidate)) return true;
       this.#hasWatchedInVain = true;
     }
-    for (const timer of all.filter(lacksPeriod).filter(matters))
-      this.unscheduled.set(timer.key, timer);
+    const ofWork = new Set(surveyed.flatMap(({ work }) => work?.statements ?? []).map(templateOf));
+    const isSlow = (timer: Timer) => lacksPeriod(timer) || (timer.periodMs ?? 0) > periodMsMax;
+    this.unscheduled = all
+      .filter((timer) => isSlow(timer) && matters(timer))
+      .filter((timer) => !ofWork.has(templateOf(timer)));
     return false;
   }
 

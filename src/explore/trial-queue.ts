@@ -96,7 +96,9 @@ export class TrialQueue {
     const trials = runsByFirstActor.flatMap((runs, first) => {
       const statements = commonStatements(runs);
       if (alone.length === 1)
-        return interventionsOf(statements, this.#killable).concat(failuresOf(statements));
+        return interventionsOf(statements, this.#killable, this.#schema).concat(
+          failuresOf(statements),
+        );
       const other = this.#footprints[1 - first]!;
       const races = racesOf({ kind: 'race', first, switches: [] }, statements, other, this.#schema);
       const hasSlowWork = this.subject.requests[first]!.work?.pace !== undefined;

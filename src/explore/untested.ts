@@ -46,6 +46,7 @@ export function unscheduledWork(
   { killable }: ExploreContext,
   surveyed: readonly SurveyedRequest[],
   slowTimers: readonly Timer[],
+  untracedWrites: readonly Timer[],
 ): UntestedSubject[] {
   const timerWith = (why: string) => (timer: Timer) => ({
     subject: `timer of ${roleNameOf(timer.from)}`,
@@ -59,6 +60,7 @@ export function unscheduledWork(
   const all = [
     ...idleTimers.map(timerWith('no action gives it work')),
     ...slowTimers.map(timerWith('it runs too rarely')),
+    ...untracedWrites.map(timerWith('dsp did not find what causes it')),
     ...surveyed.flatMap((request) =>
       gapsInWorkOf(request, killable).map((why) => ({ subject: `work of ${request.id}`, why })),
     ),

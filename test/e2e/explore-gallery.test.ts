@@ -29,7 +29,7 @@ describe.runIf(hasDatabases())('dsp explore', { tags: 'full', timeout: 600_000 }
     ['expiring-lock', 'lost-update', 'invalid'],
     ['stale-cache', 'stale-read', 'invalid'],
     ['no-idempotency-key', 'repeated-call', 'valid'],
-    ['no-outbox', 'partial', 'valid'],
+    ['no-outbox', 'lost-work', 'invalid'],
   ])('reports %s as %s, and passes its fix', async (name, type, verdict) => {
     const folder = join(gallery, name);
     writeFileSync(join(folder, 'bare.config.ts'), withoutChecks);

@@ -127,7 +127,6 @@ describe.runIf(canRun)('doubts', () => {
     const subjects = 'remember,waver,display,defer+defer';
     expect(findingsOf(await explore('broken', subjects, 2))).toEqual(
       expect.arrayContaining([
-        'note background-work defer',
         'note not-fired waver',
         'note unread-link display',
         'note unstable remember',

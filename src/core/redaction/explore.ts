@@ -107,7 +107,12 @@ export function exploreRedactor(): Redact {
         };
       },
       'explore-doubt': (doubt) => ({ ...doubt, why: redactText(doubt.why) }),
-      'explore-ended': (ended) => ended,
+      'explore-ended': ({ untested, ...ended }) => ({
+        ...ended,
+        ...(untested && {
+          untested: untested.map(({ subject, why }) => ({ subject, why: redactText(why) })),
+        }),
+      }),
     };
   return (name, value) => marks[name](value);
 }

@@ -79,9 +79,8 @@ export interface StatementScheduler {
    */
   learn(isOn: boolean): Promise<void>;
   /**
-   * The learned statements, and those that may be slower timers: they found nothing, on a node that
-   * had neither a request nor a job. Nodes that wait on a blocking pop need no poll, and are left
-   * out.
+   * The learned statements, and the writes and empty reads of nodes that had neither a request nor
+   * a job. A role that waits on a blocking pop needs no poll, so its Redis commands are left out.
    */
   timers(): Promise<Timer[]>;
   /** While dsp itself makes the service send statements, none of them counts as a timer. */

@@ -105,8 +105,10 @@ export class ScheduledExecution {
 
   /** Stops with the last connection, so that an abandoned execution keeps no process alive. */
   #scheduleTick(): void {
-    const isNeeded = (this.#gate ?? this.intervention) !== undefined && this.#channels.size > 0;
-    if (!isNeeded || this.#hasEnded || this.#isTickDue) return;
+    if (this.#hasEnded || this.#isTickDue || !(this.#gate ?? this.intervention)) return;
+    const isWaiting = ({ outbound }: ScheduledChannel): boolean =>
+      this.intervention?.isUnderWay === true || outbound.length > 0;
+    if (!this.#channels.values().some(isWaiting)) return;
     this.#isTickDue = true;
     this.#clock.after(tickMs * nsPerMs, () => {
       this.#isTickDue = false;

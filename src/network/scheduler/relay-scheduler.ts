@@ -20,6 +20,8 @@ import { TrafficProfile } from './traffic-profile.ts';
 /** The longest that one call of `advance` waits. */
 const advanceMsMax = 200;
 const pollMs = 1;
+/** A long silence is checked less often, so that its end is noticed this fraction of it late. */
+const quietPrecision = 1 / 20;
 
 export class RelayScheduler {
   readonly #clock: Clock;
@@ -46,8 +48,9 @@ export class RelayScheduler {
     learn: async (isOn) => {
       this.#isLearning = isOn;
       this.#looksForTimers = true;
-      if (isOn) this.#profile.resumeLearning();
-      else this.#learnLongPolls();
+      if (isOn) return this.#profile.resumeLearning();
+      this.#profile.endLearning(clockMs(this.#clock));
+      this.#learnLongPolls();
     },
     timers: async () => {
       for (const { tap } of this.#channels.values())
@@ -75,7 +78,12 @@ export class RelayScheduler {
     killed: async () => this.#execution?.kill?.killed(),
     restarted: async (hasPort) => this.#execution?.kill?.restarted(hasPort),
     peek: async () => this.#execution?.peek(this.#originNs) ?? { statements: [], unread: [] },
-    awaitQuiet: (ms, msMax) => this.#pollUntil(msMax, () => this.#execution?.isQuiet(ms) ?? true),
+    awaitQuiet: (ms, msMax) =>
+      this.#pollUntil(
+        msMax,
+        () => this.#execution?.isQuiet(ms) ?? true,
+        Math.min(msMax, ms * quietPrecision),
+      ),
     awaitTransactions: (msMax) =>
       this.#pollUntil(msMax, () => {
         this.#execution?.noteAwaitedTransactions();
@@ -185,11 +193,11 @@ export class RelayScheduler {
   }
 
   /** Resolves to whether `isDone` returned true within `msMax`. */
-  async #pollUntil(msMax: number, isDone: () => boolean): Promise<boolean> {
+  async #pollUntil(msMax: number, isDone: () => boolean, everyMs = pollMs): Promise<boolean> {
     const deadlineMs = clockMs(this.#clock) + msMax;
     while (!isDone()) {
       if (clockMs(this.#clock) >= deadlineMs) return false;
-      await sleep(this.#clock, pollMs * nsPerMs);
+      await sleep(this.#clock, Math.max(pollMs, Math.floor(everyMs)) * nsPerMs);
       // Lets the event loop read its sockets. After a stall of this process, data that has not
       // been read yet would look like silence.
       await sleep(this.#clock, 0);

@@ -5,6 +5,10 @@ const sameRunMsMax = 20;
 /** So many of them in a row are a fast timer after all. */
 const sameRunBeatsMax = 10;
 
+/** A poller may double its pause each time, and any timer may be a little late. */
+const overdueFactor = 2.5;
+const lateMsMax = 200;
+
 interface NodeRhythm {
   /** Undefined before the first statement of each period of learning. */
   lastMs: number | undefined;
@@ -24,6 +28,14 @@ export class Rhythm {
       .filter(({ longestGapMs, beats }) => longestGapMs > sameRunMsMax || beats > sameRunBeatsMax)
       .map(({ longestGapMs }) => Math.ceil(longestGapMs));
     return periods.length === 0 ? undefined : Math.min(...periods);
+  }
+
+  /** Whether the latest period of learning has seen a series that then stopped. */
+  hasStopped(nowMs: number): boolean {
+    const lastMs = Math.max(...this.#byNode.values().map((each) => each.lastMs ?? -Infinity));
+    return (
+      lastMs > -Infinity && nowMs - lastMs > overdueFactor * (this.periodMs ?? Infinity) + lateMsMax
+    );
   }
 
   beat(node: string, atMs: number): void {

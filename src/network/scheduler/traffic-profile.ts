@@ -50,7 +50,7 @@ export class TrafficProfile {
   readonly #background = new Map<string, BackgroundStatement>();
   /** Who sent each statement before. `late` is a request that had already responded. */
   readonly #sources = new Map<string, 'request' | 'late' | 'worker'>();
-  /** Statements that may come from a timer too slow to be seen while the service was idle. */
+  /** Statements that may come from a slow timer, or from a request after a long delay. */
   readonly #strays = new Map<string, Exchange>();
   /** The roles that wait for their jobs with a blocking pop. */
   readonly #blockingRoles = new Set<string>();
@@ -58,7 +58,7 @@ export class TrafficProfile {
   get timers(): Timer[] {
     const strays = [...this.#strays]
       .filter(([key]) => !this.#background.has(key))
-      .map(([, exchange]) => timerOf(exchange, true));
+      .map(([, exchange]) => timerOf(exchange, hasEmptyResult(exchange)));
     const learned = Array.from(this.#background.values(), ({ sample, isPoll, rhythm }) =>
       timerOf(sample, isPoll, rhythm.periodMs),
     );
@@ -72,14 +72,23 @@ export class TrafficProfile {
     for (const { rhythm } of this.#background.values()) rhythm.interrupt();
   }
 
+  /** Forgets a series that has stopped. It was work of the warm-up, which requests cause again. */
+  endLearning(nowMs: number): void {
+    for (const [key, { rhythm, isPoll }] of this.#background)
+      if (!isPoll && rhythm.hasStopped(nowMs)) this.#background.delete(key);
+  }
+
   noteIfBlocking(exchange: Exchange): void {
     if (isBlockingPop(exchange)) this.#blockingRoles.add(roleNameOf(exchange.from));
   }
 
   /** Takes a statement that has ended on a node with neither a request nor a job. */
   noteStray(exchange: Exchange): void {
-    if (exchange.result === undefined || !hasEmptyResult(exchange)) return;
-    this.#strays.set(keyOf(exchange), exchange);
+    const { protocol, text, result } = exchange;
+    if (result === undefined) return;
+    const key = keyOf(exchange);
+    const isNewWrite = accessOf(protocol, text).kind === 'write' && !this.#strays.has(key);
+    if (hasEmptyResult(exchange) || isNewWrite) this.#strays.set(key, exchange);
   }
 
   /** Notes a statement as one that the idle service sends. `atMs` is known while it is watched. */
@@ -94,8 +103,9 @@ export class TrafficProfile {
     };
     if (atMs !== undefined) known.rhythm.beat(exchange.from, atMs);
     known.isPoll ||= hasEmptyResult(exchange);
-    // From now on any values match if they have changed, or if the statement claims a job.
-    if (known.values !== values || isClaim(exchange)) known.values = undefined;
+    // From now on any values match if a timer has changed them, or if the statement claims a job.
+    const hasChanged = known.values !== values && known.rhythm.periodMs !== undefined;
+    if (hasChanged || isClaim(exchange)) known.values = undefined;
     this.#background.set(key, known);
   }
 
@@ -119,7 +129,8 @@ export class TrafficProfile {
   learnVaryingValues(exchange: Exchange): void {
     if (isBlockingPop(exchange)) return;
     const known = this.#background.get(keyOf(exchange));
-    if (known?.values === undefined) return;
+    // A statement that the idle service has not repeated may have been work of the warm-up.
+    if (known?.values === undefined || known.rhythm.periodMs === undefined) return;
     if (known.values !== withoutTimes(exchange)) known.values = undefined;
   }
 

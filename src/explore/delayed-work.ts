@@ -1,0 +1,51 @@
+/**
+ * Traces writes that belong to no known request or timer. A request may start them with a delay
+ * that the survey did not wait for, and they then land in later executions.
+ */
+import type { Timer } from '../core/seams/statement-scheduler.ts';
+import { isKeyValue } from '../core/protocols/registry.ts';
+import { templateOf } from '../network/scheduler/templates.ts';
+import { patientGapMs } from './background-work.ts';
+import type { ExploreContext } from './context.ts';
+import { type DatabaseSchema, isComparedWrite } from './footprint.ts';
+import type { RequestPreparer } from './request-preparer.ts';
+import type { SurveyedRequest } from './survey.ts';
+
+export function untracedWritesIn(
+  timers: readonly Timer[],
+  surveyed: readonly SurveyedRequest[],
+  schema: DatabaseSchema,
+): Timer[] {
+  const known = new Set(surveyed.flatMap(({ observed }) => observed.statements).map(templateOf));
+  return timers
+    .filter(({ isPoll, periodMs, protocol }) => !isPoll && !periodMs && !isKeyValue(protocol))
+    .filter((each) => isComparedWrite(each, schema) && !known.has(templateOf(each)));
+}
+
+/** Sends each request once more, and resolves to the actions that one of these writes follows. */
+export async function findDelayingActions(
+  writes: readonly Timer[],
+  requests: readonly SurveyedRequest[],
+  { scheduler, boundMs }: ExploreContext,
+  preparer: RequestPreparer,
+): Promise<string[]> {
+  const templates = new Set(writes.map(templateOf));
+  const survey = {
+    pace: { gapMs: patientGapMs, quietMs: patientGapMs },
+    awaitWork: async () => void (await scheduler.awaitQuiet(patientGapMs, boundMs + patientGapMs)),
+  };
+  // The writes that earlier executions have started must not count for the first request.
+  await scheduler.begin();
+  await survey.awaitWork();
+  await scheduler.end(boundMs);
+  const actions: string[] = [];
+  for (const request of requests.filter(({ isRead }) => !isRead)) {
+    const setup = { paths: [request], readers: [], fillsCaches: false, quietMs: 0 };
+    const result = await preparer.withPreparedRequests(setup, (prepared) =>
+      prepared.execute([0], { skipsChecks: true, survey }),
+    );
+    if (result?.observed.statements.some((each) => templates.has(templateOf(each))))
+      actions.push(request.action);
+  }
+  return actions;
+}
