@@ -114,13 +114,15 @@ export class Oracle {
     );
   }
 
-  /** Whether the trial has only more or fewer new rows, which no mask of a value could explain. */
+  /** Whether the trial differs only in its queues and in numbers of rows, where no mask helps. */
   differsOnlyInCounts(trial: Trial): boolean {
     const { run, allowed, changed } = this.#evidenceOf(trial);
-    return essential(changed).every(
-      (fact) =>
-        fact.kind === 'insert' && factsAt(run, fact).length !== factsAt(allowed[0]!, fact).length,
-    );
+    return essential(changed)
+      .filter((fact) => !isIn(this.#baseline, 'queues', fact))
+      .every(
+        (fact) =>
+          fact.kind === 'insert' && factsAt(run, fact).length !== factsAt(allowed[0]!, fact).length,
+      );
   }
 
   /** Returns all differences, so that a known one cannot hide another. The worst is first. */

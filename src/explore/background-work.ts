@@ -3,11 +3,11 @@
  * statements belong to it, how long it may be silent, and which part each table plays in it.
  */
 import { bareName } from '../../checkers/explore/names.ts';
-import type { Observation, Statement, TableUse } from '../core/model/explore.ts';
+import type { Observation, RowChange, Statement, TableUse } from '../core/model/explore.ts';
 import { isKeyValue, isServiceCall, isSql } from '../core/protocols/registry.ts';
 import type { Pace, Timer } from '../core/seams/statement-scheduler.ts';
 import { nsPerMs } from '../core/time.ts';
-import { templateOf } from '../network/scheduler/templates.ts';
+import { keyOf } from '../network/scheduler/traffic-profile.ts';
 import { type DatabaseSchema, footprintOf, statementAccess } from './footprint.ts';
 import { mayFindWorkOf } from './timers.ts';
 import { isTrailing, quietMsByTrailing } from './trailing.ts';
@@ -59,10 +59,15 @@ export function describeWork(
   timers: readonly Timer[],
   schema: DatabaseSchema,
 ): BackgroundWork {
-  const polls = runs.flatMap((run) => run.statements).filter(({ isPoll }) => isPoll);
-  const fruitful = new Set(polls.map(templateOf));
-  const finders = timers.filter((timer) => fruitful.has(templateOf(timer)));
-  const footprint = footprintOf(runs[0]!, schema);
+  // A timer may have written or found something else during one of the runs.
+  const isInEachRun = ({ table }: RowChange): boolean =>
+    runs.every(({ rows }) => rows.some((row) => row.table === table));
+  const footprint = footprintOf({ statements, rows: runs[0]!.rows.filter(isInEachRun) }, schema);
+  const polls = runs
+    .flatMap((run) => run.statements)
+    .filter((each) => each.isPoll && mayFindWorkOf(each, footprint, schema));
+  const fruitful = new Set(polls.map(keyOf));
+  const finders = timers.filter(({ key }) => fruitful.has(key));
   const idleTimers = timers.filter(
     (timer) => !finders.includes(timer) && mayFindWorkOf(timer, footprint, schema),
   );
@@ -127,6 +132,19 @@ function tableUseOf(
     queues: [...polled.intersection(tablesIn(consuming, ['writes']))],
     watched: [...tablesIn(idleTimers, ['reads', 'writes']).difference(polled)],
   };
+}
+
+/**
+ * Leaves out the rows of tables that only timers write. An execution that waits for a worker is
+ * long enough to meet timers that the watch of the idle service has missed.
+ */
+export function withoutTimerRows(
+  rows: readonly RowChange[],
+  { written }: TableUse,
+  timers: readonly Timer[],
+): RowChange[] {
+  const foreign = tablesIn(timers, ['writes']).difference(new Set(written));
+  return rows.filter(({ table }) => !foreign.has(bareName(table)));
 }
 
 /** The work of a subject's requests together. */

@@ -20,7 +20,7 @@ import type { NodeId } from '../core/model/ids.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { Pace } from '../core/seams/statement-scheduler.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
-import type { BackgroundWork } from './background-work.ts';
+import { type BackgroundWork, withoutTimerRows } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { orGiveUp } from './seams.ts';
 import { awaitSettled } from './settle.ts';
@@ -213,9 +213,10 @@ export class PreparedRequests {
     crash: string | undefined,
     skipsChecks = false,
   ): Promise<Pick<Observation, 'rows' | 'reads' | 'broken'>> {
-    const { state, requests, boundMs } = this.#context;
-    const { earlier } = this.participants;
-    const rows = await state.changes();
+    const { state, scheduler, requests, boundMs } = this.#context;
+    const { earlier, work } = this.participants;
+    let rows = await state.changes();
+    if (work?.pace) rows = withoutTimerRows(rows, work.tableUse, await scheduler.timers());
     // A crash that no restart policy covers is a violation by itself. After any other, the checks
     // must still hold.
     const isFatal = crash !== undefined && !isCoveredCrash(crash);

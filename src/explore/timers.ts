@@ -5,7 +5,7 @@
  * exploration, so the scheduler looks out for them during the trials. Only if it sees a candidate
  * is the idle service watched for longer.
  */
-import type { Observation } from '../core/model/explore.ts';
+import type { Observation, Statement } from '../core/model/explore.ts';
 import { isKeyValue, isServiceCall } from '../core/protocols/registry.ts';
 import type { Timer } from '../core/seams/statement-scheduler.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
@@ -39,7 +39,7 @@ const lacksPeriod = ({ isPoll, periodMs, protocol }: Timer): boolean =>
 
 /** Whether the timer may find work in what a request with this footprint writes. */
 export function mayFindWorkOf(
-  timer: Timer,
+  timer: Pick<Statement, 'protocol' | 'text' | 'to'> & { readonly isPoll?: boolean },
   { writes }: Footprint,
   schema: DatabaseSchema,
 ): boolean {
@@ -47,7 +47,9 @@ export function mayFindWorkOf(
   // A command that takes a job from Redis is a write, and looks for work too.
   const used = isKeyValue(timer.protocol) ? new Set([`@${timer.to}`]) : reads;
   const none = new Set<string>();
-  return timer.isPoll && canConflict({ reads: none, writes }, { reads: used, writes: none });
+  return (
+    timer.isPoll === true && canConflict({ reads: none, writes }, { reads: used, writes: none })
+  );
 }
 
 export class TimerWatch {
