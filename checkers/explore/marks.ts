@@ -56,7 +56,6 @@ function markSchemas(): Record<string, z.ZodType> {
     crash: optionalString,
   });
   const repetitions = observed.array().min(1);
-  const requests = z.object({ id: string, line: string }).array().min(1).max(2);
   // The undisturbed executions that trials are compared with: of no request, of each request alone,
   // and of each serial order.
   const references = z.object({
@@ -71,20 +70,12 @@ function markSchemas(): Record<string, z.ZodType> {
     ignore: strings,
     isOpenEnded: flag,
     isSpaced: flag.optional(),
-    tableUse: z
-      .object({
-        written: strings,
-        own: strings,
-        polled: strings,
-        queues: strings,
-        watched: strings,
-      })
-      .optional(),
+    tableRoles: tableRolesSchema().optional(),
   });
   return {
     // Starts a subject, the one or two requests under test.
     'explore-subject': z
-      .object({ subject: z.object({ id: string, requests }), references, isRestarted: flag })
+      .object({ subject: subjectSchema(), references, isRestarted: flag })
       .refine(({ subject, references: { alone, serial } }) =>
         [alone, serial].every(({ length }) => length === subject.requests.length),
       ),
@@ -120,4 +111,20 @@ function markSchemas(): Record<string, z.ZodType> {
       restless: strings,
     }),
   };
+}
+
+function tableRolesSchema(): z.ZodType {
+  const tables = z.string().array();
+  return z.object({
+    written: tables,
+    own: tables,
+    polled: tables,
+    queues: tables,
+    watched: tables,
+  });
+}
+
+function subjectSchema(): z.ZodType<{ requests: unknown[] }> {
+  const request = z.object({ id: z.string(), line: z.string() });
+  return z.object({ id: z.string(), requests: request.array().min(1).max(2) });
 }

@@ -42,7 +42,7 @@ import { findLastingError, findRaceError } from './error-rules.ts';
 import { withoutDeferredEffects } from './job-race-rules.ts';
 import { findTornReads, judgeRace } from './race-rules.ts';
 import { byHarm, type TrialEvidence, type Ruling, ruling } from './ruling.ts';
-import { hasUnfinishedRows, isIn, isWatched } from './work-rules.ts';
+import { hasUnfinishedRows, isIn, isReadByTimer } from './work-rules.ts';
 
 export interface TrialDifference
   extends Ruling, Pick<ExploreDetails, 'effect' | 'comparison' | 'ignoreLine'> {
@@ -235,7 +235,7 @@ function isFinalIn(
   { kind }: Disturbance,
 ): boolean {
   if (run.isUnsettled) return false;
-  if (kind === 'kill' && isWatched(baseline, run)) return false;
+  if (kind === 'kill' && isReadByTimer(baseline, run)) return false;
   // `explore.settled` was written for jobs, and need not cover the recovery from a crash.
   if (kind !== 'kill' && !baseline.references.isOpenEnded) return true;
   return run.isFinished === true && !hasUnfinishedRows(baseline, run);

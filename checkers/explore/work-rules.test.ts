@@ -4,7 +4,7 @@ import type {
   Observation,
   RowChange,
   Statement,
-  TableUse,
+  TableRoles,
   Trial,
 } from '../../src/core/model/explore.ts';
 import { Oracle } from './oracle.ts';
@@ -38,12 +38,15 @@ const call = (text: string, more: Partial<Statement> = {}): Statement => ({
 /** A request whose background work leaves these rows. */
 function withWork(
   rows: () => RowChange[],
-  use: Partial<TableUse> = {},
+  use: Partial<TableRoles> = {},
   statements: Statement[] = [],
 ) {
   const runOf = (times: number) => () =>
     seen([200], Array.from({ length: times }, rows).flat(), { statements, isFinished: true });
-  return opening([runOf(1)], [runOf(2)], { isOpenEnded: true, tableUse: { ...usualUse, ...use } });
+  return opening([runOf(1)], [runOf(2)], {
+    isOpenEnded: true,
+    tableRoles: { ...usualUse, ...use },
+  });
 }
 
 const judge = ({ subject, references }: Opening, trial: Trial): string[] =>
@@ -62,7 +65,7 @@ describe('a kill', () => {
   const both = () => [order(), line()];
   const unfinished = ['warning unfinished-work a'];
 
-  test.each<[string, Partial<TableUse>, Observation, string[]]>([
+  test.each<[string, Partial<TableRoles>, Observation, string[]]>([
     ['leaves all', {}, finished(500, both()), []],
     ['leaves nothing', {}, finished(500, []), []],
     ['loses the job', {}, finished(500, [order()]), ['violation lost-work lines']],

@@ -7,7 +7,7 @@
  * the rules here cover the rows.
  */
 import { fields } from '../../src/core/data/fields.ts';
-import type { Statement, TableUse } from '../../src/core/model/explore.ts';
+import type { Statement, TableRoles } from '../../src/core/model/explore.ts';
 import { briefOf } from '../../src/core/wire/brief.ts';
 import {
   factsAt,
@@ -27,9 +27,9 @@ import { isSymbolOrMask } from './symbols.ts';
 
 export const isIn = (
   { references }: ReferenceBaseline,
-  part: keyof TableUse,
+  part: keyof TableRoles,
   { table }: Pick<RowFact, 'table'>,
-): boolean => references.tableUse?.[part].includes(bareName(table)) === true;
+): boolean => references.tableRoles?.[part].includes(bareName(table)) === true;
 
 /** Whether a poll may still find work: its tables hold something that no reference ends with. */
 export function hasUnfinishedRows(baseline: ReferenceBaseline, run: MaskedObservation): boolean {
@@ -38,7 +38,7 @@ export function hasUnfinishedRows(baseline: ReferenceBaseline, run: MaskedObserv
 }
 
 /** Whether a timer looks at the stored rows. It may repair them once they are old enough. */
-export const isWatched = (baseline: ReferenceBaseline, { facts }: MaskedObservation): boolean =>
+export const isReadByTimer = (baseline: ReferenceBaseline, { facts }: MaskedObservation): boolean =>
   essential(facts).some((fact) => isIn(baseline, 'watched', fact));
 
 /** The outside calls that each undisturbed execution makes, and that none of `runs` has made. */

@@ -3,9 +3,9 @@
  * statements belong to it, how long it may be silent, and which part each table plays in it.
  */
 import { bareName } from '../../checkers/explore/names.ts';
-import type { Observation, RowChange, Statement, TableUse } from '../core/model/explore.ts';
+import type { Observation, RowChange, Statement, TableRoles } from '../core/model/explore.ts';
 import { isKeyValue, isServiceCall, isSql } from '../core/protocols/registry.ts';
-import type { Pace, Timer } from '../core/seams/statement-scheduler.ts';
+import type { Pace, ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { nsPerMs } from '../core/time.ts';
 import { keyOf } from '../network/scheduler/traffic-profile.ts';
 import { type DatabaseSchema, footprintOf, statementAccess } from './footprint.ts';
@@ -17,9 +17,9 @@ export interface BackgroundWork {
   readonly statements: readonly Statement[];
   /** Present if some of the work is slow, so that a short wait after the response would miss it. */
   readonly pace: Pace | undefined;
-  readonly tableUse: TableUse;
+  readonly tableRoles: TableRoles;
   /** The timers that use what the request writes, and have found no work in it. */
-  readonly idleTimers: readonly Timer[];
+  readonly idleTimers: readonly ServiceTimer[];
 }
 
 /** The silence that the survey waits for, once a request seems to have left work to others. */
@@ -29,14 +29,14 @@ export const patientGapMs = 3500;
 /** Timers and jobs run late on a busy host, so each measured time is stretched. */
 const stretch = { gap: 1.5, period: 1.25 };
 
-const longestPeriodMs = (timers: readonly Timer[]): number =>
+const longestPeriodMs = (timers: readonly ServiceTimer[]): number =>
   stretch.period * Math.max(0, ...timers.map(({ periodMs = 0 }) => periodMs));
 
 /** The silence after which the survey takes a request as done, given what it has caused so far. */
 export function surveyQuietMs(
   soFar: Pick<Observation, 'statements' | 'rows'>,
   mayHaveDeferred: boolean,
-  timers: readonly Timer[],
+  timers: readonly ServiceTimer[],
   schema: DatabaseSchema,
 ): number {
   const footprint = footprintOf(soFar, schema);
@@ -56,7 +56,7 @@ export function describeWork(
   runs: readonly Observation[],
   statements: readonly Statement[],
   awaitedGapMs: number | undefined,
-  timers: readonly Timer[],
+  timers: readonly ServiceTimer[],
   schema: DatabaseSchema,
 ): BackgroundWork {
   // A timer may have written or found something else during one of the runs.
@@ -74,7 +74,7 @@ export function describeWork(
   return {
     statements,
     pace: awaitedGapMs ? paceOf(runs, longestPeriodMs(finders), awaitedGapMs) : undefined,
-    tableUse: tableUseOf(statements, polls, idleTimers, footprint.writes),
+    tableRoles: tableRolesOf(statements, polls, idleTimers, footprint.writes),
     idleTimers: idleTimers.filter(({ protocol }) => !isKeyValue(protocol)),
   };
 }
@@ -107,12 +107,12 @@ const tablesIn = (requests: readonly Request[], sides: ('reads' | 'writes')[]): 
       .map(bareName),
   );
 
-function tableUseOf(
+function tableRolesOf(
   statements: readonly Statement[],
   polls: readonly Statement[],
-  idleTimers: readonly Timer[],
+  idleTimers: readonly ServiceTimer[],
   written: ReadonlySet<string>,
-): TableUse {
+): TableRoles {
   const trailing = statements.filter(isTrailing);
   const polled = tablesIn(polls, ['reads', 'writes']);
   const consuming = trailing.filter(({ text }) => /\b(?<!DO |KEY )(UPDATE|DELETE)\b/i.test(text));
@@ -140,8 +140,8 @@ function tableUseOf(
  */
 export function withoutTimerRows(
   rows: readonly RowChange[],
-  { written }: TableUse,
-  timers: readonly Timer[],
+  { written }: TableRoles,
+  timers: readonly ServiceTimer[],
 ): RowChange[] {
   const foreign = tablesIn(timers, ['writes']).difference(new Set(written));
   return rows.filter(({ table }) => !foreign.has(bareName(table)));
@@ -151,13 +151,13 @@ export function withoutTimerRows(
 export function combineWork(all: readonly BackgroundWork[]): BackgroundWork {
   const paces = all.flatMap(({ pace }) => pace ?? []);
   const longest = (time: keyof Pace): number => Math.max(...paces.map((pace) => pace[time]));
-  const tables = (part: keyof TableUse): string[] => [
-    ...new Set(all.flatMap(({ tableUse }) => tableUse[part])),
+  const tables = (part: keyof TableRoles): string[] => [
+    ...new Set(all.flatMap(({ tableRoles }) => tableRoles[part])),
   ];
   return {
     statements: all.flatMap(({ statements }) => statements),
     pace: paces.length > 0 ? { gapMs: longest('gapMs'), quietMs: longest('quietMs') } : undefined,
-    tableUse: {
+    tableRoles: {
       written: tables('written'),
       own: tables('own'),
       polled: tables('polled'),

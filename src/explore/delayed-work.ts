@@ -2,7 +2,7 @@
  * Traces writes that belong to no known request or timer. A request may start them with a delay
  * that the survey did not wait for, and they then land in later executions.
  */
-import type { Timer } from '../core/seams/statement-scheduler.ts';
+import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { isKeyValue } from '../core/protocols/registry.ts';
 import { templateOf } from '../network/scheduler/templates.ts';
 import { patientGapMs } from './background-work.ts';
@@ -12,10 +12,10 @@ import type { RequestPreparer } from './request-preparer.ts';
 import type { SurveyedRequest } from './survey.ts';
 
 export function untracedWritesIn(
-  timers: readonly Timer[],
+  timers: readonly ServiceTimer[],
   surveyed: readonly SurveyedRequest[],
   schema: DatabaseSchema,
-): Timer[] {
+): ServiceTimer[] {
   const known = new Set(surveyed.flatMap(({ observed }) => observed.statements).map(templateOf));
   return timers
     .filter(({ isPoll, periodMs, protocol }) => !isPoll && !periodMs && !isKeyValue(protocol))
@@ -24,7 +24,7 @@ export function untracedWritesIn(
 
 /** Sends each request once more, and resolves to the actions that one of these writes follows. */
 export async function findDelayingActions(
-  writes: readonly Timer[],
+  writes: readonly ServiceTimer[],
   requests: readonly SurveyedRequest[],
   { scheduler, boundMs }: ExploreContext,
   preparer: RequestPreparer,

@@ -9,7 +9,7 @@
  * afterwards.
  */
 import type { ExploreMarks, UntestedSubject } from '../core/model/explore.ts';
-import type { Timer } from '../core/seams/statement-scheduler.ts';
+import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { clockMs } from '../core/time.ts';
 import { blindSpotsOf, isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
@@ -40,12 +40,12 @@ class Explorer {
   readonly #context: ExploreContext;
   readonly #preparer: RequestPreparer;
   readonly #startMs: number;
-  /** By type and subject. They are recorded at the end, because a new plan may remove their cause. */
+  /** By type and subject. They are recorded last, because a new plan may remove their cause. */
   readonly #inconclusive = new Map<string, ExploreMarks['explore-doubt']>();
   readonly #timers: TimerWatch;
   #replans = 0;
   /** The writes that belong to no known request or timer. */
-  #untracedWrites: readonly Timer[] = [];
+  #untracedWrites: readonly ServiceTimer[] = [];
   /** The actions that start work after a long delay. Undefined until such writes are seen. */
   #delayingActions: readonly string[] | undefined;
   /** The keys of the differences that need no further confirmation. */
@@ -83,7 +83,7 @@ class Explorer {
       if (!signal.aborted) throw error;
       isInterrupted = true;
     } finally {
-      for (const doubt of this.#inconclusive.values()) note('explore-doubt', doubt);
+      for (const cause of this.#inconclusive.values()) note('explore-doubt', cause);
     }
     if (isInterrupted)
       note('explore-doubt', { type: 'interrupted', why: 'the exploration was interrupted' });
@@ -125,7 +125,7 @@ class Explorer {
     return this.#surveyed.filter(({ action }) => this.#isSelected(action));
   }
 
-  /** Work that no execution waited for may have caused any doubt so far, except a crash. */
+  /** Work that no execution waited for may be why a subject is inconclusive, unless it crashed. */
   #discardPlan(): void {
     this.#replans += 1;
     this.#untestedWork.clear();

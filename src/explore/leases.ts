@@ -31,7 +31,7 @@ export function leaseRacesOf(
     const index = statements.findIndex((each) => each.id === id);
     const acquired = statements.slice(0, index).flatMap(leaseKeysOf);
     const released = statements.slice(index + 1).flatMap((each) => keysOf(each, mayRelease));
-    return acquired.some((key) => released.includes(key));
+    return !new Set(acquired).isDisjointFrom(new Set(released));
   };
   return races.flatMap(({ disturbance, rank }): PlannedTrial[] => {
     if (disturbance.kind !== 'race' || disturbance.isInside) return [];

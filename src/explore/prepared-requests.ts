@@ -216,7 +216,7 @@ export class PreparedRequests {
     const { state, scheduler, requests, boundMs } = this.#context;
     const { earlier, work } = this.participants;
     let rows = await state.changes();
-    if (work?.pace) rows = withoutTimerRows(rows, work.tableUse, await scheduler.timers());
+    if (work?.pace) rows = withoutTimerRows(rows, work.tableRoles, await scheduler.timers());
     // A crash that no restart policy covers is a violation by itself. After any other, the checks
     // must still hold.
     const isFatal = crash !== undefined && !isCoveredCrash(crash);

@@ -54,8 +54,8 @@ export async function collectReferences(
   // If this differs from the first one, a read depends on state that the reset does not restore.
   nothing.push(await run([]));
   const isOpenEnded = requests.some((request) => request.isOpenEnded);
-  const tableUse = prepared.participants.work?.tableUse;
-  const facts = { ...schema, isOpenEnded, isSpaced: true, ...(tableUse && { tableUse }) };
+  const tableRoles = prepared.participants.work?.tableRoles;
+  const facts = { ...schema, isOpenEnded, isSpaced: true, ...(tableRoles && { tableRoles }) };
   return { nothing, ...splitByOrder(repetitions), later, ...facts };
 }
 

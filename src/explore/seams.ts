@@ -11,7 +11,7 @@ import type {
   AnnouncedRequest,
   Pace,
   RecordedTraffic,
-  Timer,
+  ServiceTimer,
 } from '../core/seams/statement-scheduler.ts';
 
 /**
@@ -42,7 +42,7 @@ export interface State extends AsyncDisposable {
 /** Prolongs a watch of the idle service. */
 export interface WatchExtension {
   readonly msMax: number;
-  readonly isEnough: (timers: readonly Timer[]) => boolean;
+  readonly isEnough: (timers: readonly ServiceTimer[]) => boolean;
 }
 
 /** A client request that the scheduler sends when its turn comes. */
@@ -53,9 +53,9 @@ export interface SendableRequest extends AnnouncedRequest {
 /** Records, orders and fails the statements on the links between roles. */
 export interface Scheduler {
   /** Watches the idle service for `ms`. What it sends is later recorded only if it finds work. */
-  learnBackground(ms: number, extension?: WatchExtension): Promise<Timer[]>;
+  learnBackground(ms: number, extension?: WatchExtension): Promise<ServiceTimer[]>;
   /** See `StatementScheduler.timers`. */
-  timers(): Promise<Timer[]>;
+  timers(): Promise<ServiceTimer[]>;
   /** Runs `work`, which makes the service send statements that must not be taken for timers. */
   withoutTimers<T>(work: () => Promise<T>): Promise<T>;
   /**

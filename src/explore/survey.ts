@@ -7,7 +7,7 @@
  */
 import type { Observation, Reply, Statement } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
-import type { Timer } from '../core/seams/statement-scheduler.ts';
+import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import {
   type BackgroundWork,
   describeWork,
@@ -54,7 +54,7 @@ export interface SurveyedRequest extends RequestPath {
 /** What the survey knows about the service. */
 export interface SurveyBasis {
   readonly schema: DatabaseSchema;
-  readonly timers: readonly Timer[];
+  readonly timers: readonly ServiceTimer[];
   /** The action is known to start work after a long delay. */
   readonly isDelaying: boolean;
 }

@@ -7,7 +7,7 @@
  */
 import type { Observation, Statement } from '../core/model/explore.ts';
 import { isKeyValue, isServiceCall } from '../core/protocols/registry.ts';
-import type { Timer } from '../core/seams/statement-scheduler.ts';
+import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
 import { templateOf } from '../network/scheduler/templates.ts';
 import type { ExploreContext } from './context.ts';
@@ -34,7 +34,7 @@ const periodMsMax = 11_000;
 const lookoutMsMin = 5500;
 
 /** A long poll of another service is not periodic: it returns as soon as there is work. */
-const lacksPeriod = ({ isPoll, periodMs, protocol }: Timer): boolean =>
+const lacksPeriod = ({ isPoll, periodMs, protocol }: ServiceTimer): boolean =>
   isPoll && periodMs === undefined && !isServiceCall(protocol);
 
 /** Whether the timer may find work in what a request with this footprint writes. */
@@ -54,9 +54,9 @@ export function mayFindWorkOf(
 
 export class TimerWatch {
   /** The timers that the idle service has repeated. */
-  periodic: readonly Timer[] = [];
+  periodic: readonly ServiceTimer[] = [];
   /** The candidates that it has not repeated in time, and that may find a request's work. */
-  unscheduled: readonly Timer[] = [];
+  unscheduled: readonly ServiceTimer[] = [];
   readonly #context: ExploreContext;
   /** The keys of the candidates that have had their watch. */
   readonly #awaited = new Set<string>();
@@ -118,27 +118,30 @@ export class TimerWatch {
         .filter(({ actor, isLate }) => actor !== undefined && !isLate)
         .map(templateOf),
     );
-    const matters = (timer: Timer): boolean =>
+    const matters = (timer: ServiceTimer): boolean =>
       !usual.has(templateOf(timer)) &&
       footprints.some((each) => mayFindWorkOf(timer, each, schema));
     const all = await scheduler.timers();
     const candidates = this.#newIn(all).filter(matters);
-    const isCandidate = ({ key }: Timer): boolean => candidates.some((each) => each.key === key);
+    const isCandidate = ({ key }: ServiceTimer): boolean =>
+      candidates.some((each) => each.key === key);
     if (candidates.length > 0 && !this.#hasWatchedInVain) {
-      const pending = (timers: readonly Timer[]) => timers.filter(isCandidate).filter(lacksPeriod);
+      const pending = (timers: readonly ServiceTimer[]) =>
+        timers.filter(isCandidate).filter(lacksPeriod);
       await this.#learn(0, 2 * periodMsMax, pending);
       if (this.periodic.some(isCandidate)) return true;
       this.#hasWatchedInVain = true;
     }
     const ofWork = new Set(surveyed.flatMap(({ work }) => work?.statements ?? []).map(templateOf));
-    const isSlow = (timer: Timer) => lacksPeriod(timer) || (timer.periodMs ?? 0) > periodMsMax;
+    const isSlow = (timer: ServiceTimer) =>
+      lacksPeriod(timer) || (timer.periodMs ?? 0) > periodMsMax;
     this.unscheduled = all
       .filter((timer) => isSlow(timer) && matters(timer))
       .filter((timer) => !ofWork.has(templateOf(timer)));
     return false;
   }
 
-  #newIn(timers: readonly Timer[]): Timer[] {
+  #newIn(timers: readonly ServiceTimer[]): ServiceTimer[] {
     return timers.filter((timer) => lacksPeriod(timer) && !this.#awaited.has(timer.key));
   }
 
@@ -146,9 +149,9 @@ export class TimerWatch {
   async #learn(
     msMin: number,
     msMax: number,
-    pending: (timers: readonly Timer[]) => readonly Timer[],
+    pending: (timers: readonly ServiceTimer[]) => readonly ServiceTimer[],
   ): Promise<void> {
-    const isEnough = (timers: readonly Timer[]): boolean => pending(timers).length === 0;
+    const isEnough = (timers: readonly ServiceTimer[]): boolean => pending(timers).length === 0;
     const timers = await this.#context.scheduler.learnBackground(msMin, { msMax, isEnough });
     for (const { key } of pending(timers)) this.#awaited.add(key);
     this.periodic = timers.filter(({ periodMs = Infinity }) => periodMs <= periodMsMax);

@@ -223,7 +223,7 @@ export class TrialRunner {
     };
   }
 
-  /** A row that a kill has left may be waiting for a slow timer, which a second execution awaits. */
+  /** A slow timer may repair a row that a kill has left, so a second execution waits for one. */
   async #executeTrial(
     disturbance: Disturbance,
     isNew: (found: TrialDifference) => boolean,

@@ -5,7 +5,7 @@
 import { bareName, isSessionRow } from '../../checkers/explore/names.ts';
 import type { ExploreSettings, UntestedSubject } from '../core/model/explore.ts';
 import { isKeyValue, isSql } from '../core/protocols/registry.ts';
-import type { Timer } from '../core/seams/statement-scheduler.ts';
+import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import { templateOf } from '../network/scheduler/templates.ts';
 import { roleNameOf } from '../network/scheduler/traffic-profile.ts';
@@ -45,10 +45,10 @@ export function untestedSubjects(
 export function unscheduledWork(
   { killable }: ExploreContext,
   surveyed: readonly SurveyedRequest[],
-  slowTimers: readonly Timer[],
-  untracedWrites: readonly Timer[],
+  slowTimers: readonly ServiceTimer[],
+  untracedWrites: readonly ServiceTimer[],
 ): UntestedSubject[] {
-  const timerWith = (why: string) => (timer: Timer) => ({
+  const timerWith = (why: string) => (timer: ServiceTimer) => ({
     subject: `timer of ${roleNameOf(timer.from)}`,
     why: `${why}: ${briefOf(timer.protocol, timer.text)}`,
   });

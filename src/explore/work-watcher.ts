@@ -101,7 +101,7 @@ export class WorkWatcher {
 
   async #traces(): Promise<Trace[]> {
     const { scheduler, state } = this.#context;
-    const { polled, watched } = this.#work.tableUse;
+    const { polled, watched } = this.#work.tableRoles;
     const { statements, unread } = await scheduler.peek();
     const changed = (await state.changes()).map(({ table }) => bareName(table));
     const found: Record<Trace, boolean> = {
@@ -131,7 +131,7 @@ export class WorkWatcher {
   /** Whether anything uses the written tables after the kill, such as a timer or a startup task. */
   async #isLookedAfter(): Promise<boolean> {
     const { scheduler, boundMs } = this.#context;
-    const { written } = this.#work.tableUse;
+    const { written } = this.#work.tableRoles;
     const usesWrittenTable = (statement: Statement): boolean => {
       const { reads, writes, isOpaque = false } = statementAccess(statement);
       return isOpaque || [...reads, ...writes].some((table) => written.includes(bareName(table)));

@@ -187,7 +187,7 @@ export interface Observation {
 }
 
 /** The parts that tables play in a subject's undisturbed executions. Names are bare. */
-export interface TableUse {
+export interface TableRoles {
   /** Written by any statement. */
   readonly written: readonly string[];
   /** Written by the requests before their responses, and unknown to their background work. */
@@ -221,7 +221,7 @@ export interface References {
    */
   readonly isSpaced?: boolean;
   /** Absent in older recordings. */
-  readonly tableUse?: TableUse;
+  readonly tableRoles?: TableRoles;
 }
 
 export interface Trial {
@@ -235,7 +235,7 @@ export interface Trial {
   readonly unrecovered?: Observation;
   /**
    * For a race that differs from the references: the outcome if the background work starts only
-   * after both responses. That is no race either, and so it is correct.
+   * after both responses. Any queue may give that order.
    */
   readonly deferred?: Observation;
 }

@@ -20,7 +20,7 @@ export interface Pace {
 }
 
 /** A statement that no request has caused, and that may come again. */
-export interface Timer extends Pick<Exchange, 'protocol' | 'text' | 'from' | 'to'> {
+export interface ServiceTimer extends Pick<Exchange, 'protocol' | 'text' | 'from' | 'to'> {
   /** Identifies it by its sender's role and its text without values. */
   readonly key: string;
   /** It has found nothing at least once, so it may look for work. */
@@ -82,7 +82,7 @@ export interface StatementScheduler {
    * The learned statements, and the writes and empty reads of nodes that had neither a request nor
    * a job. A role that waits on a blocking pop needs no poll, so its Redis commands are left out.
    */
-  timers(): Promise<Timer[]>;
+  timers(): Promise<ServiceTimer[]>;
   /** While dsp itself makes the service send statements, none of them counts as a timer. */
   ignoreTimers(isOn: boolean): Promise<void>;
   /**

@@ -88,7 +88,10 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
     if (statement.wasPaused)
       return rows.with(0, { ...rows[0]!, trouble: 'dsp paused it at its first write' });
     if (statement.handling)
-      return rows.with(-1, { ...rows.at(-1)!, trouble: interventions[statement.handling] });
+      return rows.with(rows.length - 1, {
+        ...rows.at(-1)!,
+        trouble: interventions[statement.handling],
+      });
     if (isBeforeExpiry(statement, trial))
       return rows.with(0, { ...rows[0]!, trouble: 'dsp held it until its lease had expired' });
     if (failure === undefined) return rows;

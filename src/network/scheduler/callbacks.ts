@@ -49,13 +49,13 @@ export class Callbacks {
     if (request.length <= requestBytesMax) request.parts.push(bytes);
     if (!endsRequest) return void this.#incomplete.set(channel, request);
     this.#incomplete.delete(channel);
-    // The bytes of pipelined requests cannot be told apart.
+    // The bytes of pipelined requests cannot be separated.
     const isAlone = statements.length === 1 && request.length <= requestBytesMax;
     if (isAlone && statements[0]!.facts.isCallback)
       this.#bytes.set(statements[0]!, Buffer.concat(request.parts));
   }
 
-  /** Acknowledges a callback in place of its receiver, so that the sender goes on to the next. */
+  /** Acknowledges a callback for its receiver, so that the sender continues with the next. */
   withhold({ channel, facts }: TrackedStatement): void {
     facts.handling = 'withheld';
     channel.tap.isBroken = true;

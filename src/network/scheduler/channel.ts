@@ -57,7 +57,7 @@ export interface HeldChunk {
 
 /** What the owner of an HTTP connection's sockets does to deliver a call at another time. */
 export interface CallDelivery {
-  /** Sends this response in place of the receiver, and closes the connection. */
+  /** Sends this response for the receiver, and closes the connection. */
   respond(response: Uint8Array): void;
   /** Sends a request to the same receiver on a new connection. Resolves to its status, if any. */
   resend(request: Uint8Array): Promise<number | undefined>;

@@ -87,8 +87,8 @@ export class ScheduledExecution {
     const callbacks = (this.#callbacks = new Callbacks(clock, recorder));
     if (disturbance && isInjectedFailure(disturbance)) this.#armed = new ArmedFailure(disturbance);
     else if (disturbance) {
-      const scene = { clock, recorder, callbacks, pace: pace ?? promptPace };
-      this.intervention = armIntervention(disturbance, scene);
+      const context = { clock, recorder, callbacks, pace: pace ?? promptPace };
+      this.intervention = armIntervention(disturbance, context);
     }
     if (pace) this.#gate = new PollGate(clock, recorder, pace.gapMs);
   }

@@ -18,7 +18,7 @@ const stallRoundsMax = 4;
 /** How long a restarted node without a port may take to send something. */
 const startMsMax = 5000;
 
-interface Scene {
+interface InterventionContext {
   readonly clock: Clock;
   readonly recorder: StatementRecorder;
   readonly callbacks: Callbacks;
@@ -28,20 +28,20 @@ interface Scene {
 /** Returns undefined for a race of two requests, which `race-scheduler.ts` runs. */
 export function armIntervention(
   disturbance: Intervention | Race,
-  scene: Scene,
+  context: InterventionContext,
 ): ArmedIntervention | undefined {
   switch (disturbance.kind) {
     case 'kill':
-      return new Kill(scene, disturbance);
+      return new Kill(context, disturbance);
     case 'stall':
-      return new Stall(scene, disturbance.statement, 1, disturbance.redelivers);
+      return new Stall(context, disturbance.statement, 1, disturbance.redelivers);
     case 'duplicate':
     case 'reorder':
-      return new LateDelivery(scene, disturbance);
+      return new LateDelivery(context, disturbance);
     case 'race': {
       const [statement] = disturbance.switches;
       if (!disturbance.stallsJob) return undefined;
-      return statement === undefined ? new Deferral(scene) : new Stall(scene, statement, 2);
+      return statement === undefined ? new Deferral(context) : new Stall(context, statement, 2);
     }
   }
 }
@@ -54,18 +54,18 @@ export abstract class ArmedIntervention {
   isStalling = false;
   /** The sender of the statement that it has reached. */
   heldNode: NodeId | undefined;
-  protected readonly scene: Scene;
+  protected readonly context: InterventionContext;
 
-  constructor(scene: Scene) {
-    this.scene = scene;
+  constructor(context: InterventionContext) {
+    this.context = context;
   }
 
   protected get nowMs(): number {
-    return clockMs(this.scene.clock);
+    return clockMs(this.context.clock);
   }
 
   protected get silentMs(): number {
-    return this.nowMs - this.scene.recorder.activeMs;
+    return this.nowMs - this.context.recorder.activeMs;
   }
 
   /** Sees each chunk as it is sent. Returns true if it has closed the connection. */
@@ -96,8 +96,8 @@ export class Kill extends ArmedIntervention {
   #restartedMs: number | undefined;
   #hasSentSinceKill = false;
 
-  constructor(scene: Scene, plan: Intervention) {
-    super(scene);
+  constructor(context: InterventionContext, plan: Intervention) {
+    super(context);
     this.#plan = plan;
   }
 
@@ -138,7 +138,7 @@ export class Kill extends ArmedIntervention {
     if (!this.#hasSentSinceKill && this.nowMs - this.#restartedMs < startMsMax) return;
     this.#restartedMs = undefined;
     this.isUnderWay = false;
-    this.scene.recorder.markActive(undefined);
+    this.context.recorder.markActive(undefined);
   }
 }
 
@@ -152,8 +152,8 @@ class Stall extends ArmedIntervention {
   /** When the job was held, and all requests had been sent. */
   #sinceMs: number | undefined;
 
-  constructor(scene: Scene, id: string, requestCount: number, redelivers = false) {
-    super(scene);
+  constructor(context: InterventionContext, id: string, requestCount: number, redelivers = false) {
+    super(context);
     this.#id = id;
     this.#requestCount = requestCount;
     this.#redelivers = redelivers;
@@ -161,7 +161,7 @@ class Stall extends ArmedIntervention {
 
   override holds(chunk: HeldChunk, isReply: boolean): boolean {
     if (this.#held) return chunk === this.#held && this.isUnderWay;
-    const { recorder, callbacks } = this.scene;
+    const { recorder, callbacks } = this.context;
     const target = isReply ? endedIn(chunk, this.#id) : undefined;
     // After the second request, the same id may belong to that request's job.
     if (target === undefined || recorder.requests.length > 1) return false;
@@ -177,7 +177,7 @@ class Stall extends ArmedIntervention {
   }
 
   step(): void {
-    const { recorder, pace } = this.scene;
+    const { recorder, pace } = this.context;
     if (!this.isUnderWay || recorder.requests.length < this.#requestCount) return;
     this.#sinceMs ??= this.nowMs;
     const heldMs = this.nowMs - this.#sinceMs;
@@ -211,7 +211,7 @@ class Deferral extends ArmedIntervention {
   }
 
   step(): void {
-    const { recorder, pace } = this.scene;
+    const { recorder, pace } = this.context;
     const second = recorder.requests[1];
     if (!this.isUnderWay || second === undefined) return;
     const hasResponded = second.respondedMs !== undefined;
@@ -229,14 +229,14 @@ class LateDelivery extends ArmedIntervention {
   readonly #plan: Intervention;
   #target: TrackedStatement | undefined;
 
-  constructor(scene: Scene, plan: Intervention) {
-    super(scene);
+  constructor(context: InterventionContext, plan: Intervention) {
+    super(context);
     this.#plan = plan;
   }
 
   override intercept(): boolean {
     if (this.#target) return false;
-    const { callbacks } = this.scene;
+    const { callbacks } = this.context;
     this.#target = callbacks.kept.find(({ facts }) => facts.id === this.#plan.statement);
     if (this.#target === undefined) return false;
     this.isUnderWay = true;
@@ -246,7 +246,7 @@ class LateDelivery extends ArmedIntervention {
   }
 
   step(): void {
-    const { recorder, callbacks, pace } = this.scene;
+    const { recorder, callbacks, pace } = this.context;
     if (!this.isUnderWay || recorder.pending.size > 0 || this.silentMs < pace.quietMs) return;
     const isOvertaken = callbacks.kept.at(-1) !== this.#target;
     this.hasFired = isOvertaken || this.#plan.kind === 'duplicate';

@@ -9,7 +9,7 @@
 import { present } from '../../core/data/present.ts';
 import type { Actor } from '../../core/model/explore.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
-import type { Timer } from '../../core/seams/statement-scheduler.ts';
+import type { ServiceTimer } from '../../core/seams/statement-scheduler.ts';
 import { accessOf } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import { isBlockingPop, isClaim, isEmptyResult, withoutTimes } from '../wire/consumers.ts';
@@ -55,7 +55,7 @@ export class TrafficProfile {
   /** The roles that wait for their jobs with a blocking pop. */
   readonly #blockingRoles = new Set<string>();
 
-  get timers(): Timer[] {
+  get timers(): ServiceTimer[] {
     const strays = [...this.#strays]
       .filter(([key]) => !this.#background.has(key))
       .map(([, exchange]) => timerOf(exchange, hasEmptyResult(exchange)));
@@ -211,7 +211,7 @@ export const keyOf = (exchange: Exchange): string =>
 
 export const roleNameOf = (node: string): string => node.replace(/-?\d+$/, '');
 
-function timerOf(exchange: Exchange, isPoll: boolean, periodMs?: number): Timer {
+function timerOf(exchange: Exchange, isPoll: boolean, periodMs?: number): ServiceTimer {
   const { protocol, text, from, to } = exchange;
   return { key: keyOf(exchange), text, from, to, isPoll, ...present({ protocol, periodMs }) };
 }

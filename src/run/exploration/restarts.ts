@@ -1,6 +1,7 @@
 /**
  * Restarts nodes for an exploration: the service's instances, to clear what they hold in memory,
- * a node that a trial kills, and any node that has crashed. The history does not record these restarts as faults.
+ * a node that a trial kills, and any node that has crashed. The history does not record these
+ * restarts as faults.
  */
 import { messageOf } from '../../core/errors.ts';
 import { coveredByPolicy } from '../../core/model/explore.ts';
