@@ -23,9 +23,7 @@ export function blindSpotsOf(
   { tables }: DatabaseSchema,
 ): BlindSpot[] {
   const { line, observed, unreadLinks, isRead, isEndless, writes, changesRows } = request;
-  const spots = unreadLinks
-    .filter((link) => !isLinkToBroker(link, [request]))
-    .map((link): BlindSpot => ['unread-link', describeUnreadLink(link)]);
+  const spots = unreadLinks.map((link): BlindSpot => ['unread-link', describeUnreadLink(link)]);
   for (const crash of request.crashes) spots.push(['crash', describeStrayCrash(crash)]);
   if (!isAcceptedInSurvey(request)) {
     const why = `${line} gets ${observed.replies[0]!.status}, alone and after the other actions`;

@@ -8,6 +8,7 @@ import { templateOf } from '../network/scheduler/templates.ts';
 import { patientGapMs } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { type DatabaseSchema, isComparedWrite } from './footprint.ts';
+import type { PreparedRequests } from './prepared-requests.ts';
 import type { RequestPreparer } from './request-preparer.ts';
 import type { SurveyedRequest } from './survey.ts';
 
@@ -22,7 +23,7 @@ export function untracedWritesIn(
     .filter((each) => isComparedWrite(each, schema) && !known.has(templateOf(each)));
 }
 
-/** Sends each request once more, and resolves to the actions that one of these writes follows. */
+/** Sends each request again, and resolves to the actions that one of these writes follows. */
 export async function findDelayingActions(
   writes: readonly ServiceTimer[],
   requests: readonly SurveyedRequest[],
@@ -38,14 +39,19 @@ export async function findDelayingActions(
   await scheduler.begin();
   await survey.awaitWork();
   await scheduler.end(boundMs);
+  const causesWrite = async (prepared: PreparedRequests): Promise<boolean> => {
+    const { observed } = await prepared.execute([0], { skipsChecks: true, survey });
+    return observed.statements.some((each) => templates.has(templateOf(each)));
+  };
   const actions: string[] = [];
   for (const request of requests.filter(({ isRead }) => !isRead)) {
     const setup = { paths: [request], readers: [], fillsCaches: false, quietMs: 0 };
-    const result = await preparer.withPreparedRequests(setup, (prepared) =>
-      prepared.execute([0], { skipsChecks: true, survey }),
+    // A timer may fire by chance, so the write must follow twice.
+    const isCause = await preparer.withPreparedRequests(
+      setup,
+      async (prepared) => (await causesWrite(prepared)) && causesWrite(prepared),
     );
-    if (result?.observed.statements.some((each) => templates.has(templateOf(each))))
-      actions.push(request.action);
+    if (isCause) actions.push(request.action);
   }
   return actions;
 }

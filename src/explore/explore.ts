@@ -170,7 +170,15 @@ class Explorer {
     // The read-only actions run after each execution, to show what clients would see.
     const readers = requests.actions.filter((name) => byAction.get(name)?.every(isReadOnly));
     for (const request of this.#selected) {
-      const spots = blindSpotsOf(request, this.#backgroundWrites, readers.length > 0, schema);
+      const unreadLinks = request.unreadLinks.filter(
+        (link) => !isLinkToBroker(link, this.#surveyed),
+      );
+      const spots = blindSpotsOf(
+        { ...request, unreadLinks },
+        this.#backgroundWrites,
+        readers.length > 0,
+        schema,
+      );
       for (const [type, why] of spots) this.#markInconclusive(request.id, type, why);
     }
 

@@ -175,7 +175,9 @@ export class ScheduledExecution {
     const { recorder } = this;
     const { tap } = channel;
     const { requests: decodedStatements, brief } = chunk;
-    if (tap.unreadReason)
+    // A process that starts opens all its connections, whether the requests need them or not.
+    const isRestarted = this.kill?.hasFired === true && this.kill.heldNode === tap.link.from;
+    if (tap.unreadReason && !isRestarted)
       this.#unreadLinks.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
     for (const decoded of decodedStatements)
       recorder.track(channel, decoded, this.#armed?.failure.statement);
