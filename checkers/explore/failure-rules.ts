@@ -39,7 +39,7 @@ export function judgeFailure(evidence: TrialEvidence): Ruling[] {
   // A job that has been retried says so in its row, as in a count of attempts.
   const isOnlyQueue = essential(changed).every((fact) => isIn(baseline, 'queues', fact));
   if (isOnlyQueue && succeeded[0] && disturbance.kind !== 'stall')
-    return [ruling('warning', 'unfinished-work', id, `${response}, and its job ends differently`)];
+    return [ruling('warning', 'job-differs', id, `${response}, and its job ends differently`)];
   // The whole change is stored, although the reply was not a success.
   if (hasSameRows(run, once))
     return [ruling('warning', 'refused-but-applied', id, `${response}, but took effect`)];

@@ -96,6 +96,7 @@ const typesByHarm = [
   'partial',
   'unrecorded-call',
   'unfinished-work',
+  'job-differs',
   'loser-left-changes',
   'not-serializable',
   'wrong-read',

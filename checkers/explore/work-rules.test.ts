@@ -90,7 +90,7 @@ describe('a kill', () => {
       'queues the job twice',
       { queues: ['lines'] },
       finished(200, [...both(), line()]),
-      ['warning unfinished-work a'],
+      ['warning job-differs a'],
     ],
   ])('that %s', (_, use, observed, keys) => {
     expect(judge(withWork(both, use), after('kill', observed))).toEqual(keys);

@@ -5,7 +5,9 @@
 import type { Statement } from '../core/model/explore.ts';
 import { isKeyValue } from '../core/protocols/registry.ts';
 import { templateOf } from '../network/scheduler/templates.ts';
+import { hasEmptyResult } from '../network/scheduler/traffic-profile.ts';
 import { statementAccess } from './footprint.ts';
+import { isTrailing } from './trailing.ts';
 
 /** The successful writes and commits, in the order of their ends. */
 function effectsIn(statements: readonly Statement[]): Statement[] {
@@ -22,13 +24,38 @@ function effectsIn(statements: readonly Statement[]): Statement[] {
   return statements.filter(isEffect).toSorted((a, b) => a.endedNs! - b.endedNs!);
 }
 
+/**
+ * The commands to Redis that occur only after all other effects, or else the last of those. A
+ * command that also precedes them fetches jobs, and an idle worker sends it too.
+ */
+function closingTemplatesOf(effects: readonly Statement[]): string[] {
+  const templates = effects.map(templateOf);
+  const last = effects.findLastIndex(({ protocol }) => !isKeyValue(protocol));
+  const closing = templates.filter((template) => templates.indexOf(template) > last);
+  return closing.length > 0 ? closing : templates.slice(last, last + 1);
+}
+
+/** The commands that may have left a job in Redis. The polls of an idle worker add none. */
+export function queueWritesIn(statements: readonly Statement[]): Statement[] {
+  const jobStart = statements.findIndex((each) => isTrailing(each) && !hasEmptyResult(each));
+  return statements.filter((statement, index) => {
+    const { protocol, actor, isError, handling } = statement;
+    const isIdle = actor === undefined && (jobStart === -1 || index < jobStart);
+    // A script that fails keeps what it has written, but an error from dsp replaces the command.
+    const hasNotRun = handling === 'killed-before' || (isError && statement.failure === 'error');
+    return (
+      isKeyValue(protocol) && statementAccess(statement).kind === 'write' && !isIdle && !hasNotRun
+    );
+  });
+}
+
 export class UsualEffects {
   /** The execution had no other effects, which an earlier end of the wait could miss. */
   readonly isExhaustive: boolean;
   /** The usual effects, by their template. */
   readonly #effects: ReadonlyMap<string, readonly Statement[]>;
-  /** The template of the last one, which usually acknowledges the job. */
-  readonly #last: string | undefined;
+  /** The templates of those that acknowledge the job. */
+  readonly #closing: readonly string[];
 
   /** An effect of the execution that the survey has not seen may have come from a timer. */
   constructor(execution: readonly Statement[], surveyed: readonly Statement[]) {
@@ -37,7 +64,7 @@ export class UsualEffects {
     const usual = all.filter((each) => known.has(templateOf(each)));
     this.isExhaustive = usual.length === all.length;
     this.#effects = Map.groupBy(usual, templateOf);
-    this.#last = usual.map(templateOf).at(-1);
+    this.#closing = closingTemplatesOf(usual);
   }
 
   areAllIn(statements: readonly Statement[]): boolean {
@@ -53,7 +80,8 @@ export class UsualEffects {
     if (missing.length === 0) return true;
     const isUnusual = (each: Statement): boolean =>
       isKeyValue(each.protocol) && !this.#effects.has(templateOf(each));
-    return !missing.includes(this.#last!) && !effectsIn(statements).some(isUnusual);
+    const isClosed = !this.#closing.some((template) => missing.includes(template));
+    return isClosed && !effectsIn(statements).some(isUnusual);
   }
 
   #missingFrom(statements: readonly Statement[]): string[] {

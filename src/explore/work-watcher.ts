@@ -8,13 +8,12 @@
 import { bareName } from '../../checkers/explore/names.ts';
 import type { Actor, Disturbance, Statement } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import { isKeyValue } from '../core/protocols/registry.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
 import type { BackgroundWork } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { statementAccess } from './footprint.ts';
 import { isTrailing, quietMsByTrailing } from './trailing.ts';
-import { UsualEffects } from './work-progress.ts';
+import { queueWritesIn, UsualEffects } from './work-progress.ts';
 
 export interface WorkOutcome {
   /** See `Observation.isFinished`. */
@@ -116,9 +115,8 @@ export class WorkWatcher {
 
   /** Whether Redis has a collection that the execution wrote, or a key of a job, such as a lock. */
   async #hasLeftKeys(statements: readonly Statement[]): Promise<boolean> {
-    for (const statement of statements.filter(({ protocol }) => isKeyValue(protocol))) {
-      const { kind, writes } = statementAccess(statement);
-      if (kind !== 'write' || statement.handling === 'killed-before') continue;
+    for (const statement of queueWritesIn(statements)) {
+      const { writes } = statementAccess(statement);
       // A script may write keys that it does not name, and a long name is cut short.
       if (writes.length === 0 || writes.some((key) => key.endsWith('…'))) return true;
       const kinds = await this.#context.state.kindsOfKeys?.(statement.to as NodeId, writes);

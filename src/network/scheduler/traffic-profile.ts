@@ -220,7 +220,7 @@ function timerOf(exchange: Exchange, isPoll: boolean, periodMs?: number): Servic
  * A result of only zeros counts as empty too: the Lua scripts of job queues return that when there
  * are no jobs. So do an INSERT that has selected no row, and a count of zero.
  */
-function hasEmptyResult({ protocol, text, result = '' }: Exchange): boolean {
+export function hasEmptyResult({ protocol, text, result = '' }: Exchange): boolean {
   if (isEmptyResult(result) || /^(INSERT 0|[[\]0, ]*)$/.test(result)) return true;
   // A lock that was refused gives a zero too.
   return /^[\w?]+=('?0'?|NULL)$/.test(result) && !accessOf(protocol, text).locks;
