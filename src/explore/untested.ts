@@ -79,6 +79,11 @@ function gapsInWorkOf(request: SurveyedRequest, killable: readonly string[]): st
   const pollers = new Set(
     trailing.filter(({ isPoll }) => isPoll).map(({ from }) => roleNameOf(from)),
   );
+  const isPushed =
+    trailing.some(({ actor }) => actor === undefined) &&
+    !trailing.some(({ isPoll, isCallback }) => isPoll ?? isCallback);
+  if (isPushed && request.work?.pace && request.unreadLinks.length === 0)
+    gaps.push('two workers on one job, because no poll fetches it');
   for (const role of pollers)
     if (killable.filter((node) => roleNameOf(node) === role).length === 1)
       gaps.push(`two instances of ${role} on one job, because only one runs`);

@@ -98,7 +98,11 @@ export class MemoryCluster {
     return async (sql) => {
       if (signal.aborted) return never;
       if (connection === undefined || connection.isClosed()) connection = this.openConnection(node);
-      return connection.query(sql).finally(() => signal.aborted && never);
+      try {
+        return await connection.query(sql);
+      } finally {
+        if (signal.aborted) await never;
+      }
     };
   }
 

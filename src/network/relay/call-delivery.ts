@@ -18,7 +18,7 @@ export function callDeliveryOn(sender: Socket, receiver: Socket): CallDelivery {
       receiver.end().resume();
     },
     resend: async (request) =>
-      peer.port === undefined ? undefined : statusOf(connect(peer.port, peer.host!), request),
+      peer.port === undefined ? undefined : statusOf(connect(peer.port, peer.host), request),
   };
 }
 
