@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Statement } from '../core/model/explore.ts';
-import { queueWritesIn, UsualEffects } from './work-progress.ts';
+import { queueWritesIn, UsualEffects, withoutStartup } from './work-progress.ts';
 
 const lines = {
   add: { text: 'EVAL add 1 wait', result: '7', actor: 0 },
@@ -8,6 +8,8 @@ const lines = {
   idle: { text: 'EVAL fetch 2 wait active', result: '[0, 0]' },
   work: { text: 'INSERT INTO prints VALUES (7)', result: 'INSERT 1', protocol: 'postgresql' },
   finish: { text: 'EVAL finish 2 active completed', result: '0' },
+  killed: { text: 'SET seen 7', result: 'OK', handling: 'killed-after' as const },
+  settings: { text: 'HSET meta version 1', result: '1' },
   postpone: { text: 'EVAL postpone 2 active delayed', result: '0' },
 };
 
@@ -36,4 +38,10 @@ test.each([
   ['idle fetch postpone', ['fetch', 'postpone']],
 ])('of %s, the commands %j may have left a job', (names, ids) => {
   expect(queueWritesIn(statementsOf(names)).map(({ id }) => id)).toEqual(ids);
+});
+
+test('a restarted node is starting until it takes a job', () => {
+  const statements = statementsOf('killed idle settings fetch postpone');
+  const kept = withoutStartup(statements, statementsOf('add fetch work finish'));
+  expect(kept.map(({ id }) => id)).toEqual(['killed', 'idle', 'fetch', 'postpone']);
 });

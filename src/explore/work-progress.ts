@@ -35,6 +35,31 @@ function closingTemplatesOf(effects: readonly Statement[]): string[] {
   return closing.length > 0 ? closing : templates.slice(last, last + 1);
 }
 
+/**
+ * Leaves out what a killed node sends as it starts, such as a queue's settings: all its statements
+ * until it first does something of the `usual` work.
+ */
+export function withoutStartup(
+  statements: readonly Statement[],
+  usual: readonly Statement[],
+): readonly Statement[] {
+  const killed = statements.findIndex(({ handling }) => handling?.startsWith('killed'));
+  if (killed === -1) return statements;
+  const known = new Set(usual.map(templateOf));
+  const restarted = statements
+    .slice(killed + 1)
+    .filter(({ from }) => from === statements[killed]!.from);
+  const resumed = restarted.findIndex(
+    (each) => known.has(templateOf(each)) && !hasEmptyResult(each),
+  );
+  const startup = new Set(
+    restarted
+      .slice(0, resumed === -1 ? undefined : resumed)
+      .filter((each) => !known.has(templateOf(each))),
+  );
+  return statements.filter((each) => !startup.has(each));
+}
+
 /** The commands that may have left a job in Redis. The polls of an idle worker add none. */
 export function queueWritesIn(statements: readonly Statement[]): Statement[] {
   const jobStart = statements.findIndex((each) => isTrailing(each) && !hasEmptyResult(each));

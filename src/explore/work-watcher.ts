@@ -13,7 +13,7 @@ import type { BackgroundWork } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { statementAccess } from './footprint.ts';
 import { isTrailing, quietMsByTrailing } from './trailing.ts';
-import { queueWritesIn, UsualEffects } from './work-progress.ts';
+import { queueWritesIn, UsualEffects, withoutStartup } from './work-progress.ts';
 
 export interface WorkOutcome {
   /** See `Observation.isFinished`. */
@@ -73,7 +73,8 @@ export class WorkWatcher {
   ): Promise<WorkOutcome> {
     const { scheduler, requests, boundMs } = this.#context;
     const usual = this.#usual.get(sent.join());
-    const hasEnded = (seen: readonly Statement[]): boolean => usual?.haveEndedIn(seen) === true;
+    const hasEnded = (seen: readonly Statement[]): boolean =>
+      usual?.haveEndedIn(withoutStartup(seen, this.#work.statements)) === true;
     const hasEndedNow = async () => hasEnded((await scheduler.peek()).statements);
     const ended = { isFinished: true, isWaiting: false };
     if (await hasEndedNow()) return ended;
@@ -115,7 +116,7 @@ export class WorkWatcher {
 
   /** Whether Redis has a collection that the execution wrote, or a key of a job, such as a lock. */
   async #hasLeftKeys(statements: readonly Statement[]): Promise<boolean> {
-    for (const statement of queueWritesIn(statements)) {
+    for (const statement of queueWritesIn(withoutStartup(statements, this.#work.statements))) {
       const { writes } = statementAccess(statement);
       // A script may write keys that it does not name, and a long name is cut short.
       if (writes.length === 0 || writes.some((key) => key.endsWith('…'))) return true;
