@@ -62,6 +62,7 @@ describe.runIf(hasDatabases())('dsp explore', () => {
     expect(statuses('forward+backward').isDisjointFrom(new Set(['200,500', '500,200']))).toBe(
       false,
     );
-    expect(statuses('enqueue')).toEqual(new Set(['200', '500']));
+    // One trial kills the instance after it has stored the job.
+    expect(statuses('enqueue')).toEqual(new Set(['200', '500', 'no reply']));
   });
 });
