@@ -82,6 +82,12 @@ describe('a kill', () => {
       'stops between own writes',
       { own: ['lines'] },
       finished(500, [order()]),
+      ['violation lost-work lines'],
+    ],
+    [
+      'leaves its own row pending',
+      { own: ['orders', 'lines'] },
+      finished(500, [order('pending')]),
       ['warning partial a'],
     ],
     ['makes the process register', {}, finished(200, [...both(), inserted('audit_log')]), []],

@@ -54,8 +54,8 @@ function missingCalls(
 }
 
 /**
- * Judges what a kill has left undone. Returns undefined if it is only part of the request's own
- * rows, which the rules for any failure describe.
+ * Judges what a kill has left undone. Returns undefined if the request's own rows only record an
+ * attempt, which the rules for any failure describe.
  *
  *     left behind                                  example                          ruling
  *     only rows that a complete run has too        an order without its shipment    lost-work
@@ -71,14 +71,15 @@ export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
   const missing = essential(subtractFacts(once.facts, run.facts));
   const calls = missingCalls(baseline, [run]);
   const lacksOwnRows = missing.some((fact) => isIn(baseline, 'own', fact));
-  // A request may record the result of its outside call, and then lacks that too.
-  if (lacksOwnRows || (missing.length === 0 && calls.size === 0)) return undefined;
+  const extra = essential(subtractFacts(run.facts, once.facts));
+  // A row such as a pending payment says that the request has not finished.
+  if ((lacksOwnRows && extra.length > 0) || (missing.length === 0 && calls.size === 0))
+    return undefined;
   // A client that got no response tries again, which may complete the work.
   const isRetried = !succeeded[0] && retry !== undefined;
   if (isRetried && hasSameRows(retry, once) && missingCalls(baseline, [run, retry]).size === 0)
     return [];
 
-  const extra = essential(subtractFacts(run.facts, once.facts));
   // A job that has ended after a retry differs in its own row, as in a count of attempts.
   const lost = missing.filter((fact) => !isIn(baseline, 'queues', fact));
   const outcome = succeeded[0] ? 'succeeded' : 'stored its change';

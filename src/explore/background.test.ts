@@ -151,13 +151,18 @@ test('work that starts after the survey has stopped waiting is traced to its req
   expect((await exploreInMemory(service, single, cluster)).types).toContain('lost-work');
 });
 
-test('a request without background work is never killed', async () => {
-  const deposit: Job = (query, id) => query(addTen(id)).then(() => query(addTen(id + 100)));
-  const service = {
-    actions: { deposit: (query: Query, id: number) => deposit(query, id).then(() => 200) },
-    killable: [api1],
+test.each([
+  ['two commits', false, 1, 'invalid (safety)'],
+  ['one transaction', true, 0, 'valid'],
+])('a request with two writes in %s', async (_, isAtomic, kills, verdict) => {
+  const deposit = async (query: Query, id: number): Promise<number> => {
+    const write = () => query(addTen(id)).then(() => query(addTen(id + 100)));
+    await (isAtomic ? inTransaction(query, write) : write());
+    return 200;
   };
-  const { trials } = await exploreInMemory(service, single);
-  expect(trials.length).toBeGreaterThan(0);
-  expect(trials.filter(({ disturbance }) => disturbance.kind === 'kill')).toEqual([]);
+  const explored = await exploreInMemory({ actions: { deposit }, killable: [api1] }, single);
+  const killed = explored.trials.filter(
+    ({ disturbance, isRepetition }) => disturbance.kind === 'kill' && !isRepetition,
+  );
+  expect([killed.length, explored.verdict]).toEqual([kills, verdict]);
 });

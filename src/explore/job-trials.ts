@@ -39,10 +39,7 @@ export const interventionsOf = (
   ...killsOf(statements, killable, schema),
 ];
 
-/**
- * A kill costs a restart, so it is planned only between effects that no transaction can join. A cut
- * between two of a request's own SQL writes leaves the same rows.
- */
+/** A kill costs a restart, so it is planned only between two effects that are committed apart. */
 function killsOf(
   statements: readonly Statement[],
   killable: readonly string[],
@@ -57,6 +54,9 @@ function killsOf(
     // A job that no poll has fetched may be acknowledged later, by a response or to a broker.
     if (next === undefined) return hasWork && statement.actor === undefined && !hasPoll;
     if (hasWork) return true;
+    const [from, to] = [durable[index - 1], statement].map((each) => statements.indexOf(each!) + 1);
+    if (statements.slice(from, to).some(isEffect) && statements.slice(to).some(isEffect))
+      return true;
     const isOfCache = isKeyValue(statement.protocol) || isKeyValue(next.protocol);
     return !isOfCache && (isOutsideCall(statement) || isOutsideCall(next));
   });

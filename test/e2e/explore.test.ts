@@ -54,6 +54,8 @@ describe.runIf(canRun)('rules', () => {
       'safety applied-twice shows.version',
       'safety both-accepted tickets',
       'safety lost-update shows.likes',
+      'safety lost-work shows.title',
+      'safety lost-work shows.version',
     ]);
     const lost = verdict.findings.find(({ type }) => type === 'lost-update')!;
     expect(exploreDetailsOf(lost)!.effect).toBe('shows.likes is 1 instead of 2');
@@ -91,6 +93,7 @@ describe.runIf(canRun)('rules', () => {
     const routes = [...subjects.split(','), 'title'];
     expect(findingsOf(await explore('broken', subjects, 1, { routes }))).toEqual([
       'safety acknowledged-but-lost shows.balance',
+      'safety lost-work shows.balance',
       'safety stale-read title',
       'warning partial sell',
       'warning refused-but-applied refuse',
@@ -116,6 +119,7 @@ describe.runIf(canRun)('rules', () => {
     const workload = { invariants: { paid } };
     expect(findingsOf(await explore('broken', 'sell', 1, workload))).toEqual([
       expect.stringMatching(/^safety broken-check .*paid/),
+      'safety lost-work shows.balance',
       'warning partial sell',
     ]);
     expect(findingsOf(await explore('fixed', 'sell', 0, workload))).toEqual([]);
