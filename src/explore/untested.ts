@@ -136,7 +136,7 @@ export function methodLimitsOf(
     'bugs that also occur serially, unless a check finds them',
     'three requests at once',
     `races that need more than --preemptions ${settings.preemptions}`,
-    "crashes of databases",
+    'crashes of databases',
     'stored times that follow the clock',
   ];
   if (instances.length === 1) limits.push('races between instances, because only one runs');

@@ -135,11 +135,15 @@ async function runTwice(...settings: Parameters<typeof writeCompose>) {
 }
 
 describe.runIf(hasNetworks && has('postgresql', 'postgres'))('PostgreSQL', () => {
-  test('gets its variables and configuration file, and is migrated once', async () => {
-    const { exitCode, output, migrations } = await runTwice({ db: postgres });
-    expect([exitCode, migrations], output).toEqual([0, 1]);
-    expect(output.match(/db: PostgreSQL \S+ stands in for postgres:16/g)).toHaveLength(2);
-  });
+  test(
+    'gets its variables and configuration file, and is migrated once',
+    { tags: 'full' },
+    async () => {
+      const { exitCode, output, migrations } = await runTwice({ db: postgres });
+      expect([exitCode, migrations], output).toEqual([0, 1]);
+      expect(output.match(/db: PostgreSQL \S+ stands in for postgres:16/g)).toHaveLength(2);
+    },
+  );
 
   test('leaves no snapshot when dsp is killed', async () => {
     writeCompose({ db: postgres });

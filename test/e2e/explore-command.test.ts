@@ -61,7 +61,7 @@ describe.runIf(hasPostgres)('as processes', () => {
     expect(read('junit.xml')).not.toContain('<failure');
   });
 
-  test('passes the fix, with each subject in one shard', async () => {
+  test('passes the fix, with each subject in one shard', full, async () => {
     const subjects: string[] = [];
     for (const shard of ['1/2', '2/2']) {
       await expectStatus(0, `explore --option mode=fixed --shard ${shard}`);

@@ -3,6 +3,7 @@ import { cpSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { hasDatabases } from '../support/database-project.ts';
+import { hasNetworks } from '../support/networks.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
 const full = { tags: 'full' };
@@ -57,3 +58,18 @@ describe.runIf(hasDatabases())('a sweep with actions alone', () => {
     expect(summary).toContain('no action showed an effect with its id');
   });
 });
+
+test.runIf(hasDatabases() && hasNetworks)(
+  'lists a broker that it cannot read as not tested, and still checks the database',
+  full,
+  async () => {
+    using shop = await ownProject(['pg', 'ioredis']);
+    cpSync('test/fixtures/print-shop', shop.folder, { recursive: true });
+    shop.write('case.json', JSON.stringify({ variant: 'fixed', routes: ['relay'] }));
+    const command = 'test --quiet --nemesis sweep --option sweep.only=calm';
+    const { exitCode, stdout, stderr } = await shop.dsp(...command.split(' '));
+    expect(exitCode, stderr + stdout).toBe(0);
+    expect(stdout).toMatch(/checked +relay ends with .*a row in bindings/);
+    expect(stdout).toMatch(/not tested messages and calls on api → broker/);
+  },
+);

@@ -47,7 +47,7 @@ const quick = [
     lost-reply secrets simulated-files upgrade usage-errors actions-strict recovery
     shrink-regression warnings web-clients lifecycle image-files database-images mail-and-ports
     server-stdin wire wire-drivers statements-report simulated-wire sweep leftovers injected-errors
-    explore explore-command explore-mariadb simulated-add-ons sweep-cluster`),
+    explore explore-command simulated-add-ons sweep-cluster`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',
