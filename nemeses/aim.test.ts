@@ -43,9 +43,10 @@ function refusal(nemesis: Nemesis, options: Options, roles?: readonly PlannedRol
   return 'accepted';
 }
 
-/** These affect actions and lines of code, not nodes. */
+/** These affect actions, lines of code, or what the traffic shows, and have no target. */
+const withoutTarget = new Set(['duplicate-request', 'failpoint', 'replica-lag', 'expired-lease']);
 const all: readonly Nemesis[] = Object.values(nemeses).filter(
-  ({ family }) => family !== 'duplicate-request' && family !== 'failpoint',
+  ({ family }) => !withoutTarget.has(family),
 );
 const aimingAtNodes = all.filter((nemesis) => nemesis !== succession);
 

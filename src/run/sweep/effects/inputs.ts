@@ -22,8 +22,8 @@ export class ActionInputs {
   }
 
   /**
-   * The incomplete actions with a complete twin on each side. An id may be an amount, and a limit on
-   * it has complete actions on one side only.
+   * The incomplete actions with a complete twin on each side. An id may be an amount, and a limit
+   * on it has complete actions on one side only.
    */
   withTwins(incomplete: ReadonlySet<number>, actions: readonly PerformedAction[]): number[] {
     const inputOf = ({ id, key }: PerformedAction): string => `${key} ${this.#digests.get(id)}`;

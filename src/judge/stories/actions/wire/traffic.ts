@@ -22,7 +22,7 @@ export interface AttributedTraffic {
   requestsOf(id: number): readonly LoggedStatement[];
   /** The statements that nodes sent to serve an action. */
   statementsOf(id: number): readonly LoggedStatement[];
-  /** The first few background transactions, such as a worker's, that write an action's id or row. */
+  /** The first few background transactions, such as a worker's, that write its id or its row. */
   mentionsOf(id: number): readonly LoggedStatement[];
 }
 
