@@ -29,6 +29,15 @@ export class ReadJudge {
     return [...new Set(reads)];
   }
 
+  /** Whether this read, one of the `recent` actions, misses a write that it usually shows. */
+  isNewlyStale(read: PerformedAction, recent: readonly PerformedAction[]): boolean {
+    if (this.pairs.size === 0 || !isReading(read)) return false;
+    return readsAfterWrites([read], recent).some(
+      (each) =>
+        this.pairs.has(pairOf(each)) && each.shows === 'older' && !this.#lagging.has(pairOf(each)),
+    );
+  }
+
   /** Takes all actions so far. Returns the flaws of the new reads, and of those that still last. */
   update(actions: readonly PerformedAction[], sources: ReadonlyMap<number, ServersRead>): Flaw[] {
     const added = readsAfterWrites(actions.slice(this.#position).filter(isReading), actions);

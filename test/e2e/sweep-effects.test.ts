@@ -29,7 +29,7 @@ describe.runIf(hasDatabases())('a sweep with actions alone', () => {
     ['dual-write', 'plain', 'orders', 'lost-reply:api:db', /half done.*no row in receipts/],
     ['timer', 'mailing', 'orders', 'calm', /done twice.*2 mails/],
     ['retry', 'paying', 'payments', 'lost-reply:api:bank', /done twice.*POST \/charges/],
-    ['cache', 'cached', 'names', 'reset:api:cache', /stale.*read from cache/],
+    ['cache', 'cached', 'names', 'kill:cache', /stale.*read from cache/],
     ['pool', 'plain', 'orders', 'calm', /pool of api-\d to db is starved/],
   ])(
     'finds the bug %s, and passes without it',

@@ -42,3 +42,11 @@ test('a new key starts with a burst, and only if the service accepts new keys', 
   for (let round = 0; round < 20; round++) expect(usedAt(0)).toEqual(new Set(drawn));
   expect([...usedAt(0, true)]).toEqual([1, 2, firstNewKey + 1, firstNewKey + 2, firstNewKey + 3]);
 });
+
+test('retires a stale key until the next step, but not every key', () => {
+  const { keys, usedAt } = started();
+  for (const key of [3, 4]) keys.spare(key);
+  expect(usedAt(0)).toEqual(new Set([1, 2, 4, 5]));
+  keys.beginStep();
+  expect(usedAt(0).size).toBe(5);
+});

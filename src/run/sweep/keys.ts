@@ -15,6 +15,7 @@ export const firstNewKey = 1_000_001;
 /** A fault takes effect about this long after its load has started. */
 const leadNs = 0.3 * nsPerSecond;
 const retiredShareMax = 0.6;
+const sparedShareMax = 0.2;
 /** This many keys are never replaced, so that some data grows and stays contended. */
 const lastingKeys = 2;
 const roundsPerNewKey = 12;
@@ -26,6 +27,7 @@ export class SweepKeys {
   readonly #positions = new Map<Key, number>();
   /** The new key that stands for each of those, and how often it has been drawn. */
   readonly #replacements = new Map<Key, { readonly key: Key; rounds: number }>();
+  readonly #spared = new Set<Key>();
   #newKeyCount = 1;
   #stepCount = 0;
   #isFrozen = false;
@@ -40,6 +42,7 @@ export class SweepKeys {
   beginStep(): void {
     this.#stepCount += 1;
     this.#fault = undefined;
+    this.#spared.clear();
   }
 
   /**
@@ -58,25 +61,42 @@ export class SweepKeys {
     const key = this.live(drawn);
     if (!this.usesNewKeys || this.#positions.get(key)! < lastingKeys) return key;
     let current = this.#replacements.get(key) ?? { key, rounds: 0 };
-    if (isBurst && current.rounds >= roundsPerNewKey && !this.#isFrozen)
+    const isDue = isBurst && current.rounds >= roundsPerNewKey && !this.#isFrozen;
+    if (isDue || this.#spared.has(current.key))
       current = { key: firstNewKey + this.#newKeyCount++, rounds: 0 };
     current.rounds += 1;
     this.#replacements.set(key, current);
     return current.key;
   }
 
+  /** Retires a key at once, because a read has just found it stale. */
+  spare(key: Key): void {
+    const { size } = this.#positions;
+    const sparedMax = size < 3 ? 0 : Math.max(1, Math.floor(sparedShareMax * size));
+    if (!this.#isFrozen && this.#spared.size < sparedMax) this.#spared.add(key);
+  }
+
   /** The key itself, or another of the workload's keys if it is retired. */
   live(key: Key): Key {
     const position = this.#positions.get(key);
-    if (this.#fault === undefined || position === undefined) return key;
+    if (position === undefined) return key;
     const { size } = this.#positions;
-    const progress = Math.min(1, (this.#clock.now() - this.#fault.fromNs) / this.#fault.lengthNs);
-    const retiredCount = Math.floor(progress * retiredShareMax * size);
+    const retiredCount = Math.floor(this.#faultProgress() * retiredShareMax * size);
     // Each step retires other keys, so that none sells out sooner.
     const rank = (position + this.#stepCount) % size;
-    if (rank >= retiredCount) return key;
-    const liveRank = retiredCount + (rank % (size - retiredCount));
-    const livePosition = (((liveRank - this.#stepCount) % size) + size) % size;
-    return this.#positions.keys().drop(livePosition).next().value!;
+    if (rank >= retiredCount && !this.#spared.has(key)) return key;
+    const live = [...this.#positions]
+      .filter(
+        ([each, at]) => (at + this.#stepCount) % size >= retiredCount && !this.#spared.has(each),
+      )
+      .map(([each]) => each);
+    return live[rank % live.length] ?? key;
+  }
+
+  /** From 0 before the current fault to 1 at its end. */
+  #faultProgress(): number {
+    if (this.#fault === undefined) return 0;
+    const { fromNs, lengthNs } = this.#fault;
+    return Math.min(1, Math.max(0, (this.#clock.now() - fromNs) / lengthNs));
   }
 }

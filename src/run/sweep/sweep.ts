@@ -94,6 +94,7 @@ export class Sweep {
       this.#effects = new EffectWatcher(run, {
         read: (reads) => this.#read(reads),
         keysMax: () => this.#staleKeysMax(),
+        spare: (key) => this.#keys!.spare(key),
       });
     }
     const variation = this.#keys && { replaceKey: this.#keys.replace.bind(this.#keys) };

@@ -5,6 +5,7 @@
  */
 import { EffectJudge } from '../../../../checkers/effects/judge.ts';
 import { writingRequests } from '../../../../checkers/effects/usual.ts';
+import { type Entry, isClient, type Key } from '../../../core/history/entry.ts';
 import { type Census, locationId } from '../../../core/model/effects.ts';
 import { nsPerSecond, sleep } from '../../../core/time.ts';
 import type { ActiveRun } from '../../phases/active-run.ts';
@@ -19,6 +20,8 @@ export interface KeyReader {
   read(reads: readonly KeyRead[]): Promise<void>;
   /** How many keys can be read in a moment. */
   keysMax(): number;
+  /** Keeps further writes away from a key, which would repair it. */
+  spare(key: Key): void;
 }
 
 const pauseSeconds = 0.25;
@@ -26,6 +29,8 @@ const pauseSeconds = 0.25;
 const calmQuietSeconds = 1.2;
 /** A backlog that keeps shrinking is awaited for this many bounds. */
 const boundsMax = 3;
+/** A read is compared with this many last actions as soon as it ends. */
+const recentActionsMax = 300;
 
 export class EffectWatcher {
   readonly traffic: EffectTraffic;
@@ -46,7 +51,7 @@ export class EffectWatcher {
     this.#reader = reader;
     this.#judge = new EffectJudge(resolved.workload.idempotent ?? []);
     for (const entry of history) this.#judge.note(entry);
-    listeners.add((entry) => this.#judge.note(entry));
+    listeners.add((entry) => this.#note(entry));
     this.traffic = new EffectTraffic(topology, actions!.log);
     wire?.observe(this.traffic);
     this.#stores = new EffectStores({
@@ -98,6 +103,15 @@ export class EffectWatcher {
     await this.#awaitWhile(() =>
       this.#judge.open.some(({ caveat, actions }) => !caveat || actions[0].returnNs > limitNs()),
     );
+  }
+
+  #note(entry: Entry): void {
+    this.#judge.note(entry);
+    if (!isClient(entry.process) || entry.type !== 'ok' || this.#judge.reads.pairs.size === 0)
+      return;
+    const recent = this.#judge.log.actions.slice(-recentActionsMax);
+    const ended = recent.findLast(({ returnNs }) => returnNs === entry.timeNs);
+    if (ended && this.#judge.reads.isNewlyStale(ended, recent)) this.#reader.spare(ended.key);
   }
 
   /** Waits until no effect changes any more, which shows that the background work is done. */
