@@ -24,7 +24,7 @@ import { EffectJudge, type StepFlaw } from './judge.ts';
 const description = 'in a sweep, an action has all of its usual effects or none, and each once';
 
 const nothingChecked =
-  'the workload checks nothing, and no action showed an effect with its id: send id in a field that the service stores, or add once or invariants';
+  'the workload checks nothing, and no action has a usual effect with its id: send id in a field that the service stores, or add once or invariants';
 
 /** `isOnlyCheck` means that the workload has no check of its own. */
 export function effectsFrom(options: RawCheckerOptions): NamedChecker {
@@ -69,7 +69,7 @@ function resultOf(judge: EffectJudge, isOnlyCheck: boolean): CheckResult {
     return { ...result, verdict: valid, summary };
   }
   const hasCensus = judge.lastCensus !== undefined;
-  const summary = hasCensus ? 'no action showed an effect with its id' : 'no step has ended';
+  const summary = hasCensus ? 'no action has a usual effect with its id' : 'no step has ended';
   if (!isOnlyCheck) return { ...result, verdict: valid, summary, judged: 0 };
   return { ...result, verdict: unknown('vacuous'), summary: hasCensus ? nothingChecked : summary };
 }

@@ -16,13 +16,13 @@ export function checkedLines({ usual, reads }: EffectJudge): string[] {
   return [...ofWrites, ...ofReads];
 }
 
-export function untestedLines({ usual, judged, lastCensus }: EffectJudge): string[] {
+export function untestedLines({ usual, occasional, judged, lastCensus }: EffectJudge): string[] {
   if (lastCensus === undefined) return [];
   const writers = judged.filter(
     (each) => each.outcome === 'ok' && writingRequests(each).length > 0,
   );
   const unfollowed = [...new Set(writers.map(({ action }) => action))].filter(
-    (action) => !usual.has(action),
+    (action) => !usual.has(action) && !occasional.get(action)?.length,
   );
   const inSeveralRequests = [...usual]
     .filter(([, { isOneRequest, effects }]) => !isOneRequest && effects.length > 1)
@@ -38,7 +38,7 @@ export function untestedLines({ usual, judged, lastCensus }: EffectJudge): strin
       `whether ${names(inSeveralRequests)} is half done after an error: it is not one writing request`,
     partial.length > 0 &&
       `whether ${names([...new Set(partial)])} is missing: dsp saw only a part of that traffic`,
-    ...occasionalLines(usual),
+    ...occasionalLines(occasional),
     'changes that carry no id, such as a count that grows by 1: they need an invariant',
     ...(lastCensus.blindSpots ?? []),
     lastCensus.problem !== undefined && `the effects of the last actions: ${lastCensus.problem}`,
@@ -47,12 +47,12 @@ export function untestedLines({ usual, judged, lastCensus }: EffectJudge): strin
 }
 
 /** Such an effect may depend on the input. It may also be lost so often that it is not usual. */
-const occasionalLines = (usual: EffectJudge['usual']): string[] =>
-  [...usual]
-    .filter(([, { occasional }]) => occasional.length > 0)
-    .map(([action, { occasional }]) => {
-      const all = occasional.map(
-        ([location, share]) => `${effectPhrase(location, 1)} (${Math.ceil(100 * share)} %)`,
+const occasionalLines = (occasional: EffectJudge['occasional']): string[] =>
+  [...occasional]
+    .filter(([, effects]) => effects.length > 0)
+    .map(([action, effects]) => {
+      const all = effects.map(
+        ({ location, share }) => `${effectPhrase(location, 1)} (${Math.ceil(100 * share)} %)`,
       );
       return `what only some of ${action} have without a fault: ${briefList(all, effectsShownMax)}`;
     });

@@ -18,7 +18,7 @@ import { countIn, EffectLedger } from './ledger.ts';
 import { overwriteFlaw } from './overwrites.ts';
 import { ReadJudge } from './read-judge.ts';
 import { notReadBack } from './stale-reads.ts';
-import { learnUsual, type UsualAction } from './usual.ts';
+import { learnUsual, type OccasionalEffect, occasionalEffects, type UsualAction } from './usual.ts';
 
 export interface StepFlaw extends Flaw {
   readonly step: string;
@@ -38,6 +38,7 @@ export class EffectJudge {
   readonly reads = new ReadJudge();
   /** What each action usually does. One that shows no effect has no entry. */
   readonly usual = new Map<string, UsualAction>();
+  readonly occasional = new Map<string, readonly OccasionalEffect[]>();
   readonly violations = new Map<string, StepFlaw>();
   /** The warnings that no time can repair. */
   readonly guesses = new Map<string, StepFlaw>();
@@ -95,6 +96,7 @@ export class EffectJudge {
     for (const [name, sameName] of Map.groupBy(successes, ({ action }) => action)) {
       const usual = learnUsual(sameName, this.#ledger.locations);
       if (usual) this.usual.set(name, usual);
+      this.occasional.set(name, occasionalEffects(sameName, this.#ledger.locations));
     }
     const flaws = [
       ...(census.problem === undefined ? this.#flawsOfWrites(actions, census) : []),

@@ -20,8 +20,6 @@ export interface UsualEffect {
 
 export interface UsualAction {
   readonly effects: readonly UsualEffect[];
-  /** The effects that too few of the successes have, each with that share. */
-  readonly occasional: readonly (readonly [location: KnownLocation, share: number])[];
   /** Whether it is one writing request. An action of several may stop between them. */
   readonly isOneRequest: boolean;
   readonly resultShapes: ReadonlySet<string>;
@@ -40,18 +38,30 @@ export function learnUsual(
   if (calm.length < sampleMin) return undefined;
   const effects = locations.flatMap((location) => usualEffectIn(location, calm) ?? []);
   if (effects.length === 0) return undefined;
-  const shareIn = (location: KnownLocation): number =>
-    calm.filter(({ id }) => countIn(location, id) > 0).length / calm.length;
   return {
     effects,
-    occasional: locations
-      .filter(({ isTransient, traits }) => !isTransient && !traits.isOptional && !traits.isQueue)
-      .map((location) => [location, shareIn(location)] as const)
-      .filter(([, share]) => share > 0 && share < usualShareMin),
     isOneRequest: calm.every((action) => writingRequests(action).length === 1),
     resultShapes: new Set(calm.map(resultShapeOf)),
   };
 }
+
+export interface OccasionalEffect {
+  readonly location: KnownLocation;
+  readonly share: number;
+}
+
+/** The lasting effects that some of the successes have, but too few to make them usual. */
+export const occasionalEffects = (
+  calm: readonly PerformedAction[],
+  locations: readonly KnownLocation[],
+): OccasionalEffect[] =>
+  locations
+    .filter(({ isTransient, traits }) => !isTransient && !traits.isOptional && !traits.isQueue)
+    .map((location) => {
+      const having = calm.filter(({ id }) => countIn(location, id) > 0);
+      return { location, share: having.length / calm.length };
+    })
+    .filter(({ share }) => share > 0 && share < usualShareMin);
 
 function usualEffectIn(
   location: KnownLocation,

@@ -55,7 +55,7 @@ describe.runIf(hasDatabases())('a sweep with actions alone', () => {
 
   test('is unknown if no action sends its id', full, async () => {
     const { summary } = await dsp(sweepOf('plain', 'without-id', 'calm'), 2);
-    expect(summary).toContain('no action showed an effect with its id');
+    expect(summary).toContain('no action has a usual effect with its id');
   });
 });
 
@@ -65,11 +65,11 @@ test.runIf(hasDatabases() && hasNetworks)(
   async () => {
     using shop = await ownProject(['pg', 'ioredis']);
     cpSync('test/fixtures/print-shop', shop.folder, { recursive: true });
-    shop.write('case.json', JSON.stringify({ variant: 'fixed', routes: ['relay'] }));
+    shop.write('case.json', JSON.stringify({ variant: 'fixed', routes: ['relay', 'bind'] }));
     const command = 'test --quiet --nemesis sweep --option sweep.only=calm';
     const { exitCode, stdout, stderr } = await shop.dsp(...command.split(' '));
     expect(exitCode, stderr + stdout).toBe(0);
-    expect(stdout).toMatch(/checked +relay ends with .*a row in bindings/);
+    expect(stdout).toMatch(/checked +bind ends with .*a row in bindings/);
     expect(stdout).toMatch(/not tested messages and calls on api → broker/);
   },
 );

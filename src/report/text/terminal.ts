@@ -80,6 +80,7 @@ export function closingText(
     ...opening,
     ...lateViolationLines(verdict, columns),
     ...otherViolationLines(run, columns),
+    ...(verdict.verdict === 'unknown' ? effectLines(verdict, paint, columns) : []),
     ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint, columns),
     `  ${paint('dim', totalsOf(verdict))}`,
     ...fieldLines(
