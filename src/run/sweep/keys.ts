@@ -46,7 +46,7 @@ export class SweepKeys {
   }
 
   /**
-   * Starts to retire keys, unless the step has done so already. `needsContention` is for a fault
+   * Retires keys over `seconds`, unless the step does so already. `needsContention` is for a fault
    * that shows only if clients stay on the key that it holds.
    */
   beginFault(seconds: number, needsContention: boolean): void {

@@ -237,7 +237,10 @@ export class Sweep {
     const actionsBefore = actions!.log.actions.length;
     const wantedLength = planned.isSampled ? sampledFaultLength : faultLength;
     const seconds = this.#lengthOf({ ...wantedLength, seconds: planned.seconds });
-    this.#keys?.beginFault(seconds, contendedFaults.has(planned.step.fault));
+    // Fewer keys mean more contention, which is only worth its time if some check looks at a key.
+    const checksKeys = !this.#run.resolved.workload.mayGetNewKeys || this.#effects?.judgesReads;
+    const needsContention = contendedFaults.has(planned.step.fault);
+    this.#keys?.beginFault(checksKeys ? seconds : Infinity, needsContention);
     const load = this.#load.around({ ...planned, seconds }, this.#settings);
     await this.#runLoad(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
     if (planned.isSampled && actions!.log.actions.length - actionsBefore < wantedLength.requests)

@@ -67,6 +67,11 @@ export class EffectWatcher {
     return this.#judge.violations.size > 0;
   }
 
+  /** Whether some reading action shows the last write of its key. */
+  get judgesReads(): boolean {
+    return this.#judge.reads.pairs.size > 0;
+  }
+
   /** Whether an effect of this action was found twice. */
   hasRepeated(action: string): boolean {
     return [...this.#judge.violations.values()].some(
