@@ -36,7 +36,7 @@ describe('half done', () => {
       step: 'kill:api',
       title: 'order shipments',
       summary:
-        '2 of order are half done after 20 s: order 200 has a row in orders, but no row in shipments',
+        '2 order actions are half done after 20 s: order 200 has a row in orders, but no row in shipments',
     });
   });
 
@@ -228,7 +228,7 @@ describe('stale reads', () => {
       kind: 'safety',
       step: 'kill:api',
       summary:
-        '1 of order is stale: order 200 was acknowledged, and then got GET /orders/200 → 404, read from replica',
+        '1 order action is stale: order 200 was acknowledged, and then got GET /orders/200 → 404, read from replica',
     });
   });
 
@@ -273,7 +273,7 @@ test('lists an effect that only some actions have as not tested', async () => {
   const { verdict, findings } = await new SweepHistory().perform(calmIds).settle(census).check();
   expect(verdict.verdict).toBe('valid');
   expect(findings.map(({ summary }) => summary)).toContain(
-    'what only some of order have without a fault: a row in shipments (50 %)',
+    'what only some order actions have without a fault: a row in shipments (50 %)',
   );
 });
 

@@ -13,7 +13,6 @@ import {
 } from '../../src/core/findings/verdict.ts';
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import { effectsChecker } from '../../src/core/model/effects.ts';
-import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import { booleanOption, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
@@ -90,15 +89,15 @@ const noteOf = (type: string, summary: string): Finding => ({
   entries: [],
 });
 
-const sentenceOf = ({ type, actions: [{ action, id }], text }: StepFlaw): string =>
-  type === 'overwritten-under-lease' ? text : `${action} ${id} ${text}`;
+const sentenceOf = ({ actions: [{ action, id }], text }: StepFlaw): string =>
+  `${action} ${id} ${text}`;
 
 const leads = {
   'half-done': 'half done',
   'acknowledged-but-lost': 'lost',
   'took-effect-twice': 'done twice',
   'write-not-read': 'stale',
-  'overwritten-under-lease': 'overwritten',
+  'overwritten-under-lease': 'based on an old read',
 } as const;
 
 /** One finding for the flaws that have their step, action and subject in common. */
@@ -110,7 +109,7 @@ function findingsOf(flaws: readonly StepFlaw[], { lastCensus }: EffectJudge): Fi
     const flaw = group[0]!;
     const { type, step, subject, caveat, mayHeal, actions } = flaw;
     const { action, id } = actions[0];
-    const count = `${grouped(group.length)} of ${action} ${group.length === 1 ? 'is' : 'are'}`;
+    const count = `${counted(group.length, `${action} action`)} ${group.length === 1 ? 'is' : 'are'}`;
     const after = mayHeal ? ` after ${lastCensus!.boundSeconds} s` : '';
     const guess = caveat === undefined ? '' : `; this is a guess, because ${caveat}`;
     // `once` reports these types too, and one line of a `--known` file must cover both.

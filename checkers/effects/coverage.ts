@@ -54,5 +54,5 @@ const occasionalLines = (occasional: EffectJudge['occasional']): string[] =>
       const all = effects.map(
         ({ location, share }) => `${effectPhrase(location, 1)} (${Math.ceil(100 * share)} %)`,
       );
-      return `what only some of ${action} have without a fault: ${briefList(all, effectsShownMax)}`;
+      return `what only some ${action} actions have without a fault: ${briefList(all, effectsShownMax)}`;
     });

@@ -14,11 +14,10 @@ export function overwriteFlaw(
   // A write without an action's id is counted for the step in which it happened.
   const action = late ?? earlier.at(-1);
   if (action === undefined) return undefined;
-  const [first, second] = writes.map(({ node }) => node);
   return {
     type: 'overwritten-under-lease',
     actions: lost && lost !== action ? [action, lost] : [action],
-    text: `${second} overwrote the change of ${first} to ${column}, because both held the lease ${lease}`,
+    text: `${late ? 'overwrote' : 'ran while a write replaced'} another holder's change to ${column} under the lease ${lease}`,
     subject: column,
     caveat: undefined,
     mayHeal: false,

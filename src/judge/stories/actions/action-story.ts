@@ -289,9 +289,7 @@ function storyOf(
     (!singleStory || isRepeat) &&
     copied.length === 0;
   const outlook = race.length > 0 ? 'none' : outlookOf(finding.type, actions);
-  const onBackground = actions.flatMap((each) =>
-    faultsOnBackground(each, traffic.mentionsOf(each.id), faultHits),
-  );
+  const onBackground = actions.flatMap((each) => faultsOnBackground(each, traffic, faultHits));
   const onPath =
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
     pathStory(actions, relevant, outlook, input, onBackground);

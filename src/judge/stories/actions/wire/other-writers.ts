@@ -6,7 +6,7 @@ import type { LeaseCommand } from '../../../../core/protocols/protocol.ts';
 import { isKeyValue, isServiceCall, protocolNamed } from '../../../../core/protocols/registry.ts';
 import { durationText } from '../../../../core/text/duration.ts';
 import type { RecordedAction } from '../action.ts';
-import { type FaultHit, isOn, overlaps } from '../fault-hits.ts';
+import { endsProcess, type FaultHit, isOn, overlaps } from '../fault-hits.ts';
 import { overlapOf } from './conflicts.ts';
 import { brief, endNs, type LoggedStatement, tookEffect, wasHitByFault } from './statement.ts';
 import type { AttributedTraffic } from './traffic.ts';
@@ -96,12 +96,15 @@ export function lockStory(
 export function lastWriteStory(background: readonly LoggedStatement[]): WireStory | undefined {
   const writes = background
     .filter((each) => hasChanged(each) && each.access.assigns !== undefined)
-    .toSorted((a, b) => a.arrivedNs - b.arrivedNs);
+    .toSorted((a, b) => endNs(a) - endNs(b));
   const last = writes.at(-1);
   const before = writes.slice(0, -1).findLast((each) => overlapOf(each, last!) > 0);
   if (last === undefined || before === undefined) return undefined;
-  const later = durationText(last.arrivedNs - before.arrivedNs);
-  const sentence = `${last.from} wrote its row in ${last.access.writes[0]} last, ${later} after another write of ${before.from}.`;
+  const row = `its row in ${last.access.writes[0]}`;
+  const sentence =
+    last.arrivedNs < endNs(before)
+      ? `Two writes to ${row} ran at the same time, from ${before.from} and ${last.from}.`
+      : `${last.from} wrote ${row} last, ${durationText(last.arrivedNs - before.arrivedNs)} after another write of ${before.from}.`;
   return { sentences: [sentence], named: [before, last] };
 }
 
@@ -110,17 +113,27 @@ export function lastWriteStory(background: readonly LoggedStatement[]): WireStor
  * the wire, so a fault of a node that did the work later counts too.
  */
 export function faultsOnBackground(
-  { fromNs }: Pick<RecordedAction, 'fromNs'>,
-  background: readonly LoggedStatement[],
+  { id, fromNs }: Pick<RecordedAction, 'id' | 'fromNs'>,
+  traffic: AttributedTraffic,
   faultHits: readonly FaultHit[],
 ): FaultHit[] {
+  const { all } = traffic;
+  const background = traffic.mentionsOf(id);
   const direct = background
     .filter(wasHitByFault)
     .flatMap((each) => faultHitAt(each, faultHits) ?? []);
   if (direct.length > 0 || background.length === 0) return direct;
   const hosts = new Set(background.flatMap(({ from, to }) => [from, to]));
   const toNs = background.reduce((last, each) => Math.max(last, endNs(each)), fromNs);
-  return faultHits.filter(
-    (each) => each.connection === undefined && overlaps(each, fromNs, toNs) && isOn(each, hosts),
-  );
+  // A restart is recorded until its process has ended. The node is back once it sends something.
+  const isStillDown = (each: FaultHit): boolean =>
+    endsProcess(each) &&
+    each.toNs < fromNs &&
+    !all.some(
+      ({ from, arrivedNs }) =>
+        each.touched?.has(from) && each.toNs < arrivedNs && arrivedNs < fromNs,
+    );
+  return faultHits
+    .filter((each) => each.connection === undefined && isOn(each, hosts))
+    .filter((each) => overlaps(each, fromNs, toNs) || isStillDown(each));
 }
