@@ -43,11 +43,10 @@ const areas: Readonly<Record<string, readonly string[]>> = {
  */
 const quick = [
   e2e(`actions assertions calm disk-habits docker every-nemesis failed-tests first-screen
-    maelstrom main-job nemeses outside own-database package private-files public-types restart rules
-    lost-reply secrets simulated-files upgrade usage-errors actions-strict recovery
-    shrink-regression warnings web-clients lifecycle image-files database-images mail-and-ports
-    server-stdin wire wire-drivers statements-report simulated-wire sweep leftovers injected-errors
-    explore explore-command simulated-add-ons sweep-cluster`),
+    maelstrom main-job nemeses outside own-database package public-types restart rules lost-reply
+    secrets upgrade usage-errors actions-strict recovery shrink-regression warnings lifecycle
+    database-images server-stdin wire statements-report simulated-wire sweep leftovers
+    injected-errors explore explore-command sweep-cluster simulated-files`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',
