@@ -73,7 +73,9 @@ export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
   const lacksOwnRows = missing.some((fact) => isIn(baseline, 'own', fact));
   const extra = essential(subtractFacts(run.facts, once.facts));
   // A row such as a pending payment says that the request has not finished.
-  if ((lacksOwnRows && extra.length > 0) || (missing.length === 0 && calls.size === 0))
+  // So does a count that has only gone up by one, as a fencing token does.
+  const isOnlyAttempt = extra.length > 0 || essential(run.facts).every(isIncrement);
+  if ((lacksOwnRows && isOnlyAttempt) || (missing.length === 0 && calls.size === 0))
     return undefined;
   // A client that got no response tries again, which may complete the work.
   const isRetried = !succeeded[0] && retry !== undefined;
@@ -102,6 +104,9 @@ export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
     ruling(grade, type, name, `${id} ${outcome}, but ${describe(name)} ${when}`),
   );
 }
+
+const isIncrement = (fact: RowFact): boolean =>
+  isCellFact(fact) && Number(fact.value) - Number(fact.before) === 1;
 
 /** No transaction can include an outside call. With an idempotency key, a retry is safe. */
 function findUnrecordedCall({ baseline, run, when }: TrialEvidence): Ruling[] {

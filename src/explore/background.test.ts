@@ -166,3 +166,14 @@ test.each([
   );
   expect([killed.length, explored.verdict]).toEqual([kills, verdict]);
 });
+
+test('a kill after a fencing token was taken loses nothing', async () => {
+  const deposit = async (query: Query, id: number): Promise<number> => {
+    await query(`UPDATE wallets SET balance = balance + 1 WHERE id = ${id + 100}`);
+    await query(addTen(id));
+    return 200;
+  };
+  const explored = await exploreInMemory({ actions: { deposit }, killable: [api1] }, single);
+  expect(explored.trials.map(({ disturbance }) => disturbance.kind)).toContain('kill');
+  expect(explored.verdict).toBe('valid');
+});

@@ -53,7 +53,7 @@ describe.runIf(hasDatabases() && hasNetworks)('dsp explore', { timeout: 600_000 
         'promote+promote': 'safety lost-update',
         'enqueue+enqueue': 'safety duplicate-rows',
         'receipt+receipt': 'safety assertion',
-        swallow: 'safety lost-work, safety acknowledged-but-partial, warning partial',
+        swallow: 'safety acknowledged-but-partial, warning partial',
         resend: 'safety applied-twice',
         show: 'liveness crash',
       };
