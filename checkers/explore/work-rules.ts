@@ -75,8 +75,8 @@ export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
   // A row such as a pending payment says that the request has not finished.
   // So does a count that has only gone up by one, as a fencing token does.
   const isOnlyAttempt = extra.length > 0 || essential(run.facts).every(isIncrement);
-  if ((lacksOwnRows && isOnlyAttempt) || (missing.length === 0 && calls.size === 0))
-    return undefined;
+  if (lacksOwnRows && isOnlyAttempt) return undefined;
+  if (missing.length === 0 && calls.size === 0) return undefined;
   // A client that got no response tries again, which may complete the work.
   const isRetried = !succeeded[0] && retry !== undefined;
   if (isRetried && hasSameRows(retry, once) && missingCalls(baseline, [run, retry]).size === 0)

@@ -47,7 +47,8 @@ export class SweepKeys {
 
   /**
    * Retires keys over `seconds`, unless the step does so already. `needsContention` is for a fault
-   * that shows only if clients stay on the key that it holds.
+   * that shows only if clients stay on the key that it holds. With infinite `seconds`, no key is
+   * retired.
    */
   beginFault(seconds: number, needsContention: boolean): void {
     this.#isFrozen = needsContention;

@@ -114,7 +114,7 @@ export class Sweep {
     run.listeners.add(observe);
   }
 
-  /** What must precede the load, because a failure in it says nothing about the service. */
+  /** Tries a new key and reads the initial data. Errors before the load are not findings. */
   async prepare(): Promise<void> {
     if (this.#effects === undefined) return;
     this.#keys!.usesNewKeys = await acceptsNewKeys(this.#run, this.#effects.traffic);
