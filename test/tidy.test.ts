@@ -80,8 +80,12 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/judge': [...src('core store config actions'), 'checkers', 'workloads'],
   'src/report': [...src('core store runtimes/leftovers'), 'nodes/patterns'],
   'src/report/text': src('core store'),
-  'src/explore': [...src('core network'), 'checkers'],
-  'src/run': [...src('core store config runtimes simulator judge report explore'), ...registries],
+  'src/traffic': src('core'),
+  'src/explore': [...src('core network traffic'), 'checkers'],
+  'src/run': [
+    ...src('core store config runtimes simulator judge report explore traffic'),
+    ...registries,
+  ],
   'src/campaign': [
     ...src('core store config runtimes actions simulator judge report run'),
     'nodes/patterns',

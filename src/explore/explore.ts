@@ -2,63 +2,57 @@
  * The entry point of `dsp explore`, which tries the races of two requests and the failures of
  * single statements. README.md follows an example through this folder.
  *
- * An exploration watches the idle service, and then surveys each request of the workload's actions:
- * it sends the request undisturbed to learn what it does. From that it derives the subjects, each a
- * request or a pair, and runs their trials, each one execution with a failure or a race. It reaches
- * no verdict: it records marks (entries) in the history, which `checkers/explore` judges
- * afterwards.
+ * An exploration watches the idle service. Its source, actions or recorded traffic, then surveys
+ * each request: it sends the request undisturbed to learn what it does. From that follow the
+ * subjects, each a request or a pair, and their trials, each one execution with a failure or a
+ * race. An exploration reaches no verdict: it records marks (entries) in the history, which
+ * `checkers/explore` judges afterwards.
  */
-import type { ExploreMarks, UntestedSubject } from '../core/model/explore.ts';
+import type { Coverage, ExploreMarks, UntestedSubject } from '../core/model/explore.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { clockMs } from '../core/time.ts';
-import { blindSpotsOf, isLinkToBroker } from './blind-spots.ts';
+import { ActionSource } from './action-source.ts';
+import { isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
-import { findDelayingActions, untracedWritesIn } from './delayed-work.ts';
+import { untracedWritesIn } from './delayed-work.ts';
 import type { DatabaseSchema } from './footprint.ts';
-import { RequestPreparer } from './request-preparer.ts';
+import type { RequestSource, SourceHost, TrialResults } from './request-source.ts';
 import { Unexplorable } from './seams.ts';
 import { type SharedExploration, SubjectRunner } from './subject-runner.ts';
-import { namesAction, type PlannedSubject, planSubjects, selectSubjects } from './subjects.ts';
-import { isAcceptedInSurvey, isReadOnly, surveyAction, type SurveyedRequest } from './survey.ts';
+import { type PlannedSubject, selectSubjects } from './subjects.ts';
 import { TimerWatch } from './timers.ts';
 import { TrialQueue } from './trial-queue.ts';
-import {
-  describeMissingWrite,
-  methodLimitsOf,
-  unscheduledWork,
-  untestedSubjects,
-  whyNoSubject,
-} from './untested.ts';
+import { methodLimitsOf, unscheduledWork, untestedSubjects } from './untested.ts';
 
 /** How often the plan is made again, because slow background work has shown itself. */
 const replansMax = 2;
 
+export type OpenSource = (context: ExploreContext, host: SourceHost) => RequestSource;
+
+const openActions: OpenSource = (context, host) => new ActionSource(context, host);
+
 /** Also resolves if the run is interrupted, after recording which trials are left. */
-export const explore = (context: ExploreContext): Promise<void> => new Explorer(context).run();
+export const explore = (context: ExploreContext, openSource = openActions): Promise<void> =>
+  new Explorer(context, openSource).run();
 
 class Explorer {
   readonly #context: ExploreContext;
-  readonly #preparer: RequestPreparer;
+  readonly #source: RequestSource;
   readonly #startMs: number;
   /** By type and subject. They are recorded last, because a new plan may remove their cause. */
   readonly #inconclusive = new Map<string, ExploreMarks['explore-doubt']>();
+  /** By subject, a cause that the source excuses. It leaves the subject untested. */
+  readonly #excused = new Map<string, string>();
   readonly #timers: TimerWatch;
   #replans = 0;
   /** The writes that belong to no known request or timer. */
   #untracedWrites: readonly ServiceTimer[] = [];
-  /** The actions that start work after a long delay. Undefined until such writes are seen. */
-  #delayingActions: readonly string[] | undefined;
   /** The keys of the differences that need no further confirmation. */
   readonly #reported = new Set<string>();
   /** The background work that trials could not test, by subject and reason. */
   readonly #untestedWork = new Map<string, UntestedSubject>();
-  #surveyed: SurveyedRequest[] = [];
-  /** The actions that ended without any request in the survey. */
-  #silentActions: string[] = [];
   /** The subjects' runners add each action whose result has shown another action's change. */
   readonly #provenReaders = new Set<string>();
-  /** The actions that look like writes and change nothing, but are among the proven readers. */
-  readonly #takenForReads: string[] = [];
   /** All subjects, including those that the flags leave out. */
   #subjects: readonly PlannedSubject[] = [];
   /** The tables and columns that change while the service is idle. They are not compared. */
@@ -66,19 +60,24 @@ class Explorer {
   /** One queue for each selected subject. */
   #queues: readonly TrialQueue[] = [];
 
-  constructor(context: ExploreContext) {
+  constructor(context: ExploreContext, openSource: OpenSource) {
     this.#context = context;
-    this.#preparer = new RequestPreparer(context);
+    this.#source = openSource(context, {
+      markInconclusive: (subject, type, why) => this.#markInconclusive(subject, type, why),
+      giveUp: (subject, error) => this.#giveUp(subject, error),
+      showProgress: (subject) => this.#showProgress(subject),
+      isOutOfTime: () => this.#isOutOfTime(),
+    });
     this.#timers = new TimerWatch(context);
     this.#startMs = clockMs(context.clock);
   }
 
   async run(): Promise<void> {
-    const { note, settings, signal } = this.#context;
+    const { note, signal } = this.#context;
     let isInterrupted = false;
     try {
       while ((await this.#runSubjects(await this.#plan())) === 'replan') this.#discardPlan();
-      this.#markMissingWrites();
+      this.#source.conclude(this.#results);
     } catch (error) {
       if (!signal.aborted) throw error;
       isInterrupted = true;
@@ -87,193 +86,101 @@ class Explorer {
     }
     if (isInterrupted)
       note('explore-doubt', { type: 'interrupted', why: 'the exploration was interrupted' });
-    note('explore-ended', {
-      coverage: this.#queues.map(({ coverage }) => coverage),
+    note('explore-ended', this.#summary());
+  }
+
+  #summary(): ExploreMarks['explore-ended'] {
+    const context = this.#context;
+    const { surveyed, selected, keepsWarmUp } = this.#source;
+    const { untested, limits, ...ofSource } = this.#source.summarize(this.#results);
+    return {
+      coverage: this.#coverage,
       seconds: Number(this.#elapsedSeconds().toFixed(1)),
       hasWritten: this.#hasWritten,
       restless: this.#backgroundWrites,
       untested: [
-        ...untestedSubjects(this.#subjects, this.#queues, settings),
-        ...this.#requestsWithoutSubject(),
-        ...unscheduledWork(
-          this.#context,
-          this.#selected,
-          this.#timers.unscheduled,
-          this.#untracedWrites,
+        ...untestedSubjects(this.#subjects, this.#queues, context.settings).filter(
+          ({ subject }) => !this.#excused.has(subject),
         ),
+        ...Array.from(this.#excused, ([subject, why]) => ({ subject, why })),
+        ...untested,
+        ...unscheduledWork(context, selected, this.#timers.unscheduled, this.#untracedWrites),
         ...this.#untestedWork.values(),
       ],
       limits: [
-        ...methodLimitsOf(
-          this.#context,
-          this.#surveyed,
-          this.#preparer.keepsWarmUp,
-          this.#backgroundWrites,
-        ),
+        ...methodLimitsOf(context, surveyed, keepsWarmUp, this.#backgroundWrites),
         `timers that run less often than every ${this.#timers.knownPeriodSecondsMax} s`,
-        ...this.#takenForReads.map((action) => `writes of ${action}, which only read in this run`),
+        ...limits,
       ],
-    });
+      ...ofSource,
+    };
+  }
+
+  /** The trials of an excused subject prove nothing, so they are neither tried nor left. */
+  get #coverage(): Coverage[] {
+    return this.#queues
+      .map(({ coverage }) => coverage)
+      .filter(({ subject }) => !this.#excused.has(subject));
+  }
+
+  get #results(): TrialResults {
+    const tried = this.#coverage.filter((each) => each.tried > 0).map(({ subject }) => subject);
+    return { provenReaders: this.#provenReaders, tried: new Set(tried) };
   }
 
   /** A read such as a GET counts as writing only if it changed rows. */
   get #hasWritten(): boolean {
-    return this.#surveyed.some((each) => (each.isRead ? each.changesRows : each.writes));
-  }
-
-  get #selected(): SurveyedRequest[] {
-    return this.#surveyed.filter(({ action }) => this.#isSelected(action));
+    return this.#source.surveyed.some((each) => (each.isRead ? each.changesRows : each.writes));
   }
 
   /** Work that no execution waited for may be why a subject is inconclusive, unless it crashed. */
   #discardPlan(): void {
     this.#replans += 1;
     this.#untestedWork.clear();
+    this.#excused.clear();
     for (const [key, { type }] of this.#inconclusive)
       if (type !== 'crash') this.#inconclusive.delete(key);
   }
 
   /** Looks for slow timers and delayed work, which the present plan does not wait for. */
   async #needsNewPlan(schema: DatabaseSchema): Promise<boolean> {
-    const context = this.#context;
+    const { surveyed } = this.#source;
     const mayReplan = this.#replans < replansMax && !this.#isOutOfTime();
-    if (mayReplan && (await this.#timers.findSlowTimer(this.#surveyed, schema))) return true;
-    const writes = untracedWritesIn(await context.scheduler.timers(), this.#surveyed, schema);
+    if (mayReplan && (await this.#timers.findSlowTimer(surveyed, schema))) return true;
+    const writes = untracedWritesIn(await this.#context.scheduler.timers(), surveyed, schema);
     this.#untracedWrites = writes;
-    if (!mayReplan || writes.length === 0 || this.#delayingActions !== undefined) return false;
-    this.#delayingActions = [];
-    try {
-      this.#delayingActions = await findDelayingActions(
-        writes,
-        this.#selected,
-        context,
-        this.#preparer,
-      );
-    } catch (error) {
-      this.#giveUp(this.#selected[0]!.id, error);
-    }
-    return this.#delayingActions.length > 0;
+    return mayReplan && writes.length > 0 && (await this.#source.traceDelayedWrites(writes));
   }
 
   /** Surveys the service, and fills a trial queue for each selected subject. */
   async #plan(): Promise<SharedExploration> {
     const context = this.#context;
     const { requests, state, settings } = context;
-    this.#backgroundWrites = await this.#timers.watchIdleService();
-    const schema = {
-      tables: state.tables,
-      ignore: [...requests.ignore, ...this.#backgroundWrites],
-    };
-    await this.#surveyAll(schema);
+    const backgroundWrites = await this.#timers.watchIdleService();
+    this.#backgroundWrites = backgroundWrites;
+    const schema = { tables: state.tables, ignore: [...requests.ignore, ...backgroundWrites] };
+    const idle = { schema, timers: this.#timers.periodic, backgroundWrites };
+    const { subjects, readers } = await this.#source.plan(idle);
 
-    const byAction = Map.groupBy(this.#surveyed, ({ action }) => action);
-    // The read-only actions run after each execution, to show what clients would see.
-    const readers = requests.actions.filter((name) => byAction.get(name)?.every(isReadOnly));
-    for (const request of this.#selected) {
-      const unreadLinks = request.unreadLinks.filter(
-        (link) => !isLinkToBroker(link, this.#surveyed),
-      );
-      const spots = blindSpotsOf(
-        { ...request, unreadLinks },
-        this.#backgroundWrites,
-        readers.length > 0,
-        schema,
-      );
-      for (const [type, why] of spots) this.#markInconclusive(request.id, type, why);
-    }
-
-    const { idempotent } = requests;
-    this.#subjects = planSubjects(this.#surveyed, { idempotent, readers }, schema, settings.only);
-    this.#queues = selectSubjects(this.#subjects, settings, this.#inconclusive.size > 0).map(
+    this.#subjects = subjects;
+    const isSurveyIncomplete = this.#inconclusive.size + this.#excused.size > 0;
+    this.#queues = selectSubjects(subjects, settings, isSurveyIncomplete).map(
       (subject) => new TrialQueue(subject, schema, settings.preemptions, context.killable),
     );
     return {
       context,
-      preparer: this.#preparer,
+      preparer: this.#source.preparer,
       schema,
       readers,
       provenReaders: this.#provenReaders,
       reported: this.#reported,
       markUntested: (subject, why) =>
         this.#untestedWork.set(subject + why, { subject: `work of ${subject}`, why }),
-      isLinkToBroker: (link) => isLinkToBroker(link, this.#surveyed),
+      isLinkToBroker: (link) => isLinkToBroker(link, this.#source.surveyed),
       markInconclusive: (subject, type, why) => this.#markInconclusive(subject, type, why),
       onTrial: (subject) => this.#showProgress(subject),
       isOutOfTime: () => this.#isOutOfTime(),
     };
-  }
-
-  /**
-   * A service may create a row on first use, and remember its id. Undoing the warm-up has removed
-   * that row, so its requests do not succeed. The warm-up is then repeated and kept.
-   */
-  async #surveyAll(schema: DatabaseSchema): Promise<void> {
-    let errors = await this.#survey(schema);
-    const refused = this.#surveyed.filter((each) => !isAcceptedInSurvey(each));
-    const failedActions = [...errors.keys(), ...refused.map(({ action }) => action)];
-    const mayRetry =
-      !this.#preparer.keepsWarmUp &&
-      !this.#isOutOfTime() &&
-      errors.values().every(({ type }) => type === 'workload-failed');
-    if (mayRetry && failedActions.some((action) => this.#isSelected(action)))
-      try {
-        await this.#preparer.warmUpAgain();
-        errors = await this.#survey(schema);
-      } catch (error) {
-        // The warm-up has no subject, so any of the actions that needed it gets the error.
-        this.#giveUp(failedActions[0]!, error);
-      }
-    for (const [action, error] of errors) this.#giveUp(action, error);
-  }
-
-  /** A POST without an effect may be a search. Only the trials of other actions can prove that. */
-  #markMissingWrites(): void {
-    for (const [action, requests] of Map.groupBy(this.#surveyed, (each) => each.action)) {
-      const why = describeMissingWrite(requests, this.#context);
-      if (why === undefined || !this.#isSelected(action)) continue;
-      if (this.#provenReaders.has(action)) this.#takenForReads.push(action);
-      else this.#markInconclusive(action, 'writes-nothing', why);
-    }
-    for (const action of this.#silentActions) {
-      if (!this.#isSelected(action) || this.#context.requests.readOnly.includes(action)) continue;
-      const why = `${action} was not tested: it sends no request, alone or after the other actions`;
-      this.#markInconclusive(action, 'writes-nothing', why);
-    }
-  }
-
-  #requestsWithoutSubject(): UntestedSubject[] {
-    const covered = new Set(this.#subjects.flatMap(({ requests }) => requests));
-    const surveyedActions = new Set(this.#surveyed.map(({ action }) => action));
-    return [
-      ...this.#surveyed
-        .filter((request) => !covered.has(request))
-        .map((request) => ({ subject: request.id, why: whyNoSubject(request) })),
-      ...this.#context.requests.actions
-        .filter((action) => !surveyedActions.has(action))
-        .map((subject) => ({ subject, why: 'no request of it was sent' })),
-    ];
-  }
-
-  /** Surveys all actions afresh. Resolves to the errors of those that could not be surveyed. */
-  async #survey(schema: DatabaseSchema): Promise<Map<string, Unexplorable>> {
-    const errors = new Map<string, Unexplorable>();
-    this.#surveyed = [];
-    this.#silentActions = [];
-    for (const action of this.#context.requests.actions) {
-      this.#showProgress(action);
-      try {
-        if (this.#isOutOfTime()) throw new Unexplorable('not-begun', 'the time limit came first');
-        const isDelaying = this.#delayingActions?.includes(action) === true;
-        const basis = { schema, timers: this.#timers.periodic, isDelaying };
-        const requests = await surveyAction(action, this.#context, this.#preparer, basis);
-        this.#surveyed.push(...requests);
-        if (requests.length === 0) this.#silentActions.push(action);
-      } catch (error) {
-        if (!(error instanceof Unexplorable) || this.#context.signal.aborted) throw error;
-        errors.set(action, error);
-      }
-    }
-    return errors;
   }
 
   /**
@@ -298,7 +205,7 @@ class Explorer {
         }
       }
     if (this.#hasWritten && !this.#isOutOfTime())
-      await this.#timers.completeLookout(this.#surveyed);
+      await this.#timers.completeLookout(this.#source.surveyed);
     return (await this.#needsNewPlan(shared.schema)) ? 'replan' : 'done';
   }
 
@@ -311,17 +218,14 @@ class Explorer {
   /** Records why a subject cannot pass, once for each type of cause. */
   #markInconclusive(subject: string, type: string, why: string): void {
     const key = `${type} ${subject}`;
-    if (!this.#inconclusive.has(key)) this.#inconclusive.set(key, { subject, type, why });
+    if (this.#source.excuses(type)) this.#excused.set(subject, this.#excused.get(subject) ?? why);
+    else if (!this.#inconclusive.has(key)) this.#inconclusive.set(key, { subject, type, why });
   }
 
   #showProgress(subject: string): void {
     const all = this.#queues.map(({ coverage }) => coverage);
     const total = (count: 'tried' | 'planned') => all.reduce((sum, each) => sum + each[count], 0);
     this.#context.onProgress({ subject, tried: total('tried'), planned: total('planned') });
-  }
-
-  #isSelected(action: string): boolean {
-    return this.#context.settings.only?.some((pattern) => namesAction(pattern, action)) ?? true;
   }
 
   #isOutOfTime(): boolean {

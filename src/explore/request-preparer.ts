@@ -39,6 +39,18 @@ export interface RequestSetup {
   readonly work?: BackgroundWork | undefined;
 }
 
+/** Brings requests and databases into the state from which a subject is sent. */
+export interface Preparer {
+  /**
+   * Prepares the requests, calls `work`, and restores the databases. Resolves to undefined, without
+   * calling `work`, if an action ends before it gets to its request.
+   */
+  withPreparedRequests<T>(
+    setup: RequestSetup,
+    work: (prepared: PreparedRequests) => Promise<T>,
+  ): Promise<T | undefined>;
+}
+
 /** The limit on the requests of one action, because an action that polls may never end. */
 export const requestsMax = 50;
 /**
@@ -49,7 +61,7 @@ export const requestsMax = 50;
 const idStep = 120;
 const idsPerSlot = 10;
 
-export class RequestPreparer {
+export class RequestPreparer implements Preparer {
   /** The silence to wait for after each preparing step. The survey raises it for slow requests. */
   #quietMs = quietMsByTrailing.prompt;
   /** By action, the pace of its slowest work. A wait for a timer is too long for every step. */
@@ -88,10 +100,6 @@ export class RequestPreparer {
     }
   }
 
-  /**
-   * Prepares the requests, calls `work`, and restores the databases. Resolves to undefined, without
-   * calling `work`, if an action ends before it gets to its request.
-   */
   async withPreparedRequests<T>(
     setup: RequestSetup,
     work: (prepared: PreparedRequests) => Promise<T>,

@@ -15,7 +15,7 @@ import { combineWork } from './background-work.ts';
 import { describeStrayCrash, describeUnreadLink } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
-import type { RequestPreparer, RequestSetup } from './request-preparer.ts';
+import type { Preparer, RequestSetup } from './request-preparer.ts';
 import { Unexplorable } from './seams.ts';
 import type { TrialQueue } from './trial-queue.ts';
 import { type TrialOutcome, TrialRunner } from './trial-runner.ts';
@@ -23,7 +23,7 @@ import { type TrialOutcome, TrialRunner } from './trial-runner.ts';
 /** What the runners of all subjects share. */
 export interface SharedExploration {
   readonly context: ExploreContext;
-  readonly preparer: RequestPreparer;
+  readonly preparer: Preparer;
   readonly schema: DatabaseSchema;
   /** The names of the read-only actions. */
   readonly readers: readonly string[];

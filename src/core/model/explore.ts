@@ -256,6 +256,30 @@ export interface UntestedSubject {
   readonly why: string;
 }
 
+/** What became of an endpoint of recorded traffic. */
+export type EndpointStatus =
+  | 'tested'
+  | 'not-tested'
+  | 'not-replayed'
+  | 'no-change'
+  | 'not-recorded';
+
+/** An endpoint that the traffic writes with, or that only an OpenAPI file has. */
+export interface EndpointCoverage {
+  /** `PUT /orders/*`, or `mutation addItem`. */
+  readonly endpoint: string;
+  readonly status: EndpointStatus;
+  readonly why?: string;
+}
+
+/** How much of an application its recorded traffic has reached. */
+export interface TrafficCoverage {
+  readonly requests: number;
+  /** How many of them got their recorded status. */
+  readonly replayed: number;
+  readonly endpoints: readonly EndpointCoverage[];
+}
+
 /** The value of each mark, by name. All marks are in the load phase. */
 export interface ExploreMarks {
   /** The trials up to the next such mark are compared with these references. */
@@ -290,6 +314,8 @@ export interface ExploreMarks {
     readonly untested?: readonly UntestedSubject[];
     /** What the method cannot show for this service, each as a phrase. */
     readonly limits?: readonly string[];
+    /** Present if the requests came from recorded traffic. */
+    readonly traffic?: TrafficCoverage;
   };
 }
 
