@@ -23,6 +23,7 @@ export type {
   OneShotDefinition,
 } from './config/definitions/define-nemesis.ts';
 export type { RoleDefinition, TargetNode } from './config/definitions/define-role.ts';
+export type { TrafficComparison, TrafficDefinition } from './config/definitions/define-traffic.ts';
 export type { RolesDefinition } from './config/definitions/define-system.ts';
 export { defineSystem } from './config/definitions/define-system.ts';
 export type { SystemDefinition } from './config/definitions/define-system.ts';

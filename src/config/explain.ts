@@ -11,6 +11,9 @@ import { configKeys, type ConfigKey } from './schema.ts';
 
 type Issue = z.core.$ZodIssue;
 
+/** The fields of a configuration file that have no flag and no variable. */
+const sections = ['systems', 'workloads', 'nemeses', 'traffic', 'explore', 'redact'];
+
 /**
  * `nameAtSource` returns a setting's name as the user wrote it: `--nodes`, `DSP_NODES` or
  * `dsp.config.ts: nodes`.
@@ -18,7 +21,7 @@ type Issue = z.core.$ZodIssue;
 export function settingError(issue: Issue, nameAtSource: (key: string) => string): DspError {
   if (issue.code === 'unrecognized_keys' && issue.path.length === 0) {
     const unknownKey = issue.keys[0] ?? '';
-    const known = [...configKeys, 'systems', 'workloads', 'nemeses', 'redact'];
+    const known = [...configKeys, ...sections];
     return usageError(
       `${nameAtSource(unknownKey)} is not a setting`,
       nearestHint(unknownKey, known),

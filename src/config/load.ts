@@ -28,6 +28,8 @@ export interface LoadedConfig {
   readonly systems: unknown;
   readonly workloads: unknown;
   readonly nemeses?: unknown;
+  readonly traffic?: unknown;
+  readonly explore?: unknown;
   /** Additional names whose values are secret. */
   readonly redact?: readonly string[];
 }
@@ -117,14 +119,15 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
       `${name} has no configuration object as its default export`,
       'export default defineConfig({ nodes: 5 })',
     );
-  const { systems, workloads, nemeses, redact = [], ...settings } = values;
+  const { systems, workloads, nemeses, traffic, explore, redact = [], ...settings } = values;
   if (!isNames(redact))
     throw usageError(
       `${name}: redact must be a list of names, each of 2 to 64 letters, digits, - and _`,
       "redact: ['iban', 'x-tenant', 'WEBHOOK_PATH']",
     );
   redactor().names.add(redact);
-  return { name, path: file, values: settings, systems, workloads, nemeses, redact };
+  const definitions = { systems, workloads, nemeses, traffic, explore };
+  return { name, path: file, values: settings, ...definitions, redact };
 }
 
 const isNames = (value: unknown): value is readonly string[] =>

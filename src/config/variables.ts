@@ -16,10 +16,11 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export const loadSecondsVariable = 'DSP_LOAD_SECONDS_MAX';
 
 /**
- * The variables that are not settings. `DSP_NODE` holds a node's configuration, and the names after
- * it are for dsp's own tests.
+ * The variables that are not settings. `DSP_SECRET_*` are the secrets of recorded requests.
+ * `DSP_NODE` holds a node's configuration, and the names after it are for dsp's own tests.
  */
-const nonSettings = /^DSP_(LOAD_SECONDS_MAX|QUEUE(_PASSWORD)?|NODE|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
+const nonSettings =
+  /^DSP_(LOAD_SECONDS_MAX|QUEUE(_PASSWORD)?|SECRET_\w+|NODE|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
 
 /** Throws a usage error that suggests the nearest valid name. An empty variable counts as unset. */
 export function refuseUnknownVariables(environment: Environment): void {

@@ -8,6 +8,7 @@ import { networkChoices, type Plan } from '../core/model/plan.ts';
 import { derivedSettings } from '../core/model/sweep.ts';
 import { roleNameForm } from '../core/model/topology.ts';
 import { amount, count, flag, object, text, stringList, stringsByName } from './read-json.ts';
+import { plannedTrafficSchema } from './traffic-schema.ts';
 
 const seconds = z.tuple([amount, amount], 'two numbers of seconds');
 export const stabilitySchema = object({ faultSeconds: seconds, calmSeconds: seconds });
@@ -58,6 +59,7 @@ const explore = object({
   shard: object({ index: positive, count: positive }).exactOptional(),
   timeLimitSeconds: amount.exactOptional(),
   overrides: stringList,
+  traffic: plannedTrafficSchema.exactOptional(),
 });
 
 const plan = object({

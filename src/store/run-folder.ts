@@ -41,6 +41,8 @@ export const runFiles = {
   calls: 'calls.json',
   statements: 'statements.json',
   traces: 'traces.json',
+  /** Only for an exploration of recorded traffic that has a finding. */
+  requests: 'requests.json',
 } as const;
 
 /**

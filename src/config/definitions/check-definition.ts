@@ -47,7 +47,7 @@ export const func = (expected: string) => is(expected, isFunction);
 export function checkDefinition(
   schema: z.ZodObject,
   configPath: string,
-  kind: 'system' | 'role' | 'workload' | 'workload with actions' | 'nemesis',
+  kind: string,
   value: unknown,
 ): void {
   const issue = schema.safeParse(value, { reportInput: true }).error?.issues[0];

@@ -6,6 +6,7 @@ import type { SettingsInput } from '../schema.ts';
 import type { ActionsDefinition } from '../../actions/define-actions.ts';
 import type { NemesisDefinition, OneShotDefinition } from './define-nemesis.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
+import type { TrafficComparison, TrafficDefinition } from './define-traffic.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 
 /** Every setting is optional. User-defined systems, workloads and nemeses are listed by name. */
@@ -18,6 +19,10 @@ export interface Config extends SettingsInput {
   readonly workloads?: Readonly<Record<string, WorkloadDefinition | ActionsDefinition>>;
   /** Their names are valid values of `nemesis`. */
   readonly nemeses?: Readonly<Record<string, NemesisDefinition | OneShotDefinition>>;
+  /** The requests that `dsp explore` tests, unless `--workload` selects actions. */
+  readonly traffic?: string | TrafficDefinition;
+  /** How `dsp explore` compares the results of recorded traffic [like the workload]. */
+  readonly explore?: TrafficComparison;
   /** Additional names of fields, columns, headers and variables whose values are secret. */
   readonly redact?: readonly string[];
 }

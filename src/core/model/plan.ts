@@ -9,6 +9,7 @@ import type { CheckerSpec } from '../seams/checker.ts';
 import type { Stability } from '../seams/stability.ts';
 import type { DerivedSetting } from './sweep.ts';
 import type { PlannedRole } from './topology.ts';
+import type { PlannedTraffic } from './traffic.ts';
 
 /**
  * The settings that came from the configuration file or `DSP_*` variables, and so may be missing
@@ -32,6 +33,8 @@ export type NetworkChoice = (typeof networkChoices)[number];
 export interface PlannedExploration extends ExploreSettings {
   /** The settings from flags and variables. The commands that repeat it name only these. */
   readonly overrides: readonly string[];
+  /** Present if the requests are recorded ones, and not those of a workload's actions. */
+  readonly traffic?: PlannedTraffic;
 }
 
 /** The settings and the seed of one run, as its `plan.json` records them. */

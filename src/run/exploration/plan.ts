@@ -7,6 +7,7 @@ import { settingsFromConfig } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Plan, PlannedExploration } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { trafficWorkloadName } from '../../core/model/traffic.ts';
 import { simOptions } from '../../simulator/options.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import { makePlan } from '../plan/plan.ts';
@@ -32,6 +33,7 @@ export function explorationPlan(
   );
   const applicable = {
     ...config,
+    ...(explore.traffic && { workload: trafficWorkloadName }),
     runtime: isSimulatedByFile ? 'process' : config.runtime,
     option: Object.fromEntries(options),
     // An exploration injects its own failures, and has at most two requests in flight.

@@ -42,7 +42,7 @@ export function validateExploration(plan: Plan, resolved: ResolvedPlan): void {
   if (workload.actions === undefined)
     throw usageError(
       `dsp explore needs a workload of actions, and ${workload.name} is not one`,
-      '--workload selects one; docs/guides/actions.md shows how to write it',
+      'dsp explore -- npm run test:api uses your API tests instead; docs/guides/actions.md shows how to write actions',
     );
   if (readsLinks(plan, resolved) === false)
     throw usageError(
@@ -55,6 +55,8 @@ export function validateExploration(plan: Plan, resolved: ResolvedPlan): void {
       'give each role a command or an image instead of addresses',
     );
   validateStores(plan, system);
+  // Only the replay of recorded traffic shows which endpoints it has.
+  if (plan.explore?.traffic !== undefined) return;
   for (const id of plan.explore?.only ?? []) validateSubject(id, workload.actions);
 }
 

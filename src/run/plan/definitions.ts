@@ -11,6 +11,7 @@ import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { nemesesIn, systemsIn, workloadsIn } from '../../config/definitions/definitions.ts';
+import { type ConfiguredTraffic, trafficIn } from '../../config/definitions/traffic.ts';
 import { maelstrom } from '../../config/maelstrom/system.ts';
 import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 import { customNemesis } from '../external/custom-nemesis.ts';
@@ -21,6 +22,8 @@ export interface Definitions {
   readonly workloads: Readonly<Record<string, Workload>>;
   /** Only those of the configuration file; see `allNemesesOf`. */
   readonly nemeses?: Readonly<Record<string, Nemesis>>;
+  /** Present if there is a configuration file. */
+  readonly traffic?: ConfiguredTraffic;
   /** The path of the configuration file, if there is one. */
   readonly file?: string;
   /** Additional names whose values are redacted. */
@@ -53,6 +56,7 @@ export const definitionsWith = (
           ...workloadsIn(file, Object.keys(workloads), surroundings),
         },
         nemeses: customNemesesIn(file),
+        traffic: trafficIn(file),
         file: file.path,
         redact: file.redact,
       };

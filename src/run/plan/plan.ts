@@ -83,12 +83,13 @@ export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   return resolved;
 }
 
-type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime' | 'roles'>;
+type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime' | 'roles' | 'explore'>;
 
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
 export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
   const system = withPlannedPorts(lookUp('--system', plan.system, definitions.systems), plan.roles);
-  const workload = lookUp('--workload', plan.workload, definitions.workloads);
+  const ofTraffic = plan.explore?.traffic && definitions.traffic?.workload;
+  const workload = ofTraffic ?? lookUp('--workload', plan.workload, definitions.workloads);
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
     const swept = { system, workload, runtime, sweep: sweepSettingsOf(plan) };
