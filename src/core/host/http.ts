@@ -3,6 +3,7 @@
  * client, which takes longer than Node itself takes to start.
  */
 import type * as http from 'node:http';
+import type { Duplex } from 'node:stream';
 
 const { Agent, createServer, request } = process.getBuiltinModule('node:http');
 export { Agent, request };
@@ -30,6 +31,48 @@ function rejectionReason({ headers, socket }: http.IncomingMessage): string | un
   if (headers.host === undefined || isOwnHost(headers.host, socket.localAddress)) return undefined;
   return 'this host name is not allowed: use localhost or the address';
 }
+
+/**
+ * A server that the user's browser may use, but only from pages of this machine. `onRefusal` is
+ * called for each request that gets a 403.
+ */
+export function createBrowsableServer(
+  options: http.ServerOptions,
+  listeners: {
+    readonly onRequest: http.RequestListener;
+    readonly onUpgrade: (request: http.IncomingMessage, socket: Duplex, head: Buffer) => void;
+    readonly onRefusal: () => void;
+  },
+): http.Server {
+  const server = createServer(options, (request, response) => {
+    if (!isFromOtherSite(request)) return listeners.onRequest(request, response);
+    listeners.onRefusal();
+    response.writeHead(403, { 'Content-Type': 'text/plain; charset=utf-8' });
+    response.end('dsp refuses requests from other sites and for other host names\n');
+  });
+  return server.on('upgrade', (request, socket, head) => {
+    if (!isFromOtherSite(request)) return listeners.onUpgrade(request, socket, head);
+    listeners.onRefusal();
+    socket.on('error', () => {}).end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n');
+  });
+}
+
+function isFromOtherSite({ headers }: http.IncomingMessage): boolean {
+  const isLocal = (url: string): boolean => isLoopbackName(URL.parse(url)?.hostname ?? '');
+  if (headers.host !== undefined && !isLocal(`http://${headers.host}`)) return true;
+  const site = headers['sec-fetch-site'];
+  if (site === 'cross-site') return !isLocal(headers.origin ?? headers.referer ?? '');
+  // A browser's WebSocket may lack `Sec-Fetch-Site`. A test of CORS sends any `Origin`, and a page
+  // cannot change its `User-Agent` without a preflight, which is refused.
+  const isBrowser = headers['user-agent']?.startsWith('Mozilla/') === true;
+  return (
+    site === undefined && isBrowser && headers.origin !== undefined && !isLocal(headers.origin)
+  );
+}
+
+/** For the `hostname` of a URL. Browsers resolve all names below `localhost` to loopback. */
+export const isLoopbackName = (hostname: string): boolean =>
+  /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
 /** Any port is accepted: a tunnel or a container may have published this one as another. */
 function isOwnHost(host: string, localAddress: string | undefined): boolean {
