@@ -4,14 +4,14 @@
  */
 import { relative, resolve } from 'node:path';
 import { withLocation } from '../../../compose/project/values.ts';
-import { DspError, usageError } from '../../../core/errors.ts';
+import { DspError } from '../../../core/errors.ts';
 import type { Sourced } from '../detected-facts.ts';
 import { type GeneratedAction, actionOf } from './action.ts';
 import { readDocument } from './document.ts';
-import { apiFilesIn, hasApiName } from './find.ts';
+import { apiFilesIn, apiFilesTriedMax, hasApiName } from './find.ts';
 import { type LinkedValues, linksOf, type CreatorUse } from './links.ts';
 import { type GeneratedLogin, loginOf } from './login.ts';
-import { type ApiOperation, operationsOf } from './operations.ts';
+import { type ApiOperation, requiredOperationsOf } from './operations.ts';
 import { type Credential, credentialOf } from './security.ts';
 import { selectOperations, type Selection } from './selection.ts';
 
@@ -29,9 +29,6 @@ export interface Api extends Pick<Selection, 'leftOut'> {
   readonly unresolved: readonly string[];
 }
 
-/** The most files to try, because a folder such as `openapi/` may have hundreds of fragments. */
-const triedMax = 30;
-
 /**
  * Reads the file `named`, and throws if that fails. Without `named`, reads the first file in the
  * folder that has operations, starting with those that have `preferred` as a path segment.
@@ -46,7 +43,7 @@ export function surveyApi(
   const isPreferred = (file: string): number => Number(file.split('/').includes(preferred));
   const files = apiFilesIn(folder).toSorted((a, b) => isPreferred(b) - isPreferred(a));
   let problem: Sourced<string> | undefined;
-  for (const file of files.slice(0, triedMax)) {
+  for (const file of files.slice(0, apiFilesTriedMax)) {
     try {
       return { api: readApi(resolve(folder, file), folder), ...(problem && { problem }) };
     } catch (thrown) {
@@ -65,8 +62,7 @@ export function surveyApi(
 /** Throws a usage error for a file that cannot be read or has no operations. */
 export function readApi(path: string, folder: string): Api {
   const document = readDocument(path, folder);
-  const operations = operationsOf(document);
-  if (operations.length === 0) throw usageError('it has no operations under "paths"');
+  const operations = requiredOperationsOf(document);
   const { chosen, suitable, leftOut } = selectOperations(operations);
   const schemes = new Set<string>();
   const actions: GeneratedAction[] = [];

@@ -15,6 +15,9 @@ const skippedFolders =
 const depthMax = 4;
 const foldersMax = 2000;
 
+/** The most files to try, because a folder such as `openapi/` may have hundreds of fragments. */
+export const apiFilesTriedMax = 30;
+
 /**
  * Searches breadth first and returns relative paths, shallowest first. At each depth, files with
  * "openapi" or "swagger" in their name come first.

@@ -9,7 +9,7 @@
 import { objectFields } from '../project-files.ts';
 import { accessor, type RawCode } from '../typescript.ts';
 import { type ApiDocument, uriDecoded, type ApiFields, scalarString } from './document.ts';
-import type { ApiOperation } from './operations.ts';
+import { type ApiOperation, withBraces } from './operations.ts';
 import { flattenSchema } from './schema.ts';
 import { identifierWords } from './selection.ts';
 import { isReceiver, VariableCode } from './variables.ts';
@@ -130,9 +130,6 @@ const leadsTo = (
 ): boolean =>
   (id !== undefined && operationId === id) ||
   unescaped(uriDecoded(scalarString(operationRef) ?? '')).endsWith(`#/paths/${path}/${method}`);
-
-/** `/orders/:id` becomes `/orders/{id}`. */
-const withBraces = (path: string): string => path.replaceAll(/(?<=\/):(\w+)/g, '{$1}');
 
 /** The path without its parameters' names: `/orders/{}`. */
 const shapeOf = (path: string): string =>

@@ -1,4 +1,5 @@
 /** Parses the operations of an OpenAPI 3 or Swagger 2 document into one common form. */
+import { usageError } from '../../../core/errors.ts';
 import { objectFields, lowerCaseFields } from '../project-files.ts';
 import { type ApiDocument, type ApiFields, listOf, scalarString } from './document.ts';
 
@@ -40,8 +41,17 @@ export interface ApiBody {
   readonly example: unknown;
 }
 
-/** Returns the operations in the order of the file. */
-export function operationsOf(document: ApiDocument): ApiOperation[] {
+/** `/orders/:id` becomes `/orders/{id}`. */
+export const withBraces = (path: string): string => path.replaceAll(/(?<=\/):(\w+)/g, '{$1}');
+
+/** Returns the operations in the order of the file. Throws a usage error if there are none. */
+export function requiredOperationsOf(document: ApiDocument): ApiOperation[] {
+  const operations = operationsOf(document);
+  if (operations.length === 0) throw usageError('it has no operations under "paths"');
+  return operations;
+}
+
+function operationsOf(document: ApiDocument): ApiOperation[] {
   const { root, resolved } = document;
   return Object.entries(resolved(root['paths']))
     .filter(([path]) => !path.startsWith('x-'))
