@@ -9,7 +9,7 @@ import { accessOf } from '../core/wire/access.ts';
 import type { WebSession } from './cookies.ts';
 import type { HttpOptions, HttpResponse } from './define-http.ts';
 import type { HttpExchange } from './exchange.ts';
-import { isGraphQlQuery } from './http-body.ts';
+import { isGraphQlQuery } from '../core/data/rpc-bodies.ts';
 
 export interface HttpCall {
   /** The function of `http` that was called. */

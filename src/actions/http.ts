@@ -4,6 +4,7 @@
  * of the requests that its code shows.
  */
 import { Agent, type IncomingMessage, request } from 'node:http';
+import { reportsErrors } from '../core/data/rpc-bodies.ts';
 import { fields } from '../core/data/fields.ts';
 import type { Rules } from '../core/model/rules.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
@@ -26,7 +27,6 @@ import {
   encodeForm,
   learnSecrets,
   parseResponseBody,
-  reportsErrors,
 } from './http-body.ts';
 import {
   type EncodedRequest,

@@ -2,11 +2,10 @@
  * Classifies a response for an exploration, by its status and by what the action did with it. A 200
  * counts as refused if the action then calls `fail`.
  */
-import { hash } from 'node:crypto';
-import { json, maskTimes, sortedByJson } from '../../../checkers/explore/masks.ts';
+import { digestOfBody } from '../../../checkers/explore/body-digest.ts';
+import { reportsErrors } from '../../core/data/rpc-bodies.ts';
 import type { Reply } from '../../core/model/explore.ts';
 import { errorsSuffix } from '../exchange.ts';
-import { reportsErrors } from '../http-body.ts';
 import type { ActionExecution, ReceivedResponse } from './execution.ts';
 
 export const timedOut = new Error('timeout');
@@ -38,16 +37,8 @@ export function replyOf(
   return { outcome: hasFailed || status !== code ? 'failed' : 'accepted', status };
 }
 
-/** Undefined unless the body is JSON. Pages differ in their CSRF tokens. */
-export function bodyDigestOf({ response }: ReceivedResponse): string | undefined {
-  const body: unknown = response instanceof Error ? undefined : response.body;
-  if (typeof body !== 'object' || body === null || ArrayBuffer.isView(body)) return undefined;
-  // A reset changes the order of rows.
-  const sorted: unknown = JSON.parse(json(maskTimes(body)), (_, value: unknown) =>
-    Array.isArray(value) ? sortedByJson(value) : value,
-  );
-  return hash('sha256', json(sorted));
-}
+export const bodyDigestOf = ({ response }: ReceivedResponse): string | undefined =>
+  response instanceof Error ? undefined : digestOfBody(response.body);
 
 /** The reply of an action that counts as one request. */
 export function replyOfWhole({ ending, assertion }: ActionExecution): Reply {
