@@ -7,6 +7,7 @@
  */
 import type { RowChange } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import type { Segment } from '../../core/protocols/common/ledger.ts';
 import { type Clock, nsPerMs, sleep } from '../../core/time.ts';
 import type { State } from '../seams.ts';
 
@@ -77,6 +78,11 @@ export class MemoryDatabase {
       reset: async () => restore(checkpoints.at(-1)!),
       checkpoint: async () => void checkpoints.push(new Map(this.#balances)),
       rollBack: async () => restore(checkpoints.pop()!),
+      cut: async () => {
+        const segment = new BalancesSegment(checkpoints, checkpoints[0]!, new Map(this.#balances));
+        checkpoints.splice(0, Infinity, new Map(this.#balances));
+        return segment;
+      },
       isBlocked: async (_, id) => this.#sessions[id - 1]!.waiting !== undefined,
       [Symbol.asyncDispose]: async () => {},
     };
@@ -156,6 +162,30 @@ export class MemoryDatabase {
         other.waiting.wake();
         other.waiting = undefined;
       }
+  }
+}
+
+class BalancesSegment implements Segment {
+  readonly #checkpoints: Balances[];
+  readonly #before: Balances;
+  #after: Balances;
+
+  constructor(checkpoints: Balances[], before: Balances, after: Balances) {
+    this.#checkpoints = checkpoints;
+    this.#before = before;
+    this.#after = after;
+  }
+
+  undo(): void {
+    this.#checkpoints[0] = this.#before;
+  }
+
+  redo(): void {
+    this.#checkpoints[0] = this.#after;
+  }
+
+  extend(next: this): void {
+    this.#after = next.#after;
   }
 }
 

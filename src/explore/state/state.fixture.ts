@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { State } from '../seams.ts';
+import { Bookmarks } from './bookmarks.ts';
 import { openState } from './state.ts';
 
 export const db = 'db' as NodeId;
@@ -61,6 +62,40 @@ export async function expectRestores(
     expect(await dump()).toEqual(first);
   });
   // After a failure the data is wrong, so shrinking would mislead.
+  await fc.assert(property, { numRuns: scaled(30), endOnFailure: true });
+
+  const run = (text: string): Promise<unknown> => sql(text).catch(() => sql('ROLLBACK'));
+  await expectBookmarks(state, write, run, dump);
+}
+
+/** Goes to the bookmarks of random writes in any order, with more writes at each. */
+async function expectBookmarks(
+  state: State,
+  write: fc.Arbitrary<string>,
+  run: (text: string) => Promise<unknown>,
+  dump: () => Promise<unknown>,
+): Promise<void> {
+  const writes = fc.array(write, { maxLength: 3 });
+  const periods = fc.array(fc.tuple(writes, fc.boolean()), { minLength: 1, maxLength: 5 });
+  const visits = fc.array(fc.tuple(fc.nat(), writes), { maxLength: 5 });
+  const property = fc.asyncProperty(periods, visits, async (earlier, later) => {
+    const bookmarks = new Bookmarks(state);
+    const dumps = new Map([[await bookmarks.add(), await dump()]]);
+    for (const [statements, isKept] of earlier) {
+      for (const text of statements) await run(text);
+      const bookmark = await bookmarks.add();
+      if (isKept) dumps.set(bookmark, await dump());
+    }
+    const kept = [...dumps.keys()];
+    bookmarks.keepOnly(new Set(kept));
+    for (const [choice, statements] of [...later, [0, []] as const]) {
+      const target = kept[choice % kept.length]!;
+      await bookmarks.goTo(target);
+      expect(await dump()).toEqual(dumps.get(target));
+      await state.checkpoint();
+      for (const text of statements) await run(text);
+    }
+  });
   await fc.assert(property, { numRuns: scaled(30), endOnFailure: true });
 }
 

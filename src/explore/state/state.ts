@@ -11,7 +11,7 @@ import assert from 'node:assert';
 import { messageOf } from '../../core/errors.ts';
 import type { RowChange, TableShape } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { type Delta, expandDeltas } from '../../core/protocols/common/ledger.ts';
+import { type Delta, expandDeltas, type Segment } from '../../core/protocols/common/ledger.ts';
 import { SchemaChanged, type Store, type Table } from '../../core/protocols/common/store.ts';
 import { protocolOfUrl, restorableProtocols } from '../../core/protocols/registry.ts';
 import { Unexplorable, type State } from '../seams.ts';
@@ -29,17 +29,15 @@ interface NodeStore {
 
 /** Connects to the servers and starts tracking. Servers that cannot be restored are ignored. */
 export async function openState(servers: readonly Server[]): Promise<State> {
-  await using stack = new AsyncDisposableStack();
-  const stores = await openAllStores(servers, stack);
-  const names = uniqueTableNames(stores);
+  let { stores, names, tables, connections } = await track(servers);
   const forEachStore = async (work: (store: Store) => Promise<void> | void): Promise<void> => {
     for (const { node, store } of stores) await orUnexplorable(node, async () => work(store));
   };
   let addedCheckpoints = 0;
-  // Opening has succeeded, so the connections now live until the state is disposed of.
-  const connections = stack.move();
   return {
-    tables: Object.fromEntries(stores.flatMap(({ store }) => tableShapes(store.tables, names))),
+    get tables() {
+      return tables;
+    },
     nodes: [...new Set(stores.map(({ node }) => node))],
     async changes() {
       await forEachStore((store) => store.ledger && store.sync());
@@ -56,6 +54,20 @@ export async function openState(servers: readonly Server[]): Promise<State> {
       assert(addedCheckpoints-- > 0, 'the first checkpoint cannot be dropped');
       await forEachStore((store) => store.reset());
       await forEachStore((store) => store.dropCheckpoint());
+    },
+    async cut() {
+      const parts: Segment[] = [];
+      await forEachStore(async (store) => {
+        await store.sync();
+        parts.push(store.ledger?.cut() ?? (await store.cut!()));
+      });
+      addedCheckpoints = 0;
+      return new JointSegment(parts);
+    },
+    async reopen() {
+      await connections.disposeAsync();
+      ({ stores, names, tables, connections } = await track(servers));
+      addedCheckpoints = 0;
     },
     async isBlocked(node, session) {
       const store = stores.find((each) => each.node === node)?.store;
@@ -76,6 +88,44 @@ export async function openState(servers: readonly Server[]): Promise<State> {
     },
     [Symbol.asyncDispose]: () => connections.disposeAsync(),
   };
+}
+
+interface Tracking extends Pick<State, 'tables'> {
+  readonly stores: readonly NodeStore[];
+  readonly names: TableNames;
+  readonly connections: AsyncDisposableStack;
+}
+
+async function track(servers: readonly Server[]): Promise<Tracking> {
+  await using stack = new AsyncDisposableStack();
+  const stores = await openAllStores(servers, stack);
+  const names = uniqueTableNames(stores);
+  const tables = Object.fromEntries(
+    stores.flatMap(({ store }) => tableShapes(store.tables, names)),
+  );
+  // Opening has succeeded, so the connections now live until the state is disposed of.
+  return { stores, names, tables, connections: stack.move() };
+}
+
+/** The segments of all stores, for one period. */
+class JointSegment implements Segment {
+  readonly #parts: readonly Segment[];
+
+  constructor(parts: readonly Segment[]) {
+    this.#parts = parts;
+  }
+
+  undo(): void {
+    for (const part of this.#parts) part.undo();
+  }
+
+  redo(): void {
+    for (const part of this.#parts) part.redo();
+  }
+
+  extend(next: this): void {
+    for (const [index, part] of this.#parts.entries()) part.extend(next.#parts[index]!);
+  }
 }
 
 /** Returns the stores in the registry's order, which is the order in which they are reset. */

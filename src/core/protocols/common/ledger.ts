@@ -19,6 +19,15 @@ export interface Delta<Table> {
   readonly row?: () => Row;
 }
 
+/** How the data of a store changed during a period. */
+export interface Segment {
+  /** Moves the store's checkpoint from the end of the period to its start. `reset` then goes there. */
+  undo(): void;
+  redo(): void;
+  /** Adds the period that follows, of the same store. */
+  extend(next: this): void;
+}
+
 export class Ledger<Table extends { readonly id: string }> {
   /** The changes after each checkpoint, oldest first, by table and image. */
   readonly #levels = [new Map<string, Delta<Table>>()];
@@ -43,6 +52,38 @@ export class Ledger<Table extends { readonly id: string }> {
   /** Merges the changes since the newest checkpoint into those of the previous one. */
   dropCheckpoint(): void {
     for (const delta of this.#levels.pop()!.values()) this.add(delta);
+  }
+
+  /** Makes the present data the only checkpoint, and returns the changes since the oldest one. */
+  cut(): Segment {
+    const segment = new LedgerSegment(
+      this,
+      this.#levels.flatMap((level) => [...level.values()]),
+    );
+    this.#levels.splice(0, Infinity, new Map());
+    return segment;
+  }
+}
+
+class LedgerSegment<Table extends { readonly id: string }> implements Segment {
+  readonly #ledger: Ledger<Table>;
+  readonly #net = new Ledger<Table>();
+
+  constructor(ledger: Ledger<Table>, deltas: readonly Delta<Table>[]) {
+    this.#ledger = ledger;
+    for (const delta of deltas) this.#net.add(delta);
+  }
+
+  undo(): void {
+    for (const delta of this.#net.deltas) this.#ledger.add(delta);
+  }
+
+  redo(): void {
+    for (const delta of this.#net.deltas) this.#ledger.add({ ...delta, count: -delta.count });
+  }
+
+  extend(next: this): void {
+    for (const delta of next.#net.deltas) this.#net.add(delta);
   }
 }
 

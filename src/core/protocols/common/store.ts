@@ -4,7 +4,7 @@
  * `src/explore/state` combines the stores of all servers.
  */
 import type { TableShape } from '../../model/explore.ts';
-import type { Ledger } from './ledger.ts';
+import type { Ledger, Segment } from './ledger.ts';
 
 /** The exports of a protocol's `state.ts`. */
 export interface StateDriver {
@@ -23,6 +23,8 @@ export interface Store {
   checkpoint(): Promise<void> | void;
   /** Makes the previous checkpoint the target of `reset` again. */
   dropCheckpoint(): void;
+  /** See `Ledger.cut`, which does this for a store that has one. The caller calls `sync` first. */
+  cut?(): Promise<Segment>;
   /** Restores the data of the newest checkpoint. */
   reset(): Promise<void>;
   /** Whether the server's session with this id is waiting for a lock. */

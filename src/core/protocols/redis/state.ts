@@ -9,6 +9,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ChainableCommander, Redis } from 'ioredis';
+import type { Segment } from '../common/ledger.ts';
 import {
   statementMsMax,
   type KeyKind,
@@ -65,6 +66,35 @@ interface SavedKey {
   readonly ttlMs: number;
 }
 
+/** By key, its value in each database that has it. */
+type SavedKeys = Map<string, SavedKey[]>;
+
+class KeysSegment implements Segment {
+  readonly #before: SavedKeys;
+  readonly #after: SavedKeys;
+  readonly #setCheckpoint: (keys: SavedKeys) => void;
+
+  constructor(before: SavedKeys, after: SavedKeys, setCheckpoint: (keys: SavedKeys) => void) {
+    this.#before = before;
+    this.#after = after;
+    this.#setCheckpoint = setCheckpoint;
+  }
+
+  undo(): void {
+    this.#setCheckpoint(this.#before);
+  }
+
+  redo(): void {
+    this.#setCheckpoint(this.#after);
+  }
+
+  extend(next: this): void {
+    for (const [key, saved] of next.#before)
+      if (!this.#before.has(key)) this.#before.set(key, saved);
+    for (const [key, saved] of next.#after) this.#after.set(key, saved);
+  }
+}
+
 /**
  * Keys are binary, so they are kept as Latin-1 strings. Tracking does not report a key's database,
  * so each changed key is saved and restored in all databases.
@@ -75,7 +105,7 @@ class RedisStore implements Store {
   /** A second connection, which receives the notifications about changed keys. */
   readonly #listener: Redis;
   /** For each checkpoint, the dumps of the keys that changed since the previous checkpoint. */
-  readonly #checkpoints: Map<string, SavedKey[]>[] = [];
+  readonly #checkpoints: SavedKeys[] = [];
   /** The keys that held a stream at a checkpoint. */
   readonly #streams = new Set<string>();
   /** The indexes of the databases in which keys have been seen. */
@@ -144,6 +174,19 @@ class RedisStore implements Store {
 
   dropCheckpoint(): void {
     this.#markDirty(this.#checkpoints.pop()!.keys());
+  }
+
+  async cut(): Promise<Segment> {
+    await this.checkpoint();
+    const [oldest, ...later] = this.#checkpoints as [SavedKeys, ...SavedKeys[]];
+    const after: SavedKeys = new Map(later.flatMap((each) => [...each]));
+    const before: SavedKeys = new Map(after.keys().map((key) => [key, oldest.get(key) ?? []]));
+    this.#checkpoints.length = 1;
+    for (const [key, saved] of after) oldest.set(key, saved);
+    return new KeysSegment(before, after, (keys) => {
+      for (const [key, saved] of keys) oldest.set(key, saved);
+      this.#markDirty(keys.keys());
+    });
   }
 
   /**
