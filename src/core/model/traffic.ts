@@ -59,3 +59,11 @@ export interface TrafficScript {
   /** The tables and columns that the whole recording has shown to be incidental. */
   readonly ignore: readonly string[];
 }
+
+/** A run's `requests.json`. Steps are named by their positions. */
+export interface RequestsFile extends TrafficScript {
+  /** By step, the earlier steps that it seems to need. */
+  readonly needs: readonly (readonly number[])[];
+  /** By subject, the steps that its requests come from. */
+  readonly subjects: Readonly<Record<string, readonly number[]>>;
+}

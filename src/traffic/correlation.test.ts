@@ -1,0 +1,114 @@
+import { describe, expect, test } from 'vitest';
+import { Correlation } from './correlation.ts';
+import { headerOf, type TrafficRequest, type TrafficResponse } from './messages.ts';
+import { bodyText, htmlPage, httpRequest, httpResponse } from './requests.fixture.ts';
+import { valuesInResponse } from './response-values.ts';
+
+/** Each exchange is a request with its recorded and its live response. */
+function after(...exchanges: [TrafficRequest, TrafficResponse, TrafficResponse][]) {
+  const correlation = new Correlation<number>();
+  for (const [index, [request, recorded, live]] of exchanges.entries()) {
+    const sent = correlation.apply(request).request;
+    correlation.learn(
+      { request, values: valuesInResponse(request.target, recorded) },
+      { request: sent, values: valuesInResponse(sent.target, live) },
+      index,
+      request.method !== 'GET',
+    );
+  }
+  return (request: TrafficRequest): TrafficRequest => correlation.apply(request).request;
+}
+
+const created = (path: string, then: unknown, now: unknown): Parameters<typeof after>[0] => [
+  httpRequest(`POST ${path}`),
+  httpResponse(201, then),
+  httpResponse(201, now),
+];
+
+describe('correlation', () => {
+  test('separates equal ids by their nouns, and leaves other numbers alone', () => {
+    const apply = after(
+      created('/orders', { id: 3 }, { id: 50 }),
+      created('/categories', { id: 3 }, { id: 60 }),
+    );
+    const sent = apply(
+      httpRequest('PUT /orders/3', { categoryId: 3, order: { id: 3 }, quantity: 3 }),
+    );
+    expect(sent.target).toBe('/orders/50');
+    expect(JSON.parse(bodyText(sent))).toEqual({ categoryId: 60, order: { id: 50 }, quantity: 3 });
+  });
+
+  test('a list in another order changes no id', () => {
+    const [then, now] = [
+      [{ id: 1 }, { id: 2 }],
+      [{ id: 2 }, { id: 1 }],
+    ];
+    const apply = after([
+      httpRequest('GET /roles'),
+      httpResponse(200, then),
+      httpResponse(200, now),
+    ]);
+    expect(apply(httpRequest('PUT /roles/1')).target).toBe('/roles/1');
+  });
+
+  test('keeps a value that the client made up, whatever a response shows in its position', () => {
+    const apply = after([
+      httpRequest('POST /users', { name: 'user-0001a' }),
+      httpResponse(201, { name: 'user-0001a' }),
+      httpResponse(201, { name: 'user-0002b' }),
+    ]);
+    expect(apply(httpRequest('DELETE /users/user-0001a')).target).toBe('/users/user-0001a');
+  });
+
+  test('follows a token into a header, and an id from a redirect into a path', () => {
+    const redirect = (id: number) =>
+      httpResponse(302, undefined, { location: `http://shop/issues/${id}` });
+    const apply = after(created('/login', { token: 'oldToken1' }, { token: 'newToken2' }), [
+      httpRequest('POST /issues'),
+      redirect(4),
+      redirect(9),
+    ]);
+    const sent = apply(
+      httpRequest('POST /issues/4/close', undefined, { authorization: 'Token oldToken1' }),
+    );
+    expect([sent.target, headerOf(sent, 'authorization')]).toEqual([
+      '/issues/9/close',
+      'Token newToken2',
+    ]);
+  });
+
+  test('follows the tokens of a page, and a cookie that a script copies into a header', () => {
+    const page = (n: number) =>
+      htmlPage(
+        `<input name='csrf' value='form&#43;Token${n}'><script>x = { nonce: "scriptNonce${n}" }</script>`,
+        {
+          'set-cookie': `XSRF=cookie%3D${n}000; Path=/`,
+        },
+      );
+    const apply = after([httpRequest('GET /new'), page(1), page(2)]);
+    const form = new URLSearchParams({ csrf: 'form+Token1', nonce: 'scriptNonce1' });
+    const sent = apply(
+      httpRequest('POST /new', form, { cookie: 'XSRF=cookie%3D1000', 'x-xsrf': 'cookie=1000' }),
+    );
+    expect(bodyText(sent)).toBe('csrf=form%2BToken2&nonce=scriptNonce2');
+    expect([headerOf(sent, 'cookie'), headerOf(sent, 'x-xsrf')]).toEqual([
+      'XSRF=cookie%3D2000',
+      'cookie=2000',
+    ]);
+  });
+
+  test('follows a cookie that was renewed only in the recording, or only now', () => {
+    const sets = (value?: string) =>
+      httpResponse(200, {}, value ? { 'set-cookie': `sid=${value}` } : {});
+    const visit = (value: string) => httpRequest('GET /', undefined, { cookie: `sid=${value}` });
+    const login: Parameters<typeof after>[0] = [
+      httpRequest('POST /login'),
+      sets('recorded1'),
+      sets('liveone11'),
+    ];
+    const onlyThen = after(login, [visit('recorded1'), sets('recorded2'), sets()]);
+    expect(headerOf(onlyThen(visit('recorded2')), 'cookie')).toBe('sid=liveone11');
+    const onlyNow = after(login, [visit('recorded1'), sets(), sets('livetwo22')]);
+    expect(headerOf(onlyNow(visit('recorded1')), 'cookie')).toBe('sid=livetwo22');
+  });
+});

@@ -1,0 +1,57 @@
+import { describe, expect, test } from 'vitest';
+import { EndpointNames, isReadRequest } from './endpoints.ts';
+import { httpRequest } from './requests.fixture.ts';
+
+const never = (): boolean => false;
+
+describe('endpoint names', () => {
+  test.each([
+    ['PUT /api/v2/orders/17?x=1', undefined, 'PUT /api/v2/orders/*'],
+    ['DELETE /issues/3.json', undefined, 'DELETE /issues/*.json'],
+    ['PUT /users/a%2Bb@shop.test/tags/x,y', undefined, 'PUT /users/*/tags/*'],
+    ['POST /issues/3', new URLSearchParams({ _method: 'patch' }), 'PATCH /issues/*'],
+    ['POST /?controller=Task&action=save&id=4', undefined, 'POST /?controller=Task&action=save'],
+    ['POST /jobs', { action: 'stop' }, 'POST /jobs'],
+    ['POST /rpc', { jsonrpc: '2.0', method: 'createTask' }, 'POST /rpc createTask'],
+    [
+      'POST /graphql',
+      { query: 'mutation AddItem($id: ID) { add(id: $id) { id } }' },
+      'mutation AddItem',
+    ],
+    [
+      'POST /graphql',
+      { query: '# x\nmutation { result: addItem(id: 1) { id } }' },
+      'mutation addItem',
+    ],
+    [
+      'POST /graphql',
+      { query: 'query A { a } mutation B { b }', operationName: 'B' },
+      'mutation B',
+    ],
+    ['POST /search', { query: 'red shoes' }, 'POST /search'],
+  ])('%s %j is %s', (line, body, name) => {
+    expect(new EndpointNames().nameOf(httpRequest(line, body), never)).toBe(name);
+  });
+
+  test('a name is a parameter if a client gave it, or if it is data that the service looks up', () => {
+    const names = new EndpointNames();
+    const request = httpRequest('POST /projects/default/flags/beta/archive');
+    names.learnGiven(httpRequest('POST /flags', { name: 'beta' }));
+    names.learnShown(request, { project: 'default', event: { type: 'archive' } });
+    expect(names.nameOf(request, (value) => value === 'default')).toBe(
+      'POST /projects/*/flags/*/archive',
+    );
+  });
+
+  test('an OpenAPI file names the parameters, and lists what no request has used', () => {
+    const names = new EndpointNames(['PUT /users/{name}', 'PUT /users/me', 'DELETE /users/{name}']);
+    expect(names.nameOf(httpRequest('PUT /api/v1/users/ann'), never)).toBe('PUT /api/v1/users/*');
+    expect(names.operations.unvisited).toEqual(['DELETE /users/*', 'PUT /users/me']);
+    expect(names.nameOf(httpRequest('PUT /users/me'), never)).toBe('PUT /users/me');
+  });
+
+  test('a GraphQL query is a read, and a mutation is not', () => {
+    expect(isReadRequest(httpRequest('POST /graphql', { query: '{ me { id } }' }))).toBe(true);
+    expect(isReadRequest(httpRequest('POST /graphql', { query: 'mutation { a }' }))).toBe(false);
+  });
+});
