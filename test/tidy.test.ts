@@ -87,7 +87,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     ...registries,
   ],
   'src/campaign': [
-    ...src('core store config runtimes actions simulator judge report run'),
+    ...src('core store config runtimes actions simulator judge report run traffic'),
     'nodes/patterns',
     'nemeses',
   ],

@@ -13,6 +13,7 @@ import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { readHistory } from '../store/read-history.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
+import { chooseTraffic } from '../run/exploration/traffic-choice.ts';
 import { compareRuns, linesInFolder, type Comparison } from '../run/recording/same-run.ts';
 import { serversIn } from '../run/versions.ts';
 import { print, printMessage, type Lines } from './output.ts';
@@ -30,6 +31,8 @@ export async function replayRecordedRun(
   { times, search, ...options }: ReplayFlags,
 ): Promise<number> {
   const { folder, plan, definitions } = run;
+  // Refuses a recorded test command before the system starts.
+  if (plan.explore?.traffic) chooseTraffic(plan.explore.traffic, definitions.traffic!);
   const history = readHistory(folder);
   const isSimulated = traitsOf(plan.runtime).isVirtual;
   const { hasPlannedLoad, isExhaustive } = modeTraitsOf(plan);

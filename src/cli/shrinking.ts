@@ -152,6 +152,7 @@ async function write(
     outFolder: out,
     trials,
     deadlineMs,
+    fallback: failed.fallback,
     stopNow: interruption.now,
   });
   const status = worstStatus([exitStatusOfVerdict(verdict), await writeRunReports(folder)]);

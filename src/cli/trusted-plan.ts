@@ -22,7 +22,7 @@ import { typedSettings } from './setting-flags.ts';
  */
 export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<Plan> {
   const plan = withConfig(
-    withProgram(recorded, flags['bin'] as string | undefined),
+    withProgram(withoutTrust(recorded), flags['bin'] as string | undefined),
     flags['config'] as string | undefined,
   );
   const { toxiproxy, image } = flags;
@@ -49,6 +49,13 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
     toxiproxy: namesProgram || toxiproxy !== undefined ? local.toxiproxy : plan.toxiproxy,
     images: { ...plan.images, ...local.image },
   };
+}
+
+/** A recorded test command is still printed, but not started. */
+function withoutTrust(plan: Plan): Plan {
+  const { explore } = plan;
+  if (explore?.traffic?.command === undefined) return plan;
+  return { ...plan, explore: { ...explore, traffic: { ...explore.traffic, isUntrusted: true } } };
 }
 
 /** For a run of `dsp maelstrom`: replaces the recorded node program with that of `--bin`. */

@@ -62,7 +62,7 @@ export class ActionSource implements RequestSource {
 
     const { idempotent } = requests;
     this.#subjects = planSubjects(this.surveyed, { idempotent, readers }, schema, settings.only);
-    return { subjects: this.#subjects, readers };
+    return { subjects: this.#subjects, readers, schema };
   }
 
   async traceDelayedWrites(writes: readonly ServiceTimer[]): Promise<boolean> {

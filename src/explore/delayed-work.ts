@@ -9,7 +9,7 @@ import { patientGapMs } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { type DatabaseSchema, isComparedWrite } from './footprint.ts';
 import type { PreparedRequests } from './prepared-requests.ts';
-import type { RequestPreparer } from './request-preparer.ts';
+import type { Preparer } from './request-preparer.ts';
 import type { SurveyedRequest } from './survey.ts';
 
 export function untracedWritesIn(
@@ -28,7 +28,7 @@ export async function findDelayingActions(
   writes: readonly ServiceTimer[],
   requests: readonly SurveyedRequest[],
   { scheduler, boundMs }: ExploreContext,
-  preparer: RequestPreparer,
+  preparer: Preparer,
 ): Promise<string[]> {
   const templates = new Set(writes.map(templateOf));
   const survey = {

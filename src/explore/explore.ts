@@ -76,6 +76,7 @@ class Explorer {
     const { note, signal } = this.#context;
     let isInterrupted = false;
     try {
+      await this.#source.open?.();
       while ((await this.#runSubjects(await this.#plan())) === 'replan') this.#discardPlan();
       this.#source.conclude(this.#results);
     } catch (error) {
@@ -125,7 +126,7 @@ class Explorer {
 
   get #results(): TrialResults {
     const tried = this.#coverage.filter((each) => each.tried > 0).map(({ subject }) => subject);
-    return { provenReaders: this.#provenReaders, tried: new Set(tried) };
+    return { provenReaders: this.#provenReaders, tried: new Set(tried), excused: this.#excused };
   }
 
   /** A read such as a GET counts as writing only if it changed rows. */
@@ -158,9 +159,11 @@ class Explorer {
     const { requests, state, settings } = context;
     const backgroundWrites = await this.#timers.watchIdleService();
     this.#backgroundWrites = backgroundWrites;
-    const schema = { tables: state.tables, ignore: [...requests.ignore, ...backgroundWrites] };
-    const idle = { schema, timers: this.#timers.periodic, backgroundWrites };
-    const { subjects, readers } = await this.#source.plan(idle);
+    const { subjects, readers, schema } = await this.#source.plan({
+      schema: { tables: state.tables, ignore: [...requests.ignore, ...backgroundWrites] },
+      timers: this.#timers.periodic,
+      backgroundWrites,
+    });
 
     this.#subjects = subjects;
     const isSurveyIncomplete = this.#inconclusive.size + this.#excused.size > 0;

@@ -34,6 +34,8 @@ export interface SourcePlan {
   readonly subjects: readonly PlannedSubject[];
   /** The actions that run after each execution, to show what clients would see. */
   readonly readers: readonly string[];
+  /** It may ignore more than that of the idle service. */
+  readonly schema: DatabaseSchema;
 }
 
 /** What happened in the trials. */
@@ -42,6 +44,8 @@ export interface TrialResults {
   readonly provenReaders: ReadonlySet<string>;
   /** The ids of the subjects of which a trial has run. */
   readonly tried: ReadonlySet<string>;
+  /** By subject, a cause that the source excuses. */
+  readonly excused: ReadonlyMap<string, string>;
 }
 
 export interface SourceSummary extends Pick<ExploreMarks['explore-ended'], 'traffic'> {
@@ -57,6 +61,8 @@ export interface RequestSource {
   readonly selected: readonly SurveyedRequest[];
   /** Whether the effects of the warm-up are still in the databases. */
   readonly keepsWarmUp: boolean;
+  /** Runs once, before the idle service is watched. */
+  open?(): Promise<void>;
   /** Surveys the requests afresh, and lists their subjects. */
   plan(idle: IdleService): Promise<SourcePlan>;
   /** Looks for the requests that cause these late writes. If it finds one, a new plan is due. */

@@ -18,7 +18,10 @@ export interface PlannedSubject {
 
 const duplicate = 'duplicate';
 
-const subjectOf = (requests: readonly SurveyedRequest[], isDuplicate = false): PlannedSubject => ({
+export const plannedSubjectOf = (
+  requests: readonly SurveyedRequest[],
+  isDuplicate = false,
+): PlannedSubject => ({
   id: requests.map(({ id }, actor) => (isDuplicate && actor > 0 ? duplicate : id)).join('+'),
   requests,
   isDuplicate,
@@ -50,22 +53,24 @@ export function planSubjects(
     writers
       .slice(index + 1)
       .filter((b) => isPair(a, b))
-      .map((b) => subjectOf([a, b])),
+      .map((b) => plannedSubjectOf([a, b])),
   );
   const repeatable = writers.filter(({ action }) => idempotent.includes(action));
   const hasSlowWork = ({ work }: SurveyedRequest): boolean => work?.pace !== undefined;
   return [
     // The trials of a job show its bugs most plainly, and need the fewest waits for a worker.
-    ...writers.filter(hasSlowWork).map((each) => subjectOf([each])),
+    ...writers.filter(hasSlowWork).map((each) => plannedSubjectOf([each])),
     // Races of each request with itself from another client, then with its duplicate, then each
     // request's failures, and then the races of different requests.
-    ...writers.map((each) => subjectOf([each, each])),
-    ...repeatable.map((each) => subjectOf([each, each], true)),
-    ...writers.filter((each) => !hasSlowWork(each)).map((each) => subjectOf([each])),
+    ...writers.map((each) => plannedSubjectOf([each, each])),
+    ...repeatable.map((each) => plannedSubjectOf([each, each], true)),
+    ...writers.filter((each) => !hasSlowWork(each)).map((each) => plannedSubjectOf([each])),
     ...pairs,
     // A read cannot damage data, but it can crash the service or see half of a change.
-    ...reads.map((each) => subjectOf([each])),
-    ...writers.flatMap((a) => reads.filter((b) => isPair(a, b)).map((b) => subjectOf([a, b]))),
+    ...reads.map((each) => plannedSubjectOf([each])),
+    ...writers.flatMap((a) =>
+      reads.filter((b) => isPair(a, b)).map((b) => plannedSubjectOf([a, b])),
+    ),
   ];
 }
 
@@ -107,7 +112,8 @@ function matches(pattern: string, subject: PlannedSubject): boolean {
     isDuplicate && actor > 0
       ? name === duplicate
       : name === requests[actor]!.id || name === requests[actor]!.action;
+  if (pattern === subject.id) return true;
   const names = pattern.split('+');
-  if (names.length !== requests.length) return pattern === subject.id;
+  if (names.length !== requests.length) return false;
   return names.every(namesActor) || names.toReversed().every(namesActor);
 }

@@ -57,6 +57,8 @@ export interface SurveyBasis {
   readonly timers: readonly ServiceTimer[];
   /** The action is known to start work after a long delay. */
   readonly isDelaying: boolean;
+  /** Whether a request that has got this far is worth a long wait for more work [yes]. */
+  readonly deservesPatience?: (soFar: Pick<Observation, 'statements' | 'rows'>) => boolean;
 }
 
 /** Surveys the requests of one action, after the other actions that it needs. */
@@ -173,7 +175,7 @@ async function surveyActionAfter(
 /**
  * Sends one request, and derives what it writes and how long to wait for it in later executions.
  */
-async function surveyRequest(
+export async function surveyRequest(
   prepared: PreparedRequests,
   context: ExploreContext,
   basis: SurveyBasis,
@@ -234,7 +236,7 @@ async function surveyRequest(
 async function awaitUnknownWork(
   { status }: Reply,
   { scheduler, state, boundMs }: ExploreContext,
-  { timers, schema, isDelaying }: SurveyBasis,
+  { timers, schema, isDelaying, deservesPatience }: SurveyBasis,
 ): Promise<boolean> {
   for (
     let waitedMs = 0, quietMs = isDelaying ? patientGapMs : quietMsByTrailing.slow;
@@ -247,6 +249,8 @@ async function awaitUnknownWork(
     const mayHaveDeferred = status.startsWith('202') || unread.length > 0;
     const rows = await state.changes();
     quietMs = surveyQuietMs({ statements, rows }, mayHaveDeferred, timers, schema);
+    const isFirstExtension = quietMs > waitedMs && waitedMs === quietMsByTrailing.slow;
+    if (isFirstExtension && deservesPatience?.({ statements, rows }) === false) break;
   }
   return true;
 }

@@ -3,6 +3,7 @@
  * command for each finding.
  */
 import { fields } from '../core/data/fields.ts';
+import { present } from '../core/data/present.ts';
 import { exploreDetailsOf } from '../core/findings/explore.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 import type { Entry } from '../core/history/entry.ts';
@@ -15,9 +16,11 @@ export function explorationOf(marks: readonly Entry[]): ExplorationSummary {
     seconds,
     untested = [],
     limits = [],
+    traffic,
   } = fields(marks.find(({ f }) => f === 'explore-ended')?.value);
   return (
-    explorationSchema.safeParse({ coverage, seconds, untested, limits }).data ?? {
+    explorationSchema.safeParse({ coverage, seconds, untested, limits, ...present({ traffic }) })
+      .data ?? {
       coverage: [],
       seconds: 0,
     }

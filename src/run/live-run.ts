@@ -144,6 +144,7 @@ async function startAndRun(
     plan,
     resolved,
     cluster,
+    runFolder,
     calm,
     checks: checkerSpecsOf(plan),
     isVirtual,

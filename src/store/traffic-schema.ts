@@ -35,11 +35,10 @@ export const plannedTrafficSchema = z.object({
   openapi: text.exactOptional(),
   operations: strings.exactOptional(),
   script: script.exactOptional(),
+  isUntrusted: z.literal(true).exactOptional(),
 });
 
 export const requestsFileSchema = script.extend({
-  /** By step, the earlier steps that it seems to need. */
   needs: z.array(indexes),
-  /** By subject, the steps that its requests come from. */
   subjects: z.record(text, indexes),
 });

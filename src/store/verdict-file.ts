@@ -5,7 +5,7 @@
 import type { Goal } from '../core/model/assertions.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
-import type { Coverage, UntestedSubject } from '../core/model/explore.ts';
+import type { Coverage, TrafficCoverage, UntestedSubject } from '../core/model/explore.ts';
 
 /** The contents of a run's `verdict.json`. */
 export interface VerdictFile {
@@ -61,6 +61,8 @@ export interface ExplorationSummary {
   readonly untested?: readonly UntestedSubject[];
   /** What the method cannot show for this service. */
   readonly limits?: readonly string[];
+  /** Present if the requests came from recorded traffic. */
+  readonly traffic?: TrafficCoverage;
 }
 
 export interface RunCounts {

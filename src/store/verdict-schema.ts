@@ -118,11 +118,25 @@ const coverage = object({
   statements: count,
 });
 
+const trafficCoverage = object({
+  requests: count,
+  replayed: count,
+  endpoints: z.array(
+    object({
+      endpoint: text,
+      status: oneOf('tested', 'not-tested', 'not-replayed', 'no-change', 'not-recorded'),
+      why: text.exactOptional(),
+    }),
+    'a list of endpoints',
+  ),
+});
+
 export const explorationSchema = object({
   coverage: z.array(coverage, 'a list of subjects'),
   seconds: amount,
   untested: z.array(object({ subject: text, why: text }), 'a list of subjects').exactOptional(),
   limits: z.array(text, 'a list').exactOptional(),
+  traffic: trafficCoverage.exactOptional(),
 });
 
 export const assertionFields = {

@@ -29,6 +29,7 @@ import { targetFailureOf, isFindingOf, type TargetFailure } from './same-failure
 import type { ScheduledPlan } from './scheduled-plan.ts';
 import { shrinkPlan, type ShrinkProgress, type Shrunk } from './shrink.ts';
 import { asOrdinaryRun, withOnlyStep } from './sweep-step.ts';
+import { scriptedPlansOf } from './traffic-plans.ts';
 import { timeLimited } from './time-limit.ts';
 import { measureFailureRate, tryCandidate, type CandidateTrials } from './trials.ts';
 import { withOnlySubject } from '../../run/exploration/command.ts';
@@ -40,6 +41,8 @@ export interface FailedRun {
   readonly evidence: FailureEvidence;
   /** A sweep of only the failed step, or an exploration of only the failed subject. */
   readonly narrowed?: Plan;
+  /** The plan to take if `narrowed` does not fail. */
+  readonly fallback?: Plan | undefined;
   /** Whether only the checks between a sweep's steps see the failure, which no schedule has. */
   readonly needsSweep?: boolean;
 }
@@ -76,11 +79,12 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
       .filter((check) => check.findings.some((finding) => isFindingOf(failure, finding)))
       .map(({ checker }) => checker)
       .join() === effectsChecker;
-  const start = startingPoints[modeNameOf(plan)]({ plan, history, findings, chosen });
+  const start = startingPoints[modeNameOf(plan)]({ folder, plan, history, findings, chosen });
   return { failure, needsSweep, ...start };
 }
 
 interface RecordedFailure {
+  readonly folder: string;
   readonly plan: Plan;
   readonly history: ReturnType<typeof readHistory>;
   /** The findings that show the failure. */
@@ -115,7 +119,11 @@ function failedStep({ plan, history, findings, chosen }: RecordedFailure): Start
 
 function failedSubject(failed: RecordedFailure): StartingPoint {
   const subject = exploreDetailsOf(failed.findings[0] ?? {})?.subject.id;
-  return { ...wholeLoad(failed), narrowed: withOnlySubject(failed.plan, subject) };
+  const { folder, plan } = failed;
+  const [narrowed, fallback] = plan.explore!.traffic
+    ? scriptedPlansOf(folder, plan, subject)
+    : [withOnlySubject(plan, subject)];
+  return { ...wholeLoad(failed), narrowed: narrowed!, fallback };
 }
 
 /**

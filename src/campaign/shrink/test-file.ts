@@ -11,6 +11,8 @@ import { redactor } from '../../core/redaction/current.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
 import { loadSecondsMaxOf, modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { storyOf } from '../../report/text/story.ts';
+import type { TrafficScript } from '../../core/model/traffic.ts';
+import { secretVariablesOf } from '../../traffic/script.ts';
 import { planText } from '../../store/plan-text.ts';
 
 export interface ShrunkFailure {
@@ -66,7 +68,7 @@ function explorationTest({ plan, finding, summary, replay }: ShrunkFailure): str
  *
  * It explores these requests again, whatever their queries are now, and also fails if the result is
  * unknown. The same with a report: ${comment(replay)}
- */
+${secretLines(plan.explore?.traffic?.script)} */
 import { expect, test } from 'vitest';
 import { replayPlan, type Plan } from 'dsp-harness';
 
@@ -77,6 +79,23 @@ test(${JSON.stringify(visibleLine(title))}, { timeout: ${timeoutMs(plan)} }, asy
   expect(findings.filter(({ kind }) => kind !== 'note')).toEqual([]);
 });
 `;
+}
+
+/** Says where each secret of the recorded requests was, and how to supply it. */
+function secretLines(script: TrafficScript | undefined): string {
+  const variables = Object.keys(script?.secrets ?? {});
+  if (variables.length === 0) return '';
+  const lines = variables.map((variable) => {
+    const first = script!.steps.find((step) =>
+      secretVariablesOf(step, script!.secrets).includes(variable),
+    );
+    return ` *     ${variable}: first sent to ${comment(first?.endpoint ?? '')}\n`;
+  });
+  return ` *
+ * The recorded secrets are replaced with made-up ones. If the requests do not create an account
+ * themselves, set its variable:
+ *
+${lines.join('')}`;
 }
 
 const storyLines = (entries: readonly Entry[]): string => ` * What happened when it was found:

@@ -22,6 +22,8 @@ export interface WriteOptions {
    * A `performance.now()` time. A run that passed is repeated only if another one fits before it.
    */
   readonly deadlineMs?: number;
+  /** A larger plan, for the case that the given one does not fail. */
+  readonly fallback?: Plan | undefined;
   /** Aborts to end at once, without a verdict. */
   readonly stopNow: AbortSignal;
 }
@@ -54,6 +56,10 @@ export async function writeShrunk(
     startedMs = nowMs;
     rmSync(result.folder, { recursive: true, force: true });
     result = await runOnce(plan, options);
+  }
+  if (options.fallback !== undefined && !failsAs(failure, result.verdict)) {
+    rmSync(result.folder, { recursive: true, force: true });
+    return writeShrunk(options.fallback, failure, { ...options, fallback: undefined });
   }
   const test = join(result.folder, runFiles.test);
   const entries = [...readHistory(result.folder).entries];

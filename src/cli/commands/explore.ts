@@ -14,6 +14,12 @@ import { positiveNumber, shardFrom, wholeNumberFlag } from '../numbers.ts';
 import { printJson, printMessage } from '../output.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { systemNotes } from '../system-notes.ts';
+import {
+  plannedTrafficOf,
+  splitAtCommand,
+  trafficFlags,
+  trafficSettingsOf,
+} from '../traffic-flags.ts';
 import { summaries } from './summaries.ts';
 import { Test } from './test.ts';
 
@@ -48,11 +54,13 @@ export class Explore extends DspCommand {
   static override summary = summaries.explore;
   static override description =
     'Two requests at once must end like one after the other, and a request that meets a failure must take effect once or not at all. ' +
-    'Needs a workload of actions and a database that dsp starts. ' +
+    "The requests are those that COMMAND sends to BASE_URL, those of a HAR file, or a workload's actions. Needs a database that dsp starts. " +
     "The nemesis, timeLimit, rate, concurrency and runtime: 'sim' of the configuration do not apply. Exits as dsp test does.";
-  static override usage = 'explore [FLAGS]';
+  static override usage = 'explore [FLAGS] [-- COMMAND...]';
   static override examples = [
     'dsp explore',
+    'dsp explore --depth first -- npm run test:api',
+    'dsp explore --traffic traffic.har',
     'dsp explore --only buy+restock --preemptions 2',
     'dsp explore --shard 1/4 --known known.txt',
   ];
@@ -64,6 +72,7 @@ export class Explore extends DspCommand {
       summary:
         'the races of a pair (buy+restock) or the failures of an action (buy); comma-separated or repeated [all]',
     }),
+    ...trafficFlags,
     shard: Flags.string({ helpValue: '1/4', summary: 'explore only part i of n' }),
     preemptions: Flags.string({
       helpValue: '2',
@@ -88,7 +97,9 @@ export class Explore extends DspCommand {
   };
 
   override async run(): Promise<number> {
-    const { flags } = await this.parse(Explore);
+    const [argv, command] = splitAtCommand(this.argv);
+    const { flags } = await this.parse(Explore, argv);
+    const givenTraffic = trafficSettingsOf(flags, command);
     const settings = exploreSettings(flags);
     const policy = (await import('../policy.ts')).policyOf(flags);
     // Here `--time-limit` limits the exploration, and is not the setting of the same name.
@@ -106,7 +117,12 @@ export class Explore extends DspCommand {
     const overrides = Object.keys(sharedSettings).filter(
       (key) => key in typed || (process.env[variableName(key)] ?? '') !== '',
     );
-    const plan = explorationPlan(resolved, { ...settings, overrides }, definitions);
+    const selectsWorkload = overrides.includes('workload');
+    const traffic =
+      definitions.traffic &&
+      (await plannedTrafficOf(givenTraffic, definitions.traffic, selectsWorkload));
+    const explore = { ...settings, overrides, ...(traffic && { traffic }) };
+    const plan = explorationPlan(resolved, explore, definitions);
     if (!flags.quiet) printMessage(systemNotes([plan], definitions));
     if (flags['dry-run']) {
       printJson(plan);

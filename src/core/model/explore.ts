@@ -12,6 +12,7 @@ import type { Exchange } from '../wire/exchange.ts';
 export interface ExploreSettings {
   /** How often an interleaving may interrupt one request in favour of the other. */
   readonly preemptions: number;
+  readonly depth?: 'first' | 'all';
   /** Ids of subjects. An action's name stands for all its requests. */
   readonly only?: readonly string[];
   /** `index` counts from 1. */

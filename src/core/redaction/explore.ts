@@ -9,7 +9,14 @@
  */
 import { hash } from 'node:crypto';
 import { present } from '../data/present.ts';
-import type { ExploreMarks, Observation, References, Row, Statement } from '../model/explore.ts';
+import type {
+  EndpointCoverage,
+  ExploreMarks,
+  Observation,
+  References,
+  Row,
+  Statement,
+} from '../model/explore.ts';
 import { settingSecrecy } from '../protocols/common/redaction.ts';
 import { guessProtocol } from '../protocols/registry.ts';
 import { shortened } from '../text/visible-text.ts';
@@ -107,8 +114,9 @@ export function exploreRedactor(): Redact {
         };
       },
       'explore-doubt': (doubt) => ({ ...doubt, why: redactText(doubt.why) }),
-      'explore-ended': ({ untested, ...ended }) => ({
+      'explore-ended': ({ untested, traffic, ...ended }) => ({
         ...ended,
+        ...(traffic && { traffic: { ...traffic, endpoints: traffic.endpoints.map(redactReason) } }),
         ...(untested && {
           untested: untested.map(({ subject, why }) => ({ subject, why: redactText(why) })),
         }),
@@ -230,6 +238,9 @@ function learnSecrets({ rows, reads }: Observation): void {
 
 /** Redacts free text, including the secrets that were learned only from statements. */
 const redactText = (text: string): string => redactor().onWire(() => redactor().text(text));
+
+const redactReason = (endpoint: EndpointCoverage): EndpointCoverage =>
+  endpoint.why === undefined ? endpoint : { ...endpoint, why: redactText(endpoint.why) };
 
 const redactStatement = (text: string): string =>
   redactExchange({ protocol: guessProtocol(text).name, text, parameters: [] }).text;

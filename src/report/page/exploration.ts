@@ -81,3 +81,13 @@ export function coverageTable({ exploration, findings }: Report): HTMLElement {
     ? el('p', { class: 'empty' }, 'No coverage was recorded.')
     : htmlTable(['subject', 'tried', 'result'], rows, 'coverage');
 }
+
+/** For an exploration of recorded traffic. */
+export function endpointTable({ exploration }: Report): HTMLElement {
+  const rows = exploration!.endpoints!.map(({ endpoint, result, why }) => {
+    const line = tableRow([endpoint, why]);
+    line.append(el('td', { 'data-result': result === 'tested' ? 'passed' : result }, result));
+    return line;
+  });
+  return htmlTable(['endpoint', 'why', 'result'], rows, 'coverage');
+}

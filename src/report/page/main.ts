@@ -16,7 +16,7 @@ import { noFilter, stateStore } from './state.ts';
 import { operationTable } from './table.ts';
 import { timeline } from './timeline.ts';
 import { tooltip } from './tooltip.ts';
-import { coverageTable } from './exploration.ts';
+import { coverageTable, endpointTable } from './exploration.ts';
 import './styles/base.css';
 import './styles/banner.css';
 import './styles/findings.css';
@@ -47,6 +47,7 @@ function showPage(report: Report): void {
   const parts = [
     withSmallPicture(context, banner(context)),
     ...report.notices.map((notice) => el('p', { class: 'notice' }, notice)),
+    ...(report.exploration?.endpoints ? [section('Endpoints', endpointTable(report))] : []),
     ...(report.exploration ? [section('Coverage', coverageTable(report))] : []),
     section('Checks', findings(context)),
     ...(report.exploration ? [] : loadParts(context)),

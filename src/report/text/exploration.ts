@@ -12,6 +12,7 @@ import type { VerdictFile } from '../../store/verdict-file.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
 import { isPlainCommand } from '../../core/text/shell-quoting.ts';
+import { describeTraffic, type ShownEndpoint, shownEndpoints } from './endpoints.ts';
 
 /** The details of a finding of `dsp explore`. */
 export interface ShownTrial {
@@ -32,6 +33,8 @@ export interface ShownExploration {
   readonly tried: string | undefined;
   /** The result for each subject, worst first. Without a trial, `tried` gives the reason. */
   readonly subjects: readonly Readonly<Record<'id' | 'tried' | 'result', string>>[];
+  /** Only for recorded traffic. */
+  readonly endpoints?: readonly ShownEndpoint[];
   /** Notes on what is inconclusive, untried or ignored. */
   readonly remarks: readonly Readonly<Record<'name' | 'value', string>>[];
 }
@@ -90,7 +93,7 @@ const resultsWorstFirst = [
 
 export function shownExploration(verdict: VerdictFile): ShownExploration | undefined {
   if (verdict.exploration === undefined) return undefined;
-  const { coverage, seconds, untested = [], limits = [] } = verdict.exploration;
+  const { coverage, seconds, untested = [], limits = [], traffic } = verdict.exploration;
   const check = verdict.checks.find(({ checker }) => checker === 'explore');
   const findings = check?.findings ?? [];
   const notes = findings.filter(
@@ -150,7 +153,9 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
     remarks: [
       ...notes.map((note) => ({ name: labelOf(note), value: textOfLine(note.summary) })),
       ...limitRemarks,
+      ...(traffic ? [{ name: 'traffic', value: describeTraffic(traffic) }] : []),
     ],
+    ...(traffic && { endpoints: shownEndpoints(traffic) }),
   };
 }
 

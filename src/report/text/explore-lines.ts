@@ -4,9 +4,11 @@
  * statements or a fault.
  */
 import { type FindingGroup, groupFindings } from '../../core/findings/explore-groups.ts';
+import { plural } from '../../core/findings/explore.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { lineLengthMax } from '../../core/text/sentences.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { ShownEndpoint } from './endpoints.ts';
 import { gradeOf, shownExploration, shownTrial } from './exploration.ts';
 import { statementLines } from './interleaving-lines.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
@@ -89,7 +91,7 @@ export function explorationLines(
   paint: (style: 'dim' | 'red' | 'yellow', text: string) => string,
   columns: number,
 ): string[] {
-  const { tried, remarks } = shownExploration(verdict)!;
+  const { tried, remarks, endpoints } = shownExploration(verdict)!;
   const labelled = (name: string, text: string): string[] => {
     const [first = '', ...rest] = wrapAtWords(`  ${name.padEnd(10)} ${text}`, columns);
     return [first.replace(name, paint(colours[name as 'warning'] ?? 'dim', name)), ...rest];
@@ -109,7 +111,7 @@ export function explorationLines(
   const introduce = verdict.verdict === 'invalid' ? alsoLines : entryLines;
   return [
     ...(worst ? [...introduce(worst), ...trialLines(worst.first, columns)] : []),
-    ...subjectLines(verdict, columns),
+    ...(endpoints ? endpointLines(endpoints, columns) : subjectLines(verdict, columns)),
     '',
     ...others.flatMap(entryLines),
     ...(more > 0 ? [`  and ${more} more in the report`] : []),
@@ -142,14 +144,33 @@ function subjectLines(verdict: VerdictFile, columns: number): string[] {
   return rows.length === 0 ? [] : ['', ...tableLines(rows, columns)];
 }
 
+/** Recorded traffic has too many subjects for a terminal. Equal results and reasons share a row. */
+function endpointLines(endpoints: readonly ShownEndpoint[], columns: number): string[] {
+  const groups = Map.groupBy(endpoints, ({ result, why }) => `${result} ${why}`);
+  const rows = Array.from(groups.values(), (group) => [
+    group[0]!.result,
+    group.map(({ endpoint }) => endpoint).join(', '),
+    group[0]!.why || plural(group.length, 'endpoint'),
+  ]);
+  const more = rows.splice(terminalSubjectsMax, rows.length - terminalSubjectsMax - 1).length;
+  const lines = tableLines(rows, columns).concat(
+    more > 0 ? `  and ${more} more in the report` : [],
+  );
+  return rows.length === 0 ? [] : ['', ...lines];
+}
+
 export const coverageRows = (verdict: VerdictFile): string[][] =>
   (shownExploration(verdict)?.subjects ?? []).map(({ id, tried, result }) => [id, tried, result]);
 
 export function explorationMarkdown(verdict: VerdictFile): string[] {
-  const { tried, remarks } = shownExploration(verdict)!;
+  const { tried, remarks, endpoints = [] } = shownExploration(verdict)!;
+  const endpointRows = endpoints.map(({ endpoint, result, why }) => [endpoint, result, why]);
   const findings = reported(verdict);
   const subjects = coverageRows(verdict);
-  const more = findings.splice(findingsMax).length + subjects.splice(subjectsMax).length;
+  const more =
+    findings.splice(findingsMax).length +
+    subjects.splice(subjectsMax).length +
+    endpointRows.splice(subjectsMax).length;
   const paragraphsOf = (
     { first: finding, summary, also }: FindingGroup<Finding>,
     i: number,
@@ -169,6 +190,7 @@ export function explorationMarkdown(verdict: VerdictFile): string[] {
     ...findings.flatMap(paragraphsOf),
     ...remarks.map(({ name, value }) => `**${name}**: ${markdownText(value)}`),
     ...(tried === undefined ? [] : [`**coverage**: ${tried}`]),
+    ...(endpoints.length === 0 ? [] : [markdownTable(['endpoint', 'result', 'why'], endpointRows)]),
     ...(subjects.length === 0 ? [] : [markdownTable(['subject', 'tried', 'result'], subjects)]),
     ...(more > 0 ? [`The report has ${more} more findings and subjects.`] : []),
   ];

@@ -2,6 +2,7 @@
 import type { Settings } from '../../config/settings.ts';
 import { present } from '../../core/data/present.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { commandLine } from '../../core/text/shell-quoting.ts';
 import { flagsOf, flagValues } from '../plan/setting-flags.ts';
 
 /**
@@ -10,7 +11,14 @@ import { flagsOf, flagValues } from '../plan/setting-flags.ts';
  * settings are left out.
  */
 export function exploreCommand(settings: Settings): string {
-  const { overrides, only = [], preemptions, shard, timeLimitSeconds } = settings.explore!;
+  const {
+    overrides,
+    only = [],
+    preemptions,
+    shard,
+    timeLimitSeconds,
+    traffic = {},
+  } = settings.explore!;
   // For each setting that a flag can override, a function that returns the flag's values.
   const flagValueReaders = {
     ...flagValues,
@@ -23,6 +31,10 @@ export function exploreCommand(settings: Settings): string {
     preemptions: preemptions === 1 ? undefined : preemptions,
     shard: shard && `${shard.index}/${shard.count}`,
     timeLimit: timeLimitSeconds,
+    traffic: traffic.file,
+    origin: traffic.origin,
+    port: traffic.port,
+    openapi: traffic.openapi,
   });
   return [
     'npx dsp explore',
@@ -30,6 +42,7 @@ export function exploreCommand(settings: Settings): string {
     ...Object.entries(flagValueReaders).flatMap(([key, valuesIn]) =>
       overrides.includes(key) ? flagsOf(key, valuesIn(settings)) : [],
     ),
+    ...(traffic.command ? ['--', commandLine(traffic.command)] : []),
   ].join(' ');
 }
 

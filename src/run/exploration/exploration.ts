@@ -18,12 +18,14 @@ import { explore } from '../../explore/explore.ts';
 import { openScheduler } from '../../explore/scheduler/scheduler.ts';
 import { orGiveUp, type Scheduler, type State, Unexplorable } from '../../explore/seams.ts';
 import { openState } from '../../explore/state/state.ts';
+import { TrafficSource } from '../../explore/traffic/traffic-source.ts';
 import { directUrl } from '../phases/actions-run.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { hasEndedInSetUp, setUp } from '../phases/set-up.ts';
 import { usesDatabases } from '../phases/unused-databases.ts';
 import { isStore } from './refusals.ts';
 import { restartsOf } from './restarts.ts';
+import { RunTraffic } from './traffic-input.ts';
 
 const settledPollMs = 50;
 /** How long the statements that follow the warm-up's last response may take. */
@@ -50,7 +52,10 @@ export async function runExploration(run: ActiveRun): Promise<void> {
   };
   try {
     await setUp(run, beforeWarmUp);
-    const mayBegin = !hasEndedInSetUp(run) && (await usesDatabases(run, interpreter));
+    // With recorded traffic, no request has been sent yet.
+    const hasTraffic = run.resolved.traffic !== undefined;
+    const mayBegin =
+      !hasEndedInSetUp(run) && (hasTraffic || (await usesDatabases(run, interpreter)));
     if (signal.aborted) return;
     // Throws if a client has rejected the certificate with which dsp reads TLS connections.
     await cluster.links.wire?.requireDecrypted();
@@ -87,7 +92,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
       onFinding: (grade, summary) => explorationWatch?.onFinding(grade, redactor().text(summary)),
       signal,
     };
-    await asUserCode(run.userCode!.errors.sink, () => explore(context));
+    await asUserCode(run.userCode!.errors.sink, () => exploreSource(run, context));
     await noteStrayCrash();
   } catch (thrown) {
     if (signal.aborted) return;
@@ -98,6 +103,19 @@ export async function runExploration(run: ActiveRun): Promise<void> {
     if (!(thrown instanceof Unexplorable)) throw thrown;
     note('explore-doubt', { type: thrown.type, why: thrown.message });
   }
+}
+
+/** Explores the workload's actions, or recorded traffic. */
+async function exploreSource(run: ActiveRun, context: ExploreContext): Promise<void> {
+  if (run.resolved.traffic === undefined) return explore(context);
+  using traffic = await RunTraffic.open(run, context.signal);
+  let hasFinding = false;
+  const onFinding: ExploreContext['onFinding'] = (grade, summary) => {
+    hasFinding = true;
+    context.onFinding(grade, summary);
+  };
+  await explore({ ...context, onFinding }, (own, host) => new TrafficSource(own, host, traffic));
+  if (hasFinding) await traffic.saveRequests();
 }
 
 /** Resolves to false, and closes the state, if the service has created tables on first use. */

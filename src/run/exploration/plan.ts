@@ -20,7 +20,7 @@ export function explorationPlan(
 ): Plan {
   if (file === undefined)
     throw usageError(
-      'dsp explore needs a service and its actions, and this folder has no dsp.config.ts',
+      'dsp explore needs a service and its requests, and this folder has no dsp.config.ts',
       'dsp init writes one, and --config names one elsewhere',
     );
   // An exploration needs real processes. If only the file chose the simulator, that choice is

@@ -22,6 +22,7 @@ export interface RunContext {
   readonly plan: Plan;
   readonly resolved: ResolvedPlan;
   readonly cluster: Cluster;
+  readonly runFolder: string;
   /** The bounds that the system declares for times without a fault. */
   readonly calm: CalmBounds;
   /** The checks that will judge the run. */

@@ -76,6 +76,8 @@ async function withPortSearch(
 /** Runs the workload's `setUp` and the warm-up. Throws if no operation succeeds. */
 async function prepareWorkload(run: ActiveRun, beforeWarmUp?: () => Promise<void>): Promise<void> {
   const { rules, resolved, cluster, actions, exits, signal } = run;
+  // Recorded traffic creates its own data, and expects a fresh database.
+  if (resolved.traffic !== undefined) return;
   // The clients of dsp's own simulated programs are known to work, so their failures are judged.
   const isBuiltInSimulation = run.isVirtual && usesEnv(resolved.system);
   if (isBuiltInSimulation && !rules.trials) return;

@@ -88,8 +88,8 @@ type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime' | 'rol
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
 export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
   const system = withPlannedPorts(lookUp('--system', plan.system, definitions.systems), plan.roles);
-  const ofTraffic = plan.explore?.traffic && definitions.traffic?.workload;
-  const workload = ofTraffic ?? lookUp('--workload', plan.workload, definitions.workloads);
+  const traffic = plan.explore?.traffic && definitions.traffic;
+  const workload = traffic?.workload ?? lookUp('--workload', plan.workload, definitions.workloads);
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
     const swept = { system, workload, runtime, sweep: sweepSettingsOf(plan) };
@@ -102,6 +102,7 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
       .filter((family) => family !== 'none')
       .map((family) => withinReach(nemesisOf(family, ['none', sweepName], definitions), system)),
     runtime,
+    ...(traffic && { traffic }),
   };
 }
 

@@ -1,4 +1,5 @@
 /** A plan names its system, workload, nemeses and runtime; a run needs their definitions. */
+import type { ConfiguredTraffic } from '../../config/definitions/traffic.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
@@ -11,6 +12,8 @@ export interface ResolvedPlan {
   readonly workload: Workload;
   readonly nemeses: readonly Nemesis[];
   readonly runtime: RuntimeEntry;
+  /** What the configuration says about recorded traffic, if the plan explores that. */
+  readonly traffic?: ConfiguredTraffic | undefined;
   /** Present for a sweep, whose `nemeses` are those that its steps may use. */
   readonly sweep?: SweepSettings;
 }

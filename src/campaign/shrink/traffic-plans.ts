@@ -1,0 +1,30 @@
+/** Makes plans that hold the recorded requests of one subject, and so need no recording. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { withOnlySubject } from '../../run/exploration/command.ts';
+import { readJson } from '../../store/read-json.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import { requestsFileSchema } from '../../store/traffic-schema.ts';
+import { withoutVariants } from '../../traffic/endpoints.ts';
+import { scriptsOf } from '../../traffic/script.ts';
+
+/** The smallest is first, and may lack a request that the subject needs. There is at least one. */
+export function scriptedPlansOf(folder: string, plan: Plan, subject = ''): Plan[] {
+  const path = join(folder, runFiles.requests);
+  const scripts = existsSync(path) ? scriptsOf(readJson(path, requestsFileSchema), subject) : [];
+  if (scripts.length === 0)
+    throw usageError(
+      `${folder} does not have the requests of its finding, so no regression test can be written`,
+      "run the finding's repeat command, and shrink that run",
+    );
+  // Among so few requests, a variant of an endpoint may be its only form.
+  const narrowed = withOnlySubject(plan, withoutVariants(subject));
+  const { operations: _, ...source } = plan.explore!.traffic!;
+  const withScript = (script: (typeof scripts)[number]): Plan => ({
+    ...narrowed,
+    explore: { ...narrowed.explore!, traffic: { ...source, script } },
+  });
+  return scripts.map(withScript);
+}

@@ -1,0 +1,55 @@
+/** Counts, for each endpoint that is meant to write, how its recorded requests fared in the replay. */
+import type { ResponseShape } from '../../core/model/traffic.ts';
+import type { NoResponse } from '../../traffic/messages.ts';
+import { describeShape, isSameShape, maySucceed } from '../../traffic/response-shape.ts';
+
+export interface EndpointTally {
+  /** The requests that succeeded in the recording. */
+  successes: number;
+  /** Those of them that did so again. */
+  replayed: number;
+  /** What the first of the others got. */
+  mismatch?: string;
+}
+
+export class ReplayTally {
+  requests = 0;
+  /** The requests that got a response like the recorded one. */
+  replayed = 0;
+  readonly writes = new Map<string, EndpointTally>();
+
+  /** Returns whether the request has succeeded, then and now. */
+  add(
+    { endpoint, isRead, hint }: { endpoint: string; isRead: boolean; hint?: string | undefined },
+    recorded: ResponseShape,
+    live: ResponseShape | NoResponse,
+  ): boolean {
+    const isSame = typeof live !== 'string' && isSameShape(live, recorded);
+    this.requests += 1;
+    if (isSame) this.replayed += 1;
+    if (isRead) return isSame && maySucceed(recorded);
+
+    const tally = this.writes.get(endpoint) ?? { successes: 0, replayed: 0 };
+    this.writes.set(endpoint, tally);
+    if (!maySucceed(recorded)) return false;
+    tally.successes += 1;
+    if (isSame) tally.replayed += 1;
+    else {
+      const got = typeof live === 'string' ? 'no response' : describeShape(live);
+      const advice = hint === undefined ? '' : `: ${hint}`;
+      tally.mismatch ??= `it gets ${got} instead of ${describeShape(recorded)}${advice}`;
+    }
+    return isSame;
+  }
+
+  /** Describes the replay if most of the recorded writes have failed in it. */
+  get failure(): string | undefined {
+    const all = [...this.writes];
+    const total = (count: 'successes' | 'replayed'): number =>
+      all.reduce((sum, [, tally]) => sum + tally[count], 0);
+    if (2 * total('replayed') >= total('successes')) return undefined;
+    const [endpoint, { mismatch }] = all.find(([, tally]) => tally.mismatch !== undefined)!;
+    const share = `only ${total('replayed')} of ${total('successes')} recorded writes replay`;
+    return `${share}. The first that does not is ${endpoint}: ${mismatch}. Record on a fresh database, with dsp record`;
+  }
+}

@@ -1,0 +1,42 @@
+/** Prepares for display which endpoints an exploration of recorded traffic has tested. */
+import { plural } from '../../core/findings/explore.ts';
+import type { EndpointStatus, TrafficCoverage } from '../../core/model/explore.ts';
+import { shortened, visibleLine } from '../../core/text/visible-text.ts';
+
+/** The worst is first. */
+const labels: Readonly<Record<EndpointStatus, string>> = {
+  'not-replayed': 'not replayed',
+  'not-tested': 'not tested',
+  'not-recorded': 'not recorded',
+  'no-change': 'no change',
+  tested: 'tested',
+};
+
+export type ShownEndpoint = Readonly<Record<'endpoint' | 'result' | 'why', string>>;
+
+export function shownEndpoints({ endpoints }: TrafficCoverage): ShownEndpoint[] {
+  const textOf = (text: string): string => shortened(visibleLine(text), 500);
+  return Object.entries(labels).flatMap(([wanted, result]) =>
+    endpoints
+      .filter(({ status }) => status === wanted)
+      .map(({ endpoint, status, why = '' }) => ({
+        endpoint: textOf(endpoint),
+        result,
+        why: status === 'not-recorded' ? 'only the OpenAPI file has it' : textOf(why),
+      })),
+  );
+}
+
+/** `tested 31 of 36 writing endpoints; 997 of 997 requests replayed`. */
+export function describeTraffic({ requests, replayed, endpoints }: TrafficCoverage): string {
+  const count = (wanted: EndpointStatus): number =>
+    endpoints.filter(({ status }) => status === wanted).length;
+  const writing = count('tested') + count('not-tested') + count('not-replayed');
+  const parts = [
+    `tested ${count('tested')} of ${plural(writing, 'writing endpoint')}`,
+    `${replayed} of ${plural(requests, 'request')} went as recorded`,
+    count('not-recorded') > 0 &&
+      `${count('not-recorded')} more of the OpenAPI file have no traffic`,
+  ];
+  return parts.filter(Boolean).join('; ');
+}
