@@ -76,6 +76,11 @@ const explainsRestart = (each: Occurrence): boolean =>
   each.isConfirmed &&
   (isViolation(each) || each.difference.type === 'crash' || each.isKill === true);
 
+/** The reasons for `unknown` other than `undecided`, by the type of their cause. */
+const reasonsByType = new Map<string, UnknownReason>([
+  ['writes-nothing', 'vacuous'],
+  ['out-of-time', 'budget'],
+]);
 /** How many subjects with unfinished trials a note names. */
 const listedMax = 6;
 const unconfirmedMessage = 'a violation was suspected, but the recorded trials do not confirm it';
@@ -98,12 +103,7 @@ class ExplorationReview {
     else if (mark.f === 'damaged') this.#markDamaged();
     else {
       const { type, why, subject } = mark.value;
-      this.#markInconclusive(
-        type === 'writes-nothing' ? 'vacuous' : 'undecided',
-        type,
-        why,
-        subject,
-      );
+      this.#markInconclusive(reasonsByType.get(type) ?? 'undecided', type, why, subject);
     }
   }
 
@@ -227,6 +227,9 @@ class ExplorationReview {
 
   /** Checks that the exploration finished, wrote something, and ran all of its trials. */
   #checkEnd(): void {
+    // The time limit may end the run before the exploration starts.
+    const isOutOfTime = this.#inconclusive.values().some(({ reason }) => reason === 'budget');
+    if (this.#end === undefined && isOutOfTime) return;
     if (this.#end === undefined)
       return this.#markInconclusive(
         this.#inconclusive.size > 0 ? 'undecided' : 'torn',
@@ -253,7 +256,7 @@ class ExplorationReview {
     if (unfinished.length === 0) return;
     // Unfinished trials count as an exhausted time budget, unless an interruption or inconclusive
     // subjects explain them. That cause then makes the better headline.
-    const causes = [...this.#inconclusive.values()];
+    const causes = [...this.#inconclusive.values()].filter(({ reason }) => reason !== 'budget');
     const isInterrupted = causes.some((cause) => cause.note.type === 'interrupted');
     const inconclusiveSubjects = new Set(causes.map(({ subjectId }) => subjectId));
     const isExplained =

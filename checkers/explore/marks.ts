@@ -105,6 +105,7 @@ function markSchemas(): Record<string, z.ZodType> {
     'explore-ended': z.object({
       coverage: z
         .object({ subject: string, kind: string, tried: count, planned: count, statements: count })
+        .extend({ skipped: count.optional() })
         .array(),
       seconds: count,
       hasWritten: flag,

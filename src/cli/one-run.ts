@@ -46,7 +46,7 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
   let explored: ExploreProgress | undefined;
   const lineOf: typeof statusLine = modeTraitsOf(plan).hasClientLoad
     ? statusLine
-    : (_earlier, now) => explorationLine(now, explored);
+    : (_earlier, now) => explorationLine(now, explored, plan.explore?.timeLimitSeconds);
   await using view = progressView(options.title, options.quiet, lineOf);
   using interruption = listenForInterruption((first) =>
     view.note(first ? firstSignalMessage : secondSignalMessage),

@@ -15,9 +15,13 @@ import type { Scheduler, State } from './seams.ts';
 export interface ExploreProgress {
   /** The subject or action that is running now. */
   readonly subject: string;
+  /** What happens apart from trials, such as `replaying request 120 of 997`. */
+  readonly activity?: string;
   /** The numbers of trials, over all subjects. */
   readonly tried: number;
   readonly planned: number;
+  /** An estimate from the rate of the trials so far, once there is one. */
+  readonly secondsLeft?: number;
 }
 
 export interface ExploreContext {
@@ -44,6 +48,10 @@ export interface ExploreContext {
   readonly warmUp: readonly PerformedAction[];
   /** How long the service may take to respond, to recover and to settle. */
   readonly boundMs: number;
+  /** How long the cluster took to start, which is the estimate for a restart. */
+  readonly startupMs: number;
+  /** With a time limit, the time on `clock` at which `signal` aborts with a `TimeLimitReached`. */
+  readonly deadlineMs?: number | undefined;
   /** Restarts the service and its workers, and resolves when they are ready. */
   readonly restart: () => Promise<void>;
   /** If a node has exited since the last call, waits until it is ready, and describes the exit. */

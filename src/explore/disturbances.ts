@@ -21,6 +21,8 @@ export interface PlannedTrial {
   readonly disturbance: Disturbance;
   /** Trials with a lower rank run first. */
   readonly rank: number;
+  /** Within a rank, trials with a higher score run first. See `ranking.ts`. */
+  readonly score?: number;
 }
 
 /**

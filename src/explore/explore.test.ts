@@ -30,10 +30,10 @@ describe('races', () => {
     });
     const { observed } = explored.trials.find(({ isRepetition }) => isRepetition)!;
     expect(observed.statements.map(({ actor, text }) => `${actor} ${text}`)).toEqual([
-      '0 SELECT balance FROM wallets WHERE id = 4',
-      '1 SELECT balance FROM wallets WHERE id = 4',
-      '1 UPDATE wallets SET balance = 10 WHERE id = 4',
-      '0 UPDATE wallets SET balance = 10 WHERE id = 4',
+      '0 SELECT balance FROM wallets WHERE id = 7',
+      '1 SELECT balance FROM wallets WHERE id = 7',
+      '1 UPDATE wallets SET balance = 10 WHERE id = 7',
+      '0 UPDATE wallets SET balance = 10 WHERE id = 7',
     ]);
   });
 
@@ -278,7 +278,7 @@ describe('inconclusive results', () => {
       })();
       return 202;
     };
-    const settings = { ...races, timeLimitSeconds: 5 };
+    const settings = { ...races, timeLimitSeconds: 15 };
     const explored = await exploreInMemory({ actions: { deposit } }, settings, cluster);
     expect(explored.verdict).toMatch(/^unknown/);
     expect(explored.types).toContain('background-work');
@@ -363,10 +363,11 @@ describe('limits', () => {
     expect(limited.trials.length).toBeLessThan(whole.trials.length);
   });
 
-  test('a time limit that ends before the survey names the actions that were not begun', async () => {
+  test('a time limit that ends before the survey says so', async () => {
     const service = { actions: { deposit: lockThenWrite, bonus: atomicDeposit } };
     const explored = await exploreInMemory(service, { timeLimitSeconds: 0.1 });
-    expect(explored).toMatchObject({ types: ['not-begun', 'not-begun'], trials: [] });
+    expect(explored).toMatchObject({ verdict: 'unknown (budget)', trials: [] });
+    expect(explored.summary).toContain('0.1 s ran out before the trials were planned');
   });
 
   test('an interrupted exploration records what is left', async () => {

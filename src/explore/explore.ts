@@ -8,21 +8,27 @@
  * race. An exploration reaches no verdict: it records marks (entries) in the history, which
  * `checkers/explore` judges afterwards.
  */
+import { present } from '../core/data/present.ts';
 import type { Coverage, ExploreMarks, UntestedSubject } from '../core/model/explore.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
+import { TimeLimitReached } from '../core/model/time-limit.ts';
 import { clockMs } from '../core/time.ts';
 import { ActionSource } from './action-source.ts';
 import { isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import { untracedWritesIn } from './delayed-work.ts';
 import type { DatabaseSchema } from './footprint.ts';
+import type { SharedExploration } from './pass.ts';
+import { ServiceRestarts } from './service-restarts.ts';
 import type { RequestSource, SourceHost, TrialResults } from './request-source.ts';
+import { Rounds } from './rounds.ts';
 import { Unexplorable } from './seams.ts';
-import { type SharedExploration, SubjectRunner } from './subject-runner.ts';
 import { type PlannedSubject, selectSubjects } from './subjects.ts';
+import { Suspicions } from './suspicions.ts';
+import { TimeBudget } from './time-budget.ts';
 import { TimerWatch } from './timers.ts';
 import { TrialQueue } from './trial-queue.ts';
-import { methodLimitsOf, unscheduledWork, untestedSubjects } from './untested.ts';
+import { depthLimitsOf, methodLimitsOf, unscheduledWork, untestedSubjects } from './untested.ts';
 
 /** How often the plan is made again, because slow background work has shown itself. */
 const replansMax = 2;
@@ -47,8 +53,11 @@ class Explorer {
   #replans = 0;
   /** The writes that belong to no known request or timer. */
   #untracedWrites: readonly ServiceTimer[] = [];
-  /** The keys of the differences that need no further confirmation. */
-  readonly #reported = new Set<string>();
+  readonly #suspicions: Suspicions;
+  readonly #restarts: ServiceRestarts;
+  readonly #budget: TimeBudget;
+  /** The rounds of the present plan. */
+  #rounds: Rounds | undefined;
   /** The background work that trials could not test, by subject and reason. */
   readonly #untestedWork = new Map<string, UntestedSubject>();
   /** The subjects' runners add each action whose result has shown another action's change. */
@@ -62,11 +71,14 @@ class Explorer {
 
   constructor(context: ExploreContext, openSource: OpenSource) {
     this.#context = context;
+    this.#suspicions = new Suspicions(context.onFinding);
+    this.#restarts = new ServiceRestarts(context);
+    this.#budget = new TimeBudget(context);
     this.#source = openSource(context, {
       markInconclusive: (subject, type, why) => this.#markInconclusive(subject, type, why),
       giveUp: (subject, error) => this.#giveUp(subject, error),
-      showProgress: (subject) => this.#showProgress(subject),
-      isOutOfTime: () => this.#isOutOfTime(),
+      showProgress: (subject, activity) => this.#showProgress(subject, activity),
+      isOutOfTime: () => this.#budget.isSpent,
     });
     this.#timers = new TimerWatch(context);
     this.#startMs = clockMs(context.clock);
@@ -81,13 +93,32 @@ class Explorer {
       this.#source.conclude(this.#results);
     } catch (error) {
       if (!signal.aborted) throw error;
-      isInterrupted = true;
+      if (signal.reason instanceof TimeLimitReached) this.#markOutOfTime(signal.reason);
+      else isInterrupted = true;
     } finally {
       for (const cause of this.#inconclusive.values()) note('explore-doubt', cause);
     }
     if (isInterrupted)
       note('explore-doubt', { type: 'interrupted', why: 'the exploration was interrupted' });
     note('explore-ended', this.#summary());
+  }
+
+  /** Marks what the time limit has cut short, apart from the trials that are left. */
+  #markOutOfTime({ message }: TimeLimitReached): void {
+    const type = 'out-of-time';
+    const { pending } = this.#suspicions;
+    for (const { queue, differences } of pending) {
+      const why = `${message} before a restart could confirm this: ${differences[0]!.summary}`;
+      this.#markUnexcused(queue.subject.id, type, why);
+    }
+    const running = this.#rounds?.running;
+    const hasTrialsLeft = this.#coverage.some(({ tried, planned }) => tried < planned);
+    if (running?.isEmpty)
+      this.#markUnexcused(running.subject.id, type, `${message} before its last check`);
+    else if (this.#rounds === undefined || (pending.length === 0 && !hasTrialsLeft)) {
+      const step = this.#rounds ? 'before the last checks' : 'before the trials were planned';
+      this.#inconclusive.set(type, { type, why: `${message} ${step}: raise --time-limit` });
+    }
   }
 
   #summary(): ExploreMarks['explore-ended'] {
@@ -110,6 +141,7 @@ class Explorer {
       ],
       limits: [
         ...methodLimitsOf(context, surveyed, keepsWarmUp, this.#backgroundWrites),
+        ...depthLimitsOf(this.#queues),
         `timers that run less often than every ${this.#timers.knownPeriodSecondsMax} s`,
         ...limits,
       ],
@@ -137,6 +169,7 @@ class Explorer {
   /** Work that no execution waited for may be why a subject is inconclusive, unless it crashed. */
   #discardPlan(): void {
     this.#replans += 1;
+    this.#rounds = undefined;
     this.#untestedWork.clear();
     this.#excused.clear();
     for (const [key, { type }] of this.#inconclusive)
@@ -146,7 +179,7 @@ class Explorer {
   /** Looks for slow timers and delayed work, which the present plan does not wait for. */
   async #needsNewPlan(schema: DatabaseSchema): Promise<boolean> {
     const { surveyed } = this.#source;
-    const mayReplan = this.#replans < replansMax && !this.#isOutOfTime();
+    const mayReplan = this.#replans < replansMax && !this.#budget.isSpent;
     if (mayReplan && (await this.#timers.findSlowTimer(surveyed, schema))) return true;
     const writes = untracedWritesIn(await this.#context.scheduler.timers(), surveyed, schema);
     this.#untracedWrites = writes;
@@ -168,7 +201,7 @@ class Explorer {
     this.#subjects = subjects;
     const isSurveyIncomplete = this.#inconclusive.size + this.#excused.size > 0;
     this.#queues = selectSubjects(subjects, settings, isSurveyIncomplete).map(
-      (subject) => new TrialQueue(subject, schema, settings.preemptions, context.killable),
+      (subject) => new TrialQueue(subject, schema, settings, context.killable),
     );
     return {
       context,
@@ -176,40 +209,27 @@ class Explorer {
       schema,
       readers,
       provenReaders: this.#provenReaders,
-      reported: this.#reported,
+      suspicions: this.#suspicions,
+      restarts: this.#restarts,
+      budget: this.#budget,
       markUntested: (subject, why) =>
         this.#untestedWork.set(subject + why, { subject: `work of ${subject}`, why }),
       isLinkToBroker: (link) => isLinkToBroker(link, this.#source.surveyed),
       markInconclusive: (subject, type, why) => this.#markInconclusive(subject, type, why),
-      onTrial: (subject) => this.#showProgress(subject),
-      isOutOfTime: () => this.#isOutOfTime(),
+      markUnconfirmed: (subject, why) => this.#markUnexcused(subject, 'not-repeated', why),
+      giveUp: (subject, error) => this.#giveUp(subject, error),
+      showProgress: (subject, activity) => this.#showProgress(subject, activity),
     };
   }
 
-  /**
-   * Runs the subjects in two rounds. The first has only the trials that are likeliest to find a
-   * bug, so that a time limit does not leave the later subjects untried. It stops for a new plan if
-   * slow work shows itself, because the trials have not waited for that.
-   */
+  /** Stops for a new plan if slow work shows itself, because the trials have not waited for it. */
   async #runSubjects(shared: SharedExploration): Promise<'done' | 'replan'> {
-    const unfinished = new Set(this.#queues);
-    for (const isFirstRound of [true, false])
-      for (const queue of unfinished) {
-        const { id } = queue.subject;
-        if (await this.#needsNewPlan(shared.schema)) return 'replan';
-        if (this.#isOutOfTime()) return 'done';
-        this.#showProgress(id);
-        try {
-          await new SubjectRunner(shared, queue, isFirstRound).run();
-          if (queue.isEmpty) unfinished.delete(queue);
-        } catch (error) {
-          this.#giveUp(id, error);
-          unfinished.delete(queue);
-        }
-      }
-    if (this.#hasWritten && !this.#isOutOfTime())
-      await this.#timers.completeLookout(this.#source.surveyed);
-    return (await this.#needsNewPlan(shared.schema)) ? 'replan' : 'done';
+    const needsNewPlan = () => this.#needsNewPlan(shared.schema);
+    this.#rounds = new Rounds(shared, this.#queues);
+    if ((await this.#rounds.run(needsNewPlan)) === 'replan') return 'replan';
+    if (this.#hasWritten && !this.#budget.isSpent)
+      await this.#timers.completeLookout(this.#source.surveyed, this.#budget.leftMs);
+    return (await needsNewPlan()) ? 'replan' : 'done';
   }
 
   /** An `Unexplorable` ends only its subject. Any other error ends the exploration. */
@@ -220,19 +240,21 @@ class Explorer {
 
   /** Records why a subject cannot pass, once for each type of cause. */
   #markInconclusive(subject: string, type: string, why: string): void {
-    const key = `${type} ${subject}`;
     if (this.#source.excuses(type)) this.#excused.set(subject, this.#excused.get(subject) ?? why);
-    else if (!this.#inconclusive.has(key)) this.#inconclusive.set(key, { subject, type, why });
+    else this.#markUnexcused(subject, type, why);
   }
 
-  #showProgress(subject: string): void {
-    const all = this.#queues.map(({ coverage }) => coverage);
+  #markUnexcused(subject: string, type: string, why: string): void {
+    const key = `${type} ${subject}`;
+    if (!this.#inconclusive.has(key)) this.#inconclusive.set(key, { subject, type, why });
+  }
+
+  #showProgress(subject: string, activity?: string): void {
+    const all = this.#coverage;
     const total = (count: 'tried' | 'planned') => all.reduce((sum, each) => sum + each[count], 0);
-    this.#context.onProgress({ subject, tried: total('tried'), planned: total('planned') });
-  }
-
-  #isOutOfTime(): boolean {
-    return this.#elapsedSeconds() >= (this.#context.settings.timeLimitSeconds ?? Infinity);
+    const secondsLeft = this.#rounds?.estimateSecondsLeft();
+    const counts = { tried: total('tried'), planned: total('planned') };
+    this.#context.onProgress({ subject, ...counts, ...present({ activity, secondsLeft }) });
   }
 
   #elapsedSeconds(): number {

@@ -47,6 +47,8 @@ export interface ExecuteOptions {
   readonly disturbance?: Disturbance;
   /** Starts from the rows that the last execution left, without a reset. */
   readonly skipsReset?: true;
+  /** The replies of the last execution, if this one continues it. The checks need them. */
+  readonly earlierReplies?: Observation['replies'];
   /** Omits the readers, `once` and the invariants. */
   readonly skipsChecks?: true;
   /** For the survey, which knows neither the pace of the work nor when it is done. */
@@ -96,7 +98,7 @@ export class PreparedRequests {
     if (!options.skipsReset) await state.reset();
 
     await scheduler.begin(disturbance, options.skipsReset, survey?.pace ?? this.#pace);
-    const replies = this.participants.actors.map((): Reply | null => null);
+    const replies = this.participants.actors.map((_, at) => options.earlierReplies?.[at] ?? null);
     const isSettled = disturbance
       ? await this.#sendDisturbed(order, disturbance, replies)
       : await this.#sendInOrder(order, options, replies);

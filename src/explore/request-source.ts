@@ -17,7 +17,9 @@ export interface SourceHost {
   readonly markInconclusive: (subject: string, type: string, why: string) => void;
   /** Does the same for an `Unexplorable`, and rethrows any other error. */
   readonly giveUp: (subject: string, error: unknown) => void;
-  readonly showProgress: (subject: string) => void;
+  /** `activity` says what is being done, such as `replaying request 120 of 997`. */
+  readonly showProgress: (subject: string, activity?: string) => void;
+  /** Whether the time limit leaves too little to start anything. */
   readonly isOutOfTime: () => boolean;
 }
 

@@ -96,13 +96,13 @@ export class TimerWatch {
   }
 
   /** Idles until a slow timer has had its chance. A worker that has sent nothing gets longer. */
-  async completeLookout(surveyed: readonly Surveyed[]): Promise<void> {
+  async completeLookout(surveyed: readonly Surveyed[], msMax: number): Promise<void> {
     const { clock, workers, signal } = this.#context;
     const statements = surveyed.flatMap(({ observed }) => observed.statements);
     const senders = new Set([...this.periodic, ...statements].map(({ from }) => from));
     const isWorkerSilent = workers.length > 0 && !workers.some((node) => senders.has(node));
     const leftMs = this.#startMs + (isWorkerSilent ? periodMsMax : lookoutMsMin) - clockMs(clock);
-    if (leftMs > 0) await sleep(clock, leftMs * nsPerMs, signal);
+    if (leftMs > 0) await sleep(clock, Math.min(leftMs, msMax) * nsPerMs, signal);
   }
 
   /**

@@ -51,10 +51,10 @@ const request = (id: string, ...texts: string[]): SurveyedRequest => ({
 });
 
 function trialsOf(requests: readonly SurveyedRequest[], preemptions = 1): string[] {
-  const queue = new TrialQueue({ id: '', requests, isDuplicate: true }, schema, preemptions);
+  const queue = new TrialQueue({ id: '', requests, isDuplicate: true }, schema, { preemptions });
   const raced = observationOf([...statementsOf(0, [read]), ...statementsOf(1, [read, write])]);
   const made: string[] = [];
-  for (let next; (next = queue.peek(false)); queue.markDone(raced))
+  for (let next; (next = queue.peek('rest')); queue.markDone(raced))
     made.push(next.kind === 'race' ? next.switches.join(' | ') : `${next.kind} ${next.statement}`);
   expect(queue.coverage).toMatchObject({ tried: made.length, planned: made.length });
   return made;
@@ -95,7 +95,7 @@ test('fails each statement, and loses only the replies that confirm a change', (
 
 test('a trial that did not fire is not counted as tried', () => {
   const subject = { id: 'buy', requests: [request('buy', read)], isDuplicate: false };
-  const queue = new TrialQueue(subject, schema, 1);
+  const queue = new TrialQueue(subject, schema, { preemptions: 1 });
   queue.markDone(undefined);
   expect(queue.coverage).toMatchObject({ tried: 0, planned: 1 });
 });

@@ -23,12 +23,7 @@ import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, ExecutionResult, PreparedRequests } from './prepared-requests.ts';
-import {
-  collectReferences,
-  outsideStateHint,
-  repeatReferences,
-  requireUsableReferences,
-} from './references.ts';
+import { outsideStateHint, ReferenceCollector, requireUsableReferences } from './references.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
 
@@ -46,7 +41,6 @@ export interface TrialOutcome {
   readonly isWaiting: boolean;
 }
 
-/** Why the next trials run. */
 type Purpose = 'new-trials' | 'confirmation';
 
 /** The pauses before each attempt at an execution. A driver may reconnect only after a delay. */
@@ -64,27 +58,38 @@ export class TrialRunner {
   oracle: Oracle;
   /** `extendReferences` works only once. */
   #hasExtendedReferences = false;
-  /** Set once trials are being recorded, which then need each new set of references first. */
-  #purpose: Purpose | undefined;
+  /** Why the next trials run. */
+  purpose: Purpose = 'new-trials';
+  /** The references that the history has last got. */
+  #recorded: References | undefined;
+  /** No trial has run since an undisturbed execution ended like its reference. */
+  #isUsual = true;
+  readonly #collector: ReferenceCollector;
   readonly #context: ExploreContext;
   readonly #prepared: PreparedRequests;
   readonly #subject: Subject;
   /** The indexes of the subject's requests: `[0]` or `[0, 1]`. */
   readonly #allActors: readonly Actor[];
 
-  /** Collects the references. Rejects with an `Unexplorable` if they cannot be used. */
+  /**
+   * Collects the references. `leadersIn` gives the actors that go first in the trials to come.
+   * Rejects with an `Unexplorable` if the references cannot be used.
+   */
   static async open(
     context: ExploreContext,
     prepared: PreparedRequests,
     planned: PlannedSubject,
     schema: DatabaseSchema,
+    leadersIn: (references: References) => readonly Actor[],
   ): Promise<TrialRunner> {
     const requests = prepared.participants.actors.map(({ action: { line }, node }, actor) => {
       const { id, action, isRead } = planned.requests[actor]!;
       return { id, action, line: line!, node, isRead };
     });
-    const references = await collectReferences(context, prepared, planned, schema);
-    const runner = new TrialRunner(context, prepared, { id: planned.id, requests }, references);
+    const collector = new ReferenceCollector(context, prepared);
+    const references = await collector.collect(planned, schema, leadersIn);
+    const subject = { id: planned.id, requests };
+    const runner = new TrialRunner(context, prepared, collector, subject, references);
     if (runner.oracle.needsMoreRepetitions) await runner.extendReferences();
     requireUsableReferences(runner.references, runner.oracle, planned, context.wallMs());
     return runner;
@@ -93,11 +98,13 @@ export class TrialRunner {
   private constructor(
     context: ExploreContext,
     prepared: PreparedRequests,
+    collector: ReferenceCollector,
     subject: Subject,
     references: References,
   ) {
     this.#context = context;
     this.#prepared = prepared;
+    this.#collector = collector;
     this.#subject = subject;
     this.references = references;
     this.oracle = new Oracle(subject, references);
@@ -123,7 +130,6 @@ export class TrialRunner {
     if (repeated.oracle.expectsSameAs(this.oracle)) return false;
     this.references = repeated.references;
     this.oracle = repeated.oracle;
-    if (this.#purpose !== undefined) this.recordReferences(this.#purpose);
     return true;
   }
 
@@ -131,7 +137,7 @@ export class TrialRunner {
   async #repeatUntilConclusive(): Promise<{ references: References; oracle: Oracle } | undefined> {
     let { references } = this;
     for (let added = 1; added <= addedRepetitions.max; added++) {
-      references = await repeatReferences(this.#prepared, references);
+      references = await this.#collector.repeat(references);
       if (added < addedRepetitions.min) continue;
       const oracle = new Oracle(this.#subject, references);
       const needsMore = oracle.needsMoreRepetitions || this.#hasShifted(oracle, references, added);
@@ -158,12 +164,14 @@ export class TrialRunner {
 
   /**
    * Records the references in the history, where the checker compares the following trials with
-   * them. Those are either new, or the confirmation of a suspicion after a restart.
+   * them. Those are either new, or the confirmation of a suspicion after a restart. Each set of
+   * references is recorded once.
    */
-  recordReferences(purpose: Purpose): void {
-    const isRestarted = purpose === 'confirmation';
+  recordReferences(): void {
+    if (this.#recorded === this.references) return;
+    this.#recorded = this.references;
+    const isRestarted = this.purpose === 'confirmation';
     const { alone, serial } = this.references;
-    this.#purpose = purpose;
     // All statements are kept only if the references themselves show a bug, which the report draws.
     const compact = (runs: readonly Observation[]) =>
       this.oracle.serialViolations.length > 0 ? runs : runs.map(withFewStatements);
@@ -176,20 +184,21 @@ export class TrialRunner {
   }
 
   /**
-   * Runs and records one trial. Resolves to undefined if the disturbance does not fire. `reported`
-   * has the keys of known differences, and `suspected` is the difference to reproduce, if any.
+   * Runs and records one trial. Resolves to undefined if the disturbance does not fire. `known`
+   * has the keys of the differences that are not new, and `suspected` is the difference to reproduce, if any.
    */
   async runTrial(
     disturbance: Disturbance,
-    reported: ReadonlySet<string>,
+    known: ReadonlySet<string>,
     suspected?: TrialDifference,
   ): Promise<TrialOutcome | undefined> {
-    const isNew = ({ key }: TrialDifference): boolean => !reported.has(key);
+    const isNew = ({ key }: TrialDifference): boolean => !known.has(key);
+    this.#isUsual = false;
     const result = await this.#executeTrial(disturbance, isNew, suspected);
     if (result === undefined) return undefined;
     let trial = await this.#withEvidence({ disturbance, observed: result.observed }, isNew);
     const isKill = disturbance.kind === 'kill';
-    const hasLostState = isKill && !needsRestart(trial) && !(await this.#endsAsUsual());
+    const hasLostState = isKill && !needsRestart(trial) && !(await this.endsAsUsual());
     if (disturbance.kind !== 'race' && !isKill && !needsRestart(trial))
       try {
         trial = await this.#afterRecovery(trial);
@@ -209,6 +218,8 @@ export class TrialRunner {
       mayBeNoise && differences.some((each) => isNew(each) && differsInRows(each));
     if (isInQuestion && !mustRestart && (await this.extendReferences()))
       differences = this.oracle.judge(trial);
+    if (!mustRestart && (await this.#learnUsualRetries(differences)))
+      differences = this.oracle.judge(trial);
     const hasReproduced =
       suspected !== undefined &&
       differences.some((each) => isNew(each) && reproduces(each, suspected));
@@ -221,6 +232,15 @@ export class TrialRunner {
       mayBeNoise,
       isWaiting: result.isWaiting,
     };
+  }
+
+  /** A retry that fails after a race may fail after a serial order too. */
+  async #learnUsualRetries(differences: readonly TrialDifference[]): Promise<boolean> {
+    const hasFailedRetry = differences.some(({ type }) => type === 'broken-afterwards');
+    if (!hasFailedRetry || this.references.later.length > 0) return false;
+    this.references = { ...this.references, later: await this.#collector.collectRetries() };
+    this.oracle = new Oracle(this.#subject, this.references);
+    return true;
   }
 
   /** A slow timer may repair a row that a kill has left, so a second execution waits for one. */
@@ -256,6 +276,7 @@ export class TrialRunner {
   }
 
   #record(trial: Trial, differences: readonly TrialDifference[], hasReproduced: boolean): void {
+    this.recordReferences();
     this.#context.note('explore-trial', {
       ...trial,
       // The report draws the statements of the trial that confirms a finding.
@@ -279,19 +300,23 @@ export class TrialRunner {
 
   /** Throws an `Unexplorable` unless the undisturbed requests still end like their references. */
   async checkDrift(): Promise<void> {
-    if (await this.#endsAsUsual()) return;
+    if (await this.endsAsUsual()) return;
     // A value such as the current minute may have changed for the first time.
-    if (await this.#learnFromRepetitions()) return this.checkDrift();
-    const why = `it no longer ends as it did at first: ${outsideStateHint}`;
-    throw new Unexplorable('unstable', why);
+    if (!(await this.#learnFromRepetitions())) {
+      const why = `it no longer ends as it did at first: ${outsideStateHint}`;
+      throw new Unexplorable('unstable', why);
+    }
+    return this.checkDrift();
   }
 
-  async #endsAsUsual(): Promise<boolean> {
+  /** Whether the undisturbed requests have ended like their references since the last trial. */
+  async endsAsUsual(): Promise<boolean> {
     for (const ms of retryPausesMs) {
+      if (this.#isUsual) break;
       await this.#pause(ms);
-      if (this.oracle.matches(await this.#executeUndisturbed({ skipsChecks: true }))) return true;
+      this.#isUsual = this.oracle.matches(await this.#executeUndisturbed({ skipsChecks: true }));
     }
-    return false;
+    return this.#isUsual;
   }
 
   /** Repeats the execution until the disturbance happens as planned, or the attempts run out. */
@@ -329,7 +354,8 @@ export class TrialRunner {
       const probe = await this.#executeUndisturbed({ skipsChecks: true });
       const { crash, replies } = probe;
       if (crash !== undefined) return { ...trial, observed: { ...trial.observed, crash } };
-      if (this.oracle.matches(probe)) return trial;
+      this.#isUsual = this.oracle.matches(probe);
+      if (this.#isUsual) return trial;
       // The service works, but differs from its references. That is drift, and not an outage.
       if (replies[0]!.outcome === 'accepted' || replies[0]!.outcome === 'refused') {
         await this.checkDrift();

@@ -3,6 +3,7 @@
  * of the method that apply to this service. A subject is one request or a pair.
  */
 import { bareName, isSessionRow } from '../../checkers/explore/names.ts';
+import { plural } from '../core/findings/explore.ts';
 import type { ExploreSettings, UntestedSubject } from '../core/model/explore.ts';
 import { isKeyValue, isSql } from '../core/protocols/registry.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
@@ -122,6 +123,23 @@ export function describeMissingWrite(
     `${action} was not tested: ${line} gets ${observed.replies[0]!.status}, but ${effect}. ` +
     `Check its login and its values, or add readOnly: ['${action}'] to the workload`
   );
+}
+
+/** The trials that `--depth` has left out. */
+export function depthLimitsOf(queues: readonly TrialQueue[]): string[] {
+  const total = (countOf: (queue: TrialQueue) => number): number =>
+    queues.reduce((sum, queue) => sum + countOf(queue), 0);
+  const skipped = total(({ coverage }) => coverage.skipped ?? 0);
+  const races = total((queue) => (queue.subject.requests.length > 1 ? queue.reducedCount : 0));
+  const failures = total(({ reducedCount }) => reducedCount) - races;
+  const limits: [count: number, noun: string, which: string][] = [
+    [skipped, 'trial', 'after the likeliest of each subject (--depth first)'],
+    [races, 'interleaving', 'that should leave the same rows as another (--depth all)'],
+    [failures, 'failure', 'of reads in a transaction in which another read fails (--depth all)'],
+  ];
+  return limits
+    .filter(([count]) => count > 0)
+    .map(([count, noun, which]) => `${plural(count, noun)} ${which}`);
 }
 
 /** Each phrase names something that the run has not tested. */

@@ -39,6 +39,7 @@ export interface LiveRun extends Pick<
   | 'record'
   | 'loadWatch'
   | 'explorationWatch'
+  | 'deadline'
   | 'program'
   | 'portSearch'
   | 'signal'
@@ -159,6 +160,7 @@ async function startAndRun(
     wire,
     guard: spec.guard,
     explorationWatch: run.explorationWatch,
+    deadline: run.deadline,
     portSearch: run.portSearch,
     record(entry) {
       if (isNemesis(entry.process)) cluster.nodes.supervision?.endStartup();

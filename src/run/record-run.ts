@@ -4,6 +4,7 @@ import { harnessError } from '../core/errors.ts';
 import { phaseProcess } from '../core/history/entry.ts';
 import type { StorageWatch } from '../core/host/storage-watch.ts';
 import type { Plan } from '../core/model/plan.ts';
+import { TimeLimitReached } from '../core/model/time-limit.ts';
 import type { Delivery } from '../runtimes/delivery.ts';
 import { privateFolder } from '../runtimes/leftovers/private-folder.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
@@ -11,6 +12,7 @@ import { runFiles } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import { startClientProgram } from './clients/client-program.ts';
+import { historyWithoutCluster } from './exploration/deadline.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { modeOf } from './modes/registry.ts';
 import type { PortSearch } from './phases/listening-roles.ts';
@@ -67,6 +69,8 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
   await using program = await startClientProgram(plan, { ...options, folder, log });
   const resolved = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
   const redacted = entryRedaction(plan, options.definitions);
+  const { deadline } = options;
+  let hasEntries = false;
 
   await liveRun(plan, resolved, runtime, {
     originNs: header.originNs,
@@ -82,6 +86,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
       },
     },
     record(entry) {
+      hasEntries = true;
       writer.append(redacted(entry));
       if (entry.process === phaseProcess && entry.f === 'settle') hooks.onSettle();
     },
@@ -92,8 +97,13 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
     portSearch: run.portSearch,
     onStart: (interpreter, cluster) =>
       progress.follow(interpreter, controlsCluster ? undefined : cluster),
-    signal: options.signal,
+    deadline,
+    signal: deadline ? AbortSignal.any([options.signal, deadline.signal]) : options.signal,
     stopNow: options.stopNow,
+  }).catch((error: unknown) => {
+    if (!(error instanceof TimeLimitReached) || hasEntries) throw error;
+    for (const entry of historyWithoutCluster(error, runtime.clock.now() - header.originNs))
+      writer.append(entry);
   });
 
   progress.stopping();

@@ -4,7 +4,8 @@ import type { RunContext } from './phases/run-context.ts';
 import type { Definitions } from './plan/definitions.ts';
 import type { RunSnapshot } from './watch.ts';
 
-export interface RunOptions extends LoadWatchOptions, Pick<RunContext, 'explorationWatch'> {
+export interface RunOptions
+  extends LoadWatchOptions, Pick<RunContext, 'explorationWatch' | 'deadline'> {
   /** The definitions that contain the plan's system. */
   readonly definitions: Definitions;
   readonly outFolder: string;

@@ -20,6 +20,7 @@ import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts'
 import { openRunLog } from '../store/run-log.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { interceptUncaughtErrors } from './clients/uncaught-errors.ts';
+import { startDeadline } from './exploration/deadline.ts';
 import { withFoundPorts } from './found-ports.ts';
 import type { PortSearch } from './phases/listening-roles.ts';
 import { recordRun, type RunInFolder } from './record-run.ts';
@@ -41,9 +42,12 @@ export interface RunResult {
  * Runs the plan. Rejects only when the folder cannot be created or has vanished, or `stopNow`
  * aborts: any other failure is in the verdict.
  */
-export function runPlan(plan: Plan, options: RunOptions): Promise<RunResult> {
+export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResult> {
+  using deadline = startDeadline(plan);
   // A run starts again, in a new folder, if it finds that its services listen on undeclared ports.
-  return withFoundPorts(plan, options, (each, search) => runInNewFolder(each, options, search));
+  return await withFoundPorts(plan, options, (each, search) =>
+    runInNewFolder(each, { ...options, deadline }, search),
+  );
 }
 
 async function runInNewFolder(

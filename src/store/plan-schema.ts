@@ -4,6 +4,7 @@
  * number and `count` a whole number, both 0 or more.
  */
 import { z } from 'zod';
+import { exploreDepths } from '../core/model/explore.ts';
 import { networkChoices, type Plan } from '../core/model/plan.ts';
 import { derivedSettings } from '../core/model/sweep.ts';
 import { roleNameForm } from '../core/model/topology.ts';
@@ -54,6 +55,7 @@ const role = object({
 
 const positive = z.int('a whole number').min(1, 'at least 1');
 const explore = object({
+  depth: z.enum(exploreDepths, 'first, reduced or all').exactOptional(),
   preemptions: positive,
   only: stringList.exactOptional(),
   shard: object({ index: positive, count: positive }).exactOptional(),

@@ -115,6 +115,7 @@ const coverage = object({
   kind: oneOf('races', 'failures'),
   tried: count,
   planned: amount,
+  skipped: count.exactOptional(),
   statements: count,
 });
 

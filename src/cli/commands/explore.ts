@@ -7,7 +7,7 @@ import { flagName, variableName } from '../../config/fields.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import type { ConfigKey } from '../../config/schema.ts';
 import { exitStatus } from '../../core/errors.ts';
-import type { ExploreSettings } from '../../core/model/explore.ts';
+import { exploreDepths, type ExploreSettings } from '../../core/model/explore.ts';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';
 import { positiveNumber, shardFrom, wholeNumberFlag } from '../numbers.ts';
@@ -72,6 +72,12 @@ export class Explore extends DspCommand {
       summary:
         'the races of a pair (buy+restock) or the failures of an action (buy); comma-separated or repeated [all]',
     }),
+    depth: Flags.option({
+      options: exploreDepths,
+      helpValue: 'first',
+      summary:
+        'the trials of each subject: first (the likeliest), reduced (no equivalent ones) or all [reduced]',
+    })(),
     ...trafficFlags,
     shard: Flags.string({ helpValue: '1/4', summary: 'explore only part i of n' }),
     preemptions: Flags.string({
@@ -80,7 +86,7 @@ export class Explore extends DspCommand {
     }),
     'time-limit': Flags.string({
       helpValue: '300',
-      summary: 'seconds after which no trial is started [none]',
+      summary: 'seconds for the whole run, including the start of the cluster [none]',
     }),
     ...Object.fromEntries(
       Object.entries(sharedSettings).map(([key, help]) => [
@@ -145,12 +151,14 @@ export class Explore extends DspCommand {
 
 interface ExploreFlags extends Record<'shard' | 'preemptions' | 'time-limit', string | undefined> {
   readonly only: readonly string[] | undefined;
+  readonly depth: ExploreSettings['depth'];
 }
 
 function exploreSettings(flags: ExploreFlags): ExploreSettings {
-  const { only, preemptions = '1', 'time-limit': limit } = flags;
+  const { only, depth, preemptions = '1', 'time-limit': limit } = flags;
   const shard = shardFrom(flags.shard);
   return {
+    ...(depth && depth !== 'reduced' && { depth }),
     preemptions: wholeNumberFlag('--preemptions', preemptions, 1, 3),
     ...(only && { only: only.flatMap((list) => list.split(',')).map((id) => id.trim()) }),
     ...(shard && { shard: { index: shard.index, count: shard.of } }),

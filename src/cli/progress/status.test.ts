@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RunSnapshot } from '../../run/watch.ts';
-import { statusLine } from './status.ts';
+import { explorationLine, statusLine } from './status.ts';
 
 const counts = { phase: 'load', ok: 80, fail: 3, info: 2, inFlight: 5, faults: {} };
 const at = (elapsedSeconds: number, operations: number, more = {}): RunSnapshot => ({
@@ -38,5 +38,25 @@ describe('the status of a run', () => {
     const now = { ...at(1, 0), step: 'set-up', progress: undefined } as const;
     expect(statusLine(undefined, now)).toBe('set-up');
     expect(statusLine(now, { ...now, elapsedSeconds: 6 })).toBe('6 s · set-up');
+  });
+});
+
+describe('the status of an exploration', () => {
+  const trials = { subject: 'buy', tried: 1, planned: 4 };
+  const bar = '[#####---------------] 1 of 4 trials';
+
+  test.each([
+    [trials, undefined, `10 s · ${bar} · buy`],
+    [{ ...trials, secondsLeft: 30 }, undefined, `10 s, about 30 s left · ${bar} · buy`],
+    [{ ...trials, secondsLeft: 30 }, 25, `10 s, at most 15 s left · ${bar} · buy`],
+    [{ ...trials, activity: 'restarting' }, 310, `10 s, at most 5 min left · ${bar} · restarting`],
+    [{ ...trials, planned: 0, activity: 'replaying' }, undefined, '10 s · replaying'],
+  ])('%j with the limit %s is one line', (progress, limitSeconds, line) => {
+    expect(explorationLine(at(10, 0), progress, limitSeconds)).toBe(line);
+  });
+
+  test('the set-up counts towards the limit', () => {
+    const now = { ...at(10, 0), step: 'set-up' } as const;
+    expect(explorationLine(now, undefined, 60)).toBe('10 s, at most 50 s left · set-up');
   });
 });

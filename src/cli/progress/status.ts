@@ -23,16 +23,32 @@ export function statusLine(earlier: RunSnapshot | undefined, now: RunSnapshot): 
 
 const barWidth = 20;
 
-/** `7 s · [#####---------------] 12 of 48 trials · buy+restock`. */
-export function explorationLine(now: RunSnapshot, progress: ExploreProgress | undefined): string {
-  const { subject, tried = 0, planned = 0 } = progress ?? {};
-  if (now.step !== 'load') return statusLine(undefined, { ...now, progress: undefined });
-  const time = `${Math.round(now.elapsedSeconds)} s`;
+/** `7 s, about 21 s left · [#####---------------] 12 of 48 trials · buy+restock`. */
+export function explorationLine(
+  now: RunSnapshot,
+  progress: ExploreProgress | undefined,
+  limitSeconds?: number,
+): string {
+  const { subject, activity, tried = 0, planned = 0, secondsLeft = Infinity } = progress ?? {};
+  const { step, elapsedSeconds } = now;
+  const hasTimeLeft = step === 'load' || (step === 'set-up' && limitSeconds !== undefined);
+  if (!hasTimeLeft) return statusLine(undefined, { ...now, progress: undefined });
+  const left = describeTimeLeft(secondsLeft, (limitSeconds ?? Infinity) - elapsedSeconds);
+  const time = `${Math.round(elapsedSeconds)} s${left}`;
+  if (step !== 'load') return `${time} · ${step}`;
   // An exploration first sends each request alone, and then plans its trials: the races and
   // failures to try.
-  if (planned === 0) return `${time} · sending each request once`;
+  if (planned === 0) return `${time} · ${activity ?? 'sending each request once'}`;
   const bar = '#'.repeat(barWidth * Math.min(1, tried / planned)).padEnd(barWidth, '-');
-  return `${time} · [${bar}] ${tried} of ${planned} trials · ${subject}`;
+  return `${time} · [${bar}] ${tried} of ${planned} trials · ${activity ?? subject}`;
+}
+
+/** The estimate or the rest of the time limit, whichever is shorter. Empty without either. */
+function describeTimeLeft(estimatedSeconds: number, allowedSeconds: number): string {
+  const seconds = Math.max(0, Math.ceil(Math.min(estimatedSeconds, allowedSeconds)));
+  if (seconds === Infinity) return '';
+  const duration = seconds > 120 ? `${Math.ceil(seconds / 60)} min` : `${seconds} s`;
+  return `, ${estimatedSeconds < allowedSeconds ? 'about' : 'at most'} ${duration} left`;
 }
 
 function opsPerSec(earlier: RunSnapshot | undefined, now: RunSnapshot): number {

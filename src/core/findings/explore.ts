@@ -50,19 +50,28 @@ export function describeCoverage(coverage: readonly Coverage[], seconds: number)
   if (coverage.length === 0) return 'tried nothing: no request or pair was selected for this run';
   const races = coverage.filter(({ kind }) => kind === 'races');
   const failures = coverage.filter(({ kind }) => kind === 'failures');
+  const isFirstOnly = coverage.some(({ skipped }) => skipped !== undefined);
+  const opening = isFirstOnly ? 'tried only the likeliest trials (--depth first):' : 'tried';
+  const failed = isFirstOnly
+    ? plural(failures.length, 'request')
+    : plural(total(failures, 'statements'), 'statement');
   return (
-    `tried ${share(races, 'interleaving')} of ${plural(races.length, 'pair')}, ` +
-    `and ${share(failures, 'failure')} of ${plural(total(failures, 'statements'), 'statement')}, ` +
+    `${opening} ${describeTrials(races, 'interleaving')} of ${plural(races.length, 'pair')}, ` +
+    `and ${describeTrials(failures, 'failure')} of ${failed}, ` +
     `in ${Math.max(1, Math.round(seconds))} s`
   );
 }
 
-function share(coverage: readonly Coverage[], noun: string): string {
-  return `${total(coverage, 'tried')} of ${plural(total(coverage, 'planned'), noun)}`;
+/** `3 of 12 failures`. The total includes the trials that `--depth first` has left out. */
+export function describeTrials(coverage: readonly Coverage[], noun: string): string {
+  const count = total(coverage, 'planned') + total(coverage, 'skipped');
+  return `${total(coverage, 'tried')} of ${plural(count, noun)}`;
 }
 
-function total(coverage: readonly Coverage[], field: 'tried' | 'planned' | 'statements'): number {
-  return coverage.reduce((sum, each) => sum + each[field], 0);
+type Count = 'tried' | 'planned' | 'skipped' | 'statements';
+
+function total(coverage: readonly Coverage[], field: Count): number {
+  return coverage.reduce((sum, each) => sum + (each[field] ?? 0), 0);
 }
 
 export const plural = (count: number, noun: string): string =>

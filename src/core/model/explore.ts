@@ -9,10 +9,18 @@
  */
 import type { Exchange } from '../wire/exchange.ts';
 
+/**
+ * How many trials each subject gets: only its `first`, one of each class of equivalent trials
+ * (`reduced`), or `all`.
+ */
+export const exploreDepths = ['first', 'reduced', 'all'] as const;
+export type ExploreDepth = (typeof exploreDepths)[number];
+
 export interface ExploreSettings {
+  /** `reduced` if absent. */
+  readonly depth?: ExploreDepth;
   /** How often an interleaving may interrupt one request in favour of the other. */
   readonly preemptions: number;
-  readonly depth?: 'first' | 'all';
   /** Ids of subjects. An action's name stands for all its requests. */
   readonly only?: readonly string[];
   /** `index` counts from 1. */
@@ -201,7 +209,7 @@ export interface TableRoles {
   readonly watched: readonly string[];
 }
 
-/** Undisturbed executions. Each inner list has repetitions of the same one. */
+/** Undisturbed executions. Each inner list has one or more repetitions of the same one. */
 export interface References {
   /** Executions without any request, taken before and after the other references. */
   readonly nothing: readonly Observation[];
@@ -209,7 +217,7 @@ export interface References {
   readonly alone: readonly (readonly Observation[])[];
   /** For a pair, by the actor that goes first. For one request, it is sent twice in a row. */
   readonly serial: readonly (readonly Observation[])[];
-  /** For a pair, the replies to sending both again after each order. */
+  /** For a pair, the replies to sending both again after each order. Empty until needed. */
   readonly later: readonly Observation['replies'][];
   readonly tables: Readonly<Record<string, TableShape>>;
   /** The tables and `table.column` names that are not compared. */
@@ -247,6 +255,8 @@ export interface Coverage {
   readonly tried: number;
   /** An estimate until the exploration of the subject starts. */
   readonly planned: number;
+  /** Present with `--depth first`: how many further trials it has left out of the plan. */
+  readonly skipped?: number;
   /** For failures, the number of statements that they target. */
   readonly statements: number;
 }

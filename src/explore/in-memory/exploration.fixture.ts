@@ -5,9 +5,11 @@ import { describeVerdict } from '../../core/findings/verdict.ts';
 import { phaseProcess } from '../../core/history/entry.ts';
 import type { ExploreMarks, ExploreSettings } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import { TimeLimitReached } from '../../core/model/time-limit.ts';
 import { defaultBudget } from '../../core/seams/checker.ts';
 import type { ActionCall, PausedAction, Requests } from '../../core/seams/requests.ts';
-import type { ExploreContext } from '../context.ts';
+import { clockMs, nsPerSecond } from '../../core/time.ts';
+import type { ExploreContext, ExploreProgress } from '../context.ts';
 import { explore } from '../explore.ts';
 import { api1, MemoryCluster, type Query } from './cluster.fixture.ts';
 
@@ -18,6 +20,7 @@ export interface MemoryService {
   readonly readOnly?: readonly string[];
   readonly killable?: readonly NodeId[];
   readonly isSettled?: () => Promise<boolean>;
+  readonly restartMs?: number;
   readonly onRestart?: () => void;
   /** Describes the exit of a node since the last call, if there was one. */
   readonly takeCrash?: () => string | undefined;
@@ -33,10 +36,12 @@ export async function exploreInMemory(
   const marks: { readonly f: keyof ExploreMarks; readonly value: unknown }[] = [];
   const announced: string[] = [];
   let restarts = 0;
+  let requestCount = 0;
+  const progress: ExploreProgress[] = [];
   const context: ExploreContext = {
     settings: { preemptions: 1, ...settings },
     clock: cluster.clock,
-    requests: requestsOf(service, cluster),
+    requests: requestsOf(service, cluster, () => (requestCount += 1)),
     state: cluster.state,
     scheduler: cluster.scheduler,
     instances: [api1],
@@ -46,14 +51,17 @@ export async function exploreInMemory(
     usedKeys: [],
     warmUp: [],
     boundMs: 5000,
+    startupMs: service.restartMs ?? 0,
+    deadlineMs: startTimeLimit(cluster, settings),
     async restart() {
       restarts += 1;
+      if (service.restartMs) await cluster.sleep(service.restartMs);
       service.onRestart?.();
     },
     takeCrash: async () => service.takeCrash?.(),
     // The checker reads the marks from a file, so they take the same way through JSON here.
     note: (f, value) => marks.push({ f, value: JSON.parse(JSON.stringify(value)) }),
-    onProgress() {},
+    onProgress: (each) => progress.push(each),
     onFinding: (_, summary) => announced.push(summary),
     signal: cluster.interruption.signal,
   };
@@ -75,19 +83,37 @@ export async function exploreInMemory(
     /** The findings that the exploration reported while it ran. */
     announced,
     restarts,
+    requestCount,
+    progress,
+    /** The keys of the findings that a trial or a serial run has shown. */
+    found: findings
+      .filter(({ details }) => details)
+      .map(({ kind, type, title }) => `${kind} ${type} ${title}`),
     trials: valuesOf('explore-trial'),
     ended: valuesOf('explore-ended')[0]!,
   };
 }
 
+function startTimeLimit(
+  { clock, interruption }: MemoryCluster,
+  { timeLimitSeconds: seconds }: Partial<ExploreSettings>,
+): number | undefined {
+  if (seconds === undefined) return undefined;
+  clock.after(seconds * nsPerSecond, () => interruption.abort(new TimeLimitReached(seconds)));
+  return clockMs(clock) + seconds * 1000;
+}
+
 function requestsOf(
   { actions, idempotent = [], readOnly = [], inspect, isSettled }: MemoryService,
   cluster: MemoryCluster,
+  onRequest: () => void,
 ): Requests {
   function begin({ action, node, key, id }: ActionCall): PausedAction {
     let hasEnded = false;
-    const send = (timeoutMs: number, to = node) =>
-      cluster.serve(to, (query) => actions[action]!(query, Number(key)), timeoutMs);
+    const send = (timeoutMs: number, to = node) => {
+      onRequest();
+      return cluster.serve(to, (query) => actions[action]!(query, Number(key)), timeoutMs);
+    };
     const times = { index: id, callNs: 0, returnNs: 0 };
     const ending = { outcome: 'ok', result: undefined, error: undefined } as const;
     return {

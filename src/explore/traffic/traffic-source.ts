@@ -160,7 +160,7 @@ export class TrafficSource implements RequestSource {
       deservesPatience: (soFar: Parameters<SlowWork['deservesPatience']>[0]) =>
         this.#slowWork.deservesPatience(soFar, idle),
     };
-    this.#host.showProgress(`trying ${id}`);
+    this.#host.showProgress(id, `planning ${id}`);
     try {
       if (this.#host.isOutOfTime())
         throw new Unexplorable('not-begun', 'the time limit came first');

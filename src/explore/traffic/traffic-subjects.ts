@@ -38,7 +38,7 @@ export async function planTrafficSubjects(
       host.markInconclusive('', 'not-begun', 'the time limit came before all pairs were planned');
       return false;
     }
-    host.showProgress(`trying ${id}`);
+    host.showProgress(id, `planning ${id}`);
     try {
       const subject = await find();
       if (subject !== undefined) found.set(id, subject);

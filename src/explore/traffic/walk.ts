@@ -208,6 +208,7 @@ export class TrafficWalk implements TrafficVisitor {
     const { count } = this.#input;
     if (requests % stepsBetweenCleanUps === 0) this.bookmarks.keepOnly(this.candidates.bases);
     this.#host.showProgress(
+      '',
       count === undefined ? `recording request ${requests}` : `replaying ${requests} of ${count}`,
     );
   }

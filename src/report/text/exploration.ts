@@ -6,8 +6,9 @@
  * order of statements or one fault, and the reference runs show its correct results.
  */
 import { z } from 'zod';
-import { describeCoverage, plural } from '../../core/findings/explore.ts';
+import { describeCoverage, describeTrials } from '../../core/findings/explore.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
+import type { Coverage } from '../../core/model/explore.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
@@ -130,12 +131,12 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
   const subjects = [
     ...coverage
       .filter(({ subject }) => !withoutTrial.has(subject))
-      .map(({ subject, kind, tried, planned }) => ({
-        id: textOfLine(subject),
-        tried: `${tried} of ${plural(planned, kind === 'races' ? 'interleaving' : 'failure')}`,
+      .map((each) => ({
+        id: textOfLine(each.subject),
+        tried: describeTrialsOf(each),
         result:
-          worstResultOf(subject) ??
-          (isInconclusive(subject) ? 'unknown' : resultByCount(tried, planned)),
+          worstResultOf(each.subject) ??
+          (isInconclusive(each.subject) ? 'unknown' : resultByCount(each.tried, each.planned)),
       })),
     ...untested.map(({ subject, why }) => ({
       id: textOfLine(subject),
@@ -157,6 +158,11 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
     ],
     ...(traffic && { endpoints: shownEndpoints(traffic) }),
   };
+}
+
+function describeTrialsOf(coverage: Coverage): string {
+  const trials = describeTrials([coverage], coverage.kind === 'races' ? 'interleaving' : 'failure');
+  return coverage.skipped ? `${trials} (--depth first)` : trials;
 }
 
 /**

@@ -11,14 +11,8 @@ import { flagsOf, flagValues } from '../plan/setting-flags.ts';
  * settings are left out.
  */
 export function exploreCommand(settings: Settings): string {
-  const {
-    overrides,
-    only = [],
-    preemptions,
-    shard,
-    timeLimitSeconds,
-    traffic = {},
-  } = settings.explore!;
+  const { overrides, only = [], depth, preemptions, shard, timeLimitSeconds } = settings.explore!;
+  const { traffic = {} } = settings.explore!;
   // For each setting that a flag can override, a function that returns the flag's values.
   const flagValueReaders = {
     ...flagValues,
@@ -28,6 +22,7 @@ export function exploreCommand(settings: Settings): string {
   const exploreFlags = present({
     config: settings.given?.config,
     only: only.length === 0 ? undefined : only.join(','),
+    depth,
     preemptions: preemptions === 1 ? undefined : preemptions,
     shard: shard && `${shard.index}/${shard.count}`,
     timeLimit: timeLimitSeconds,
@@ -48,9 +43,14 @@ export function exploreCommand(settings: Settings): string {
 
 /**
  * Returns the plan without its shard and time limit, and restricted to the subject `id` (a request
- * or a pair, such as `buy+restock`) if there is one.
+ * or a pair, such as `buy+restock`) if there is one. That subject gets more than its first trial,
+ * because a change of the service may make another trial the first.
  */
 export function withOnlySubject(plan: Plan, id: string | undefined): Plan {
-  const { shard: _, timeLimitSeconds: __, ...explore } = plan.explore!;
-  return { ...plan, explore: { ...explore, ...(id !== undefined && { only: [id] }) } };
+  const { shard: _, timeLimitSeconds: __, depth, ...explore } = plan.explore!;
+  const changes = present({
+    only: id === undefined ? undefined : [id],
+    depth: depth === 'first' && id !== undefined ? undefined : depth,
+  });
+  return { ...plan, explore: { ...explore, ...changes } };
 }

@@ -6,6 +6,7 @@
  */
 import { asUserCode } from '../../core/host/user-code.ts';
 import { roleAt } from '../../core/model/roles.ts';
+import { TimeLimitReached } from '../../core/model/time-limit.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import { exploreRedactor } from '../../core/redaction/explore.ts';
@@ -23,6 +24,7 @@ import { directUrl } from '../phases/actions-run.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { hasEndedInSetUp, setUp } from '../phases/set-up.ts';
 import { usesDatabases } from '../phases/unused-databases.ts';
+import { outOfTimeIn } from './deadline.ts';
 import { isStore } from './refusals.ts';
 import { restartsOf } from './restarts.ts';
 import { RunTraffic } from './traffic-input.ts';
@@ -50,13 +52,14 @@ export async function runExploration(run: ActiveRun): Promise<void> {
       if (!(error instanceof Unexplorable)) throw error;
     }
   };
+  const startupMs = (cluster.clock.now() - originNs) / nsPerMs;
   try {
     await setUp(run, beforeWarmUp);
     // With recorded traffic, no request has been sent yet.
     const hasTraffic = run.resolved.traffic !== undefined;
     const mayBegin =
       !hasEndedInSetUp(run) && (hasTraffic || (await usesDatabases(run, interpreter)));
-    if (signal.aborted) return;
+    signal.throwIfAborted();
     // Throws if a client has rejected the certificate with which dsp reads TLS connections.
     await cluster.links.wire?.requireDecrypted();
     if (!mayBegin) return;
@@ -86,6 +89,8 @@ export async function runExploration(run: ActiveRun): Promise<void> {
       usedKeys: log.actions.map(({ key }) => key),
       warmUp: isUndone ? [] : [...log.actions],
       boundMs: plan.operationTimeoutMs,
+      startupMs,
+      deadlineMs: run.deadline?.atMs,
       ...restarts,
       note,
       onProgress: (progress) => explorationWatch?.onProgress(progress),
@@ -95,6 +100,13 @@ export async function runExploration(run: ActiveRun): Promise<void> {
     await asUserCode(run.userCode!.errors.sink, () => exploreSource(run, context));
     await noteStrayCrash();
   } catch (thrown) {
+    if (signal.reason instanceof TimeLimitReached) {
+      const isSetUp = interpreter.progress().phase !== 'load';
+      note(
+        'explore-doubt',
+        outOfTimeIn(isSetUp ? 'during the set-up' : 'in a restart', signal.reason),
+      );
+    }
     if (signal.aborted) return;
     // A rejected certificate may be the cause of the error, and is then the better report.
     await cluster.links.wire?.requireDecrypted();

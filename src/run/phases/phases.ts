@@ -9,6 +9,7 @@
 import { unlinkedRole } from '../../../checkers/availability/failover.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
 import { callsBlocked } from '../../core/model/blocked-calls.ts';
+import { isInterruption } from '../../core/model/time-limit.ts';
 import { messagesCounted } from '../../core/seams/stdio.ts';
 import type { Mode } from '../modes/mode.ts';
 import { type ActiveRun, openRun } from './active-run.ts';
@@ -61,5 +62,5 @@ function markDone(run: ActiveRun, assertions: Disposable | undefined): void {
   assertions?.[Symbol.dispose]();
   // If the runtime, the client program or the relay was lost, the history stays incomplete.
   const isLost = [cluster.lost, program?.failed, wire?.failed].some((loss) => loss?.aborted);
-  if (!isLost) interpreter.markPhase('done', { interrupted: signal.aborted });
+  if (!isLost) interpreter.markPhase('done', { interrupted: isInterruption(signal) });
 }

@@ -8,6 +8,7 @@ import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { ExploreContext } from '../../explore/context.ts';
 import type { LineCounts } from '../../store/node-logs.ts';
 import type { RunningProgram } from '../clients/client-program.ts';
+import type { ExplorationDeadline } from '../exploration/deadline.ts';
 import type { EventWatch } from './event-watch.ts';
 import type { HostWatch } from './host-lateness.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
@@ -51,6 +52,8 @@ export interface RunContext {
   readonly loadWatch?: LoadWatch | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */
   readonly explorationWatch?: Pick<ExploreContext, 'onProgress' | 'onFinding'> | undefined;
+  /** Present in an exploration with a time limit. `runPlan` starts it, and `signal` includes it. */
+  readonly deadline?: ExplorationDeadline | undefined;
   /** Present in an exploration: checks that a database is the run's own. */
   readonly guard?: StartGuard | undefined;
   /** Present if the links of real nodes are read. */
