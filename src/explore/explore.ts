@@ -178,9 +178,10 @@ class Explorer {
 
   /** Looks for slow timers and delayed work, which the present plan does not wait for. */
   async #needsNewPlan(schema: DatabaseSchema): Promise<boolean> {
-    const { surveyed } = this.#source;
+    const { surveyed, skipsSlowWork } = this.#source;
     const mayReplan = this.#replans < replansMax && !this.#budget.isSpent;
-    if (mayReplan && (await this.#timers.findSlowTimer(surveyed, schema))) return true;
+    const needsTimers = mayReplan && !skipsSlowWork;
+    if (needsTimers && (await this.#timers.findSlowTimer(surveyed, schema))) return true;
     const writes = untracedWritesIn(await this.#context.scheduler.timers(), surveyed, schema);
     this.#untracedWrites = writes;
     return mayReplan && writes.length > 0 && (await this.#source.traceDelayedWrites(writes));

@@ -80,8 +80,12 @@ async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise
       try {
         const runner = await TrialRunner.open(context, prepared, subject, schema, leadersIn);
         // One client that has lost its session is enough to make every race pass.
-        if (restarts.mayHaveEndedSessions && !hasSurveyedStatuses(subject, runner.references))
-          throw new Unexplorable('never-succeeds', 'it gets another status after a restart');
+        const isChecked = restarts.mayHaveEndedSessions || preparer.isExact;
+        if (isChecked && !hasSurveyedStatuses(subject, runner.references))
+          throw new Unexplorable(
+            'never-succeeds',
+            'it no longer gets the status that it first had',
+          );
         isSetUp = true;
         return { result: await pass.runTrials(runner) };
       } finally {

@@ -41,6 +41,8 @@ export interface RequestSetup {
 
 /** Brings requests and databases into the state from which a subject is sent. */
 export interface Preparer {
+  /** Each request meets exactly the rows of its survey, so it must always get that status. */
+  readonly isExact?: boolean;
   /**
    * Prepares the requests, calls `work`, and restores the databases. Resolves to undefined, without
    * calling `work`, if an action ends before it gets to its request.

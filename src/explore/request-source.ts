@@ -63,6 +63,8 @@ export interface RequestSource {
   readonly selected: readonly SurveyedRequest[];
   /** Whether the effects of the warm-up are still in the databases. */
   readonly keepsWarmUp: boolean;
+  /** It waits for no slow work, so a slow timer calls for no new plan. */
+  readonly skipsSlowWork?: boolean;
   /** Runs once, before the idle service is watched. */
   open?(): Promise<void>;
   /** Surveys the requests afresh, and lists their subjects. */

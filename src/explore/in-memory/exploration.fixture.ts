@@ -10,7 +10,7 @@ import { defaultBudget } from '../../core/seams/checker.ts';
 import type { ActionCall, PausedAction, Requests } from '../../core/seams/requests.ts';
 import { clockMs, nsPerSecond } from '../../core/time.ts';
 import type { ExploreContext, ExploreProgress } from '../context.ts';
-import { explore } from '../explore.ts';
+import { explore, type OpenSource } from '../explore.ts';
 import { api1, MemoryCluster, type Query } from './cluster.fixture.ts';
 
 export interface MemoryService {
@@ -32,6 +32,7 @@ export async function exploreInMemory(
   service: MemoryService,
   settings: Partial<ExploreSettings> = {},
   cluster = new MemoryCluster(),
+  openSource?: OpenSource,
 ) {
   const marks: { readonly f: keyof ExploreMarks; readonly value: unknown }[] = [];
   const announced: string[] = [];
@@ -65,7 +66,7 @@ export async function exploreInMemory(
     onFinding: (_, summary) => announced.push(summary),
     signal: cluster.interruption.signal,
   };
-  await cluster.clock.until(explore(context));
+  await cluster.clock.until(explore(context, openSource));
 
   const valuesOf = <Name extends keyof ExploreMarks>(name: Name) =>
     marks.filter(({ f }) => f === name).map(({ value }) => value as ExploreMarks[Name]);

@@ -30,10 +30,6 @@ export class SlowWork {
     this.#isLeftOut = isLeftOut;
   }
 
-  get isLeftOut(): boolean {
-    return this.#isLeftOut;
-  }
-
   /** Most endpoints begin the same work, such as saving a session, and one long wait shows its end. */
   deservesPatience(
     soFar: Pick<Observation, 'statements' | 'rows'>,

@@ -34,6 +34,7 @@ export interface TrafficCall {
 export const callOf = (step: WalkedStep): TrafficCall => ({ ...step, step });
 
 export class TrafficPreparer implements Preparer {
+  readonly isExact = true;
   readonly #context: ExploreContext;
   readonly #input: TrafficInput;
   readonly #walk: TrafficWalk;

@@ -41,6 +41,7 @@ const excusedTypes = new Set(['never-succeeds', 'unstable', 'not-fired', 'backgr
 export class TrafficSource implements RequestSource {
   readonly preparer: TrafficPreparer;
   readonly keepsWarmUp = false;
+  readonly skipsSlowWork: boolean;
   surveyed: SurveyedRequest[] = [];
   readonly #context: ExploreContext;
   readonly #host: SourceHost;
@@ -61,7 +62,8 @@ export class TrafficSource implements RequestSource {
     this.#input = input;
     this.#walk = new TrafficWalk(context, host, input);
     this.preparer = new TrafficPreparer(context, input, this.#walk);
-    this.#slowWork = new SlowWork(context.settings.depth === 'first');
+    this.skipsSlowWork = context.settings.depth === 'first';
+    this.#slowWork = new SlowWork(this.skipsSlowWork);
   }
 
   /** Only the selected endpoints are surveyed. */
@@ -189,7 +191,7 @@ export class TrafficSource implements RequestSource {
 
   async traceDelayedWrites(writes: readonly ServiceTimer[]): Promise<boolean> {
     const context = this.#context;
-    if (this.#slowWork.isLeftOut) {
+    if (this.skipsSlowWork) {
       this.#slowWork.leaveOut(writes, { tables: context.state.tables, ignore: this.#ignore });
       this.#ignoreSlowWork();
       return false;
@@ -251,7 +253,7 @@ export class TrafficSource implements RequestSource {
       'requests that only read, and pairs of endpoints that the recording shows at no common row',
       this.#omittedPairs > 0 &&
         `${plural(this.#omittedPairs, 'more pair')} of endpoints (--depth first)`,
-      this.#slowWork.isLeftOut &&
+      this.skipsSlowWork &&
         'slow background work, and further variants of an endpoint (--depth first)',
       slow.length > 0 && `${slow.join(', ')}, which background work writes`,
       incidental.length > 0 && `${incidental.join(', ')}, which reads change too`,

@@ -1,0 +1,162 @@
+import { describe, expect, test } from 'vitest';
+import type { ExploreSettings } from '../../core/model/explore.ts';
+import { headerOf, type TrafficRequest, type TrafficResponse } from '../../traffic/messages.ts';
+import { httpRequest, httpResponse } from '../../traffic/requests.fixture.ts';
+import { valuesInResponse } from '../../traffic/response-values.ts';
+import { MemoryCluster, type Query } from '../in-memory/cluster.fixture.ts';
+import { exploreInMemory } from '../in-memory/exploration.fixture.ts';
+import type { TrafficInput } from './input.ts';
+import { TrafficSource } from './traffic-source.ts';
+
+type Route = (query: Query, wallet: number) => Promise<number | void>;
+
+const readThenAdd =
+  (amount: number): Route =>
+  async (query, wallet) => {
+    const balance = await query(`SELECT balance FROM wallets WHERE id = ${wallet}`);
+    await query(`UPDATE wallets SET balance = ${balance + amount} WHERE id = ${wallet}`);
+  };
+
+const addInDatabase =
+  (amount: number): Route =>
+  async (query, wallet) => {
+    await query(`UPDATE wallets SET balance = balance + ${amount} WHERE id = ${wallet}`);
+  };
+
+/** It works once for each wallet, like a route that creates a file. */
+function onlyOnce(): Route {
+  const used = new Set<number>();
+  return async (query, wallet) => {
+    if (used.has(wallet)) return 409;
+    used.add(wallet);
+    return addInDatabase(1)(query, wallet);
+  };
+}
+
+/**
+ * Explores a login, and then `POST /wallets/N/ROUTE` for each `N/ROUTE`. The service keeps its
+ * sessions in memory.
+ */
+function exploreTraffic(
+  routes: Record<string, Route>,
+  paths: readonly string[],
+  { password = 'right', ...settings }: Partial<ExploreSettings> & { password?: string } = {},
+) {
+  const cluster = new MemoryCluster();
+  const sessions = new Set<string>();
+  let logins = 0;
+  const loggedIn = (token: string): TrafficResponse => httpResponse(200, { token });
+  const send: TrafficInput['send'] = async (node, request, timeoutMs) => {
+    if (request.target === '/login') {
+      if (!request.body.includes('right')) return httpResponse(403);
+      sessions.add(`liveToken${++logins}`);
+      return loggedIn(`liveToken${logins}`);
+    }
+    if (!sessions.has(headerOf(request, 'x-token')!)) return httpResponse(401);
+    const [, , wallet, route] = request.target.split('/');
+    const handler = (query: Query) => routes[route!]!(query, Number(wallet));
+    const { status } = await cluster.serve(node, handler, timeoutMs);
+    return status === 'no reply' ? 'broken' : httpResponse(Number(status));
+  };
+  const recording: [TrafficRequest, TrafficResponse][] = [
+    [httpRequest('POST /login', { password }), loggedIn('oldToken1')],
+    ...paths.map((path): [TrafficRequest, TrafficResponse] => [
+      httpRequest(`POST /wallets/${path}`, undefined, { 'x-token': 'oldToken1' }),
+      httpResponse(200),
+    ]),
+  ];
+  const input: TrafficInput = {
+    count: recording.length,
+    lacksCookies: false,
+    operations: ['POST /wallets/{id}/close'],
+    ignore: [],
+    skipped: () => [],
+    async play(visitor) {
+      for (const [request, response] of recording) {
+        const values = valuesInResponse(request.target, response);
+        await visitor.replay({ request, shape: { status: response.status }, values });
+      }
+    },
+    send,
+    journal: { add() {}, setPlan() {} },
+  };
+  const service = { actions: {}, onRestart: () => sessions.clear() };
+  return exploreInMemory(
+    service,
+    settings,
+    cluster,
+    (context, host) => new TrafficSource(context, host, input),
+  );
+}
+
+const statusesOf = ({ ended }: Awaited<ReturnType<typeof exploreTraffic>>): string[] =>
+  ended.traffic!.endpoints.map(({ status, endpoint }) => `${status} ${endpoint}`);
+
+describe('recorded traffic', () => {
+  test('a duplicate loses an update, which a restart confirms after a new login', async () => {
+    const result = await exploreTraffic({ deposit: readThenAdd(10) }, ['1/deposit'], {
+      depth: 'first',
+    });
+    expect(result.verdict).toBe('invalid (safety)');
+    expect(result.found).toEqual(['safety lost-update wallets.balance']);
+    expect(result.restarts).toBe(1);
+  });
+
+  test('the correct twin passes, and each endpoint is accounted for', async () => {
+    const result = await exploreTraffic({ deposit: addInDatabase(10) }, ['1/deposit', '2/deposit']);
+    expect(result.verdict).toBe('valid');
+    expect(result.ended.traffic).toMatchObject({ requests: 3, replayed: 3 });
+    expect(statusesOf(result)).toEqual([
+      'no-change POST /login',
+      'tested POST /wallets/*/deposit',
+      'not-recorded POST /wallets/*/close',
+    ]);
+  });
+
+  test('a request is moved to the row of another endpoint', async () => {
+    const routes = { deposit: addInDatabase(10), bonus: readThenAdd(1) };
+    const only = ['POST /wallets/*/deposit+POST /wallets/*/bonus'];
+    const result = await exploreTraffic(routes, ['1/deposit', '2/bonus'], { only });
+    expect(result.verdict).toBe('invalid (safety)');
+    expect(result.summary).toMatch(/^POST \/wallets\/\*\/bonus and POST \/wallets\/\*\/deposit /);
+  });
+
+  test('each request is explored from the rows that it met', async () => {
+    const withdrawAll: Route = async (query, wallet) => {
+      const balance = await query(`SELECT balance FROM wallets WHERE id = ${wallet}`);
+      if (balance === 0) return 409;
+      return void (await query(`UPDATE wallets SET balance = 0 WHERE id = ${wallet}`));
+    };
+    const routes = { deposit: addInDatabase(10), withdrawAll };
+    const result = await exploreTraffic(routes, ['1/deposit', '1/withdrawAll']);
+    expect(result.found).toContain('safety both-accepted wallets.balance');
+  });
+
+  test('an endpoint that cannot be repeated is listed, and does not spoil the others', async () => {
+    const routes = { open: onlyOnce(), deposit: addInDatabase(10) };
+    const result = await exploreTraffic(routes, ['1/open', '1/deposit']);
+    expect(result.verdict).toBe('valid');
+    expect(statusesOf(result)).toContain('not-tested POST /wallets/*/open');
+  });
+
+  test('but the verdict is unknown if most cannot, or if --only names it', async () => {
+    const routes = () => ({ open: onlyOnce(), link: onlyOnce(), deposit: addInDatabase(10) });
+    const paths = ['1/open', '1/link', '1/deposit'];
+    const most = await exploreTraffic(routes(), paths);
+    expect([most.verdict, most.summary]).toEqual([
+      'unknown (undecided)',
+      'only 1 of 3 writing endpoints could be tested',
+    ]);
+    const only = ['POST /wallets/*/open', 'POST /wallets/*/deposit'];
+    expect((await exploreTraffic(routes(), paths, { only })).verdict).toBe('unknown (undecided)');
+  });
+
+  test('the verdict is unknown if most writes do not replay', async () => {
+    const result = await exploreTraffic({ deposit: addInDatabase(10) }, ['1/deposit'], {
+      password: 'old',
+    });
+    expect(result.verdict).toBe('unknown (undecided)');
+    expect(result.summary).toContain('only 0 of 2 recorded writes replay');
+    expect(result.summary).toContain('POST /login: it gets 403 instead of 200');
+  });
+});
