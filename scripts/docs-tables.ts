@@ -63,13 +63,13 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
     ...entries.flatMap(([name, { events }]) => eventRows(code(name), events)),
   ],
   nemeses: () => [
-    ['nemesis', 'what it does', 'options', 'your servers', 'demo systems'],
+    ['nemesis', 'what it does', 'options', 'only for'],
     ...Object.entries<Nemesis>(nemeses).map(([name, { description, options, needs }]) => [
       code(name),
-      description,
+      // The page explains the targets once, below the table.
+      description.replace(/ \(targets: [^)]*\)/, ''),
       codes(Object.keys(options)),
-      codes(runtimesFor('server', needs)),
-      codes(runtimesFor('program', needs)),
+      restrictionsOf(needs),
     ]),
   ],
   calls: () => [
@@ -95,6 +95,15 @@ const runtimesFor = (kind: NodeKind, needs: Nemesis['needs']): readonly string[]
   Object.entries<RuntimeEntry>(runtimes)
     .filter(([, runtime]) => missingCapabilities(runtime, kind, needs).length === 0)
     .map(([name]) => name);
+
+/** Empty for a fault that every runtime can do to every kind of node. */
+function restrictionsOf(needs: Nemesis['needs']): string {
+  const forServers = runtimesFor('server', needs);
+  if (forServers.length === 0) return "Maelstrom's nodes";
+  const isEverywhere = forServers.length === Object.keys(runtimes).length;
+  const isForDemos = runtimesFor('program', needs).length > 0;
+  return [isForDemos ? [] : 'your servers', isEverywhere ? [] : codes(forServers)].flat().join('; ');
+}
 
 const eventRows = (tracedBy: string, events: EventLabels): readonly Row[] =>
   Object.entries(events).map(([name, { fields, description }]) => [
