@@ -39,6 +39,7 @@ const tasks: Record<CommandName | 'autocomplete' | 'help', string> = {
   doctor: 'SET UP',
   list: 'SET UP',
   explore: 'RUN TESTS',
+  record: 'RUN TESTS',
   test: 'RUN TESTS',
   campaign: 'RUN TESTS',
   maelstrom: 'RUN TESTS',

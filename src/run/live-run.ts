@@ -5,6 +5,7 @@
  * Real and simulated runs share this code. Keep its `await`s as they are: one more or less can
  * reorder a simulation, and so break the replay of recorded runs.
  */
+import { present } from '../core/data/present.ts';
 import { type HistoryHeader, isNemesis } from '../core/history/entry.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { usesEnv } from '../core/model/roles.ts';
@@ -19,6 +20,7 @@ import { type UserCode, userSystem } from './clients/user-system.ts';
 import { type ClusterOptions, clusterSpecOf } from './cluster-spec.ts';
 import { startWithLedger } from './external/start.ts';
 import type { Interpreter } from './interpreter/interpreter.ts';
+import type { Mode } from './modes/mode.ts';
 import { modeOfRun } from './modes/registry.ts';
 import { awaitCluster, unsettledError } from './phases/await-cluster.ts';
 import { calmBoundsOf } from './phases/calm-cluster.ts';
@@ -50,6 +52,8 @@ export interface LiveRun extends Pick<
   readonly log: (line: string) => void;
   /** Called when the nodes are ready and the set-up phase begins. */
   readonly onStart: (interpreter: Interpreter, cluster: Cluster) => void;
+  /** Uses the settled cluster instead of the mode's test, as `dsp record` does. */
+  readonly test?: Mode['running']['test'];
 }
 
 /** The header of a run that begins at this moment. */
@@ -171,7 +175,10 @@ async function startAndRun(
     signal: untilLost,
     stopNow: AbortSignal.any([run.stopNow, cluster.lost]),
   };
-  await runPhases(context, mode);
+  await runPhases(context, {
+    ...mode,
+    running: { ...mode.running, ...present({ test: run.test }) },
+  });
   for (const loss of losses) loss.throwIfAborted();
 }
 

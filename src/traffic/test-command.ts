@@ -23,7 +23,7 @@ export interface TestCommandOptions {
 
 /** Cypress and Playwright read the last two without any configuration. */
 const urlVariables = ['BASE_URL', 'CYPRESS_BASE_URL', 'PLAYWRIGHT_TEST_BASE_URL'];
-const hintLinesMax = 10;
+const hintLinesMax = 6;
 const lineLengthMax = 2 ** 16;
 /** A daemon that has left the process group may keep the output open. */
 const outputWaitMs = 500;
@@ -43,7 +43,7 @@ export async function runTestCommand(
   const failure = await runInGroup(command, options, (line) => {
     onOutput?.(line);
     const plain = stripVTControlCharacters(line).trimEnd();
-    if (plain !== '') lastLines.push(shortened(plain, 200));
+    if (plain !== '') lastLines.push(shortened(plain, 160));
     if (lastLines.length > hintLinesMax) lastLines.shift();
   });
   await recorder.drained();
@@ -54,7 +54,7 @@ export async function runTestCommand(
   if (failure !== undefined)
     throw usageError(
       `the test command ${name} ${failure}${hasSent ? '' : ' before it sent a request to BASE_URL'}`,
-      lastLines.length > 0 ? ['its output ends with:', ...lastLines].join('\n') : undefined,
+      lastLines.length > 0 ? `its output ends with: ${lastLines.join(' ⏎ ')}` : undefined,
     );
   if (!hasSent) throw noHttpError(name);
   if (recorder.requestCount === 0)

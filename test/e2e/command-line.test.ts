@@ -297,7 +297,7 @@ describe('help', () => {
     'init',
     'doctor',
   ];
-  test.each([...commands, 'clean', 'known', 'toxiproxy', 'worker'])(
+  test.each([...commands, 'clean', 'known', 'record', 'toxiproxy', 'worker'])(
     'dsp %s --help',
     async (command) => {
       const { stdout, stderr, exitCode } = await dsp(

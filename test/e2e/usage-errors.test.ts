@@ -40,6 +40,10 @@ test.each([
   [['test', '--option', 'partition.shpe=one'], /partition\.shpe/],
   [['test', '--config', 'nowhere.ts'], /--config: no file nowhere\.ts/],
   [['explore'], /has no dsp\.config\.ts\n.*dsp init/],
+  [['record'], /dsp record needs a service.*\n.*dsp init/],
+  [['record', '--'], /a test command must follow --/],
+  [['record', 'npm'], /unexpected argument npm/],
+  [['record', '--port', '70000'], /--port is 70000.*\n.*is 65535$/],
   [['list', 'bogs'], /bogs is not known\n.*did you mean bugs\?/],
   [['init', '/nowhere'], /there is no folder \/nowhere/],
   [['show', 'no-such-run', '--out', '/nowhere'], /unknown run no-such-run/],
@@ -127,6 +131,17 @@ test.each([
   ['--system no-store', /no-store has none/],
 ])('dsp explore %s is refused', async (flags, sentence) => {
   const command = `explore --dry-run --config test/fixtures/seats/dsp.config.ts ${flags}`;
+  await expectRejected(command.split(' '), sentence);
+});
+
+test.each([
+  ['--traffic nowhere/a.har', /nowhere\/a\.har cannot be written: its folder does not exist/],
+  ['--traffic docs', /docs cannot be written: it is not a regular file/],
+  ['--runtime sim', /cannot use --runtime sim/],
+  ['--system running', /nodes that dsp did not start/],
+  ['--system outside', /localhost:3306, a database that dsp did not start/],
+])('dsp record %s is refused', async (flags, sentence) => {
+  const command = `record --config test/fixtures/seats/dsp.config.ts ${flags}`;
   await expectRejected(command.split(' '), sentence);
 });
 

@@ -9,6 +9,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
   drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel')],
   explore: [
     'src/explore/**/*.test.ts',
+    'src/traffic/**/*.test.ts',
     'test/e2e/explore*.test.ts',
     'test/e2e/new-protocol.test.ts',
   ],

@@ -5,6 +5,7 @@ import { type CommandName, summaries } from './summaries.ts';
 const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   test: async () => (await import('./test.ts')).Test,
   explore: async () => (await import('./explore.ts')).Explore,
+  record: async () => (await import('./record.ts')).RecordCommand,
   campaign: async () => (await import('./campaign.ts')).CampaignCommand,
   worker: async () => (await import('./worker.ts')).Worker,
   maelstrom: async () => (await import('./maelstrom.ts')).Maelstrom,

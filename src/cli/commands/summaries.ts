@@ -5,6 +5,7 @@
 export const summaries = {
   test: 'run a system under faults and check what its clients saw',
   explore: "try every race and failed statement of a service's requests",
+  record: "record a service's HTTP traffic, for dsp explore",
   campaign: 'make many runs: systems × workloads × nemeses × seeds',
   worker: 'execute the runs of campaigns from a queue',
   maelstrom: 'test a Maelstrom or Gossip Glomers node, in any language',

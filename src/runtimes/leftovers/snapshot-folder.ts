@@ -24,16 +24,19 @@ export function snapshotFolder(): SnapshotFolder {
 
 /**
  * Creates the folder with a reaper, a process that removes it if dsp is killed. A run's own reaper
- * cannot do that, because the folder outlives each run.
+ * cannot do that, because the folder outlives each run. After `keep`, it stays until a later dsp
+ * removes it.
  */
-function reapedFolder(): ReturnType<typeof temporaryFolder> {
+export function reapedFolder(): ReturnType<typeof temporaryFolder> & { keep(): void } {
   const folder = temporaryFolder();
   const reaper = startReaper(import.meta.url, folder);
+  let isKept = false;
   return {
     path: folder.path,
+    keep: () => void (isKept = true),
     [Symbol.dispose]() {
       reaper.kill('SIGKILL');
-      folder[Symbol.dispose]();
+      if (!isKept) folder[Symbol.dispose]();
     },
   };
 }

@@ -23,7 +23,7 @@ const entryUnitsMax = entryMegabytesMax * 2 ** 20;
 const saveHint =
   "dsp record writes one, and so does the Network panel of a browser's developer tools";
 
-/** Windows PowerShell redirects output as UTF-16. JSON starts with ASCII, so a zero shows it too. */
+/** Windows PowerShell writes UTF-16. JSON starts with ASCII, so a zero byte shows that too. */
 export async function textFormOf(source: HarSource): Promise<TextForm> {
   const head = (await source.read(0, 3)).toString('hex');
   if (head === 'efbbbf') return { encoding: 'utf-8', offset: 3 };

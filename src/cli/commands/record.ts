@@ -1,0 +1,134 @@
+/** `dsp record`: starts the configured system, and records its HTTP traffic for `dsp explore`. */
+import { relative } from 'node:path';
+import { Flags } from '@oclif/core';
+import { flagName, variableName } from '../../config/fields.ts';
+import { resolveWithFile } from '../../config/resolve.ts';
+import { exitStatus, usageError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { RecordTrafficOptions } from '../../run/exploration/record-traffic.ts';
+import { DspCommand } from '../command.ts';
+import { listenForInterruption } from '../interruption.ts';
+import { wholeNumberFlag } from '../numbers.ts';
+import { print, printMessage } from '../output.ts';
+import { recordingSummary } from '../recording-summary.ts';
+import { settingFlags, typedSettings } from '../setting-flags.ts';
+import { systemNotes } from '../system-notes.ts';
+import { summaries } from './summaries.ts';
+import { Test } from './test.ts';
+
+/** The settings of `dsp test` that affect the start, with their help where it differs. */
+const startSettings = {
+  system: { summary: 'the service, from the configuration file', helpValue: 'shop' },
+  runtime: { summary: 'where nodes run: process or docker [process]', helpValue: 'docker' },
+  option: { summary: 'an option of the system, KEY=VALUE; repeatable', helpValue: 'fixed=true' },
+  toxiproxy: {},
+  network: {},
+  image: {},
+  readyTimeoutMs: {},
+};
+
+export class RecordCommand extends DspCommand {
+  static override summary = summaries.record;
+  static override description =
+    'Starts the service on a fresh database, and prints a URL to click through until Ctrl-C. ' +
+    'A COMMAND runs instead, with that URL in BASE_URL.';
+  static override usage = 'record [FLAGS] [-- COMMAND...]';
+  static override examples = ['dsp record', 'dsp record -- npm run test:api'];
+  static override flags = {
+    traffic: Flags.string({ helpValue: 'shop.har', summary: 'the file to write [traffic.har]' }),
+    port: Flags.string({
+      helpValue: '3000',
+      summary: 'the port of the URL, for tests with a fixed address [a free one]',
+    }),
+    ...Object.fromEntries(
+      Object.entries(startSettings).map(([key, help]) => [
+        flagName(key),
+        { ...settingFlags[flagName(key)]!, ...help },
+      ]),
+    ),
+    config: Test.flags.config,
+    quiet: Flags.boolean({ char: 'q', summary: "hide the command's output" }),
+  };
+
+  override async run(): Promise<number> {
+    const end = this.argv.indexOf('--');
+    const command = end < 0 ? undefined : this.argv.slice(end + 1);
+    const { flags } = await this.parse(
+      RecordCommand,
+      end < 0 ? this.argv : this.argv.slice(0, end),
+    );
+    if (command?.length === 0)
+      throw usageError('a test command must follow --', 'dsp record -- npm run test:api');
+    const port =
+      flags.port === undefined ? undefined : wholeNumberFlag('--port', flags.port, 1, 65_535, 3000);
+    const typed = typedSettings(flags);
+    const resolved = await resolveWithFile({
+      flags: typed,
+      environment: process.env,
+      path: flags.config,
+      folder: process.cwd(),
+    });
+    if (resolved.file === undefined)
+      throw usageError(
+        'dsp record needs a service, and this folder has no dsp.config.ts',
+        'dsp init writes one, and --config names one elsewhere',
+      );
+    const { definitionsWith } = await import('../../run/plan/definitions.ts');
+    const { explorationPlan } = await import('../../run/exploration/plan.ts');
+    const { requireWritableRecording } = await import('../../run/exploration/recording-file.ts');
+    const definitions = definitionsWith(resolved.file);
+    const configured = definitions.traffic!.settings;
+    const file = flags.traffic ?? relative(process.cwd(), configured.file ?? 'traffic.har');
+    requireWritableRecording(file);
+    const overrides = Object.keys(startSettings).filter(
+      (key) => key in typed || (process.env[variableName(key)] ?? '') !== '',
+    );
+    // A recording is of use only for a system that can be explored, so the same rules apply.
+    const plan = explorationPlan(resolved, { preemptions: 1, overrides, traffic: {} }, definitions);
+    printMessage([...systemNotes([plan], definitions), `starting ${plan.system}`]);
+    return recordUntilEnd(plan, {
+      definitions,
+      file,
+      command,
+      port: port ?? configured.port,
+      onOutput: flags.quiet ? () => {} : printMessage,
+    });
+  }
+}
+
+async function recordUntilEnd(
+  plan: Plan,
+  options: Pick<RecordTrafficOptions, 'definitions' | 'file' | 'command' | 'port' | 'onOutput'>,
+): Promise<number> {
+  const { recordTraffic } = await import('../../run/exploration/record-traffic.ts');
+  const { exploreCommand } = await import('../../run/exploration/command.ts');
+  using interruption = listenForInterruption((first) =>
+    printMessage(first ? 'ending the recording' : 'stopping at once'),
+  );
+  let isSaved = false;
+  try {
+    await recordTraffic(plan, {
+      ...options,
+      signal: interruption.graceful,
+      stopNow: interruption.now,
+      onWarning: (line) => printMessage(`warning: ${line}`),
+      onListening: (url) =>
+        options.command === undefined
+          ? print(`recording at ${url} until Ctrl-C`)
+          : printMessage(`recording the command, with BASE_URL=${url}`),
+      onSaved(recording) {
+        isSaved = recording.isComplete;
+        print(recordingSummary(recording, exploreCommand(plan)));
+      },
+    });
+  } catch (thrown) {
+    const isInterruption = [interruption.graceful, interruption.now].some(
+      (signal) => signal.aborted && signal.reason === thrown,
+    );
+    if (!isInterruption) throw thrown;
+  }
+  if (isSaved) return exitStatus.valid;
+  if (options.command === undefined)
+    printMessage(`no request was recorded, so ${options.file} was not written`);
+  return interruption.status ?? exitStatus.interrupted;
+}

@@ -1,0 +1,31 @@
+/** What `dsp record` prints about the file that it has written. */
+import { spawnSync } from 'node:child_process';
+import { basename, dirname } from 'node:path';
+import { grouped } from '../core/text/numbers.ts';
+import { quoted } from '../core/text/shell-quoting.ts';
+import type { SavedRecording } from '../run/exploration/record-traffic.ts';
+import { describeSkipped } from '../traffic/skipping.ts';
+
+/** `exploreCommand` is the command that explores the same system. */
+export function recordingSummary(recording: SavedRecording, exploreCommand: string): string[] {
+  const { file, isComplete, requestCount, writeCount, skipped } = recording;
+  const requests = `${grouped(requestCount)} ${requestCount === 1 ? 'request' : 'requests'}`;
+  const writes = `${grouped(writeCount)} ${writeCount === 1 ? 'write' : 'writes'}`;
+  return [
+    `${isComplete ? 'recorded' : 'kept the incomplete recording of'} ${requests} with ${writes} in ${file}`,
+    ...(skipped.length > 0 ? [`left out: ${describeSkipped(skipped)}`] : []),
+    ...(writeCount === 0 ? ['without a write there is nothing to explore'] : []),
+    `the file holds the passwords and tokens that were sent${gitAdviceFor(file)}`,
+    `next: ${exploreCommand} --traffic ${quoted(file)}`,
+  ];
+}
+
+/** Empty outside a repository, and without git. */
+function gitAdviceFor(file: string): string {
+  const { status } = spawnSync('git', ['check-ignore', '-q', '--', basename(file)], {
+    cwd: dirname(file),
+    stdio: 'ignore',
+  });
+  if (status === 0) return '; git ignores it';
+  return status === 1 ? ', and git does not ignore it: add *.har to .gitignore' : '';
+}

@@ -1,0 +1,136 @@
+/** The work of `dsp record`: starts the system, and writes its traffic to a HAR file. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { environmentError } from '../../core/errors.ts';
+import { roleAt } from '../../core/model/roles.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { Unexplorable } from '../../explore/seams.ts';
+import { HarWriter } from '../../traffic/har/write-har.ts';
+import { isReadMethod } from '../../traffic/kept-headers.ts';
+import { openRecorder, type Recorder } from '../../traffic/recorder.ts';
+import type { Skipped } from '../../traffic/skipping.ts';
+import { runTestCommand } from '../../traffic/test-command.ts';
+import type { ActiveRun } from '../phases/active-run.ts';
+import { usesDatabases } from '../phases/unused-databases.ts';
+import { beginRedaction } from '../recording/redaction.ts';
+import { incompleteNameOf, replaceFile } from './recording-file.ts';
+import { isStore } from './refusals.ts';
+import { type ServeOptions, serveSystem } from './serve-system.ts';
+import { recordedServiceOf, testEnvironmentOf } from './test-environment.ts';
+
+export interface RecordTrafficOptions extends ServeOptions {
+  readonly file: string;
+  readonly port: number | undefined;
+  /** Without one, the recording lasts until `signal` aborts. */
+  readonly command: readonly string[] | undefined;
+  readonly onListening: (url: string) => void;
+  readonly onOutput: (line: string) => void;
+  /** Called if anything was recorded, also if the command has failed. */
+  readonly onSaved: (recording: SavedRecording) => void;
+}
+
+export interface SavedRecording {
+  readonly file: string;
+  /** False if the command has failed or was interrupted. */
+  readonly isComplete: boolean;
+  readonly requestCount: number;
+  /** The requests whose method is not that of a read. */
+  readonly writeCount: number;
+  readonly skipped: readonly Skipped[];
+}
+
+/** Resolves when the cluster has stopped. */
+export async function recordTraffic(plan: Plan, options: RecordTrafficOptions): Promise<void> {
+  using _redaction = beginRedaction(plan, options.definitions);
+  await serveSystem(plan, options, async (run, scratchFolder) => {
+    await requireOwnDatabases(run);
+    run.cluster.nodes.onUnexpectedExit((node, how, error, outcome) => {
+      if (outcome !== 'finished')
+        options.onWarning?.(`${node} exited with ${how}${error ? `: ${error}` : ''}`);
+    });
+    const writeCount = await recordAndSave(run, join(scratchFolder, 'traffic.har'), options);
+    // The check gives up at once on an aborted signal, and Ctrl-C is the usual end.
+    if (writeCount > 0 && !(await usesDatabases({ ...run, signal: run.stopNow }, run.interpreter)))
+      options.onWarning?.(
+        'the service used none of the databases that dsp started, so it may have written to yours: check its environment in the configuration',
+      );
+  });
+}
+
+/** The check at a node's start is skipped if a job has yet to create the account. */
+async function requireOwnDatabases({ cluster, resolved, guard }: ActiveRun): Promise<void> {
+  const { topology, nodes } = cluster;
+  for (const node of nodes.ids) {
+    if (!isStore(roleAt({ system: resolved.system, topology }, node))) continue;
+    const foreignPath = cluster.foreignPathOf?.(node);
+    try {
+      await guard!.check({ node, address: nodes.address!(node), foreignPath }, 'after-set-up');
+    } catch (error) {
+      throw error instanceof Unexplorable ? environmentError(error.message) : error;
+    }
+  }
+}
+
+/** Returns the number of writes. Only a finished file leaves `draft`. */
+async function recordAndSave(
+  run: ActiveRun,
+  draft: string,
+  options: RecordTrafficOptions,
+): Promise<number> {
+  let requestCount = 0;
+  let writeCount = 0;
+  // The file's origin is the recorder's URL, which is known only once it listens.
+  const writing = Promise.withResolvers<HarWriter>();
+  const recorder = await openRecorder({
+    ...recordedServiceOf(run.cluster, run.resolved.system),
+    port: options.port,
+    signal: run.stopNow,
+    async record(forward) {
+      const entry = await forward();
+      if (entry === undefined) return;
+      await (await writing.promise).add(entry);
+      requestCount++;
+      if (!isReadMethod(entry.request.method)) writeCount++;
+    },
+  });
+  let isComplete = false;
+  try {
+    await using _recorder = recorder;
+    writing.resolve(HarWriter.create(draft, recorder.url));
+    await writing.promise;
+    options.onListening(recorder.url);
+    await produceTraffic(run, recorder, options);
+    isComplete = !run.cluster.lost.aborted;
+  } finally {
+    await (await writing.promise).close();
+    if (requestCount > 0) {
+      const mayReplace = isComplete || !existsSync(options.file);
+      const file = mayReplace ? options.file : incompleteNameOf(options.file);
+      await replaceFile(file, draft);
+      options.onSaved({ file, isComplete, requestCount, writeCount, skipped: recorder.skipped });
+    }
+  }
+  return writeCount;
+}
+
+function produceTraffic(
+  { cluster, resolved, signal }: ActiveRun,
+  recorder: Recorder,
+  { command, onOutput }: RecordTrafficOptions,
+): Promise<void> {
+  if (command !== undefined) {
+    const environment = testEnvironmentOf(cluster, resolved.system);
+    return runTestCommand(command, {
+      recorder,
+      environment,
+      folder: process.cwd(),
+      signal,
+      onOutput,
+    });
+  }
+  const ended = AbortSignal.any([signal, recorder.failed]);
+  return new Promise((resolve) => {
+    if (ended.aborted) resolve();
+    ended.addEventListener('abort', () => resolve());
+  });
+}
