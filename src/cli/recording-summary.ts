@@ -1,7 +1,7 @@
 /** What `dsp record` prints about the file that it has written. */
 import { spawnSync } from 'node:child_process';
 import { basename, dirname } from 'node:path';
-import { grouped } from '../core/text/numbers.ts';
+import { plural } from '../core/findings/explore.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
 import type { SavedRecording } from '../run/exploration/record-traffic.ts';
 import { describeSkipped } from '../traffic/skipping.ts';
@@ -9,8 +9,8 @@ import { describeSkipped } from '../traffic/skipping.ts';
 /** `exploreCommand` is the command that explores the same system. */
 export function recordingSummary(recording: SavedRecording, exploreCommand: string): string[] {
   const { file, isComplete, requestCount, writeCount, skipped } = recording;
-  const requests = `${grouped(requestCount)} ${requestCount === 1 ? 'request' : 'requests'}`;
-  const writes = `${grouped(writeCount)} ${writeCount === 1 ? 'write' : 'writes'}`;
+  const requests = plural(requestCount, 'request');
+  const writes = plural(writeCount, 'write');
   return [
     `${isComplete ? 'recorded' : 'kept the incomplete recording of'} ${requests} with ${writes} in ${file}`,
     ...(skipped.length > 0 ? [`left out: ${describeSkipped(skipped)}`] : []),

@@ -33,6 +33,15 @@ export function responseBodyOf(entry: HarFields, files: Attachments): Buffer {
   return verbatimBytesOf(content, files) ?? Buffer.from(stringIn(content['text']));
 }
 
+/** No tool saves the body of a redirect, and a replay does not need it. */
+export function omitsResponseBody(entry: HarFields, { request, response }: EntryHead): boolean {
+  const content = responseContentOf(entry);
+  const isSaved = stringIn(content['text']) !== '' || attachmentNameOf(content) !== '';
+  const isRedirect = response.status >= 300 && response.status < 400;
+  const size = Number(stringIn(content['size']));
+  return !isSaved && !isRedirect && request.method !== 'HEAD' && size > 0;
+}
+
 export function requestBodyOf(
   entry: HarFields,
   { request }: EntryHead,

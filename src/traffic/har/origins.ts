@@ -17,6 +17,7 @@ export class OriginTraffic {
   total = 0;
   kept = 0;
   hasCookies = false;
+  omittedResponses = 0;
   missingAttachment: string | undefined;
   readonly #hostname: string;
   #writes = 0;

@@ -147,6 +147,16 @@ describe('the entries', () => {
     });
   });
 
+  test('are counted if the body of their response was not saved', async () => {
+    const har = await open([
+      harEntry('POST /omitted', {}, { content: { size: 2 } }),
+      harEntry('POST /saved', {}, { content: { size: 2, text: '{}' } }),
+      harEntry('POST /empty', {}, { content: { size: 0 } }),
+      harEntry('POST /redirect', {}, { status: 302, content: { size: 2 } }),
+    ]);
+    expect(har.omittedResponseCount).toBe(1);
+  });
+
   test('that look like assets stay if they may give a token, and a 304 becomes a 200', async () => {
     const script = { content: { mimeType: 'text/javascript' } };
     const session = { headers: harHeaders('Set-Cookie: s=1; Path=/') };

@@ -12,6 +12,7 @@ import { describeSkipped, type Skipped } from '../skipping.ts';
 import {
   attachmentNameOf,
   hasEmptyUpload,
+  omitsResponseBody,
   postDataOf,
   requestBodyOf,
   responseBodyOf,
@@ -31,6 +32,8 @@ export interface HarFile {
   readonly count: number;
   /** False if the origin has no cookie at all, as in the sanitized export of Chrome. */
   readonly hasCookies: boolean;
+  /** The kept responses that had a body which the file omits. A replay cannot read ids in them. */
+  readonly omittedResponseCount: number;
   readonly skipped: readonly Skipped[];
   /** The kept entries, in the order in which they were sent. Each call reads the file again. */
   entries(): AsyncIterable<TrafficEntry>;
@@ -68,6 +71,7 @@ export async function openHar(
     origin: chosen.origin,
     count: chosen.kept,
     hasCookies: chosen.hasCookies,
+    omittedResponseCount: chosen.omittedResponses,
     skipped,
     entries: () => readEntries(path, version, spans),
   };
@@ -124,6 +128,7 @@ async function survey(path: string, json: HarJson, source: HarSource): Promise<H
       continue;
     }
     traffic.keep(entry, head);
+    if (omitsResponseBody(entry, head)) traffic.omittedResponses++;
     traffic.missingAttachment ??= [postDataOf(entry), responseContentOf(entry)]
       .map(attachmentNameOf)
       .find((name) => name !== '' && source.attachment(name) === undefined);
