@@ -12,13 +12,13 @@ import { isReadMethod } from './kept-headers.ts';
 import type { TrafficEntry } from './messages.ts';
 import { listenOnLoopback } from './proxy/listen.ts';
 import {
-  type ClientCall,
+  type ProxiedCall,
   type HostAndPort,
   passRequest,
   type PassResult,
   passUpgrade,
   type ProxiedService,
-  readClientCall,
+  readProxiedCall,
   respondWithText,
 } from './proxy/pass-request.ts';
 import { Turns } from './proxy/turns.ts';
@@ -141,7 +141,7 @@ class ProxyRecorder implements Recorder {
   async #receive(incoming: IncomingMessage, client: ServerResponse): Promise<void> {
     if (!incoming.url!.startsWith('/'))
       return respondWithText(client, 400, 'use this address as the base URL, not as a proxy');
-    const call = await readClientCall(incoming, client);
+    const call = await readProxiedCall(incoming, client);
     if (call === undefined) return;
     if (this.#isClosing) return respondWithText(client, 503, 'the recording has ended');
     if (isSocketIoPoll(call.request.target))
@@ -162,7 +162,7 @@ class ProxyRecorder implements Recorder {
     });
   }
 
-  async #forward(call: ClientCall): Promise<TrafficEntry | undefined> {
+  async #forward(call: ProxiedCall): Promise<TrafficEntry | undefined> {
     const { method, target } = call.request;
     const endpoint = `${method} ${target.split('?', 1)[0]}`;
     const streak = this.#streaks.get(endpoint) ?? 0;
@@ -197,7 +197,10 @@ class ProxyRecorder implements Recorder {
   }
 
   #entryOf(result: PassResult): TrafficEntry | undefined {
-    if ('why' in result) return void this.#skipped.add(result.why);
+    if ('why' in result) {
+      this.#skipped.add(result.why);
+      return undefined;
+    }
     this.requestCount++;
     return result;
   }

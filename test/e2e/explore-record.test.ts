@@ -98,6 +98,28 @@ describe.runIf(hasPostgres)('dsp record', () => {
     expect(await linesIn('traffic.incomplete.har')).toHaveLength(2);
   });
 
+  test('stops a service that accepts a write without its database', full, async () => {
+    project.write('elsewhere.mjs', config.replace('server.mjs', 'no-database.mjs'));
+    project.write(
+      'no-database.mjs',
+      `import { createServer } from 'node:http';
+      createServer((_, response) => response.end()).listen(3000, process.env.HOST);`,
+    );
+    const writes = "for (;;) await fetch(process.env.BASE_URL, { method: 'POST' })";
+    const args = ['record', '--config', 'elsewhere.mjs', '--', 'node', '-e', writes];
+    const { exitCode, stdout, stderr } = await project.dsp(...args);
+    expect(exitCode, stderr).toBe(64);
+    expect(stderr).toContain('without using a database that dsp started');
+    expect(stdout).toContain('incomplete recording of 1 request');
+  });
+
+  test('keeps the log of a service that does not start', full, async () => {
+    project.write('broken.mjs', config.replace('server.mjs', 'missing.mjs'));
+    const { exitCode, stderr } = await project.dsp('record', '--config', 'broken.mjs');
+    expect(exitCode, stderr).toBe(69);
+    expect(readFileSync(/\S+stderr\.log/.exec(stderr)![0], 'utf8')).toContain('missing.mjs');
+  });
+
   test('records until Ctrl-C without a command', full, async () => {
     const { child, match: url } = await startRecording([], /http:\S+(?= until Ctrl-C)/);
     await fetch(`${url}/login`);

@@ -1,7 +1,7 @@
 /** The work of `dsp record`: starts the system, and writes its traffic to a HAR file. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { environmentError } from '../../core/errors.ts';
+import { environmentError, usageError } from '../../core/errors.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { Unexplorable } from '../../explore/seams.ts';
@@ -13,12 +13,12 @@ import { runTestCommand } from '../../traffic/test-command.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { usesDatabases } from '../phases/unused-databases.ts';
 import { beginRedaction } from '../recording/redaction.ts';
-import { incompleteNameOf, replaceFile } from './recording-file.ts';
+import { incompleteNameOf, saveRecording } from './recording-file.ts';
 import { isStore } from './refusals.ts';
-import { type ServeOptions, serveSystem } from './serve-system.ts';
+import { type SystemOptions, serveSystem } from './serve-system.ts';
 import { recordedServiceOf, testEnvironmentOf } from './test-environment.ts';
 
-export interface RecordTrafficOptions extends ServeOptions {
+export interface RecordTrafficOptions extends SystemOptions {
   readonly file: string;
   readonly port: number | undefined;
   /** Without one, the recording lasts until `signal` aborts. */
@@ -48,12 +48,7 @@ export async function recordTraffic(plan: Plan, options: RecordTrafficOptions): 
       if (outcome !== 'finished')
         options.onWarning?.(`${node} exited with ${how}${error ? `: ${error}` : ''}`);
     });
-    const writeCount = await recordAndSave(run, join(scratchFolder, 'traffic.har'), options);
-    // The check gives up at once on an aborted signal, and Ctrl-C is the usual end.
-    if (writeCount > 0 && !(await usesDatabases({ ...run, signal: run.stopNow }, run.interpreter)))
-      options.onWarning?.(
-        'the service used none of the databases that dsp started, so it may have written to yours: check its environment in the configuration',
-      );
+    await recordAndSave(run, join(scratchFolder, 'traffic.har'), options);
   });
 }
 
@@ -71,14 +66,23 @@ async function requireOwnDatabases({ cluster, resolved, guard }: ActiveRun): Pro
   }
 }
 
-/** Returns the number of writes. Only a finished file leaves `draft`. */
+async function requireUsedDatabases(run: ActiveRun): Promise<void> {
+  if (await usesDatabases({ ...run, signal: run.stopNow }, run.interpreter)) return;
+  throw usageError(
+    'the service has accepted a write without using a database that dsp started, so it may be changing yours',
+    "give it the URL of the database's role, in the environment of its own role",
+  );
+}
+
+/** Only a finished file leaves `draft`. */
 async function recordAndSave(
   run: ActiveRun,
   draft: string,
   options: RecordTrafficOptions,
-): Promise<number> {
+): Promise<void> {
   let requestCount = 0;
   let writeCount = 0;
+  let hasCheckedDatabases = false;
   // The file's origin is the recorder's URL, which is known only once it listens.
   const writing = Promise.withResolvers<HarWriter>();
   const recorder = await openRecorder({
@@ -90,7 +94,11 @@ async function recordAndSave(
       if (entry === undefined) return;
       await (await writing.promise).add(entry);
       requestCount++;
-      if (!isReadMethod(entry.request.method)) writeCount++;
+      if (isReadMethod(entry.request.method)) return;
+      writeCount++;
+      if (hasCheckedDatabases || entry.response.status >= 400) return;
+      hasCheckedDatabases = true;
+      await requireUsedDatabases(run);
     },
   });
   let isComplete = false;
@@ -100,17 +108,17 @@ async function recordAndSave(
     await writing.promise;
     options.onListening(recorder.url);
     await produceTraffic(run, recorder, options);
+    await recorder[Symbol.asyncDispose]();
     isComplete = !run.cluster.lost.aborted;
   } finally {
     await (await writing.promise).close();
     if (requestCount > 0) {
       const mayReplace = isComplete || !existsSync(options.file);
       const file = mayReplace ? options.file : incompleteNameOf(options.file);
-      await replaceFile(file, draft);
+      await saveRecording(file, draft);
       options.onSaved({ file, isComplete, requestCount, writeCount, skipped: recorder.skipped });
     }
   }
-  return writeCount;
 }
 
 function produceTraffic(

@@ -24,7 +24,7 @@ export const incompleteNameOf = (file: string): string =>
   `${file.replace(/\.har$/i, '')}.incomplete.har`;
 
 /** The draft may be on another file system, so it is copied before it is renamed. */
-export async function replaceFile(file: string, draft: string): Promise<void> {
+export async function saveRecording(file: string, draft: string): Promise<void> {
   const target = realPath(resolve(file));
   const copy = `${target}.${process.pid}.tmp`;
   try {

@@ -1,6 +1,6 @@
 /**
- * Starts the system of an exploration's plan, and keeps it running while the caller uses it. There
- * is no history and no verdict, and the run's folder is temporary.
+ * Starts the system of an exploration's plan, and keeps it running while the caller uses it. It
+ * has neither a history nor a verdict, and the run's folder is temporary.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,14 +15,14 @@ import type { Definitions } from '../plan/definitions.ts';
 import { resolvePlan, runtimeOf } from '../plan/plan.ts';
 import type { RunOptions } from '../run-options.ts';
 
-export interface ServeOptions extends Pick<RunOptions, 'signal' | 'stopNow' | 'onWarning'> {
+export interface SystemOptions extends Pick<RunOptions, 'signal' | 'stopNow' | 'onWarning'> {
   readonly definitions: Definitions;
 }
 
 /** `use` also gets a private folder, which is removed after any end. */
 export async function serveSystem(
   plan: Plan,
-  { definitions, signal, stopNow, onWarning }: ServeOptions,
+  { definitions, signal, stopNow, onWarning }: SystemOptions,
   use: (run: ActiveRun, scratchFolder: string) => Promise<void>,
 ): Promise<void> {
   const log = (): void => {};

@@ -43,10 +43,14 @@ export class HarWriter {
 
   /** May be called more than once. */
   close(): Promise<void> {
-    this.#closed ??= this.#append('\n]}}\n')
-      .then(() => this.#file.sync())
-      .finally(() => this.#file.close());
+    this.#closed ??= this.#finish();
     return this.#closed;
+  }
+
+  async #finish(): Promise<void> {
+    await using file = this.#file;
+    await this.#append('\n]}}\n');
+    await file.sync();
   }
 
   #append(text: string): Promise<void> {

@@ -27,7 +27,7 @@ export interface ProxiedService {
   readonly closed: AbortSignal;
 }
 
-export interface ClientCall {
+export interface ProxiedCall {
   /** With the headers as the client sent them. */
   readonly request: TrafficRequest;
   /** The remainder of a body that exceeds the limit. */
@@ -42,10 +42,10 @@ export type PassResult = TrafficEntry | { readonly why: string };
  * Reads a request before it gets its turn, so that a slow client delays no other. Resolves to
  * undefined if the client leaves first.
  */
-export function readClientCall(
+export function readProxiedCall(
   incoming: IncomingMessage,
   client: ServerResponse,
-): Promise<ClientCall | undefined> {
+): Promise<ProxiedCall | undefined> {
   return new Promise((resolve) => {
     const chunks: Buffer[] = [];
     let length = 0;
@@ -66,7 +66,7 @@ export function readClientCall(
 }
 
 /** Resolves when the response has ended, or as soon as it is known to be an event stream. */
-export function passRequest(service: ProxiedService, call: ClientCall): Promise<PassResult> {
+export function passRequest(service: ProxiedService, call: ProxiedCall): Promise<PassResult> {
   const { request, rest, client } = call;
   const { method, body } = request;
   // A write whose client has left would have reached the service, so it continues.
@@ -105,7 +105,7 @@ export function passRequest(service: ProxiedService, call: ClientCall): Promise<
 
 function passResponse(
   { ownAddresses }: ProxiedService,
-  { request, rest, client }: ClientCall,
+  { request, rest, client }: ProxiedCall,
   message: IncomingMessage,
   resolve: (result: PassResult) => void,
 ): void {
