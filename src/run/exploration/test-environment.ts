@@ -32,6 +32,11 @@ export function recordedServiceOf(
   const port = roleAt({ system, topology }, node).ports?.client;
   return {
     upstream: clientAddresses![node]!,
-    aliases: [nodes.address!(node), ...(port === undefined ? [] : [{ host: node, port }])],
+    aliases: [
+      nodes.address!(node),
+      ...(port === undefined ? [] : [{ host: node, port }]),
+      // A service that is set up for actions calls itself `http://localhost`, which is their host.
+      { host: 'localhost', port: 80 },
+    ],
   };
 }

@@ -38,8 +38,10 @@ export function omitsResponseBody(entry: HarFields, { request, response }: Entry
   const content = responseContentOf(entry);
   const isSaved = stringIn(content['text']) !== '' || attachmentNameOf(content) !== '';
   const isRedirect = response.status >= 300 && response.status < 400;
-  const size = Number(stringIn(content['size']));
-  return !isSaved && !isRedirect && request.method !== 'HEAD' && size > 0;
+  // Playwright has no size for a body that it was too late to fetch.
+  const sizes = [stringIn(content['size']), headerOf(response, 'content-length')];
+  const hadBody = sizes.some((size) => Number(size) > 0);
+  return !isSaved && !isRedirect && request.method !== 'HEAD' && hadBody;
 }
 
 export function requestBodyOf(

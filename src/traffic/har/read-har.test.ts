@@ -150,11 +150,16 @@ describe('the entries', () => {
   test('are counted if the body of their response was not saved', async () => {
     const har = await open([
       harEntry('POST /omitted', {}, { content: { size: 2 } }),
+      harEntry(
+        'POST /late',
+        {},
+        { content: { size: -1 }, headers: harHeaders('Content-Length: 2') },
+      ),
       harEntry('POST /saved', {}, { content: { size: 2, text: '{}' } }),
       harEntry('POST /empty', {}, { content: { size: 0 } }),
       harEntry('POST /redirect', {}, { status: 302, content: { size: 2 } }),
     ]);
-    expect(har.omittedResponseCount).toBe(1);
+    expect(har.omittedResponseCount).toBe(2);
   });
 
   test('that look like assets stay if they may give a token, and a 304 becomes a 200', async () => {
