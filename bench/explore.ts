@@ -1,37 +1,65 @@
 /**
- * The speed of `dsp explore`: `npm run bench:explore -- [reset] [SERVICE…]`, by default all. It
- * needs PostgreSQL, MariaDB, Redis, and `npm install` in `examples/services` or in `--gallery`.
+ * The speed of `dsp explore`: `npm run bench:explore -- [reset] [SERVICE…] [APPLICATION…]`, by
+ * default the resets and the gallery. It needs PostgreSQL, MariaDB, Redis, and `npm install` in
+ * `examples/services` or in `--gallery`.
  *
  * For each service: a whole exploration, and `dsp test` with random faults, seed after seed, until
- * it fails. CPU seconds are those of the whole host, which must be idle otherwise.
+ * it fails. For `vendure`, `unleash` and `gitea`: an exploration for each of the `--plans`.
+ *
+ *     --build FOLDER       measures another build of dsp
+ *     --installed FOLDER   has the applications, as FOLDER/NAME; otherwise they are installed
+ *     --time-limit S       for each exploration of an application
+ *     --explore-only       leaves out `dsp test`
+ *     --out FOLDER         keeps the results
+ *
+ * CPU seconds are those of dsp and all that it starts, so the host may be busy. The other figures
+ * need an idle one.
  */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { execa } from 'execa';
 import { createConnection } from 'mysql2/promise';
 import pg from 'pg';
+import { checkout } from '../scripts/applications/install.ts';
 import { readGallery } from '../scripts/examples/gallery.ts';
-import type { ExploreMarks } from '../src/core/model/explore.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import { openState } from '../src/explore/state/state.ts';
 import { temporaryFolder } from '../src/runtimes/leftovers/temporary-folder.ts';
 import { installedMariadb, postgresql, startServer } from '../test/support/driver-servers.ts';
-import { builtDsp } from './built-dsp.ts';
+import { applicationNames, flagsByPlan, measureApplication } from './explore-applications.ts';
+import { describeMoment, describeTrials, measure, readExploration } from './explore-run.ts';
+import { linkProject } from './linked-project.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    gallery: { type: 'string', default: join(import.meta.dirname, '../examples/services') },
+    gallery: { type: 'string', default: join(checkout, 'examples/services') },
     resets: { type: 'string', default: '10000' },
+    build: { type: 'string', default: checkout },
+    installed: { type: 'string' },
+    plans: { type: 'string', default: Object.keys(flagsByPlan).join() },
+    'time-limit': { type: 'string' },
+    'explore-only': { type: 'boolean', default: false },
+    out: { type: 'string' },
   },
 });
+const plans = values.plans.split(',');
+if (!plans.every((plan) => Object.hasOwn(flagsByPlan, plan)))
+  throw new Error(`--plans takes some of ${Object.keys(flagsByPlan).join()}`);
 const all = readGallery().flatMap(({ name, build }) => (build === undefined ? [name] : []));
 const randomFaults =
   '--nemesis lost-reply,restart,kill,pause,partition --fault-seconds 1-1.5 --calm-seconds 2-4 --concurrency 20 --time-limit 15';
+using scratch = temporaryFolder();
+const settings = {
+  build: resolve(values.build),
+  installed: values.installed && resolve(values.installed),
+  plans,
+  timeLimit: values['time-limit'],
+  out: resolve(values.out ?? scratch.path),
+};
 
 for (const name of positionals.length > 0 ? positionals : ['reset', ...all])
-  if (name !== 'reset') await compare(name);
+  if (applicationNames.includes(name)) await measureApplication(name, settings);
+  else if (name !== 'reset') await compare(name);
   else
     for (const kind of ['PostgreSQL', 'MariaDB'] as const) {
       await measureReset(kind, 1000, 200);
@@ -77,64 +105,22 @@ async function measureReset(
 }
 
 async function compare(service: string): Promise<void> {
-  using out = temporaryFolder();
-  const explored = await measure(service, 'explore', out.path);
-  const [header, ...marks] = readFileSync(join(out.path, 'latest/history.jsonl'), 'utf8')
-    .trim()
-    .split('\n')
-    .map(
-      (line) =>
-        JSON.parse(line) as { startedAt: string; f: string; timeNs: number; value: unknown },
-    );
-  const readyMs =
-    Date.parse(header!.startedAt) + marks.find(({ f }) => f === 'set-up')!.timeNs / 1e6;
-  const ended = marks.find(({ f }) => f === 'explore-ended')?.value as
-    | ExploreMarks['explore-ended']
-    | undefined;
-  const trials = ended?.coverage.reduce((sum, { tried }) => sum + tried, 0) ?? 0;
-  const gapsNs = marks.flatMap(({ f, timeNs }, i) =>
-    f === 'explore-trial' ? [timeNs - marks[i - 1]!.timeNs] : [],
-  );
-  const rate = (gapsNs.length * 1e9) / gapsNs.reduce((sum, gap) => sum + gap, 0);
-  const medianMs = gapsNs.toSorted((a, b) => a - b)[gapsNs.length >> 1]! / 1e6;
-  const tested = await measure(
-    service,
-    `test ${randomFaults} --seed 1 --until-fail --repeat 10 --no-shrink`,
-    out.path,
-  );
-  const { found } = explored;
+  const { build } = settings;
+  const gallery = resolve(values.gallery);
+  const copy = join(settings.out, 'gallery');
+  linkProject(gallery, copy, build, [service, 'shared']);
+  const place = { build, cwd: join(copy, service), out: join(settings.out, service) };
+  const explored = await measure({ ...place, command: 'explore' });
+  const figures = readExploration(place.out);
+  const ready = explored.momentAt(figures.readyMs);
+  const found = explored.findings.find(({ line }) => line.startsWith('violation:'))?.at;
   console.log(`${service}
-  dsp explore: ${found ? `found in ${found.text}, ${((found.atMs - readyMs) / 1000).toFixed(1)} s after the service was ready (goal 5)` : 'NO VIOLATION'}; ended in ${explored.end.text}
-  ${rate.toFixed(1)} trials a second (goal 20), the median in ${medianMs.toFixed(0)} ms; ${trials} in ${ended?.seconds} s with references and restarts
-  dsp test: ${tested.exitCode === 1 ? 'found' : 'NOT FOUND'} in ${tested.end.text}`);
-  if (found && tested.exitCode === 1)
-    console.log(`  ${(tested.end.seconds / found.seconds).toFixed(1)} times sooner (goal 5)`);
-}
-
-async function measure(service: string, command: string, out: string) {
-  const beganMs = Date.now();
-  const before = hostCpuSeconds();
-  const sample = () => {
-    const atMs = Date.now();
-    const seconds = (atMs - beganMs) / 1000;
-    return {
-      atMs,
-      seconds,
-      text: `${seconds.toFixed(1)} s (${(hostCpuSeconds() - before).toFixed(1)} CPU s)`,
-    };
-  };
-  const options = { cwd: join(values.gallery, service), reject: false };
-  const running = execa(process.execPath, builtDsp(...command.split(' '), '--out', out), options);
-  let found: ReturnType<typeof sample> | undefined;
-  for await (const line of running.iterable({ from: 'stderr' }))
-    if (line.startsWith('violation:')) found ??= sample();
-  const { exitCode = Infinity, stderr } = await running;
-  if (exitCode > 2) throw new Error(stderr);
-  return { exitCode, found, end: sample() };
-}
-
-/** The times of child processes lack those that still run, or die with their parent. */
-function hostCpuSeconds(): number {
-  const [, user, nice, system] = readFileSync('/proc/stat', 'latin1').split(/ +/).map(Number);
-  return (user! + nice! + system!) / 100;
+  dsp explore: ${found ? `found in ${describeMoment(found)}, ${(found.seconds - ready.seconds).toFixed(1)} s after the service was ready (goal 5)` : 'NO VIOLATION'}; ended in ${describeMoment(explored.end)}
+  goal 20 trials a second: ${describeTrials(figures)}`);
+  if (values['explore-only']) return;
+  const command = `test ${randomFaults} --seed 1 --until-fail --repeat 10 --no-shrink`;
+  const { exitCode, end } = await measure({ ...place, command });
+  console.log(`  dsp test: ${exitCode === 1 ? 'found' : 'NOT FOUND'} in ${describeMoment(end)}`);
+  if (found && exitCode === 1)
+    console.log(`  ${(end.seconds / found.seconds).toFixed(1)} times sooner (goal 5)`);
 }

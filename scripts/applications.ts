@@ -7,13 +7,12 @@
  *     npm run applications -- --write         also records the times for the track record
  */
 import { writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { missingPrograms } from '../src/cli/init/programs.ts';
 import { exitStatus, messageOf } from '../src/core/errors.ts';
 import { expectationsOf, mismatchOf } from './applications/expectation.ts';
-import { checkout, install } from './applications/install.ts';
+import { checkout, install, installsFolder } from './applications/install.ts';
 import {
   manifestFile,
   readApplications,
@@ -30,10 +29,6 @@ interface Run {
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
-const cache = resolve(
-  process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'),
-  'dsp-applications',
-);
 const write = process.argv.includes('--write');
 const names = process.argv.slice(2).filter((argument) => argument !== '--write');
 const runs = new Map<string, Run>();
@@ -62,7 +57,7 @@ for (const application of selected()) {
 
 if (write) writeTables(new URL('../docs/start/track-record.md', import.meta.url));
 say(`cases: ${counts.passed} as expected, ${counts.failed} failed, ${counts.skipped} skipped`);
-say(`installs and reports are in ${cache}`);
+say(`installs and reports are in ${installsFolder}`);
 process.exitCode = counts.failed === 0 && counts.passed > 0 ? 0 : 1;
 
 function selected(): readonly Application[] {
@@ -81,7 +76,7 @@ async function runCase(application: Application, testCase: Case): Promise<number
   const seconds: number[] = [];
   for (const expectation of expectationsOf(testCase)) {
     say(`${application.name} ${expectation.version}: dsp ${testCase.arguments}`);
-    const folder = await install(application, expectation.version, cache);
+    const folder = await install(application, expectation.version, installsFolder);
     const { exitCode, all, durationMs } = await runDsp(folder, testCase.arguments);
     const mismatch = mismatchOf(expectation, exitCode, all);
     if (mismatch !== undefined) throw new Error(`${mismatch}\n${all}`);

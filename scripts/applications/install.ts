@@ -1,12 +1,18 @@
 /** Installs one release of an application into a cache folder, where later runs reuse it. */
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
-import { join } from 'node:path';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import type { Application } from './manifest.ts';
 
 export const checkout = fileURLToPath(new URL('../..', import.meta.url));
+
+export const installsFolder = resolve(
+  process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'),
+  'dsp-applications',
+);
 
 /** Returns a folder with the release, the current configuration, and a link to this checkout. */
 export async function install(

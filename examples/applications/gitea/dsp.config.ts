@@ -1,4 +1,4 @@
-import { defineConfig, defineSystem, defineWorkload, postgres } from 'dsp-harness';
+import { defineConfig, defineSystem, defineWorkload, postgres, type Http } from 'dsp-harness';
 
 const gitea = defineSystem({
   roles: {
@@ -22,40 +22,18 @@ const as = (name: string) => ({
 });
 const repo = '/api/v1/repos/boss/product';
 
-const issues = defineWorkload({
+const shared = {
   system: gitea,
   keys: 'fresh',
-  async setUp({ http }) {
-    await http.post('/api/v1/user/repos', { name: 'product' }, as('boss'));
-    const tokens: string[] = [];
-    for (const name of ['ann', 'bob']) {
-      await http.post(
-        '/api/v1/admin/users',
-        { username: name, email: `${name}@example.test`, password, must_change_password: false },
-        as('boss'),
-      );
-      await http.put(`${repo}/collaborators/${name}`, { permission: 'write' }, as('boss'));
-      const { sha1 } = await http.post(
-        `/api/v1/users/${name}/tokens`,
-        { name: 'tests', scopes: ['all'] },
-        as(name),
-      );
-      tokens.push(sha1);
-    }
-    return tokens;
-  },
-  login({ http, client, data }) {
-    http.headers.authorization = `token ${data[client % data.length]}`;
-  },
-  async prepare({ http, key }) {
-    const issue = await http.post(`${repo}/issues`, {
-      title: `issue ${key}`,
-      body: 'It does not work.',
-    });
-    return { issue: `${repo}/issues/${issue.number}` };
-  },
+  setUp: createTeam,
+  login: useToken,
+  prepare: openIssue,
   // A background queue writes the notifications.
   explore: { ignore: ['notification'] },
+} as const;
+
+const issues = defineWorkload({
+  ...shared,
   actions: {
     comment: ({ http, prepared, id }) =>
       http.post(`${prepared.issue}/comments`, { body: `comment ${id}` }),
@@ -63,11 +41,54 @@ const issues = defineWorkload({
   },
 });
 
+const edits = defineWorkload({
+  ...shared,
+  actions: {
+    comment: ({ http, prepared, id }) =>
+      http.post(`${prepared.issue}/comments`, { body: `comment ${id}` }),
+    rename: ({ http, prepared, id }) => http.patch(prepared.issue, { title: `title ${id}` }),
+    close: ({ http, prepared }) => http.patch(prepared.issue, { state: 'closed' }),
+  },
+});
+
 export default defineConfig({
   systems: { gitea },
-  workloads: { issues },
+  workloads: { issues, edits },
   system: 'gitea',
   workload: 'issues',
   network: 'own',
   operationTimeoutMs: 10_000,
 });
+
+/** Creates the repository and two collaborators, and returns their tokens. */
+async function createTeam({ http }: { http: Http }): Promise<string[]> {
+  await http.post('/api/v1/user/repos', { name: 'product' }, as('boss'));
+  const tokens: string[] = [];
+  for (const name of ['ann', 'bob']) {
+    await http.post(
+      '/api/v1/admin/users',
+      { username: name, email: `${name}@example.test`, password, must_change_password: false },
+      as('boss'),
+    );
+    await http.put(`${repo}/collaborators/${name}`, { permission: 'write' }, as('boss'));
+    const { sha1 } = await http.post(
+      `/api/v1/users/${name}/tokens`,
+      { name: 'tests', scopes: ['all'] },
+      as(name),
+    );
+    tokens.push(sha1);
+  }
+  return tokens;
+}
+
+function useToken({ http, client, data }: { http: Http; client: number; data: string[] }): void {
+  http.headers.authorization = `token ${data[client % data.length]}`;
+}
+
+async function openIssue({ http, key }: { http: Http; key: number }): Promise<{ issue: string }> {
+  const issue = await http.post(`${repo}/issues`, {
+    title: `issue ${key}`,
+    body: 'It does not work.',
+  });
+  return { issue: `${repo}/issues/${issue.number}` };
+}

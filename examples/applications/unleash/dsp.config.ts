@@ -1,4 +1,4 @@
-import { defineConfig, defineSystem, defineWorkload, postgres } from 'dsp-harness';
+import { defineConfig, defineSystem, defineWorkload, postgres, type Http } from 'dsp-harness';
 
 const unleash = defineSystem({
   roles: {
@@ -23,16 +23,20 @@ const unleash = defineSystem({
 
 const features = '/api/admin/projects/default/features';
 
-const flags = defineWorkload({
+const shared = {
   system: unleash,
   keys: 'fresh',
-  login: ({ http }) =>
+  login: ({ http }: { http: Http }) =>
     http.post('/auth/simple/login', { username: 'admin', password: 'unleash4all' }),
+  // Unleash writes these in the background, or on every request.
+  explore: { ignore: ['feature_lifecycles', 'events.announced', 'unleash_session'] },
+} as const;
+
+const flags = defineWorkload({
+  ...shared,
   async prepare({ http, key }) {
     for (const name of [`${key}-a`, `${key}-b`]) await http.post(features, { name });
   },
-  // Unleash writes these in the background, or on every request.
-  explore: { ignore: ['feature_lifecycles', 'events.announced', 'unleash_session'] },
   actions: {
     // Consecutive requests ask for opposite dependencies, of which Unleash allows only one.
     depend({ http, key, id }) {
@@ -42,9 +46,25 @@ const flags = defineWorkload({
   },
 });
 
+const edits = defineWorkload({
+  ...shared,
+  prepare: ({ http, key }) => http.post(features, { name: `flag-${key}` }),
+  actions: {
+    describe: ({ http, key, id }) =>
+      http.patch(`${features}/flag-${key}`, [
+        { op: 'replace', path: '/description', value: `description ${id}` },
+      ]),
+    retype: ({ http, key }) =>
+      http.patch(`${features}/flag-${key}`, [
+        { op: 'replace', path: '/type', value: 'experiment' },
+      ]),
+    enable: ({ http, key }) => http.post(`${features}/flag-${key}/environments/development/on`, {}),
+  },
+});
+
 export default defineConfig({
   systems: { unleash },
-  workloads: { flags },
+  workloads: { flags, edits },
   system: 'unleash',
   workload: 'flags',
   network: 'own',

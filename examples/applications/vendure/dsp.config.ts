@@ -68,9 +68,20 @@ const guests = defineWorkload({
   actions: { identify: ({ http, data, key }) => visit(http, [addItem(data), setGuest(key)]) },
 });
 
+const edits = defineWorkload({
+  ...shared,
+  login: ({ http }) => logIn(http),
+  prepare: ({ http }) => createProduct(http, 10),
+  actions: {
+    reprice: ({ http, prepared, id }) => updateVariant(http, prepared, `price: ${2000 + id}`),
+    restock: ({ http, prepared, id }) => updateVariant(http, prepared, `stockOnHand: ${20 + id}`),
+    relabel: ({ http, prepared, id }) => updateVariant(http, prepared, `sku: "mug-${id}"`),
+  },
+});
+
 export default defineConfig({
   systems: { vendure },
-  workloads: { coupons, stock, guests },
+  workloads: { coupons, stock, guests, edits },
   system: 'vendure',
   workload: 'coupons',
   network: 'own',
@@ -101,8 +112,7 @@ async function visit(http: Http, mutations: readonly string[]): Promise<void> {
 
 /** Logs in as the administrator, and returns the id of a new variant that costs 1000. */
 async function createProduct(http: Http, stockOnHand: number): Promise<string> {
-  if (http.cookies.get('session') === undefined)
-    await admin(http, 'login(username: "superadmin", password: "superadmin") { __typename }');
+  if (http.cookies.get('session') === undefined) await logIn(http);
   const product = await admin(
     http,
     `createProduct(input: {
@@ -118,6 +128,12 @@ async function createProduct(http: Http, stockOnHand: number): Promise<string> {
   );
   return variant.id;
 }
+
+const logIn = (http: Http) =>
+  admin(http, 'login(username: "superadmin", password: "superadmin") { __typename }');
+
+const updateVariant = (http: Http, variant: string, field: string) =>
+  admin(http, `updateProductVariants(input: { id: ${variant}, ${field} }) { id }`);
 
 const admin = (http: Http, mutation: string) => mutate(http, '/admin-api', mutation);
 
