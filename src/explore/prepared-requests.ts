@@ -201,7 +201,7 @@ export class PreparedRequests {
       const { action, node } = this.participants.actors[actor]!;
       const usualMs = this.#usualMs[actor] ?? 0;
       const timeoutMs = boundMs + timeoutFactor * usualMs;
-      return { actor, node, usualMs, send: () => action.send(timeoutMs, node) };
+      return { actor, node, usualMs, line: action.line, send: () => action.send(timeoutMs, node) };
     });
     const replies = await scheduler.send(requests);
     if (isUndisturbed && replies[0]!.outcome === 'accepted')

@@ -37,6 +37,8 @@ export interface AnnouncedRequest {
   readonly node: NodeId;
   /** How long the request takes undisturbed. The scheduler's timeouts grow with it. */
   readonly usualMs: number;
+  /** Such as `POST /orders`. It helps to recognise the request in a later race. */
+  readonly line?: string | undefined;
 }
 
 /** Names a statement to its database, which can pause it or tell whether it waits for a lock. */

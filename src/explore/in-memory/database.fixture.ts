@@ -34,7 +34,7 @@ export interface ServerSession {
 class SqlFailure extends Error {}
 
 const statuses = { idle: 'I', 'in-transaction': 'T', aborted: 'E' };
-const select = /^SELECT balance FROM wallets WHERE id = (\d+)( FOR UPDATE)?$/;
+const select = /^SELECT balance FROM wallets WHERE id = (\d+)( FOR UPDATE( NOWAIT)?)?$/;
 const update = /^UPDATE wallets SET balance = (balance \+ )?(\d+) WHERE id = (\d+)$/;
 const slowSelect = /^SELECT pg_sleep\(([\d.]+)\) FROM wallets$/;
 
@@ -118,7 +118,9 @@ export class MemoryDatabase {
     }
     const read = (id: number) => session.writes.get(id) ?? this.balanceOf(id);
     if (select.test(sql)) {
-      const [, id, locks] = select.exec(sql)!;
+      const [, id, locks, isImpatient] = select.exec(sql)!;
+      if (isImpatient && (this.#lockHolders.get(Number(id)) ?? session) !== session)
+        throw new SqlFailure('55P03');
       if (locks) await this.#lock(session, Number(id));
       return oneRow(read(Number(id)));
     }

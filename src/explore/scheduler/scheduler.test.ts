@@ -3,7 +3,13 @@ import { describe, expect, test } from 'vitest';
 import type { Disturbance, Failure, Race, Statement } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { api1, api2, type Handler, MemoryCluster } from '../in-memory/cluster.fixture.ts';
+import {
+  api1,
+  api2,
+  type Handler,
+  MemoryCluster,
+  type Query,
+} from '../in-memory/cluster.fixture.ts';
 import {
   addTen,
   inTransaction,
@@ -219,6 +225,102 @@ describe('timeouts', () => {
     expect(msBetween(statements, 1, 2)).toBeGreaterThan(3000);
     expect(msBetween(statements, 1, 2)).toBeLessThan(10_000);
     expect(statuses).toEqual(['200', '200']);
+  });
+});
+
+describe('locks that an earlier race has shown', () => {
+  const durationMs = ({ statements }: { statements: readonly Statement[] }): number =>
+    msBetween(statements, 0, statements.length - 1);
+
+  /** Tries for the row's lock every 50 ms. `otherwise` follows the last attempt. */
+  function spinning(cluster: MemoryCluster, attemptsMax: number, otherwise: Handler): Handler {
+    const deposit = (query: Query) =>
+      inTransaction(query, async () => {
+        const balance = await query(`${selectBalance(1)} FOR UPDATE NOWAIT`);
+        await query(`UPDATE wallets SET balance = ${balance + 10} WHERE id = 1`);
+      });
+    return async (query) => {
+      for (let attempt = 0; attempt < attemptsMax; attempt++) {
+        if (
+          await deposit(query).then(
+            () => true,
+            () => false,
+          )
+        )
+          return 200;
+        await cluster.sleep(50);
+      }
+      return otherwise(query);
+    };
+  }
+
+  function spinners(attemptsMax: number, otherwise: Handler = async () => 409) {
+    const cluster = new MemoryCluster();
+    const handler = spinning(cluster, attemptsMax, otherwise);
+    return scenario([handler, handler], undefined, cluster);
+  }
+
+  test('a spin is sat out once, and later races end alike without the wait', async () => {
+    const requests = spinners(Infinity);
+    const first = await requests.race('A UPDATE');
+    const later = await requests.race('A COMMIT');
+    expect(durationMs(first)).toBeGreaterThan(3000);
+    expect(durationMs(later)).toBeLessThan(150);
+    for (const raced of [first, later])
+      expect(raced).toMatchObject({ statuses: ['200', '200'], balance: 20, hasFired: true });
+  });
+
+  test('a request that gives up does so in one race, and in its repetition', async () => {
+    const requests = spinners(20);
+    expect((await requests.race('A UPDATE')).statuses).toEqual(['200', '409']);
+    expect(durationMs(await requests.race('A COMMIT'))).toBeLessThan(150);
+    expect((await requests.race('A UPDATE')).statuses).toEqual(['200', '409']);
+  });
+
+  test('a request that goes on without the lock is waited for in each race', async () => {
+    const requests = spinners(20, (query) => readThenWrite(query, 2));
+    for (const label of ['A UPDATE', 'A COMMIT']) {
+      await requests.race(label);
+      expect(requests.cluster.database.balanceOf(2)).toBe(10);
+    }
+  });
+
+  const steps = ['BEGIN', selectBalance(1), addTen(1), 'COMMIT', selectBalance(3)];
+
+  /** Without the mutex, a request starts just after the short silence of a known lock has ended. */
+  function longUnderMutex(cluster: MemoryCluster, state: { isLocking: boolean }): Handler {
+    let last: Promise<unknown> = Promise.resolve();
+    return async (query) => {
+      const work = async () => {
+        for (const sql of [...steps, 'BEGIN', selectBalance(2), 'ROLLBACK']) await query(sql);
+      };
+      await (state.isLocking ? (last = last.then(work)) : cluster.sleep(26).then(work));
+    };
+  }
+
+  test('a mutex is sat out only where the holder may not have it', async () => {
+    const cluster = new MemoryCluster();
+    const handler = longUnderMutex(cluster, { isLocking: true });
+    const requests = scenario([handler, handler], undefined, cluster);
+    const first = await requests.race('A UPDATE');
+    const inside = await requests.race('A COMMIT');
+    expect(durationMs(first)).toBeGreaterThan(250);
+    expect(durationMs(inside)).toBeLessThan(50);
+    expect(inside).toMatchObject({ order: first.order, balance: 20, hasFired: true });
+    expect(durationMs(await requests.race('A ROLLBACK'))).toBeGreaterThan(250);
+  });
+
+  test('a race has not fired if the request was only slow, and the next one waits', async () => {
+    const cluster = new MemoryCluster();
+    const state = { isLocking: true };
+    const handler = longUnderMutex(cluster, state);
+    const requests = scenario([handler, handler], undefined, cluster);
+    await requests.race('A UPDATE');
+    state.isLocking = false;
+    expect((await requests.race('A COMMIT')).hasFired).toBe(false);
+    const { hasFired, order } = await requests.race('A COMMIT');
+    expect(hasFired).toBe(true);
+    expect(order.indexOf('B SELECT')).toBeLessThan(order.indexOf('A COMMIT'));
   });
 });
 

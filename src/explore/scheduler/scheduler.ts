@@ -121,7 +121,12 @@ export function openScheduler(
         disturbance?.kind === 'kill' ? new PendingKill(relay, killAndRestart, signal) : undefined;
     },
     async send(requests) {
-      const announced = requests.map(({ actor, node, usualMs }) => ({ actor, node, usualMs }));
+      const announced = requests.map(({ actor, node, usualMs, line }) => ({
+        actor,
+        node,
+        usualMs,
+        line,
+      }));
       const first = await relay.announce(announced);
       // `first` is null unless the requests race. In a race, the relay decides when the second is
       // due.

@@ -29,6 +29,7 @@ import { Callbacks } from './callbacks.ts';
 import type { ClientRequest, HeldChunk, ScheduledChannel, TrackedStatement } from './channel.ts';
 import { ArmedFailure, injectableErrors, outageErrorsOf } from './failures.ts';
 import { type ArmedIntervention, armIntervention, Kill } from './interventions.ts';
+import { type Contender, KnownLocks, LockWatch } from './known-locks.ts';
 import { PollGate } from './poll-gate.ts';
 import { type PreemptionPoint, RaceScheduler } from './race-scheduler.ts';
 import { StatementRecorder } from './statement-recorder.ts';
@@ -61,6 +62,7 @@ export class ScheduledExecution {
   readonly #channels: ReadonlyMap<number, ScheduledChannel>;
   /** What earlier executions have shown about the service's traffic. */
   readonly #profile: TrafficProfile;
+  readonly #knownLocks: KnownLocks;
   readonly #disturbance: Disturbance | null;
   /** Whether the execution shows what its requests usually send. */
   readonly #isTypical: boolean;
@@ -76,7 +78,9 @@ export class ScheduledExecution {
     channels: ReadonlyMap<number, ScheduledChannel>,
     profile: TrafficProfile,
     { disturbance, isRetry, pace }: ExecutionKind,
+    knownLocks = new KnownLocks(),
   ) {
+    this.#knownLocks = knownLocks;
     this.#clock = clock;
     this.#channels = channels;
     this.#profile = profile;
@@ -137,8 +141,22 @@ export class ScheduledExecution {
     if (!startsRace) return null;
     const second = requests.find(({ isSent }) => !isSent)!;
     const points = this.#preemptionPointsOf(disturbance, second.node === recorder.current!.node);
-    this.race = new RaceScheduler(this.#clock, recorder, this.#channels, second, points);
+    const contenders = [this.#contenderOf(recorder.current!), this.#contenderOf(second)] as const;
+    const locks = new LockWatch(
+      this.#knownLocks,
+      recorder,
+      contenders,
+      JSON.stringify(disturbance),
+    );
+    this.race = new RaceScheduler(this.#clock, recorder, this.#channels, second, points, locks);
     return disturbance.first;
+  }
+
+  #contenderOf(request: ClientRequest): Contender {
+    return {
+      request,
+      usualIds: this.#profile.requests.get(request.actor)?.statementIds ?? new Set(),
+    };
   }
 
   responded(actor: Actor, isAccepted: boolean): void {
@@ -315,7 +333,7 @@ export class ScheduledExecution {
     if (this.#armed) return this.#armed.hasFired;
     if (this.intervention) return this.intervention.hasFired;
     // The race has not started if its requests were never announced.
-    return this.race?.hasFired ?? false;
+    return this.race?.conclude() ?? false;
   }
 
   /**

@@ -7,7 +7,8 @@
  *
  * - reaches the next preemption point, a statement at which the race's plan pauses it;
  * - waits for a database lock, or is queued behind the other request on a shared connection;
- * - has responded, and has nothing more to send, which also ends the race; or
+ * - has responded, and has nothing more to send, which also ends the race;
+ * - waits for a lock that an earlier race has shown (`known-locks.ts`); or
  * - makes no progress for too long, as when it waits for a mutex inside the service.
  *
  * With a preemption point before A's UPDATE, the order is A's SELECT, all of B, and A's UPDATE.
@@ -21,6 +22,7 @@
 import type { StatementInSession } from '../../core/seams/statement-scheduler.ts';
 import { type Clock, clockMs } from '../../core/time.ts';
 import type { ClientRequest, HeldChunk, ScheduledChannel, TrackedStatement } from './channel.ts';
+import type { LockWatch } from './known-locks.ts';
 import type { StatementRecorder } from './statement-recorder.ts';
 
 /** How long to wait for more statements from a request that has sent some in parallel, or late. */
@@ -34,6 +36,8 @@ const lockQueryBackoff = 1 / 4;
  * there can two requests wait for each other without a statement.
  */
 const silenceMsMax = { sameNode: 250, otherNode: 1500 };
+/** The silence that suffices where an earlier race has shown a lock, and its multiple of `usualMs`. */
+const knownSilence = { ms: 25, slackFactor: 2 };
 /** The limit of one turn. It is long enough for the short leases of locks to expire. */
 const turnMsMax = 3000;
 /** Each time limit is extended by this multiple of the request's undisturbed duration. */
@@ -80,6 +84,9 @@ export class RaceScheduler {
   readonly #recorder: StatementRecorder;
   readonly #channels: ReadonlyMap<number, ScheduledChannel>;
   readonly #remainingPoints: PreemptionPoint[];
+  readonly #locks: LockWatch;
+  /** How often the turn has passed. */
+  #turns = 0;
   /** The request that does not have the turn. */
   #other: ClientRequest;
   /** When the turn started, or reached its preemption point. */
@@ -102,7 +109,9 @@ export class RaceScheduler {
     channels: ReadonlyMap<number, ScheduledChannel>,
     second: ClientRequest,
     points: readonly PreemptionPoint[],
+    locks: LockWatch,
   ) {
+    this.#locks = locks;
     this.#clock = clock;
     this.#recorder = recorder;
     this.#channels = channels;
@@ -112,10 +121,11 @@ export class RaceScheduler {
   }
 
   /**
-   * Whether the race ran as planned. A later preemption point also counts if its statement was
-   * merely sent: behind a lock, a request may reach it only after the other one has finished.
+   * Returns whether the race ran as planned. A later preemption point also counts if its statement
+   * was merely sent: behind a lock, a request may reach it only after the other one has finished.
    */
-  get hasFired(): boolean {
+  conclude(): boolean {
+    if (!this.#locks.conclude()) return false;
     const sent = new Set(this.#recorder.tracked.values().map(({ facts }) => facts.id));
     return this.#hasPreempted && this.#remainingPoints.every(({ before }) => sent.has(before));
   }
@@ -249,6 +259,7 @@ export class RaceScheduler {
     const isOverdue = nowMs - waitStartMs > this.#silenceLimitMs;
     const hasFinished = this.#isIdle(nowMs) && !this.#mayHaveMoreToSend(this.#current);
     if (!hasFinished && !isOverdue) return;
+    if (this.#isFirstTurnOfSecond) this.#locks.noteResponse();
     // The other request still needs the turn: to be sent, and to own the statements that follow.
     this.#passTurn();
     this.isOver = true;
@@ -257,12 +268,25 @@ export class RaceScheduler {
   /** Times the turn out, as the request may wait for the other in a way that no database shows. */
   #stepInProgress(nowMs: number): void {
     const current = this.#current;
-    const isStuck = !this.#isRunning(current) && nowMs - current.activeMs > this.#silenceLimitMs;
-    const isTurnUsedUp = nowMs - this.#turnStartMs >= this.#turnLimitMs;
-    if (!isStuck && !isTurnUsedUp) return;
+    const silentMs = this.#isRunning(current) ? undefined : nowMs - current.activeMs;
+    const isStuck = silentMs !== undefined && silentMs > this.#silenceLimitMs;
+    const isTimedOut = isStuck || nowMs - this.#turnStartMs >= this.#turnLimitMs;
+    if (!isTimedOut && !this.#isAtKnownLock(silentMs)) return;
+    if (this.#isFirstTurnOfSecond) this.#locks.noteLostTurn(!isTimedOut);
     this.#passTurn();
     this.#timeouts += 1;
     if (this.#timeouts >= timeoutsMax) this.isOver = true;
+  }
+
+  /** `silentMs` is undefined while a server is working for the current request. */
+  #isAtKnownLock(silentMs: number | undefined): boolean {
+    if (silentMs === undefined || !this.#isFirstTurnOfSecond) return false;
+    const limitMs = knownSilence.ms + knownSilence.slackFactor * this.#current.usualMs;
+    return this.#locks.isKnownSpin || (silentMs > limitMs && this.#locks.isKnownSilence);
+  }
+
+  get #isFirstTurnOfSecond(): boolean {
+    return this.#turns === 1 && this.#hasPreempted;
   }
 
   get #turnLimitMs(): number {
@@ -293,6 +317,7 @@ export class RaceScheduler {
    */
   #passTurn(): void {
     const next = this.#other;
+    this.#turns += 1;
     this.#other = this.#current;
     this.#recorder.current = next;
     this.#preemptedAt = undefined;

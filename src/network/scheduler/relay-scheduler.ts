@@ -14,6 +14,7 @@ import type { OpenExchange, Policy } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
 import type { ScheduledChannel } from './channel.ts';
 import { ScheduledExecution } from './execution.ts';
+import { KnownLocks } from './known-locks.ts';
 import { isHousekeeping } from './templates.ts';
 import { TrafficProfile } from './traffic-profile.ts';
 
@@ -28,6 +29,7 @@ export class RelayScheduler {
   /** By the number of the connection. Connections of clients and probes are not scheduled. */
   readonly #channels = new Map<number, ScheduledChannel>();
   readonly #profile = new TrafficProfile();
+  readonly #locks = new KnownLocks();
   #execution: ScheduledExecution | undefined;
   /** Whether the service is idle, so that its statements are learned as background traffic. */
   #isLearning = false;
@@ -61,11 +63,14 @@ export class RelayScheduler {
     begin: async (originNs, disturbance, isRetry = false, pace = null) => {
       this.#execution?.end(originNs);
       this.#originNs = originNs;
-      this.#execution = new ScheduledExecution(this.#clock, this.#channels, this.#profile, {
-        disturbance,
-        isRetry,
-        pace,
-      });
+      const kind = { disturbance, isRetry, pace };
+      this.#execution = new ScheduledExecution(
+        this.#clock,
+        this.#channels,
+        this.#profile,
+        kind,
+        this.#locks,
+      );
     },
     announce: async (requests) => this.#execution?.announce(requests) ?? null,
     responded: async (actor, isAccepted = false) => this.#execution?.responded(actor, isAccepted),
