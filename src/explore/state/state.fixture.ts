@@ -122,6 +122,37 @@ export function testSqlState(open: (schema: string) => Promise<Opened>): void {
     );
   });
 
+  test('restores large changes, also to an earlier checkpoint', async () => {
+    await using opened = await open(`CREATE TABLE items (id int PRIMARY KEY, n int, note text);
+      CREATE TABLE notes (n int, note text); ${accounts}`);
+    const { state, sql } = opened;
+    const dump = async () => [
+      await sql('SELECT * FROM items ORDER BY id'),
+      await sql('SELECT * FROM notes ORDER BY n'),
+    ];
+    const rows = Array.from({ length: 600 }, (_, id) => `(${id}, ${id % 300}, 'é "a", {b}\n''')`);
+    await sql(
+      `INSERT INTO items VALUES ${rows.join()}; INSERT INTO notes SELECT n, note FROM items`,
+    );
+    const filled = await dump();
+    await state.checkpoint();
+    for (const write of ['UPDATE # SET n = n + 1000', 'DELETE FROM # WHERE n > 0']) {
+      await sql(`${write.replace('#', 'items')}; ${write.replace('#', 'notes')}`);
+      await sql('UPDATE accounts SET n = 1');
+      expect((await state.changes()).length).toBeGreaterThan(1000);
+      await state.reset();
+      expect([await dump(), await balances(sql), await state.changes()]).toEqual([
+        filled,
+        [0, 0],
+        [],
+      ]);
+    }
+    await state.rollBack();
+    expect(await state.changes()).toHaveLength(1200);
+    await state.reset();
+    expect(await dump()).toEqual([[], []]);
+  });
+
   test('describes tables, and qualifies only namesakes', async () => {
     await using opened = await open(`${accounts}; CREATE SCHEMA a; CREATE SCHEMA b;
       CREATE TABLE a.t (id int PRIMARY KEY);

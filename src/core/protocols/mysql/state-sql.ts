@@ -302,21 +302,58 @@ export const keyIn = ({ columns }: MysqlTable, image: string): string =>
     .filter((_, i) => columns[i]!.keyFlag === 'PRI')
     .join();
 
-/** Returns the statement that deletes one row: by its primary key, or else by its whole image. */
-export function remove(table: MysqlTable, image: string): string {
-  const key = keyIn(table, image);
-  const where =
-    key === allRows ? `${imageOf(table.columns)} = "${image}"` : keyCondition(table, key);
-  return `DELETE FROM ${table.id} WHERE ${where} LIMIT 1`;
+/** Returns the statements that delete rows: by their primary keys, or else by their images. */
+export function remove(table: MysqlTable, images: readonly string[]): string[] {
+  if (table.key.length === 0)
+    return images.map(
+      (image) => `DELETE FROM ${table.id} WHERE ${imageOf(table.columns)} = "${image}" LIMIT 1`,
+    );
+  const conditions = images.map((image) => keyCondition(table, keyIn(table, image)));
+  return joinedIfMany(conditions).map((condition) => `DELETE FROM ${table.id} WHERE ${condition}`);
 }
 
+/** Deletes entries of the log without a scan, which would wait for those of open transactions. */
+export const removeFromLog = (ids: readonly string[]): string[] =>
+  joinedIfMany(ids.map((id) => `id = ${id}`)).map(
+    (condition) => `DELETE _dsp.log FROM _dsp.log FORCE INDEX (PRIMARY) WHERE ${condition}`,
+  );
+
+/** From this many rows on, one statement deletes several. A small table would be scanned. */
+const jointDeletesMin = 200;
+
+const joinedIfMany = (conditions: readonly string[]): readonly string[] =>
+  conditions.length < jointDeletesMin
+    ? conditions
+    : inChunks(conditions).map((chunk) => chunk.join(' OR '));
+
 /**
- * Returns the statement that inserts a row. Computed columns are left out, because they cannot be
+ * Returns the statements that insert rows. Computed columns are left out, because they cannot be
  * assigned.
  */
-export function insert({ id, columns }: MysqlTable, image: string): string {
-  const assignments = image.split(',').map((value, i) => `${quoted(columns[i]!.name)} = ${value}`);
-  return `INSERT INTO ${id} SET ${assignments.filter((_, i) => !/VIRTUAL|STORED/.test(columns[i]!.extra)).join()}`;
+export function insert({ id, columns }: MysqlTable, images: readonly string[]): string[] {
+  const isAssigned = columns.map(({ extra }) => !/VIRTUAL|STORED/.test(extra));
+  const assigned = (values: readonly string[]) =>
+    `(${values.filter((_, i) => isAssigned[i]).join()})`;
+  const names = assigned(columns.map(({ name }) => quoted(name)));
+  const rows = images.map((image) => assigned(image.split(',')));
+  return inChunks(rows).map((chunk) => `INSERT INTO ${id} ${names} VALUES ${chunk.join()}`);
+}
+
+/** Keeps a batch of statements far below the smallest default of `max_allowed_packet`, 4 MB. */
+const chunkLengthMax = 10_000;
+
+function inChunks(parts: readonly string[]): string[][] {
+  const chunks: string[][] = [];
+  let length = Infinity;
+  for (const part of parts) {
+    if (length + part.length > chunkLengthMax) {
+      chunks.push([]);
+      length = 0;
+    }
+    chunks.at(-1)!.push(part);
+    length += part.length;
+  }
+  return chunks;
 }
 
 export const rowOf = ({ columns }: MysqlTable, image: string): Row =>

@@ -115,8 +115,8 @@ class MysqlStore implements Store {
         const { deltas } = this.ledger;
         passes.push(deltas);
         await this.#inBatches([
-          ...expandDeltas(deltas, 1).map(({ table, image }) => sql.remove(table, image)),
-          ...expandDeltas(deltas, -1).map(({ table, image }) => sql.insert(table, image)),
+          ...statementsFor(expandDeltas(deltas, 1), sql.remove),
+          ...statementsFor(expandDeltas(deltas, -1), sql.insert),
         ]);
         markInMirror(deltas);
         await this.#drainLog();
@@ -149,8 +149,7 @@ class MysqlStore implements Store {
       // An insert may replace a row that a cascade has removed, with its children.
       else if (event !== 'UPDATE') this.#mirror.markDescendants(table, rowKey);
     }
-    // Entries are deleted one by one, since a scan would wait for those of open transactions.
-    await this.#inBatches(entries.map(({ id }) => `DELETE FROM _dsp.log WHERE id = ${id}`));
+    await this.#inBatches(sql.removeFromLog(entries.map(({ id }) => id)));
     await this.#mirror.refresh(this.#query);
   }
 
@@ -212,3 +211,14 @@ class MysqlStore implements Store {
     return new Set((await this.#query<object>(text)).map((row) => Object.values(row).join('\t')));
   }
 }
+
+const statementsFor = (
+  rows: readonly Delta<sql.MysqlTable>[],
+  write: (table: sql.MysqlTable, images: readonly string[]) => string[],
+): string[] =>
+  [...Map.groupBy(rows, ({ table }) => table)].flatMap(([table, deltas]) =>
+    write(
+      table,
+      deltas.map(({ image }) => image),
+    ),
+  );

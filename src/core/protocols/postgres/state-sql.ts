@@ -17,6 +17,10 @@ export interface PostgresTable extends Table {
   /** The table may be published, and lacks the replica identity that a delete then needs. */
   readonly refusesDeletes: boolean;
   readonly replicaIdentity: string;
+  /** A rule or a trigger of the user's acts on dsp's writes too. */
+  readonly reactsToUndo: boolean;
+  /** The service's path is unknown, so this lists the table's schema, `public`, and all others. */
+  readonly searchPath: string;
 }
 
 /** These settings give a row the same text in every session. */
@@ -89,6 +93,13 @@ const unvalidatedChecks = `SELECT string_agg(oid::text, ',') FROM pg_constraint
 const refusesDeletes = `rel.relreplident <> 'f' AND pg_get_replica_identity_index(rel.oid) IS NULL
   AND EXISTS (SELECT FROM pg_publication WHERE pubdelete)`;
 
+const reactsToUndo = `rel.relhasrules OR EXISTS (SELECT FROM pg_trigger
+  WHERE tgrelid = rel.oid AND tgenabled IN ('A', 'R') AND tgname !~ '^~dsp_')`;
+
+const searchPath = `SELECT string_agg(quote_ident(nspname), ','
+    ORDER BY oid <> rel.relnamespace, nspname <> 'public')
+  FROM pg_namespace WHERE oid IN ${userSchemas}`;
+
 /**
  * Selects the user's tables and materialized views as `PostgresTable`s. A partition takes its path
  * and columns from `root`, its partitioned table. Any other relation is its own `root`.
@@ -97,7 +108,8 @@ export const tables = `SELECT rel.oid::text AS id, rel.relkind AS kind, rel.oid:
     ARRAY[current_database(), root_schema.nspname, root.relname]::text[] AS path,
     column_lists.*, (${references}) AS "references",
     (${unvalidatedChecks}) AS "unvalidatedChecks", ${refusesDeletes} AS "refusesDeletes",
-    rel.relreplident AS "replicaIdentity"
+    rel.relreplident AS "replicaIdentity", ${reactsToUndo} AS "reactsToUndo",
+    (${searchPath}) AS "searchPath"
   FROM pg_class rel
   JOIN pg_class root ON root.oid = coalesce(pg_partition_root(rel.oid), rel.oid)
   JOIN pg_namespace root_schema ON root_schema.oid = root.relnamespace,
@@ -150,6 +162,7 @@ export const schema = [relationLines, functionLines, enumLabelLines, namespaceLi
  * - `ddl_command_end`, `table_rewrite`: DDL ran, or it rewrote the table `id`.
  * - `databases`: `payload` lists the server's databases. Every drain has this entry.
  * - `full`: the log's file has grown, and should be truncated.
+ * - `sender`: the server streams its log, perhaps to a standby.
  */
 export interface LogEntry {
   readonly kind:
@@ -159,7 +172,8 @@ export interface LogEntry {
     | 'ddl_command_end'
     | 'table_rewrite'
     | 'databases'
-    | 'full';
+    | 'full'
+    | 'sender';
   readonly id: string;
   /** For a `row`, how many copies were added (positive) or removed (negative). */
   readonly count: number;
@@ -174,9 +188,12 @@ const definer = `LANGUAGE plpgsql SECURITY DEFINER ${formats.join(' ')}`;
 /** The first key of the advisory locks that pause sessions: "dsp" in ASCII. The second is a pid. */
 export const pauseLock = 0x64_73_70;
 
+const logEntry = (row: 'OLD' | 'NEW', sign: number): string =>
+  `('row', TG_RELID, ${row}::text, to_json(${row}), ${row}.ctid, ${sign})`;
+
 /**
  * Creates the log, the trigger functions, and the prepared statement `drain`, which empties the log
- * and returns its net entries.
+ * and returns its net entries. Their physical order is mostly that of the keys, and quick to sort.
  *
  * TRUNCATE fires no row triggers, so `on_truncate` first deletes the rows, which logs them.
  *
@@ -191,11 +208,9 @@ export const install = `DROP SCHEMA IF EXISTS _dsp CASCADE; CREATE SCHEMA _dsp;
   CREATE UNLOGGED TABLE _dsp.log (kind text, id oid, image text COLLATE "C", data text COLLATE "C", tuple tid, sign int);
   CREATE UNLOGGED TABLE _dsp.checks (id oid, expression pg_node_tree, CHECK (true));
   CREATE FUNCTION _dsp.on_row() RETURNS trigger ${definer} AS $$BEGIN
-    IF TG_OP <> 'INSERT' THEN
-      INSERT INTO _dsp.log VALUES ('row', TG_RELID, OLD::text, to_json(OLD), OLD.ctid, -1);
-    END IF;
-    IF TG_OP <> 'DELETE' THEN
-      INSERT INTO _dsp.log VALUES ('row', TG_RELID, NEW::text, to_json(NEW), NEW.ctid, 1);
+    IF TG_OP = 'UPDATE' THEN INSERT INTO _dsp.log VALUES ${logEntry('OLD', -1)}, ${logEntry('NEW', 1)};
+    ELSIF TG_OP = 'INSERT' THEN INSERT INTO _dsp.log VALUES ${logEntry('NEW', 1)};
+    ELSE INSERT INTO _dsp.log VALUES ${logEntry('OLD', -1)};
     END IF;
     RETURN NULL;
   END$$;
@@ -225,11 +240,17 @@ export const install = `DROP SCHEMA IF EXISTS _dsp CASCADE; CREATE SCHEMA _dsp;
     SELECT kind, id::text, image AS payload, data, tuple AS ctid, sum(sign)::int AS count FROM taken
       GROUP BY 1, 2, 3, 4, 5 HAVING sum(sign) IS DISTINCT FROM 0
     UNION ALL SELECT 'databases', '', string_agg(datname, ',' ORDER BY datname), '', NULL, 0 FROM (${databases}) d
-    UNION ALL SELECT 'full', '', '', '', NULL, 0 WHERE pg_relation_size('_dsp.log') > 500000`;
+    UNION ALL SELECT 'full', '', '', '', NULL, 0 WHERE pg_relation_size('_dsp.log') > 500000
+    UNION ALL SELECT 'sender', '', '', '', NULL, 0 FROM pg_stat_get_wal_senders()
+    ORDER BY ctid`;
+
+/** While this setting is on, the session's writes are not logged. */
+const unlogged = 'dsp.unlogged';
 
 /** Creates a table's triggers. Triggers fire in name order, so `~` puts these after the user's. */
 export const watch = ({ name }: PostgresTable): string => `
-  CREATE TRIGGER "~dsp_row" AFTER INSERT OR UPDATE OR DELETE ON ${name} FOR EACH ROW EXECUTE FUNCTION _dsp.on_row();
+  CREATE TRIGGER "~dsp_row" AFTER INSERT OR UPDATE OR DELETE ON ${name} FOR EACH ROW
+    WHEN (current_setting('${unlogged}', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION _dsp.on_row();
   CREATE TRIGGER "~dsp_truncate" BEFORE TRUNCATE ON ${name} EXECUTE FUNCTION _dsp.on_truncate();
   ALTER TABLE ${name} ENABLE ALWAYS TRIGGER "~dsp_row", ENABLE ALWAYS TRIGGER "~dsp_truncate"`;
 
@@ -247,10 +268,41 @@ export const watchSchema = ['ddl_command_end', 'table_rewrite']
 
 export const literal = (text: string): string => `E'${text.replaceAll(/['\\]/g, '$&$&')}'`;
 
+/** One literal is much quicker to parse than one for each item. */
+export const arrayLiteral = (items: readonly string[]): string =>
+  literal(`{${items.map((item) => `"${item.replaceAll(/["\\]/g, '\\$&')}"`).join()}}`);
+
 /** Inserts rows from `array`, a SQL expression for an array of images. */
-export const insert = ({ name, columns }: PostgresTable, array: string): string =>
-  `INSERT INTO ${name} ${columns ? `(${columns})` : ''} OVERRIDING SYSTEM VALUE
+export const insert = ({ name, columns }: PostgresTable, array: string, alias = ''): string =>
+  `INSERT INTO ${name} ${alias} ${columns ? `(${columns})` : ''} OVERRIDING SYSTEM VALUE
     SELECT ${columns ?? ''} FROM unnest(${array}::${name}[])`;
+
+/** A result row of `replaceUnlogged`. */
+export interface Replaced {
+  /** The SHA-256 of the rows' images, each followed by a line break. */
+  readonly digest: string;
+  /** Their ctids in the same order, separated by spaces. */
+  readonly ctids: string;
+}
+
+/**
+ * Returns the statements that delete and insert rows without the log, whose trigger would take most
+ * of the time of a large undo. Each write selects one `Replaced` row as its evidence instead.
+ */
+export function replaceUnlogged(table: PostgresTable, ctids: string, images: string): string[] {
+  const row = '"~dsp"';
+  const withEvidence = (write: string, order: string): string => `WITH written AS (${write}
+      RETURNING ${row}.ctid AS tuple, (${row}.*)::text AS image)
+    SELECT encode(sha256(convert_to(coalesce(string_agg(image || chr(10), '' ${order}), ''), 'UTF8')), 'hex') AS digest,
+      coalesce(string_agg(tuple::text, ' ' ${order}), '') AS ctids FROM written`;
+  const remove = `DELETE FROM ONLY ${table.name} ${row} WHERE ctid = ANY (${ctids}::tid[])`;
+  return [
+    `SET LOCAL ${unlogged} = on`,
+    withEvidence(remove, 'ORDER BY tuple'),
+    withEvidence(insert(table, images, `AS ${row}`), ''),
+    `SET LOCAL ${unlogged} = off`,
+  ];
+}
 
 /**
  * Surrounds the statements that restore a table's rows with what lets them succeed. The catalog is
@@ -262,9 +314,7 @@ export const insert = ({ name, columns }: PostgresTable, array: string): string 
  */
 export function restoring(table: PostgresTable, statements: readonly string[]): string[] {
   const { id, unvalidatedChecks: checks } = table;
-  const before = [
-    `DO $$BEGIN PERFORM set_config('search_path', (${userSearchPath(id)}), true); END$$`,
-  ];
+  const before = [`SET LOCAL search_path = ${table.searchPath}`];
   // A scan would compare each row with each ctid to delete.
   before.push('SET LOCAL enable_seqscan = off');
   const after = ['SET LOCAL search_path = pg_catalog', 'SET LOCAL enable_seqscan = on'];
@@ -290,11 +340,6 @@ export function restoring(table: PostgresTable, statements: readonly string[]): 
   }
   return [...before, ...statements, ...after];
 }
-
-/** The service's path is unknown, so this lists the table's schema, `public`, and all others. */
-const userSearchPath = (tableId: string): string => `SELECT string_agg(quote_ident(nspname), ','
-    ORDER BY oid <> (SELECT relnamespace FROM pg_class WHERE oid = ${tableId}), nspname <> 'public')
-  FROM pg_namespace WHERE oid IN ${userSchemas}`;
 
 /**
  * Returns the SQL that restores a materialized view to `content`, an array of images as text, or

@@ -6,15 +6,16 @@
  * `sync` drains the log into the ledger, which holds deltas: the net count of each image that was
  * added or removed since the last checkpoint. `reset` deletes the added rows by ctid, which needs
  * no key and no scan, and inserts the removed ones. These writes are logged too, so an empty ledger
- * proves that the data is restored.
+ * proves that the data is restored. A large undo skips the log, and returns a digest of its rows.
  *
  * A table's `kind` is `r` if it holds rows, `p` if it is partitioned, and `m` for a materialized
  * view.
  */
+import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'pg';
-import type { Row } from '../../model/explore.ts';
-import { expandDeltas, Ledger, parseExactly, type Delta } from '../common/ledger.ts';
+import { expandDeltas, Ledger, type Delta } from '../common/ledger.ts';
+import { RowCache } from '../common/row-cache.ts';
 import * as sql from './state-sql.ts';
 import {
   requireSameSchema,
@@ -109,14 +110,25 @@ const waitingAttemptsMax = 11;
  * so its writes need another pass.
  */
 const passesMax = 5;
+/** From this many deltas on, a table is restored without the log. */
+const unloggedDeltasMin = 200;
+
+type TableDelta = Delta<sql.PostgresTable>;
+type DeltasByTable = Map<sql.PostgresTable, TableDelta[]>;
+
+interface PlacedRow {
+  readonly delta: TableDelta;
+  readonly ctid: string;
+}
 
 class PostgresStore implements Store {
   tables: sql.PostgresTable[] = [];
   readonly ledger = new Ledger<sql.PostgresTable>();
   readonly #client: Client;
   readonly #byId = new Map<string, sql.PostgresTable>();
-  /** The ctids of the logged rows that still exist, by table id and image. */
-  readonly #ctids = new Map<string, Set<string>>();
+  /** The ctids of the logged rows that still exist, by table and image. */
+  readonly #ctids = new Map<sql.PostgresTable, Map<string, Set<string>>>();
+  readonly #rows = new RowCache();
   /** The content of each materialized view as one image, which is empty if it is not populated. */
   readonly #views = new Map<sql.PostgresTable, string>();
   /** Extra statements that the next reset must run. */
@@ -125,6 +137,7 @@ class PostgresStore implements Store {
   /** The names of the server's databases at the first sync. */
   #databases: string | undefined;
   #hasSeenDdl = false;
+  #mayHaveStandby = false;
   /** An object whose change cannot be undone: a rewritten table, or the list of databases. */
   #unrestorable: string | undefined;
 
@@ -138,9 +151,11 @@ class PostgresStore implements Store {
     await this.#query(sql.install);
     for (const table of all) {
       this.#byId.set(table.id, table);
-      if (table.kind === 'r') await this.#retryEndingLeaked(() => this.#query(sql.watch(table)));
+      this.#ctids.set(table, new Map());
+      // One transaction for several tables could deadlock with one of the service.
+      const triggers = `${table.kind === 'r' ? sql.watch(table) : ''}; ${sql.makePausable(table)}`;
       if (table.kind === 'm') this.#views.set(table, await this.#readView(table));
-      else await this.#retryEndingLeaked(() => this.#query(sql.makePausable(table)));
+      else await this.#retryEndingLeaked(() => this.#query(triggers));
     }
     await this.#query(sql.watchSchema);
     this.#schema = await this.#readSchema();
@@ -168,10 +183,10 @@ class PostgresStore implements Store {
   }
 
   async reset(): Promise<void> {
-    await this.sync();
-    if (this.#byId.size === 0) return;
+    if (this.#byId.size === 0) return this.sync();
+    this.#rows.age();
     await this.#restore();
-    await this.#awaitStandbys();
+    if (this.#mayHaveStandby) await this.#awaitStandbys();
   }
 
   /** Restores the last checkpoint. It waits for locks only after the NOWAIT attempts fail. */
@@ -181,6 +196,8 @@ class PostgresStore implements Store {
         await this.#undo({ mayWait: false });
         return;
       } catch (error) {
+        // The log may show the cause, such as a dropped table, or more tables to lock.
+        await this.sync();
         if (!isConflict(error)) throw error;
         // Back off by one more millisecond each time.
         await sleep(attempt);
@@ -214,13 +231,22 @@ class PostgresStore implements Store {
       this.#record(await this.#query([...statements, `EXECUTE drain; ${keepWorkSoFar}`].join(';')));
     try {
       // The first step can fail too, so it needs a savepoint before it.
-      await runStep([`BEGIN; ${keepWorkSoFar}`, this.#lockStatement(mayWait)]);
-      for (let pass = 0; this.ledger.deltas.length + this.#resetStatements.size > 0; pass++) {
-        const byTable = Map.groupBy(this.ledger.deltas, ({ table }) => table);
+      await runStep([`BEGIN; ${keepWorkSoFar}`, lockStatement(this.#deltasByTable, mayWait)]);
+      for (let pass = 0; ; pass++) {
+        const byTable = this.#deltasByTable;
+        if (byTable.size + this.#resetStatements.size === 0) return;
         if (pass === passesMax)
           throw new Error(`${[...byTable.keys()][0]?.name} differs after it was restored`);
+        const lock = lockStatement(byTable, mayWait);
+        for (const [table, deltas] of byTable) {
+          if (deltas.length < unloggedDeltasMin || table.reactsToUndo) continue;
+          const entries = await this.#undoUnlogged(table, deltas, lock);
+          await this.#query(entries ? keepWorkSoFar : discardFailedStep);
+          for (const entry of entries ?? []) this.#recordRow(entry.delta, entry.ctid);
+          if (entries) byTable.delete(table);
+        }
         await runStep([
-          this.#lockStatement(mayWait),
+          lock,
           ...this.#resetStatements,
           ...[...byTable].flatMap(([table, deltas]) => this.#undoStatements(table, deltas)),
         ]);
@@ -231,31 +257,62 @@ class PostgresStore implements Store {
     }
   }
 
-  /**
-   * Returns the statement that locks the changed tables and the log. The lock on the log waits for
-   * all uncommitted writes, and holds back new ones.
-   */
-  #lockStatement(mayWait: boolean): string {
-    const tables = this.ledger.deltas.map(({ table }) => table).filter(({ kind }) => kind === 'r');
-    const names = [...new Set(tables.map(({ name }) => `ONLY ${name}`)), '_dsp.log'];
-    return `LOCK ${names.join()} IN EXCLUSIVE MODE ${mayWait ? '' : 'NOWAIT'}`;
+  get #deltasByTable(): DeltasByTable {
+    return Map.groupBy(this.ledger.deltas, ({ table }) => table);
   }
 
   /** Returns the statements that undo one table's changes. */
-  #undoStatements(table: sql.PostgresTable, deltas: readonly Delta<sql.PostgresTable>[]): string[] {
+  #undoStatements(table: sql.PostgresTable, deltas: readonly TableDelta[]): string[] {
     const removedImages = expandDeltas(deltas, -1).map(({ image }) => image);
     if (table.kind === 'm') return [sql.refill(table, removedImages[0]!)];
-    // For each added image, delete as many copies as were added, the latest ones.
-    const addedCtids = deltas.flatMap(({ image, count }) =>
-      count > 0 ? [...this.#ctids.get(table.id + image)!].slice(-count) : [],
-    );
-    const array = (items: string[]): string => `ARRAY[${items.map(sql.literal).join()}]`;
+    const addedCtids = this.#addedRowsOf(deltas).map(({ ctid }) => ctid);
     return sql.restoring(table, [
       addedCtids.length > 0
-        ? `DELETE FROM ONLY ${table.name} WHERE ctid = ANY (${array(addedCtids)}::tid[])`
+        ? `DELETE FROM ONLY ${table.name} WHERE ctid = ANY (${sql.arrayLiteral(addedCtids)}::tid[])`
         : '',
-      removedImages.length > 0 ? sql.insert(table, array(removedImages)) : '',
+      removedImages.length > 0 ? sql.insert(table, sql.arrayLiteral(removedImages)) : '',
     ]);
+  }
+
+  /** For each added image, as many copies as were added, the latest ones. */
+  #addedRowsOf(deltas: readonly TableDelta[]): PlacedRow[] {
+    const rows: PlacedRow[] = [];
+    for (const delta of deltas.filter(({ count }) => count > 0))
+      for (const ctid of [...this.#ctids.get(delta.table)!.get(delta.image)!].slice(-delta.count))
+        rows.push({ delta, ctid });
+    return rows;
+  }
+
+  /**
+   * Undoes one table's changes without the log, and returns the entries that the log would have.
+   * Returns undefined if the server's digests show that it has written other rows.
+   */
+  async #undoUnlogged(
+    table: sql.PostgresTable,
+    deltas: readonly TableDelta[],
+    lock: string,
+  ): Promise<PlacedRow[] | undefined> {
+    const added = new Map(this.#addedRowsOf(deltas).map(({ ctid, delta }) => [ctid, delta]));
+    const removed = expandDeltas(deltas, -1);
+    const images = sql.arrayLiteral(removed.map(({ image }) => image));
+    const writes = sql.replaceUnlogged(table, sql.arrayLiteral([...added.keys()]), images);
+    const results = await this.#query<sql.Replaced>(
+      [lock, ...sql.restoring(table, writes)].join(';'),
+    );
+    const [deletedCtids, insertedCtids] = results.map(({ ctids }) =>
+      ctids ? ctids.split(' ') : [],
+    ) as [string[], string[]];
+    const deleted = deletedCtids.map((ctid) => added.get(ctid)!);
+    const isExact =
+      deleted.length === added.size &&
+      [deleted, removed].every((rows, i) => digestOf(rows) === results[i]!.digest);
+    if (!isExact) return undefined;
+    const entriesOf = (rows: readonly TableDelta[], ctids: readonly string[], count: number) =>
+      rows.map(({ image, row }, i) => ({
+        delta: { table, image, count, row: row! },
+        ctid: ctids[i]!,
+      }));
+    return [...entriesOf(deleted, deletedCtids, -1), ...entriesOf(removed, insertedCtids, 1)];
   }
 
   /** Applies log entries to the ledger. Throws `SchemaChanged` if they cannot be undone. */
@@ -265,7 +322,7 @@ class PostgresStore implements Store {
       switch (entry.kind) {
         // In the first two cases, an unknown table or view can only come from DDL.
         case 'row':
-          if (table) this.#recordRow(table, entry);
+          if (table) this.#recordRow(this.#deltaOf(table, entry), entry.ctid);
           else this.#hasSeenDdl = true;
           break;
         case 'refresh':
@@ -278,6 +335,9 @@ class PostgresStore implements Store {
           break;
         case 'full':
           this.#resetStatements.add('TRUNCATE _dsp.log');
+          break;
+        case 'sender':
+          this.#mayHaveStandby = true;
           break;
         case 'table_rewrite':
           this.#unrestorable ??= table?.name;
@@ -295,12 +355,17 @@ class PostgresStore implements Store {
     this.#hasSeenDdl = false;
   }
 
-  #recordRow(table: sql.PostgresTable, { payload: image, data, ctid, count }: sql.LogEntry): void {
-    this.ledger.add({ table, image, count, row: () => parseExactly(data) as Row });
-    const rowId = table.id + image;
-    const ctids = this.#ctids.get(rowId) ?? new Set();
-    if (count > 0) this.#ctids.set(rowId, ctids.add(ctid));
-    else if (ctids.delete(ctid) && ctids.size === 0) this.#ctids.delete(rowId);
+  #deltaOf(table: sql.PostgresTable, { payload: image, data, count }: sql.LogEntry): TableDelta {
+    return { table, image, count, row: () => this.#rows.parse(data) };
+  }
+
+  #recordRow(delta: TableDelta, ctid: string): void {
+    const { table, image, count } = delta;
+    this.ledger.add(delta);
+    const ctidsByImage = this.#ctids.get(table)!;
+    const ctids = ctidsByImage.get(image);
+    if (count > 0) ctidsByImage.set(image, (ctids ?? new Set<string>()).add(ctid));
+    else if (ctids?.delete(ctid) && ctids.size === 0) ctidsByImage.delete(image);
   }
 
   #recordViewContent(view: sql.PostgresTable, content: string): void {
@@ -346,3 +411,17 @@ class PostgresStore implements Store {
     return [await this.#client.query(text)].flat().flatMap(({ rows }) => rows as Result[]);
   }
 }
+
+/**
+ * Returns the statement that locks the changed tables and the log. The lock on the log waits for
+ * all uncommitted writes, and holds back new ones.
+ */
+function lockStatement(byTable: DeltasByTable, mayWait: boolean): string {
+  const tables = [...byTable.keys()].filter(({ kind }) => kind === 'r');
+  const names = [...tables.map(({ name }) => `ONLY ${name}`), '_dsp.log'];
+  return `LOCK ${names.join()} IN EXCLUSIVE MODE ${mayWait ? '' : 'NOWAIT'}`;
+}
+
+/** See `Replaced.digest`. */
+const digestOf = (rows: readonly TableDelta[]): string =>
+  hash('sha256', rows.map(({ image }) => `${image}\n`).join(''));
