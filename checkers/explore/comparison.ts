@@ -47,7 +47,7 @@ export function comparisonTable(
     ...outcomes.flatMap((each) => each.facts),
   ]);
   const differences = [
-    ...facts.map((fact) => row(fact.label, cellFormatter(fact, outcomes))),
+    ...facts.map((fact) => row(labelOf(fact), cellFormatter(fact, outcomes))),
     ...Object.keys(run.reads)
       .filter((name) => !baseline.leftOut.reads.includes(name))
       .map((name) => row(`${name} afterwards`, ({ reads }) => json(reads[name]))),
@@ -69,6 +69,20 @@ export function comparisonTable(
   };
 }
 
+/** The cell of a digest's sample stands for the same cell of other rows. */
+const labelOf = (fact: RowFact): string =>
+  isCellFact(fact) && fact.count > 1
+    ? `${fact.label} and ${plural(fact.count - 1, 'similar row')}`
+    : fact.label;
+
+/** The facts about the same table or column. That of a digest's sample is listed once. */
+const samplesAt = (outcome: MaskedObservation, fact: RowFact): RowFact[] => [
+  ...new Set(factsAt(outcome, fact)),
+];
+
+const similarRowsOf = ({ count }: RowFact): string =>
+  count > 1 ? ` and ${count - 1} similar` : '';
+
 /**
  * Returns the function that fills the table's cells for one fact. For a new row it shows the
  * columns that differ, or else the first few whose values are not masked or empty.
@@ -79,8 +93,11 @@ function cellFormatter(
 ): (outcome: MaskedObservation) => string {
   if (isCellFact(fact)) return (outcome) => cellIn(outcome, fact);
   if (fact.kind === 'update')
-    return (outcome) => formatValue(factsAt(outcome, fact).map(({ value }) => value));
-  const factsOfAllOutcomes = outcomes.flatMap((each) => factsAt(each, fact));
+    return (outcome) =>
+      `[${samplesAt(outcome, fact)
+        .map((each) => formatValue(each.value) + similarRowsOf(each))
+        .join()}]`;
+  const factsOfAllOutcomes = outcomes.flatMap((each) => samplesAt(each, fact));
   const sampleRow = fields(fact.value);
   const varying = Object.keys(sampleRow).filter((name) =>
     varies(factsOfAllOutcomes, ({ value }) => fields(value)[name]),
@@ -95,10 +112,13 @@ function cellFormatter(
       ? value
       : columns.map((name) => `${name} = ${formatValue(fields(value)[name])}`).join(', ');
   return (outcome) => {
-    const rows = factsAt(outcome, fact).map((each) => `(${describe(each)})`);
+    const { length } = factsAt(outcome, fact);
+    const rows = samplesAt(outcome, fact).map(
+      (each) => `(${describe(each)})${similarRowsOf(each)}`,
+    );
     // If no column is worth showing, the cell has only the number of rows.
-    if (rows[0] === '()') return String(rows.length);
-    return rows.length === 0 ? 'none' : `${rows.length}: ${rows.toSorted().join(' ')}`;
+    if (rows[0]?.startsWith('()')) return String(length);
+    return length === 0 ? 'none' : `${length}: ${rows.toSorted().join(' ')}`;
   };
 }
 
@@ -137,7 +157,8 @@ export function describeEffect(
   const clauses = onePerLabel([...essential(changed), ...changed]).map((fact) => {
     if (isCellFact(fact)) {
       const values = excerpts([cellIn(run, fact), cellIn(nearest, fact)], 48);
-      return `${fact.name} is ${values.join(' instead of ')}`;
+      const others = fact.count > 1 ? ` (${plural(fact.count, 'row')} differ like this)` : '';
+      return `${fact.name} is ${values.join(' instead of ')}${others}`;
     }
     const noun = { insert: 'new row', delete: 'deleted row', update: 'changed row' }[fact.kind];
     const [found, expected] = [run, nearest].map((each) => factsAt(each, fact).length);

@@ -10,7 +10,14 @@
  * gets id 7 and Bob's 8, and the next time Bob's gets 9 and Ann's 10, Ann's is `<new orders>` and
  * Bob's `<new orders 2>` both times.
  */
-import type { References, Row, RowChange, TableShape } from '../../src/core/model/explore.ts';
+import { memoize } from '../../src/core/data/memoize.ts';
+import type {
+  DigestMasks,
+  References,
+  Row,
+  RowChange,
+  TableShape,
+} from '../../src/core/model/explore.ts';
 import { anyValue, json, Masks, type Sample, sortedByJson } from './masks.ts';
 import { delimitedWords, isBookkeepingColumn, isSessionRow } from './names.ts';
 import { symbolOf, unranked } from './symbols.ts';
@@ -26,9 +33,9 @@ export interface RowFact {
   /** What the fact is about: `new rows of orders` or `products.stock (id = 7)`. */
   readonly label: string;
   /** For an update or a delete, the table and key of the row. */
-  readonly row?: string;
+  readonly row?: string | undefined;
   /** For an update, whether any row of the table would have done, like a free seat. */
-  readonly isPooled?: boolean;
+  readonly isPooled?: boolean | undefined;
   /** For an update, the old value. */
   readonly before?: unknown;
   readonly value: unknown;
@@ -38,6 +45,15 @@ export interface RowFact {
   readonly text: string;
   /** It is on the list in `names.ts`, so a difference is a warning at most. */
   readonly isIncidental: boolean;
+  /** In a digest, the number of rows that its row stands for. */
+  readonly count: number;
+}
+
+/** What one changed row amounts to. */
+export interface ReadRow {
+  readonly facts: readonly RowFact[];
+  /** By column, the symbols that a digest must store in the place of new ids. */
+  readonly symbols: Row | undefined;
 }
 
 /** One column of a changed row. */
@@ -68,24 +84,34 @@ export class FactReader {
   constructor(references: References) {
     this.#references = references;
     this.#pooledTables = pooledTablesOf(references);
-    const learn = (samplesOf: (rows: readonly RowChange[]) => Sample[]): Masks =>
+    // An iterator, so that only one group's samples are in memory at a time.
+    const learn = (samplesOf: (rows: readonly RowChange[]) => Sample[], known?: DigestMasks) =>
       new Masks(
-        [...references.alone, ...references.serial].map((group) =>
-          group.map(({ rows }) => samplesOf(rows)),
-        ),
+        [...references.alone, ...references.serial]
+          .values()
+          .map((group) => group.map(({ rows }) => samplesOf(rows))),
         references.isSpaced,
+        known,
       );
     // Learning takes two passes, because `#cellsOf` needs the first to recognise new ids.
     this.#rawValueMasks = learn((rows) =>
       rows
         .filter(({ before }) => !before)
-        .flatMap((row) =>
-          writtenColumns(row).map(([name, value]) => [`${row.table}.${name}`, value]),
+        .flatMap(({ table, after = {} }) =>
+          (references.tables[table]?.key ?? []).map((name) => [pathOf(table)(name), after[name]]),
         ),
     );
-    this.#cellMasks = learn((rows) =>
-      [...this.#cellsOf(rows).values()].flat().map(({ path, value }) => [path, value]),
-    );
+    this.#cellMasks = learn((rows) => {
+      const samples: Sample[] = [];
+      for (const cells of this.#cellsOf(rows).values())
+        for (const { path, value } of cells) samples.push([path, value]);
+      return samples;
+    }, references.digest);
+  }
+
+  get learned(): DigestMasks {
+    const { varyingPaths: varying, changingPaths: changing } = this.#cellMasks;
+    return { varying, changing, pooled: [...this.#pooledTables] };
   }
 
   /** The columns, and the keys of JSON in them, whose values are masked because they vary. */
@@ -98,32 +124,61 @@ export class FactReader {
    * `after` if it was deleted.
    */
   factsOf(rows: readonly RowChange[]): RowFact[] {
+    const facts = [...this.read(rows).values()].flatMap((row) => row.facts);
+    // The rules count the facts that are not about one cell, so a sample's are repeated.
+    return facts.flatMap((fact) =>
+      isCellFact(fact) ? fact : Array<RowFact>(fact.count).fill(fact),
+    );
+  }
+
+  /** Converts each row that is not ignored. A digest will have samples of the `largeTables`. */
+  read(rows: readonly RowChange[], largeTables?: ReadonlySet<string>): Map<RowChange, ReadRow> {
     const cells = this.#cellsOf(rows);
-    const ranks = this.#ranksOf(cells);
-    const valueOf = (cell: Cell): unknown => this.#maskedValueOf(cell, ranks);
-    return [...cells].flatMap(([change, rowCells]) => {
-      const { table, before, after } = change;
-      if (before === undefined) {
-        const values = Object.fromEntries(rowCells.map((cell) => [cell.column, valueOf(cell)]));
-        return [factOf('insert', change, '', `new rows of ${table}`, values)];
-      }
-      const isPooled = this.#pooledTables.has(table);
-      const keyText = isPooled ? anyRow : keyOf(change, this.#references);
-      const row = `${table} ${keyText}`;
-      if (after === undefined)
-        return [
-          Object.assign(factOf('delete', change, '', `deleted rows of ${table}`, keyText), { row }),
-        ];
-      return rowCells.flatMap((cell) => {
-        const { column, path } = cell;
-        const oldValue = this.#cellMasks.applyToTimes(path, before[column]);
-        const newValue = this.#cellMasks.applyToTimes(path, cell.value);
-        // Skip a cell in which only the clock moved. Whether it does depends on its resolution.
-        if (withoutLifetime(oldValue) === withoutLifetime(newValue)) return [];
-        const fact = factOf('update', change, column, `${path} (${keyText})`, valueOf(cell));
-        return [Object.assign(fact, { row, isPooled, before: oldValue, unmasked: cell.value })];
+    const ranks = this.#ranksOf(cells, largeTables);
+    const read = new Map<RowChange, ReadRow>();
+    for (const [change, rowCells] of cells) {
+      // A sample's own id has no number, which would only tell how many rows sort before it.
+      const isSampled = largeTables?.has(change.table) === true;
+      const valueOf = (cell: Cell): unknown =>
+        isSampled && cell.target === change ? cell.value : this.#maskedValueOf(cell, ranks);
+      const pointers = rowCells.filter(
+        ({ target }) => target && (isSampled || largeTables?.has(target.table)),
+      );
+      const symbols = pointers.map((cell) => [cell.column, valueOf(cell)] as const);
+      read.set(change, {
+        facts: this.#factsOfRow(change, rowCells, valueOf),
+        symbols: symbols.length > 0 ? Object.fromEntries(symbols) : undefined,
       });
-    });
+    }
+    return read;
+  }
+
+  #factsOfRow(
+    change: RowChange,
+    cells: readonly Cell[],
+    valueOf: (cell: Cell) => unknown,
+  ): RowFact[] {
+    const { table, before, after } = change;
+    if (before === undefined) {
+      const values = Object.fromEntries(cells.map((cell) => [cell.column, valueOf(cell)]));
+      return [factOf('insert', change, '', `new rows of ${table}`, values)];
+    }
+    const isPooled = this.#pooledTables.has(table);
+    const keyText = isPooled ? anyRow : keyOf(change, this.#references);
+    const row = `${table} ${keyText}`;
+    if (after === undefined)
+      return [factOf('delete', change, '', `deleted rows of ${table}`, keyText, { row })];
+    const facts: RowFact[] = [];
+    for (const cell of cells) {
+      const { column, path } = cell;
+      const oldValue = this.#cellMasks.applyToTimes(path, before[column]);
+      const newValue = this.#cellMasks.applyToTimes(path, cell.value);
+      // Skip a cell in which only the clock moved. Whether it does depends on its resolution.
+      if (isSameButForLifetime(oldValue, newValue)) continue;
+      const update = { row, isPooled, before: oldValue, unmasked: cell.value };
+      facts.push(factOf('update', change, column, `${path} (${keyText})`, valueOf(cell), update));
+    }
+    return facts;
   }
 
   /** A cell's value in a fact: masked where it varies, and numbered if it is a new id. */
@@ -140,29 +195,32 @@ export class FactReader {
     const newRowsById = this.#newRowsById(rows);
     const cellOf = (row: RowChange, column: string, raw: unknown): Cell => {
       const shape = tables[row.table];
-      const path = `${row.table}.${column}`;
+      const path = pathOf(row.table)(column);
       // The table whose id this column holds: a foreign key's target, or the row's own table if the
       // column is its primary key.
       const isPrimaryKey = shape?.key.length === 1 && shape.key[0] === column;
       const parent = shape?.references[column] ?? (isPrimaryKey ? row.table : undefined);
       const isParent = (table: string): boolean =>
         parent ? table === parent : isNamedAfter(column, table);
-      const id = typeof raw === 'string' ? raw : json(raw);
-      const target = newRowsById.get(id)?.find(({ table }) => isParent(table));
+      const candidates =
+        newRowsById.size > 0 ? newRowsById.get(typeof raw === 'string' ? raw : json(raw)) : [];
+      const target = candidates?.find(({ table }) => isParent(table));
       // Replace what differs in each execution: new ids and generated values.
       let value = raw;
       if (target) value = symbolOf(target.table);
       else if (raw !== null && !row.before && shape?.generated.includes(column)) value = anyValue;
       return { column, path, value, target };
     };
-    return new Map(
-      this.#withKeylessUpdates(rows.filter(({ table }) => !ignore.includes(table))).map((row) => [
+    const ignored = new Set(ignore);
+    const cells = new Map<RowChange, Cell[]>();
+    for (const row of this.#withKeylessUpdates(rows.filter(({ table }) => !ignored.has(table))))
+      cells.set(
         row,
         writtenColumns(row)
-          .map(([column, value]) => cellOf(row, column, value))
-          .filter(({ path }) => !ignore.includes(path)),
-      ]),
-    );
+          .map((column) => cellOf(row, column, row.after![column]))
+          .filter(({ path }) => !ignored.has(path)),
+      );
+    return cells;
   }
 
   /** The inserted rows whose primary key is one generated column, by the value of that key. */
@@ -173,7 +231,7 @@ export class FactReader {
       const shape = shapeOf(row);
       if (shape?.key.length !== 1) return false;
       const column = shape.key[0]!;
-      return shape.generated.includes(column) || this.#rawValueMasks.has(`${row.table}.${column}`);
+      return shape.generated.includes(column) || this.#rawValueMasks.has(pathOf(row.table)(column));
     };
     const idOf = (row: RowChange): string => {
       const [column] = shapeOf(row)!.key;
@@ -189,28 +247,32 @@ export class FactReader {
    */
   #withKeylessUpdates(rows: readonly RowChange[]): RowChange[] {
     return [...Map.groupBy(rows, ({ table }) => table)].flatMap(([table, changes]) => {
+      if (changes.length !== 2 || countOf(changes) !== 2) return changes;
       const before = changes.find((row) => !row.after)?.before;
       const after = changes.find((row) => !row.before)?.after;
       const isKeyless = this.#references.tables[table]?.key.length === 0;
-      return isKeyless && changes.length === 2 && before && after
-        ? [{ table, before, after }]
-        : changes;
+      return isKeyless && before && after ? [{ table, before, after }] : changes;
     });
   }
 
   /**
    * Numbers the new rows of each table by their content, and by that of the rows that point to
-   * them. Rows that cannot be told apart share a number.
+   * them. Rows that cannot be told apart share a number. A row of the `largeTables` needs none
+   * unless another row points to it.
    */
-  #ranksOf(cells: ReadonlyMap<RowChange, readonly Cell[]>): Map<RowChange, number> {
+  #ranksOf(
+    cells: ReadonlyMap<RowChange, readonly Cell[]>,
+    largeTables?: ReadonlySet<string>,
+  ): Map<RowChange, number> {
     const maskedValuesOf = (row: RowChange): unknown =>
       cells.get(row)?.map(({ path, value }) => this.#cellMasks.apply(path, value));
     // Step 1: list the cells that hold the id of a new row.
-    const pointers = [...cells]
-      .filter(([row]) => !isSessionRow(row))
-      .flatMap(([row, rowCells]) =>
-        rowCells.flatMap(({ path, target }) => (target ? [{ row, path, target }] : [])),
-      );
+    const pointers: { row: RowChange; path: string; target: RowChange }[] = [];
+    for (const [row, rowCells] of cells)
+      for (const { path, target } of rowCells) {
+        const isOwnIdOfSample = target === row && largeTables?.has(row.table) === true;
+        if (target && !isOwnIdOfSample && !isSessionRow(row)) pointers.push({ row, path, target });
+      }
     // Step 2: give each such new row a signature, which does not depend on ids.
     const targets = Array.from(
       Map.groupBy(pointers, ({ target }) => target),
@@ -239,12 +301,34 @@ function factOf(
   column: string,
   label: string,
   value: unknown,
+  { row, isPooled, before, unmasked }: Partial<RowFact> = {},
 ): RowFact {
-  const { table } = change;
-  const name = column === '' ? table : `${table}.${column}`;
+  const { table, count = 1 } = change;
+  const name = column === '' ? table : pathOf(table)(column);
   const isIncidental = isSessionRow(change) || isBookkeepingColumn(column);
-  return { kind, table, column, name, label, value, text: label + json(value), isIncidental };
+  const text = label + json(value);
+  return {
+    kind,
+    table,
+    column,
+    name,
+    label,
+    row,
+    isPooled,
+    before,
+    value,
+    unmasked,
+    text,
+    isIncidental,
+    count,
+  };
 }
+
+/** `table.column`, as one string for all cells. A new string would be hashed at each look-up. */
+const pathOf = memoize((table) => memoize((column) => `${table}.${column}`));
+
+const countOf = (rows: readonly RowChange[]): number =>
+  rows.reduce((sum, { count = 1 }) => sum + count, 0);
 
 /** Describes the key of an updated or deleted row: `id = 7`. */
 function keyOf({ table, before = {} }: RowChange, { tables }: References): string {
@@ -265,6 +349,7 @@ export const isCellFact = ({ kind, isPooled }: RowFact): boolean => kind === 'up
  * ones. `LIMIT 1` without an order does that, because a reset moves the rows that it restores.
  */
 function pooledTablesOf(references: References): Set<string> {
+  if (references.digest) return new Set(references.digest.pooled);
   const pooled = new Set<string>();
   for (const repetitions of [...references.alone, ...references.serial]) {
     const oldRows = repetitions.map(({ rows }) =>
@@ -274,11 +359,15 @@ function pooledTablesOf(references: References): Set<string> {
       ),
     );
     for (const [table, { length }] of oldRows[0]!) {
-      const keys = oldRows.map((rows) =>
-        (rows.get(table) ?? []).map((row) => keyOf(row, references)),
-      );
-      const isSameCount = keys.every((each) => each.length === length);
-      if (isSameCount && new Set(keys.flat()).size > length) pooled.add(table);
+      const lists = oldRows.map((rows) => rows.get(table) ?? []);
+      if (lists.some((rows) => rows.length !== length)) continue;
+      // Comparing the keys in place is much faster than describing them.
+      const key = references.tables[table]?.key ?? [];
+      const isLikeFirst = ({ before }: RowChange, i: number): boolean =>
+        key.length > 0 && key.every((column) => before![column] === lists[0]![i]!.before![column]);
+      if (lists.every((rows) => rows.every(isLikeFirst))) continue;
+      if (new Set(lists.flat().map((row) => keyOf(row, references))).size > length)
+        pooled.add(table);
     }
   }
   return pooled;
@@ -290,14 +379,15 @@ function pooledTablesOf(references: References): Set<string> {
  */
 const withoutLifetime = (value: unknown): string => json(value).replace(/"originalMaxAge":\d+/, '');
 
-/**
- * All columns of an inserted row, or the changed columns of an updated one, with their new values.
- */
-const writtenColumns = ({ before, after = {} }: RowChange): [string, unknown][] =>
-  Object.entries(after).filter(
-    ([column, value]) =>
-      !before || (before[column] !== value && json(before[column]) !== json(value)),
-  );
+const isSameButForLifetime = (a: unknown, b: unknown): boolean =>
+  typeof a === 'number' ? a === b : withoutLifetime(a) === withoutLifetime(b);
+
+/** All columns of an inserted row, or the changed columns of an updated one. */
+const writtenColumns = ({ before, after = {} }: RowChange): string[] =>
+  Object.keys(after).filter((column) => !before || !isSameValue(before[column], after[column]));
+
+const isSameValue = (a: unknown, b: unknown): boolean =>
+  a === b || (typeof b === 'object' && json(a) === json(b));
 
 /** Matches `order_id` with `orders`, for schemas that declare no foreign key. */
 const isNamedAfter = (column: string, table: string): boolean =>
@@ -314,5 +404,13 @@ export const essential = (facts: readonly RowFact[]): RowFact[] =>
   facts.filter(({ isIncidental }) => !isIncidental);
 
 /** The content of an inserted row, without its bookkeeping columns. */
-export const contentOf = ({ value }: RowFact): string =>
-  unranked(Object.entries(value as Row).filter(([column]) => !isBookkeepingColumn(column)));
+export function contentOf(fact: RowFact): string {
+  if (sampleContents.has(fact)) return sampleContents.get(fact)!;
+  const cells = Object.entries(fact.value as Row);
+  const content = unranked(cells.filter(([column]) => !isBookkeepingColumn(column)));
+  if (fact.count > 1) sampleContents.set(fact, content);
+  return content;
+}
+
+/** The fact of a sample is repeated for each row that it stands for. */
+const sampleContents = new WeakMap<RowFact, string>();

@@ -17,6 +17,9 @@ export type ExploreMark = { readonly index: number } & (
   | { readonly f: 'damaged' }
 );
 
+/** The checker repeats a sample for each row that it stands for. */
+const sampleCountMax = 10_000_000;
+
 /** The schema of each kind of mark, built on first use. */
 let schemas: Record<string, z.ZodType> | undefined;
 
@@ -47,7 +50,17 @@ function markSchemas(): Record<string, z.ZodType> {
   // What one execution of the requests ended with.
   const observed = z.object({
     replies,
-    rows: z.object({ table: string, before: row.optional(), after: row.optional() }).array(),
+    rows: z
+      .object({
+        table: string,
+        before: row.optional(),
+        after: row.optional(),
+        count: z.int().min(1).max(sampleCountMax).optional(),
+      })
+      .array(),
+    repeats: z
+      .record(string, z.object({ rows: count, values: z.record(string, count) }))
+      .optional(),
     reads: row,
     broken: z.record(string, string),
     statements: z
@@ -71,6 +84,7 @@ function markSchemas(): Record<string, z.ZodType> {
     isOpenEnded: flag,
     isSpaced: flag.optional(),
     tableRoles: tableRolesSchema().optional(),
+    digest: z.object({ varying: strings, changing: strings, pooled: strings }).optional(),
   });
   return {
     // Starts a subject, the one or two requests under test.
@@ -80,26 +94,36 @@ function markSchemas(): Record<string, z.ZodType> {
         [alone, serial].every(({ length }) => length === subject.requests.length),
       ),
     // One execution of the current subject with a race or a failure.
-    'explore-trial': z.object({
-      disturbance: z.object({
-        kind: z.enum([
-          'race',
-          'cut',
-          'lost-reply',
-          'error',
-          'kill',
-          'stall',
-          'duplicate',
-          'reorder',
-        ]),
-        error: optionalString,
-      }),
-      observed,
-      again: observed.optional(),
-      unrecovered: observed.optional(),
-      deferred: observed.optional(),
-      isRepetition: flag,
-    }),
+    'explore-trial': z
+      .object({
+        disturbance: z.object({
+          kind: z.enum([
+            'race',
+            'cut',
+            'lost-reply',
+            'error',
+            'kill',
+            'stall',
+            'duplicate',
+            'reorder',
+          ]),
+          error: optionalString,
+        }),
+        observed,
+        again: observed.optional(),
+        unrecovered: observed.optional(),
+        deferred: observed.optional(),
+        references: references.optional(),
+        isRepetition: flag,
+      })
+      .refine(
+        ({
+          observed: {
+            replies: { length },
+          },
+          references: own,
+        }) => own === undefined || (own.alone.length === length && own.serial.length === length),
+      ),
     // A reason why the result is inconclusive.
     'explore-doubt': z.object({ subject: optionalString, type: string, why: string }),
     'explore-ended': z.object({

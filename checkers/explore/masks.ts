@@ -6,7 +6,9 @@
  * A time is masked if it follows the clock: it varies between repetitions, like
  * `now() + 30 days`. Any other is data, like `paid_until + 30 days`.
  */
-import { replaceTimes } from '../../src/core/text/time-forms.ts';
+import { memoize } from '../../src/core/data/memoize.ts';
+import type { DigestMasks } from '../../src/core/model/explore.ts';
+import { replaceTimes, timeLengthMin } from '../../src/core/text/time-forms.ts';
 
 export const anyTime = '<time>';
 export const anyValue = '<varies>';
@@ -18,23 +20,30 @@ export const json = (value: unknown): string => JSON.stringify(value ?? null);
 
 export class Masks {
   /** The paths whose values vary in more than their times. */
-  readonly #varyingPaths = new Set<string>();
+  readonly #varyingPaths: Set<string>;
+  readonly #changingPaths: Set<string>;
   /** The paths whose values are equal in all repetitions, including their times. */
   readonly #constantPaths: ReadonlySet<string>;
 
   /**
    * Each group has the samples of several repetitions of one execution. A path is masked if its
    * values differ within a group. All times are masked unless the repetitions were spaced in time.
+   * `known` adds what more samples have shown.
    */
-  constructor(groups: readonly (readonly (readonly Sample[])[])[], isSpaced = false) {
+  constructor(
+    groups: Iterable<readonly (readonly Sample[])[]>,
+    isSpaced = false,
+    known?: Omit<DigestMasks, 'pooled'>,
+  ) {
     const seenPaths = new Set<string>();
-    const changingPaths = new Set<string>();
+    const changingPaths = (this.#changingPaths = new Set(known?.changing));
+    this.#varyingPaths = new Set(known?.varying);
     for (const group of groups) {
       const repetitions = group.map((samples) => leavesOf(samples));
       for (const path of new Set(repetitions.flatMap((leaves) => [...leaves.keys()]))) {
         seenPaths.add(path);
         const lists = repetitions.map((leaves) => leaves.get(path) ?? []);
-        if (haveSameItems(lists)) continue;
+        if (this.has(path) || haveSameItems(lists)) continue;
         changingPaths.add(path);
         const timeless = lists.map((list) => list.map((leaf) => withoutTimes(leaf)));
         if (!haveSameItems(timeless)) this.#varyingPaths.add(path);
@@ -45,6 +54,10 @@ export class Masks {
 
   get varyingPaths(): string[] {
     return [...this.#varyingPaths].toSorted();
+  }
+
+  get changingPaths(): string[] {
+    return [...this.#changingPaths].toSorted();
   }
 
   has(path: string): boolean {
@@ -72,18 +85,23 @@ export class Masks {
 export const maskTimes = (value: unknown): unknown =>
   mapLeaves('', value, (_, leaf) => withoutTimes(leaf));
 
-const haveSameItems = (lists: readonly (readonly unknown[])[]): boolean =>
-  new Set(lists.map((list) => list.map(json).toSorted().join())).size === 1;
+function haveSameItems(lists: readonly (readonly unknown[])[]): boolean {
+  const [first = []] = lists;
+  if (lists.some(({ length }) => length !== first.length)) return false;
+  // Most lists are in the same order, and sorting long ones is slow.
+  if (lists.every((list) => list.every((leaf, i) => leaf === first[i]))) return true;
+  return new Set(lists.map((list) => list.map(json).toSorted().join())).size === 1;
+}
 
 /** All the leaves, by their path. */
 function leavesOf(samples: readonly Sample[]): Map<string, unknown[]> {
   const leaves = new Map<string, unknown[]>();
-  for (const [path, value] of samples)
-    mapLeaves(path, value, (leafPath, leaf) => {
-      // `mapLeaves` only serves to visit the leaves here. Its copy is discarded.
-      if (!leaves.has(leafPath)) leaves.set(leafPath, []);
-      return leaves.get(leafPath)!.push(leaf);
-    });
+  const collect = (path: string, leaf: unknown): number => {
+    if (!leaves.has(path)) leaves.set(path, []);
+    return leaves.get(path)!.push(leaf);
+  };
+  // `mapLeaves` only serves to visit the leaves here. Its copy is discarded.
+  for (const [path, value] of samples) mapLeaves(path, value, collect);
   return leaves;
 }
 
@@ -133,8 +151,11 @@ function parsedIfJson(value: unknown): unknown {
   }
 }
 
+/** The rows of a large change often share their times. */
+const maskTimesIn = memoize((text) => replaceTimes(text, anyTime));
+
 function withoutTimes(leaf: unknown): unknown {
   const text = String(leaf);
-  const masked = replaceTimes(text, anyTime);
+  const masked = text.length < timeLengthMin ? text : maskTimesIn(text);
   return masked === text ? leaf : masked;
 }

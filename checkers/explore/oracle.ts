@@ -36,6 +36,7 @@ import {
   findWrongReads,
 } from './common-rules.ts';
 import { comparisonTable, describeEffect } from './comparison.ts';
+import { digestReferences, digestTrial, type TrialRows } from './digests.ts';
 import { essential, type RowFact } from './facts.ts';
 import { judgeFailure } from './failure-rules.ts';
 import { findLastingError, findRaceError } from './error-rules.ts';
@@ -59,12 +60,15 @@ export class Oracle {
   readonly serialViolations: readonly TrialDifference[];
   /** The reads, checks and columns that are too unstable to be compared. */
   readonly leftOut: ReferenceBaseline['leftOut'];
+  /** With all their rows. The baseline has only digests of large changes. */
+  readonly #references: References;
   readonly #baseline: ReferenceBaseline;
   /** All checks that fail in a serial run, including those that are only warnings. */
   readonly #brokenSerially: readonly TrialDifference[];
 
   constructor(subject: Subject, references: References) {
-    const baseline = new ReferenceBaseline(subject, references);
+    const baseline = new ReferenceBaseline(subject, digestReferences(references));
+    this.#references = references;
     this.#baseline = baseline;
     this.instability = baseline.instability;
     this.needsMoreRepetitions = baseline.needsMoreRepetitions;
@@ -104,9 +108,10 @@ export class Oracle {
 
   /** Whether an undisturbed run, of one request or of a pair in order, ended like its reference. */
   matches(observed: Observation): boolean {
-    const { alone, serial } = this.#baseline;
+    const [baseline, digest] = this.#digest<TrialRows>({ observed });
+    const { alone, serial } = baseline;
     const reference = (alone.length === 1 ? alone : serial)[0]!;
-    const run = this.#baseline.mask(observed);
+    const run = baseline.mask(digest.observed);
     // Bookkeeping may depend on the clock, like a session that is extended once a minute.
     return (
       statusesOf(run) === statusesOf(reference) &&
@@ -116,7 +121,8 @@ export class Oracle {
 
   /** Whether the trial differs only in its queues and in numbers of rows, where no mask helps. */
   differsOnlyInCounts(trial: Trial): boolean {
-    const { run, allowed, changed } = this.#evidenceOf(trial);
+    const [baseline, digest] = this.#digest(trial);
+    const { run, allowed, changed } = this.#evidenceOf(digest, baseline);
     return essential(changed)
       .filter((fact) => !isIn(this.#baseline, 'queues', fact))
       .every(
@@ -127,12 +133,14 @@ export class Oracle {
 
   /** Returns all differences, so that a known one cannot hide another. The worst is first. */
   judge(trial: Trial): TrialDifference[] {
-    const evidence = this.#evidenceOf(trial);
-    const { baseline, run, allowed, changed } = evidence;
+    const [baseline, digest] = this.#digest(trial);
+    const evidence = this.#evidenceOf(digest, baseline);
+    const { run, allowed, changed } = evidence;
     const { disturbance } = trial;
     let rulings = this.#rulingsOn(evidence, trial.unrecovered);
     if (disturbance.kind === 'race' && disturbance.stallsJob) {
-      const usual = trial.deferred && this.#evidenceOf({ disturbance, observed: trial.deferred });
+      const usual =
+        digest.deferred && this.#evidenceOf({ disturbance, observed: digest.deferred }, baseline);
       const deferred = usual && { run: usual.run, rulings: this.#rulingsOn(usual) };
       rulings = withoutDeferredEffects({ run, rulings }, deferred);
     }
@@ -146,6 +154,16 @@ export class Oracle {
         ...(found.type === 'incidental-change' && { ignoreLine: ignoreLineOf(changed) }),
       });
     });
+  }
+
+  /** Returns the trial with digests of its large changes, and a baseline with the same samples. */
+  #digest<T extends TrialRows>(trial: T): [ReferenceBaseline, T] {
+    const digest = digestTrial(this.#references, trial);
+    const { subject } = this.#baseline;
+    return [
+      digest.references ? new ReferenceBaseline(subject, digest.references) : this.#baseline,
+      digest,
+    ];
   }
 
   #rulingsOn(evidence: TrialEvidence, unrecovered?: Observation): Ruling[] {
@@ -181,8 +199,7 @@ export class Oracle {
   }
 
   /** Finds the references to compare the trial with, and sorts them by their distance. */
-  #evidenceOf(trial: Trial): TrialEvidence {
-    const baseline = this.#baseline;
+  #evidenceOf(trial: Trial, baseline: ReferenceBaseline): TrialEvidence {
     const { disturbance } = trial;
     // A process that starts may write rows of its own, as when it registers itself.
     const mask = (observed: Observation): MaskedObservation => {

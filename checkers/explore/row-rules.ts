@@ -5,6 +5,7 @@
  * distinct.
  */
 import { fields } from '../../src/core/data/fields.ts';
+import type { Repeats } from '../../src/core/model/explore.ts';
 import { factsAt, type MaskedObservation, namesOf, onePerLabel } from './baseline.ts';
 import { contentOf, essential, isCellFact, type RowFact } from './facts.ts';
 import { json } from './masks.ts';
@@ -72,14 +73,19 @@ function findExtraRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefin
   const { baseline, run, isFinal } = evidence;
   const writerCount = baseline.alone.filter((each) => factsAt(each, fact).length > 0).length;
   const countOrdinary = (rows: readonly RowFact[]): number =>
-    rows.filter((row) => !isSetApart(evidence, row)).length;
+    [...new Set(rows)].reduce((sum, row) => sum + (isSetApart(evidence, row) ? 0 : row.count), 0);
   if (fact.kind !== 'insert' || writerCount === 0) return undefined;
   if (!exceedsSerial(evidence, fact, countOrdinary)) return undefined;
   const summary = `${describeBothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
   if (writerCount === 1) return ruling(violationIf(isFinal), 'leftover-rows', fact.name, summary);
   const hasDeletes = run.facts.some(({ kind, table }) => kind === 'delete' && table === fact.table);
   const isMerge =
-    hasDeletes && !exceedsSerial(evidence, fact, (rows) => repeatsIn(rows.map(contentOf)));
+    hasDeletes &&
+    !exceedsSerial(
+      evidence,
+      fact,
+      (rows, ofDigest) => ofDigest?.rows ?? repeatsIn(rows.map(contentOf)),
+    );
   return ruling(violationIf(!isMerge), 'duplicate-rows', fact.name, summary);
 }
 
@@ -96,9 +102,10 @@ function findRepeatedValues(evidence: TrialEvidence, fact: RowFact): Ruling[] {
   const isCounted = (value: unknown): boolean =>
     typeof value !== 'object' && !oldValues.has(unquoted(value)) && !isSymbolOrMask(value);
   const isRepeated = (column: string): boolean =>
-    exceedsSerial(evidence, fact, (rows) =>
-      repeatsIn(rows.map(({ value }) => fields(value)[column]).filter(isCounted)),
-    );
+    exceedsSerial(evidence, fact, (rows, ofDigest) => {
+      const values = rows.map(({ value }) => fields(value)[column]).filter(isCounted);
+      return ofDigest && values.length > 0 ? ofDigest.values[column]! : repeatsIn(values);
+    });
   return Object.keys(fields(fact.value))
     .filter((column) => !isBookkeepingColumn(column) && isRepeated(column))
     .map((column) => {
@@ -125,14 +132,19 @@ const unquoted = (value: unknown): string => (typeof value === 'string' ? value 
 
 const repeatsIn = (values: readonly unknown[]): number => values.length - new Set(values).size;
 
-/** Whether `count` of the rows in the fact's table is higher in the race than in each order. */
+/**
+ * Whether `count` of the rows in the fact's table is higher in the race than in each order. A
+ * digest repeats each sample, so it comes with the true numbers of repeats.
+ */
 function exceedsSerial(
   { acceptingOrders, run }: TrialEvidence,
   fact: RowFact,
-  count: (rows: readonly RowFact[]) => number,
+  count: (rows: readonly RowFact[], ofDigest: Repeats | undefined) => number,
 ): boolean {
-  const inRace = count(factsAt(run, fact));
-  return acceptingOrders.every((order) => inRace > count(factsAt(order, fact)));
+  const countIn = (outcome: MaskedObservation): number =>
+    count(factsAt(outcome, fact), outcome.repeats?.[fact.table]);
+  const inRace = countIn(run);
+  return acceptingOrders.every((order) => inRace > countIn(order));
 }
 
 /**

@@ -158,6 +158,24 @@ export interface RowChange {
   readonly table: string;
   readonly before?: Row;
   readonly after?: Row;
+  /** In the digest of a large change, the number of rows that this one stands for. */
+  readonly count?: number;
+}
+
+/** How many of a table's new rows equal an earlier one: as a whole, and in each column. */
+export interface Repeats {
+  readonly rows: number;
+  readonly values: Readonly<Record<string, number>>;
+}
+
+/** What was learned from all rows of a large change, and what its samples may not show. */
+export interface DigestMasks {
+  /** The paths, such as `orders.token`, whose values vary in more than their times. */
+  readonly varying: readonly string[];
+  /** The paths whose values vary at all. */
+  readonly changing: readonly string[];
+  /** The tables in which the requests take any suitable row. */
+  readonly pooled: readonly string[];
 }
 
 export interface TableShape {
@@ -176,6 +194,8 @@ export interface Observation {
   /** By actor; null for one that was not sent. */
   readonly replies: readonly (Reply | null)[];
   readonly rows: readonly RowChange[];
+  /** By table, if `rows` has only a digest of its new rows. */
+  readonly repeats?: Readonly<Record<string, Repeats>>;
   /** The result of each reading action afterwards. */
   readonly reads: Readonly<Record<string, unknown>>;
   /** The workload's checks (`once` and invariants) that failed afterwards, with their problems. */
@@ -231,6 +251,8 @@ export interface References {
   readonly isSpaced?: boolean;
   /** Absent in older recordings. */
   readonly tableRoles?: TableRoles;
+  /** Present if the rows of large tables are reduced to samples. */
+  readonly digest?: DigestMasks;
 }
 
 export interface Trial {
@@ -247,6 +269,8 @@ export interface Trial {
    * after both responses. Any queue may give that order.
    */
   readonly deferred?: Observation;
+  /** Replace the subject's references, if their digest lacks rows that differ in this trial. */
+  readonly references?: References;
 }
 
 export interface Coverage {

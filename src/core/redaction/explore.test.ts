@@ -19,6 +19,16 @@ const trialOf = (
   isRepetition: false,
 });
 
+test('a secret of a row that a digest leaves out is hidden where it is quoted', () => {
+  using _ = redactionScope();
+  const rows = [1, 2].map((id) => ({ table: 'users', after: { id, api_key: `CANARY${id}71x` } }));
+  const trial = trialOf({ rows, broken: { unique: 'got CANARY271x' } });
+  const digest = { ...trial, observed: { ...trial.observed, rows: [{ ...rows[0]!, count: 2 }] } };
+  const shown = exploreRedactor(() => digest as never)('explore-trial', trial);
+  expect(JSON.stringify(shown)).not.toContain('CANARY');
+  expect(shown.observed.rows).toMatchObject([{ after: { id: 1 }, count: 2 }]);
+});
+
 test('no canary stays in rows, reads, statements, ids or messages', () => {
   using _ = redactionScope();
   redactor().names.add(['iban']);

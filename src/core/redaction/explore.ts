@@ -8,6 +8,7 @@
  * and gives all encodings of a secret the same placeholder.
  */
 import { hash } from 'node:crypto';
+import { memoize } from '../data/memoize.ts';
 import { present } from '../data/present.ts';
 import type {
   EndpointCoverage,
@@ -27,7 +28,7 @@ import { hasDatabaseMessage } from './quoted-values.ts';
 import { isSecret } from './values.ts';
 import { replaceTimes } from '../text/time-forms.ts';
 
-type Redact = <Name extends keyof ExploreMarks>(
+export type MarkMapper = <Name extends keyof ExploreMarks>(
   name: Name,
   value: ExploreMarks[Name],
 ) => ExploreMarks[Name];
@@ -39,7 +40,8 @@ const searchedLengthMax = 20_000;
 /** From this length on, any value under a secret name is hidden. */
 const sessionLengthMin = 40;
 
-export function exploreRedactor(): Redact {
+/** `compact` drops rows from a mark. Their secrets are learned first, as other text may quote them. */
+export function exploreRedactor(compact: MarkMapper = (_, value) => value): MarkMapper {
   const ids = new Map<string, string>();
   // Ids become serial numbers: an id may contain a secret key, and a digest allows guessing.
   const opaque = (id: string): string => ids.get(id) ?? ids.set(id, `#${ids.size + 1}`).get(id)!;
@@ -63,8 +65,9 @@ export function exploreRedactor(): Redact {
     ...seen,
     statements: seen.statements.map(statement),
     replies: replies(seen.replies),
-    rows: seen.rows.map(({ table, before, after }) => ({
+    rows: seen.rows.map(({ table, before, after, count }) => ({
       table,
+      ...present({ count }),
       ...(before && { before: values.fields(before, (name) => secrecyIn(table, name)) }),
       ...(after && { after: values.fields(after, (name) => secrecyIn(table, name)) }),
     })),
@@ -81,6 +84,14 @@ export function exploreRedactor(): Redact {
     alone: original.alone.map((runs) => runs.map(observation)),
     serial: original.serial.map((runs) => runs.map(observation)),
     later: original.later.map(replies),
+    // A path may end with a key of the JSON in a column.
+    ...(original.digest && {
+      digest: {
+        ...original.digest,
+        varying: original.digest.varying.map(redactText),
+        changing: original.digest.changing.map(redactText),
+      },
+    }),
   });
 
   const marks: { [Name in keyof ExploreMarks]: (mark: ExploreMarks[Name]) => ExploreMarks[Name] } =
@@ -89,9 +100,6 @@ export function exploreRedactor(): Redact {
         // A new subject starts here, and values are compared only within one. So the caches are
         // dropped, which bounds memory.
         values = new ValueRedactor();
-        [references.nothing, ...references.alone, ...references.serial]
-          .flat()
-          .forEach(learnSecrets);
         const requests = subject.requests.map((each) => ({ ...each, line: redactText(each.line) }));
         return {
           ...rest,
@@ -99,8 +107,15 @@ export function exploreRedactor(): Redact {
           references: redactReferences(references),
         };
       },
-      'explore-trial': ({ disturbance, observed, again, unrecovered, deferred, ...rest }) => {
-        for (const each of [observed, again, unrecovered, deferred]) if (each) learnSecrets(each);
+      'explore-trial': ({
+        disturbance,
+        observed,
+        again,
+        unrecovered,
+        deferred,
+        references,
+        ...rest
+      }) => {
         return {
           ...rest,
           disturbance:
@@ -111,6 +126,7 @@ export function exploreRedactor(): Redact {
           ...(again && { again: observation(again) }),
           ...(unrecovered && { unrecovered: observation(unrecovered) }),
           ...(deferred && { deferred: observation(deferred) }),
+          ...(references && { references: redactReferences(references) }),
         };
       },
       'explore-doubt': (doubt) => ({ ...doubt, why: redactText(doubt.why) }),
@@ -122,7 +138,18 @@ export function exploreRedactor(): Redact {
         }),
       }),
     };
-  return (name, value) => marks[name](value);
+  return (name, value) => {
+    observationsIn(value).forEach(learnSecrets);
+    return marks[name](compact(name, value));
+  };
+}
+
+function observationsIn(mark: ExploreMarks[keyof ExploreMarks]): Observation[] {
+  if ('observed' in mark)
+    return [mark.observed, mark.again, mark.unrecovered, mark.deferred].filter((each) => !!each);
+  if (!('references' in mark)) return [];
+  const { nothing, alone, serial } = mark.references;
+  return [nothing, ...alone, ...serial].flat();
 }
 
 /** Redacts values consistently. If two would get the same text, the later one gets a suffix. */
@@ -218,14 +245,20 @@ const secrecyIn = (table: string, column: string): Secrecy =>
  * a harmless column or a message before it appears in its own column.
  */
 function learnSecrets({ rows, reads }: Observation): void {
+  // The rows of a large change share most of their values, as do both sides of an update.
+  const learned = memoize((_table) => memoize((_column) => new Set<unknown>()));
   const inRow = (table: string, row: Row = {}): void => {
     // In a table of settings, one column names the setting and another holds its value, as in
     // ('smtp_password', '…'). The name then decides how secret the value is.
     const names = Object.values(row).filter((value) => typeof value === 'string');
-    const ofSetting = settingSecrecy(names);
+    const mayBeSetting = Object.keys(row).some((name) => contentColumn.test(name));
+    const ofSetting = mayBeSetting ? settingSecrecy(names) : undefined;
     for (const [name, value] of Object.entries(row)) {
-      if (typeof value === 'string' && value.length > searchedLengthMax) continue;
+      if (typeof value === 'string' ? value.length > searchedLengthMax : typeof value !== 'object')
+        continue;
       const isSetting = ofSetting && contentColumn.test(name) && !settingSecrecy([String(value)]);
+      if (learned(table)(name).has(value) && !isSetting) continue;
+      learned(table)(name).add(value);
       redactor().learn(
         jsonIn(value) ?? value,
         secrecyIn(table, name) ?? (isSetting ? ofSetting : undefined),

@@ -10,7 +10,7 @@ const timeAsText =
 const timeAsNumber = /(?<![\da-z.])(1[7-9]|2[0-4])\d{8}(\d{3}){0,3}(\.\d+)?(?![\da-z])/gi;
 
 /** The length of the shortest time, `20:02:08`. */
-const timeLengthMin = 8;
+export const timeLengthMin = 8;
 
 export function replaceTimes(text: string, replacement: string): string {
   if (text.length < timeLengthMin) return text;

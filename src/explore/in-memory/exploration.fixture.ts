@@ -9,6 +9,7 @@ import { TimeLimitReached } from '../../core/model/time-limit.ts';
 import { defaultBudget } from '../../core/seams/checker.ts';
 import type { ActionCall, PausedAction, Requests } from '../../core/seams/requests.ts';
 import { clockMs, nsPerSecond } from '../../core/time.ts';
+import { markCompactor } from '../compact-marks.ts';
 import type { ExploreContext, ExploreProgress } from '../context.ts';
 import { explore, type OpenSource } from '../explore.ts';
 import { api1, MemoryCluster, type Query } from './cluster.fixture.ts';
@@ -39,6 +40,7 @@ export async function exploreInMemory(
   let restarts = 0;
   let requestCount = 0;
   const progress: ExploreProgress[] = [];
+  const compact = markCompactor();
   const context: ExploreContext = {
     settings: { preemptions: 1, ...settings },
     clock: cluster.clock,
@@ -61,7 +63,7 @@ export async function exploreInMemory(
     },
     takeCrash: async () => service.takeCrash?.(),
     // The checker reads the marks from a file, so they take the same way through JSON here.
-    note: (f, value) => marks.push({ f, value: JSON.parse(JSON.stringify(value)) }),
+    note: (f, value) => marks.push({ f, value: JSON.parse(JSON.stringify(compact(f, value))) }),
     onProgress: (each) => progress.push(each),
     onFinding: (_, summary) => announced.push(summary),
     signal: cluster.interruption.signal,

@@ -14,6 +14,7 @@ import type { Requests } from '../../core/seams/requests.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { hostDate, nsPerMs, sleep } from '../../core/time.ts';
 import { describeStrayCrash } from '../../explore/blind-spots.ts';
+import { markCompactor } from '../../explore/compact-marks.ts';
 import type { ExploreContext } from '../../explore/context.ts';
 import { explore } from '../../explore/explore.ts';
 import { openScheduler } from '../../explore/scheduler/scheduler.ts';
@@ -37,7 +38,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
   const { plan, cluster, interpreter, originNs, explorationWatch, signal } = run;
   const { workload, log } = run.actions!;
   const requests = workload.requests();
-  const redact = exploreRedactor();
+  const redact = exploreRedactor(markCompactor());
   const note: ExploreContext['note'] = (name, value) => interpreter.note(name, redact(name, value));
   await using resources = new AsyncDisposableStack();
   // The warm-up runs each action before any trial. It is undone, because it may use something up,
