@@ -10,6 +10,7 @@
 import { RawCode, type Literal, printLiteral } from '../typescript.ts';
 import { type SampleBody, sampleBody } from './body.ts';
 import type { ApiDocument } from './document.ts';
+import type { FieldEdit } from './edits.ts';
 import type { LinkedValues } from './links.ts';
 import type { ApiOperation, Parameter } from './operations.ts';
 import { isReference, defaultSampleString, Sampler } from './sample.ts';
@@ -41,10 +42,16 @@ export interface GeneratedAction extends Pick<SampleBody, 'marked'> {
   readonly isIdempotent: boolean;
 }
 
+export interface ActionVariant {
+  /** Clients of the same key send the same unique values, so that they compete. */
+  readonly collides?: boolean;
+  /** The action changes only this field. */
+  readonly edit?: FieldEdit;
+}
+
 /**
  * Generates the action. `takenNames` are the names of other actions, `credentials` are query
- * parameters with an API key, and `linked` supplies values from prepared objects. With `collides`,
- * clients of the same key send the same unique values, so that they compete.
+ * parameters with an API key, and `linked` supplies values from prepared objects.
  */
 export function actionOf(
   document: ApiDocument,
@@ -52,7 +59,7 @@ export function actionOf(
   takenNames: readonly string[],
   credentials: ReadonlyMap<string, string>,
   linked: LinkedValues,
-  collides = false,
+  { collides = false, edit }: ActionVariant = {},
 ): GeneratedAction {
   const { method, parameters, body, mayConflict } = operation;
   // Only required parameters are sent, and those that take an idempotency key
@@ -63,7 +70,9 @@ export function actionOf(
         (each) => each.location === location && (each.isRequired || carriesIdempotencyKey(each)),
       )
       .map((each) => [each.name, valueOf(document, each, linked)]);
-  const sampled = body && sampleBody(document, body, linked, { collides, mayConflict });
+  const sampled: SampleBody | undefined = edit
+    ? { value: edit.body, hasIdempotencyKey: false }
+    : body && sampleBody(document, body, linked, { collides, mayConflict });
   const urlParts = [
     ...pathParts(document, operation, linked),
     ...[...parametersIn('query'), ...credentials].flatMap(([name, value], index) => [
@@ -83,7 +92,7 @@ export function actionOf(
     ...(takesBody ? [sampled ? bodyValue(sampled.value, body) : new RawCode('undefined')] : []),
     ...(headers.size > 0 ? [new Map([['headers', headers]])] : []),
   ];
-  const name = nameOf(operation, takenNames);
+  const name = nameOf(operation, edit?.field ?? '', takenNames);
   const head = `({ ${['http', ...variables].join(', ')} }) =>`;
   const call = callCode(method, target, callArguments, '      ');
   // 92 columns leave room for the indentation and punctuation in a line of 100.
@@ -242,10 +251,14 @@ function variablesIn(value: Literal): VariableCode[] {
 
 /**
  * The action's name, from the operation's id: `ordersCreate` for `OrdersController_create`. Without
- * a usable id it comes from the method and the path: `postOrders`. A name that is taken gets a
- * number.
+ * a usable id it comes from the method and the path: `postOrders`. The `field` of an edit is
+ * appended. A name that is taken gets a number.
  */
-function nameOf({ id, method, path }: ApiOperation, takenNames: readonly string[]): string {
+function nameOf(
+  { id, method, path }: ApiOperation,
+  field: string,
+  takenNames: readonly string[],
+): string {
   const idWords = identifierWords((id ?? '').replace(/^(\w+?)Controller[_.]/, '$1 '));
   const pathWords = identifierWords(path.replaceAll(/\{/g, ' by ')).filter(
     (word) => !/^(api|v\d+)$/.test(word),
@@ -254,7 +267,7 @@ function nameOf({ id, method, path }: ApiOperation, takenNames: readonly string[
     /^[a-z]/.test(idWords[0] ?? '') && idWords.join('').length <= 40
       ? idWords
       : [method, ...pathWords];
-  const name = words
+  const name = [...words, ...identifierWords(field)]
     .map((word, index) => (index === 0 ? word : word[0]!.toUpperCase() + word.slice(1)))
     .join('')
     .slice(0, 50);

@@ -6,8 +6,9 @@ import { relative, resolve } from 'node:path';
 import { withLocation } from '../../../compose/project/values.ts';
 import { DspError } from '../../../core/errors.ts';
 import type { Sourced } from '../detected-facts.ts';
-import { type GeneratedAction, actionOf } from './action.ts';
+import { type ActionVariant, type GeneratedAction, actionOf } from './action.ts';
 import { readDocument } from './document.ts';
+import { editsOf } from './edits.ts';
 import { apiFilesIn, apiFilesTriedMax, hasApiName } from './find.ts';
 import { type LinkedValues, linksOf, type CreatorUse } from './links.ts';
 import { type GeneratedLogin, loginOf } from './login.ts';
@@ -63,14 +64,16 @@ export function surveyApi(
 export function readApi(path: string, folder: string): Api {
   const document = readDocument(path, folder);
   const operations = requiredOperationsOf(document);
-  const { chosen, suitable, leftOut } = selectOperations(operations);
+  const { chosen, suitable, leftOut, edits } = selectOperations(operations, (operation) =>
+    editsOf(document, operation),
+  );
   const schemes = new Set<string>();
   const actions: GeneratedAction[] = [];
   // Generates one request, and collects the security schemes that it needs in `schemes`.
   const generateAction = (
     operation: ApiOperation,
     linked: LinkedValues,
-    collides = false,
+    variant: ActionVariant = {},
   ): GeneratedAction => {
     for (const scheme of operation.security) schemes.add(scheme);
     const inQuery = operation.security
@@ -78,13 +81,18 @@ export function readApi(path: string, folder: string): Api {
       .filter(({ location }) => location === 'query')
       .map(({ name, value }) => [name, value] as const);
     const takenNames = actions.map(({ name }) => name);
-    return actionOf(document, operation, takenNames, new Map(inQuery), linked, collides);
+    return actionOf(document, operation, takenNames, new Map(inQuery), linked, variant);
   };
   // `linksOf` adds to `prepared` the requests that create the objects which the actions refer to.
   // POST actions collide: clients of one key compete for the same unique values.
   const { of: linkedValuesOf, prepared } = linksOf(document, suitable, generateAction);
-  for (const operation of chosen)
-    actions.push(generateAction(operation, linkedValuesOf(operation), operation.method === 'post'));
+  for (const operation of chosen) {
+    const variants = edits.get(operation)?.map((edit) => ({ edit })) ?? [
+      { collides: operation.method === 'post' },
+    ];
+    for (const variant of variants)
+      actions.push(generateAction(operation, linkedValuesOf(operation), variant));
+  }
   const credentials = [...schemes].map((scheme) => credentialOf(document, scheme));
   const login = loginOf(document, operations, credentials);
   const unresolved = [...document.unresolved];

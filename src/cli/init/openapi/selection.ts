@@ -1,11 +1,13 @@
 /** Chooses the operations of an API that are worth being actions. */
 import type { ApiOperation, Parameter } from './operations.ts';
 
-export interface Selection {
+export interface Selection<Edit = unknown> {
   /** In the order of the file. */
   readonly chosen: readonly ApiOperation[];
   /** All operations that could be actions, including those beyond the limit. */
   readonly suitable: readonly ApiOperation[];
+  /** The chosen updates that become one action for each of their edits. */
+  readonly edits: ReadonlyMap<ApiOperation, readonly Edit[]>;
   /** The others, by the reason for leaving them out. */
   readonly leftOut: ReadonlyMap<string, readonly ApiOperation[]>;
 }
@@ -14,24 +16,47 @@ export interface Selection {
 const actionsMax = 12;
 /** The most writes, unless there are too few reads to fill the rest. */
 const writesMax = 8;
+const readsMin = 2;
+
+/** The most updates that become edits of single fields, so that other writes have room. */
+const editedMax = 2;
 
 /**
- * Takes the writes that are most likely to race, then reads, first those of the written resources.
+ * Takes the edits of single fields, then the other writes that are most likely to race, then reads,
+ * first those of the written resources.
  */
-export function selectOperations(operations: readonly ApiOperation[]): Selection {
+export function selectOperations<Edit>(
+  operations: readonly ApiOperation[],
+  editsOf: (operation: ApiOperation) => readonly Edit[],
+): Selection<Edit> {
   const suitable = operations.filter((operation) => exclusionReason(operation) === undefined);
+  const edits = new Map(
+    suitable
+      .toSorted((a, b) => editRankOf(b, suitable) - editRankOf(a, suitable))
+      .values()
+      .map((operation) => [operation, editsOf(operation)] as const)
+      .filter(([, { length }]) => length > 0)
+      .take(editedMax),
+  );
+  // An edited operation becomes several actions.
+  const extraActions = [...edits.values()].flat().length - edits.size;
   const reads = suitable.filter(({ method }) => method === 'get');
-  const writes = suitable
-    .filter(({ method }) => method !== 'get')
-    .toSorted((a, b) => rankOf(b) - rankOf(a))
-    .slice(0, Math.max(writesMax, actionsMax - reads.length));
+  const otherWrites = suitable
+    .filter((operation) => operation.method !== 'get' && !edits.has(operation))
+    .toSorted((a, b) => rankOf(b) - rankOf(a));
+  const room = actionsMax - extraActions;
+  const writes = [...edits.keys(), ...otherWrites].slice(
+    0,
+    Math.max(Math.min(writesMax, room - readsMin), room - reads.length),
+  );
   const writtenResources = new Set(writes.map(resourceOf));
   const isRelated = (read: ApiOperation): number => Number(writtenResources.has(resourceOf(read)));
   const ranked = [...writes, ...reads.toSorted((a, b) => isRelated(b) - isRelated(a))];
-  const chosen = new Set(ranked.slice(0, actionsMax));
+  const chosen = new Set(ranked.slice(0, room));
   return {
     chosen: operations.filter((operation) => chosen.has(operation)),
     suitable,
+    edits,
     leftOut: Map.groupBy(
       operations.filter((operation) => !chosen.has(operation)),
       (operation) =>
@@ -53,6 +78,16 @@ const rankOf = ({ method, path, parameters }: ApiOperation): number =>
   Number(method === 'post') +
   Number(/\/[{:]/.test(path)) +
   3 * Number(parameters.some(carriesIdempotencyKey));
+
+/** Prefers an object that `prepare` can create, then one with few parents, then a PATCH. */
+function editRankOf({ method, path }: ApiOperation, all: readonly ApiOperation[]): number {
+  const collection = path.replace(/\/[{:][^/]*\/?$/, '');
+  const hasCreator =
+    collection !== path &&
+    all.some((each) => each.method === 'post' && each.path.replace(/\/$/, '') === collection);
+  const parameters = path.match(/\/[{:]/g)?.length ?? 0;
+  return 10 * Number(hasCreator) - 2 * parameters + Number(method === 'patch');
+}
 
 /** The segments of the path, without parameters and without `/api/v1`. */
 const segmentsOf = ({ path }: ApiOperation): string[] =>
