@@ -15,7 +15,7 @@ import { summaries } from './summaries.ts';
 export class Init extends DspCommand {
   static override summary = summaries.init;
   static override description =
-    'Looks at package.json, .env, Dockerfile and Compose file for name, command, image, ports and environment, and at the OpenAPI file for the actions of a service; runs nothing, ' +
+    'Looks at package.json, .env, Dockerfile and Compose file for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service; runs nothing, ' +
     'and never writes over a file that is there. On a terminal it asks which service clients use, if that is in doubt. What it cannot find is marked FILL IN. Where there is only a stock database, such as ' +
     'PostgreSQL, Redis or Kafka, it copies an example that runs as it is, as a sweep. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
   static override examples = ['dsp init', 'dsp init ../my-kv', 'dsp init --server mongodb'];

@@ -5,6 +5,7 @@
  * A `ProjectSurvey` is what `dsp init` found in the project's files. `source(finding)` is a comment
  * that names the file a value came from, and `fillIn` is a comment that asks the user for a value.
  */
+import { basename } from 'node:path';
 import type { SetUpJob } from './application.ts';
 import { type DatabaseConnection, springVariablesFor, variablesFor } from './database.ts';
 import type { Need } from './runtime.ts';
@@ -79,19 +80,53 @@ function environmentOf(surveyed: ProjectSurvey, { databases }: AddedRole): Map<s
   const redis = databases.find(({ kind }) => kind === 'redis');
   const used = [sql, redis].filter((database) => database !== undefined);
   const spring = surveyed.application?.spring;
-  if (spring === undefined)
-    return new Map([
-      ['PORT', port],
-      ...used.flatMap((database) => variablesFor(database, surveyed.envNames)),
-    ]);
+  const variables = used.flatMap((database) => Array.from(connectionVariables(surveyed, database)));
+  if (spring === undefined) return new Map([['PORT', port], ...variables]);
   const profiles = used[0] && profilesFor(spring, used[0]);
   return new Map([
     ['SERVER_PORT', port],
     ...(profiles ? [['SPRING_PROFILES_ACTIVE', profiles] as const] : []),
     // Otherwise Spring would start the Compose file itself, and use those databases.
     ['SPRING_DOCKER_COMPOSE_ENABLED', 'false'],
-    ...used.flatMap(springVariablesFor),
+    ...variables,
   ]);
+}
+
+/** The variables that point the application to a database, in the form that it expects. */
+export function connectionVariables(
+  { application, envNames, storage }: ProjectSurvey,
+  database: DatabaseConnection,
+): Map<string, string> {
+  if (application?.spring) return new Map(springVariablesFor(database));
+  const { kind } = database;
+  const variables = new Map(variablesFor(database, envNames));
+  const [, url = ''] = [...variables][0] ?? [];
+  const withScheme = (scheme: string): string => url.replace(/^\w+/, scheme);
+  const manifest = basename(application?.manifest ?? '');
+  // SQLAlchemy refuses the short scheme.
+  if (kind === 'postgres' && application?.image.startsWith('python') && manifest !== 'manage.py')
+    for (const [name, value] of variables)
+      if (value === url) variables.set(name, withScheme('postgresql'));
+  if (kind !== 'redis' && manifest === 'artisan')
+    variables.set('DB_CONNECTION', kind === 'postgres' ? 'pgsql' : kind);
+  // The Redis of a run has no TLS.
+  for (const { name, store, scheme } of storage.urls)
+    if (store === kind) variables.set(name, kind === 'redis' ? url : withScheme(scheme));
+  return variables;
+}
+
+/** Generates the entries of `roles` for ready-made databases. */
+export function databaseLines(
+  databases: readonly DatabaseConnection[],
+  jobs: readonly SetUpJob[],
+): string {
+  const lines = databases.flatMap(({ host, kind }) => [
+    ...(kind === 'redis' || jobs[0]?.name === 'migrate'
+      ? []
+      : [fillIn(`init: 'schema.sql', unless the service creates its tables`)]),
+    `${host}: ${kind}(${kind === 'mysql' ? "{ database: 'app' }" : ''}),`,
+  ]);
+  return indented(lines, '    ');
 }
 
 /** Generates the entries of `roles` for the application and its jobs. */
@@ -152,5 +187,5 @@ function commandText(command: readonly string[], port: number): string {
   return head + printLiteral(words, '      ');
 }
 
-export const indented = (lines: readonly string[], indent: string): string =>
+const indented = (lines: readonly string[], indent: string): string =>
   lines.map((line) => `${indent}${line}\n`).join('');

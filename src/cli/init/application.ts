@@ -5,8 +5,10 @@
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { detected, type DetectedFacts } from './detected-facts.ts';
+import { folderOfManifest, manifestsOf, type Trait, traitsIn } from './manifests.ts';
 import { dependenciesIn, packageFindings, scriptsIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
+import type { ProjectTree } from './project-tree.ts';
 import { type SpringProfiles, springProfilesIn } from './spring.ts';
 
 export interface Application {
@@ -18,6 +20,8 @@ export interface Application {
   /** A Docker image that has the application's language. */
   readonly image: string;
   readonly jobs: readonly SetUpJob[];
+  /** The command that builds what its start command runs, in its folder. */
+  readonly build?: string | undefined;
   /** Undefined unless it uses Spring Boot. */
   readonly spring: SpringProfiles | undefined;
 }
@@ -95,8 +99,15 @@ const serverFolders = ['', 'apps/', 'packages/'].flatMap((parent) =>
   ['backend', 'api', 'server'].map((name) => parent + name),
 );
 
-/** Searches `root` and its likely subfolders, preferring an application with a start command. */
-export function findApplication(root: string, hasCompose: boolean): Application | undefined {
+/**
+ * Searches the root and its likely subfolders, preferring an application with a start command.
+ * Failing that, it takes the likeliest server among all packages, unless Compose runs the code.
+ */
+export function findApplication(
+  tree: ProjectTree,
+  { hasCompose, isComposed }: Readonly<Record<'hasCompose' | 'isComposed', boolean>>,
+): Application | undefined {
+  const { root } = tree;
   // Django names its folder after the project, so search for manage.py. Skip examples, tests and
   // docs.
   const django = globSync('*/manage.py', { cwd: root })
@@ -106,7 +117,32 @@ export function findApplication(root: string, hasCompose: boolean): Application 
   const all = ['.', ...(hasCompose ? serverFolders : []), ...django].flatMap(
     (folder) => applicationIn(root, folder) ?? [],
   );
-  return all.find(({ findings }) => findings.command) ?? all[0];
+  const startable = all.find(({ findings }) => findings.command);
+  return startable ?? (isComposed ? undefined : likeliestServer(tree)) ?? all[0];
+}
+
+/** Of the packages with a web framework or an SQL driver, the one that looks most like a server. */
+function likeliestServer(tree: ProjectTree): Application | undefined {
+  const scored = [...Map.groupBy(manifestsOf(tree), folderOfManifest)].flatMap(
+    ([folder, files]) => {
+      const traits = new Set<Trait>(traitsIn(tree, files).map(({ value }) => value));
+      const hasSql = traits.has('postgres') || traits.has('mysql');
+      const application =
+        traits.has('web') || hasSql ? applicationIn(tree.root, folder) : undefined;
+      if (application === undefined) return [];
+      const points: readonly (readonly [boolean, number])[] = [
+        [traits.has('web'), 3],
+        [hasSql, 3],
+        [folder === '.' && !application.image.startsWith('node'), 4],
+        [/(^|[/._-])(api|server|back-?end)$/i.test(folder), 3],
+        [/(^|[/._-])(web|app)$/i.test(folder), 1],
+      ];
+      return [
+        { application, score: points.reduce((sum, [applies, n]) => sum + (applies ? n : 0), 0) },
+      ];
+    },
+  );
+  return scored.toSorted((a, b) => b.score - a.score)[0]?.application;
 }
 
 /**
@@ -154,11 +190,16 @@ const migrateScripts = [
 /** Names of seed scripts, such as `seed`, `db:seed` and `seed:run`. */
 const seedScripts = [/^((db|database|prisma|knex|run)[:_-])?seeds?([:-](run|up|all|db))?$/];
 
+/** A script that serves or builds only the files of a front end. */
+const frontEndScript =
+  /^(\S+=\S+ |cross-env )*(vite|react-scripts|craco|ng serve|vue-cli-service|webpack|parcel|gulp|grunt|encore|ember|docusaurus)\b/;
+
 /** Describes a Node.js package. The result is empty if the package has nothing to start. */
 function nodePackage(text: string, exists: (file: string) => boolean): readonly Framework[] {
   const scripts = scriptsIn(text);
-  const start = packageFindings(text, exists).command?.value;
-  if (start === undefined && !scripts.has('dev')) return [];
+  const command = packageFindings(text, exists).command?.value;
+  if (command === undefined && !scripts.has('dev')) return [];
+  const start = frontEndScript.test(scripts.get('start') ?? '') ? undefined : command;
   const scriptCommand = (patterns: readonly RegExp[]): string | undefined =>
     patterns
       .flatMap((pattern) => [...scripts.keys()].filter((name) => pattern.test(name)))

@@ -6,6 +6,7 @@ import { isDatabasePort } from '../../core/host/database-addresses.ts';
 import { restorableProtocols } from '../../core/protocols/registry.ts';
 import { configuredServers } from './ci-servers.ts';
 import type { InitRow } from './row.ts';
+import { exampleAction } from './service-workload.ts';
 import type { CiCommand } from './workflow-text.ts';
 
 export interface CiCommands {
@@ -15,19 +16,26 @@ export interface CiCommands {
 }
 
 /**
- * Returns `dsp explore` if the configuration allows it, and one command that injects faults. `code`
- * is the configuration's source without comments, Compose files are resolved from `folder`, and
+ * Returns `dsp explore` and one command that injects faults, as far as the configuration allows
+ * them. `code` is its source without comments, Compose files are resolved from `folder`, and
  * `flags` are added to every command.
  */
 export function ciCommands(code: string, folder: string, flags: readonly string[]): CiCommands {
   const whyNot = whyNotExplored(code, folder);
-  const commands = [...(whyNot === undefined ? [exploreCommand(code)] : []), faultCommand(code)];
+  // Traffic is enough for an exploration, but faults need actions that the service has.
+  const onlyExplores = whyNot === undefined && hasTraffic(code) && !hasOwnActions(code);
+  const commands = [
+    ...(whyNot === undefined ? [exploreCommand(code)] : []),
+    ...(onlyExplores ? [] : [faultCommand(code)]),
+  ];
   return {
     commands: commands.map((command) => ({ ...command, flags: [...flags, ...command.flags] })),
     rows: [
       ...commands.map(({ name, why }) => ['job runs', `dsp ${name}`, why]),
       ...(whyNot === undefined ? [] : [['job omits', 'dsp explore', whyNot]]),
-      ...(hasActions(code) && !hasChecks(code) ? [checksRow] : []),
+      ...(onlyExplores ? [['job omits', 'dsp test', 'add it once you have written actions']] : []),
+      ...(whyNot === undefined && hasTraffic(code) ? [trafficRow] : []),
+      ...(!onlyExplores && hasActions(code) && !hasChecks(code) ? [checksRow] : []),
     ],
   };
 }
@@ -37,8 +45,14 @@ const isSimulated = (code: string): boolean => /\bruntime\s*:\s*['"]sim['"]/.tes
 const exploreCommand = (code: string): CiCommand => ({
   name: 'explore',
   flags: isSimulated(code) ? ['--runtime', 'process'] : [],
-  why: 'the configuration has actions, and a database that dsp can restore',
+  why: `with the ${hasTraffic(code) ? 'traffic' : 'actions'}; for pull requests only --depth first`,
 });
+
+const trafficRow: InitRow = [
+  'next',
+  'give the job its traffic',
+  'install what the tests need, or commit a recording without real passwords',
+];
 
 const checksRow: InitRow = [
   'next',
@@ -49,6 +63,10 @@ const checksRow: InitRow = [
 /** Whether the code has a property `actions`, possibly in shorthand: it describes a service. */
 const hasActions = (code: string): boolean => /\bactions\s*[:,}]/.test(code);
 
+const hasOwnActions = (code: string): boolean => hasActions(code) && !code.includes(exampleAction);
+
+const hasTraffic = (code: string): boolean => /\btraffic\s*[:,}]/.test(code);
+
 /** Whether the code has a property `once`, `invariants` or `checks` that is not `{}` or `[]`. */
 const hasChecks = (code: string): boolean =>
   /\b(once|invariants|checks)\s*([,}]|:(?!\s*(\{\s*\}|\[\s*\])))/.test(code);
@@ -58,7 +76,7 @@ const hasChecks = (code: string): boolean =>
  * `validateExploration`, as far as the source code reveals them.
  */
 function whyNotExplored(code: string, folder: string): string | undefined {
-  if (!hasActions(code)) return 'it needs a workload of actions';
+  if (!hasActions(code) && !hasTraffic(code)) return 'it needs a workload of actions, or traffic';
   if (/\baddresses\s*:/.test(code)) return 'a role has addresses, so dsp cannot restore it';
   // `outside` lists the `host:port` addresses beyond the run that nodes may reach.
   const outside = /\boutside\s*:\s*\[([^\]]*)/.exec(code)?.[1] ?? '';

@@ -15,12 +15,13 @@ export const usesDocker = (code: string): boolean => /\bruntime:\s*['"]docker['"
 /**
  * Whether the job must pass `--runtime docker` although the configuration does not choose it.
  * GitLab's runners forbid mounts, which most Compose services need in order to run as processes. A
- * configuration with a `command` is not switched, because that role may have no image.
+ * configuration with a `command` is not switched, because that role may have no image. The
+ * command of `traffic` is not a role's.
  */
 export const switchesToDocker = (code: string, service: CiService): boolean =>
   service === 'gitlab' &&
   /\bcompose\s*:/.test(code) &&
-  !/\bcommand\s*:|\bruntime\s*:\s*['"](docker|sim)/.test(code);
+  !/(?<!\btraffic\s*:\s*\{[^{}]*)\bcommand\s*:|\bruntime\s*:\s*['"](docker|sim)/.test(code);
 
 interface Servers {
   /** The databases that get a ready-made role. */

@@ -1,7 +1,7 @@
 /**
  * Generates the migration and seed jobs that a Compose file expects the developer to run by hand.
  * They go into a second Compose file that extends the service, so they inherit its image and
- * variables and no secret is copied.
+ * variables and no secret is copied. A database that the Compose file lacks goes there too.
  */
 import { globSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -9,6 +9,7 @@ import type { DockerfileStage } from '../../compose/project/dockerfile.ts';
 import type { Project } from '../../compose/project/project.ts';
 import type { Service } from '../../compose/project/service.ts';
 import { applicationIn, type SetUpJob } from './application.ts';
+import type { DatabaseConnection } from './database.ts';
 import { scriptsIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
 
@@ -66,6 +67,30 @@ function shellScripts(path: string, cwd: string): (string | undefined)[] {
 
 const json = (value: unknown): string => JSON.stringify(value).replaceAll('","', '", "');
 
+export interface AddedDatabase {
+  readonly database: DatabaseConnection;
+  /** They point a service to it. */
+  readonly variables: ReadonlyMap<string, string>;
+  /** The services that need it, besides those that clients use. */
+  readonly users: readonly string[];
+}
+
+/** The service for one of `defaultDatabases`. */
+const databaseEntry = ({ host, kind, name }: DatabaseConnection): string =>
+  kind === 'mysql'
+    ? `  ${host}:
+    image: mysql:8.4
+    environment: { MYSQL_ALLOW_EMPTY_PASSWORD: 'yes', MYSQL_DATABASE: ${name} }
+`
+    : `  ${host}:
+    image: postgres:17
+    environment: { POSTGRES_HOST_AUTH_METHOD: trust }
+`;
+
+const environmentEntry = (variables: AddedDatabase['variables']): string =>
+  `    environment: # FILL IN: the names that it reads.
+${Array.from(variables, ([name, value]) => `      ${json(name)}: ${json(value)}\n`).join('')}`;
+
 /**
  * Generates the second Compose file. `services` wait for the jobs, which run in order after
  * `databases`. The first argument is the project's Compose file, and its override file if it has
@@ -76,7 +101,9 @@ export function jobsText(
   services: readonly string[],
   jobs: readonly SetUpJob[],
   databases: readonly string[],
+  added?: AddedDatabase,
 ): string {
+  const environment = added ? environmentEntry(added.variables) : '';
   const dependsOnLine = (index: number): string =>
     index === 0
       ? `depends_on: ${json(databases)}`
@@ -87,15 +114,18 @@ export function jobsText(
     entrypoint: []
     command: ${json(command)}
     ${dependsOnLine(index)}
-${notInherited.map((key) => `    ${key}: !reset null\n`).join('')}`,
+${environment}${notInherited.map((key) => `    ${key}: !reset null\n`).join('')}`,
   );
-  const waiting = services.map((name) => `  ${json(name)}:\n    ${dependsOnLine(jobs.length)}\n`);
-  const note = override
-    ? `# FILL IN: what the jobs need from ${basename(override)}, which they do not inherit.\n`
-    : '';
+  const waiting = [...new Set([...services, ...(added?.users ?? [])])].map(
+    (name) => `  ${json(name)}:\n    ${dependsOnLine(jobs.length)}\n${environment}`,
+  );
+  const note =
+    override && jobs.length > 0
+      ? `# FILL IN: what the jobs need from ${basename(override)}, which they do not inherit.\n`
+      : '';
   return `# Sets up the database, which is empty in each run of dsp.
 ${note}services:
-${[...entries, ...waiting].join('')}`;
+${[added ? databaseEntry(added.database) : '', ...entries, ...waiting].join('')}`;
 }
 
 /** The keys of the extended service that a job resets, because they suit only a server. */

@@ -2,9 +2,9 @@
  * For `dsp init`: generates a new `dsp.config.ts` whose roles come from a Compose file. `fillIn` is
  * a comment that asks the user for a value, and `printed` turns a value into source code.
  */
-import { appLines, roleLines } from './added-role.ts';
+import { appLines, databaseLines, roleLines } from './added-role.ts';
 import { jobsFileBeside } from './compose-jobs.ts';
-import { candidateText, type ComposeSystem } from './compose-system.ts';
+import { candidateText, type ComposeSystem, needsSecondFile } from './compose-system.ts';
 import { clientLines, exportLines, fillIn, sourceComment } from './scaffold.ts';
 import { serviceHeading } from './service-scaffold.ts';
 import { serviceLines } from './service-workload.ts';
@@ -19,7 +19,7 @@ export function composeScaffold(surveyed: ProjectSurvey, system: ComposeSystem):
   const { compose, clients, added, jobs, isService } = system;
   // The jobs of a Compose service are in a second Compose file. Those of an added role are roles.
   const files = printLiteral(
-    added || jobs.length === 0 ? compose.file : [...compose.files, jobsFileBeside(compose.file)],
+    needsSecondFile(system) ? [...compose.files, jobsFileBeside(compose.file)] : compose.file,
   );
   const { tools, profiles } = compose;
   const selection = [
@@ -30,15 +30,16 @@ export function composeScaffold(surveyed: ProjectSurvey, system: ComposeSystem):
     profiles.length > 1
       ? `  ${fillIn(commentText(`which of the profiles ${profiles.join(', ')} to enable`))}\n`
       : '';
+  const readyMade = added && system.addedDatabase ? [system.addedDatabase] : [];
   const roles = added
-    ? `  roles: {\n${roleLines(surveyed, added)}  },\n`
+    ? `  roles: {\n${databaseLines(readyMade, jobs)}${roleLines(surveyed, added)}  },\n`
     : roleOverrideLines(surveyed, system);
   const fields = `${profileFillIn}  compose: ${selection.length === 0 ? files : `{ files: ${files}, ${selection.join(', ')} }`},
 ${roles}${clientsFillIn(system)}  clients: ${quotedSource(clients)},`;
   const settings = system.runtime.usesDocker ? ["runtime: 'docker'"] : [];
   if (isService)
     return `${serviceHeading(surveyed, 'guides/compose.md')}
-import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
+import { defineConfig, defineSystem, defineWorkload${readyMade.map(({ kind }) => `, ${kind}`).join('')} } from 'dsp-harness';
 
 ${added ? appLines(surveyed, added) : ''}const server = defineSystem({
 ${fields}

@@ -5,7 +5,7 @@
 import { type AddedRole, hasSql, needOfAddedRole } from './added-role.ts';
 import type { SetUpJob } from './application.ts';
 import { type ComposeRole, type ComposeSurvey, rankedRoles } from './compose.ts';
-import type { DatabaseConnection } from './database.ts';
+import { type DatabaseConnection, defaultDatabases } from './database.ts';
 import { chooseRuntime, type RuntimeChoice } from './runtime.ts';
 import type { ProjectSurvey } from './survey.ts';
 import { ambiguityMargin, uncomposedScore } from './target.ts';
@@ -25,6 +25,8 @@ export interface ComposeSystem {
   readonly added: AddedRole | undefined;
   readonly jobs: readonly SetUpJob[];
   readonly databases: readonly DatabaseConnection[];
+  /** The one among them that the application needs and the Compose file lacks. */
+  readonly addedDatabase: DatabaseConnection | undefined;
   readonly runtime: RuntimeChoice;
   /**
    * A service gets a workload of actions. A cluster or third-party server gets a key-value client.
@@ -43,10 +45,14 @@ export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefi
   // Undefined if clients use the project's application and Compose does not start it. The
   // application is then added as a role.
   const clientRole = roles.find(({ name }) => name === clients);
-  const databases = roles.flatMap(({ database }) => database ?? []);
+  const addedDatabase = missingDatabase(surveyed, compose, clientRole);
+  const databases = [...roles.map(({ database }) => database), addedDatabase].filter(
+    (each) => each !== undefined,
+  );
   // What the host must have to run each role, such as Node.js or a Docker image.
   const needs = new Map(roles.map(({ name, need }) => [name, need]));
   if (clientRole === undefined) needs.set(clients, needOfAddedRole(surveyed));
+  if (addedDatabase) needs.set(addedDatabase.host, addedDatabase.kind);
   const runtime = chooseRuntime(host, needs, (clientRole ?? findings.image) !== undefined);
   // Set-up jobs need an SQL database, and a name that no role has taken.
   const jobs = ((clientRole ?? application)?.jobs ?? []).filter(
@@ -56,18 +62,25 @@ export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefi
   const addresses = otherServers.map(({ name, port }) => `${name}:${port}`).join(', ');
   const added = {
     name: clients,
-    dependsOn: roles.filter(({ kind }) => kind !== 'own').map(({ name }) => name),
+    dependsOn: [
+      ...roles.filter(({ kind }) => kind !== 'own').map(({ name }) => name),
+      ...(addedDatabase ? [addedDatabase.host] : []),
+    ],
     databases,
     jobs,
     unconnected: addresses === '' ? [] : [`the variables that point it to ${addresses}`],
-    sharesData: compose.stock.length > 0,
+    sharesData: compose.stock.length > 0 || addedDatabase !== undefined,
     usesDocker: runtime.usesDocker,
   };
   const hasProjectCode = roles.some(
     ({ kind, origin }) => kind === 'own' || origin.startsWith('built '),
   );
   const isService =
-    !clientRole || surveyed.api !== undefined || (hasProjectCode && !clientRole.isCluster);
+    !clientRole ||
+    surveyed.api !== undefined ||
+    (hasProjectCode && !clientRole.isCluster) ||
+    // Instances that know each other and keep their data in a database are not a replicated store.
+    (surveyed.isWeb && clientRole.kind === 'own' && hasSql(databases));
   return {
     compose,
     clients,
@@ -75,10 +88,37 @@ export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefi
     added: clientRole ? undefined : added,
     jobs,
     databases,
+    addedDatabase,
     runtime,
     isService,
   };
 }
+
+/** The application's SQL database, if no service of the Compose file may be its database. */
+function missingDatabase(
+  { storage, isWeb }: ProjectSurvey,
+  { roles, stock }: ComposeSurvey,
+  clientRole: ComposeRole | undefined,
+): DatabaseConnection | undefined {
+  const kind = (['postgres', 'mysql'] as const).find((each) =>
+    storage.stores.some(({ value }) => value === each),
+  );
+  const hasDatabase =
+    stock.some(({ value }) => ['postgresql', 'mariadb', 'mongodb'].includes(value.example)) ||
+    roles.some(
+      ({ name, origin, ports }) =>
+        /(^|[^a-z])(db|database|pg)($|[^a-z])|sql|postgres|maria|cockroach|oracle/i.test(
+          `${name} ${origin}`,
+        ) || ports.some((port) => port === 5432 || port === 3306),
+    );
+  const isApplication =
+    clientRole === undefined || (isWeb && clientRole.kind === 'own' && !clientRole.isCluster);
+  return kind && isApplication && !hasDatabase ? defaultDatabases[kind] : undefined;
+}
+
+/** Whether a Compose service gets jobs or a database, which are in a second Compose file. */
+export const needsSecondFile = ({ added, jobs, addedDatabase }: ComposeSystem): boolean =>
+  added === undefined && (jobs.length > 0 || addedDatabase !== undefined);
 
 /**
  * The roles that clients might use, likeliest first. It considers the project's own code, or else

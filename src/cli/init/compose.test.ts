@@ -175,6 +175,42 @@ test.each([
   expect(initialized(services, files).text).not.toContain('compose.dsp.yaml');
 });
 
+const withDriver = {
+  Dockerfile,
+  'package.json': JSON.stringify({ scripts, dependencies: { pg: '8' } }),
+};
+
+test('a service whose database is missing gets it, and so do its jobs and workers', () => {
+  const services = `  api: { build: ., depends_on: [cache] }
+  worker: { build: ., command: node worker.js }
+  cache: { image: redis }\n`;
+  const { folder, rows } = initialized(services, withDriver);
+  expect(rows).toContain('role | db | postgres, for package.json (pg)');
+  const environment = { DATABASE_URL: 'postgres://postgres@db/postgres' };
+  expect(readProject(['compose.yml', 'compose.dsp.yaml'], folder).services).toMatchObject([
+    { name: 'api', dependsOn: ['cache', 'seed'], environment },
+    { name: 'worker', dependsOn: ['seed'], environment },
+    { name: 'cache' },
+    { name: 'db', image: 'postgres:17' },
+    { name: 'migrate', dependsOn: expect.arrayContaining(['db']), environment },
+    { name: 'seed', environment },
+  ]);
+});
+
+test('an added application gets a missing database as a role', () => {
+  expect(initialized('  cache: { image: redis }\n', withDriver).text).toMatch(
+    /defineWorkload, postgres \}[^]*db: postgres\(\),[^]*dependsOn: \['cache', 'db'\]/,
+  );
+});
+
+test.each([db, '  store: { image: acme/store, ports: [5432] }\n', '  store: { image: mysql }\n'])(
+  'no database is added beside %j',
+  (other) => {
+    const { rows } = initialized(`  api: { build: . }\n${other}`, withDriver);
+    expect(rows.join()).not.toContain('for package.json (pg)');
+  },
+);
+
 test.each<[Partial<Host>, string, boolean, RegExp]>([
   [{ isLinux: false, hasDocker: false }, 'node', true, /only on Linux\nnext \| install Docker/],
   [{ installed: [] }, 'node', true, /PostgreSQL is not installed/],

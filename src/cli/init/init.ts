@@ -37,7 +37,8 @@ export function init(
   const surveyed = surveyProject(folder, reservedNames, options);
   const { findings, stock, isModule } = surveyed;
   const system = composeSystemOf(surveyed);
-  const hasOwnServer = (system ?? findings.command ?? findings.image ?? surveyed.api) !== undefined;
+  const hasOwnServer =
+    surveyed.isWeb || (system ?? findings.command ?? findings.image ?? surveyed.api) !== undefined;
   const detectedServer = hasOwnServer ? undefined : stock[0];
   const exampleName =
     server === undefined ? detectedServer?.value.example : exampleNamed(server, examples);

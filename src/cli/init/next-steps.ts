@@ -10,10 +10,12 @@ import type { ComposeSystem } from './compose-system.ts';
 import { exampleCommand } from './examples.ts';
 import { missingPrograms } from './programs.ts';
 import type { InitRow } from './row.ts';
-import { actionRows, serviceSteps } from './service-rows.ts';
+import { actionRows, serviceSteps, storeRows } from './service-rows.ts';
 import { isService, serviceRoleOf } from './service-scaffold.ts';
 import { stockServerNames, stockServers } from './stock-servers.ts';
 import type { ProjectSurvey } from './survey.ts';
+import { trafficRows } from './traffic/offer.ts';
+import { commandIn } from './traffic/suite.ts';
 import type { WrittenExample } from './write-example.ts';
 
 const sweepPurpose = 'whether it keeps its promises under each fault';
@@ -51,7 +53,11 @@ export function ownServerRows(surveyed: ProjectSurvey, dspPackage: URL): readonl
   const install = installRow(hasDsp ? [] : dspPackages(dspPackage));
   if (isService(surveyed)) {
     const { jobs, rows } = serviceRoleOf(surveyed);
-    const found = [...jobRows(jobs), ...actionRows(surveyed), ...rows];
+    const found = [
+      ...jobRows(jobs),
+      ...workloadRows(surveyed),
+      ...withBuildCommand(rows, surveyed),
+    ];
     return [...found, ...install, ...serviceSteps(surveyed), clusterRow];
   }
   return [
@@ -95,6 +101,15 @@ export function composeRows(
       role.nodes > 1 ? `${role.name} (${role.nodes} nodes)` : role.name,
       role.origin,
     ]),
+    ...(system.addedDatabase
+      ? [
+          [
+            'role',
+            system.addedDatabase.host,
+            `${system.addedDatabase.kind}, for ${surveyed.storage.stores[0]!.from}`,
+          ],
+        ]
+      : []),
     ...jobRows(system.jobs),
     ...(added ? [['role', clients, candidates[0]!.origin]] : []),
     ...(tools.length > 0 ? [['excluded', tools.join(', '), 'no service depends on it']] : []),
@@ -103,8 +118,8 @@ export function composeRows(
       clients,
       others.length === 0 ? 'the role that clients connect to' : `FILL IN: or ${others.join(', ')}`,
     ],
-    ...(system.isService ? actionRows(surveyed) : []),
-    ...system.runtime.rows,
+    ...(system.isService ? workloadRows(surveyed) : []),
+    ...(added ? withBuildCommand(system.runtime.rows, surveyed) : system.runtime.rows),
     ...Array.from(compose.missing, ([path, samples]) => [
       'next',
       samples.length === 1 ? `cp ${quoted(samples[0]!)} ${quoted(path)}` : `create ${path}`,
@@ -114,6 +129,23 @@ export function composeRows(
     ...(system.isService ? serviceSteps(surveyed) : composeClusterSteps),
   ];
 }
+
+const workloadRows = (surveyed: ProjectSurvey): readonly InitRow[] => [
+  ...storeRows(surveyed),
+  ...trafficRows(surveyed.traffic),
+  ...actionRows(surveyed),
+];
+
+/** Makes the general advice to build the application concrete, if the command is known. */
+const withBuildCommand = (
+  rows: readonly InitRow[],
+  { application }: ProjectSurvey,
+): readonly InitRow[] =>
+  rows.map((row) =>
+    application?.build !== undefined && row[1]!.startsWith('build or install')
+      ? row.with(1, commandIn(application.folder, application.build))
+      : row,
+  );
 
 const jobRows = (jobs: readonly SetUpJob[]): readonly InitRow[] =>
   jobs.map(({ name, command }) => ['job', name, command.join(' ')]);

@@ -26,11 +26,17 @@ ${exportLines(name, ['nodes: 3', ...(inContainersOnly ? ["runtime: 'docker'"] : 
 `;
 }
 
-export const exportLines = (name: string, settings: readonly string[]): string =>
+/** `lines` precede the settings, and are complete with their commas. */
+export const exportLines = (
+  name: string,
+  settings: readonly string[],
+  lines: readonly string[] = [],
+): string =>
   [
     'export default defineConfig({',
     `  systems: { ${quotedSource(name)}: server },`,
     `  system: ${quotedSource(name)},`,
+    ...lines.map((line) => `  ${line}`),
     ...settings.map((setting) => `  ${setting},`),
     '});',
   ].join('\n');

@@ -3,25 +3,30 @@ import { readyMadeFor } from '../../compose/project/images.ts';
 import {
   type AddedRole,
   appLines,
+  databaseLines,
   hasSql,
-  indented,
   needOfAddedRole,
   roleLines,
 } from './added-role.ts';
 import { defaultDatabases } from './database.ts';
 import { chooseRuntime, type RuntimeChoice } from './runtime.ts';
-import { fillIn } from './scaffold.ts';
 import { serviceLines } from './service-workload.ts';
 import type { ProjectSurvey } from './survey.ts';
+import { mayBePlainHttp } from './target.ts';
 
 /**
  * Whether to treat the server as a service. It is treated as a member of a cluster instead only if
- * nothing is known about it, or only an image with several ports.
+ * nothing is known about it, or only an image with a second port that may be for its peers.
  */
-export const isService = ({ api, findings: { command, image, ports } }: ProjectSurvey): boolean =>
+export const isService = ({
+  isWeb,
+  api,
+  findings: { command, image, ports },
+}: ProjectSurvey): boolean =>
+  isWeb ||
   api !== undefined ||
   command !== undefined ||
-  (image !== undefined && (ports?.value.length ?? 0) < 2);
+  (image !== undefined && (ports?.value.filter(mayBePlainHttp).length ?? 0) < 2);
 
 /**
  * The service's role. Its database drivers (`stock`) determine which databases it gets. A server
@@ -47,7 +52,7 @@ export function serviceRoleOf(surveyed: ProjectSurvey): AddedRole & RuntimeChoic
     sharesData: hasSql(databases),
     jobs: hasSql(databases) ? (application?.jobs ?? []) : [],
     unconnected: stock
-      .filter((_, index) => !databases.some(({ kind }) => kind === kinds[index]))
+      .filter((_, index) => kinds[index] === undefined)
       .map(({ value }) => `a role for ${value.title}, and a variable that points to it`),
     ...chooseRuntime(surveyed.host, needs, findings.image !== undefined),
   };
@@ -63,18 +68,12 @@ export function serviceScaffold(surveyed: ProjectSurvey): string {
     'defineWorkload',
     ...databases.map(({ kind }) => kind),
   ];
-  const databaseLines = databases.flatMap(({ host, kind }) => [
-    ...(kind === 'redis' || jobs[0]?.name === 'migrate'
-      ? []
-      : [fillIn(`init: 'schema.sql', unless the service creates its tables`)]),
-    `${host}: ${kind}(${kind === 'mysql' ? "{ database: 'app' }" : ''}),`,
-  ]);
   return `${serviceHeading(surveyed, 'guides/roles.md')}
 import { ${imports.join(', ')} } from 'dsp-harness';
 
 ${appLines(surveyed, role)}const server = defineSystem({
   roles: {
-${indented(databaseLines, '    ')}${roleLines(surveyed, role)}  },
+${databaseLines(databases, jobs)}${roleLines(surveyed, role)}  },
 });
 
 ${serviceLines(surveyed, role.usesDocker ? ["runtime: 'docker'"] : [], databases)}

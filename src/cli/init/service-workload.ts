@@ -12,6 +12,7 @@ import { exportLines, fillIn } from './scaffold.ts';
 import { checkLines } from './service-checks.ts';
 import { serviceSettings } from './service-settings.ts';
 import type { ProjectSurvey } from './survey.ts';
+import { hasReadyTraffic, trafficLines } from './traffic/offer.ts';
 import { accessor, commentText, printLiteral } from './typescript.ts';
 
 /**
@@ -19,7 +20,7 @@ import { accessor, commentText, printLiteral } from './typescript.ts';
  * defaults.
  */
 export function serviceLines(
-  { name, api }: ProjectSurvey,
+  { name, api, traffic }: ProjectSurvey,
   settings: readonly string[],
   databases: readonly DatabaseConnection[] = [],
 ): string {
@@ -31,6 +32,11 @@ export function serviceLines(
   const lines = [
     ...([...actions, ...(api?.prepared.values() ?? []), api?.login].some((each) => each?.usesUuid)
       ? [uuidLine, '']
+      : []),
+    ...(hasReadyTraffic(traffic)
+      ? [
+          '// For `dsp test`. `dsp explore` uses `traffic` below, unless you pass `--workload actions`.',
+        ]
       : []),
     'const actions = defineWorkload({',
     '  system: server,',
@@ -44,10 +50,17 @@ export function serviceLines(
     ...checkLines(api, databases),
     '});',
     '',
-    exportLines(name, ['workloads: { actions }', "workload: 'actions'", ...settings, ...defaults]),
+    exportLines(
+      name,
+      ['workloads: { actions }', "workload: 'actions'", ...settings, ...defaults],
+      trafficLines(traffic),
+    ),
   ];
   return lines.join('\n');
 }
+
+export const exampleAction =
+  "create: ({ http, key, id }) => http.post('/orders', { customer: key, reference: id })";
 
 /** The workload's fields if no actions could be generated. */
 const templateLines = [
@@ -58,7 +71,7 @@ const templateLines = [
   `  ${fillIn('the requests of your service; these two are only examples')}`,
   '  // `key` is one of 1 to 5, so that clients collide. `id` is unique in the run.',
   '  actions: {',
-  "    create: ({ http, key, id }) => http.post('/orders', { customer: key, reference: id }),",
+  `    ${exampleAction},`,
   "    list: ({ http }) => http.get('/orders'),",
   '  },',
 ];

@@ -4,10 +4,10 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { present } from '../../core/data/present.ts';
 import { type Application, findApplication } from './application.ts';
 import { rankedRoles, surveyCompose, type ComposeSurvey } from './compose.ts';
 import { dockerfileFindings, hasOnlyTools } from './dockerfile.ts';
-import { serversOfManifests } from './drivers.ts';
 import { namesInEnvFiles, portInEnvFiles } from './env-file.ts';
 import { mergeFacts, type DetectedFacts, type Sourced } from './detected-facts.ts';
 import { type Api, surveyApi } from './openapi/api.ts';
@@ -18,9 +18,15 @@ import {
   packageProblem,
 } from './package-json.ts';
 import { foldersUp, readProjectFile } from './project-files.ts';
+import { ProjectTree } from './project-tree.ts';
 import { type Host, thisHost } from './runtime.ts';
 import { hasFixedPort, sourceFindings } from './source-file.ts';
-import { serversOfDrivers, type StockServer } from './stock-servers.ts';
+import { withStartCommand } from './start-commands.ts';
+import { serverOfImage, serversOfDrivers, type StockServer } from './stock-servers.ts';
+import { needsSqlServer, type StoreSurvey, surveyStores } from './stores.ts';
+import { httpPortOf } from './target.ts';
+import { noTraffic, surveyTraffic, type TrafficSurvey } from './traffic/survey.ts';
+import { isWebApplication } from './web-application.ts';
 
 /** What the user specified, by flags or at the prompt. */
 export interface InitOptions {
@@ -37,6 +43,10 @@ export interface ProjectSurvey extends Pick<InitOptions, 'clients'> {
   readonly name: string;
   readonly findings: DetectedFacts;
   readonly application: Application | undefined;
+  /** The files show a web application, and nothing shows a replicated store. */
+  readonly isWeb: boolean;
+  readonly storage: StoreSurvey;
+  readonly traffic: TrafficSurvey;
   readonly compose: ComposeSurvey | undefined;
   /** The workload generated from the project's OpenAPI file. */
   readonly api: Api | undefined;
@@ -66,33 +76,21 @@ export function surveyProject(
   const manifest = readProjectFile(join(root, 'package.json')) ?? '';
   const fromPackage = packageFindings(manifest, (file) => existsSync(join(root, file)));
   const name = systemName(fromPackage.name?.value ?? basename(root), reservedNames);
-  const dockerfile = readProjectFile(join(root, 'Dockerfile'));
   const { compose, problem } = surveyCompose(root, name);
-  const program = fromPackage.program?.value;
-  const code = program === undefined ? '' : (readProjectFile(join(root, program)) ?? '');
-  const application = findApplication(root, compose !== undefined);
+  const tree = new ProjectTree(root);
+  const { application, storage, isWeb } = surveyApplication(tree, compose);
   const applicationFolder = join(root, application?.folder ?? '.');
   const { port: envPort, problem: envProblem } = portInEnvFiles(applicationFolder);
-  // `PORT` in an env file has no effect if the start script or the code fixes the port.
-  const ignoresEnv = fromPackage.ports !== undefined || hasFixedPort(code);
   // Among several OpenAPI files, prefer one in the folder of the service that clients use.
   const apiSurvey = surveyApi(
     root,
     openapi,
     clients ?? (compose && rankedRoles(compose, 'own')[0]?.name),
   );
-  const isOtherThanNode = application?.findings.command && !application.image.startsWith('node');
-  // For each field the first source wins: the env file, the Dockerfile, the framework's defaults,
-  // package.json, and the entry file's code.
-  const findings = mergeFacts([
-    envPort === undefined || ignoresEnv ? {} : { ports: { ...envPort, value: [envPort.value] } },
-    dockerfile === undefined || (isOtherThanNode && hasOnlyTools(dockerfile))
-      ? {}
-      : dockerfileFindings(dockerfile, name),
-    application?.manifest === 'package.json' ? {} : (application?.findings ?? {}),
-    fromPackage,
-    program === undefined ? {} : sourceFindings(code, program),
-  ]);
+  const findings = findingsOf(root, name, application, fromPackage, envPort);
+  const isServer = isWeb || (findings.command ?? apiSurvey.api) !== undefined;
+  const port =
+    (compose && rankedRoles(compose, 'own')[0]?.port) ?? httpPortOf(findings.ports?.value ?? []);
   const dependencies = dependenciesIn(manifest);
   // The nearest package.json, here or above, decides whether `.ts` files are ES modules.
   const manifests = foldersUp(root).map((each) => readProjectFile(join(each, 'package.json')));
@@ -102,10 +100,16 @@ export function surveyProject(
     name,
     findings,
     application,
+    isWeb,
+    storage,
+    traffic:
+      isServer || compose || findings.image
+        ? surveyTraffic(tree, { folder: application?.folder ?? '.', port })
+        : noTraffic,
     compose,
     api: apiSurvey.api,
     envPort,
-    envNames: namesInEnvFiles(applicationFolder),
+    envNames: [...namesInEnvFiles(applicationFolder), ...storage.variables],
     parseErrors: [
       { from: 'package.json', value: packageProblem(manifest) },
       problem,
@@ -114,8 +118,8 @@ export function surveyProject(
     ].filter((each): each is Sourced<string> => each?.value !== undefined),
     stock: uniqueServers([
       ...(compose?.stock ?? []),
+      ...(isServer ? serversOfStores(storage) : []),
       ...serversOfDrivers(dependencies),
-      ...(isOtherThanNode ? serversOfManifests(root, application.folder) : []),
     ]),
     dependencies,
     isModule: isModulePackage(manifests.find((text) => text !== undefined) ?? ''),
@@ -124,6 +128,59 @@ export function surveyProject(
     ),
   };
 }
+
+/** The application, its databases, and whether it is a web application. */
+function surveyApplication(
+  tree: ProjectTree,
+  compose: ComposeSurvey | undefined,
+): Pick<ProjectSurvey, 'application' | 'storage' | 'isWeb'> {
+  const found = findApplication(tree, {
+    hasCompose: compose !== undefined,
+    isComposed: compose?.roles.some(({ kind }) => kind === 'own') ?? false,
+  });
+  const storage = surveyStores(tree, found?.folder ?? '.');
+  // A driver alone, with nothing to start, is a project that wants to test the database.
+  const hasProgram = found !== undefined || tree.has('Dockerfile');
+  const isWeb = isWebApplication(tree, hasProgram && needsSqlServer(storage));
+  return { application: found && isWeb ? withStartCommand(tree, found) : found, storage, isWeb };
+}
+
+/**
+ * For each field the first source wins: the env file, the Dockerfile, the framework's defaults,
+ * package.json, and the entry file's code.
+ */
+function findingsOf(
+  root: string,
+  name: string,
+  application: Application | undefined,
+  fromPackage: DetectedFacts,
+  envPort: Sourced<number> | undefined,
+): DetectedFacts {
+  const dockerfile = readProjectFile(join(root, 'Dockerfile'));
+  // The root's package.json does not say how an application of another manifest starts.
+  const isRootPackage = application === undefined || application.manifest === 'package.json';
+  const ofPackage = isRootPackage ? fromPackage : present({ name: fromPackage.name });
+  const program = isRootPackage ? fromPackage.program?.value : undefined;
+  const code = program === undefined ? '' : (readProjectFile(join(root, program)) ?? '');
+  // `PORT` in an env file has no effect if the start script or the code fixes the port.
+  const ignoresEnv = (isRootPackage && fromPackage.ports !== undefined) || hasFixedPort(code);
+  const isOtherThanNode = application?.findings.command && !application.image.startsWith('node');
+  return mergeFacts([
+    envPort === undefined || ignoresEnv ? {} : { ports: { ...envPort, value: [envPort.value] } },
+    dockerfile === undefined || (isOtherThanNode && hasOnlyTools(dockerfile))
+      ? {}
+      : dockerfileFindings(dockerfile, name),
+    isRootPackage ? {} : application.findings,
+    ofPackage,
+    program === undefined ? {} : sourceFindings(code, program),
+  ]);
+}
+
+const serversOfStores = ({ stores }: StoreSurvey): readonly Sourced<StockServer>[] =>
+  stores.flatMap(({ value: store, from }) => {
+    const value = serverOfImage(store);
+    return value === undefined ? [] : [{ value, from }];
+  });
 
 const uniqueServers = (all: readonly Sourced<StockServer>[]): readonly Sourced<StockServer>[] =>
   all.filter(({ value }, index) => all.findIndex((each) => each.value === value) === index);

@@ -72,8 +72,9 @@ export const mayBeHttp = (port: number): boolean => !otherProtocols.has(port);
 
 export const isWebPort = (port: number): boolean => [80, 3000, 5000, 8000, 8080].includes(port);
 
-/**
- * The first port that may serve plain HTTP, or else the first port. 443, 8443 and so on are TLS.
- */
+/** 443, 8443 and so on are TLS. */
+export const mayBePlainHttp = (port: number): boolean => mayBeHttp(port) && port % 1000 !== 443;
+
+/** The first port that may serve plain HTTP, or else the first port. */
 export const httpPortOf = (ports: readonly number[]): number | undefined =>
-  ports.find((port) => mayBeHttp(port) && port % 1000 !== 443) ?? ports[0];
+  ports.find(mayBePlainHttp) ?? ports[0];

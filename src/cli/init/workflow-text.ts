@@ -57,10 +57,31 @@ const resultFolders = ({ commands }: Job): readonly string[] => [
   ...new Set(commands.map(folderOf)),
 ];
 
-const commandLine = ({ name, flags }: CiCommand, { packages }: Job): string =>
-  [packages.dsp, name, ...flags, '--out results'].join(' ');
+/** `depth` is shell code that expands to `--depth first` for a pull request, and else to nothing. */
+const commandLine = ({ name, flags }: CiCommand, { packages }: Job, depth: string): string =>
+  [packages.dsp, name, ...flags, '--out results', ...(name === 'explore' ? [depth] : [])].join(' ');
 
-const timeoutMinutes = ({ commands }: Job): number => 20 * commands.length;
+const explores = ({ commands }: Job): boolean => commands.some(({ name }) => name === 'explore');
+
+/** A whole exploration gets an hour. */
+const timeoutMinutes = (job: Job): number => 20 * job.commands.length + (explores(job) ? 40 : 0);
+
+/** GitHub sets this variable only for pull requests. */
+const githubDepth = '${GITHUB_BASE_REF:+--depth first}';
+
+/** A push to the branch of a pull request must not start the whole exploration too. */
+const exploringTriggers = `on:
+  pull_request: # Only the likeliest trials: --depth first.
+  push:
+    branches: [main, master]
+  schedule:
+    - cron: '17 3 * * *'`;
+
+/**
+ * GitLab's variables for merge requests need a separate kind of pipeline, which would lack the
+ * project's other jobs. So the branch decides.
+ */
+const gitlabDepthLine = `test "$CI_COMMIT_REF_NAME" = "$CI_DEFAULT_BRANCH" || dsp_depth='--depth first'`;
 
 const indented = (spaces: number, lines: readonly string[]): string =>
   lines.map((line) => ' '.repeat(spaces) + line).join('\n');
@@ -127,7 +148,7 @@ const dspSteps = (job: Job): readonly string[] =>
     const previous = job.commands[index - 1]?.name;
     const condition = `\${{ !cancelled() && steps.${previous}.outcome != 'skipped' }}`;
     return [
-      ...step(commandLine(command, job), job.folder),
+      ...step(commandLine(command, job, githubDepth), job.folder),
       ...(index < job.commands.length - 1 ? [`  id: ${command.name}`] : []),
       ...(previous === undefined ? [] : [`  if: ${condition}`]),
     ];
@@ -151,7 +172,7 @@ function resultSteps(job: Job): readonly string[] {
 }
 
 const github = (job: Job): string => `name: ${jobName(job.folder)}
-on: [push, pull_request]
+${explores(job) ? exploringTriggers : 'on: [push, pull_request]'}
 permissions:
   contents: read
 jobs:
@@ -182,9 +203,10 @@ const script = (commands: readonly string[]): string =>
  * several commands a failing status is saved, and returned at the end.
  */
 function dspLines(job: Job): readonly string[] {
-  const lines = job.commands.map((command) => commandLine(command, job));
-  if (lines.length === 1) return lines;
-  return [...lines.map((line) => `${line} || dsp_status=$?`), 'exit "${dsp_status:-0}"'];
+  const lines = job.commands.map((command) => commandLine(command, job, '$dsp_depth'));
+  const depth = explores(job) ? [gitlabDepthLine] : [];
+  if (lines.length === 1) return [...depth, ...lines];
+  return [...depth, ...lines.map((line) => `${line} || dsp_status=$?`), 'exit "${dsp_status:-0}"'];
 }
 
 /**

@@ -3,9 +3,10 @@ import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
+import { connectionVariables } from './added-role.ts';
 import { jobsFileBeside, jobsText } from './compose-jobs.ts';
 import { composeScaffold } from './compose-scaffold.ts';
-import { composeSystemOf } from './compose-system.ts';
+import { composeSystemOf, needsSecondFile } from './compose-system.ts';
 import { clusterScaffold } from './scaffold.ts';
 import { isService, serviceScaffold } from './service-scaffold.ts';
 import type { ProjectSurvey } from './survey.ts';
@@ -16,16 +17,21 @@ export function writeConfig(folder: string, surveyed: ProjectSurvey): readonly s
   const system = composeSystemOf(surveyed);
   const withoutCompose = isService(surveyed) ? serviceScaffold : clusterScaffold;
   const text = system ? composeScaffold(surveyed, system) : withoutCompose(surveyed);
-  // A second file is needed only for the migration and seed jobs of a Compose service. If the
-  // application is added as a role (`added`), its jobs are in the configuration.
-  if (system === undefined || system.added || system.jobs.length === 0)
-    return [writeNew(path, text)];
-  const { compose, clients, jobs, databases } = system;
-  const { services } = compose.roles.find(({ name }) => name === clients)!;
+  if (system === undefined || !needsSecondFile(system)) return [writeNew(path, text)];
+  const { compose, clients, jobs, databases, addedDatabase } = system;
+  const { services, source } = compose.roles.find(({ name }) => name === clients)!;
   const hosts = databases.filter(({ kind }) => kind !== 'redis').map(({ host }) => host);
   const jobsPath = join(folder, jobsFileBeside(compose.file));
   if (existsSync(jobsPath)) throw alreadyExists(jobsPath, 'remove it to have it written again');
-  return [writeNew(path, text), writeNew(jobsPath, jobsText(compose.files, services, jobs, hosts))];
+  // Workers that are built from the same code need the database too.
+  const sameCode = compose.roles.filter((role) => source !== undefined && role.source === source);
+  const added = addedDatabase && {
+    database: addedDatabase,
+    variables: connectionVariables(surveyed, addedDatabase),
+    users: sameCode.flatMap((role) => role.services),
+  };
+  const secondText = jobsText(compose.files, services, jobs, hosts, added);
+  return [writeNew(path, text), writeNew(jobsPath, secondText)];
 }
 
 function writeNew(path: string, text: string): string {

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -87,12 +88,56 @@ test.each([
   ["actions: { pay }, nemesis: ['sweep']", ['test']],
   [`${sweep}, outside: ['db.example.com:5432']`, ['test']],
   [`${sweep}, addresses: ['10.0.0.1:80']`, ['test']],
+  ["db: postgres(), traffic: 'traffic.har'", ['explore']],
+  [`${sweep}, traffic: { command: 'npm test' }`, ['explore', 'test']],
 ])('the job of %s runs %j', (config, commands) => {
   for (const each of ['github', 'gitlab'] as const) {
     const { init, read } = project({ 'dsp.config.ts': config, 'other.ts': sweep });
     const job = JSON.stringify(read(init(each)[0]!));
     expect(job.match(/(?<=-- dsp ).*?(?= --out results)/g)).toEqual(commands);
   }
+});
+
+test('a new job with traffic does not run the example actions', () => {
+  const har = '{"log":{"entries":[{}]}}';
+  const manifest = '{"dependencies":{"pg":"8"}}';
+  const { init, read } = project({ 'server.js': '', 'package.json': manifest, 'traffic.har': har });
+  const job = JSON.stringify(read(init('github')[1]!));
+  expect(job.match(/(?<=-- dsp )\w+/g)).toEqual(['explore']);
+});
+
+/** The arguments that dsp gets when a shell runs these lines with these variables. */
+function argumentsIn(lines: readonly string[], env: Readonly<Record<string, string>>): string[] {
+  const script = lines.filter((line) => /-- dsp |dsp_depth=/.test(line)).join('\n');
+  const printing = script.replaceAll(/^.*-- dsp /gm, 'echo ');
+  return execFileSync('/bin/sh', ['-ec', printing], { env, encoding: 'utf8' }).trim().split('\n');
+}
+
+const whole = ['explore --out results', 'test --out results'];
+const first = ['explore --out results --depth first', 'test --out results'];
+
+test('on GitHub a pull request gets --depth first, and the main branch and the night all', () => {
+  const { init, read } = project({ 'dsp.config.ts': sweep });
+  const { on, jobs } = read(init('github')[0]!) as {
+    on: object;
+    jobs: { dsp: { steps: { run?: string }[] } };
+  };
+  const lines = jobs.dsp.steps.map(({ run = '' }) => run);
+  expect(argumentsIn(lines, { GITHUB_BASE_REF: 'main' })).toEqual(first);
+  expect(argumentsIn(lines, { GITHUB_BASE_REF: '' })).toEqual(whole);
+  expect(on).toEqual({
+    pull_request: null,
+    push: { branches: ['main', 'master'] },
+    schedule: [{ cron: '17 3 * * *' }],
+  });
+});
+
+test('on GitLab only the default branch gets the whole exploration', () => {
+  const { init, read } = project({ 'dsp.config.ts': sweep });
+  const { script } = (read(init('gitlab')[0]!) as { dsp: { script: string[] } }).dsp;
+  const on = (branch: string) =>
+    argumentsIn(script, { CI_COMMIT_REF_NAME: branch, CI_DEFAULT_BRANCH: 'trunk' });
+  expect([on('fix'), on('trunk')]).toEqual([first, whole]);
 });
 
 test('the job explores a Compose file that needs a variable of the CI service', () => {
@@ -112,6 +157,7 @@ test.each([
   ["runtime: 'docker'", true],
   ["// runtime: 'docker'", false],
   ["compose: 'compose.yaml'", true],
+  ["compose: 'compose.yaml', traffic: { command: 'npm test' }", true],
   ["compose: 'compose.yaml', api: { command: ['./api'] }", false],
 ])('the job for GitLab of %s has Docker-in-Docker: %s', (config, expected) => {
   const { init, read } = project({ 'dsp.config.ts': config });

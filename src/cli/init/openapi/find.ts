@@ -1,6 +1,6 @@
 /** Looks for the files of a project that may describe its API. */
-import { type Dirent, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { sortedEntriesOf } from '../project-tree.ts';
 
 /** `openapi.yaml`, `bank.swagger.json`, `openapi-v2.yml`. */
 export const hasApiName = (file: string): boolean => /open-?api|swagger/i.test(basename(file));
@@ -29,7 +29,9 @@ export function apiFilesIn(folder: string): string[] {
     const entries = level
       .slice(0, foldersMax)
       .flatMap((each) =>
-        entriesOf(join(folder, each)).map((entry) => [join(each, entry.name), entry] as const),
+        sortedEntriesOf(join(folder, each)).map(
+          (entry) => [join(each, entry.name), entry] as const,
+        ),
       );
     const files = entries
       .filter(([path, entry]) => !entry.isDirectory() && mayBeApi(path))
@@ -45,13 +47,3 @@ export function apiFilesIn(folder: string): string[] {
 const mayBeApi = (path: string): boolean =>
   /\.(json|ya?ml)$/i.test(path) &&
   (hasApiName(path) || genericName.test(basename(path)) || apiFolder.test(basename(dirname(path))));
-
-function entriesOf(folder: string): Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true }).toSorted((a, b) =>
-      a.name < b.name ? -1 : 1,
-    );
-  } catch {
-    return [];
-  }
-}
