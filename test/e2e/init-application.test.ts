@@ -17,13 +17,17 @@ const service = `  api:
     environment: { PORT: 3000, DATABASE_URL: 'postgres://notes:local-only@db/notes' }
 `;
 
-async function initialised(services: string): Promise<[OwnProject, config: string]> {
+async function initialised(
+  services: string,
+  apiTest?: string,
+): Promise<[OwnProject, config: string]> {
   const project = await ownProject(['pg']);
   const read = (file: string): string => readFileSync(join(project.folder, file), 'utf8');
   cpSync(new URL('../fixtures/openapi/notes', import.meta.url), project.folder, {
     recursive: true,
   });
-  const scripts = { 'db:migrate': 'node server.mjs migrate' };
+  const scripts = { 'db:migrate': 'node server.mjs migrate', 'test:api': 'node api.test.js' };
+  if (apiTest !== undefined) project.write('api.test.js', apiTest);
   project.write('package.json', JSON.stringify({ name: 'notes', type: 'module', scripts }));
   project.write('Dockerfile', 'FROM node:24\nWORKDIR /app\nCOPY . .\nCMD ["node", "server.mjs"]\n');
   project.write('compose.yaml', read('compose.yaml') + services);
@@ -58,6 +62,33 @@ test.runIf(canRun)(
     project.write('dsp.config.ts', config);
     const { stdout, stderr, exitCode } = await project.dsp('explore');
     expect(stdout, stderr).toMatch(/^invalid .*addLabel and addLabel/m);
+    expect(exitCode).toBe(1);
+  },
+);
+
+const apiTest = `const base = process.env.NOTES_URL ?? 'http://localhost:3000';
+async function post(path, body, headers) {
+  const response = await fetch(base + path, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', ...headers },
+    body: JSON.stringify(body),
+  });
+  if (!response.ok) throw new Error(path + ': ' + response.status);
+  return response.json();
+}
+const { token } = await post('/login', { user: 'demo', password: 'demo' });
+await post('/labels', { title: 'urgent' }, { authorization: 'Bearer ' + token });
+`;
+
+test.runIf(canRun)(
+  "dsp explore finds it from the project's API test, with nothing filled in",
+  { tags: 'full' },
+  async () => {
+    const [opened] = await initialised('', apiTest);
+    using project = opened;
+    expect(await project.typeErrors('dsp.config.ts')).toBe('');
+    const { stdout, stderr, exitCode } = await project.dsp('explore', '--depth', 'first');
+    expect(stdout, stderr).toMatch(/^invalid .*POST \/labels/m);
     expect(exitCode).toBe(1);
   },
 );

@@ -18,6 +18,14 @@ const servers: readonly (readonly [string, Readonly<Record<string, string>>])[] 
       'kv.js': '',
     },
   ],
+  [
+    'a-go-service',
+    {
+      'go.mod': 'require github.com/lib/pq v1.10.9',
+      'main.go': 'func main() {}',
+      'api_test.go': 'http.Post("http://localhost:8080/orders", kind, body)',
+    },
+  ],
   ['awkward-text', { 'server.js': '', 'openapi.json': JSON.stringify(awkwardApi) }],
   ['a-dockerfile', { Dockerfile: 'FROM scratch\nEXPOSE 2379 2380\nVOLUME /var/kv\n' }],
   ['a-database', { 'server.js': '', 'compose.yaml': 'services:\n  cache: { image: redis }\n' }],

@@ -18,6 +18,14 @@ const npm = (dependencies: string, scripts: object = { start: 'node a.js' }): st
     dependencies: Object.fromEntries(dependencies.split(' ').map((name) => [name, '1'])),
   });
 
+const lockFile = JSON.stringify({
+  packages: {
+    'node_modules/dsp-harness': { dependencies: { pg: '8' } },
+    'node_modules/flags': { dependencies: { pg: '8' } },
+    'node_modules/pg': {},
+  },
+});
+
 const django = { 'shop/manage.py': 'django' };
 
 test('finds Django one folder down, but not in an example', () => {
@@ -52,8 +60,13 @@ test.each<[Files, string[]]>([
   [{ 'package.json': npm('pg mysql2') }, ['postgres']],
   [{ 'package.json': npm('pg mysql2'), '.env.example': 'DB_CLIENT=mysql2' }, ['mysql']],
   [{ 'package.json': npm('@types/pg') }, []],
-  [{ 'package.json': npm('flags'), 'package-lock.json': '"node_modules/pg": {}' }, ['postgres']],
-  [{ 'package.json': npm('sqlite3'), 'package-lock.json': '"node_modules/pg": {}' }, []],
+  [{ 'package.json': npm('flags'), 'package-lock.json': lockFile }, ['postgres']],
+  [
+    { 'package.json': npm('flags', {}), 'node_modules/flags/package.json': npm('koa mysql2') },
+    ['mysql'],
+  ],
+  [{ 'package.json': npm('dsp-harness'), 'package-lock.json': lockFile }, []],
+  [{ 'package.json': npm('flags sqlite3'), 'package-lock.json': lockFile }, []],
   [{ artisan: '', '.env.example': 'DB_CONNECTION=pgsql\nREDIS_HOST=a' }, ['postgres']],
   [
     {

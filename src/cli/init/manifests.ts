@@ -4,10 +4,10 @@ import type { Sourced } from './detected-facts.ts';
 import { dependenciesIn } from './package-json.ts';
 import { depthOf, isProductFile, type ProjectTree } from './project-tree.ts';
 
-export type Store = 'postgres' | 'mysql' | 'redis' | 'mongodb' | 'sqlite';
+export type DataStore = 'postgres' | 'mysql' | 'redis' | 'mongodb' | 'sqlite';
 
 /** What a dependency shows: a web framework, a store's driver, or a library for clusters. */
-export type Trait = Store | 'web' | 'consensus' | 'gossip';
+export type Trait = DataStore | 'web' | 'consensus' | 'gossip';
 
 interface Ecosystem {
   readonly manifest: RegExp;
@@ -21,8 +21,10 @@ const ecosystems: readonly Ecosystem[] = [
     packages: {
       web: String.raw`express fastify koa hono restify elysia sails next nuxt @hapi/hapi @nestjs/core
         @adonisjs/core @feathersjs/feathers @loopback/core @sveltejs/kit @remix-run/node
-        @react-router/node @apollo/server graphql-yoga @trpc/server @strapi/strapi`,
-      postgres: String.raw`pg postgres pg-promise slonik @[\w-]+/(db-|adapter-)?(pg|postgres|postgresql)`,
+        @react-router/node @apollo/server graphql-yoga @trpc/server @strapi/strapi
+        @vendure/core @medusajs/medusa unleash-server parse-server directus`,
+      postgres: String.raw`pg postgres pg-promise slonik unleash-server @medusajs/medusa
+        @[\w-]+/(db-|adapter-)?(pg|postgres|postgresql)`,
       mysql: String.raw`mysql2? mariadb @[\w-]+/(adapter-)?(mysql|mariadb)`,
       redis: 'redis ioredis iovalkey bull bullmq',
       mongodb: 'mongodb mongoose',
@@ -154,6 +156,12 @@ export const traitsIn = (tree: ProjectTree, manifests: readonly string[]): Sourc
       return name === undefined ? [] : [{ value: trait as Trait, from: `${file} (${name})` }];
     });
   });
+
+/** What these npm packages show. */
+export const traitsOfPackages = (packages: readonly string[]): Trait[] =>
+  Object.entries(ecosystemOf('package.json')!.packages)
+    .filter(([, names]) => patternOf('package.json', names).test(packages.join('\n')))
+    .map(([trait]) => trait as Trait);
 
 /** Matches one of the names as a whole. In a package.json, `@types/pg` is not `pg`. */
 function patternOf(file: string, names: string): RegExp {

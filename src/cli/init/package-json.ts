@@ -5,7 +5,8 @@ import { detected, parsePortNumber, type DetectedFacts } from './detected-facts.
 import { lowerCaseFields } from './project-files.ts';
 
 /** Whether `.ts` files in the package are ES modules. If not, a configuration needs `.mts`. */
-export const isModulePackage = (text: string): boolean => fieldsOf(text)['type'] === 'module';
+export const isModulePackage = (text: string): boolean =>
+  fieldsOfManifest(text)['type'] === 'module';
 
 /**
  * The server's name, command, entry file and port, each with its source. The command is the `start`
@@ -13,7 +14,7 @@ export const isModulePackage = (text: string): boolean => fieldsOf(text)['type']
  * because `npm init` names a main file that may not exist.
  */
 export function packageFindings(text: string, exists: (file: string) => boolean): DetectedFacts {
-  const { name, scripts, main } = fieldsOf(text);
+  const { name, scripts, main } = fieldsOfManifest(text);
   const script = textOf(lowerCaseFields(scripts)['start']);
   const file = textOf(main);
   const mainFile = file !== undefined && exists(file) ? file : undefined;
@@ -52,7 +53,7 @@ const portIn = (script: string): number | undefined =>
 
 export const scriptsIn = (text: string): ReadonlyMap<string, string> =>
   new Map(
-    Object.entries({ ...(fieldsOf(text)['scripts'] as object) }).map(([name, script]) => [
+    Object.entries({ ...(fieldsOfManifest(text)['scripts'] as object) }).map(([name, script]) => [
       name,
       textOf(script) ?? '',
     ]),
@@ -60,13 +61,13 @@ export const scriptsIn = (text: string): ReadonlyMap<string, string> =>
 
 /** The names of the package's dependencies and dev dependencies. */
 export const dependenciesIn = (text: string): readonly string[] => {
-  const { dependencies, devdependencies: devDependencies } = fieldsOf(text);
+  const { dependencies, devdependencies: devDependencies } = fieldsOfManifest(text);
   return Object.keys({ ...(dependencies as object), ...(devDependencies as object) });
 };
 
 /** The package manager that the package pins, such as `['pnpm', '10.1.0']`, or an empty list. */
 export function packageManagerIn(text: string): readonly (string | undefined)[] {
-  const { packagemanager: pinned, devengines: engines } = fieldsOf(text);
+  const { packagemanager: pinned, devengines: engines } = fieldsOfManifest(text);
   const [wanted] = [lowerCaseFields(engines)['packagemanager']].flat();
   const { name, version } = lowerCaseFields(wanted);
   return textOf(pinned)?.split(/[@+]/) ?? (textOf(name) ? [textOf(name), textOf(version)] : []);
@@ -74,7 +75,7 @@ export function packageManagerIn(text: string): readonly (string | undefined)[] 
 
 /** The glob patterns of the workspace's members. Yarn and Bun also accept them as `packages`. */
 export function workspacesIn(text: string): unknown {
-  const { workspaces } = fieldsOf(text);
+  const { workspaces } = fieldsOfManifest(text);
   return lowerCaseFields(workspaces)['packages'] ?? workspaces;
 }
 
@@ -82,7 +83,7 @@ export function workspacesIn(text: string): unknown {
 export const packageProblem = (text: string): string | undefined => parsed(text).problem;
 
 /** The top-level fields, with their names in lower case, such as `devdependencies`. */
-const fieldsOf = (text: string): Readonly<Record<string, unknown>> =>
+export const fieldsOfManifest = (text: string): Readonly<Record<string, unknown>> =>
   lowerCaseFields(parsed(text).value);
 
 function parsed(text: string): { readonly value?: unknown; readonly problem?: string } {

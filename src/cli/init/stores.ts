@@ -4,12 +4,15 @@
  */
 import { basename } from 'node:path';
 import type { Sourced } from './detected-facts.ts';
-import { folderOfManifest, manifestsOf, type Store, traitsIn } from './manifests.ts';
+import { indirectDriver } from './indirect-drivers.ts';
+import { folderOfManifest, manifestsOf, type DataStore, traitsIn } from './manifests.ts';
 import { depthOf, isProductFile, type ProjectTree } from './project-tree.ts';
 
 export interface StoreSurvey {
   /** At most one SQL database. SQLite is listed only if the application can use no server. */
-  readonly stores: readonly Sourced<Store>[];
+  readonly stores: readonly Sourced<DataStore>[];
+  /** One of the project's dependencies is a web application with a database. */
+  readonly hasPackagedServer: boolean;
   /** The variables in its settings that may address a database, such as `DB_HOST`. */
   readonly variables: readonly string[];
   /** The variables that its env files set to a database URL. */
@@ -18,7 +21,7 @@ export interface StoreSurvey {
 
 export interface UrlVariable {
   readonly name: string;
-  readonly store: Store;
+  readonly store: DataStore;
   /** It may select a driver, as `postgresql+asyncpg` does. */
   readonly scheme: string;
 }
@@ -35,7 +38,7 @@ const settingsFiles = [
 ];
 
 /** How settings name each store: as a URL's scheme, or as the value of a key such as `adapter`. */
-const spellings: Readonly<Record<Store, string>> = {
+const spellings: Readonly<Record<DataStore, string>> = {
   postgres: 'postgres(?:ql)?|pgsql|postgis|pg',
   mysql: 'mysql2?|mariadb|trilogy|myxql',
   mongodb: 'mongodb',
@@ -43,9 +46,9 @@ const spellings: Readonly<Record<Store, string>> = {
   redis: 'rediss?',
 };
 
-const allStores = Object.keys(spellings) as Store[];
+const allStores = Object.keys(spellings) as DataStore[];
 
-const settingPattern = (store: Store): RegExp =>
+const settingPattern = (store: DataStore): RegExp =>
   new RegExp(
     [
       String.raw`\b(?:${spellings[store]})(?:\+\w+)?:(?://|host=)`,
@@ -60,7 +63,9 @@ export function surveyStores(tree: ProjectTree, folder: string): StoreSurvey {
   const files = settingsOf(tree, folder);
   const drivers = driversOf(tree, folder);
   const configured = files.flatMap((file) => storesSetIn(tree, file));
-  const main = mainStore(drivers, configured) ?? lockedDriver(tree, folder);
+  const direct = mainStore(drivers, configured);
+  const indirect = indirectDriver(tree, folder);
+  const main = direct ?? indirect;
   // Settings often describe a Redis that is optional, so only an env file counts.
   const redis = [...drivers, ...configured.filter(({ from }) => envFile.test(from))].find(
     ({ value }) => value === 'redis',
@@ -68,6 +73,7 @@ export function surveyStores(tree: ProjectTree, folder: string): StoreSurvey {
   const mongo = drivers.find(({ value }) => value === 'mongodb' && value !== main?.value);
   return {
     stores: [main, mongo, redis].filter((each) => each !== undefined),
+    hasPackagedServer: indirect?.isOfServer === true,
     variables: files.flatMap(
       (file) =>
         tree.code(file).match(/\b(DB_|DATABASE_|POSTGRES|PG|MYSQL_|REDIS_)[A-Z_]+\b/g) ?? [],
@@ -86,10 +92,10 @@ export const needsSqlServer = ({ stores }: StoreSurvey): boolean => stores.some(
  * Laravel or with Prisma, the settings decide alone.
  */
 function mainStore(
-  drivers: readonly Sourced<Store>[],
-  configured: readonly Sourced<Store>[],
-): Sourced<Store> | undefined {
-  const driverOf = (store: Store) => drivers.find(({ value }) => value === store);
+  drivers: readonly Sourced<DataStore>[],
+  configured: readonly Sourced<DataStore>[],
+): Sourced<DataStore> | undefined {
+  const driverOf = (store: DataStore) => drivers.find(({ value }) => value === store);
   const chosen = configured.filter(isSqlServer).flatMap(({ value }) => driverOf(value) ?? []);
   return (
     chosen[0] ??
@@ -102,9 +108,9 @@ function mainStore(
 }
 
 /** Those of the application and the root, or else those of the project's other packages too. */
-function driversOf(tree: ProjectTree, folder: string): Sourced<Store>[] {
+function driversOf(tree: ProjectTree, folder: string): Sourced<DataStore>[] {
   const driversIn = (manifests: readonly string[]) =>
-    traitsIn(tree, manifests).filter((each): each is Sourced<Store> => each.value in spellings);
+    traitsIn(tree, manifests).filter((each): each is Sourced<DataStore> => each.value in spellings);
   const all = manifestsOf(tree);
   const own = driversIn(all.filter((file) => [folder, '.'].includes(folderOfManifest(file))));
   return own.some(({ value }) => value !== 'redis') ? own : [...own, ...driversIn(all)];
@@ -123,7 +129,7 @@ function settingsOf(tree: ProjectTree, folder: string): string[] {
   return [...new Set(files)].slice(0, settingsMax);
 }
 
-function storesSetIn(tree: ProjectTree, file: string): Sourced<Store>[] {
+function storesSetIn(tree: ProjectTree, file: string): Sourced<DataStore>[] {
   const code = tree.code(file);
   // Laravel's file describes every database that the framework supports, and names one as default.
   const text = /'default'\s*=>\s*env\(('DB_CONNECTION'.*)/.exec(code)?.[1] ?? code;
@@ -140,18 +146,3 @@ const urlsIn = (code: string): UrlVariable[] =>
         .filter(() => !/TEST|SHADOW/.test(name))
         .map((store) => ({ name, store, scheme })),
   );
-
-/** How npm, Yarn, pnpm, Bundler, Poetry and uv list a driver in their lock files. */
-const lockEntries: readonly (readonly [Store, RegExp])[] = [
-  ['postgres', /"node_modules\/pg"|^"?pg@|^ {2}\/?pg[@/]\d|^ {4}pg \(|^name = "psycopg/m],
-  ['mysql', /"node_modules\/mysql2?"|^"?mysql2?@|^ {2}\/?mysql2?[@/]\d|^ {4}mysql2 \(/m],
-];
-
-/** A driver that another package brings, as when the application is a packaged server. */
-function lockedDriver(tree: ProjectTree, folder: string): Sourced<Store> | undefined {
-  const lockFile = /^(package-lock\.json|pnpm-lock\.yaml|(yarn|Gemfile|poetry|uv)\.lock)$/;
-  const file = tree.nearest(folder, lockFile);
-  if (file === undefined) return undefined;
-  const value = lockEntries.find(([, entry]) => entry.test(tree.read(file)))?.[0];
-  return value && { value, from: file };
-}

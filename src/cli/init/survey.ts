@@ -141,7 +141,10 @@ function surveyApplication(
   const storage = surveyStores(tree, found?.folder ?? '.');
   // A driver alone, with nothing to start, is a project that wants to test the database.
   const hasProgram = found !== undefined || tree.has('Dockerfile');
-  const isWeb = isWebApplication(tree, hasProgram && needsSqlServer(storage));
+  const isWeb = isWebApplication(
+    tree,
+    storage.hasPackagedServer || (hasProgram && needsSqlServer(storage)),
+  );
   return { application: found && isWeb ? withStartCommand(tree, found) : found, storage, isWeb };
 }
 

@@ -57,7 +57,7 @@ const resultFolders = ({ commands }: Job): readonly string[] => [
   ...new Set(commands.map(folderOf)),
 ];
 
-/** `depth` is shell code that expands to `--depth first` for a pull request, and else to nothing. */
+/** `depth` is shell code that expands to `--depth first` for a pull request, or to nothing. */
 const commandLine = ({ name, flags }: CiCommand, { packages }: Job, depth: string): string =>
   [packages.dsp, name, ...flags, '--out results', ...(name === 'explore' ? [depth] : [])].join(' ');
 

@@ -14,7 +14,7 @@ export interface TestAddress {
 
 const localUrl = /\bhttp:\/\/(?:localhost|127\.0\.0\.1|0\.0\.0\.0):(\d+)/g;
 
-/** Mail catchers, search engines, debuggers and other servers that tests use beside the application. */
+/** Mail catchers, search engines and other servers that tests use beside the application. */
 const otherPorts = new Set([1080, 4444, 4566, 7700, 8025, 9200, 9222]);
 
 /** The port of the first local URL. dsp cannot count on permission to listen below 1024. */
@@ -41,7 +41,7 @@ const addressName =
 const otherServer =
   /DATABASE|(^|_)(DB|PG|S3|AWS|ES)_|POSTGRES|MYSQL|MONGO|REDIS|AMQP|KAFKA|MAIL|SMTP|ELASTIC|MINIO|STRIPE|GITHUB|OPENAI|OLLAMA|OIDC|OAUTH|KEYCLOAK|LDAP|PROXY|WEBHOOK|SELENIUM/;
 
-/** The variables that the code reads and does not set itself, each with the rest of its statement. */
+/** The variables that the code reads and does not set, each with the rest of its statement. */
 const variablesReadIn = (code: string): (readonly [name: string, rest: string])[] =>
   Array.from(code.matchAll(variableRead), ([, name = '', rest = '']) => [name, rest] as const)
     .filter(([name]) => name === name.toUpperCase() && !otherServer.test(name))

@@ -18,7 +18,7 @@ interface Target extends Pick<HttpSuite, 'port' | 'obstacle'> {
 }
 
 /**
- * How to direct the URLs at dsp, judging by the origin that most of them have. `valueOf` returns the
+ * How to direct the URLs at dsp, judging by their most common origin. `valueOf` returns the
  * text that defines a variable, whose path must be kept.
  */
 function targetOf(urls: readonly string[], valueOf: (name: string) => string): Target {

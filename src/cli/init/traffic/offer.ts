@@ -18,7 +18,7 @@ const settingOf = ({ command, port }: HttpSuite): Literal =>
 const otherSuitesMax = 2;
 
 /**
- * The lines for `defineConfig`. A suite with an obstacle stays a comment, because its requests might
+ * The lines for `defineConfig`. A suite with an obstacle stays a comment, as its requests might
  * go to a server that dsp did not start.
  */
 export function trafficLines(traffic: TrafficSurvey): string[] {

@@ -15,12 +15,12 @@ export interface TestLanguage {
   /** The files that may hold a test's client and address. */
   readonly helpersOf: (tree: ProjectTree, file: string) => readonly string[];
   /** The command for these tests, and the folder in which it runs. */
-  readonly runOf: (tree: ProjectTree, files: readonly string[]) => TestRun;
+  readonly runOf: (tree: ProjectTree, files: readonly string[]) => TestInvocation;
   /** The port that the client uses unless the tests name one. */
   readonly defaultPort?: number;
 }
 
-export interface TestRun {
+export interface TestInvocation {
   readonly folder: string;
   readonly command: string;
 }
@@ -54,7 +54,7 @@ function scriptHelpers(tree: ProjectTree, file: string): string[] {
 }
 
 /** Prefers a script that names the tests, then one whose name suits them, then their runner. */
-function scriptRun(tree: ProjectTree, files: readonly string[]): TestRun {
+function scriptRun(tree: ProjectTree, files: readonly string[]): TestInvocation {
   const owner = packageOf(tree, files[0]!);
   const inPackage = files.map((file) => relative(owner.folder, file));
   const folder = commonFolder(inPackage);
@@ -99,14 +99,14 @@ function pythonHelpers(tree: ProjectTree, file: string): string[] {
   ];
 }
 
-function pythonRun(tree: ProjectTree, files: readonly string[]): TestRun {
+function pythonRun(tree: ProjectTree, files: readonly string[]): TestInvocation {
   const manifest = tree.nearest(commonFolder(files), /^(pyproject\.toml|pytest\.ini|setup\.cfg)$/);
   const folder = dirname(manifest ?? '.');
   return { folder, command: ['python3 -m pytest', ...pathsFrom(folder, files)].join(' ') };
 }
 
 /** `-count=1`, because Go would otherwise report a cached result and send nothing. */
-function goRun(tree: ProjectTree, files: readonly string[]): TestRun {
+function goRun(tree: ProjectTree, files: readonly string[]): TestInvocation {
   const folder = dirname(tree.nearest(dirname(files[0]!), /^go\.mod$/) ?? '.');
   const tag = /^\/\/go:build (\w+)\s*$/m.exec(tree.read(files[0]!))?.[1];
   const packages = new Set(files.map((file) => shellWord(`./${relative(folder, dirname(file))}`)));
@@ -125,7 +125,7 @@ function jvmHelpers(tree: ProjectTree, file: string): string[] {
 }
 
 /** `cleanTest`, because Gradle skips tests that are up to date. */
-function jvmRun(tree: ProjectTree, files: readonly string[]): TestRun {
+function jvmRun(tree: ProjectTree, files: readonly string[]): TestInvocation {
   const manifest = tree.nearest(dirname(files[0]!), /^(pom\.xml|build\.gradle(\.kts)?)$/) ?? '.';
   const folder = dirname(manifest);
   const classes = files.map((file) => shellWord(basename(file).replace(/\.\w+$/, '')));
