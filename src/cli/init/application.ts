@@ -190,9 +190,11 @@ const migrateScripts = [
 /** Names of seed scripts, such as `seed`, `db:seed` and `seed:run`. */
 const seedScripts = [/^((db|database|prisma|knex|run)[:_-])?seeds?([:-](run|up|all|db))?$/];
 
+const frontEndTools =
+  'vite|react-scripts|craco|ng serve|vue-cli-service|webpack|parcel|gulp|grunt|encore|ember|docusaurus';
+
 /** A script that serves or builds only the files of a front end. */
-const frontEndScript =
-  /^(\S+=\S+ |cross-env )*(vite|react-scripts|craco|ng serve|vue-cli-service|webpack|parcel|gulp|grunt|encore|ember|docusaurus)\b/;
+const frontEndScript = new RegExp(String.raw`^(\S+=\S+ |cross-env )*(${frontEndTools})\b`);
 
 /** Describes a Node.js package. The result is empty if the package has nothing to start. */
 function nodePackage(text: string, exists: (file: string) => boolean): readonly Framework[] {

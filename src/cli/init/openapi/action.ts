@@ -10,7 +10,7 @@
 import { RawCode, type Literal, printLiteral } from '../typescript.ts';
 import { type SampleBody, sampleBody } from './body.ts';
 import type { ApiDocument } from './document.ts';
-import type { FieldEdit } from './edits.ts';
+import type { DraftedEdit } from './edits.ts';
 import type { LinkedValues } from './links.ts';
 import type { ApiOperation, Parameter } from './operations.ts';
 import { isReference, defaultSampleString, Sampler } from './sample.ts';
@@ -46,7 +46,7 @@ export interface ActionVariant {
   /** Clients of the same key send the same unique values, so that they compete. */
   readonly collides?: boolean;
   /** The action changes only this field. */
-  readonly edit?: FieldEdit;
+  readonly edit?: DraftedEdit;
 }
 
 /**

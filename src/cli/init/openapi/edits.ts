@@ -9,7 +9,7 @@ import { isReference } from './sample.ts';
 import { choicesOf, flattenSchema, type FlatSchema, isNumeric } from './schema.ts';
 import { fromVariable } from './variables.ts';
 
-export interface FieldEdit {
+export interface DraftedEdit {
   readonly field: string;
   /** The whole body of the request. */
   readonly body: Literal;
@@ -28,7 +28,10 @@ const freeText = [
 ];
 
 /** Returns two or three edits, or none if the schema does not allow a body of a single field. */
-export function editsOf(document: ApiDocument, { method, path, body }: ApiOperation): FieldEdit[] {
+export function editsOf(
+  document: ApiDocument,
+  { method, path, body }: ApiOperation,
+): DraftedEdit[] {
   if ((method !== 'patch' && method !== 'put') || body === undefined) return [];
   const outer = flattenSchema(document, body.schema);
   // Some APIs wrap the fields, as in `{ article: { title } }`.
