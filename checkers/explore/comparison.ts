@@ -23,6 +23,14 @@ const rowsMax = 20;
 const cellLengthMax = 240;
 
 /**
+ * The names of endpoints are too long for headings, and the picture of the race has the letters.
+ */
+function namesOfPair(ids: readonly string[]): readonly string[] {
+  if (ids.some((id) => /^[A-Z]+ \//.test(id))) return ['A', 'B'];
+  return ids[0] === ids[1] ? ids.map((id, actor) => `${id} ${'AB'[actor]}`) : ids;
+}
+
+/**
  * Builds the table. Its columns are the trial, under `heading`, and the references. It has a row
  * for each reply, and for each cell or read that differs between columns. The facts in `changed`
  * come first, so that the limit on rows does not cut them off.
@@ -34,8 +42,8 @@ export function comparisonTable(
   changed: readonly RowFact[],
 ): TrialComparison {
   const ids = baseline.subject.requests.map(({ id }) => id);
-  const names = ids[0] === ids[1] ? ids.map((id, actor) => `${id} ${'AB'[actor]}`) : ids;
   const isPair = ids.length > 1;
+  const names = isPair ? namesOfPair(ids) : ids;
   const outcomes = [run, ...(isPair ? baseline.serial : [baseline.nothing, ...baseline.alone])];
   const row = (label: string, cellOf: (outcome: MaskedObservation) => string) => ({
     label,

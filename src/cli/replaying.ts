@@ -9,7 +9,7 @@ import type { Plan } from '../core/model/plan.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { scheduleOf } from '../core/model/schedule.ts';
 import { shortened } from '../core/text/visible-text.ts';
-import { modeTraitsOf } from '../core/model/mode-traits.ts';
+import { modeTraitsOf, trafficOf } from '../core/model/mode-traits.ts';
 import { readHistory } from '../store/read-history.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
@@ -32,7 +32,8 @@ export async function replayRecordedRun(
 ): Promise<number> {
   const { folder, plan, definitions } = run;
   // Refuses a recorded test command before the system starts.
-  if (plan.explore?.traffic) chooseTraffic(plan.explore.traffic, definitions.traffic!);
+  const traffic = trafficOf(plan);
+  if (traffic) chooseTraffic(traffic, definitions.traffic!);
   const history = readHistory(folder);
   const isSimulated = traitsOf(plan.runtime).isVirtual;
   const { hasPlannedLoad, isExhaustive } = modeTraitsOf(plan);

@@ -1,4 +1,6 @@
-/** The flags with which `dsp explore` takes recorded traffic, and the plan that follows from them. */
+/**
+ * The flags with which `dsp explore` takes recorded traffic, and the plan that follows from them.
+ */
 import { Flags } from '@oclif/core';
 import type { ConfiguredTraffic } from '../config/definitions/traffic.ts';
 import { present } from '../core/data/present.ts';
@@ -36,6 +38,9 @@ export function splitAtCommand(argv: readonly string[]): [own: string[], command
   return [argv.slice(0, end), argv.slice(end + 1)];
 }
 
+export const portFrom = (text: string | undefined): number | undefined =>
+  text === undefined ? undefined : wholeNumberFlag('--port', text, 1, 65_535, 3000);
+
 export function trafficSettingsOf(flags: TrafficFlags, command?: string[]): TrafficSettings {
   const { traffic: file, origin, openapi } = flags;
   if (file !== undefined && command !== undefined)
@@ -43,14 +48,13 @@ export function trafficSettingsOf(flags: TrafficFlags, command?: string[]): Traf
       '--traffic and a test command are two sources of requests: give one',
       'dsp record -- COMMAND writes the file',
     );
-  const port =
-    flags.port === undefined ? undefined : wholeNumberFlag('--port', flags.port, 1, 65_535, 3000);
+  const port = portFrom(flags.port);
   return present({ file, command, origin, port, openapi });
 }
 
 /**
- * Undefined if the exploration is one of actions. Otherwise this reads the recording and the OpenAPI
- * file, so that a bad one is refused before the system starts.
+ * Undefined if the exploration is one of actions. Otherwise this reads the recording and the
+ * OpenAPI file, so that a bad one is refused before the system starts.
  */
 export async function plannedTrafficOf(
   given: TrafficSettings,

@@ -6,7 +6,7 @@
 import { messageOf } from '../core/errors.ts';
 import type { Disturbance, Reply, RowChange, TableShape } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import type { Segment } from '../core/protocols/common/ledger.ts';
+import type { DataSegment } from '../core/protocols/common/ledger.ts';
 import type { KeyKind } from '../core/protocols/common/store.ts';
 import type {
   AnnouncedRequest,
@@ -31,7 +31,7 @@ export interface State extends AsyncDisposable {
   /** Restores the newest checkpoint, and drops it. */
   rollBack(): Promise<void>;
   /** Makes the present data the only checkpoint, and returns the changes since the last call. */
-  cut(): Promise<Segment>;
+  cut(): Promise<DataSegment>;
   /** Starts again with the present schema and data. Earlier segments become useless. */
   reopen?(): Promise<void>;
   /** Whether this session of a SQL server waits for a lock. */

@@ -2,6 +2,7 @@
  * Formats a plan as indented JSON with one line for each operation of its schedule, and for each
  * recorded request, so that people can read it.
  */
+import { trafficOf } from '../core/model/mode-traits.ts';
 import type { Plan } from '../core/model/plan.ts';
 
 /** The result has no final line break. */
@@ -20,7 +21,7 @@ export function planText({ schedule, ...rest }: Plan): string {
 }
 
 function withStepsOnLines(plan: Plan): string {
-  const steps: readonly unknown[] = plan.explore?.traffic?.script?.steps ?? [];
+  const steps: readonly unknown[] = trafficOf(plan)?.script?.steps ?? [];
   const indexes = new Map(steps.map((step, index) => [step, index]));
   const text = JSON.stringify(
     plan,

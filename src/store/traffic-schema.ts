@@ -22,7 +22,7 @@ const scriptStep = z.object({
 
 const script = z.object({
   steps: z.array(scriptStep, 'a list of requests'),
-  // A plan may come from a stranger, who must not choose which variables a run sends.
+  // A plan may come from another user, who must not choose which variables a run sends.
   secrets: z.record(text.regex(/^DSP_SECRET_\w+$/, 'DSP_SECRET_…'), text.min(8)),
   ignore: strings,
 });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { Correlation } from './correlation.ts';
+import { ValueCorrelation } from './correlation.ts';
 import { headerOf, type TrafficRequest, type TrafficResponse } from './messages.ts';
 import { bodyText, htmlPage, httpRequest, httpResponse } from './requests.fixture.ts';
 import { valuesInResponse } from './response-values.ts';
 
 /** Each exchange is a request with its recorded and its live response. */
 function after(...exchanges: [TrafficRequest, TrafficResponse, TrafficResponse][]) {
-  const correlation = new Correlation<number>();
+  const correlation = new ValueCorrelation<number>();
   for (const [index, [request, recorded, live]] of exchanges.entries()) {
     const sent = correlation.apply(request).request;
     correlation.learn(

@@ -1,19 +1,19 @@
 /**
  * Puts today's ids and tokens into recorded requests.
  *
- * Each live response is laid over the recorded one, which shows what each recorded value has become.
- * A later request that contains such a value gets the new one. Values that the client made up stay
- * as they are, which is right on a fresh database.
+ * Each live response is laid over the recorded one, which shows what each recorded value has
+ * become. A later request that contains such a value gets the new one. Values that the client made
+ * up stay as they are, which is right on a fresh database.
  */
 import type { ResponseValue } from '../core/model/traffic.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isIdName, nounOf } from './nouns.ts';
 import { RecentMap } from './recent-map.ts';
 import { cookiePosition, isNumericId, uniqueLengthMin } from './response-values.ts';
-import { mapSlots, type Slot, slotsOf } from './slots.ts';
+import { mapSlots, type RequestSlot, slotsOf } from './slots.ts';
 
 /** What a recorded value has become, and which response has shown that. */
-export interface Binding<Source> {
+export interface ValueBinding<Source> {
   readonly live: ResponseValue;
   readonly source: Source;
   /** The response is that of a write, which is where new ids first appear. */
@@ -22,7 +22,7 @@ export interface Binding<Source> {
 
 export interface Correlated<Source> {
   readonly request: TrafficRequest;
-  readonly uses: readonly { readonly slot: Slot; readonly binding: Binding<Source> }[];
+  readonly uses: readonly { readonly slot: RequestSlot; readonly binding: ValueBinding<Source> }[];
 }
 
 /** A request with the values of its response, as recorded or as just received. */
@@ -36,14 +36,14 @@ const valuesMax = 20_000;
 const isAmbiguous = (value: string): boolean =>
   isNumericId(value) && value.length < uniqueLengthMin;
 
-export class Correlation<Source> {
+export class ValueCorrelation<Source> {
   /** By recorded value. A small number has one binding for each noun, the latest last. */
-  readonly #bindings = new RecentMap<readonly Binding<Source>[]>(valuesMax);
+  readonly #bindings = new RecentMap<readonly ValueBinding<Source>[]>(valuesMax);
   /** The long values that a request contained before any response did. */
   readonly #madeByClient = new RecentMap<true>(valuesMax);
 
   apply(recorded: TrafficRequest): Correlated<Source> {
-    const uses: { slot: Slot; binding: Binding<Source> }[] = [];
+    const uses: { slot: RequestSlot; binding: ValueBinding<Source> }[] = [];
     const request = mapSlots(recorded, (slot) => {
       const binding = this.#bindingOf(slot);
       if (binding !== undefined) uses.push({ slot, binding });
@@ -66,7 +66,7 @@ export class Correlation<Source> {
   }
 
   /** The first binding stays, because the response to a creation cannot be in another order. */
-  #bind({ value, noun }: ResponseValue, binding: Binding<Source>): void {
+  #bind({ value, noun }: ResponseValue, binding: ValueBinding<Source>): void {
     const known = this.#bindings.get(value) ?? [];
     if (!isAmbiguous(value)) {
       const isNew = known.length === 0 && !this.#madeByClient.get(value);
@@ -92,13 +92,13 @@ export class Correlation<Source> {
     }
   }
 
-  #bindingOf({ value, name, part }: Slot): Binding<Source> | undefined {
+  #bindingOf({ value, name, part }: RequestSlot): ValueBinding<Source> | undefined {
     if (!isAmbiguous(value)) return this.#bindings.get(value)?.[0];
     if (part === 'cookie') return undefined;
     const known = this.#bindings.get(value) ?? [];
     const noun = nounOf(name);
     const ofNoun = known.findLast(({ live }) => live.noun === noun);
-    // A number in a field such as `quantity` is no id, unless ids of that name exist.
+    // A number in a field such as `quantity` is not an id, unless ids of that name exist.
     const isId = part === 'path' || isIdName(name);
     if (isId) return ofNoun ?? known.findLast(({ isFromWrite }) => isFromWrite);
     return ofNoun?.isFromWrite && noun !== '' ? ofNoun : undefined;

@@ -9,7 +9,7 @@ import { forEachScalar, jsonOfBody } from './json-body.ts';
 import { headerOf, type TrafficRequest } from './messages.ts';
 import { OperationIndex } from './operations.ts';
 import { RecentMap } from './recent-map.ts';
-import { basicUserSlot, formatSuffix, type Slot, slotsOf } from './slots.ts';
+import { basicUserSlot, formatSuffix, type RequestSlot, slotsOf } from './slots.ts';
 
 /** The fields whose values applications put into paths. */
 const namingField =
@@ -81,7 +81,7 @@ export class EndpointNames {
 }
 
 /** A form cannot send PATCH or DELETE, so frameworks read the method from a field. */
-function overriddenMethod(request: TrafficRequest, slots: readonly Slot[]): string {
+function overriddenMethod(request: TrafficRequest, slots: readonly RequestSlot[]): string {
   const override =
     slots.find(({ name }) => name === '_method')?.value ??
     headerOf(request, 'x-http-method-override');
@@ -107,7 +107,7 @@ function graphQlOperation({ body }: TrafficRequest): string | undefined {
 }
 
 /** The JSON-RPC method, or parameters such as `?action=save`, that select the handler. */
-function selectorsIn(request: TrafficRequest, slots: readonly Slot[]): string {
+function selectorsIn(request: TrafficRequest, slots: readonly RequestSlot[]): string {
   const call = fields([jsonOfBody(request.body)].flat()[0]);
   const isRpc = ('jsonrpc' in call || 'params' in call) && typeof call['method'] === 'string';
   if (isRpc && /^[\w./-]{1,80}$/.test(String(call['method']))) return ` ${String(call['method'])}`;

@@ -11,7 +11,7 @@ import type { TrafficRequest } from './messages.ts';
 import { isCredentialName, isIdName } from './nouns.ts';
 import { isFormBody, isMultipartBody, slotsOf } from './slots.ts';
 
-export interface FieldEdit {
+export interface SingleFieldEdit {
   readonly field: string;
   readonly request: TrafficRequest;
 }
@@ -27,11 +27,11 @@ export interface EditedObject {
 type Edit = readonly [field: string, value: string | boolean];
 
 /** The likeliest to work come first. */
-export function fieldEditsOf(request: TrafficRequest, object: EditedObject): FieldEdit[] {
+export function fieldEditsOf(request: TrafficRequest, object: EditedObject): SingleFieldEdit[] {
   const json = jsonOfBody(request.body);
   if (json === undefined)
     return isFormBody(request) || isMultipartBody(request) ? formEdits(request, object.row) : [];
-  const withBody = (field: string, body: unknown): FieldEdit => ({
+  const withBody = (field: string, body: unknown): SingleFieldEdit => ({
     field,
     request: { ...request, body: Buffer.from(JSON.stringify(body)) },
   });
@@ -124,7 +124,7 @@ function otherValue(name: string, stored: unknown, sent: unknown): Edit[1] | und
 }
 
 /** A form sends all its fields, but many frameworks update only those that are present. */
-function formEdits(request: TrafficRequest, row: JsonObject): FieldEdit[] {
+function formEdits(request: TrafficRequest, row: JsonObject): SingleFieldEdit[] {
   const slots = isFormBody(request)
     ? [...new URLSearchParams(request.body.toString())]
     : slotsOf({ ...request, target: '' })
@@ -138,11 +138,11 @@ function formEdits(request: TrafficRequest, row: JsonObject): FieldEdit[] {
   const headers = request.headers
     .filter(([name]) => name !== 'content-type')
     .concat([['content-type', 'application/x-www-form-urlencoded']]);
-  const textsOnly = stored.filter(([, value]) => typeof value === 'string' || value === null);
+  const strings = stored.filter(([, value]) => typeof value === 'string' || value === null);
   const flags = stored.filter(([, value]) => typeof value === 'boolean');
   const edits = [
-    ...editsOf(sent, { shown: {}, row: Object.fromEntries(textsOnly) }).filter(([field]) =>
-      textsOnly.some(([column]) => column === field),
+    ...editsOf(sent, { shown: {}, row: Object.fromEntries(strings) }).filter(([field]) =>
+      strings.some(([column]) => column === field),
     ),
     ...flags.map(([column, value]): Edit => [column, value ? '0' : '1']),
   ];

@@ -10,7 +10,9 @@ export const isIdName = (name: string): boolean =>
   /(?:^|[^a-z])(?:ids?|pk|number|index|iid)[[\]]*$|[a-z](?:Ids?|IDs?)[[\]]*$/.test(name) ||
   /^IDs?$|^Id$/.test(name);
 
-/** The last meaningful word, in the singular: `/api/categories` and `categoryId` give `category`. */
+/**
+ * The last meaningful word, in the singular: `/api/categories` and `categoryId` give `category`.
+ */
 export function nounOf(text: string): string {
   const words = text
     .replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ')

@@ -44,7 +44,7 @@ export interface RecorderOptions {
   readonly patienceMs?: number;
 }
 
-export interface Recorder extends AsyncDisposable {
+export interface TrafficRecorder extends AsyncDisposable {
   readonly url: string;
   /** The requests that were recorded. */
   readonly requestCount: number;
@@ -63,14 +63,14 @@ const longPollStreak = 2;
 /** A long poll gets this share of the patience, because it is open nearly all the time. */
 const longPollPatienceShare = 1 / 30;
 
-export async function openRecorder(options: RecorderOptions): Promise<Recorder> {
+export async function openRecorder(options: RecorderOptions): Promise<TrafficRecorder> {
   options.signal.throwIfAborted();
   const recorder = new ProxyRecorder(options);
   await recorder.listen();
   return recorder;
 }
 
-class ProxyRecorder implements Recorder {
+class ProxyRecorder implements TrafficRecorder {
   url = '';
   requestCount = 0;
   overtakenCount = 0;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TrafficResponse } from './messages.ts';
 import { htmlPage, httpRequest, httpResponse } from './requests.fixture.ts';
-import { replyFrom, shapeOf } from './response-shape.ts';
+import { replyFrom, responseShapeOf } from './response-shape.ts';
 
 const redirect = (location: string): TrafficResponse => httpResponse(302, undefined, { location });
 const ok = (body: unknown): TrafficResponse => httpResponse(200, body);
@@ -24,6 +24,9 @@ test.each([
   [ok({}), httpResponse(503), 'failed 503'],
 ])('a response is classified by the recorded one: %#', (recorded, live, expected) => {
   const request = httpRequest('POST /issues');
-  const { outcome, status } = replyFrom(shapeOf(request, live), shapeOf(request, recorded));
+  const { outcome, status } = replyFrom(
+    responseShapeOf(request, live),
+    responseShapeOf(request, recorded),
+  );
   expect(`${outcome} ${status}`).toBe(expected);
 });

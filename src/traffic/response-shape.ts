@@ -15,7 +15,7 @@ const withErrors = 'with errors';
 
 const isRedirect = (status: number): boolean => status >= 300 && status < 400;
 
-export function shapeOf(request: TrafficRequest, response: TrafficResponse): ResponseShape {
+export function responseShapeOf(request: TrafficRequest, response: TrafficResponse): ResponseShape {
   const { status } = response;
   if (status >= 400) return { status };
   if (isRedirect(status)) {

@@ -1,6 +1,6 @@
 /**
- * Turns the requests that an exploration has sent into the steps of a regression test, without their
- * secrets. A token that the service issued becomes a name, which its response fills again. A
+ * Turns the requests that an exploration has sent into the steps of a regression test, without
+ * their secrets. A token that the service issued becomes a name, which its response fills again. A
  * password becomes a made-up one, which an environment variable can replace.
  *
  * The steps go to a file as they come, because only a finding will need some of them.
@@ -20,7 +20,7 @@ import type { Correlated } from './correlation.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isNumericId } from './response-values.ts';
 import { isSecretSlot } from './secrets.ts';
-import { mapSlots, type Slot, slotsOf } from './slots.ts';
+import { mapSlots, type RequestSlot, slotsOf } from './slots.ts';
 
 export interface SentStep extends Correlated<{ readonly index: number }> {
   readonly index: number;
@@ -73,7 +73,7 @@ export class ScriptJournal {
     appendFileSync(this.#path, `${JSON.stringify(line)}\n`);
   }
 
-  #withoutSecret(slot: Slot): string {
+  #withoutSecret(slot: RequestSlot): string {
     const { name, value } = slot;
     const known = this.#secrets.get(value);
     if (known !== undefined) return known[1];

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { RequestsFile } from '../core/model/traffic.ts';
-import { Correlation } from './correlation.ts';
+import { ValueCorrelation } from './correlation.ts';
 import { headerOf, type TrafficRequest, type TrafficResponse } from './messages.ts';
 import { bodyText, httpRequest, httpResponse } from './requests.fixture.ts';
 import { valuesInResponse } from './response-values.ts';
@@ -30,7 +30,7 @@ function journalled(): Promise<RequestsFile> {
   const folder = mkdtempSync(join(tmpdir(), 'dsp-script-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const journal = new ScriptJournal(join(folder, 'steps.jsonl'));
-  const correlation = new Correlation<{ index: number }>();
+  const correlation = new ValueCorrelation<{ index: number }>();
   for (const [index, [request, response]] of exchanges.entries()) {
     const { uses } = correlation.apply(request);
     const isWrite = request.method !== 'GET';
@@ -79,7 +79,7 @@ test('a variable restores a password, and the response to the login gives the to
   );
   expect(bodyText(login!)).toBe(bodyText(exchanges[0]![0]));
 
-  const correlation = new Correlation<undefined>();
+  const correlation = new ValueCorrelation<undefined>();
   const values = valuesInResponse('/login', httpResponse(200, { token: 'todaysToken9' }));
   correlation.learn(
     { request: login!, values: steps[0]!.gives! },

@@ -24,7 +24,10 @@ export function secretVariablesOf(step: ScriptStep, secrets: TrafficScript['secr
   return Object.keys(secrets).filter((variable) => values.has(secrets[variable]!));
 }
 
-/** A secret whose variable is not set keeps its made-up value. That works for an account that the steps create. */
+/**
+ * A secret whose variable is not set keeps its made-up value. That works for an account that the
+ * steps create.
+ */
 export function requestWithSecrets(
   step: ScriptStep,
   secrets: TrafficScript['secrets'],

@@ -3,9 +3,9 @@ import { redactor } from '../core/redaction/current.ts';
 import { isSecret, looksRandom } from '../core/redaction/values.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isCredentialName } from './nouns.ts';
-import { type Slot, slotsOf } from './slots.ts';
+import { type RequestSlot, slotsOf } from './slots.ts';
 
-export function isSecretSlot({ name, value, part }: Slot): boolean {
+export function isSecretSlot({ name, value, part }: RequestSlot): boolean {
   const { names } = redactor();
   // The name of a segment is the path before it, as in `/password/reset`.
   if (part === 'path')

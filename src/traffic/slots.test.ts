@@ -4,11 +4,11 @@ import { scaled } from '../../test/support/size.ts';
 import { headerOf } from './messages.ts';
 import { bodyText, httpRequest } from './requests.fixture.ts';
 import { valuesInResponse } from './response-values.ts';
-import { mapSlots, type Slot, slotsOf } from './slots.ts';
+import { mapSlots, type RequestSlot, slotsOf } from './slots.ts';
 
 const swap =
   (from: string, to: string) =>
-  ({ value }: Slot): string =>
+  ({ value }: RequestSlot): string =>
     value === from ? to : value;
 
 describe('slots', () => {

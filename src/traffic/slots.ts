@@ -6,7 +6,7 @@ import { unescape } from 'node:querystring';
 import { isJsonRecord, jsonOfBody, parsedBytesMax, scalarLike, scalarText } from './json-body.ts';
 import { type HeaderPair, headerOf, type TrafficRequest } from './messages.ts';
 
-export interface Slot {
+export interface RequestSlot {
   /** Decoded. */
   readonly value: string;
   /** The field, header or cookie. For a segment of a path, the path before it. */
@@ -14,7 +14,7 @@ export interface Slot {
   readonly part: 'path' | 'field' | 'header' | 'cookie';
 }
 
-export type ReplaceSlot = (slot: Slot) => string;
+export type ReplaceSlot = (slot: RequestSlot) => string;
 
 /** These describe the client or the body, and hold no value of the application. */
 const plainHeaders = /^(?:host|origin|user-agent|accept.*|content-.*|sec-.*|priority|referer)$/;
@@ -28,8 +28,8 @@ export function mapSlots(request: TrafficRequest, replace: ReplaceSlot): Traffic
   };
 }
 
-export function slotsOf(request: TrafficRequest): Slot[] {
-  const slots: Slot[] = [];
+export function slotsOf(request: TrafficRequest): RequestSlot[] {
+  const slots: RequestSlot[] = [];
   mapSlots(request, (slot) => {
     slots.push(slot);
     return slot.value;
@@ -60,7 +60,7 @@ function mapUrl(url: string, replace: ReplaceSlot): string {
 function mapEncoded(
   encoded: string,
   value: string,
-  slot: Omit<Slot, 'value'>,
+  slot: Omit<RequestSlot, 'value'>,
   replace: ReplaceSlot,
 ): string {
   const replaced = mapText({ ...slot, value }, replace);
@@ -76,7 +76,7 @@ const mapForm = (form: string, replace: ReplaceSlot): string =>
   });
 
 /** Replaces a whole value, or else the values inside a list of ids, a link or a GraphQL text. */
-function mapText(slot: Slot, replace: ReplaceSlot): string {
+function mapText(slot: RequestSlot, replace: ReplaceSlot): string {
   const { value, name } = slot;
   const replaced = replace(slot);
   if (replaced !== value || slot.part !== 'field') return replaced;

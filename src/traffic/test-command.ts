@@ -9,11 +9,11 @@ import { stripVTControlCharacters } from 'node:util';
 import { type DspError, environmentError, messageOf, usageError } from '../core/errors.ts';
 import { commandLine } from '../core/text/shell-quoting.ts';
 import { shortened } from '../core/text/visible-text.ts';
-import type { Recorder } from './recorder.ts';
+import type { TrafficRecorder } from './recorder.ts';
 import { describeSkipped } from './skipping.ts';
 
 export interface TestCommandOptions {
-  readonly recorder: Recorder;
+  readonly recorder: TrafficRecorder;
   /** Added to dsp's own variables. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly folder: string;

@@ -1,4 +1,7 @@
-/** `dsp explore` on recorded traffic: from a test command, from a HAR file, and in a regression test. */
+/**
+ * `dsp explore` on recorded traffic: from a test command, from a HAR file, and in a regression
+ * test.
+ */
 import { once } from 'node:events';
 import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';

@@ -14,7 +14,7 @@ import { effectsChecker } from '../../core/model/effects.ts';
 import { leftoverTypes } from '../../core/model/sweep.ts';
 import { exploreDetailsOf } from '../../core/findings/explore.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
-import { type ModeName, modeNameOf } from '../../core/model/mode-traits.ts';
+import { type ModeName, modeNameOf, trafficOf } from '../../core/model/mode-traits.ts';
 import { judgeRun } from '../../run/verdict/judge.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
@@ -120,7 +120,7 @@ function failedStep({ plan, history, findings, chosen }: RecordedFailure): Start
 function failedSubject(failed: RecordedFailure): StartingPoint {
   const subject = exploreDetailsOf(failed.findings[0] ?? {})?.subject.id;
   const { folder, plan } = failed;
-  const [narrowed, fallback] = plan.explore!.traffic
+  const [narrowed, fallback] = trafficOf(plan)
     ? scriptedPlansOf(folder, plan, subject)
     : [withOnlySubject(plan, subject)];
   return { ...wholeLoad(failed), narrowed: narrowed!, fallback };

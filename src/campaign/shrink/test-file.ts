@@ -9,7 +9,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
-import { loadSecondsMaxOf, modeTraitsOf } from '../../core/model/mode-traits.ts';
+import { loadSecondsMaxOf, modeTraitsOf, trafficOf } from '../../core/model/mode-traits.ts';
 import { storyOf } from '../../report/text/story.ts';
 import type { TrafficScript } from '../../core/model/traffic.ts';
 import { secretVariablesOf } from '../../traffic/script.ts';
@@ -68,7 +68,7 @@ function explorationTest({ plan, finding, summary, replay }: ShrunkFailure): str
  *
  * It explores these requests again, whatever their queries are now, and also fails if the result is
  * unknown. The same with a report: ${comment(replay)}
-${secretLines(plan.explore?.traffic?.script)} */
+${secretLines(trafficOf(plan)?.script)} */
 import { expect, test } from 'vitest';
 import { replayPlan, type Plan } from 'dsp-harness';
 

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { usageError } from '../../core/errors.ts';
+import { trafficOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { withOnlySubject } from '../../run/exploration/command.ts';
 import { readJson } from '../../store/read-json.ts';
@@ -21,7 +22,7 @@ export function scriptedPlansOf(folder: string, plan: Plan, subject = ''): Plan[
     );
   // Among so few requests, a variant of an endpoint may be its only form.
   const narrowed = withOnlySubject(plan, withoutVariants(subject));
-  const { operations: _, ...source } = plan.explore!.traffic!;
+  const { operations: _, ...source } = trafficOf(plan)!;
   const withScript = (script: (typeof scripts)[number]): Plan => ({
     ...narrowed,
     explore: { ...narrowed.explore!, traffic: { ...source, script } },

@@ -8,11 +8,11 @@ import type { Plan } from '../../core/model/plan.ts';
 import type { RecordTrafficOptions } from '../../run/exploration/record-traffic.ts';
 import { DspCommand } from '../command.ts';
 import { listenForInterruption } from '../interruption.ts';
-import { wholeNumberFlag } from '../numbers.ts';
 import { print, printMessage } from '../output.ts';
 import { recordingSummary } from '../recording-summary.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { systemNotes } from '../system-notes.ts';
+import { portFrom, splitAtCommand } from '../traffic-flags.ts';
 import { summaries } from './summaries.ts';
 import { Test } from './test.ts';
 
@@ -51,16 +51,9 @@ export class RecordCommand extends DspCommand {
   };
 
   override async run(): Promise<number> {
-    const end = this.argv.indexOf('--');
-    const command = end < 0 ? undefined : this.argv.slice(end + 1);
-    const { flags } = await this.parse(
-      RecordCommand,
-      end < 0 ? this.argv : this.argv.slice(0, end),
-    );
-    if (command?.length === 0)
-      throw usageError('a test command must follow --', 'dsp record -- npm run test:api');
-    const port =
-      flags.port === undefined ? undefined : wholeNumberFlag('--port', flags.port, 1, 65_535, 3000);
+    const [argv, command] = splitAtCommand(this.argv);
+    const { flags } = await this.parse(RecordCommand, argv);
+    const port = portFrom(flags.port);
     const typed = typedSettings(flags);
     const resolved = await resolveWithFile({
       flags: typed,

@@ -4,7 +4,9 @@
 export interface TrafficDefinition {
   /** A HAR file, relative to the configuration. `dsp record` writes it. */
   readonly file?: string;
-  /** Tests that send HTTP to `BASE_URL`. They take precedence over `file`. A string runs in `sh`. */
+  /**
+   * Tests that send HTTP to `BASE_URL`. They take precedence over `file`. A string runs in `sh`.
+   */
   readonly command?: string | readonly string[];
   /** The port of the recording proxy, for tests with a fixed address [a free one]. */
   readonly port?: number;

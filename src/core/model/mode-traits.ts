@@ -9,6 +9,7 @@
  */
 import type { Plan, PlannedExploration } from './plan.ts';
 import type { DerivedSetting } from './sweep.ts';
+import type { PlannedTraffic } from './traffic.ts';
 
 export type ModeName = 'random' | 'sweep' | 'exploration';
 
@@ -47,6 +48,10 @@ export function modeNameOf(plan: ModeSelector): ModeName {
   if (plan.explore) return 'exploration';
   return plan.sweep ? 'sweep' : 'random';
 }
+
+/** Present if the run explores recorded traffic. */
+export const trafficOf = (plan: Pick<Plan, 'explore'>): PlannedTraffic | undefined =>
+  plan.explore?.traffic;
 
 /** The kinds of faults of a run, for its names and titles. */
 export const faultNamesOf = (plan: Pick<Plan, 'nemeses' | 'explore'>): readonly string[] =>

@@ -7,7 +7,7 @@
  */
 import type { RowChange } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import type { Segment } from '../../core/protocols/common/ledger.ts';
+import type { DataSegment } from '../../core/protocols/common/ledger.ts';
 import { type Clock, nsPerMs, sleep } from '../../core/time.ts';
 import type { State } from '../seams.ts';
 
@@ -167,7 +167,7 @@ export class MemoryDatabase {
   }
 }
 
-class BalancesSegment implements Segment {
+class BalancesSegment implements DataSegment {
   readonly #checkpoints: Balances[];
   readonly #before: Balances;
   #after: Balances;

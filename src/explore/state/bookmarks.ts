@@ -5,7 +5,7 @@
  * Only the changes between two bookmarks are kept. Going to one undoes or redoes those on the way.
  */
 import assert from 'node:assert';
-import type { Segment } from '../../core/protocols/common/ledger.ts';
+import type { DataSegment } from '../../core/protocols/common/ledger.ts';
 import type { State } from '../seams.ts';
 
 /** Later ones are greater. */
@@ -14,7 +14,7 @@ export type Bookmark = number;
 interface Saved {
   readonly bookmark: Bookmark;
   /** The changes since the previous one. */
-  readonly since: Segment;
+  readonly since: DataSegment;
 }
 
 export class Bookmarks {
@@ -47,10 +47,12 @@ export class Bookmarks {
     await this.#state.reset();
   }
 
-  /** Forgets the other bookmarks, apart from the last. Changes that cancel out then need no memory. */
+  /**
+   * Forgets the other bookmarks, apart from the last. Changes that cancel out then need no memory.
+   */
   keepOnly(wanted: ReadonlySet<Bookmark>): void {
     const kept: Saved[] = [];
-    let unwanted: Segment | undefined;
+    let unwanted: DataSegment | undefined;
     for (const { bookmark, since } of this.#saved) {
       unwanted?.extend(since);
       unwanted ??= since;

@@ -11,7 +11,7 @@ import assert from 'node:assert';
 import { messageOf } from '../../core/errors.ts';
 import type { RowChange, TableShape } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { type Delta, expandDeltas, type Segment } from '../../core/protocols/common/ledger.ts';
+import { type Delta, expandDeltas, type DataSegment } from '../../core/protocols/common/ledger.ts';
 import { SchemaChanged, type Store, type Table } from '../../core/protocols/common/store.ts';
 import { protocolOfUrl, restorableProtocols } from '../../core/protocols/registry.ts';
 import { Unexplorable, type State } from '../seams.ts';
@@ -56,7 +56,7 @@ export async function openState(servers: readonly Server[]): Promise<State> {
       await forEachStore((store) => store.dropCheckpoint());
     },
     async cut() {
-      const parts: Segment[] = [];
+      const parts: DataSegment[] = [];
       await forEachStore(async (store) => {
         await store.sync();
         parts.push(store.ledger?.cut() ?? (await store.cut!()));
@@ -108,10 +108,10 @@ async function track(servers: readonly Server[]): Promise<Tracking> {
 }
 
 /** The segments of all stores, for one period. */
-class JointSegment implements Segment {
-  readonly #parts: readonly Segment[];
+class JointSegment implements DataSegment {
+  readonly #parts: readonly DataSegment[];
 
-  constructor(parts: readonly Segment[]) {
+  constructor(parts: readonly DataSegment[]) {
     this.#parts = parts;
   }
 

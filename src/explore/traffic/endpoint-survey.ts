@@ -1,4 +1,6 @@
-/** Surveys the chosen requests of one endpoint: sends each again, from the data that it first met. */
+/**
+ * Surveys the chosen requests of one endpoint: sends each again, from the data that it first met.
+ */
 import { isServiceCall } from '../../core/protocols/registry.ts';
 import type { ExploreContext } from '../context.ts';
 import { Unexplorable } from '../seams.ts';
@@ -18,7 +20,8 @@ export const hasComparedEffect = ({ changesRows, writes, observed }: SurveyedReq
   changesRows || (writes && observed.statements.some(({ protocol }) => isServiceCall(protocol)));
 
 /**
- * Returns the survey of the first of the steps that succeeds. Throws an `Unexplorable` if none does.
+ * Returns the survey of the first of the steps that succeeds. Throws an `Unexplorable` if none
+ * does.
  */
 export async function surveySteps(
   id: string,

@@ -1,4 +1,6 @@
-/** The interface through which an exploration gets recorded traffic, and sends it to the service. */
+/**
+ * The interface through which an exploration gets recorded traffic, and sends it to the service.
+ */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { ResponseShape, ResponseValue } from '../../core/model/traffic.ts';
 import type {

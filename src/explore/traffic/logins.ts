@@ -4,7 +4,7 @@
  * requests that gave them brings new ones.
  */
 import type { Correlated, ValuedExchange } from '../../traffic/correlation.ts';
-import { Correlation } from '../../traffic/correlation.ts';
+import { ValueCorrelation } from '../../traffic/correlation.ts';
 import type { NoResponse, TrafficRequest, TrafficResponse } from '../../traffic/messages.ts';
 import { isCredentialName } from '../../traffic/nouns.ts';
 import { isNumericId, valuesInResponse } from '../../traffic/response-values.ts';
@@ -56,7 +56,7 @@ export async function withRenewedLogin(
   logins: readonly LoginStep[],
   send: (request: TrafficRequest) => Promise<TrafficResponse | NoResponse>,
 ): Promise<TrafficRequest> {
-  const correlation = new Correlation<undefined>();
+  const correlation = new ValueCorrelation<undefined>();
   for (const login of logins) {
     const sent = correlation.apply(login.request).request;
     const response = await send(sent);

@@ -1,4 +1,6 @@
-/** Counts, for each endpoint that is meant to write, how its recorded requests fared in the replay. */
+/**
+ * Counts, for each endpoint that is meant to write, how its recorded requests fared in the replay.
+ */
 import type { ResponseShape } from '../../core/model/traffic.ts';
 import type { NoResponse } from '../../traffic/messages.ts';
 import { describeShape, isSameShape, maySucceed } from '../../traffic/response-shape.ts';

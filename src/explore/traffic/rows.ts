@@ -16,7 +16,9 @@ export function rowIdOf({ table, before, after }: RowChange, tables: Tables): st
   return idOf(table, key.length > 0 ? key.map((column) => row[column]) : [JSON.stringify(row)]);
 }
 
-/** The ids of the rows that this one points to: by a foreign key, or a column such as `order_id`. */
+/**
+ * The ids of the rows that this one points to: by a foreign key, or a column such as `order_id`.
+ */
 export function parentIdsOf({ table, before, after }: RowChange, tables: Tables): string[] {
   const references = tables[table]?.references ?? {};
   return Object.entries((after ?? before)!).flatMap(([column, value]) => {

@@ -30,7 +30,9 @@ export class SlowWork {
     this.#isLeftOut = isLeftOut;
   }
 
-  /** Most endpoints begin the same work, such as saving a session, and one long wait shows its end. */
+  /**
+   * Most endpoints begin the same work, such as saving a session, and one long wait shows its end.
+   */
   deservesPatience(
     soFar: Pick<Observation, 'statements' | 'rows'>,
     { timers, schema }: IdleService,

@@ -46,7 +46,8 @@ export class StepNeeds {
       ...rows.flatMap((row) => parentIdsOf(row, tables).concat(rowIdOf(row, tables))),
     ];
     const needs = new Set([...sources, ...used.flatMap((id) => this.#writers.get(id) ?? [])]);
-    // A write that joins two of these, as a membership joins a user and a project, may be read here.
+    // A write that joins two of these, as a membership joins a user and a project, may be read
+    // here.
     const joins = this.#writes.filter(
       (write) =>
         write.needs.intersection(needs).size > 1 && !write.tables.isDisjointFrom(tablesRead),

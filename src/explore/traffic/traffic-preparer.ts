@@ -9,7 +9,7 @@ import type { NodeId } from '../../core/model/ids.ts';
 import type { PausedAction } from '../../core/seams/requests.ts';
 import { jsonOfBody } from '../../traffic/json-body.ts';
 import type { TrafficRequest } from '../../traffic/messages.ts';
-import { replyFrom, shapeOf } from '../../traffic/response-shape.ts';
+import { replyFrom, responseShapeOf } from '../../traffic/response-shape.ts';
 import { learnClientSecrets } from '../../traffic/secrets.ts';
 import type { ExploreContext } from '../context.ts';
 import { PreparedRequests } from '../prepared-requests.ts';
@@ -131,7 +131,10 @@ export class TrafficPreparer implements Preparer {
       if (typeof response === 'string')
         return { outcome: response === 'timeout' ? 'timeout' : 'failed', status: 'no reply' };
       const digest = digestOfBody(jsonOfBody(response.body));
-      return { ...replyFrom(shapeOf(request, response), step.shape), ...present({ digest }) };
+      return {
+        ...replyFrom(responseShapeOf(request, response), step.shape),
+        ...present({ digest }),
+      };
     };
     const identity = { action: step.endpoint, key: 0, id: step.index, index: step.index, node };
     const ending = { outcome: 'ok', result: undefined, error: undefined } as const;

@@ -33,8 +33,9 @@ import { planTrafficSubjects } from './traffic-subjects.ts';
 import { TrafficWalk } from './walk.ts';
 
 /**
- * Nobody chose these requests, and any large application has some that cannot be repeated. They are
- * listed as not tested, and make the verdict `unknown` only if they are the majority.
+ * The user did not choose these requests, and any large application has some that cannot be
+ * repeated. They are listed as not tested, and make the verdict `unknown` only if they are the
+ * majority.
  */
 const excusedTypes = new Set(['never-succeeds', 'unstable', 'not-fired', 'background-work']);
 

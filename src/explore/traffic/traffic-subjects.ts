@@ -67,13 +67,13 @@ export async function planTrafficSubjects(
   const writers = surveyed.filter(hasComparedEffect);
   const usualWriters = usual.filter(hasComparedEffect);
   for (const own of usual) await add(`${own.id}+fields`, () => finder.fields(own));
+  const edits = [...found.values()];
   for (const shared of finder.sharedTables(usualWriters)) {
     const names = [shared.host.id, shared.guest.id] as const;
     // A regression test names its pair, and must still run if the fix has removed the overlap.
     const mayLoseUpdate = shared.rank < overlapRanks.apart || isNamed(...names);
     if (mayLoseUpdate) await addPair(names, () => finder.moved(shared));
   }
-  const edits = [...found.values()];
   const usualOf = (endpoint: string) => usualWriters.find(({ id }) => id === endpoint);
   for (const pairs of neighbours.values()) {
     const names = [pairs[0]![0].endpoint, pairs[0]![1].endpoint] as const;

@@ -1,17 +1,17 @@
 /**
- * Sends recorded traffic to the service once, or watches a test command send it. The walk notes what
- * each request changes, and bookmarks the data before those that are worth exploring.
+ * Sends recorded traffic to the service once, or watches a test command send it. The walk notes
+ * what each request changes, and bookmarks the data before those that are worth exploring.
  *
  * Nothing is sent twice to get to a request, so state outside the databases cannot derail the rest
  * of the traffic.
  */
 import type { Reply, RowChange, Statement } from '../../core/model/explore.ts';
-import { Correlation, type Correlated } from '../../traffic/correlation.ts';
+import { ValueCorrelation, type Correlated } from '../../traffic/correlation.ts';
 import { CookieFallback } from '../../traffic/cookie-fallback.ts';
 import { EndpointNames, isReadRequest } from '../../traffic/endpoints.ts';
 import { jsonOfBody } from '../../traffic/json-body.ts';
 import type { NoResponse, TrafficEntry, TrafficResponse } from '../../traffic/messages.ts';
-import { shapeOf } from '../../traffic/response-shape.ts';
+import { responseShapeOf } from '../../traffic/response-shape.ts';
 import { valuesInResponse } from '../../traffic/response-values.ts';
 import { learnClientSecrets } from '../../traffic/secrets.ts';
 import { describeStrayCrash } from '../blind-spots.ts';
@@ -58,7 +58,7 @@ export class TrafficWalk implements TrafficVisitor {
   readonly #context: ExploreContext;
   readonly #host: SourceHost;
   readonly #input: TrafficInput;
-  readonly #correlation = new Correlation<ValueOrigin>();
+  readonly #correlation = new ValueCorrelation<ValueOrigin>();
   readonly #cookies: CookieFallback<ValueOrigin> | undefined;
   readonly #needs = new StepNeeds();
   /** The paths of reads that have timed out. They are long polls, and are not sent again. */
@@ -111,7 +111,7 @@ export class TrafficWalk implements TrafficVisitor {
     const { request, response } = entry;
     const recorded = {
       request,
-      shape: shapeOf(request, response),
+      shape: responseShapeOf(request, response),
       values: valuesInResponse(request.target, response),
     };
     // Nothing needs to be replaced, but this finds the responses that the values came from.
@@ -173,7 +173,7 @@ export class TrafficWalk implements TrafficVisitor {
     this.names.learnShown(request, [shown, allRows.slice(0, rowsKeptMax)]);
     const named = this.names.nameOf(request, (value) => isLookedUp(value, statements));
     const endpoint = recorded.endpoint ?? named;
-    const shape = typeof response === 'string' ? response : shapeOf(request, response);
+    const shape = typeof response === 'string' ? response : responseShapeOf(request, response);
     const hasSucceeded = this.tally.add({ ...recorded, endpoint, isRead }, recorded.shape, shape);
     this.#showProgress();
     if (typeof response === 'string' || typeof shape === 'string') return;

@@ -7,7 +7,12 @@ import { type ExploreDetails, exploreDetailsOf } from '../../core/findings/explo
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
-import type { Failure, Statement as Recorded, Trial } from '../../core/model/explore.ts';
+import type {
+  Failure,
+  RequestName,
+  Statement as Recorded,
+  Trial,
+} from '../../core/model/explore.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { accessOf } from '../../core/wire/access.ts';
@@ -75,7 +80,7 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
       requests.length + workers.findIndex((nodes) => nodes.includes(workerOf(statement))),
   );
   const columns = [
-    ...requests.map(({ id, line, node }) => `${id}, ${line} (${node})`),
+    ...requests.map((request) => `${titleOfRequest(request)} (${request.node})`),
     ...workers.map((nodes) => `in the background (${nodes.join(', ')})`),
   ];
   const byColumn = columns.map((_, column) => statements.filter(({ action }) => action === column));
@@ -254,4 +259,10 @@ function rankTrial(
       if (each) ranked.set(each, Math.max(relevanceRanks.frame, ranked.get(each) ?? 0));
   }
   return ranked;
+}
+
+/** The name of an endpoint would repeat the request's line. Only its derived field adds to that. */
+function titleOfRequest({ id, line }: RequestName): string {
+  if (!id.startsWith(`${line.split(' ')[0]} /`)) return `${id}, ${line}`;
+  return line + (/ \{\w+\}$/.exec(id)?.[0] ?? '');
 }

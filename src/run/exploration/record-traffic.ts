@@ -7,7 +7,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { Unexplorable } from '../../explore/seams.ts';
 import { HarWriter } from '../../traffic/har/write-har.ts';
 import { isReadMethod } from '../../traffic/kept-headers.ts';
-import { openRecorder, type Recorder } from '../../traffic/recorder.ts';
+import { openRecorder, type TrafficRecorder } from '../../traffic/recorder.ts';
 import type { Skipped } from '../../traffic/skipping.ts';
 import { runTestCommand } from '../../traffic/test-command.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
@@ -123,7 +123,7 @@ async function recordAndSave(
 
 function produceTraffic(
   { cluster, resolved, signal }: ActiveRun,
-  recorder: Recorder,
+  recorder: TrafficRecorder,
   { command, onOutput }: RecordTrafficOptions,
 ): Promise<void> {
   if (command !== undefined) {

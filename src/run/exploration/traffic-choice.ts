@@ -1,4 +1,6 @@
-/** Decides where an exploration's recorded traffic comes from. A flag overrides the configuration. */
+/**
+ * Decides where an exploration's recorded traffic comes from. A flag overrides the configuration.
+ */
 import type { ConfiguredTraffic } from '../../config/definitions/traffic.ts';
 import { usageError } from '../../core/errors.ts';
 import type { PlannedTraffic, TrafficScript } from '../../core/model/traffic.ts';

@@ -1,6 +1,6 @@
 /**
- * Supplies an exploration with recorded traffic: from a HAR file, from a test command as it runs, or
- * from the plan of a regression test. Whatever hosts a recording names, requests go only to the
+ * Supplies an exploration with recorded traffic: from a HAR file, from a test command as it runs,
+ * or from the plan of a regression test. Whatever hosts a recording names, requests go only to the
  * nodes of this run.
  */
 import { writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { type HarFile, openHar } from '../../traffic/har/read-har.ts';
 import { isReadMethod } from '../../traffic/kept-headers.ts';
 import { headerOf, type TrafficRequest } from '../../traffic/messages.ts';
 import { openRecorder } from '../../traffic/recorder.ts';
-import { shapeOf } from '../../traffic/response-shape.ts';
+import { responseShapeOf } from '../../traffic/response-shape.ts';
 import { valuesInResponse } from '../../traffic/response-values.ts';
 import { ScriptJournal } from '../../traffic/script-journal.ts';
 import { requestWithSecrets, secretVariablesOf } from '../../traffic/script.ts';
@@ -99,7 +99,9 @@ export class RunTraffic implements TrafficInput, Disposable {
     });
     const environment = testEnvironmentOf(cluster, resolved.system);
     await runTestCommand(command, { recorder, environment, folder, signal });
-    this.#skipped = recorder.skipped;
+    // Their changes were read before their responses, and so belong to no request.
+    const overtaken = { why: 'slow requests that others overtook', count: recorder.overtakenCount };
+    this.#skipped = overtaken.count > 0 ? [...recorder.skipped, overtaken] : recorder.skipped;
   }
 
   /** Stops after the first write if the service keeps its data elsewhere, perhaps in the user's. */
@@ -128,14 +130,15 @@ export class RunTraffic implements TrafficInput, Disposable {
 async function* stepsOfHar(har: HarFile): AsyncGenerator<RecordedStep> {
   for await (const { request, response, lacksBody } of har.entries()) {
     const mayBeSanitized = !har.hasCookies && headerOf(request, 'authorization') === undefined;
-    const sanitizedHint = mayBeSanitized
-      ? 'the file has no cookie or Authorization header, as after a sanitized export'
-      : undefined;
+    const hint =
+      (lacksBody && 'the file lacks its body, which dsp record would keep') ||
+      (mayBeSanitized && 'the file has no cookie or Authorization, as after a sanitized export') ||
+      (har.omittedResponseCount > 0 && 'the file lacks some responses, which may have had its ids');
     yield {
       request,
-      shape: shapeOf(request, response),
+      shape: responseShapeOf(request, response),
       values: valuesInResponse(request.target, response),
-      hint: lacksBody ? 'the file lacks its body, which dsp record would keep' : sanitizedHint,
+      hint: hint || undefined,
     };
   }
 }

@@ -9,6 +9,7 @@ import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
 import type { Settings } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
+import { trafficOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { present } from '../../core/data/present.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -88,7 +89,7 @@ type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime' | 'rol
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
 export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
   const system = withPlannedPorts(lookUp('--system', plan.system, definitions.systems), plan.roles);
-  const traffic = plan.explore?.traffic && definitions.traffic;
+  const traffic = trafficOf(plan) && definitions.traffic;
   const workload = traffic?.workload ?? lookUp('--workload', plan.workload, definitions.workloads);
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {

@@ -20,8 +20,10 @@ export interface Delta<Table> {
 }
 
 /** How the data of a store changed during a period. */
-export interface Segment {
-  /** Moves the store's checkpoint from the end of the period to its start. `reset` then goes there. */
+export interface DataSegment {
+  /**
+   * Moves the store's checkpoint from the end of the period to its start. `reset` then goes there.
+   */
   undo(): void;
   redo(): void;
   /** Adds the period that follows, of the same store. */
@@ -55,7 +57,7 @@ export class Ledger<Table extends { readonly id: string }> {
   }
 
   /** Makes the present data the only checkpoint, and returns the changes since the oldest one. */
-  cut(): Segment {
+  cut(): DataSegment {
     const segment = new LedgerSegment(
       this,
       this.#levels.flatMap((level) => [...level.values()]),
@@ -65,7 +67,7 @@ export class Ledger<Table extends { readonly id: string }> {
   }
 }
 
-class LedgerSegment<Table extends { readonly id: string }> implements Segment {
+class LedgerSegment<Table extends { readonly id: string }> implements DataSegment {
   readonly #ledger: Ledger<Table>;
   readonly #net = new Ledger<Table>();
 

@@ -4,7 +4,7 @@
  * `src/explore/state` combines the stores of all servers.
  */
 import type { TableShape } from '../../model/explore.ts';
-import type { Ledger, Segment } from './ledger.ts';
+import type { Ledger, DataSegment } from './ledger.ts';
 
 /** The exports of a protocol's `state.ts`. */
 export interface StateDriver {
@@ -24,7 +24,7 @@ export interface Store {
   /** Makes the previous checkpoint the target of `reset` again. */
   dropCheckpoint(): void;
   /** See `Ledger.cut`, which does this for a store that has one. The caller calls `sync` first. */
-  cut?(): Promise<Segment>;
+  cut?(): Promise<DataSegment>;
   /** Restores the data of the newest checkpoint. */
   reset(): Promise<void>;
   /** Whether the server's session with this id is waiting for a lock. */

@@ -9,7 +9,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ChainableCommander, Redis } from 'ioredis';
-import type { Segment } from '../common/ledger.ts';
+import type { DataSegment } from '../common/ledger.ts';
 import {
   statementMsMax,
   type KeyKind,
@@ -69,7 +69,7 @@ interface SavedKey {
 /** By key, its value in each database that has it. */
 type SavedKeys = Map<string, SavedKey[]>;
 
-class KeysSegment implements Segment {
+class KeysSegment implements DataSegment {
   readonly #before: SavedKeys;
   readonly #after: SavedKeys;
   readonly #setCheckpoint: (keys: SavedKeys) => void;
@@ -176,7 +176,7 @@ class RedisStore implements Store {
     this.#markDirty(this.#checkpoints.pop()!.keys());
   }
 
-  async cut(): Promise<Segment> {
+  async cut(): Promise<DataSegment> {
     await this.checkpoint();
     const [oldest, ...later] = this.#checkpoints as [SavedKeys, ...SavedKeys[]];
     const after: SavedKeys = new Map(later.flatMap((each) => [...each]));
