@@ -97,6 +97,13 @@ describe('correlation', () => {
     ]);
   });
 
+  test('follows a token that looks like a path on one day', () => {
+    const page = (token: string) => htmlPage(`<input name="csrf" value="${token}">`);
+    const apply = after([httpRequest('GET /new'), page('aToken1xy'), page('/Token2xy')]);
+    const sent = apply(httpRequest('POST /new', new URLSearchParams({ csrf: 'aToken1xy' })));
+    expect(bodyText(sent)).toBe('csrf=%2FToken2xy');
+  });
+
   test('follows a cookie that was renewed only in the recording, or only now', () => {
     const sets = (value?: string) =>
       httpResponse(200, {}, value ? { 'set-cookie': `sid=${value}` } : {});

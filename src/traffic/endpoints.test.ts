@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { EndpointNames, isReadRequest } from './endpoints.ts';
 import { httpRequest } from './requests.fixture.ts';
 
-const never = (): boolean => false;
+const never = { isLookedUp: (): boolean => false, rows: [] };
 
 describe('endpoint names', () => {
   test.each([
@@ -38,9 +38,16 @@ describe('endpoint names', () => {
     const request = httpRequest('POST /projects/default/flags/beta/archive');
     names.learnGiven(httpRequest('POST /flags', { name: 'beta' }));
     names.learnShown(request, { project: 'default', event: { type: 'archive' } });
-    expect(names.nameOf(request, (value) => value === 'default')).toBe(
+    expect(names.nameOf(request, { isLookedUp: (value) => value === 'default', rows: [] })).toBe(
       'POST /projects/*/flags/*/archive',
     );
+  });
+
+  test('a name in a changed row is a parameter only of the request that has changed it', () => {
+    const names = new EndpointNames();
+    const use = { isLookedUp: (value: string) => value === 'news', rows: [{ name: 'news' }] };
+    expect(names.nameOf(httpRequest('PUT /topics/news'), use)).toBe('PUT /topics/*');
+    expect(names.nameOf(httpRequest('POST /news'), { ...use, rows: [] })).toBe('POST /news');
   });
 
   test('an OpenAPI file names the parameters, and lists what no request has used', () => {

@@ -27,6 +27,22 @@ export function isReadRequest({ method, body }: TrafficRequest): boolean {
   return json !== undefined && [json].flat().every((each) => isGraphQlQuery(each));
 }
 
+/** What the service did in its database for one request. */
+export interface DatabaseUse {
+  /** Whether it searched for the value. */
+  readonly isLookedUp: (value: string) => boolean;
+  readonly rows: unknown;
+}
+
+function namesIn(data: unknown): string[] {
+  const names: string[] = [];
+  forEachScalar(data, (text, path) => {
+    const key = path.findLast((each) => typeof each === 'string') ?? '';
+    if (namingField.test(key) && plainWord.test(text)) names.push(text);
+  });
+  return names;
+}
+
 export class EndpointNames {
   readonly operations: OperationIndex;
   /** The names that clients have given to objects. */
@@ -39,8 +55,8 @@ export class EndpointNames {
     this.operations = new OperationIndex(operations);
   }
 
-  /** `isLookedUp` says whether the service searched its database for a value in this request. */
-  nameOf(request: TrafficRequest, isLookedUp: (value: string) => boolean): string {
+  nameOf(request: TrafficRequest, { isLookedUp, rows }: DatabaseUse): string {
+    const stored = new Set(namesIn(rows));
     const slots = slotsOf(request).filter(({ part }) => part === 'field');
     const method = overriddenMethod(request, slots);
     const path = request.target.split('?')[0]!;
@@ -53,7 +69,8 @@ export class EndpointNames {
       if (!plainWord.test(word)) return true;
       // A name at the start, like that of a repository's owner, needs the database as evidence.
       if (this.#given.get(word) && index > 1) return true;
-      return Boolean(this.#given.get(word) ?? this.#shown.get(word)) && isLookedUp(word);
+      const isData = this.#given.get(word) ?? this.#shown.get(word) ?? stored.has(word);
+      return isData && isLookedUp(word);
     };
     const segments = path.split('/').map((segment, index) => {
       const stem = segment.replace(formatSuffix, '');
@@ -62,14 +79,11 @@ export class EndpointNames {
     return `${method} ${documented ?? segments.join('/')}${selectorsIn(request, slots)}`;
   }
 
-  /** Call this before `nameOf`. `data` has the JSON of the response, and the changed rows. */
-  learnShown(request: TrafficRequest, data: unknown): void {
+  /** Call this before `nameOf`. `shown` is the JSON of the response. */
+  learnShown(request: TrafficRequest, shown: unknown): void {
     const user = slotsOf(request).find(({ name }) => name === basicUserSlot)?.value;
     if (user !== undefined && plainWord.test(user)) this.#shown.set(user, true);
-    forEachScalar(data, (text, path) => {
-      const key = path.findLast((each) => typeof each === 'string') ?? '';
-      if (namingField.test(key) && plainWord.test(text)) this.#shown.set(text, true);
-    });
+    for (const name of namesIn(shown)) this.#shown.set(name, true);
   }
 
   /** Call this after `nameOf`, for a write that has succeeded. */

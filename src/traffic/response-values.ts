@@ -126,7 +126,8 @@ function addMarkup(found: FoundValues, page: string): void {
     for (const [name, value] of named) {
       const isLink = /^(?:href|action|formaction)$/.test(name) || /^(?:\/|https?:)/.test(value);
       if (isLink && name !== 'src' && kind !== 'link') found.addUrl(value, 'link');
-      else if (/^(?:value|content|data-.*)$/.test(name))
+      // A token in base64 may begin with a slash too.
+      if (/^(?:value|content|data-.*)$/.test(name))
         found.add(`${kind} ${field} ${name}`, value, field || name);
     }
   }

@@ -170,8 +170,11 @@ export class TrafficWalk implements TrafficVisitor {
     learnClientSecrets(request, new Set(uses.map(({ binding }) => binding.live.value)));
     const isSmall = typeof response !== 'string' && response.body.length <= shownBytesMax;
     const shown = isSmall ? jsonOfBody(response.body) : undefined;
-    this.names.learnShown(request, [shown, allRows.slice(0, rowsKeptMax)]);
-    const named = this.names.nameOf(request, (value) => isLookedUp(value, statements));
+    this.names.learnShown(request, shown);
+    const named = this.names.nameOf(request, {
+      isLookedUp: (value) => isLookedUp(value, statements),
+      rows: allRows.slice(0, rowsKeptMax),
+    });
     const endpoint = recorded.endpoint ?? named;
     const shape = typeof response === 'string' ? response : responseShapeOf(request, response);
     const hasSucceeded = this.tally.add({ ...recorded, endpoint, isRead }, recorded.shape, shape);
