@@ -117,6 +117,9 @@ async function compare(service: string): Promise<void> {
   console.log(`${service}
   dsp explore: ${found ? `found in ${describeMoment(found)}, ${(found.seconds - ready.seconds).toFixed(1)} s after the service was ready (goal 5)` : 'NO VIOLATION'}; ended in ${describeMoment(explored.end)}
   goal 20 trials a second: ${describeTrials(figures)}`);
+  // A finding costs pauses and more references, so only the fix shows the speed of plain trials.
+  await measure({ ...place, command: 'explore --option fixed=true' });
+  console.log(`  with the fix: ${describeTrials(readExploration(place.out))}`);
   if (values['explore-only']) return;
   const command = `test ${randomFaults} --seed 1 --until-fail --repeat 10 --no-shrink`;
   const { exitCode, end } = await measure({ ...place, command });

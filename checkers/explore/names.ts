@@ -2,6 +2,7 @@
  * The only names that influence a grade in `dsp explore`. A difference in these tables and columns
  * is a warning at most, and the finding says why. docs/guides/explore.md has the same list.
  */
+import { memoize } from '../../src/core/data/memoize.ts';
 import type { RowChange } from '../../src/core/model/explore.ts';
 
 /** `lastSeenAt` and `last-seen-at` both become `_last_seen_at_`. */
@@ -9,8 +10,9 @@ export const delimitedWords = (name: string): string =>
   `_${name.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, '_')}_`.toLowerCase().replaceAll(/[\W_]+/g, '_');
 
 /** `public."Orders"` becomes `orders`. */
-export const bareName = (table: string): string =>
-  table.split('.').at(-1)!.replaceAll(/["`]/g, '').toLowerCase();
+export const bareName: (table: string) => string = memoize((table) =>
+  table.split('.').at(-1)!.replaceAll(/["`]/g, '').toLowerCase(),
+);
 
 /** The name alone is not enough, because a conference has sessions too. */
 const sessionColumns: Readonly<Record<string, readonly string[]>> = {

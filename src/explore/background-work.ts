@@ -60,8 +60,8 @@ export function describeWork(
   schema: DatabaseSchema,
 ): BackgroundWork {
   // A timer may have written or found something else during one of the runs.
-  const isInEachRun = ({ table }: RowChange): boolean =>
-    runs.every(({ rows }) => rows.some((row) => row.table === table));
+  const changed = runs.map(({ rows }) => new Set(rows.map(({ table }) => table)));
+  const isInEachRun = ({ table }: RowChange): boolean => changed.every((each) => each.has(table));
   const footprint = footprintOf({ statements, rows: runs[0]!.rows.filter(isInEachRun) }, schema);
   const polls = runs
     .flatMap((run) => run.statements)

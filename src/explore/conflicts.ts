@@ -18,6 +18,7 @@ import {
   type DatabaseSchema,
   type Footprint,
   footprintOf,
+  shapesByBareName,
   statementAccess,
 } from './footprint.ts';
 import { normalKey, requiredValueOf } from './row-keys.ts';
@@ -172,8 +173,8 @@ export class Conflicts {
   }
 
   #rowOf(statement: Statement, table: string): string | undefined {
-    const shapes = Object.entries(this.#schema.tables).filter(([name]) => bareName(name) === table);
-    const shape = shapes.length === 1 ? shapes[0]![1] : undefined;
+    const shapes = shapesByBareName(this.#schema.tables).get(table);
+    const shape = shapes?.length === 1 ? shapes[0] : undefined;
     if (this.#changes === undefined || shape?.key.length !== 1) return undefined;
     // A row of a tree also uses its parent.
     if (Object.values(shape.references).some((each) => bareName(each) === table)) return undefined;

@@ -29,12 +29,28 @@ type Sent = Pick<Statement, 'protocol' | 'text' | 'to'>;
 export const statementAccess = ({ protocol, text }: Omit<Sent, 'to'>): Access =>
   accessOf(protocol, text);
 
+const shapeIndexes = new WeakMap<DatabaseSchema['tables'], Map<string, TableShape[]>>();
+
+/** Statements name a table without its schema, so one name may have several shapes. */
+export function shapesByBareName(
+  tables: DatabaseSchema['tables'],
+): ReadonlyMap<string, readonly TableShape[]> {
+  if (!shapeIndexes.has(tables)) {
+    const names = Object.keys(tables);
+    shapeIndexes.set(
+      tables,
+      Map.groupBy(Object.values(tables), (_, i) => bareName(names[i]!)),
+    );
+  }
+  return shapeIndexes.get(tables)!;
+}
+
 /** Combines the tables that the statements name with those in which rows really changed. */
 export function footprintOf(
   { statements, rows }: Pick<Observation, 'rows'> & { readonly statements: readonly Sent[] },
   { tables }: DatabaseSchema,
 ): Footprint {
-  const shapes = new Map(Object.entries(tables).map(([name, shape]) => [bareName(name), shape]));
+  const shapesOf = shapesByBareName(tables);
   const reads = new Set<string>();
   const writes = new Set(rows.map(({ table }) => bareName(table)));
   for (const statement of statements) {
@@ -46,7 +62,7 @@ export function footprintOf(
       continue;
     }
     const names = [...access.reads, ...access.writes].map(bareName);
-    for (const name of names) reads.add(shapes.has(name) ? name : anything);
+    for (const name of names) reads.add(shapesOf.has(name) ? name : anything);
     const isFunctionCall = names.length === 0 && statement.text.includes('(');
     if (isFunctionCall || access.isOpaque) reads.add(anything);
     if (access.isOpaque) writes.add(anything);
@@ -55,7 +71,7 @@ export function footprintOf(
   }
   // A write to a table with a foreign key also reads the parent table.
   for (const name of writes)
-    for (const parent of Object.values(shapes.get(name)?.references ?? {}))
+    for (const parent of Object.values(shapesOf.get(name)?.at(-1)?.references ?? {}))
       reads.add(bareName(parent));
   return { reads, writes };
 }

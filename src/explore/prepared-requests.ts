@@ -141,6 +141,8 @@ export class PreparedRequests {
       if (survey) await survey.awaitWork(reply);
       else if (isUsual) await this.#watcher.awaitUndisturbed(order.slice(0, index + 1), quietMs);
       const leftMs = isUsual ? Math.min(quietMs, quietMsByTrailing.prompt) : quietMs;
+      // The watcher has waited for that silence already.
+      if (isUsual && !survey && this.#context.requests.isSettled === undefined) continue;
       isSettled = await awaitSettled(this.#context, leftMs);
     }
     return isSettled;

@@ -292,7 +292,8 @@ describe('locks that an earlier race has shown', () => {
     let last: Promise<unknown> = Promise.resolve();
     return async (query) => {
       const work = async () => {
-        for (const sql of [...steps, 'BEGIN', selectBalance(2), 'ROLLBACK']) await query(sql);
+        for (const sql of [...steps, 'BEGIN', selectBalance(2), 'ROLLBACK'])
+          await query(sql).then(() => cluster.sleep(2));
       };
       await (state.isLocking ? (last = last.then(work)) : cluster.sleep(26).then(work));
     };
@@ -305,7 +306,7 @@ describe('locks that an earlier race has shown', () => {
     const first = await requests.race('A UPDATE');
     const inside = await requests.race('A COMMIT');
     expect(durationMs(first)).toBeGreaterThan(250);
-    expect(durationMs(inside)).toBeLessThan(50);
+    expect(durationMs(inside)).toBeLessThan(100);
     expect(inside).toMatchObject({ order: first.order, balance: 20, hasFired: true });
     expect(durationMs(await requests.race('A ROLLBACK'))).toBeGreaterThan(250);
   });

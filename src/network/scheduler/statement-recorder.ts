@@ -139,7 +139,8 @@ export class StatementRecorder {
 
   /** The recorded statements among these. */
   trackedOf(statements: Iterable<OpenExchange>): TrackedStatement[] {
-    return [...statements].flatMap((decoded) => this.tracked.get(decoded) ?? []);
+    const recorded = Array.from(statements, (decoded) => this.tracked.get(decoded));
+    return recorded.filter((each) => each !== undefined);
   }
 
   pendingOf(owner: ClientRequest): TrackedStatement[] {

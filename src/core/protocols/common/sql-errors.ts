@@ -6,7 +6,7 @@
  */
 import { cachedSqlAccess } from '../../wire/sql-access.ts';
 import { splitTags } from '../../wire/tags.ts';
-import { type Dialect, keywords, sqlTokens } from '../../wire/tokens.ts';
+import { type Dialect, keywords, memoizeSql, sqlTokens } from '../../wire/tokens.ts';
 import type { ClassifiedRequest, ConflictTracker, ServerErrorCode } from '../protocol.ts';
 
 /** One database's rule for which conflicts are possible for a request. */
@@ -79,12 +79,12 @@ const roleQuery =
 export const asksForSqlRole = (sql: string): boolean => roleQuery.test(sql);
 
 /** Returns each statement in upper case, without comments. Only `SET` keeps its strings. */
-export function statementWords(sql: string, dialect: Dialect): string[] {
+export const statementWords = memoizeSql((sql, dialect): readonly string[] => {
   const tokens = sqlTokens(sql, dialect);
   const keepsStrings = tokens[0]?.key === 'SET';
   const words = tokens.map(({ key, text }) => key || (keepsStrings ? text.toUpperCase() : '?'));
   return words.join(' ').split(/ ; ?/);
-}
+});
 
 const rowVerbs = keywords('INSERT UPDATE DELETE MERGE REPLACE WITH SELECT');
 
@@ -92,13 +92,17 @@ const rowVerbs = keywords('INSERT UPDATE DELETE MERGE REPLACE WITH SELECT');
  * Says whether the first statement writes or locks rows. Later statements are ignored, because they
  * cannot fail unless the first one has run.
  */
-export function rowAccessOf(sql: string, dialect: Dialect): 'write' | 'lock' | undefined {
+export const rowAccessOf = (sql: string, dialect: Dialect): 'write' | 'lock' | undefined =>
+  cachedRowAccess(sql, dialect) ?? undefined;
+
+/** The cache would not keep an undefined. */
+const cachedRowAccess = memoizeSql((sql, dialect): 'write' | 'lock' | null => {
   const tokens = sqlTokens(sql, dialect);
-  if (!rowVerbs.has(tokens[0]?.key)) return undefined;
+  if (!rowVerbs.has(tokens[0]?.key)) return null;
   const first = sql.slice(0, tokens.find(({ key }) => key === ';')?.start);
   const { reads, writes } = cachedSqlAccess(first, dialect);
   if (writes.length > 0 && tokens[0]!.key !== 'SELECT') return 'write';
   // FOR UPDATE, FOR NO KEY UPDATE, FOR SHARE, FOR KEY SHARE, or MySQL's IN SHARE MODE.
   const locks = / (FOR|IN) (NO )?(KEY )?(UPDATE|SHARE)\b/.test(statementWords(sql, dialect)[0]!);
-  return locks && reads.length > 0 ? 'lock' : undefined;
-}
+  return locks && reads.length > 0 ? 'lock' : null;
+});

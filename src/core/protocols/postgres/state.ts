@@ -39,6 +39,8 @@ export const openStores: OpenStores = async (url, stack) => {
   // Make deadlocks repeatable: with so short a timeout, the victim is always the transaction that
   // closes the cycle.
   await main.query("ALTER SYSTEM SET deadlock_timeout = '1ms'");
+  // No trial crashes a database, and a flush would slow each commit.
+  await main.query('ALTER SYSTEM SET fsync = off');
   // Make reads from standbys repeatable: a commit returns only when all of them show it.
   const standbys = (await main.query(sql.listStandbys)).rowCount;
   if (standbys) {
