@@ -101,7 +101,7 @@ export const parseExactly = (json: string): unknown =>
   mayBeRounded.test(json) ? parseWithSource(json) : JSON.parse(json);
 
 /** A double holds any 15 digits. Most rows have no more, and a reviver is slow. */
-const mayBeRounded = /[\d.]{16}|\de/i;
+const mayBeRounded = /(?:^|[\s:,[])-?(?:[\d.]{16}|[\d.]+e)/i;
 
 const parseWithSource = (json: string): unknown =>
   JSON.parse(json, (_, value: unknown, context?: { source: string }) => {
