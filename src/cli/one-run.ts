@@ -44,9 +44,11 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
   using _ = { [Symbol.dispose]: () => printMessage(warnings) };
   // An exploration (`dsp explore`) has no client load, and shows its own progress instead.
   let explored: ExploreProgress | undefined;
-  const lineOf: typeof statusLine = modeTraitsOf(plan).hasClientLoad
+  const { hasClientLoad, hasTimeLimit } = modeTraitsOf(plan);
+  const limitSeconds = hasTimeLimit ? plan.timeLimitSeconds : undefined;
+  const lineOf: typeof statusLine = hasClientLoad
     ? statusLine
-    : (_earlier, now) => explorationLine(now, explored, plan.explore?.timeLimitSeconds);
+    : (_earlier, now) => explorationLine(now, explored, limitSeconds);
   await using view = progressView(options.title, options.quiet, lineOf);
   using interruption = listenForInterruption((first) =>
     view.note(first ? firstSignalMessage : secondSignalMessage),

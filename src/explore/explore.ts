@@ -117,7 +117,7 @@ class Explorer {
       this.#markUnexcused(running.subject.id, type, `${message} before its last check`);
     else if (this.#rounds === undefined || (pending.length === 0 && !hasTrialsLeft)) {
       const step = this.#rounds ? 'before the last checks' : 'before the trials were planned';
-      this.#inconclusive.set(type, { type, why: `${message} ${step}: raise --time-limit` });
+      this.#inconclusive.set(type, { type, why: `${message} ${step}` });
     }
   }
 

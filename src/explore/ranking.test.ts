@@ -5,7 +5,10 @@ import type { SurveyedRequest } from './survey.ts';
 import { TrialQueue } from './trial-queue.ts';
 
 const shape = { key: ['id'], times: [], generated: [], references: {} };
-const schema = { tables: { users: shape, sessions: shape, orders: shape }, ignore: [] };
+const schema = {
+  tables: { users: shape, sessions: shape, orders: shape, tokens: shape },
+  ignore: [],
+};
 
 const changed = (table: string, column: string): RowChange => ({
   table,
@@ -62,6 +65,25 @@ test('an overwrite comes before an increment', () => {
   const rows = [changed('users', 'visits'), changed('users', 'name')];
   const request = requestOf(rows, read, increment, rename);
   expect(firstTrialOf(request, request)).toMatchObject({ switches: [rename] });
+});
+
+test('a recount is held with its lock, and the stamp of a token does not distract', () => {
+  const stamp = {
+    table: 'tokens',
+    before: { used: 1_800_000_000 },
+    after: { used: 1_800_000_001 },
+  };
+  const request = requestOf(
+    [stamp, changed('users', 'n'), { table: 'orders', after: { id: 1 } }],
+    'SELECT * FROM tokens',
+    'UPDATE tokens SET used = 1800000001',
+    read,
+    'BEGIN',
+    'INSERT INTO orders VALUES (1)',
+    'UPDATE users SET n = (SELECT count(*) FROM orders)',
+    'COMMIT',
+  );
+  expect(firstTrialOf(request, request)).toMatchObject({ switches: ['COMMIT'] });
 });
 
 test('a request with one commit loses its reply, and not that of its session', () => {

@@ -4,7 +4,7 @@
  * order has no influence on how a trial is judged.
  */
 import { bareName } from '../../checkers/explore/names.ts';
-import type { Disturbance, Observation, Statement } from '../core/model/explore.ts';
+import type { Disturbance, Observation, RowChange, Statement } from '../core/model/explore.ts';
 import { isServiceCall, isSql } from '../core/protocols/registry.ts';
 import { mayCommit, type PlannedTrial, trialRanks } from './disturbances.ts';
 import { changedNames, type DatabaseSchema, statementAccess } from './footprint.ts';
@@ -19,6 +19,8 @@ const raceScores = {
   writeBack: 8,
   /** An update of a column that both change, to a value that the service has computed. */
   overwrite: 7,
+  /** After an update from a subquery. The other's update waits, and keeps its older snapshot. */
+  recount: 6,
   /** Any other write to a table that it has read, and that the other request changes. */
   checkThenAct: 5,
   /** A write to another table than the one whose read is out of date. */
@@ -39,7 +41,7 @@ const failureScores = {
   kill: -2,
 };
 
-/** The best trial first, except that a kill, which costs a restart, never comes before all others. */
+/** The best trial first. A kill costs a restart, so it never comes before all others. */
 export function inOrderOfRank(trials: readonly PlannedTrial[]): PlannedTrial[] {
   const sorted = trials.toSorted((a, b) => a.rank - b.rank || (b.score ?? 0) - (a.score ?? 0));
   const cheap = sorted.find(({ disturbance }) => disturbance.kind !== 'kill');
@@ -56,10 +58,25 @@ function namesIn(statement: Statement, side: 'reads' | 'writes'): string[] {
 /** Nearly every request touches its session, which is rarely where its bug is. */
 const isOfData = (table: string): boolean => !/(^|_)sessions?(_attributes)?$/.test(table);
 
+/** Seconds or milliseconds since 1970, from 2017 to 2049. */
+const isUnixTime = (value: unknown): boolean =>
+  /^(1[5-9]|2[0-4])\d{8}(\d{3})?$/.test(String(value));
+
+/** Leaves out the stamps in integer columns, such as the last use of a token. */
+function withoutUnixTimes(row: RowChange): RowChange {
+  const { before, after } = row;
+  if (!before || !after) return row;
+  const isStamp = (column: string) => isUnixTime(before[column]) && isUnixTime(after[column]);
+  const data = Object.entries(after).filter(([column]) => !isStamp(column));
+  return { ...row, after: Object.fromEntries(data) };
+}
+
 /** The tables and servers that a request changes, and the updated columns as `table.column`. */
 function changesOf({ statements, rows }: SoloRun, schema: DatabaseSchema): Set<string> {
   const names = [...Map.groupBy(rows, ({ table }) => table)].flatMap(([table, changes]) => {
-    const changed = isOfData(bareName(table)) ? changedNames(changes, schema) : [];
+    const changed = isOfData(bareName(table))
+      ? changedNames(changes.map(withoutUnixTimes), schema)
+      : [];
     const paths = changed.map((name) => bareName(table) + name.slice(table.length).toLowerCase());
     return changed.length > 0 ? paths.concat(bareName(table)) : [];
   });
@@ -80,10 +97,15 @@ export function rankRaces(
   /** What the request has read so far, and the other one changes. */
   const stale = new Set<string>();
   let holdsLock = false;
+  let hasRecounted = false;
   for (const statement of own.statements) {
     const { kind, locks, transaction } = statementAccess(statement);
     const score = scoreOfWrite(statement, stale, changes);
     if (score > 0) scores.set(statement.id, score - (holdsLock ? raceScores.lockPenalty : 0));
+    if (hasRecounted && kind !== 'read')
+      scores.set(statement.id, Math.max(raceScores.recount, scores.get(statement.id) ?? 0));
+    hasRecounted =
+      transaction !== 'closed' && (hasRecounted || isRecount(statement, changes.other));
     if (kind === 'read')
       for (const name of namesIn(statement, 'reads')) if (changes.other.has(name)) stale.add(name);
     const locksRows = namesIn(statement, 'writes').some((name) => changes.other.has(name));
@@ -95,7 +117,7 @@ export function rankRaces(
   const ofSessions = new Set(own.statements.filter(writesOnlySessions).map(({ id }) => id));
   return races.map((trial) => {
     const { disturbance, rank } = trial;
-    const id = targetOf(disturbance);
+    const id = targetIdOf(disturbance);
     if (ofSessions.has(id)) return { disturbance, rank: trialRanks.other };
     const score = scores.get(id);
     const isInside = disturbance.kind === 'race' && disturbance.isInside;
@@ -116,7 +138,7 @@ function scoreOfWrite(
       ? raceScores.staleDecision
       : 0;
   const contested = (statementAccess(statement).assigns ?? [])
-    .filter((column) => !isRelative(statement.text, column))
+    .filter((column) => !isComputed(statement.text, column))
     .flatMap((column) => checked.map((table) => `${table}.${column.toLowerCase()}`))
     .filter((path) => changes.other.has(path));
   if (contested.length === 0) return raceScores.checkThenAct;
@@ -125,10 +147,17 @@ function scoreOfWrite(
     : raceScores.writeBack;
 }
 
-/** Whether the database computes the column from its old value, as in `SET n = n + 1`. */
-function isRelative(text: string, column: string): boolean {
+/** Whether an update in a transaction takes its value from rows that the other request changes. */
+const isRecount = (statement: Statement, changed: ReadonlySet<string>): boolean =>
+  statement.isInTransaction &&
+  statementAccess(statement).assigns !== undefined &&
+  namesIn(statement, 'reads').some((name) => changed.has(name));
+
+/** Whether the database computes the column, as in `SET n = n + 1` or by a subquery. */
+function isComputed(text: string, column: string): boolean {
   const name = column.replaceAll(/\W/g, '.');
-  return new RegExp(String.raw`\b${name}\W?\s*=[^,=]*\b${name}\W?\s*[,)+|-]`, 'i').test(text);
+  const computation = String.raw`\s*\(\s*SELECT\b|[^,=]*\b${name}\W?\s*[,)+|-]`;
+  return new RegExp(String.raw`\b${name}\W?\s*=(${computation})`, 'i').test(text);
 }
 
 function writesOnlySessions(statement: Statement): boolean {
@@ -139,7 +168,7 @@ function writesOnlySessions(statement: Statement): boolean {
 }
 
 /** The id of the statement at which a trial acts. */
-export const targetOf = (disturbance: Disturbance): string =>
+export const targetIdOf = (disturbance: Disturbance): string =>
   disturbance.kind === 'race' ? disturbance.switches.at(-1)! : disturbance.statement;
 
 /** Writes that become permanent together. */
@@ -198,7 +227,7 @@ export function rankFailures(
     );
   };
   return trials.map(({ disturbance, rank }) => {
-    const target = byId.get(targetOf(disturbance))!;
+    const target = byId.get(targetIdOf(disturbance))!;
     if (writesOnlySessions(target)) return { disturbance, rank: trialRanks.other };
     const score = scoreOf(disturbance, target);
     const isLikeliest = score > 0 && score < failureScores.repeatedWork;

@@ -11,9 +11,9 @@ import { isSql } from '../core/protocols/registry.ts';
 import { Conflicts, isPlainRead } from './conflicts.ts';
 import { mayCommit, type PlannedTrial } from './disturbances.ts';
 import { type DatabaseSchema, statementAccess } from './footprint.ts';
-import { inOrderOfRank, targetOf } from './ranking.ts';
+import { inOrderOfRank, targetIdOf } from './ranking.ts';
 
-/** For each statement in a transaction, the statements of that transaction up to and including it. */
+/** For each statement in a transaction, that transaction up to and including the statement. */
 function transactionsOf(statements: readonly Statement[]): Map<Statement, readonly Statement[]> {
   const open = new Map<number, readonly Statement[]>();
   const soFar = new Map<Statement, readonly Statement[]>();
@@ -50,7 +50,7 @@ export function reduceFailures(
   }
   const classes = Map.groupBy(failures, (trial) => {
     const { disturbance } = trial;
-    const reads = classOf.get(targetOf(disturbance));
+    const reads = classOf.get(targetIdOf(disturbance));
     const error = disturbance.kind === 'error' ? disturbance.error : '';
     return reads === undefined ? trial : `${reads} ${disturbance.kind} ${error}`;
   });
@@ -70,7 +70,7 @@ export function reduceRaces(
   const isInside = ({ disturbance }: PlannedTrial): boolean =>
     disturbance.kind === 'race' && disturbance.isInside === true;
   const byTarget = new Map(
-    races.filter((each) => !isInside(each)).map((each) => [targetOf(each.disturbance), each]),
+    races.filter((each) => !isInside(each)).map((each) => [targetIdOf(each.disturbance), each]),
   );
   const transactions = transactionsOf(statements);
   const lastEffect = statements.findLastIndex(

@@ -23,7 +23,7 @@ export class ServiceRestarts {
     this.durationMs = clockMs(clock) - startMs;
   }
 
-  /** Makes the clients log in again. That is a last resort, because a login changes the databases. */
+  /** Makes the clients log in again: a last resort, because a login changes the databases. */
   renewSessions(): void {
     this.mayHaveEndedSessions = false;
     this.#context.requests.logOut();

@@ -184,8 +184,8 @@ export class TrialRunner {
   }
 
   /**
-   * Runs and records one trial. Resolves to undefined if the disturbance does not fire. `known`
-   * has the keys of the differences that are not new, and `suspected` is the difference to reproduce, if any.
+   * Runs and records one trial. Resolves to undefined if the disturbance does not fire. `known` has
+   * the keys of the differences that are not new, and `suspected` is the one to reproduce, if any.
    */
   async runTrial(
     disturbance: Disturbance,

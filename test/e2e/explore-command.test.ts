@@ -144,9 +144,15 @@ describe.runIf(hasPostgres)('as processes', () => {
     const { exitCode } = await running;
     await nothingLeft(record);
     await vi.waitUntil(() => processesIn(project.folder).length === 0, { timeout: 60_000 });
-    if (signal === 'SIGKILL') return void (await expectStatus(1, 'check latest'));
+    // The race has been seen, but its confirmation waits for the end of the round.
+    expect(await expectStatus(2, 'check latest')).toMatch(/^unknown/m);
+    if (signal === 'SIGKILL') return;
     expect(exitCode).toBe(130);
-    expect(readVerdict(latest())).toMatchObject({ verdict: 'invalid', interrupted: true });
+    const { interrupted, findings } = readVerdict(latest());
+    expect([interrupted, findings.map(({ type }) => type)]).toEqual([
+      true,
+      expect.arrayContaining(['not-repeated']),
+    ]);
   });
 
   test.runIf(hasUserNamespaces())('needs neither root nor a compiler', full, async () => {

@@ -2,6 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { exploreDetailsOf } from '../../src/core/findings/explore.ts';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { hasDatabases } from '../support/database-project.ts';
 import { installGallery, verdictOf } from '../support/gallery.ts';
 
@@ -11,6 +13,12 @@ for (const workload of Object.values(config.workloads)) {
   delete workload.invariants;
 }
 export default config;`;
+
+const bugsIn = ({ findings }: VerdictFile): string[] =>
+  findings
+    .filter(exploreDetailsOf)
+    .map(({ kind, type, title }) => `${kind} ${type} ${title}`)
+    .toSorted();
 
 describe.runIf(hasDatabases())('dsp explore', { tags: 'full', timeout: 600_000 }, () => {
   let gallery: string;
@@ -30,7 +38,7 @@ describe.runIf(hasDatabases())('dsp explore', { tags: 'full', timeout: 600_000 }
     ['stale-cache', 'stale-read', 'invalid'],
     ['no-idempotency-key', 'repeated-call', 'valid'],
     ['no-outbox', 'lost-work', 'invalid'],
-  ])('reports %s as %s, and passes its fix', async (name, type, verdict) => {
+  ])('reports %s as %s, as the full plan does, and passes its fix', async (name, type, verdict) => {
     const folder = join(gallery, name);
     writeFileSync(join(folder, 'bare.config.ts'), withoutChecks);
     const bug = await verdictOf(folder, '--config bare.config.ts', 'explore');
@@ -38,5 +46,9 @@ describe.runIf(hasDatabases())('dsp explore', { tags: 'full', timeout: 600_000 }
     const fix = await verdictOf(folder, '--config bare.config.ts --option fixed=true', 'explore');
     expect(fix.verdict, fix.summary).toBe('valid');
     expect(fix.findings.map((each) => each.type)).not.toContain(type);
+
+    // The default plan is reduced, and must lose no finding of the full one.
+    const all = await verdictOf(folder, '--config bare.config.ts --depth all', 'explore');
+    expect(bugsIn(bug)).toEqual(bugsIn(all));
   });
 });

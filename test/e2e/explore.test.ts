@@ -144,8 +144,24 @@ describe.runIf(canRun)('doubts', () => {
     expect(findingsOf(await verdictOf('explore --quiet', 2))).toEqual(['note nothing-written']);
   });
 
-  test('a time limit names what is left', full, async () => {
+  test('a time limit covers the start of the cluster', full, async () => {
     const verdict = await explore('fixed', 'sell', 2, { flags: '--time-limit 0.001' });
-    expect(verdict.summary).toContain('sell');
+    expect(verdict).toMatchObject({
+      summary: 'the time limit of 0.001 s ran out before the cluster was ready',
+      interrupted: false,
+    });
+  });
+
+  test('a time limit ends a request that hangs, and names what is left', full, async () => {
+    const flags = '--time-limit 30 --recovery-bound-seconds 3000';
+    const verdict = await explore('broken', 'hang', 2, { flags });
+    expect(verdict).toMatchObject({ reason: 'budget', interrupted: false });
+    expect(verdict.summary).toContain('hang');
+  });
+
+  test('--depth first passes with one trial each, and says so', full, async () => {
+    const verdict = await explore('fixed', 'buy+buy,sell', 0, { flags: '--depth first' });
+    expect(verdict.summary).toContain('only the likeliest trials (--depth first)');
+    expect(verdict.exploration!.coverage.map(({ tried }) => tried)).toEqual([1, 1]);
   });
 });

@@ -1,6 +1,6 @@
 /** The time limit of an exploration, which covers its whole run. */
 
-/** The reason with which the run's signal aborts. Unlike an interruption, the user has planned it. */
+/** The reason with which the run's signal aborts. It does not count as an interruption. */
 export class TimeLimitReached extends Error {
   constructor(seconds: number) {
     super(`the time limit of ${seconds} s ran out`);

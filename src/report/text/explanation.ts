@@ -17,7 +17,7 @@ export function explanationOf({
   if (verdict === 'invalid') return findings[0]?.story ?? [];
   // A run of `dsp explore` may be out of budget either for its trials or for its check.
   if (exploration && reason === 'budget')
-    return findings.some(({ type }) => type === 'trials-left')
+    return findings.some(({ type }) => type === 'trials-left' || type === 'out-of-time')
       ? ['Next: raise --time-limit, or divide the work with --only or --shard.']
       : ['Next: raise --check-budget-seconds or --check-memory-megabytes.'];
   // The messages for these reasons already say what to do.

@@ -38,7 +38,7 @@ export const outOfTimeIn = (
   { message }: TimeLimitReached,
 ): ExploreMarks['explore-doubt'] => ({
   type: 'out-of-time',
-  why: `${message} ${step}: raise --time-limit`,
+  why: `${message} ${step}`,
 });
 
 /** The whole history of a run whose time ran out before its cluster was ready. */
