@@ -43,6 +43,8 @@ export const runFiles = {
   traces: 'traces.json',
   /** Only for an exploration of recorded traffic that has a finding. */
   requests: 'requests.json',
+  /** Only for an exploration of a test command. */
+  testsLog: 'tests.log',
 } as const;
 
 /**

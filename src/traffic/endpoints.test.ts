@@ -43,10 +43,13 @@ describe('endpoint names', () => {
     );
   });
 
-  test('a name in a changed row is a parameter only of the request that has changed it', () => {
+  test('a name in a changed row makes a parameter of its position, and not of the word', () => {
     const names = new EndpointNames();
     const use = { isLookedUp: (value: string) => value === 'news', rows: [{ name: 'news' }] };
     expect(names.nameOf(httpRequest('PUT /topics/news'), use)).toBe('PUT /topics/*');
+    expect(names.nameOf(httpRequest('DELETE /topics/news'), { ...use, rows: [] })).toBe(
+      'DELETE /topics/*',
+    );
     expect(names.nameOf(httpRequest('POST /news'), { ...use, rows: [] })).toBe('POST /news');
   });
 

@@ -49,6 +49,8 @@ export class EndpointNames {
   readonly #given = new RecentMap<true>(5000);
   /** The names that responses have shown. Many are words of the API too. */
   readonly #shown = new RecentMap<true>(5000);
+  /** The beginnings of paths that a parameter has followed. */
+  readonly #parameters = new RecentMap<true>(5000);
 
   /** `operations` are those of an OpenAPI file, such as `PUT /orders/{id}`. */
   constructor(operations: readonly string[] = []) {
@@ -64,18 +66,22 @@ export class EndpointNames {
     const operation = graphQlOperation(request);
     if (operation !== undefined) return operation;
 
-    const isValue = (word: string, index: number): boolean => {
+    const isValue = (word: string, before: readonly string[]): boolean => {
       if (word === '' || versionWord.test(word)) return false;
       if (!plainWord.test(word)) return true;
       // A name at the start, like that of a repository's owner, needs the database as evidence.
-      if (this.#given.get(word) && index > 1) return true;
+      if (this.#given.get(word) && before.length > 1) return true;
       const isData = this.#given.get(word) ?? this.#shown.get(word) ?? stored.has(word);
-      return isData && isLookedUp(word);
+      const hadValue = before.length > 1 && this.#parameters.get(before.join('/'));
+      return Boolean(isData || hadValue) && isLookedUp(word);
     };
-    const segments = path.split('/').map((segment, index) => {
+    const segments: string[] = [];
+    for (const segment of path.split('/')) {
       const stem = segment.replace(formatSuffix, '');
-      return isValue(unescape(stem), index) ? `*${segment.slice(stem.length)}` : segment;
-    });
+      const isParameter = isValue(unescape(stem), segments);
+      if (isParameter) this.#parameters.set(segments.join('/'), true);
+      segments.push(isParameter ? `*${segment.slice(stem.length)}` : segment);
+    }
     return `${method} ${documented ?? segments.join('/')}${selectorsIn(request, slots)}`;
   }
 

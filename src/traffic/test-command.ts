@@ -19,6 +19,8 @@ export interface TestCommandOptions {
   readonly folder: string;
   readonly signal: AbortSignal;
   readonly onOutput?: (line: string) => void;
+  /** Where the caller keeps the output, for the hint of a failure. */
+  readonly outputFile?: string;
 }
 
 /** Cypress and Playwright read the last two without any configuration. */
@@ -54,7 +56,7 @@ export async function runTestCommand(
   if (failure !== undefined)
     throw usageError(
       `the test command ${name} ${failure}${hasSent ? '' : ' before it sent a request to BASE_URL'}`,
-      lastLines.length > 0 ? `its output ends with: ${lastLines.join(' ⏎ ')}` : undefined,
+      lastLines.length > 0 ? outputHintOf(lastLines, options.outputFile) : undefined,
     );
   if (!hasSent) throw noHttpError(name);
   if (recorder.requestCount === 0)
@@ -63,6 +65,11 @@ export async function runTestCommand(
       `it sent only ${describeSkipped(recorder.skipped)}`,
     );
 }
+
+const outputHintOf = (lastLines: readonly string[], file: string | undefined): string =>
+  file === undefined
+    ? `its output ends with: ${lastLines.join(' ⏎ ')}`
+    : `its output is in the run's ${file}, and ends with: ${lastLines.at(-1)}`;
 
 const noHttpError = (name: string): DspError =>
   usageError(

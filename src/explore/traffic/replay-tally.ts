@@ -12,6 +12,7 @@ export interface EndpointTally {
   replayed: number;
   /** What the first of the others got. */
   mismatch?: string;
+  hasHint?: boolean;
 }
 
 export class ReplayTally {
@@ -39,6 +40,7 @@ export class ReplayTally {
     else {
       const got = typeof live === 'string' ? 'no response' : describeShape(live);
       const advice = hint === undefined ? '' : `: ${hint}`;
+      tally.hasHint ??= hint !== undefined;
       tally.mismatch ??= `it gets ${got} instead of ${describeShape(recorded)}${advice}`;
     }
     return isSame;
@@ -50,8 +52,11 @@ export class ReplayTally {
     const total = (count: 'successes' | 'replayed'): number =>
       all.reduce((sum, [, tally]) => sum + tally[count], 0);
     if (2 * total('replayed') >= total('successes')) return undefined;
-    const [endpoint, { mismatch }] = all.find(([, tally]) => tally.mismatch !== undefined)!;
+    const [endpoint, { mismatch, hasHint }] = all.find(
+      ([, tally]) => tally.mismatch !== undefined,
+    )!;
     const share = `only ${total('replayed')} of ${total('successes')} recorded writes replay`;
-    return `${share}. The first that does not is ${endpoint}: ${mismatch}. Record on a fresh database, with dsp record`;
+    const advice = hasHint ? '' : '. Record on a fresh database, with dsp record';
+    return `${share}. The first that does not is ${endpoint}: ${mismatch}${advice}`;
   }
 }

@@ -28,6 +28,8 @@ interface Write {
 }
 
 const writesKeptMax = 300;
+/** Many objects share a title or a description, and none refers to another by that. */
+const prose = /title|subject|body|desc|content|text|comment|note/i;
 
 export class StepNeeds {
   /** By the id of a row, or by a name that a client chose, the step that last wrote it. */
@@ -39,6 +41,7 @@ export class StepNeeds {
     { tables }: DatabaseSchema,
   ): number[] {
     const names = slotsOf(request)
+      .filter(({ name, part }) => part === 'path' || !prose.test(name))
       .map(({ value }) => value)
       .filter((value) => !isNumericId(value) && value.length < 200);
     const used = [

@@ -91,6 +91,8 @@ export function explorationLines(
   paint: (style: 'dim' | 'red' | 'yellow', text: string) => string,
   columns: number,
 ): string[] {
+  // The error says why nothing was explored.
+  if (verdict.verdict === 'error') return [];
   const { tried, remarks, endpoints } = shownExploration(verdict)!;
   const labelled = (name: string, text: string): string[] => {
     const [first = '', ...rest] = wrapAtWords(`  ${name.padEnd(10)} ${text}`, columns);

@@ -25,6 +25,7 @@ import { runTestCommand } from '../../traffic/test-command.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { usesDatabases } from '../phases/unused-databases.ts';
 import { recordedServiceOf, testEnvironmentOf } from './test-environment.ts';
+import { openTestsLog } from './tests-log.ts';
 import { type ChosenTraffic, chooseTraffic } from './traffic-choice.ts';
 
 /** Leaving these out hides nothing that a request could do. */
@@ -98,7 +99,9 @@ export class RunTraffic implements TrafficInput, Disposable {
       },
     });
     const environment = testEnvironmentOf(cluster, resolved.system);
-    await runTestCommand(command, { recorder, environment, folder, signal });
+    using log = openTestsLog(this.#run.runFolder);
+    const output = { onOutput: log.add, outputFile: runFiles.testsLog };
+    await runTestCommand(command, { recorder, environment, folder, signal, ...output });
     // Their changes were read before their responses, and so belong to no request.
     const overtaken = { why: 'slow requests that others overtook', count: recorder.overtakenCount };
     this.#skipped = overtaken.count > 0 ? [...recorder.skipped, overtaken] : recorder.skipped;
