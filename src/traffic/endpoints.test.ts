@@ -36,7 +36,7 @@ describe('endpoint names', () => {
   test('a name is a parameter if a client gave it, or if it is data that the service looks up', () => {
     const names = new EndpointNames();
     const request = httpRequest('POST /projects/default/flags/beta/archive');
-    names.learnGiven(httpRequest('POST /flags', { name: 'beta' }));
+    names.learnGiven(httpRequest('POST /flags', { name: 'beta' }), [{ name: 'beta' }]);
     names.learnShown(request, { project: 'default', event: { type: 'archive' } });
     expect(names.nameOf(request, { isLookedUp: (value) => value === 'default', rows: [] })).toBe(
       'POST /projects/*/flags/*/archive',
@@ -51,6 +51,14 @@ describe('endpoint names', () => {
       'DELETE /topics/*',
     );
     expect(names.nameOf(httpRequest('POST /news'), { ...use, rows: [] })).toBe('POST /news');
+  });
+
+  test('a user called admin does not turn /api/admin into a parameter', () => {
+    const names = new EndpointNames();
+    const request = httpRequest('PUT /api/admin/users/admin');
+    names.learnShown(request, { username: 'admin' });
+    const use = { isLookedUp: (value: string) => value === 'admin', rows: [] };
+    expect(names.nameOf(request, use)).toBe('PUT /api/admin/users/*');
   });
 
   test('an OpenAPI file names the parameters, and lists what no request has used', () => {

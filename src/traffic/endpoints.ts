@@ -18,6 +18,8 @@ const givingField = /(?:name|slug|login|identifier)\]?$/i;
 /** The parameters with which a single script selects its handler. */
 const selectingField = /^(?:controller|action|module|cmd|do|op|task|act|route|_action|_task)$/;
 const plainWord = /^[A-Za-z_.][A-Za-z_.:-]{0,39}$/;
+/** The words of a prefix such as `/api/v1`, which the name of a resource follows. */
+const mountWord = /^(?:|api|rest|v\d+)$/;
 /** Words with a digit that are no values. */
 const versionWord = /^(?:v\d+(?:\.\d+)?(?:(?:alpha|beta)\d*)?|r0|oauth2|2fa|s3|i18n)$/i;
 
@@ -69,6 +71,8 @@ export class EndpointNames {
     const isValue = (word: string, before: readonly string[]): boolean => {
       if (word === '' || versionWord.test(word)) return false;
       if (!plainWord.test(word)) return true;
+      // Such a word may also be the name of the user, which each request looks up.
+      if (before.length > 1 && before.every((each) => mountWord.test(each))) return false;
       // A name at the start, like that of a repository's owner, needs the database as evidence.
       if (this.#given.get(word) && before.length > 1) return true;
       const isData = this.#given.get(word) ?? this.#shown.get(word) ?? stored.has(word);
@@ -92,10 +96,11 @@ export class EndpointNames {
     for (const name of namesIn(shown)) this.#shown.set(name, true);
   }
 
-  /** Call this after `nameOf`, for a write that has succeeded. */
-  learnGiven(request: TrafficRequest): void {
+  /** Call this after `nameOf`, with the rows that a request has inserted. */
+  learnGiven(request: TrafficRequest, inserted: unknown): void {
+    const stored = new Set(namesIn(inserted));
     for (const { name, value, part } of slotsOf(request))
-      if (part === 'field' && givingField.test(name) && plainWord.test(value))
+      if (part === 'field' && givingField.test(name) && stored.has(value))
         this.#given.set(value, true);
   }
 }

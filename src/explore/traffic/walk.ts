@@ -186,11 +186,12 @@ export class TrafficWalk implements TrafficVisitor {
     const origin = { index, logins: withLogin(logins, { ...live, index }, isRead) };
     this.#correlation.learn(recorded, live, origin, !isRead);
     this.#cookies?.store(response, origin);
-    if (hasSucceeded && !isRead) this.names.learnGiven(request);
     if (isRead) this.incidental.learnFromRead(endpoint, allRows, schema);
     if (base === undefined) this.schemaChangers.add(endpoint);
 
     const rows = this.incidental.significantIn(allRows, schema).slice(0, rowsKeptMax);
+    const inserted = rows.filter(({ before }) => !before);
+    this.names.learnGiven(request, inserted);
     const sources = uses.map(({ binding }) => binding.source.index);
     const tablesRead = footprintOf({ statements, rows: [] }, schema).reads;
     const needs = this.#needs.add({ index, request, rows, sources, tablesRead }, schema);
