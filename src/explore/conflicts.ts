@@ -102,7 +102,9 @@ export class Conflicts {
     );
     const hidden = new Set(this.#changes?.keys()).difference(tablesOf(all, 'writes'));
     this.#hidden = { reads: new Set(), writes: hidden };
-    const distinct = new Map(others.map((each) => [`${each.text} ${each.parameters}`, each]));
+    const distinct = new Map(
+      others.map((each) => [`${each.text} ${each.parameters.join()}`, each]),
+    );
     this.#others = Array.from(distinct.values(), (each) => this.#useOf(each));
   }
 

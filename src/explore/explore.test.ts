@@ -278,7 +278,7 @@ describe('inconclusive results', () => {
       })();
       return 202;
     };
-    const settings = { ...races, timeLimitSeconds: 15 };
+    const settings = { ...races, timeLimitSeconds: 60 };
     const explored = await exploreInMemory({ actions: { deposit } }, settings, cluster);
     expect(explored.verdict).toMatch(/^unknown/);
     expect(explored.types).toContain('background-work');

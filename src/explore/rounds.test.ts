@@ -52,6 +52,20 @@ test('every subject gets its first trial before any gets its second', async () =
   ]);
 });
 
+test('a statement that a failure has removed for good does not pass in the next round', async () => {
+  let hasFailed = false;
+  async function deposit(query: Query, id: number): Promise<number | void> {
+    if (hasFailed) return lockThenWrite(query, id);
+    return query(addTen(id)).then(
+      () => 200,
+      () => ((hasFailed = true), 500),
+    );
+  }
+  const actions = { deposit, bonus: lockThenWrite };
+  const { types } = await exploreInMemory({ actions }, { only: ['deposit', 'bonus'] });
+  expect(types).toEqual(['not-fired', 'trials-left']);
+});
+
 describe('confirmation', () => {
   const only = ['deposit+deposit', 'bonus'];
 

@@ -10,15 +10,16 @@
  * above 1, each finished race adds its deeper races. Unless the depth is `all`, it keeps one trial
  * of each class of equivalent ones (`reduction.ts`).
  */
-import type {
-  Actor,
-  Coverage,
-  Disturbance,
-  ExploreSettings,
-  Observation,
-  Race,
-  References,
-  Statement,
+import {
+  type Actor,
+  type Coverage,
+  type Disturbance,
+  type ExploreSettings,
+  isInjectedFailure,
+  type Observation,
+  type Race,
+  type References,
+  type Statement,
 } from '../core/model/explore.ts';
 import { Conflicts } from './conflicts.ts';
 import {
@@ -133,12 +134,29 @@ export class TrialQueue {
         : leaders.flatMap((first) => this.#planRaces(first, runs));
     // Races with several preemptions come from finished trials, so they must be kept.
     const deeperRaces = this.#remaining.filter(({ rank }) => rank > trialRanks.other);
-    const open = [...trials, ...deeperRaces].filter(({ disturbance }) => {
-      const key = keyOfTrial(disturbance);
-      return !this.#done.has(key) && !this.#dropped.has(key);
-    });
+    const open = [...trials, ...deeperRaces, ...this.#orphanedFailures()].filter(
+      ({ disturbance }) => {
+        const key = keyOfTrial(disturbance);
+        return !this.#done.has(key) && !this.#dropped.has(key);
+      },
+    );
     this.#remaining = inOrderOfRank(open);
     this.#removeCovered();
+  }
+
+  /**
+   * The remaining failures of a statement that the request has not sent since it failed, as after
+   * a switch to a fallback. They stay planned, so that the result shows that they did not fire.
+   */
+  #orphanedFailures(): PlannedTrial[] {
+    const hasSlowWork = this.subject.requests.some(({ work }) => work?.pace);
+    const sent = new Set(this.#statements.flat().map(({ id }) => id));
+    const vanished = this.#failedStatements.difference(sent);
+    // The statements of workers vary with their timers.
+    if (hasSlowWork) return [];
+    return this.#remaining.filter(
+      ({ disturbance }) => isInjectedFailure(disturbance) && vanished.has(disturbance.statement),
+    );
   }
 
   #planFailures({ alone }: Runs): PlannedTrial[] {
