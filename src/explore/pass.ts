@@ -48,22 +48,27 @@ export interface Pass<T> {
 }
 
 /** An attempt that fails before it has usable references has run no trial, so it can be retried. */
-type Attempt<T> = { readonly result: T } | { readonly error: Unexplorable };
+type Attempt<T> =
+  | { readonly result: T }
+  | { readonly error: Unexplorable; readonly hasCrashed?: boolean };
 
 /**
  * How often to collect references that turn out unstable. A timer of the service may disturb them,
  * and a cold instance may do extra work.
  */
 const referenceAttemptsMax = 3;
+const crashedAttemptsMax = 2;
 
 /**
  * Rejects with an `Unexplorable` if the subject must be given up. Its type is `unreached` if an
  * action has ended before its request.
  */
 export async function runPass<T>(shared: SharedExploration, pass: Pass<T>): Promise<T> {
-  for (let unstableCount = 0; ;) {
+  for (let unstableCount = 0, crashCount = 0; ;) {
     const attempt = await attemptPass(shared, pass);
     if ('result' in attempt) return attempt.result;
+    // Each attempt would cost more restarts, and the crash keeps the run from passing anyway.
+    if (attempt.hasCrashed && ++crashCount === crashedAttemptsMax) throw attempt.error;
     if (attempt.error.type === 'unstable' && ++unstableCount < referenceAttemptsMax) continue;
     if (!shared.restarts.mayHaveEndedSessions) throw attempt.error;
     shared.restarts.renewSessions();
@@ -75,6 +80,7 @@ async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise
   const { context, preparer, schema, readers, restarts, markInconclusive } = shared;
   const { subject, leadersIn } = pass;
   let isSetUp = false;
+  let hasCrashed = false;
   try {
     const ran = await preparer.withPreparedRequests(setupOf(subject, readers), async (prepared) => {
       try {
@@ -92,6 +98,7 @@ async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise
         for (const link of prepared.unreadLinks)
           if (!shared.isLinkToBroker(link))
             markInconclusive(subject.id, 'unread-link', describeUnreadLink(link));
+        hasCrashed = prepared.unreportedCrashes.size > 0;
         for (const crash of prepared.unreportedCrashes)
           markInconclusive(subject.id, 'crash', describeStrayCrash(crash));
       }
@@ -99,7 +106,8 @@ async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise
     const why = 'its action no longer gets as far as this request';
     return ran ?? { error: new Unexplorable('unreached', why) };
   } catch (error) {
-    if (error instanceof Unexplorable && !isSetUp && !context.signal.aborted) return { error };
+    if (error instanceof Unexplorable && !isSetUp && !context.signal.aborted)
+      return { error, hasCrashed };
     throw error;
   }
 }

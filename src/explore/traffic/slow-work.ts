@@ -65,7 +65,8 @@ export class SlowWork {
     const statements = surveyed.observed.statements.filter((each) => !slow.includes(each));
     const observed = { ...surveyed.observed, statements };
     const work = describeWork([observed], statements, undefined, [], schema);
-    const quietMs = quietMsByTrailing[statements.some(isTrailing) ? 'prompt' : 'none'];
+    // Work that is slow only on a busy host should not meet a reset, which may crash the service.
+    const quietMs = Math.min(surveyed.quietMs, quietMsByTrailing.prompt);
     return { ...surveyed, observed, work, quietMs, isOpenEnded: false, isEndless: false };
   }
 

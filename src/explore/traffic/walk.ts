@@ -172,7 +172,8 @@ export class TrafficWalk implements TrafficVisitor {
     const shown = isSmall ? jsonOfBody(response.body) : undefined;
     this.names.learnShown(request, shown);
     const named = this.names.nameOf(request, {
-      isLookedUp: (value) => isLookedUp(value, statements),
+      // A refusal may come before any search.
+      isLookedUp: (value) => recorded.shape.status >= 400 || isLookedUp(value, statements),
       rows: allRows.slice(0, rowsKeptMax),
     });
     const endpoint = recorded.endpoint ?? named;
