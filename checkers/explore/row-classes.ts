@@ -13,13 +13,13 @@
 import type { RowFact } from './facts.ts';
 import { json } from './masks.ts';
 
-/** The numbers of the rows of one execution, in their order. A row without a number is `unsorted`. */
+/** For each row of one execution, its number or `unsorted`. */
 export type RowNumbers = Int32Array;
 
 export const unsorted = -1;
 
 export class RowClasses {
-  /** The classes of the references, if this instance adds a trial to them. It never changes them. */
+  /** The classes of the references, if this instance adds a trial to a copy of them. */
   readonly #base: RowClasses | undefined;
   readonly #numberByIdentity = new Map<string, number>();
   /** By the number of a row, as is `#classes`: the values that its cells have had. */
@@ -34,7 +34,7 @@ export class RowClasses {
     this.#lastClass = base ? base.#lastClass : 0;
   }
 
-  /** Splits the classes by one more execution. It has the facts of each row that is to be sorted. */
+  /** Splits the classes by one more execution, given the facts of each row to be sorted. */
   add(rows: readonly (readonly RowFact[] | undefined)[]): RowNumbers {
     const numbers = new Int32Array(rows.length).fill(unsorted);
     const patterns = new Map<number, { cells: string; copies: number }>();

@@ -40,7 +40,7 @@ const searchedLengthMax = 20_000;
 /** From this length on, any value under a secret name is hidden. */
 const sessionLengthMin = 40;
 
-/** `compact` drops rows from a mark. Their secrets are learned first, as other text may quote them. */
+/** `compact` drops rows from a mark. Their secrets are learned first, as a log may quote them. */
 export function exploreRedactor(compact: MarkMapper = (_, value) => value): MarkMapper {
   const ids = new Map<string, string>();
   // Ids become serial numbers: an id may contain a secret key, and a digest allows guessing.

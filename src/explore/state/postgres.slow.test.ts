@@ -124,6 +124,15 @@ function testServerIn(path: string): void {
 
   testSqlState(open);
 
+  test('a large reset fails if the rows do not come back as they were', async () => {
+    await using opened = await open(`CREATE FUNCTION dice(int) RETURNS float8 IMMUTABLE
+        LANGUAGE plpgsql AS 'BEGIN RETURN random(); END';
+      CREATE TABLE items (n int, luck float8 GENERATED ALWAYS AS (dice(n)) STORED);
+      INSERT INTO items SELECT generate_series(1, 300)`);
+    await opened.sql('DELETE FROM items');
+    await expect(opened.state.reset()).rejects.toThrow('differs after it was restored');
+  });
+
   test('restores all rows after random writes, at nested checkpoints', async () => {
     await using opened = await open(schema);
     const admin = await opened.connect();

@@ -112,7 +112,11 @@ export class LockWatch {
       .slice(0, resumed && all.indexOf(resumed))
       .filter(({ owner }) => owner === this.#holder.request).length;
     const { silences } = this.#known;
-    const hasLasted = ofHolder + wakeUpStatements <= last;
+    // The statements of a waiter that resumes out of turn may be taken for the holder's.
+    const isHolderAsUsual = this.#statementsOf(this.#holder).every(({ facts }) =>
+      this.#holder.usualIds.has(facts.id),
+    );
+    const hasLasted = isHolderAsUsual && ofHolder + wakeUpStatements <= last;
     if (!wasCutShort) {
       if (hasLasted) silences.set(key, { first: ofHolder, last });
       return true;

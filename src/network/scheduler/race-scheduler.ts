@@ -36,7 +36,7 @@ const lockQueryBackoff = 1 / 4;
  * there can two requests wait for each other without a statement.
  */
 const silenceMsMax = { sameNode: 250, otherNode: 1500 };
-/** The silence that suffices where an earlier race has shown a lock, and its multiple of `usualMs`. */
+/** The limit of a silence where an earlier race has shown a lock. */
 const knownSilence = { ms: 25, slackFactor: 2 };
 /** The limit of one turn. It is long enough for the short leases of locks to expire. */
 const turnMsMax = 3000;
