@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { install, installsFolder } from '../scripts/applications/install.ts';
 import { readApplications } from '../scripts/applications/manifest.ts';
-import { describeMoment, describeTrials, measure, readExploration } from './explore-run.ts';
+import { describeMoment, describeTrialRate, measure, readExploration } from './explore-run.ts';
 import { linkProject } from './linked-project.ts';
 
 /** Those with the workload `edits`. */
@@ -45,7 +45,7 @@ export async function measureApplication(
     const figures = readExploration(results);
     console.log(`${name}: dsp ${command}
   ended with status ${run.exitCode} in ${describeMoment(run.end)}, of which the start took ${describeMoment(run.momentAt(figures.readyMs))}
-  ${describeTrials(figures)}; ${Math.round(figures.historyBytes / 1000)} kB of history`);
+  ${describeTrialRate(figures)}; ${Math.round(figures.historyBytes / 1000)} kB of history`);
     for (const { line, at } of run.findings) console.log(`  after ${describeMoment(at)}: ${line}`);
   }
 }

@@ -16,17 +16,17 @@ export interface MeasuredCommand {
 }
 
 /** A point in a run, counted from its start. */
-export interface Moment {
+export interface RunMoment {
   readonly seconds: number;
   readonly cpuSeconds: number;
 }
 
 export interface MeasuredRun {
   readonly exitCode: number;
-  readonly findings: readonly { readonly line: string; readonly at: Moment }[];
-  readonly end: Moment;
+  readonly findings: readonly { readonly line: string; readonly at: RunMoment }[];
+  readonly end: RunMoment;
   /** Takes a time that is counted like `Date.now()`. */
-  readonly momentAt: (atMs: number) => Moment;
+  readonly momentAt: (atMs: number) => RunMoment;
 }
 
 export interface ExplorationFigures {
@@ -49,7 +49,7 @@ interface Entry {
   readonly value: unknown;
 }
 
-export const describeMoment = ({ seconds, cpuSeconds }: Moment): string =>
+export const describeMoment = ({ seconds, cpuSeconds }: RunMoment): string =>
   `${seconds.toFixed(1)} s (${cpuSeconds.toFixed(1)} CPU s)`;
 
 export async function measure({ build, cwd, command, out }: MeasuredCommand): Promise<MeasuredRun> {
@@ -57,7 +57,7 @@ export async function measure({ build, cwd, command, out }: MeasuredCommand): Pr
   const args = builtDspIn(build, ...command.split(' '), '--out', out);
   const running = execa(process.execPath, args, { cwd, reject: false });
   using meter = new ProcessTreeMeter(running.pid!);
-  const momentAt = (atMs: number): Moment => ({
+  const momentAt = (atMs: number): RunMoment => ({
     seconds: (atMs - startMs) / 1000,
     cpuSeconds: meter.secondsAt(atMs),
   });
@@ -92,6 +92,6 @@ export function readExploration(out: string): ExplorationFigures {
   };
 }
 
-export const describeTrials = (figures: ExplorationFigures): string =>
+export const describeTrialRate = (figures: ExplorationFigures): string =>
   `${figures.trialsPerSecond.toFixed(1)} trials a second, the median in ${figures.medianTrialMs.toFixed(0)} ms; ` +
   `${figures.tried} of ${figures.planned} in ${figures.seconds} s with references and restarts`;

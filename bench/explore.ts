@@ -26,7 +26,7 @@ import { openState } from '../src/explore/state/state.ts';
 import { temporaryFolder } from '../src/runtimes/leftovers/temporary-folder.ts';
 import { installedMariadb, postgresql, startServer } from '../test/support/driver-servers.ts';
 import { applicationNames, flagsByPlan, measureApplication } from './explore-applications.ts';
-import { describeMoment, describeTrials, measure, readExploration } from './explore-run.ts';
+import { describeMoment, describeTrialRate, measure, readExploration } from './explore-run.ts';
 import { linkProject } from './linked-project.ts';
 
 const { values, positionals } = parseArgs({
@@ -116,10 +116,10 @@ async function compare(service: string): Promise<void> {
   const found = explored.findings.find(({ line }) => line.startsWith('violation:'))?.at;
   console.log(`${service}
   dsp explore: ${found ? `found in ${describeMoment(found)}, ${(found.seconds - ready.seconds).toFixed(1)} s after the service was ready (goal 5)` : 'NO VIOLATION'}; ended in ${describeMoment(explored.end)}
-  goal 20 trials a second: ${describeTrials(figures)}`);
+  goal 20 trials a second: ${describeTrialRate(figures)}`);
   // A finding costs pauses and more references, so only the fix shows the speed of plain trials.
   await measure({ ...place, command: 'explore --option fixed=true' });
-  console.log(`  with the fix: ${describeTrials(readExploration(place.out))}`);
+  console.log(`  with the fix: ${describeTrialRate(readExploration(place.out))}`);
   if (values['explore-only']) return;
   const command = `test ${randomFaults} --seed 1 --until-fail --repeat 10 --no-shrink`;
   const { exitCode, end } = await measure({ ...place, command });

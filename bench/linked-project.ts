@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 
 /**
  * Fills `copy` with the project's files and with links to its folders and packages. Files and
- * `sourceFolders` are copied, because Node resolves a linked file's imports from its real place.
+ * `sourceFolders` are copied, because Node resolves a linked file's imports from its real path.
  */
 export function linkProject(
   project: string,

@@ -12,7 +12,7 @@ import { present } from '../../src/core/data/present.ts';
 import type {
   Observation,
   References,
-  Repeats,
+  RowRepeats,
   RowChange,
   Trial,
 } from '../../src/core/model/explore.ts';
@@ -32,7 +32,7 @@ interface SortedRows {
   readonly numbers: RowNumbers;
   /** The cells that hold the id of a new row, as symbols. That row may not become a sample. */
   readonly symbols: ReadonlyMap<RowChange, NonNullable<ReadRow['symbols']>>;
-  readonly repeats: Record<string, Repeats> | undefined;
+  readonly repeats: Record<string, RowRepeats> | undefined;
 }
 
 /** Returns the references themselves if no table is large, or if they are a digest already. */
@@ -189,7 +189,7 @@ class Sampling {
   }
 }
 
-function repeatsOf(inserts: readonly RowFact[]): Repeats {
+function repeatsOf(inserts: readonly RowFact[]): RowRepeats {
   const repeatsIn = (values: readonly unknown[]): number => values.length - new Set(values).size;
   const isPlain = (value: unknown): boolean => typeof value !== 'object' && !isSymbolOrMask(value);
   const columns = Object.keys(fields(inserts[0]!.value)).map((column) => {

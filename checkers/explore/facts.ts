@@ -52,7 +52,7 @@ export interface RowFact {
 /** What one changed row amounts to. */
 export interface ReadRow {
   readonly facts: readonly RowFact[];
-  /** By column, the symbols that a digest must store in the place of new ids. */
+  /** By column, the symbols that a digest must store instead of new ids. */
   readonly symbols: Row | undefined;
 }
 
@@ -361,7 +361,7 @@ function pooledTablesOf(references: References): Set<string> {
     for (const [table, { length }] of oldRows[0]!) {
       const lists = oldRows.map((rows) => rows.get(table) ?? []);
       if (lists.some((rows) => rows.length !== length)) continue;
-      // Comparing the keys in place is much faster than describing them.
+      // Comparing the keys by position is much faster than describing them.
       const key = references.tables[table]?.key ?? [];
       const isLikeFirst = ({ before }: RowChange, i: number): boolean =>
         key.length > 0 && key.every((column) => before![column] === lists[0]![i]!.before![column]);

@@ -40,6 +40,62 @@ function markSchemas(): Record<string, z.ZodType> {
   const count = z.number().min(0);
   const strings = string.array();
   const optionalString = string.optional();
+  const { observed, references } = executionSchemas();
+  return {
+    // Starts a subject, the one or two requests under test.
+    'explore-subject': z
+      .object({ subject: subjectSchema(), references, isRestarted: flag })
+      .refine(({ subject, references: { alone, serial } }) =>
+        [alone, serial].every(({ length }) => length === subject.requests.length),
+      ),
+    // One execution of the current subject with a race or a failure.
+    'explore-trial': z
+      .object({
+        disturbance: z.object({
+          kind: z.enum([
+            'race',
+            'cut',
+            'lost-reply',
+            'error',
+            'kill',
+            'stall',
+            'duplicate',
+            'reorder',
+          ]),
+          error: optionalString,
+        }),
+        observed,
+        again: observed.optional(),
+        unrecovered: observed.optional(),
+        deferred: observed.optional(),
+        references: references.optional(),
+        isRepetition: flag,
+      })
+      .refine((trial) =>
+        [trial.references?.alone, trial.references?.serial].every(
+          (runs) => runs === undefined || runs.length === trial.observed.replies.length,
+        ),
+      ),
+    // A reason why the result is inconclusive.
+    'explore-doubt': z.object({ subject: optionalString, type: string, why: string }),
+    'explore-ended': z.object({
+      coverage: z
+        .object({ subject: string, kind: string, tried: count, planned: count, statements: count })
+        .extend({ skipped: count.optional() })
+        .array(),
+      seconds: count,
+      hasWritten: flag,
+      restless: strings,
+    }),
+  };
+}
+
+function executionSchemas() {
+  const string = z.string();
+  const flag = z.boolean();
+  const count = z.number().min(0);
+  const strings = string.array();
+  const optionalString = string.optional();
   const row = z.record(string, z.unknown());
   const outcome = z.enum(['accepted', 'refused', 'failed', 'timeout']);
   const protocol = z.enum(protocolNames).optional();
@@ -86,56 +142,7 @@ function markSchemas(): Record<string, z.ZodType> {
     tableRoles: tableRolesSchema().optional(),
     digest: z.object({ varying: strings, changing: strings, pooled: strings }).optional(),
   });
-  return {
-    // Starts a subject, the one or two requests under test.
-    'explore-subject': z
-      .object({ subject: subjectSchema(), references, isRestarted: flag })
-      .refine(({ subject, references: { alone, serial } }) =>
-        [alone, serial].every(({ length }) => length === subject.requests.length),
-      ),
-    // One execution of the current subject with a race or a failure.
-    'explore-trial': z
-      .object({
-        disturbance: z.object({
-          kind: z.enum([
-            'race',
-            'cut',
-            'lost-reply',
-            'error',
-            'kill',
-            'stall',
-            'duplicate',
-            'reorder',
-          ]),
-          error: optionalString,
-        }),
-        observed,
-        again: observed.optional(),
-        unrecovered: observed.optional(),
-        deferred: observed.optional(),
-        references: references.optional(),
-        isRepetition: flag,
-      })
-      .refine(
-        ({
-          observed: {
-            replies: { length },
-          },
-          references: own,
-        }) => own === undefined || (own.alone.length === length && own.serial.length === length),
-      ),
-    // A reason why the result is inconclusive.
-    'explore-doubt': z.object({ subject: optionalString, type: string, why: string }),
-    'explore-ended': z.object({
-      coverage: z
-        .object({ subject: string, kind: string, tried: count, planned: count, statements: count })
-        .extend({ skipped: count.optional() })
-        .array(),
-      seconds: count,
-      hasWritten: flag,
-      restless: strings,
-    }),
-  };
+  return { observed, references };
 }
 
 function tableRolesSchema(): z.ZodType {

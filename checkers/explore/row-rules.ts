@@ -5,7 +5,7 @@
  * distinct.
  */
 import { fields } from '../../src/core/data/fields.ts';
-import type { Repeats } from '../../src/core/model/explore.ts';
+import type { RowRepeats } from '../../src/core/model/explore.ts';
 import { factsAt, type MaskedObservation, namesOf, onePerLabel } from './baseline.ts';
 import { contentOf, essential, isCellFact, type RowFact } from './facts.ts';
 import { json } from './masks.ts';
@@ -139,7 +139,7 @@ const repeatsIn = (values: readonly unknown[]): number => values.length - new Se
 function exceedsSerial(
   { acceptingOrders, run }: TrialEvidence,
   fact: RowFact,
-  count: (rows: readonly RowFact[], ofDigest: Repeats | undefined) => number,
+  count: (rows: readonly RowFact[], ofDigest: RowRepeats | undefined) => number,
 ): boolean {
   const countIn = (outcome: MaskedObservation): number =>
     count(factsAt(outcome, fact), outcome.repeats?.[fact.table]);

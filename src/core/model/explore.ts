@@ -163,7 +163,7 @@ export interface RowChange {
 }
 
 /** How many of a table's new rows equal an earlier one: as a whole, and in each column. */
-export interface Repeats {
+export interface RowRepeats {
   readonly rows: number;
   readonly values: Readonly<Record<string, number>>;
 }
@@ -195,7 +195,7 @@ export interface Observation {
   readonly replies: readonly (Reply | null)[];
   readonly rows: readonly RowChange[];
   /** By table, if `rows` has only a digest of its new rows. */
-  readonly repeats?: Readonly<Record<string, Repeats>>;
+  readonly repeats?: Readonly<Record<string, RowRepeats>>;
   /** The result of each reading action afterwards. */
   readonly reads: Readonly<Record<string, unknown>>;
   /** The workload's checks (`once` and invariants) that failed afterwards, with their problems. */
