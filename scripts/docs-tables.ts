@@ -58,18 +58,17 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
     ),
   ],
   events: (entries) => [
-    ['event', 'fields', 'the node …', 'traced by'],
+    ['traced by', 'event', 'fields', 'the node …'],
     ...eventRows('every node', nodeEvents),
     ...entries.flatMap(([name, { events }]) => eventRows(code(name), events)),
   ],
   nemeses: () => [
-    ['nemesis', 'what it does', 'options', 'only for'],
+    ['nemesis', 'what it does', 'options'],
     ...Object.entries<Nemesis>(nemeses).map(([name, { description, options, needs }]) => [
       code(name),
       // The page explains the targets once, below the table.
-      description.replace(/ \(targets: [^)]*\)/, ''),
+      description.replace(/ \(targets: [^)]*\)/, '') + restrictionsOf(needs),
       codes(Object.keys(options)),
-      restrictionsOf(needs),
     ]),
   ],
   calls: () => [
@@ -96,21 +95,22 @@ const runtimesFor = (kind: NodeKind, needs: Nemesis['needs']): readonly string[]
     .filter(([, runtime]) => missingCapabilities(runtime, kind, needs).length === 0)
     .map(([name]) => name);
 
-/** Empty for a fault that every runtime can do to every kind of node. */
+/** Empty for a fault that works everywhere, and for Maelstrom's, whose descriptions say so. */
 function restrictionsOf(needs: Nemesis['needs']): string {
   const forServers = runtimesFor('server', needs);
-  if (forServers.length === 0) return "Maelstrom's nodes";
-  const isEverywhere = forServers.length === Object.keys(runtimes).length;
+  if (forServers.length === 0) return '';
+  const missing = Object.keys(runtimes).filter((name) => !forServers.includes(name));
   const isForDemos = runtimesFor('program', needs).length > 0;
-  return [isForDemos ? [] : 'your servers', isEverywhere ? [] : codes(forServers)].flat().join('; ');
+  const exceptions = [...missing.map(code), ...(isForDemos ? [] : ['the demo systems'])];
+  return exceptions.length === 0 ? '' : `; not in ${exceptions.join(' or ')}`;
 }
 
 const eventRows = (tracedBy: string, events: EventLabels): readonly Row[] =>
-  Object.entries(events).map(([name, { fields, description }]) => [
+  Object.entries(events).map(([name, { fields, description }], at) => [
+    at > 0 ? '' : tracedBy,
     code(name),
     codes(Object.keys(fields)),
     description,
-    tracedBy,
   ]);
 
 /** What a bug needs beside its pattern's workload and the default options. */

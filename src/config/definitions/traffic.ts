@@ -53,7 +53,7 @@ const comparisonSchema = z.strictObject(
 );
 
 /** Throws a usage error that names the file and the field. */
-export function trafficIn(file: LoadedConfig): ConfiguredTraffic {
+export function configuredTrafficIn(file: LoadedConfig): ConfiguredTraffic {
   const { traffic: given = {}, explore: comparison = comparisonOfWorkload(file) } = file;
   const definition = isNonEmptyString(given) ? { file: given } : given;
   checkDefinition(trafficSchema, `${file.name}: traffic`, 'recording', definition);

@@ -3,8 +3,11 @@
  * ends with a restart or with the recording's logout, and a token expires. Sending again the
  * requests that gave them brings new ones.
  */
-import type { Correlated, ValuedExchange } from '../../traffic/correlation.ts';
-import { ValueCorrelation } from '../../traffic/correlation.ts';
+import {
+  type Correlated,
+  ValueCorrelation,
+  type ValuedExchange,
+} from '../../traffic/correlation.ts';
 import type { NoResponse, TrafficRequest, TrafficResponse } from '../../traffic/messages.ts';
 import { isCredentialName } from '../../traffic/nouns.ts';
 import { isNumericId, valuesInResponse } from '../../traffic/response-values.ts';

@@ -29,7 +29,7 @@ import { openTestsLog } from './tests-log.ts';
 import { type ChosenTraffic, chooseTraffic } from './traffic-choice.ts';
 
 /** Leaving these out hides nothing that a request could do. */
-const harmlessSkips: readonly string[] = [skipReasons.asset, skipReasons.preflight];
+const harmlessSkips = new Set<string>([skipReasons.asset, skipReasons.preflight]);
 
 export class RunTraffic implements TrafficInput, Disposable {
   readonly count: number | undefined;
@@ -67,7 +67,7 @@ export class RunTraffic implements TrafficInput, Disposable {
   }
 
   skipped(): string[] {
-    const skipped = this.#skipped.filter(({ why }) => !harmlessSkips.includes(why));
+    const skipped = this.#skipped.filter(({ why }) => !harmlessSkips.has(why));
     return skipped.length === 0 ? [] : [`of the recording, ${describeSkipped(skipped)}`];
   }
 

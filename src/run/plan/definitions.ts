@@ -11,7 +11,7 @@ import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { nemesesIn, systemsIn, workloadsIn } from '../../config/definitions/definitions.ts';
-import { type ConfiguredTraffic, trafficIn } from '../../config/definitions/traffic.ts';
+import { type ConfiguredTraffic, configuredTrafficIn } from '../../config/definitions/traffic.ts';
 import { maelstrom } from '../../config/maelstrom/system.ts';
 import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 import { customNemesis } from '../external/custom-nemesis.ts';
@@ -56,7 +56,7 @@ export const definitionsWith = (
           ...workloadsIn(file, Object.keys(workloads), surroundings),
         },
         nemeses: customNemesesIn(file),
-        traffic: trafficIn(file),
+        traffic: configuredTrafficIn(file),
         file: file.path,
         redact: file.redact,
       };

@@ -179,7 +179,7 @@ class RedisStore implements Store {
   async cut(): Promise<DataSegment> {
     await this.checkpoint();
     const [oldest, ...later] = this.#checkpoints as [SavedKeys, ...SavedKeys[]];
-    const after: SavedKeys = new Map(later.flatMap((each) => [...each]));
+    const after: SavedKeys = new Map(later.values().flatMap((each) => each.entries()));
     const before: SavedKeys = new Map(after.keys().map((key) => [key, oldest.get(key) ?? []]));
     this.#checkpoints.length = 1;
     for (const [key, saved] of after) oldest.set(key, saved);
