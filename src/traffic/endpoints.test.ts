@@ -7,6 +7,7 @@ const never = { isLookedUp: (): boolean => false, rows: [] };
 describe('endpoint names', () => {
   test.each([
     ['PUT /api/v2/orders/17?x=1', undefined, 'PUT /api/v2/orders/*'],
+    ['DELETE /3.1/domains/example.org', undefined, 'DELETE /3.1/domains/*'],
     ['DELETE /issues/3.json', undefined, 'DELETE /issues/*.json'],
     ['PUT /users/a%2Bb@shop.test/tags/x,y', undefined, 'PUT /users/*/tags/*'],
     ['POST /issues/3', new URLSearchParams({ _method: 'patch' }), 'PATCH /issues/*'],

@@ -18,6 +18,7 @@ const givingField = /(?:name|slug|login|identifier)\]?$/i;
 /** The parameters with which a single script selects its handler. */
 const selectingField = /^(?:controller|action|module|cmd|do|op|task|act|route|_action|_task)$/;
 const plainWord = /^[A-Za-z_.][A-Za-z_.:-]{0,39}$/;
+const domainName = /\w\.(?:com|org|net|io|test|example)\.?$/;
 /** The words of a prefix such as `/api/v1`, which the name of a resource follows. */
 const mountWord = /^(?:|api|rest|v\d+)$/;
 /** Words with a digit that are no values. */
@@ -69,8 +70,9 @@ export class EndpointNames {
     if (operation !== undefined) return operation;
 
     const isValue = (word: string, before: readonly string[]): boolean => {
-      if (word === '' || versionWord.test(word)) return false;
-      if (!plainWord.test(word)) return true;
+      const isVersion = versionWord.test(word) || (before.length === 1 && /^\d\.\d+$/.test(word));
+      if (word === '' || isVersion) return false;
+      if (!plainWord.test(word) || domainName.test(word)) return true;
       // Such a word may also be the name of the user, which each request looks up.
       if (before.length > 1 && before.every((each) => mountWord.test(each))) return false;
       // A name at the start, like that of a repository's owner, needs the database as evidence.
