@@ -97,6 +97,12 @@ describe('correlation', () => {
     ]);
   });
 
+  test('follows a token in a link inside JSON', () => {
+    const page = (token: string) => htmlPage(`<div data-params='{"url":"\\/?a=b&csrf=${token}"}'>`);
+    const apply = after([httpRequest('GET /new'), page('aToken1xy'), page('aToken2xy')]);
+    expect(apply(httpRequest('POST /?a=b&csrf=aToken1xy')).target).toBe('/?a=b&csrf=aToken2xy');
+  });
+
   test('follows a token that looks like a path on one day', () => {
     const page = (token: string) => htmlPage(`<input name="csrf" value="${token}">`);
     const apply = after([httpRequest('GET /new'), page('aToken1xy'), page('/Token2xy')]);

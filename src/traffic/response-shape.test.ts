@@ -20,6 +20,8 @@ test.each([
   [ok({ data: {} }), ok({ errors: [{ message: 'deadlock' }] }), 'failed 200 with errors'],
   [ok({ errors: [] }), ok({ errors: [] }), 'accepted 200'],
   [ok({ status: 'failed', id: 1 }), ok({ status: 'failed', id: 2 }), 'accepted 200'],
+  [htmlPage(''), htmlPage('Internal Error: SQL Error[HY000]'), 'failed 200 with an error page'],
+  [htmlPage('Task: fix the fatal error'), htmlPage('Task: fix the fatal error'), 'accepted 200'],
   [ok({}), httpResponse(409), 'refused 409'],
   [ok({}), httpResponse(503), 'failed 503'],
 ])('a response is classified by the recorded one: %#', (recorded, live, expected) => {

@@ -13,6 +13,11 @@ import { headerOf, type TrafficRequest, type TrafficResponse } from './messages.
 
 const withErrors = 'with errors';
 
+const withErrorPage = 'with an error page';
+/** PHP and CGI programs print a crash into a page whose status is already 200. */
+const crashMessage =
+  /\b(?:Internal (?:Server )?Error|Fatal error|Uncaught \w*(?:Exception|Error)|SQLSTATE|database error|Traceback \(most recent)\b/i;
+
 const isRedirect = (status: number): boolean => status >= 300 && status < 400;
 
 export function responseShapeOf(request: TrafficRequest, response: TrafficResponse): ResponseShape {
@@ -23,6 +28,8 @@ export function responseShapeOf(request: TrafficRequest, response: TrafficRespon
     return { status, ...present({ location: path?.replaceAll(/(?<=^|\/)[^/\d]*\d[^/]*/g, '*') }) };
   }
   const body = jsonOfBody(response.body);
+  if (body === undefined && crashMessage.test(response.body.toString('latin1')))
+    return { status, problem: withErrorPage };
   const hasErrors = reportsErrors(`${request.method} ${request.target}`, body);
   return { status, ...present({ problem: hasErrors ? withErrors : problemIn(body) }) };
 }
@@ -64,6 +71,8 @@ export function replyFrom(live: ResponseShape, recorded: ResponseShape): Reply {
   if (isSameShape(live, recorded)) return { outcome: 'accepted', status: String(status) };
   // A proxy may send 408 or 499 after passing the request on.
   const isRefusal = status >= 400 && status < 500 && status !== 408 && status !== 499;
-  const outcome = isRefusal || (status < 400 && problem !== withErrors) ? 'refused' : 'failed';
+  const hasFailed =
+    status >= 400 ? !isRefusal : problem === withErrors || problem === withErrorPage;
+  const outcome = hasFailed ? 'failed' : 'refused';
   return { outcome, status: describeShape(live) };
 }

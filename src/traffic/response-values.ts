@@ -107,9 +107,9 @@ const addPlainText = (found: FoundValues, body: Buffer, target: string): void =>
 
 const tags = /<([a-z][\w-]*)\s[^<>]*>/gi;
 const attributes = /(?<=\s)([\w:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g;
-/** Such as `csrfToken: 'x'` or `"nonce":"x"`, in a script or an attribute. */
+/** Such as `csrfToken: 'x'`, `"nonce":"x"` or `&token=x`, in a script or an attribute. */
 const tokenAssignments =
-  /\b(\w{0,40}(?:token|nonce|csrf)\w{0,40})["']?\s*[:=]\s*["']([^"'\s]+)["']/gi;
+  /\b(\w{0,40}(?:token|nonce|csrf)\w{0,40})(?:["']?\s*[:=]\s*["']([^"'\s]+)["']|=([\w-]+)(?=["'&]))/gi;
 
 function addMarkup(found: FoundValues, page: string): void {
   let list = '';
@@ -131,8 +131,8 @@ function addMarkup(found: FoundValues, page: string): void {
         found.add(`${kind} ${field} ${name}`, value, field || name);
     }
   }
-  for (const [, name, value] of withoutEntities(page).matchAll(tokenAssignments))
-    found.add(`script ${name}`, value!, name!);
+  for (const [, name, quoted, inUrl] of withoutEntities(page).matchAll(tokenAssignments))
+    found.add(`script ${name}`, quoted ?? inUrl!, name!);
 }
 
 const entities: Readonly<Record<string, string>> = { amp: '&', quot: '"', lt: '<', gt: '>' };
