@@ -69,6 +69,11 @@ describe('endpoint names', () => {
     expect(names.nameOf(httpRequest('PUT /users/me'), never)).toBe('PUT /users/me');
   });
 
+  test('a link with a token against forgery is not a read', () => {
+    expect(isReadRequest(httpRequest('GET /?action=close&csrf_token=a1'))).toBe(false);
+    expect(isReadRequest(httpRequest('GET /tasks?access_token=a1'))).toBe(true);
+  });
+
   test('a GraphQL query is a read, and a mutation is not', () => {
     expect(isReadRequest(httpRequest('POST /graphql', { query: '{ me { id } }' }))).toBe(true);
     expect(isReadRequest(httpRequest('POST /graphql', { query: 'mutation { a }' }))).toBe(false);

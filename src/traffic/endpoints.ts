@@ -24,7 +24,9 @@ const mountWord = /^(?:|api|rest|v\d+)$/;
 /** Words with a digit that are no values. */
 const versionWord = /^(?:v\d+(?:\.\d+)?(?:(?:alpha|beta)\d*)?|r0|oauth2|2fa|s3|i18n)$/i;
 
-export function isReadRequest({ method, body }: TrafficRequest): boolean {
+export function isReadRequest({ method, target, body }: TrafficRequest): boolean {
+  // A link needs a token against forgery only if it changes something.
+  if (/[?&]\w*(?:csrf|xsrf|nonce|sesskey)\w*=/i.test(target)) return false;
   if (/^(?:GET|HEAD|OPTIONS|PROPFIND|REPORT)$/.test(method)) return true;
   const json = jsonOfBody(body);
   return json !== undefined && [json].flat().every((each) => isGraphQlQuery(each));

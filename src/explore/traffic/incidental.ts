@@ -6,12 +6,19 @@ import { isSessionRow } from '../../../checkers/explore/names.ts';
 import type { RowChange } from '../../core/model/explore.ts';
 import { changedNames, type DatabaseSchema } from '../footprint.ts';
 
-/** Fewer may be links that really write, such as `close` and `reopen`. */
-const readingEndpointsMin = 3;
+/**
+ * How many of the reading endpoints must make a change. Fewer may be links that really write, such
+ * as `close` and `reopen`. A column needs a smaller share, because a time of the last visit is not
+ * renewed by each request.
+ */
+const readersMin = { count: 3, shareForColumn: 1 / 4, shareForTable: 1 / 2 };
 
 export class IncidentalChanges {
-  /** By table or `table.column`, some of the reading endpoints that have changed it. */
+  /** By table or `table.column`, the reading endpoints that have changed it. */
   readonly #readers = new Map<string, Set<string>>();
+  readonly #allReaders = new Set<string>();
+  /** The names that are tables. */
+  readonly #tables = new Set<string>();
   readonly #known: readonly string[];
 
   constructor(known: readonly string[]) {
@@ -19,15 +26,18 @@ export class IncidentalChanges {
   }
 
   learnFromRead(endpoint: string, rows: readonly RowChange[], schema: DatabaseSchema): void {
-    for (const name of changedNames(rows, schema)) {
-      const readers = this.#readers.get(name) ?? new Set();
-      if (readers.size < readingEndpointsMin) this.#readers.set(name, readers.add(endpoint));
-    }
+    this.#allReaders.add(endpoint);
+    for (const { table } of rows) this.#tables.add(table);
+    for (const name of changedNames(rows, schema))
+      this.#readers.set(name, (this.#readers.get(name) ?? new Set<string>()).add(endpoint));
   }
 
   /** The tables and columns. */
   get names(): string[] {
-    const learned = [...this.#readers].filter(([, { size }]) => size >= readingEndpointsMin);
+    const learned = [...this.#readers].filter(([name, { size }]) => {
+      const share = this.#tables.has(name) ? readersMin.shareForTable : readersMin.shareForColumn;
+      return size >= Math.max(readersMin.count, share * this.#allReaders.size);
+    });
     return [...this.#known, ...learned.map(([name]) => name)];
   }
 
