@@ -14,7 +14,7 @@ export const trafficFlags = {
     summary: 'explore the requests of this HAR file instead of actions',
   }),
   origin: Flags.string({
-    helpValue: 'http://localhost:3000',
+    helpValue: 'URL',
     summary: "which of the file's origins is the service [the one with most writes]",
   }),
   port: Flags.string({
