@@ -76,15 +76,29 @@ export function footprintOf(
   return { reads, writes };
 }
 
-/** Whether the statement writes anything other than ignored tables. */
-export function isComparedWrite(statement: Sent, { tables, ignore }: DatabaseSchema): boolean {
+/** Whether the statement writes anything other than ignored tables and columns. */
+export function isComparedWrite(statement: Sent, schema: DatabaseSchema): boolean {
+  const { tables, ignore } = schema;
   const { kind, writes, isOpaque = false } = statementAccess(statement);
   if (isOpaque) return true;
   // The ignored column `users.credits` must not be taken for a table `credits`.
   const ignored = new Set(ignore.filter((name) => Object.hasOwn(tables, name)).map(bareName));
   const isIgnored =
     isSql(statement.protocol) && writes.every((table) => ignored.has(bareName(table)));
-  return kind === 'write' && !isIgnored;
+  return kind === 'write' && !isIgnored && !updatesOnlyIgnored(statement, schema);
+}
+
+/** Only a lone `UPDATE` counts, because an upsert or a second statement may also add rows. */
+function updatesOnlyIgnored(statement: Sent, { tables, ignore }: DatabaseSchema): boolean {
+  const { writes, assigns = [] } = statementAccess(statement);
+  const isLoneUpdate = /^\s*UPDATE\b[^;]*;?\s*$/i.test(statement.text);
+  if (!isLoneUpdate || writes.length !== 1 || assigns.length === 0) return false;
+  const ignored = new Set(ignore.map((name) => name.toLowerCase()));
+  // Several schemas may have a table of this name.
+  const candidates = Object.keys(tables).filter((name) => bareName(name) === bareName(writes[0]!));
+  const ignoresAll = (table: string): boolean =>
+    assigns.every((column) => ignored.has(`${table}.${column}`.toLowerCase()));
+  return candidates.length > 0 && candidates.every(ignoresAll);
 }
 
 export const canConflict = (a: Footprint, b: Footprint): boolean => affects(a, b) || affects(b, a);
