@@ -75,7 +75,7 @@ const mapForm = (form: string, replace: ReplaceSlot): string =>
     return `${name}=${mapEncoded(value, decodeFormText(value), slot, replace)}`;
   });
 
-/** Replaces a whole value, or else the values inside a list of ids, a link or a GraphQL text. */
+/** Replaces a whole value, or else the values inside a list of ids, a link or a GraphQL query. */
 function mapText(slot: RequestSlot, replace: ReplaceSlot): string {
   const { value, name } = slot;
   const replaced = replace(slot);

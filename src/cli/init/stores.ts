@@ -28,7 +28,7 @@ export interface UrlVariable {
 
 const envFile = /(^|\/)(\.?env([.-][\w.-]+)?|[\w.-]+\.env(\.\w+)?)$/;
 
-/** The files that configure a database, most telling first. */
+/** The files that configure a database, the most reliable first. */
 const settingsFiles = [
   envFile,
   /\.prisma$|(^|\/)(database\.yml[\w.]*|config\/database\.\w+)$/,

@@ -1,4 +1,4 @@
-/** Tells a web application from a member of a replicated store, which may also serve HTTP. */
+/** Distinguishes a web application from a node of a replicated store, which may serve HTTP too. */
 import { manifestsOf, type Trait, traitsIn } from './manifests.ts';
 import { depthOf, isProductFile, type ProjectTree } from './project-tree.ts';
 

@@ -10,7 +10,7 @@ type Attachments = Pick<HarSource, 'attachment'>;
 
 export interface RequestBody {
   readonly body: Buffer;
-  /** Whether the file has the bytes themselves. A text has been decompressed and decoded. */
+  /** Whether the file has the original bytes, rather than a decompressed and decoded string. */
   readonly isVerbatim: boolean;
   readonly isIncomplete: boolean;
 }
@@ -58,7 +58,7 @@ export function requestBodyOf(
   const text = withoutUploadHeaders(stringIn(postData['text'])) || formOf(postData, type, size);
   const body = verbatim ?? encoded(text, size);
   const result = { body, isVerbatim: verbatim !== undefined };
-  // dsp's own files say it.
+  // `HarWriter` marks incomplete bodies explicitly.
   if (postData['_incomplete'] === true) return { ...result, isIncomplete: true };
   if (body.length === size && size > 0) return { ...result, isIncomplete: false };
   if (body.length === 0) {
