@@ -13,10 +13,9 @@ import { isSpace } from '../edn-tokens.ts';
 import { leftOut } from '../admission.ts';
 import type { HistoryInProgress } from '../in-progress.ts';
 import { needsValue } from '../needed-values.ts';
-import { noTime } from '../times.ts';
 import { bits, emptyQuickRecord, type QuickRecord, readQuickRecord, tablesOf } from './record.ts';
 import { textNumbers } from './text-numbers.ts';
-import { codes, type ByteCursor } from './values.ts';
+import { codes, type ByteCursor, unusual } from './values.ts';
 
 export interface QuickForm {
   readonly notation: 'edn' | 'json';
@@ -47,7 +46,8 @@ export function quickReader(entries: HistoryInProgress | undefined, form: QuickF
     at: 0,
     isJson: form.notation === 'json',
     columns,
-    texts: textNumbers(columns.numberings.values, true),
+    strings: textNumbers(columns.numberings.values, true),
+    nullNumber: unusual,
   };
   const tables = tablesOf(columns);
   const record = emptyQuickRecord();
@@ -137,8 +137,9 @@ function add(
   columns.node[row] = isOwn && (has & bits.node) !== 0 ? record.node : absent;
   columns.value[row] = value;
   if ((has & bits.error) !== 0) columns.errors.set(row, record.error);
-  const time = (has & bits.time) === 0 ? noTime : record.time;
-  columns.timeNs![row] = isOwn ? record.timeNs : time;
+  // One client's entry without a time makes `settleTimes` drop all times, so none need be stored.
+  if (!isOwn && (has & bits.time) === 0) columns.timeNs = undefined;
+  if (columns.timeNs !== undefined) columns.timeNs[row] = isOwn ? record.timeNs : record.time;
   if (isNumbered) entries.lastIndex = index;
   entries.lines.add(row, line);
   admission.added(row);

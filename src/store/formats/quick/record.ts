@@ -15,7 +15,7 @@ import {
 } from '../../../core/data/numbering.ts';
 import { isFieldInOtherCase } from '../field-names.ts';
 import { errorCharactersMax, finalFlag } from '../foreign.ts';
-import { type Lead, leadOf, matches, noField } from './leads.ts';
+import { cachedLeadAt, cacheLead, type Lead, type Leads, noField } from './leads.ts';
 import { type TextNumbers, textNumbers } from './text-numbers.ts';
 import {
   closes,
@@ -26,6 +26,8 @@ import {
   isInKeyword,
   unusual,
   readQuickValue,
+  readSmallNumber,
+  readString,
   readWholeNumber,
   readQuickWord,
 } from './values.ts';
@@ -80,8 +82,7 @@ export interface Tables {
   readonly keys: TextNumbers;
   readonly nodes: TextNumbers;
   readonly errors: TextNumbers;
-  /** The cached leads, by the position of the next value in the record. */
-  readonly leads: Lead[][];
+  readonly leads: Leads;
 }
 
 /** New functions and nodes are left to the complete reader, which knows what is allowed. */
@@ -98,7 +99,8 @@ export function tablesOf({ numberings }: GrowingColumns): Tables {
     keys: textNumbers(numberings.keys, true),
     nodes: textNumbers(numberings.nodes, false),
     errors: tableOf([], true),
-    leads: [],
+    // One more for the end of a record that has every field.
+    leads: Array.from({ length: fieldsMax + 2 }),
   };
 }
 
@@ -118,49 +120,63 @@ export const emptyQuickRecord = (): QuickRecord => ({
 
 /** Reads the record at the cursor and moves past it. Returns false if any of it is unusual. */
 export function readQuickRecord(cursor: ByteCursor, tables: Tables, record: QuickRecord): boolean {
+  const { bytes, view } = cursor;
+  const { length } = bytes;
   record.has = 0;
   for (let position = 0; ; position++) {
-    const field = nextField(cursor, tables, record, position);
+    const lead = cachedLeadAt(tables.leads[position], view, cursor.at, length);
+    const field =
+      lead === undefined
+        ? parseLead(cursor, tables, record, position)
+        : passLead(cursor, record, lead);
     if (field < 0) return field === noField;
-    if (!readField(cursor, tables, record, field)) return false;
+    // Every record has these three. They are read here, which saves a call for each.
+    if (field === processField) {
+      if ((record.process = readClient(cursor)) < 0) return false;
+    } else if ((field === keyField || field === valueField) && bytes[cursor.at] === codes.quote) {
+      const number = readString(cursor, field === keyField ? tables.keys : cursor.strings);
+      if (number === unusual) return false;
+      if (field === keyField) record.key = number;
+      else record.value = number;
+    } else if (!readField(cursor, tables, record, field)) return false;
   }
 }
 
+const processField = fieldNames.indexOf('process');
+const keyField = fieldNames.indexOf('key');
+const valueField = fieldNames.indexOf('value');
+
 /** Moves to the next value, and returns its field; `noField` at the end, or `unknownField`. */
-function nextField(
+function passLead(cursor: ByteCursor, record: QuickRecord, lead: Lead): number {
+  const { has } = lead;
+  cursor.at += lead.length;
+  // The lead repeats a field that the record already has.
+  if ((record.has & has) !== 0) return unknownField;
+  record.has |= has;
+  if ((has & bits.type) !== 0) record.type = lead.type;
+  if ((has & bits.f) !== 0) record.f = lead.f;
+  return lead.field;
+}
+
+/** Like `passLead`, for a text that is not cached. Caches it as a new lead. */
+function parseLead(
   cursor: ByteCursor,
   tables: Tables,
   record: QuickRecord,
   position: number,
 ): number {
-  const cachedLeads = (tables.leads[position] ??= []);
-  for (let i = 0; i < cachedLeads.length; i++) {
-    const lead = cachedLeads[i]!;
-    if (!matches(lead, cursor.bytes, cursor.view, cursor.at)) continue;
-    cursor.at += lead.bytes.length;
-    // The lead repeats a field that the record already has.
-    if ((record.has & lead.has) !== 0) return unknownField;
-    record.has |= lead.has;
-    if ((lead.has & bits.type) !== 0) record.type = lead.type;
-    if ((lead.has & bits.f) !== 0) record.f = lead.f;
-    return lead.field;
-  }
-  // No cached lead matches: parse the text, and cache it as a new lead.
   const { at: from } = cursor;
   const { has: fieldsBefore } = record;
   const field = findField(cursor, tables, record, position === 0);
   const bytes = cursor.bytes.subarray(from, cursor.at);
   // In EDN, a name that no space follows may be the prefix of another name, so it is not cached.
   const isComplete = field === noField || cursor.isJson || bytes.at(-1) === codes.space;
-  if (field !== unknownField && isComplete && cachedLeads.length < leadsMax)
-    cachedLeads.push(
-      leadOf(bytes, { has: record.has ^ fieldsBefore, type: record.type, f: record.f, field }),
-    );
+  if (field === unknownField || !isComplete) return field;
+  const { type, f } = record;
+  cacheLead(tables.leads, position, bytes, { has: record.has ^ fieldsBefore, type, f, field });
   return field;
 }
 
-/** Trying more cached leads would take longer than parsing the names. */
-const leadsMax = 16;
 /** Returned instead of a field when the quick reader gives up on the record. */
 const unknownField = -2;
 
@@ -256,8 +272,8 @@ function skipValue(cursor: ByteCursor): boolean {
 
 /** Reads a client's process. A name stands for a nemesis, and is `unusual`. */
 function readClient(cursor: ByteCursor): number {
-  const client = readWholeNumber(cursor);
-  return isSmall(client) ? numberOfSmall(cursor.columns.numberings.processes, client) : unusual;
+  const client = readSmallNumber(cursor);
+  return client < 0 ? unusual : numberOfSmall(cursor.columns.numberings.processes, client);
 }
 
 function readKey(cursor: ByteCursor, keys: TextNumbers): number {

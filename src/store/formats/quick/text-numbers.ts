@@ -65,20 +65,38 @@ export function numberOfText(
     if (length <= distinctMax || isSame(bytes, slots[slot + beginField]!, source, from, to))
       return slots[slot + numberField]! - 1;
   }
-  // Not cached: ask the numbering, and cache the result in the free slot that ended the search.
+  return numberOfUncached(table, source, from, to, hash, slot);
+}
+
+/** Asks the numbering, and caches the result in the free `slot` that ended the search. */
+function numberOfUncached(
+  table: TextNumbers,
+  source: Buffer,
+  from: number,
+  to: number,
+  hash: number,
+  slot: number,
+): number {
+  const length = to - from;
   const text = source.toString('latin1', from, to);
   const number = table.addsNew
     ? internedNumberOf<unknown>(table.numbering, text)
     : (table.numbering.others.get(text) ?? unknownText);
   if (number !== unknownText && length <= lengthMax) {
-    slots.set([hash, number + 1, table.bytesUsed, length], slot);
+    table.slots.set([hash, number + 1, table.bytesUsed, length], slot);
     storeBytes(table, source, from, to);
   }
   return number;
 }
 
-/** The offset at which probing starts, before masking: always a multiple of `slotLength`. */
-const firstSlotOf = (hash: number): number => Math.imul(hash ^ (hash >>> 15), slotLength);
+/**
+ * The offset at which probing starts, before masking: always a multiple of `slotLength`. The
+ * multiplication spreads consecutive numbers, which would otherwise fill long runs of slots.
+ */
+function firstSlotOf(hash: number): number {
+  const spread = Math.imul(hash, 0x9e3779b1);
+  return Math.imul(spread ^ (spread >>> 15), slotLength);
+}
 
 function isSame(
   bytes: Uint8Array,

@@ -10,7 +10,7 @@
  */
 import { numberOfPlain, type GrowingColumns } from '../../../core/history/entry-columns.ts';
 import { addItem, beginList, endList, noValue } from '../../../core/history/lists.ts';
-import { isSmall, numberOfSmall } from '../../../core/data/numbering.ts';
+import { isSmall, numberOfSmall, smallMax } from '../../../core/data/numbering.ts';
 import { isDelimiter } from '../edn-tokens.ts';
 import { hashed, numberOfText, type TextNumbers } from './text-numbers.ts';
 
@@ -22,7 +22,9 @@ export interface ByteCursor {
   at: number;
   readonly isJson: boolean;
   readonly columns: GrowingColumns;
-  readonly texts: TextNumbers;
+  readonly strings: TextNumbers;
+  /** The number of null, which most invocations have; `unusual` until it has occurred. */
+  nullNumber: number;
 }
 
 /** Returned for a value that is not simple. The cursor's position is then unspecified. */
@@ -62,7 +64,7 @@ export function readQuickValue(cursor: ByteCursor, depth = 0): number {
   const code = bytes[at]!;
   if (code === codes.openBracket) return depth === depthMax ? unusual : readList(cursor, depth);
   if (code === codes.quote || (code === codes.colon && !cursor.isJson))
-    return readQuickWord(cursor, cursor.texts);
+    return readQuickWord(cursor, cursor.strings);
   if (code === codes.minus || isDigit(code)) {
     const number = readWholeNumber(cursor);
     if (Number.isNaN(number)) return unusual;
@@ -94,6 +96,33 @@ export function readQuickWord(cursor: ByteCursor, table?: TextNumbers): number {
   return table === undefined ? 0 : numberOfText(table, bytes, at + 1, end, hash);
 }
 
+/** Like `readQuickWord`, for a cursor that is at a quote. */
+export function readString(cursor: ByteCursor, table: TextNumbers): number {
+  const { bytes } = cursor;
+  const from = cursor.at + 1;
+  let end = from;
+  let hash = 0;
+  let code = bytes[end]!;
+  for (; inText[code] === 1; code = bytes[++end]!) hash = hashed(hash, code);
+  if (code !== codes.quote) return unusual;
+  cursor.at = end + 1;
+  return numberOfText(table, bytes, from, end, hash);
+}
+
+/** Reads a whole number for which `isSmall` holds, without floating point; -1 for anything else. */
+export function readSmallNumber(cursor: ByteCursor): number {
+  const { bytes, at } = cursor;
+  let end = at;
+  let number = 0;
+  let code = bytes[end]!;
+  for (; isDigit(code) && number < smallMax; code = bytes[++end]!)
+    number = number * 10 + code - codes.zero;
+  const hasLeadingZero = end - at > 1 && bytes[at] === codes.zero;
+  if (end === at || number >= smallMax || hasLeadingZero || !endsToken(code)) return -1;
+  cursor.at = end;
+  return number;
+}
+
 /** Reads an exact whole number; NaN for anything else. */
 export function readWholeNumber(cursor: ByteCursor): number {
   const { bytes, at } = cursor;
@@ -123,7 +152,10 @@ const endsToken = (code: number): boolean =>
 
 function readConstant(cursor: ByteCursor): number {
   const { values } = cursor.columns.numberings;
-  if (takeWord(cursor, cursor.isJson ? 'null' : 'nil')) return numberOfPlain(values, null);
+  if (cursor.isJson ? takeWord(cursor, 'null') : takeWord(cursor, 'nil')) {
+    if (cursor.nullNumber === unusual) cursor.nullNumber = numberOfPlain(values, null);
+    return cursor.nullNumber;
+  }
   if (takeWord(cursor, 'true')) return numberOfPlain(values, true);
   return takeWord(cursor, 'false') ? numberOfPlain(values, false) : unusual;
 }
