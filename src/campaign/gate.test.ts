@@ -11,7 +11,7 @@ import { gatedRun } from '../cli/gated-run.ts';
 import { defaultBudget } from '../core/seams/checker.ts';
 import { type CheckResult, invalid, unknown } from '../core/findings/verdict.ts';
 import { junitXml } from '../report/text/junit.ts';
-import { failedCheck, outOfBudget } from '../judge/run-checks.ts';
+import { failedCheck, outOfBudget } from '../judge/unfinished.ts';
 import { failsAs, targetFailureOf } from './shrink/same-failure.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { toBriefVerdict } from './workers/perform.ts';

@@ -31,7 +31,7 @@ export interface CheckPathOptions extends Omit<CheckFileOptions, 'checker'> {
 
 /**
  * Returns an error row for an unreadable path; only errors that affect every path are thrown. All
- * paths share one `judge` process, because starting one takes a quarter of a second.
+ * paths share one `judge` process, because starting one is slow.
  */
 export async function checkPath(
   judge: Judge,

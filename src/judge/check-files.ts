@@ -76,8 +76,7 @@ export async function* checkFiles(
 }
 
 /**
- * Judges one file. Starting a judge takes a quarter of a second: for many files, reuse one with
- * `checkFileBy`.
+ * Judges one file. Starting a judge is slow: for many files, reuse one with `checkFileBy`.
  */
 export async function checkFile(file: string, options: CheckFileOptions): Promise<CheckRow> {
   await using judge = openJudge(options.budget);

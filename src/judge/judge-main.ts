@@ -8,28 +8,28 @@
  */
 import { flushCompileCache } from 'node:module';
 import { dataError, DspError } from '../core/errors.ts';
-import { bytesOfColumns, eachEntry, operationCount } from '../core/history/entry-columns.ts';
+import { eachEntry, operationCount } from '../core/history/entry-columns.ts';
 import { HistoryTooLarge } from '../core/history/lists.ts';
 import type { Budget } from '../core/seams/checker.ts';
 import type { Workload } from '../core/seams/workload.ts';
-import { checkerOf } from '../config/definitions/checker-of-spec.ts';
 import { checkerNameOf } from '../config/definitions/custom-checker-spec.ts';
 import type { ReadHistory } from '../store/formats/history-builder.ts';
 import { serializeError } from './failure.ts';
 import { reportUnexpectedExit } from './unexpected-exit.ts';
-import { importRunReaders, type LoadedSource, loadSource } from './load-source.ts';
-import type { FromJudge, ToJudge } from './messages.ts';
+import { importAllCheckers, loadChecker } from './load-checker.ts';
+import { budgetBeside, importRunReaders, type LoadedSource, loadSource } from './load-source.ts';
+import type { FromJudge, Loaded, ToJudge } from './messages.ts';
 import { endWithParent } from './orphan-watch.ts';
-import { outlineOf } from './outline.ts';
 import type { CheckSource, JudgeRequest, TimedCheck } from './request.ts';
-import { type FinishedCheck, outOfBudget, runChecks } from './run-checks.ts';
+import { type FinishedCheck, importExplanations, runChecks } from './run-checks.ts';
+import { outOfBudget } from './unfinished.ts';
 
 // Writes the reason for an unexpected exit to stderr, where the parent reads it.
 reportUnexpectedExit();
 const parentWatchStarted = endWithParent();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 process.on('message', (request: ToJudge) => {
-  if (request === 'prepare') return void importRunReaders();
+  if (request === 'prepare') return void importCodeForRuns();
   judge(request)
     // Node saves the cache at exit, but the parent kills this process.
     .finally(flushCompileCache)
@@ -40,10 +40,21 @@ process.on('message', (request: ToJudge) => {
     .catch(() => process.exit());
 });
 
+/** A history file needs none of this. */
+const importCodeForRuns = () =>
+  Promise.all([
+    import('./outline.ts'),
+    importRunReaders(),
+    importAllCheckers(),
+    importExplanations(),
+  ]);
+
 /** Loads the history, runs the checks, and sends each result to the parent. */
 async function judge({ source, checks, budget, config }: JudgeRequest): Promise<void> {
   await parentWatchStarted;
-  const checkers = checks.map((spec) => checkerOf(spec, () => workloadsOf(config)));
+  const checkers = await Promise.all(
+    checks.map((spec) => loadChecker(spec, () => workloadsOf(config))),
+  );
   const input = await loadWithin(source, budget);
   if (input === undefined) {
     for (const spec of checks)
@@ -52,18 +63,21 @@ async function judge({ source, checks, budget, config }: JudgeRequest): Promise<
   }
   const { columns, torn, problems } = input.history;
   const operations = operationCount(columns);
-  const runFields = source.kind === 'run' ? { outline: outlineOf(eachEntry(input.history)) } : {};
+  const runFields = source.kind === 'run' ? await runFieldsOf(input.history) : {};
   await send({ kind: 'loaded', operations, torn, problems, ...runFields });
-  // The history itself takes a part of the memory budget.
-  const memoryBytesMax = Math.max(0, budget.memoryBytesMax - bytesOfColumns(columns));
   await runChecks(
     checkers,
     { ...input, checkers: checks.map(checkerNameOf) },
-    { ...budget, memoryBytesMax },
+    budgetBeside(input, budget),
     (check) => send({ kind: 'checked', check: toSendable(check, source, input.history) }),
     // Sent at once, because the checker may exhaust the memory without returning to the event loop.
     (soFar) => void send({ kind: 'found', soFar }).catch(() => process.exit()),
   );
+}
+
+async function runFieldsOf(history: ReadHistory): Promise<Pick<Loaded, 'outline'>> {
+  const [{ outlineOf }] = await importCodeForRuns();
+  return { outline: outlineOf(eachEntry(history)) };
 }
 
 /**

@@ -16,7 +16,7 @@ import { type ChildHandle, startChild, type Stdin, timerMsMax } from './child.ts
 import { toError, serializeError } from './failure.ts';
 import type { FromJudge, Loaded, ToJudge } from './messages.ts';
 import type { Judgement, JudgeRequest, TimedCheck } from './request.ts';
-import { failedCheck, noticeMs, outOfBudget } from './run-checks.ts';
+import { failedCheck, noticeMs, outOfBudget } from './unfinished.ts';
 
 export interface Judge extends AsyncDisposable {
   /** Starts the process and loads its code in advance, so that a later request is faster. */

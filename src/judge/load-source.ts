@@ -1,12 +1,14 @@
 /** Reads the history to judge from disk, with the run's traces and logs if there are any. */
 import { join } from 'node:path';
+import { bytesOfColumns } from '../core/history/entry-columns.ts';
+import type { Budget } from '../core/seams/checker.ts';
 import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import { traceOf } from '../core/model/trace.ts';
 import type { ReadHistory } from '../store/formats/history-builder.ts';
 import { readHistoryFile } from '../store/formats/read-history.ts';
 import { readNodeLogs } from '../store/node-logs.ts';
 import { runFiles } from '../store/run-folder.ts';
-import type { CheckSource } from './request.ts';
+import type { CheckSource, FileSource } from './request.ts';
 import type { StoryInput } from './stories/story-input.ts';
 
 export interface LoadedSource extends StoryInput {
@@ -24,11 +26,7 @@ export async function loadSource(
 ): Promise<LoadedSource> {
   switch (source.kind) {
     case 'file':
-      return {
-        history: readHistoryFile(source.path, source.format, { ...source, memoryBytesMax }),
-        trace: traceOf([]),
-        nodes: [],
-      };
+      return loadFile(source, memoryBytesMax);
     case 'run': {
       const [{ readPlan }, { readTraces }, { readSimulatedRecord }, { readWireLog }] =
         await importRunReaders();
@@ -49,6 +47,18 @@ export async function loadSource(
     }
   }
 }
+
+export const loadFile = (source: FileSource, memoryBytesMax: number): LoadedSource => ({
+  history: readHistoryFile(source.path, source.format, { ...source, memoryBytesMax }),
+  trace: traceOf([]),
+  nodes: [],
+});
+
+/** What remains of the budget for checks, because the history itself takes memory. */
+export const budgetBeside = ({ history }: LoadedSource, budget: Budget): Budget => ({
+  ...budget,
+  memoryBytesMax: Math.max(0, budget.memoryBytesMax - bytesOfColumns(history.columns)),
+});
 
 /** A history file needs none of these, nor the schemas that they load. */
 export const importRunReaders = () =>

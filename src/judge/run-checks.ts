@@ -2,20 +2,16 @@
  * Runs checkers over one input, one after the other in this process, and adds explanations to their
  * findings.
  */
-import { userCallSiteIn } from '../config/user-call-site.ts';
-import { dataError, messageOf } from '../core/errors.ts';
+import { dataError } from '../core/errors.ts';
 import type { Budget, CheckInput, Checker, PartialResultListener } from '../core/seams/checker.ts';
-import { unfinishedNote } from '../core/findings/unfinished-check.ts';
-import { type CheckResult, unknown, type UnknownReason } from '../core/findings/verdict.ts';
+import type { CheckResult } from '../core/findings/verdict.ts';
 import { timerMsMax } from './child.ts';
 import { withCircumstances } from './stories/circumstances.ts';
 import type { TimedCheck } from './request.ts';
 import { inRunTime } from './run-times.ts';
-import { withStories } from './stories/stories.ts';
 import type { StoryInput } from './stories/story-input.ts';
-import { withWireNotes } from './stories/actions/wire/notes.ts';
 import { withSteps } from './finding-steps.ts';
-import { withTrialPictures } from './stories/trial-picture.ts';
+import { failedCheck, noticeMs, outOfBudget } from './unfinished.ts';
 
 /**
  * Calls `onResult` with each result and awaits it before the next check. Calls `onFound` with each
@@ -42,6 +38,9 @@ export interface FinishedCheck extends Omit<TimedCheck, 'failure'> {
   readonly thrown?: unknown;
 }
 
+/** These import every pattern and protocol, which takes longer than checking most files. */
+export const importExplanations = () => import('./stories/explanations.ts');
+
 /** Runs one checker within its time limit, and adds explanations to its findings. */
 async function checkWithin(
   checker: Checker,
@@ -62,6 +61,7 @@ async function checkWithin(
     // Findings of `dsp explore` only get a table of the statements that exposed them.
     if (result.checker === 'explore') {
       if (result.verdict.verdict === 'invalid') onFound((soFar = result));
+      const { withTrialPictures } = await importExplanations();
       return { result: withTrialPictures(result, input) };
     }
     // Assigns each finding to its step if the run tried one fault per step, and rewrites absolute
@@ -70,10 +70,14 @@ async function checkWithin(
     // Explaining reads the wire log (the recorded traffic), which may exhaust the budget. So the
     // violation is reported first, and stands in any case.
     if (input.wire && timed.verdict.verdict === 'invalid') onFound((soFar = timed));
-    // Adds the node and the active faults to each headline, the sentences below it, and notes about
-    // traffic that is missing from the wire log.
-    const explained = withStories(withCircumstances(timed, input), input);
-    return { result: withWireNotes(explained, input) };
+    // Adds the node and the active faults to each headline.
+    const located = withCircumstances(timed, input);
+    // A history without its run's folder has nothing else that could explain a finding.
+    if (input.nodes.length === 0 && input.wire === undefined) return { result: located };
+    // Adds the sentences below each headline, and notes about traffic that is missing from the wire
+    // log.
+    const { withStories, withWireNotes } = await importExplanations();
+    return { result: withWireNotes(withStories(located, input), input) };
   } catch (thrown) {
     if (isRefusedAllocation(thrown))
       return {
@@ -98,49 +102,9 @@ function refuseWithoutTimes({ name }: Checker, { history }: CheckInput): void {
   );
 }
 
-/**
- * The time that a checker gets to notice that its time is over, and to return what it has found.
- */
-export const noticeMs = 5000;
-
 /** The messages with which V8 rejects a single large allocation without ending the process. */
 const isRefusedAllocation = (thrown: unknown): boolean =>
   thrown instanceof RangeError &&
   /allocation failed|invalid (typed )?array length|invalid string length|maximum size exceeded/i.test(
     thrown.message,
   );
-
-/** The result of an unfinished check, with the violation that it had found, if any. */
-export function outOfBudget(
-  checker: string,
-  explanation: string,
-  soFar?: CheckResult,
-): CheckResult {
-  return unfinished(checker, 'budget', `the check was not finished: ${explanation}`, soFar);
-}
-
-/**
- * The result of a check that threw an error. If a user's code threw it, the message names the line.
- */
-export function failedCheck(checker: string, thrown: unknown, soFar?: CheckResult): CheckResult {
-  const callSite = thrown instanceof Error ? userCallSiteIn(thrown.stack) : undefined;
-  const location = callSite === undefined ? '' : ` at ${callSite}`;
-  const [firstLine = ''] = messageOf(thrown).trim().split('\n', 1);
-  const explanation = `the check ${checker} failed${location}: ${firstLine}`;
-  return unfinished(checker, 'check-failed', explanation, soFar);
-}
-
-/** A violation found before the end remains certain. */
-const unfinished = (
-  checker: string,
-  reason: UnknownReason,
-  explanation: string,
-  soFar: CheckResult | undefined,
-): CheckResult =>
-  soFar === undefined
-    ? { checker, verdict: unknown(reason), summary: explanation, findings: [] }
-    : {
-        ...soFar,
-        summary: `${soFar.summary}; ${explanation}`,
-        findings: [...soFar.findings, unfinishedNote(reason, explanation)],
-      };

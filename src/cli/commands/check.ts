@@ -1,6 +1,8 @@
 /** `dsp check`: judges recorded runs again, or histories from other tools. */
 import { existsSync, statSync } from 'node:fs';
 import { Args, Flags } from '@oclif/core';
+import { checkPath, isDspFolder, selectedChecker } from '../check-path.ts';
+import { checkerOptions } from '../checker-options.ts';
 import { verdictColours } from '../closing.ts';
 import { DspCommand } from '../command.ts';
 import { findRun } from '../find-run.ts';
@@ -17,7 +19,10 @@ import { present } from '../../core/data/present.ts';
 import { historyCandidatesIn } from '../../store/formats/folders.ts';
 import type { Independent } from '../../store/formats/independent.ts';
 import { parseRenames } from '../../store/formats/rename.ts';
-import type { CheckRow } from '../../judge/check-files.ts';
+import { formatChoice, standardInput } from '../../store/formats/read-history.ts';
+import { type CheckRow, exitStatusOfRows } from '../../judge/check-files.ts';
+import { openJudge } from '../../judge/judge.ts';
+import { judgingSmallFilesHere } from '../../judge/small-files.ts';
 import { linesOf } from '../../core/text/sentences.ts';
 import { interleavingLines } from '../../report/text/interleaving-lines.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
@@ -118,15 +123,6 @@ export class Check extends DspCommand {
 
   override async run(): Promise<number> {
     const { args, flags } = await this.parse(Check);
-    const {
-      checkPath,
-      selectedChecker: checkerOf,
-      isDspFolder: isFolder,
-    } = await import('../check-path.ts');
-    const { exitStatusOfRows } = await import('../../judge/check-files.ts');
-    const { checkerOptions } = await import('../checker-options.ts');
-    const { openJudge } = await import('../../judge/judge.ts');
-    const { formatChoice, standardInput } = await import('../../store/formats/read-history.ts');
     const seconds = numberOf('--budget-seconds', flags['budget-seconds']);
     const megabytes = numberOf('--budget-megabytes', flags['budget-megabytes']);
     const out = args.path.some(meansRun) ? await resultsFolder(flags) : '';
@@ -135,7 +131,7 @@ export class Check extends DspCommand {
       return meansRun(path) ? findRun(path, out) : path;
     });
     // Histories need no configuration file, so a broken one must not fail their check.
-    const needsConfig = flags.config !== undefined || paths.some(isFolder);
+    const needsConfig = flags.config !== undefined || paths.some(isDspFolder);
     const options = {
       checker: flags.checker,
       ...present({
@@ -157,7 +153,7 @@ export class Check extends DspCommand {
         memoryBytesMax: (megabytes ?? megabytesDefault) * 2 ** 20,
       },
     };
-    if (flags.report !== undefined && (paths.length !== 1 || isFolder(paths[0]!)))
+    if (flags.report !== undefined && (paths.length !== 1 || isDspFolder(paths[0]!)))
       throw usageError(
         '--report takes only one history file',
         'a run has its report in its folder; dsp report renders it again',
@@ -170,8 +166,8 @@ export class Check extends DspCommand {
       );
     // A checker that is a pattern's invariant checks all files together, as the nodes' traces.
     if (
-      checkerOf(options) !== 'linearizable' &&
-      !paths.some((path) => path === standardInput || isFolder(path))
+      selectedChecker(options) !== 'linearizable' &&
+      !paths.some((path) => path === standardInput || isDspFolder(path))
     ) {
       const { checkTraces, judgesTraces } = await import('../check-traces.ts');
       if (judgesTraces(flags.checker)) {
@@ -182,7 +178,9 @@ export class Check extends DspCommand {
         return exitStatusOfRows([row]);
       }
     }
-    await using judge = openJudge({ ...options.budget, stdin: piped > 0 ? 'inherit' : 'ignore' });
+    await using judge = judgingSmallFilesHere(
+      openJudge({ ...options.budget, stdin: piped > 0 ? 'inherit' : 'ignore' }),
+    );
     const rows: CheckRow[] = [];
     let reportStatus: number = exitStatus.valid;
     for (const path of paths) {
@@ -191,7 +189,7 @@ export class Check extends DspCommand {
       if (row.verdict === 'error') printError(row);
       else if (flags.report !== undefined) {
         const { writeCheckReport } = await import('../check-report.ts');
-        const reportOptions = { ...options, checker: checkerOf(options) };
+        const reportOptions = { ...options, checker: selectedChecker(options) };
         reportStatus = await writeCheckReport(row, reportOptions, flags.report);
       }
     }

@@ -1,4 +1,8 @@
 /** Formats numbers for sentences. */
 
 /** With thousands separators: `1,033`. */
-export const grouped = (count: number): string => count.toLocaleString('en');
+export function grouped(count: number): string {
+  // The first use of a locale takes longer than checking a short history.
+  if (Number.isSafeInteger(count)) return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',');
+  return count.toLocaleString('en');
+}

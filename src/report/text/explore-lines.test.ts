@@ -9,7 +9,7 @@ import type { JudgedRun } from './judged-run.ts';
 import { junitXml } from './junit.ts';
 import { summaryMarkdown } from './summary.ts';
 import { closingText, plain, showText } from './terminal.ts';
-import { failedCheck } from '../../judge/run-checks.ts';
+import { failedCheck } from '../../judge/unfinished.ts';
 
 const race = (kept: number): Mark[] => depositRace((balance) => ({ balance }), kept);
 
