@@ -1,9 +1,5 @@
 #!/usr/bin/env node
 // The launcher. Its syntax is old on purpose, so that a Node which cannot run dsp can still say so, and say what to do.
-import { existsSync, lstatSync, mkdirSync } from 'fs';
-import { tmpdir, userInfo } from 'os';
-import { join } from 'path';
-import { fileURLToPath } from 'url';
 
 // Of the harness's failure: only a command that has come to its end leaves another.
 process.exitCode = 70;
@@ -25,15 +21,9 @@ if (major < needed) {
   process.exitCode = 69;
 } else {
   defineUserVariables();
-  void import('node:module')
-    .then(function (nodeModule) {
-      // Nodes, Toxiproxy and checks are processes of their own: with the same cache they start in half the time.
-      var folder = process.env.NODE_COMPILE_CACHE || cacheFolder();
-      if (folder !== undefined) {
-        var cache = nodeModule.enableCompileCache(folder);
-        if (cache.status === nodeModule.constants.compileCacheStatus.ENABLED)
-          process.env.NODE_COMPILE_CACHE = cache.directory;
-      }
+  void Promise.resolve()
+    .then(function () {
+      enableCompileCache();
       return mainModule();
     })
     .then(function (url) {
@@ -50,11 +40,26 @@ if (major < needed) {
     });
 }
 
+// An `import` of a built-in module would also load all its lazy parts, such as the streams of `fs`.
+function builtIn(name) {
+  return process.getBuiltinModule(name);
+}
+
+// Nodes, Toxiproxy and checks are processes of their own: with the same cache they start in half the time.
+function enableCompileCache() {
+  var folder = process.env.NODE_COMPILE_CACHE || cacheFolder();
+  if (folder === undefined) return;
+  var nodeModule = builtIn('module');
+  var cache = nodeModule.enableCompileCache(folder);
+  if (cache.status === nodeModule.constants.compileCacheStatus.ENABLED)
+    process.env.NODE_COMPILE_CACHE = cache.directory;
+}
+
 // A container may run under a user id without a passwd entry. oclif and testcontainers look that entry up while they
 // load, and throw, unless these variables are set. Docker gives such a user the same home.
 function defineUserVariables() {
   try {
-    userInfo();
+    builtIn('os').userInfo();
   } catch {
     process.env.HOME = process.env.HOME || '/';
     process.env.SHELL = process.env.SHELL || '/bin/sh';
@@ -66,9 +71,9 @@ function mainModule() {
   var root = new URL('..', import.meta.url);
   var source = new URL('src/cli/main.ts', root);
   var built = new URL('dist/src/cli/main.js', root);
-  if (!existsSync(source)) return built;
+  if (!builtIn('fs').existsSync(source)) return built;
   return import(new URL('src/cli/build-stamp.ts', root).href).then(function (stamp) {
-    return stamp.isBuildCurrent(fileURLToPath(root)) ? built : source;
+    return stamp.isBuildCurrent(builtIn('url').fileURLToPath(root)) ? built : source;
   });
 }
 
@@ -76,12 +81,12 @@ function mainModule() {
 // made, as in /proc, Node would try forever.
 function cacheFolder() {
   var uid = process.getuid && process.getuid();
-  var folder = join(tmpdir(), 'node-compile-cache-' + uid);
+  var folder = builtIn('path').join(builtIn('os').tmpdir(), 'node-compile-cache-' + uid);
   try {
-    mkdirSync(folder, 0o700);
+    builtIn('fs').mkdirSync(folder, 0o700);
   } catch (error) {
     if (error.code !== 'EEXIST') return undefined;
   }
-  var found = lstatSync(folder);
+  var found = builtIn('fs').lstatSync(folder);
   return found.isDirectory() && found.uid === uid && (found.mode & 0o77) === 0 ? folder : undefined;
 }

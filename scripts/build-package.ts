@@ -5,10 +5,14 @@
  * module is there once in a process.
  */
 import { cp, glob, rm } from 'node:fs/promises';
-import { dirname, join, posix, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
-import { type Plugin, rolldown } from 'rolldown';
+import { rolldown } from 'rolldown';
+import { lazyBuiltIns } from './bundle/built-ins.ts';
+import { libraries } from './bundle/libraries.ts';
+import { ownUrls } from './bundle/own-urls.ts';
+import { startupChunks } from './bundle/startup-chunks.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 /** Sources that dsp builds on the user's machine. */
@@ -48,13 +52,17 @@ async function bundle(folder: string): Promise<void> {
   await using build = await rolldown({
     cwd: root,
     input: Object.fromEntries([...entries, ...found].map((path) => [withoutEnding(path), path])),
-    external: /^[^./]/,
+    // oclif's own check of Node's version looks for its package.json, and the launcher has one.
+    transform: { define: { 'process.env.OCLIF_DISABLE_ENGINE_WARNING': '"true"' } },
+    preserveEntrySignatures: 'allow-extension',
     platform: 'node',
-    plugins: [ownUrls()],
+    plugins: [libraries(), ownUrls(root), lazyBuiltIns()],
   });
   const { output } = await build.write({
     dir: folder,
     chunkFileNames: 'src/shared/[name].js',
+    codeSplitting: { groups: [startupChunks(root)] },
+    comments: false,
     sourcemap: 'hidden',
     // The folder is moved to `dist` afterwards.
     sourcemapPathTransform: (source, map) =>
@@ -68,27 +76,3 @@ async function bundle(folder: string): Promise<void> {
 }
 
 const withoutEnding = (path: string): string => path.slice(0, -'.ts'.length);
-
-/** A module finds the files beside it by its URL; it keeps the one that it would have alone. */
-function ownUrls(): Plugin {
-  return {
-    name: 'own-urls',
-    // Both keep every line in its place, and so the source map.
-    transform: (code, id) => ({
-      code: code.replaceAll('import.meta.url', `${placeholder}(${JSON.stringify(placeOf(id))})`),
-      map: null,
-    }),
-    renderChunk: (code, { fileName }) => ({
-      code: code.replace(placeholders, (_, place: string) => {
-        const from = posix.relative(dirname(fileName), place);
-        return `new URL(${JSON.stringify(from)}, import.meta.url).href`;
-      }),
-      map: null,
-    }),
-  };
-}
-
-const placeOf = (id: string): string => `${withoutEnding(relative(root, id))}.js`;
-
-const placeholder = '__urlOfModule';
-const placeholders = new RegExp(`${placeholder}\\("([^"]+)"\\)`, 'g');

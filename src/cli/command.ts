@@ -9,7 +9,7 @@ export abstract class DspCommand extends Command {
   /** Resolves to the exit status. */
   abstract override run(): Promise<number>;
 
-  /** Leaves errors to `main`; oclif would print them a second time. */
+  /** Leaves errors to `runCommand`; oclif would print them a second time. */
   protected override async catch(error: Error): Promise<void> {
     throw error;
   }

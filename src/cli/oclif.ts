@@ -2,19 +2,20 @@
  * Loads oclif's configuration from package.json, with paths changed to the sources when dsp runs
  * from them.
  */
-import { readFileSync } from 'node:fs';
 import { Config, settings, type Interfaces } from '@oclif/core';
 import { runsFromSources } from '../core/host/origin.ts';
-import { loadCommands } from './commands/index.ts';
-import { packageFolder } from './package-folder.ts';
+import { isOwnCommand, loadCommands } from './commands/index.ts';
+import { packageFolder, readManifest } from './package-folder.ts';
 
 /** Loads the commands that `argv` names, or all of them without it. */
 export async function loadOclif(argv?: readonly string[]): Promise<Config> {
   await loadCommands(argv);
   // With NODE_ENV=test oclif would look for ts-node, but Node itself runs the sources.
   settings.enableAutoTranspile = false;
-  const text = readFileSync(new URL('package.json', packageFolder), 'utf8');
-  const pjson = JSON.parse(text, runsFromSources ? toSourcePath : undefined) as Interfaces.PJSON;
+  const reviver = runsFromSources ? toSourcePath : undefined;
+  const pjson = JSON.parse(readManifest(), reviver) as Interfaces.PJSON;
+  // The plugins only add the commands `help` and `autocomplete`, and load a second copy of oclif.
+  if (isOwnCommand(argv?.[0])) pjson.oclif.plugins = [];
   return Config.load({ root: packageFolder.pathname, pjson, isRoot: true });
 }
 

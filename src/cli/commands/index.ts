@@ -24,18 +24,25 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   toxiproxy: async () => (await import('./toxiproxy.ts')).Toxiproxy,
 };
 
+export const isOwnCommand = (name: string | undefined): boolean =>
+  name !== undefined && Object.hasOwn(loaders, name);
+
 /** Filled by `loadCommands`, before oclif reads it. */
 export const commands: Record<string, Command.Class> = {};
 
 /**
- * Loads only the commands that `argv` names; the others get a stub with their summary. Some
- * commands import every pattern, which takes longer than most commands take to run. Without `argv`,
- * and for shell completion, all are loaded.
+ * Loads only the commands that `argv` names. Some commands import every pattern, which takes longer
+ * than most commands take to run. Without `argv`, and for shell completion, all are loaded.
  */
 export async function loadCommands(argv?: readonly string[]): Promise<void> {
   const all = argv === undefined || argv[0] === 'autocomplete';
-  for (const name of Object.keys(loaders) as CommandName[])
-    commands[name] = all || argv.includes(name) ? await loaders[name]() : summaryOnly(name);
+  for (const name of Object.keys(loaders) as CommandName[]) {
+    if (all || argv.includes(name)) commands[name] = await loaders[name]();
+    // oclif sorts several commands by locale, and loading that takes a tenth of a short command.
+    else if (isOwnCommand(argv[0])) delete commands[name];
+    // The help and the hint for an unknown command list the others.
+    else commands[name] = summaryOnly(name);
+  }
 }
 
 function summaryOnly(name: CommandName): Command.Class {

@@ -1,0 +1,46 @@
+/**
+ * The libraries that the package's build includes. Nearly every process of dsp needs them, and
+ * loading their hundreds of files would take several times as long as Node takes to start.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { join } from 'node:path';
+import type { Plugin } from 'rolldown';
+
+const included = new Set(['@oclif/core', 'execa', 'zod']);
+/** oclif loads these only to compile a plugin's TypeScript, or under Yarn's Plug'n'Play. */
+const optional = new Set(['typescript', 'pnpapi']);
+
+const isInLibrary = (file: string): boolean => file.includes('/node_modules/');
+
+/** Bundles the included libraries with their dependencies, and writes their licences. */
+export const libraries = (): Plugin => ({
+  name: 'libraries',
+  resolveId: {
+    filter: { id: /^[^./\0]/ },
+    handler(name, importer) {
+      if (isBuiltin(name)) return { id: name.replace(/^(node:)?/, 'node:'), external: true };
+      if (importer === undefined) return undefined;
+      const isIncluded = isInLibrary(importer) ? !optional.has(name) : included.has(name);
+      return isIncluded ? undefined : { id: name, external: true };
+    },
+  },
+  generateBundle(_, bundle) {
+    const files = Object.values(bundle).flatMap((each) =>
+      each.type === 'chunk' ? each.moduleIds : [],
+    );
+    const folders = new Set(files.filter(isInLibrary).map(packageFolderOf));
+    const source = [...new Set([...folders].map(noticeOf))].toSorted().join('\n\n');
+    this.emitFile({ type: 'asset', fileName: 'THIRD-PARTY-NOTICES.txt', source });
+  },
+});
+
+const packageFolderOf = (file: string): string =>
+  /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(file)![0];
+
+function noticeOf(folder: string): string {
+  const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+  const { name, version, license } = JSON.parse(read('package.json')) as Record<string, string>;
+  const files = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file));
+  return [`=== ${name} ${version} (${license}) ===`, ...files.map(read)].join('\n\n');
+}
