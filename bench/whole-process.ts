@@ -1,42 +1,53 @@
 /**
- * CPU seconds from the start of a process to the verdict on a key-value log of a million
- * operations: `npm run bench:whole-process -- [OPERATIONS]`.
+ * CPU seconds of whole processes of the packed package, beside a peer:
+ * `npm run bench:whole-process -- [OPERATIONS] [ROUNDS]`, by default a million and 5.
  *
- * Compares Porcupine with a hand-written reader, a short program that uses the package, and `dsp
- * check`: the best of three runs, with peak memory. Then the same for the etcd logs that come with
- * Porcupine, without and with counterexamples.
+ * - The start of dsp, beside a bare Node.
+ * - Two key-value logs, beside Porcupine with a reader that was written for them.
+ * - The etcd logs that come with Porcupine: their verdicts, and dsp's counterexamples beside
+ *   Porcupine's visualizations.
  */
-import { execFileSync } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { builtDsp } from './built-dsp.ts';
-import { hasIt, openPorcupine } from './porcupine.ts';
+import { installPacked } from './packed.ts';
+import { hasIt, openPorcupine, type Porcupine } from './porcupine.ts';
+import { compare, type Contender } from './side-by-side.ts';
 import { simulatedHistory, type SimulatedHistory } from './simulated-history.ts';
 
-const operations = Number(process.argv[2] ?? 1_000_000);
-const root = fileURLToPath(new URL('..', import.meta.url));
+const [operations = 1_000_000, rounds = 5] = process.argv.slice(2).map(Number);
+const project = mkdtempSync(join(tmpdir(), 'dsp-bench-'));
 
-const program = `
-  import { checkHistory, linearizable, readHistoryFile } from 'dsp-harness';
-  const history = readHistoryFile(process.argv[1], 'porcupine-kv');
-  const { verdict } = await checkHistory(linearizable('kv'), history);
-  console.log(verdict.verdict, process.resourceUsage().maxRSS);
-`;
-const logsProgram = (counterexamples: boolean) => `
-  import { readdirSync } from 'node:fs';
-  import { checkHistory, linearizable, readHistoryFile } from 'dsp-harness';
-  const checker = linearizable('cas-register', { counterexamples: ${counterexamples} });
-  let invalid = 0;
-  // Log 095 is empty.
-  for (const name of readdirSync(process.argv[1])) {
-    if (!name.endsWith('.log') || name.includes('095')) continue;
-    const history = readHistoryFile(process.argv[1] + '/' + name, 'jepsen-log');
-    if ((await checkHistory(checker, history)).verdict.verdict === 'invalid') invalid++;
-  }
-  console.log(invalid, process.resourceUsage().maxRSS);
-`;
+const firstWord = (stdout: string): string => /^[\w-]*/.exec(stdout)![0];
+
+const contender = (name: string, ...command: string[]): Contender => ({
+  name,
+  command,
+  verdictOf: firstWord,
+});
+
+/** A program that uses the package, and prints how many of its files are not linearizable. */
+function library(name: string, checker: string, ...files: string[]): Contender {
+  const program = `
+    import { checkHistory, linearizable, readHistoryFile } from 'dsp-harness';
+    const checker = ${checker};
+    let invalid = 0;
+    for (const file of process.argv.slice(1))
+      if ((await checkHistory(checker, readHistoryFile(file))).verdict.verdict !== 'valid') invalid++;
+    console.log(invalid);
+  `;
+  return contender(name, process.execPath, '--input-type=module', '--eval', program, ...files);
+}
 
 function writeLog(path: string, options: Partial<SimulatedHistory>): void {
   const file = openSync(path, 'w');
@@ -53,74 +64,71 @@ function writeLog(path: string, options: Partial<SimulatedHistory>): void {
   closeSync(file);
 }
 
-/** The last line of the shell's `times` has the user and system time of all its descendants. */
-const childSeconds = (output: string): number =>
-  [...output.matchAll(/(\d+)m([\d.]+)s/g)]
-    .slice(-2)
-    .reduce((sum, [, minutes, seconds]) => sum + Number(minutes) * 60 + Number(seconds), 0);
-
-/** The command must print a verdict, and may print its peak memory in kilobytes. */
-function measure(file: string, ...args: string[]) {
-  const runs = [1, 2, 3].map(() => {
-    const output = execFileSync('sh', ['-c', '"$@" && times', 'sh', file, ...args], {
-      encoding: 'utf8',
-      cwd: root,
-    });
-    const [, verdict, kilobytes] = /^(\w+)(?:: | (\d+)$)/m.exec(output) ?? [];
-    return {
-      verdict: verdict ?? output,
-      seconds: childSeconds(output),
-      megabytes: Number(kilobytes) / 1024,
-    };
-  });
-  const seconds = Math.min(...runs.map((run) => run.seconds));
-  return { ...runs[0]!, seconds };
+function compareStarts(dsp: readonly string[]): void {
+  const tiny = join(project, 'tiny.txt');
+  writeLog(tiny, { operations: 20, values: 5, compareAndSets: 0 });
+  writeFileSync(join(project, 'empty.js'), '');
+  const contenders = [
+    contender('node empty.js', process.execPath, 'empty.js'),
+    contender('dsp --version', ...dsp, '--version'),
+    contender('dsp check, 20 operations', ...dsp, 'check', tiny, '--model', 'kv'),
+  ];
+  // Short processes vary more.
+  compare('the start', contenders, 8 * rounds, project);
 }
 
-type Measured = ReturnType<typeof measure>;
-
-const measureModule = (text: string, path: string): Measured =>
-  measure(process.execPath, '--input-type=module', '--eval', text, path);
-
-function show(name: string, { verdict, seconds, megabytes }: Measured, theirs?: Measured): void {
-  const ratio = theirs === undefined ? '' : `${(theirs.seconds / seconds).toFixed(1)}×`;
-  const memory = Number.isNaN(megabytes) ? '' : `${megabytes.toFixed(0)} MB`;
-  console.log(
-    `  ${name.padEnd(20)}${verdict.padEnd(8)}${seconds.toFixed(2).padStart(6)} s${memory.padStart(10)}${ratio.padStart(8)}`,
-  );
-}
-
-const logs: readonly [string, Partial<SimulatedHistory>][] = [
+const largeLogs: readonly [string, Partial<SimulatedHistory>][] = [
   ['10,000 keys, 5 values', { values: 5, operationsPerKey: 100, keysAtATime: 10_000 }],
   ['100 keys, unique values', { operationsPerKey: 10_000, keysAtATime: 100, clients: 100 }],
 ];
 
-const rival = await openPorcupine();
-await using porcupine = hasIt(rival) ? rival : undefined;
-const folder = mkdtempSync(join(tmpdir(), 'dsp-bench-'));
-try {
-  if (!hasIt(rival)) console.warn(`!!! ${rival.missing}; only our own times are measured`);
-  for (const [name, options] of logs) {
-    const path = join(folder, 'log.txt');
+function compareLargeLogs(dsp: readonly string[], porcupine: Porcupine | undefined): void {
+  const path = join(project, 'log.txt');
+  for (const [title, options] of largeLogs) {
     writeLog(path, { ...options, operations, compareAndSets: 0 });
-    console.log(name);
-    const theirs = porcupine && measure(porcupine.program, path);
-    if (theirs !== undefined) show('Porcupine', theirs);
-    show('dsp, as a library', measureModule(program, path), theirs);
-    show(
-      'dsp check',
-      measure(process.execPath, ...builtDsp('check', path, '--model', 'kv')),
-      theirs,
-    );
+    const contenders = [
+      ...(porcupine === undefined ? [] : [contender('Porcupine', porcupine.program, path)]),
+      contender('dsp check', ...dsp, 'check', path, '--model', 'kv'),
+      library('dsp as a library', `linearizable('kv')`, path),
+    ];
+    compare(`${operations} operations on ${title}`, contenders, rounds, project);
   }
-  if (porcupine !== undefined) {
-    const logsFolder = join(porcupine.moduleFolder, 'test_data', 'jepsen');
-    console.log('102 etcd logs, how many are violations');
-    const theirs = measure(porcupine.program, logsFolder);
-    show('Porcupine', theirs);
-    show('dsp, verdicts', measureModule(logsProgram(false), logsFolder), theirs);
-    show('dsp, with examples', measureModule(logsProgram(true), logsFolder), theirs);
-  }
+}
+
+function compareEtcdLogs(dsp: readonly string[], { program, moduleFolder }: Porcupine): void {
+  const folder = join(moduleFolder, 'test_data', 'jepsen');
+  // One of them is empty.
+  const logs = globSync(join(folder, '*.log')).filter((log) => statSync(log).size > 0);
+  const pages = join(project, 'pages');
+  mkdirSync(pages);
+  const verdicts = [
+    contender('Porcupine', program, folder),
+    library(
+      'dsp as a library',
+      `linearizable('cas-register', { counterexamples: false })`,
+      ...logs,
+    ),
+  ];
+  compare(`${logs.length} etcd logs, how many are violations`, verdicts, rounds, project);
+  const explained = [
+    contender('Porcupine with visualizations', program, folder, pages),
+    {
+      ...contender('dsp check', ...dsp, 'check', ...logs, '--model', 'cas-register'),
+      verdictOf: (stdout: string) => String(stdout.match(/^invalid/gm)?.length),
+    },
+    library('dsp as a library', `linearizable('cas-register')`, ...logs),
+  ];
+  compare('the same with counterexamples', explained, rounds, project);
+}
+
+try {
+  const rival = await openPorcupine();
+  await using porcupine = hasIt(rival) ? rival : undefined;
+  if (!hasIt(rival)) console.warn(`!!! ${rival.missing}; only our own times are measured`);
+  const dsp = [process.execPath, await installPacked(project)];
+  compareStarts(dsp);
+  compareLargeLogs(dsp, porcupine);
+  if (porcupine !== undefined) compareEtcdLogs(dsp, porcupine);
 } finally {
-  rmSync(folder, { recursive: true });
+  rmSync(project, { recursive: true });
 }
