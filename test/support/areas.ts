@@ -40,7 +40,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * With `npm test` and the selftest, these have a passing and a failing case of every checker,
- * nemesis and runtime. A file that joins them must fit into the 15 minutes.
+ * nemesis and runtime. A file that joins them must fit into the 20 minutes.
  */
 const quick = [
   e2e(`actions assertions calm disk-habits docker every-nemesis failed-tests first-screen
