@@ -5,23 +5,17 @@
  * it has only that pattern's rows. `test/docs-tables.test.ts` fails if a table is out of date.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { nemeses } from '../nemeses/registry.ts';
 import { patterns } from '../nodes/patterns/registry.ts';
-import type { CallInfo, CallTable } from '../src/core/seams/calls.ts';
-import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Pattern } from '../src/core/seams/pattern.ts';
 import type { BugTrigger } from '../src/core/seams/system.ts';
 import { nodeEvents, type EventLabels } from '../src/core/model/trace.ts';
-import type { Workload } from '../src/core/seams/workload.ts';
-import { missingCapabilities, type NodeKind } from '../src/runtimes/capabilities.ts';
-import { type RuntimeEntry, runtimes } from '../src/run/plan/runtimes.ts';
-import { workloads } from '../workloads/registry.ts';
 import { readApplications } from './applications/manifest.ts';
 import { defectsTable, passesTable } from './applications/tables.ts';
 import { highlights, trackRecord } from './examples/track-record.ts';
 import { shippedPages } from './reference/pages.ts';
-
-type Row = readonly string[];
+import { callsTable } from './tables/calls.ts';
+import { code, codes, codesOrDash, type Row } from './tables/cells.ts';
+import { nemesesTable, nemesisLimitsTable, partitionShapesTable } from './tables/nemeses.ts';
 
 type Entries = readonly (readonly [string, Pattern])[];
 
@@ -29,20 +23,19 @@ const all: Entries = Object.entries(patterns);
 
 const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
   patterns: (entries) => [
-    ['pattern', 'in one sentence', 'tested in', 'workload', 'faults', 'invariants'],
-    ...entries.map(([name, { description, system, workload, nemeses, invariants }]) => [
+    ['pattern', 'in one sentence', 'tested in', 'workload', 'faults'],
+    ...entries.map(([name, { description, system, workload, nemeses }]) => [
       existsSync(pageOf(name)) ? `[${code(name)}](../patterns/${name}.md)` : code(name),
       description,
       code(system),
       code(workload),
       codes(nemeses),
-      codes(invariants.map((invariant) => invariant.name)),
     ]),
   ],
   invariants: (entries) => [
-    ['invariant', 'claim'],
+    ['invariant', 'claim', 'events that it reads'],
     ...entries.flatMap(([, { invariants }]) =>
-      invariants.map(({ name, description }) => [code(name), description]),
+      invariants.map(({ name, description, reads }) => [code(name), description, codes(reads)]),
     ),
   ],
   bugs: (entries) => [
@@ -51,8 +44,8 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
       Object.entries(bugs).map(([bug, { mistake, shows }]) => [
         code(`${name}/${bug}`),
         mistake,
-        codes(shows.under),
-        codes(runWith(shows, options)),
+        codesOrDash(shows.under),
+        codesOrDash(runWith(shows, options)),
         codes(shows.as),
       ]),
     ),
@@ -62,56 +55,30 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
     ...eventRows('every node', nodeEvents),
     ...entries.flatMap(([name, { events }]) => eventRows(code(name), events)),
   ],
-  nemeses: () => [
-    ['nemesis', 'what it does', 'options'],
-    ...Object.entries<Nemesis>(nemeses).map(([name, { description, options, needs }]) => [
-      code(name),
-      // The page explains the targets once, below the table.
-      description.replace(/ \(targets: [^)]*\)/, '') + restrictionsOf(needs),
-      codes(Object.keys(options)),
-    ]),
-  ],
-  calls: () => [
-    ['workload', 'call', 'what it does', 'returns'],
-    ...Object.values<Workload>(workloads).flatMap(({ name, calls, substitute }) =>
-      Object.entries<CallInfo>(calls as CallTable<Record<string, unknown>>).map(
-        ([call, { takes, description, optional, returns }], at) => [
-          at > 0 ? '' : `${code(name)}${substitute === undefined ? '' : ' ¹'}`,
-          code(`${call}(${[takes, 'signal'].filter(Boolean).join(', ')})`),
-          optional === true ? `${description} (may be missing)` : description,
-          returns.description,
-        ],
-      ),
-    ),
-  ],
+  nemeses: nemesesTable,
+  nemesisLimits: nemesisLimitsTable,
+  partitionShapes: partitionShapesTable,
+  calls: callsTable,
   applicationDefects: () => defectsTable(readApplications()),
   applicationPasses: () => passesTable(readApplications()),
   trackRecord,
   highlights,
 };
 
-const runtimesFor = (kind: NodeKind, needs: Nemesis['needs']): readonly string[] =>
-  Object.entries<RuntimeEntry>(runtimes)
-    .filter(([, runtime]) => missingCapabilities(runtime, kind, needs).length === 0)
-    .map(([name]) => name);
+const eventsOfInvariants: ReadonlySet<string> = new Set(
+  all.flatMap(([, { invariants }]) => invariants.flatMap(({ reads }) => reads)),
+);
 
-/** Empty for a fault that works everywhere, and for Maelstrom's, whose descriptions say so. */
-function restrictionsOf(needs: Nemesis['needs']): string {
-  const forServers = runtimesFor('server', needs);
-  if (forServers.length === 0) return '';
-  const missing = Object.keys(runtimes).filter((name) => !forServers.includes(name));
-  const isForDemos = runtimesFor('program', needs).length > 0;
-  const exceptions = [...missing.map(code), ...(isForDemos ? [] : ['the demo systems'])];
-  return exceptions.length === 0 ? '' : `; not in ${exceptions.join(' or ')}`;
-}
-
+/** Only the events that an invariant reads, because a user's nodes need to write no others. */
 const eventRows = (tracedBy: string, events: EventLabels): readonly Row[] =>
-  Object.entries(events).map(([name, { fields, description }], at) => [
-    at > 0 ? '' : tracedBy,
-    code(name),
-    codes(Object.keys(fields)),
-    description,
-  ]);
+  Object.entries(events)
+    .filter(([name]) => eventsOfInvariants.has(name))
+    .map(([name, { fields, description }], at) => [
+      at > 0 ? '' : tracedBy,
+      code(name),
+      codesOrDash(Object.keys(fields)),
+      description,
+    ]);
 
 /** What a bug needs beside its pattern's workload and the default options. */
 const runWith = (shows: BugTrigger, options: Pattern['options']): readonly string[] => [
@@ -119,9 +86,6 @@ const runWith = (shows: BugTrigger, options: Pattern['options']): readonly strin
   ...(shows.faultSeconds === undefined ? [] : [`--fault-seconds ${shows.faultSeconds.join('-')}`]),
   ...Object.entries({ ...options, ...shows.options }).map((option) => option.join('=')),
 ];
-
-const code = (text: string): string => `\`${text}\``;
-const codes = (texts: readonly string[]): string => texts.map(code).join(', ') || '–';
 
 const root = new URL('../', import.meta.url);
 const pageOf = (pattern: string): URL => new URL(`docs/patterns/${pattern}.md`, root);
