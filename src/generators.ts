@@ -1,6 +1,5 @@
 /**
- * The generators that workloads are built from, for workloads of one's own. See
- * docs/guides/generators.md.
+ * The building blocks for the `generator` of a custom workload. See docs/guides/generators.md.
  */
 export { any } from './core/generator/any.ts';
 export { eachThread } from './core/generator/each-thread.ts';

@@ -9,6 +9,6 @@ export const gateFlags = {
   'fail-on': Flags.string({
     helpValue: 'invalid',
     summary:
-      'the verdicts that fail the command; errors always do; warning for warnings; in a campaign also unreached, for a sometimes() that no run satisfied [invalid,unknown]',
+      'the results that fail the command, comma-separated: invalid, unknown, warning, and in a campaign unreached (a sometimes() that no run satisfied); errors always fail it [invalid,unknown]',
   }),
 };

@@ -43,12 +43,12 @@ export const configSchema = z.strictObject({
   bug: names.default([]).describe('planted bugs, comma-separated or repeated (dsp list bugs)'),
   toxiproxy: name
     .default('auto')
-    .describe('what serves the links: auto, embedded, or the path of a toxiproxy-server'),
+    .describe('which Toxiproxy to use: auto, embedded, or the path of a toxiproxy-server'),
   network: z
     .enum(networkChoices)
     .default('auto')
     .describe(
-      "the network of your servers: own for each node its own, host for the host's (or Docker's), where they can reach your databases and the internet, auto for what works here",
+      "the network of your servers: own (a separate one for each node), host (the host's or Docker's, where they can reach your databases and the internet), or auto (separate if possible)",
     ),
   image: z
     .record(z.string(), name)

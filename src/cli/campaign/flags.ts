@@ -42,7 +42,7 @@ export const matrixFlags = {
   workload: matrixFlag('register', 'what clients do; repeatable, each is an entry of the matrix'),
   nemesis: matrixFlag(
     'partition,kill',
-    'kinds of faults used together; none; or all: each kind alone, then all together; repeatable, each is an entry of the matrix',
+    'kinds of faults to use together, comma-separated; none for no faults; all for each kind alone and then together; repeatable, each is an entry of the matrix',
   ),
 };
 
@@ -72,10 +72,10 @@ export const campaignFlags = {
   }),
   shard: Flags.string({
     helpValue: '1/4',
-    summary: 'make only part i of n equal parts of the runs; needs --seed',
+    summary: 'run only part i of n equal parts of the campaign; needs --seed',
   }),
   coverage: Flags.boolean({
-    summary: "count which of the nodes' JavaScript the runs enter; writes lcov and HTML",
+    summary: 'measure the code coverage of Node.js nodes; writes lcov and HTML',
   }),
   'stop-at-first': Flags.boolean({ summary: 'start no more runs after one that is not valid' }),
   keep: Flags.string({
@@ -99,7 +99,7 @@ export const campaignFlags = {
   merge: Flags.string({
     multiple: true,
     helpValue: 'FOLDER',
-    summary: 'make one campaign of the shards in or below these folders, and start no run',
+    summary: 'merge the shards in or below these folders into one campaign, and start no run',
   }),
 };
 

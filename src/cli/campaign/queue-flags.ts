@@ -9,7 +9,7 @@ const serverFlags = {
     'redis://HOST:6379',
     'the Redis or Valkey between campaigns and workers; rediss:// for TLS; the password may be in DSP_QUEUE_PASSWORD [DSP_QUEUE]',
   ),
-  'queue-ca': flag('ca.pem', "the private authority that signed the server's certificate"),
+  'queue-ca': flag('ca.pem', "the certificate of the private CA that signed the server's"),
   'queue-cert': flag('client.pem', 'the certificate of this client, if the server wants one'),
   'queue-key': flag('client.key', 'the key of that certificate'),
 };

@@ -20,7 +20,7 @@ export class Replay extends DspCommand {
   ];
   static override args = { run: runArgument };
   static override flags = {
-    times: Flags.string({ helpValue: '10', summary: 'how many runs to make [1]' }),
+    times: Flags.string({ helpValue: '10', summary: 'how often to repeat the run [1]' }),
     search: Flags.boolean({
       summary: 'if the failure does not recur, search variations of the run for it',
       exclusive: ['times'],

@@ -10,8 +10,8 @@ import type { Generator } from '../seams/generator.ts';
 import { done, updateChildren, operationStep, pending, replaceAt } from './step.ts';
 
 /**
- * A generator that is done is no longer drawn; the mix is done when all are. The default weight is
- * 1.
+ * Takes each operation from one of the generators, chosen at random by weight (default 1). A
+ * generator that is done is no longer drawn; the mix is done when all are.
  */
 export function mix(
   random: Random,

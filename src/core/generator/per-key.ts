@@ -25,7 +25,10 @@ export interface PerKeyOptions {
   readonly generator: (key: Key, n: number) => Generator;
 }
 
-/** Done when all keys are. If the next key has no operation yet, the generator waits for it. */
+/**
+ * Runs a separate generator for each key, with `window` keys taking turns at a time. Done when all
+ * keys are. If the next key has no operation yet, the generator waits for it.
+ */
 export function perKey(options: PerKeyOptions): Generator {
   if (!(options.window >= 1)) throw new RangeError(`a window of ${options.window} keys`);
   return turns(options, { slots: [], turn: 0, keysStarted: 0 });

@@ -15,10 +15,10 @@ export function synchronize(generator: Generator): Generator {
   return self;
 }
 
-/** Runs the generators in order, with a barrier before each of them, including the first. */
+/** Runs the generators in order. Each, even the first, waits for open operations to end. */
 export const phases = (...generators: readonly Generator[]): Generator =>
   sequence(generators.map(synchronize));
 
-/** `first`, a barrier, then `second`. Jepsen's `then`, in reading order. */
+/** Runs `first`, waits for its operations to end, and runs `second`, like Jepsen's `then`. */
 export const andThen = (first: Generator, second: Generator): Generator =>
   sequence([first, synchronize(second)]);

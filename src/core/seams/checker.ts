@@ -44,7 +44,7 @@ export interface NodeLog {
   readonly timeOf?: (line: number) => number | undefined;
 }
 
-/** A checker that a user may have written. */
+/** A custom checker, for the `checks` of a workload. */
 export interface OwnChecker extends Described {
   readonly name: string;
   /**

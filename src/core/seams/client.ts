@@ -32,9 +32,9 @@ export class OperationError extends Error {
 }
 
 export const ok = (value?: unknown): Completion => ({ type: 'ok', value });
-/** The operation definitely did not happen and never will. */
+/** The error to throw if the operation definitely did not happen and never will. */
 export const fail = (error: string): OperationError => new OperationError('fail', error);
-/** The outcome is unknown; the operation may still take effect. */
+/** The error to throw if the outcome is unknown, and the operation may still take effect. */
 export const info = (error: string): OperationError => new OperationError('info', error);
 
 /**

@@ -27,7 +27,7 @@ export type OptionValues<Option extends string = string> = Readonly<Record<strin
   readonly [Name in Option]?: string;
 };
 
-/** A node's status. The controller requests it directly, without a link. */
+/** A node's status. dsp requests it directly, so faults of links do not affect it. */
 export interface NodeStatus {
   readonly node: NodeId;
   readonly role: 'leader' | 'follower' | 'candidate' | 'member';

@@ -232,7 +232,7 @@ export interface ClientIdentity<Option extends string = string> {
   readonly options: OptionValues<Option>;
 }
 
-/** The parameters of a client's connection. */
+/** What a system's `connect` receives besides the address. */
 export interface ConnectContext<
   Option extends string = string,
   Port extends string = string,

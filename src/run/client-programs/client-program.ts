@@ -14,7 +14,7 @@ export type ClientCommand =
   | readonly string[]
   | ((context: { readonly options: OptionValues }) => readonly string[]);
 
-/** Of the built-in workloads' calls, it has those that the system `offers`. */
+/** The session of a client program. It has `call`, and the calls that the system `offers`. */
 export type ProgramSession = KnownCalls &
   LeaveCall &
   SessionFields & {

@@ -44,7 +44,10 @@ export interface ReadOptions {
 /** Names the standard input instead of a path; it can be read once. */
 export const standardInput = '-';
 
-/** Throws a `data` error with file and line. `-` is the standard input. */
+/**
+ * Reads a history file of dsp or another tool; `-` is the standard input. If it is unreadable, this
+ * throws a `data` error with the file and line.
+ */
 export function readHistoryFile(
   path: string,
   format: FormatChoice = 'auto',
