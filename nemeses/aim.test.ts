@@ -94,7 +94,7 @@ describe('without a target', () => {
   });
 
   test('a system that allows no faults is refused', () => {
-    expect(refusal(kill, {}, [role('db', { faults: false })])).toContain('nothing to strike');
+    expect(refusal(kill, {}, [role('db', { faults: false })])).toContain('nothing to target');
   });
 });
 

@@ -47,7 +47,7 @@ describe('kill.disk', () => {
   });
 
   test.each([
-    [{ 'kill.disk': 'empty', 'kill.target': 'minority' }, /strikes one node at a time/],
+    [{ 'kill.disk': 'empty', 'kill.target': 'minority' }, /targets one node at a time/],
     [{ 'kill.disk': 'kept,empty' }, /either kept or empty/],
     [{ 'kill.disk': 'emtpy' }, /emtpy is not known/],
   ])('%j is refused', (options, message) => {

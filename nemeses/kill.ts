@@ -100,7 +100,7 @@ function expandKeyword(keyword: string, layout: ClusterLayout): readonly string[
 function requireSingleNode(keyword: string, word: string): void {
   if (singleNodeTargets.includes(keyword)) return;
   throw usageError(
-    `option kill.target: kill.disk=empty strikes one node at a time, not ${word}`,
+    `option kill.target: kill.disk=empty targets one node at a time, not ${word}`,
     '--option kill.target=one,leader',
   );
 }

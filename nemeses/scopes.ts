@@ -85,7 +85,7 @@ export function allScopes(option: string, layout: ClusterLayout): readonly Targe
   const roles = faultRoles(layout);
   if (roles.length === 0)
     throw usageError(
-      `--nemesis ${option.split('.')[0]} has nothing to strike: every role has faults: false`,
+      `--nemesis ${option.split('.')[0]} has nothing to target: every role has faults: false`,
       '--nemesis none',
     );
   return roles.map((role) => ({ role, nodes: role.nodes, isNode: false }));

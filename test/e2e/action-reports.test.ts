@@ -100,7 +100,7 @@ test('queries that wait in a pool are drawn for their own actions, with their ow
   );
   expect(finding.story).toEqual([
     expect.stringMatching(/^award \d+ at api-1 .* and award \d+ at api-1 .* ran at the same time/),
-    'No fault struck their path while they ran.',
+    'No fault hit their path while they ran.',
   ]);
   for (const action of finding.story![0]!.match(/award \d+/g)!)
     expect(callsOf(finding, action)).toEqual([

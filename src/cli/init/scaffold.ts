@@ -41,7 +41,7 @@ export const exportLines = (
     '});',
   ].join('\n');
 
-const statusLines = `  // FILL IN: who leads, as this node sees it, by the name that dsp gave it ('n2'). Then faults can strike
+const statusLines = `  // FILL IN: who leads, as this node sees it, by the name that dsp gave it ('n2'). Then faults can target
   // the leader, and a run begins when all nodes follow the same one. Without leaders, delete this.
   status: async ({ host, port }, { signal }) => {
     const response = await fetch(\`http://\${host}:\${port}/status\`, { signal });

@@ -29,13 +29,13 @@ export function unreachable(nemesis: Nemesis, system: System): DspError | undefi
   if (onlyFor !== undefined && onlyFor !== system.name)
     return refusal(`is for the system ${onlyFor}`, `--system ${onlyFor}`);
   if (custom?.role !== undefined && !system.plannedRoles?.some(({ name }) => name === custom.role))
-    return refusal(`strikes the role ${custom.role}, which ${system.name} does not have`);
+    return refusal(`targets the role ${custom.role}, which ${system.name} does not have`);
   if (hasExternalRoles(system) && hasHostFaults(nemesis))
     return refusal('cannot reach clocks or disks in a system with running nodes', useCustom);
   const roles = (system.plannedRoles ?? []).filter(({ faults, job }) => faults && !job);
   const obstacles = roles.map(({ name }) => obstacleAt(name, nemesis, system));
   if (roles.length === 0 || obstacles.includes(undefined)) return undefined;
-  return refusal(`cannot strike ${system.name}: ${obstacles[0]!.why}`, obstacles[0]!.hint);
+  return refusal(`cannot target ${system.name}: ${obstacles[0]!.why}`, obstacles[0]!.hint);
 }
 
 /** Restricts the nemesis to the roles that it can target. */
@@ -84,7 +84,7 @@ function obstacleAt(
   options: Plan['options'] = {},
 ): Obstacle | undefined {
   if (custom?.role !== undefined && custom.role !== role)
-    return { why: `${family} strikes only ${custom.role}`, hint: `let ${custom.role} have faults` };
+    return { why: `${family} targets only ${custom.role}`, hint: `let ${custom.role} have faults` };
   // The remaining obstacles apply only to external roles. One node stands for all of the role.
   const [node] = Object.values(roles[role]?.external ?? {});
   if (node === undefined) return undefined;

@@ -89,7 +89,7 @@ describe('what cannot work is refused', () => {
     [{ workload: 'watch' }, {}, 'uses the whole store'],
     [{ workload: 'shop' }, {}, 'names its keys itself'],
     [{ nemesis: ['x'], runtime: 'sim' }, { nemeses: { x: custom } }, 'acts on real nodes'],
-    [{ nemesis: ['x'] }, { nemeses: { x: { ...custom, role: 'q' } } }, 'strikes the role q'],
+    [{ nemesis: ['x'] }, { nemeses: { x: { ...custom, role: 'q' } } }, 'targets the role q'],
     [{ nemesis: ['x'] }, { nemeses: { x: { ...custom, target: 'q' } } }, 'q is not known'],
     [
       { nemesis: ['x'] },

@@ -57,9 +57,9 @@ export function whyInapplicable(
 ): string | undefined {
   if (needsNextVersion && Object.values(roles).every(({ next }) => next === undefined))
     return `${family} needs a second version, and ${name} has none`;
-  if (needsLeader && leaderless) return `${family} strikes leaders, and ${name} has none`;
+  if (needsLeader && leaderless) return `${family} targets leaders, and ${name} has none`;
   if (needsLeader && plannedRoles?.some(mayElect) === false)
-    return `${family} strikes leaders, and ${name} has no replicated role that allows faults`;
+    return `${family} targets leaders, and ${name} has no replicated role that allows faults`;
   const missing = needsCalls.filter((call) => !offers.includes(call));
   return missing.length === 0
     ? undefined

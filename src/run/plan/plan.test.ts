@@ -115,7 +115,7 @@ describe('what cannot be is refused in one sentence, with what could', () => {
     ],
     [
       { system: 'quorum-store', nemesis: ['succession'] },
-      '--nemesis: succession strikes leaders, and quorum-store has none',
+      '--nemesis: succession targets leaders, and quorum-store has none',
       /^--nemesis partition$/,
     ],
     [

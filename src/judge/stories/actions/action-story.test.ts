@@ -13,7 +13,7 @@ import {
 
 const own = deposit(17, 'api-1', [100, 112]);
 const request = 'Client 17 at api-1: POST /deposits → 201, acknowledged after 12 ms.';
-const quiet = 'No fault struck its path while it ran.';
+const quiet = 'No fault hit its path while it ran.';
 const commit = 'the reply to COMMIT was lost (lost-reply api-1 → db)';
 
 describe('without its calls', () => {
@@ -117,7 +117,7 @@ describe('without its calls', () => {
     expect(story).toEqual([
       request,
       'duplicate-request sent it again at once, to api-2: POST /deposits → 200.',
-      'No other fault struck its path while it ran.',
+      'No other fault hit its path while it ran.',
     ]);
     expect(sequence!.map(({ to }) => to)).toEqual(['api-1', 'api-2', 'client 17', 'client 17']);
   });
@@ -129,7 +129,7 @@ describe('without its calls', () => {
     const rows = [own, deposit(18, 'api-2', [fromMs, 120])];
     expect(told('invariant-broken', [18, 17], rows)!.story).toEqual([
       `deposit 17 at api-1 (POST /deposits → 201) ${rest}`,
-      'No fault struck their path while they ran.',
+      'No fault hit their path while they ran.',
     ]);
   });
 
@@ -186,7 +186,7 @@ describe('without its calls', () => {
       const mark = { timeNs: 0, process: 'phase', type: 'info', f: 'invariant', value } as const;
       const sentence = (faults: typeof paused) =>
         told('invariant-broken', [17], [[mark], ...all, faults], {}, { markIndex: 0 })!.story![1];
-      expect(sentence(kill('db', 2200))).toMatch(/^No fault struck its path/);
+      expect(sentence(kill('db', 2200))).toMatch(/^No fault hit its path/);
       expect(sentence(lostReplies(...lost('COMMIT', 3)))).toContain('100 % met such a fault;');
     });
 

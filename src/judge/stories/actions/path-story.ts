@@ -87,7 +87,7 @@ export function pathStory(
   const hasOtherFault = delays.length > 0 || actions.some(({ copy }) => copy !== undefined);
   const duringSentence =
     named.length === 0
-      ? `No ${hasOtherFault ? 'other ' : ''}fault struck ${its} path while ${it} ran.`
+      ? `No ${hasOtherFault ? 'other ' : ''}fault hit ${its} path while ${it} ran.`
       : `On ${its} path while ${it}${andBackground} ran: ${descriptions.join('; ')}${more}.`;
   const sentences = [duringSentence, ...ownershipCaveat(named, actions, input)];
   if (after.length > 0) {
