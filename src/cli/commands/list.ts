@@ -5,6 +5,7 @@ import { DspCommand } from '../command.ts';
 import { listColumns, print, printJson } from '../output.ts';
 import { outFlag } from '../run-argument.ts';
 import { sections } from '../sections.ts';
+import { optionRows } from '../option-rows.ts';
 import { textTableLines } from '../table.ts';
 import { withSays } from '../../core/model/described.ts';
 import { loadConfig } from '../../config/load.ts';
@@ -67,9 +68,8 @@ export class List extends DspCommand {
   }
 }
 
-/** Options of the listed parts, each listed once. */
 function optionsOf(listed: readonly CatalogueEntry[]): string[] {
-  const rows = Object.entries(Object.assign({}, ...listed.map(({ options }) => options)) as object);
+  const rows = optionRows(listed);
   return rows.length === 0
     ? []
     : ['', 'options (--option NAME=VALUE)', ...textTableLines(rows, '  ')];
