@@ -6,10 +6,9 @@
  *     npm run examples                     all whose servers are installed
  *     npm run examples -- mongodb kafka    these
  *     npm run examples -- --fast           those that CI runs, without the gallery
- *     npm run examples -- --write          also records versions and times for
- *     docs/start/track-record.md npm run examples -- services         the gallery, or one of its
- *     folders: lost-update npm run examples -- services --runs 10 --fix-runs 5 --jobs 2
- *     repeated, two at a time
+ *     npm run examples -- --write          also records versions and times for the track record
+ *     npm run examples -- services         the gallery, or one of its folders: lost-update
+ *     npm run examples -- services --runs 10 --fix-runs 5 --jobs 2      repeated, two at a time
  */
 import { writeFileSync } from 'node:fs';
 import { execa } from 'execa';

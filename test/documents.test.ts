@@ -6,8 +6,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { nemeses } from '../nemeses/registry.ts';
 import { type Page, readPages, shippedPages } from '../scripts/reference/pages.ts';
+import { catalogue } from '../src/cli/catalogue.ts';
 import { exampleCommand, readExamples } from '../src/cli/init/examples.ts';
+import { builtIn } from '../src/run/plan/definitions.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -155,5 +158,13 @@ test('the README has at most 120 lines, and the written manual at most 45,000 wo
   expect(readFileSync(join(root, 'README.md'), 'utf8').split('\n').length).toBeLessThanOrEqual(120);
   expect(written.flatMap(({ text }) => text.match(/\S+/g) ?? []).length).toBeLessThanOrEqual(
     45_000,
+  );
+});
+
+test('the README counts the faults, checkers and planted bugs that dsp lists', () => {
+  const { checkers, bugs } = catalogue(builtIn);
+  const faults = Object.keys(nemeses);
+  expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(
+    `${faults.length} kinds of fault, ${checkers.length} checkers, and ${bugs.length} planted bugs`,
   );
 });

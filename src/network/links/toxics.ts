@@ -1,7 +1,4 @@
-/**
- * Toxics with their names in Toxiproxy's HTTP API, typed by their kind. docs/internals/toxiproxy.md
- * describes their effects.
- */
+/** Toxics with their names in Toxiproxy's HTTP API, typed by their kind. */
 
 export type ToxicSettings =
   | {
