@@ -39,10 +39,17 @@ interface LinkTotals extends Link {
 interface Session {
   readonly totals: LinkTotals;
   readonly subscriptions: Set<string>;
-  transaction?: Omit<IdleTransaction, 'shape'> | undefined;
+  transaction?: OpenTransaction | undefined;
+}
+
+interface OpenTransaction {
+  id: number;
+  /** The candidates for `shownStatement`, oldest first. Most are never classified. */
+  statements: OpenExchange[];
 }
 
 const pollsMax = 200;
+const statementsMax = 16;
 
 export class Activity implements TapObserver {
   readonly leases = new LeaseTracker();
@@ -68,15 +75,15 @@ export class Activity implements TapObserver {
 
   replied(tap: Tap, request: OpenExchange, result: WireResult): void {
     const session = this.#sessionOf(tap);
-    const { protocol, text } = request.exchange;
+    const { protocol } = request.exchange;
     if (!result.isError) updateSubscriptions(session.subscriptions, request.exchange);
     if (isKeyValue(protocol) || !tap.isInTransaction) session.transaction = undefined;
     else {
-      const { kind, locks = false } = request.access;
       const earlier = request.isInTransaction ? session.transaction : undefined;
-      // Show the first statement that took locks, or else the latest one.
-      const shown = earlier?.hasLocks ? earlier : { text, hasLocks: kind === 'write' || locks };
-      session.transaction = { ...shown, id: ++this.#statements };
+      const transaction = (session.transaction = earlier ?? { id: 0, statements: [] });
+      transaction.id = ++this.#statements;
+      if (transaction.statements.push(request) > statementsMax)
+        transaction.statements = [shownStatement(transaction)];
     }
     if (!this.#isCounting || result.isError) return;
     countPoll(session.totals, request, result);
@@ -113,10 +120,7 @@ export class Activity implements TapObserver {
         markListening('claim', shapeOf(first.exchange), first.exchange.text);
       else if (tap.isWaiting) waiting += 1;
       else if (transaction && tap.protocol && tap.isInTransaction)
-        idleTransactions.push({
-          ...transaction,
-          shape: shapeOf({ ...transaction, protocol: tap.protocol }),
-        });
+        idleTransactions.push(idleTransactionOf(transaction));
     }
     const leases = this.leases.usesOf(totals);
     return {
@@ -141,6 +145,24 @@ export class Activity implements TapObserver {
     return session;
   }
 }
+
+function idleTransactionOf(transaction: OpenTransaction): IdleTransaction {
+  const shown = shownStatement(transaction);
+  const { exchange } = shown;
+  return {
+    text: exchange.text,
+    hasLocks: takesLocks(shown),
+    id: transaction.id,
+    shape: shapeOf(exchange),
+  };
+}
+
+/** The first statement that took locks, or else the latest one. */
+const shownStatement = ({ statements }: OpenTransaction): OpenExchange =>
+  statements.find(takesLocks) ?? statements.at(-1)!;
+
+const takesLocks = ({ access }: OpenExchange): boolean =>
+  access.kind === 'write' || access.locks === true;
 
 const initialCounts = { replies: 0, emptyReplies: 0, isListening: false };
 

@@ -36,6 +36,7 @@ export const withoutTimes = ({ text, parameters }: Exchange): string =>
 
 /** Applies a successful request to a connection's subscriptions, such as `LISTEN jobs`. */
 export function updateSubscriptions(subscriptions: Set<string>, { text }: Request): void {
+  if (!/LISTEN|SUBSCRIBE|^RESET|^DISCARD/i.test(text)) return;
   if (/^(RESET$|DISCARD ALL)/i.test(text)) subscriptions.clear();
   const commands = text.matchAll(/(?:^|;|\*\/)\s*([PS]?)(UN)?(LISTEN|SUBSCRIBE)\b([^;]*)/gi);
   for (const [, prefix, unsubscribes, name, channels] of commands) {
