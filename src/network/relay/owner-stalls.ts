@@ -61,6 +61,10 @@ export class OwnerStalls implements Policy, LeaseListener {
     return this.#totals;
   }
 
+  get isActive(): boolean {
+    return this.#links.size > 0;
+  }
+
   start(links: readonly Link[], leaseMsMax: number, holdable: readonly Link[]): void {
     this.stop();
     this.#links = new Set(links.map(linkName));
@@ -96,7 +100,7 @@ export class OwnerStalls implements Policy, LeaseListener {
   }
 
   stall(link: Link, request: OpenExchange | undefined): Promise<void> | undefined {
-    if (this.#links.size === 0) return undefined;
+    if (!this.isActive) return undefined;
     if (this.#stall !== undefined)
       return request && renews(this.#stall, link, request) ? this.#stall.promise : undefined;
     const owned = this.#ownedBy(link.from);

@@ -23,6 +23,11 @@ export class RationedHolds implements Policy {
     this.#msMax = Math.min(msMax, holdMsMax);
   }
 
+  mayHoldAt(timeNs: number): boolean {
+    if (this.#policy === undefined || timeNs < this.#nextHoldAtNs) return false;
+    return this.#policy.mayHoldAt?.(timeNs) ?? true;
+  }
+
   request(request: OpenExchange): RequestDecision | undefined {
     const nowNs = request.exchange.arrivedNs;
     const wanted = nowNs < this.#nextHoldAtNs ? undefined : this.#policy?.request?.(request);

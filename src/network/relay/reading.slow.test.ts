@@ -84,6 +84,22 @@ describe.each(servers)('a relay that reads, in front of the $name server', (serv
     ]);
   });
 
+  test('a fault that begins later finds the earlier commands read', async () => {
+    const { links, wire, sender, receiver, ask } = await connected();
+    await wire.record(true);
+    await ask(resp('MULTI'));
+    await links.replies!.lose([link], { share: 1, mode: 'hang' });
+    sender.write(resp('EXEC'));
+    await once(receiver, 'data');
+    receiver.write('*0\r\n');
+    await vi.waitUntil(async () => (await links.replies!.lostCount()) === 1, answerMs);
+    const { exchanges } = await wire.take();
+    expect(exchanges.map(({ text, isReplyLost }) => [text, isReplyLost])).toEqual([
+      ['MULTI', undefined],
+      ['EXEC', true],
+    ]);
+  });
+
   test('keeps the order of held commands and of the end behind them', async () => {
     const { wire, sender, receiver } = await connected();
     await wire.record(true);

@@ -24,6 +24,7 @@ import { ReplyDropper } from '../wire/dropper.ts';
 import { errorPolicy } from '../wire/error-policy.ts';
 import { holdPolicy } from '../wire/holds.ts';
 import { ExchangeBacklog } from './backlog.ts';
+import { DeferredReads } from './deferred-reads.ts';
 import { LateMessages } from './late-messages.ts';
 import { type Ends, MysqlTls } from './mysql-tls.ts';
 import { OwnerStalls } from './owner-stalls.ts';
@@ -76,8 +77,14 @@ export function createRelay(): RelayApi & Disposable {
   const activity = new Activity();
   activity.leases.listener = owners;
   const policies = [holds, dropper, policy, scheduler.policy, owners];
+  let isLosingReplies = false;
+  let isExploring = false;
   const state: RelayState = {
     policies,
+    holds,
+    deferred: new DeferredReads(),
+    mustReadOnArrival: () =>
+      isLosingReplies || isExploring || late.isActive || replication.isActive || owners.isActive,
     scheduler,
     late,
     backlog,
@@ -100,7 +107,7 @@ export function createRelay(): RelayApi & Disposable {
     else server.close();
   }
 
-  return {
+  return state.deferred.flushingBefore<RelayApi & Disposable>({
     ...errors,
     async open(routes, seed, reads) {
       state.reads = reads;
@@ -125,10 +132,19 @@ export function createRelay(): RelayApi & Disposable {
     hold: async (share, msMax) => holds.use(holdPolicy(random, share), msMax),
     take: async () => backlog.take(),
     tlsFailures: async () => tls.failures.all,
-    scheduler: (request) => invoke(scheduler.api, request),
-    lose: async (links, fault) => dropper.start(links, fault),
+    scheduler(request) {
+      isExploring = true;
+      return invoke(scheduler.api, request);
+    },
+    async lose(links, fault) {
+      isLosingReplies = true;
+      dropper.start(links, fault);
+    },
     lostCount: async () => dropper.count,
-    heal: async () => dropper.stop(),
+    async heal() {
+      isLosingReplies = false;
+      return dropper.stop();
+    },
     delay: async (pairs, delayMs) => late.start(pairs, delayMs),
     lateCount: async () => late.count,
     stopDelaying: async () => late.stop(performance.now()),
@@ -150,7 +166,7 @@ export function createRelay(): RelayApi & Disposable {
     activity: async () =>
       state.activity.view([...state.open].flatMap((each) => each.liveTap ?? [])),
     [Symbol.dispose]: close,
-  };
+  });
 }
 
 /** The listen backlog equals Toxiproxy's, so the relay does not limit bursts of connections. */

@@ -7,6 +7,9 @@
  * vanishes, the connection becomes half open: data is dropped, and the other end sees no close.
  * dsp's probes, the connections with which it tests a link, are exempt from the tap's faults, the
  * scheduler and the delays.
+ *
+ * Data that nothing could hold, change or drop is forwarded first, and passes the tap later
+ * (`deferred-reads.ts`).
  */
 import type { Socket } from 'node:net';
 import { clientsHost, type HostId, type HostPair, type Link } from '../../core/model/ids.ts';
@@ -21,12 +24,18 @@ import type { OpenExchange, Policy } from '../wire/policy.ts';
 import { type Chunk, Tap } from '../wire/tap.ts';
 import type { ExchangeBacklog } from './backlog.ts';
 import { callDeliveryOn } from './call-delivery.ts';
+import type { DeferredRead, DeferredReads } from './deferred-reads.ts';
 import type { LateMessages } from './late-messages.ts';
+import type { RationedHolds } from './rationed-holds.ts';
 import type { ReplicationStalls } from './replication-stalls.ts';
 
 /** What the connections of a relay share. */
 export interface RelayState {
   readonly policies: readonly Policy[];
+  readonly holds: RationedHolds;
+  readonly deferred: DeferredReads;
+  /** Whether a fault or an exploration may act on any chunk. Holds and errors are asked apart. */
+  readonly mustReadOnArrival: () => boolean;
   readonly backlog: ExchangeBacklog;
   readonly activity: Activity;
   readonly scheduler: RelayScheduler;
@@ -41,6 +50,17 @@ export interface RelayState {
   accepted: number;
   /** The number of chunks that nodes have sent to each other. */
   messages: number;
+}
+
+/** One direction of a connection. */
+interface Lane {
+  /** Writes data, possibly after a delay. */
+  readonly pass: (bytes: Uint8Array, chunk?: Chunk) => void;
+  /** Writes data at once. The lane must not be blocked. */
+  readonly write: (bytes: Uint8Array) => void;
+  /** Runs an action in order with the data, so that not even a close overtakes a delayed chunk. */
+  readonly next: (act: () => void) => void;
+  readonly isBlocked: () => boolean;
 }
 
 export class RelayedConnection {
@@ -60,6 +80,8 @@ export class RelayedConnection {
   #channel: ScheduledChannel | undefined;
   /** Present once the host at one end has vanished. */
   #halfOpen: { readonly survivor: Socket; readonly lost: HostId; mode: HalfOpenMode } | undefined;
+  /** While set, the tap takes this for the current time. */
+  #chunkTimeNs: number | undefined;
 
   /** A probe sends the bytes of `probe`, once or several times, and nothing else. */
   constructor(link: Link, sender: Socket, receiver: Socket, probe: Uint8Array, state: RelayState) {
@@ -87,11 +109,11 @@ export class RelayedConnection {
         if (link.from !== clientsHost && !receiver.destroyed) this.#joinScheduler();
       }
       sentBytes += bytes.length;
-      if (!this.#dropsDataFrom(sender) && !tap.isBroken) this.#fromSender(bytes, forward.pass);
+      if (!this.#dropsDataFrom(sender) && !tap.isBroken) this.#fromSender(bytes, forward);
     });
     receiver.on('data', (bytes: Buffer) => {
       hasReceiverSent = true;
-      if (!this.#dropsDataFrom(receiver)) this.#fromReceiver(bytes, backward.pass);
+      if (!this.#dropsDataFrom(receiver)) this.#fromReceiver(bytes, backward);
     });
     // These wrap the action that passes on a close or a reset, so that it waits behind held data.
     const senderEnded = (act: () => void) => () =>
@@ -119,7 +141,11 @@ export class RelayedConnection {
       'error',
       receiverEnded(() => resetSocket(sender)),
     );
-    for (const event of ['end', 'close']) receiver.on(event, () => tap.close());
+    for (const event of ['end', 'close'])
+      receiver.on(event, () => {
+        state.deferred.flush();
+        tap.close();
+      });
     state.open.add(this);
     for (const socket of [sender, receiver])
       socket.on('close', () => sender.destroyed && receiver.destroyed && state.open.delete(this));
@@ -172,17 +198,64 @@ export class RelayedConnection {
     return this.#tap.isReplication ? undefined : this.#channel;
   }
 
-  #fromSender(bytes: Buffer, pass: (bytes: Uint8Array, chunk: Chunk) => void): void {
-    const send = (chunk: Chunk): void => pass(bytes, chunk);
+  #fromSender(bytes: Buffer, lane: Lane): void {
+    const { deferred, holds, scheduler } = this.#state;
+    const timeNs = this.#mayDefer(lane) ? trueTimeNow() : undefined;
+    if (timeNs !== undefined && !holds.mayHoldAt(timeNs))
+      return this.#defer(lane, this.#readRequests, bytes, timeNs);
+    deferred.flush();
+    const send = (chunk: Chunk): void => lane.pass(bytes, chunk);
     const channel = this.#scheduledChannel();
-    if (channel) this.#state.scheduler.fromSender(channel, bytes, send);
+    // A hold is drawn from the time. With a new time it would need to win a second draw.
+    this.#chunkTimeNs = timeNs;
+    if (channel) scheduler.fromSender(channel, bytes, send);
     else send(this.#tap.fromSender(bytes));
+    this.#chunkTimeNs = undefined;
   }
 
-  #fromReceiver(bytes: Buffer, pass: (bytes: Uint8Array) => void): void {
+  #fromReceiver(bytes: Buffer, lane: Lane): void {
+    if (this.#mayDefer(lane)) return this.#defer(lane, this.#readReplies, bytes, trueTimeNow());
+    this.#state.deferred.flush();
     const channel = this.#scheduledChannel();
-    if (channel) this.#state.scheduler.fromReceiver(channel, bytes, pass);
-    else if (this.#tap.fromReceiver(bytes)) pass(this.#tap.editedReply ?? bytes);
+    if (channel) this.#state.scheduler.fromReceiver(channel, bytes, lane.pass);
+    else if (this.#tap.fromReceiver(bytes)) lane.pass(this.#tap.editedReply ?? bytes);
+  }
+
+  /** Whether the lane's next chunk passes at once and unchanged, unless a hold is drawn for it. */
+  #mayDefer(lane: Lane): boolean {
+    const state = this.#state;
+    if (!state.reads || this.#isProbe || state.mustReadOnArrival()) return false;
+    return !lane.isBlocked() && this.#tap.isTransparent;
+  }
+
+  #defer(lane: Lane, read: DeferredRead, bytes: Uint8Array, timeNs: number): void {
+    lane.write(bytes);
+    this.#state.deferred.add(read, bytes, timeNs);
+  }
+
+  readonly #readRequests: DeferredRead = (bytes, timeNs) => {
+    this.#chunkTimeNs = timeNs;
+    this.#tap.deliver(this.#tap.fromSender(bytes));
+    this.#chunkTimeNs = undefined;
+    this.#noteTraffic();
+  };
+
+  readonly #readReplies: DeferredRead = (bytes, timeNs) => {
+    this.#chunkTimeNs = timeNs;
+    this.#tap.fromReceiver(bytes);
+    this.#chunkTimeNs = undefined;
+    this.#noteTraffic();
+  };
+
+  /** Counts a chunk that the tap has seen, and reports the link if the tap could not read it. */
+  #noteTraffic(): void {
+    if (this.#isProbe) return;
+    const state = this.#state;
+    if (this.#link.from !== clientsHost) state.messages += 1;
+    if (this.#unread && state.backlog.isRecording) {
+      state.backlog.addUnread(this.#unread);
+      this.#unread = undefined;
+    }
   }
 
   /** Resets or closes the sender's side, and closes the receiver's side in order. */
@@ -199,7 +272,7 @@ export class RelayedConnection {
       connection: this.#number,
       protocol: this.#state.reads ? undefined : 'none',
       policies: this.#policies,
-      nowNs: trueTimeNow,
+      nowNs: () => this.#chunkTimeNs ?? trueTimeNow(),
       reset: (isOrderly) => this.#cut(isOrderly),
       identifiesCalls: () => this.#state.scheduler.isExecuting,
       ended: (request) => {
@@ -241,11 +314,7 @@ export class RelayedConnection {
     return false;
   }
 
-  /**
-   * Creates one direction of the connection. `pass` writes data, possibly after a delay. `next`
-   * runs an action in order with the data, so that not even a close overtakes a delayed chunk.
-   */
-  #lane(from: Socket, to: Socket, pair: HostPair) {
+  #lane(from: Socket, to: Socket, pair: HostPair): Lane {
     // The actions that wait behind a delayed chunk. Undefined while nothing is delayed.
     let queued: (() => void)[] | undefined;
     const next = (act: () => void): void => void (queued ? queued.push(act) : act());
@@ -255,6 +324,7 @@ export class RelayedConnection {
       to.once('drain', () => from.resume());
     };
     const release = (): void => {
+      this.#state.deferred.flush();
       const waiting = queued!;
       queued = undefined;
       from.resume();
@@ -267,11 +337,7 @@ export class RelayedConnection {
     };
     const pass = (bytes: Uint8Array, chunk?: Chunk): void => {
       const state = this.#state;
-      if (!this.#isProbe && this.#link.from !== clientsHost) state.messages += 1;
-      if (this.#unread && !this.#isProbe && state.backlog.isRecording) {
-        state.backlog.addUnread(this.#unread);
-        this.#unread = undefined;
-      }
+      this.#noteTraffic();
       const mayBeLate = state.late.isActive && !this.#isProbe && queued === undefined;
       const lateMs = mayBeLate ? state.late.delayMsOf(pair, performance.now()) : 0;
       const delayMs = Math.max(lateMs, chunk?.holdMs ?? 0);
@@ -294,6 +360,6 @@ export class RelayedConnection {
         if (chunk?.response) to.end().emit('data', chunk.response);
       });
     };
-    return { next, pass };
+    return { pass, write, next, isBlocked: () => queued !== undefined };
   }
 }

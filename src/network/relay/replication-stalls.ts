@@ -11,6 +11,10 @@ export class ReplicationStalls {
     return this.#stalled.size;
   }
 
+  get isActive(): boolean {
+    return this.#links.size > 0;
+  }
+
   start(links: readonly Link[]): void {
     this.stop();
     this.#links = new Set(links.map(linkName));

@@ -15,15 +15,19 @@ export const holdMsMax = 200;
  * only on the time, so that a simulated run keeps its holds when it is shrunk.
  */
 export const holdPolicy = (random: Random, share: number): Policy => ({
+  mayHoldAt: (timeNs) => drawAt(random, timeNs) < share,
   request(request) {
     const { protocol, arrivedNs } = request.exchange;
-    const fraction = random.fractionAt(Math.round(arrivedNs / 1000));
+    const fraction = drawAt(random, arrivedNs);
     if (fraction >= share || isServiceCall(protocol)) return undefined;
     if (!request.isInTransaction && request.access.kind !== 'write') return undefined;
     // The same draw gives the duration, which is log-uniform between the two limits.
     return { kind: 'hold', ms: holdMsMin * (holdMsMax / holdMsMin) ** (fraction / share) };
   },
 });
+
+const drawAt = (random: Random, timeNs: number): number =>
+  random.fractionAt(Math.round(timeNs / 1000));
 
 /**
  * Returns a function that runs each callback after its hold and after all earlier callbacks, and

@@ -53,6 +53,8 @@ export interface ErrorDecision {
 export interface Policy {
   /** Called before the receiver gets the request. `arrivedNs` is still the time it was sent. */
   request?(request: OpenExchange): RequestDecision | undefined;
+  /** False if `request` holds no request that is sent at this time, whatever it is. */
+  mayHoldAt?(timeNs: number): boolean;
   /**
    * Holds the request until the returned promise resolves. Only the relay supports it. On an unread
    * link it is called for each chunk, without a request.

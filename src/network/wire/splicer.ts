@@ -12,6 +12,11 @@ export class Splicer {
   #heldFrom = 0;
   readonly #edits: { start: number; end: number; bytes: Uint8Array }[] = [];
 
+  /** Whether no edit is pending and no bytes are held back. */
+  get isIdle(): boolean {
+    return this.#edits.length === 0 && this.#forwardedTo === this.#received;
+  }
+
   canReplaceFrom(start: number): boolean {
     return start >= (this.#edits.at(-1)?.end ?? this.#forwardedTo);
   }
@@ -26,7 +31,7 @@ export class Splicer {
    * offset `holdFrom` on wait, as their message may still be replaced.
    */
   pass(bytes: Uint8Array, holdFrom = Infinity): Uint8Array {
-    const isUnchanged = this.#edits.length === 0 && this.#forwardedTo === this.#received;
+    const isUnchanged = this.isIdle;
     const received = (this.#received += bytes.length);
     const canHold = holdFrom >= this.#forwardedTo && received - holdFrom <= heldBytesMax;
     const sendUpTo = canHold ? Math.min(holdFrom, received) : received;

@@ -151,6 +151,12 @@ export class Tap {
     );
   }
 
+  /** Whether the next bytes of either side pass as they are, unless a policy loses a reply. */
+  get isTransparent(): boolean {
+    const { requests, replies, isActive } = this.#injector;
+    return !this.isBroken && !isActive && requests.isIdle && replies.isIdle;
+  }
+
   /** Takes the sender's next bytes, or the name of a whole message. */
   fromSender(data: Uint8Array | string): Chunk {
     const requests: OpenExchange[] = (this.#chunkRequests = []);
