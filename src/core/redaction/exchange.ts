@@ -3,6 +3,7 @@
  * what those mean. It runs on the readers' output, since the relay's process does not know the
  * secrets. Each protocol supplies the rules for its own requests.
  */
+import type { Writable } from '../data/writable.ts';
 import { type Redactable, type Redacted, redactText } from '../protocols/common/redaction.ts';
 import { protocolNamed } from '../protocols/registry.ts';
 import { unquoted } from '../wire/tokens.ts';
@@ -13,14 +14,13 @@ export const redactExchange = <T extends Redactable>(exchange: T): T =>
     // HTTP's rules treat a request as free text, which suits a call without a protocol.
     const { protocol = 'http', result, isError, frames, waitedFor } = exchange;
     const { text, parameters, redactResult, hidden } = protocolNamed(protocol).redact(exchange);
-    return {
-      ...exchange,
-      text,
-      parameters,
-      ...(result && { result: isError ? redactError(result, hidden) : redactResult(result) }),
-      ...(frames && { frames: frames.map(redactText) }),
-      ...(waitedFor && { waitedFor: { ...waitedFor, until: redactText(waitedFor.until) } }),
-    };
+    const shown: Writable<Redactable> = { ...exchange };
+    shown.text = text;
+    shown.parameters = parameters;
+    if (result) shown.result = isError ? redactError(result, hidden) : redactResult(result);
+    if (frames) shown.frames = frames.map(redactText);
+    if (waitedFor) shown.waitedFor = { ...waitedFor, until: redactText(waitedFor.until) };
+    return shown as T;
   });
 
 /** Also hides the request's secret literals wherever the message quotes one as a whole word. */

@@ -43,6 +43,10 @@ export class KnownValues {
     return this.#secretsByForm.get(form);
   }
 
+  occursIn(text: string): boolean {
+    return this.replaceIn(text, () => '').length < text.length;
+  }
+
   /**
    * Replaces every known form in `text`. `hash` covers the `prefixLength` characters that end at
    * `i`, and `copied` is the offset up to which `text` is already in the result.

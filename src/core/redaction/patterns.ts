@@ -21,9 +21,11 @@ const passwordHashes =
 const anyFormat =
   /\w\$|:\/\/|earer |Basic |eyJ|k_[lt]|whsec_|gh._|_pat_|xox|AKIA|key=|code=|cookie|rization/i;
 
+export const mayHaveFormat = (text: string): boolean => anyFormat.test(text);
+
 /** Hides the secrets that have a well-known format, such as a URL's password or an API key. */
 export function hideFormats(text: string, hide: Hide): string {
-  if (!anyFormat.test(text)) return text;
+  if (!mayHaveFormat(text)) return text;
   const hideSecondGroup = (secrecy: Secrecy) => (_: string, before: string, value: string) =>
     before + hide(value, secrecy);
   return text
@@ -66,7 +68,10 @@ export function hideNamed(text: string, names: SecretNames, hide: Hide): string 
   const stringEndAt = jsonStringFinder(text);
   let result = '';
   let copied = 0;
-  for (const { 0: all, 1: name, 2: closing, 3: sign, 4: list, index } of text.matchAll(label)) {
+  // `matchAll` would copy the pattern, which takes longer than searching a short text.
+  label.lastIndex = 0;
+  for (let match; (match = label.exec(text)) !== null;) {
+    const { 0: all, 1: name, 2: closing, 3: sign, 4: list, index } = match;
     const secrecy = index < copied ? undefined : names.secrecyOf(name!);
     let start = secrecy === undefined ? undefined : index + all.length;
     // The loop is skipped for a name that is not secret. It runs once for a single value, and once

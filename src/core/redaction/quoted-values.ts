@@ -31,7 +31,9 @@ const allStarts = new RegExp(anyStart, 'g');
 const starts = messageForms.map(({ start }) => new RegExp(start, 'y'));
 const endPattern = memoize((source) => new RegExp(source, 'g'));
 
-export const hasDatabaseMessage = (text: string): boolean => anyStart.test(text);
+/** Every form starts with a space or a quote in it, which rules out most keys and values fast. */
+export const hasDatabaseMessage = (text: string): boolean =>
+  /[ "']/.test(text) && anyStart.test(text);
 
 /** `isHarmless` returns true for values that need no hiding, such as those already redacted. */
 export function* quotedValues(

@@ -7,13 +7,14 @@ import { unescape } from 'node:querystring';
 import { hideDatabaseValues } from './database-messages.ts';
 import { KnownValues } from './known-values.ts';
 import { type Secrecy, SecretNames } from './names.ts';
-import { type Hide, hideFormats, hideNamed } from './patterns.ts';
+import { type Hide, hideFormats, hideNamed, mayHaveFormat } from './patterns.ts';
 import { hasPlaceholder, placeholder, placeholders } from './placeholder.ts';
 import { hasDatabaseMessage } from './quoted-values.ts';
 import { hideLiteral, hideQuotedSql } from './sql.ts';
 import {
   isSearchable,
   isSecret,
+  isShortWord,
   looksGenerated,
   looksRandom,
   partsOf,
@@ -121,6 +122,7 @@ export class Redactor {
 
   /** Redacts free text: known secrets, and those that a name, a format or a message reveals. */
   text(text: string): string {
+    if (isShortWord(text)) return text;
     // Known values go first: only they can be followed past a space or a quote.
     const known = this.knownValues(text);
     const redacted = this.#hideByContext(known, this.hide, this.#placeholderOf);
@@ -148,6 +150,15 @@ export class Redactor {
     return this.#isOnWire
       ? this.#knownOnWire.replaceIn(partlyHidden, this.#placeholderOf)
       : partlyHidden;
+  }
+
+  /** False if `text` has no known secret and none of a well-known format. Names are not checked. */
+  mayHaveSecretValue(text: string): boolean {
+    return (
+      mayHaveFormat(text) ||
+      this.#known.occursIn(text) ||
+      (this.#isOnWire && this.#knownOnWire.occursIn(text))
+    );
   }
 
   /** Redacts one database value, which may be in quotes. */

@@ -154,6 +154,8 @@ const firstTable = /\b(?:into|update|from)\s+([\w."`\\]{1,200})/i;
 
 /** Redacts the statements that a log line or a message quotes. Line breaks are preserved. */
 export function hideQuotedSql(text: string, names: SecretNames, hide: Hide): string {
+  // Every `statementStart` has a space, and most keys and values have none.
+  if (!text.includes(' ')) return text;
   const stringEndAt = jsonStringFinder(text);
   let result = '';
   let copied = 0;

@@ -3,6 +3,9 @@ import { unescape } from 'node:querystring';
 import type { Secrecy } from './names.ts';
 import { hasPlaceholder } from './placeholder.ts';
 
+/** A shorter value is hidden only if a name marks it as secret. */
+const searchedCharsMin = 7;
+
 /** Whether a value under a name of this secrecy must be hidden. */
 export const isSecret = (value: string, secrecy: Secrecy): boolean =>
   secrecy === 'always'
@@ -14,7 +17,7 @@ export const isSecret = (value: string, secrecy: Secrecy): boolean =>
  * False for a word, a number, a date, a host with its port, and the name of an error.
  */
 export const looksRandom = (value: string): boolean =>
-  value.length >= 7 &&
+  value.length >= searchedCharsMin &&
   !/\s|^\d{4}-\d\d-\d\d|^[a-z]+[-_:]\d{1,5}$|(?:Error|Exception):?$/.test(value) &&
   !hasPlaceholder(value) &&
   /[a-z]/i.test(value) &&
@@ -26,6 +29,13 @@ export const looksRandom = (value: string): boolean =>
  */
 export const isSearchable = (value: string): boolean =>
   looksRandom(value) || (value.length >= 8 && !/^(?:[a-z]{0,12}|[\d.]{0,15})$/i.test(value));
+
+/**
+ * Whether a text is one word that cannot show a secret by itself: it is shorter than any searchable
+ * value or known format, and has no sign that could join a name to a value.
+ */
+export const isShortWord = (text: string): boolean =>
+  text.length < searchedCharsMin && /^\w*$/.test(text);
 
 /** Whether a value looks like a generated key, even without a name that says so. */
 export const looksGenerated = (value: string): boolean =>

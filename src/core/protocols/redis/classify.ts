@@ -6,6 +6,15 @@ import { keywords, literalPattern, unquoted } from '../../wire/tokens.ts';
 
 export const classifyCommand = memoize(classify);
 
+/**
+ * The part of a command's class that its name decides. Unlike the whole text, the name is usually
+ * in the cache.
+ */
+export function classifyName(text: string): Pick<Access, 'kind' | 'transaction'> {
+  const end = text.indexOf(' ');
+  return classifyCommand(end === -1 ? text : text.slice(0, end));
+}
+
 /** SQL statements whose first word is also a Redis command. */
 const sqlLookalike =
   /^(SELECT|COPY|REPLACE|DISCARD ALL|SET (\w+ ?=|\S+ TO |@|(LOCAL|SESSION|NAMES|TRANSACTION|TIME) ))/i;

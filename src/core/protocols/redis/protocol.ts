@@ -1,6 +1,6 @@
 /** The protocol of Redis and Valkey. */
 import type { Protocol } from '../protocol.ts';
-import { classifyCommand, resemblesCommand } from './classify.ts';
+import { classifyCommand, classifyName, resemblesCommand } from './classify.ts';
 import { readEntries } from './contents.ts';
 import { redisErrors } from './errors.ts';
 import { leaseCommandOf } from './leases.ts';
@@ -16,9 +16,7 @@ export const redis: Protocol = {
     isClient && /^(?:\*\d+\r|PING\r\n)/i.test(opening.toString('latin1')),
   createReader: (listener) => new RedisReader(listener),
   classify: classifyCommand,
-  // Classify only the command's name. It decides the transaction's state, and unlike the whole text
-  // it is usually in the cache.
-  transactionAfter: (text) => classifyCommand(text.split(' ', 1)[0]!).transaction,
+  transactionAfter: (text) => classifyName(text).transaction,
   resembles: resemblesCommand,
   isClaim: (text) => /^(B?[LRSZ]M?POP|B?LMOVE|XREAD)/.test(text),
   isBlockingPop: (text) => /^(B[LRZ]M?(POP|MOVE)|XREAD.* '?BLOCK\b)/i.test(text),
