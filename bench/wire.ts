@@ -1,10 +1,14 @@
 /**
  * The cost of reading links: `node bench/wire.ts [SECONDS] [ROUNDS]`, by default 3 and 3.
- * Needs Linux, PostgreSQL and Redis.
+ * Needs Linux, PostgreSQL, Redis and `npm run build`.
  *
  * Runs `pgbench` and `redis-benchmark` through a link as a run has it, in alternating rounds: with
  * Toxiproxy alone, with a relay that only copies, and with one that reads, while this process
  * redacts and writes the log. Throughput is measured with 8 connections, and latency with one.
+ *
+ * The relay is the built program, as the package ships it. The build has no entry point for the
+ * recording or the links, so this process takes them from the sources. CPU times are per request;
+ * that of the host includes the server, its client and Toxiproxy, and needs an idle machine.
  *
  * Goals: reading keeps 80 % of the throughput of copying, and adds under 0.3 ms at the median.
  */
@@ -13,6 +17,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { execa } from 'execa';
+import { isBuildCurrent } from '../src/cli/build-stamp.ts';
 import { installedPaths } from '../src/core/host/installed.ts';
 import { nodeId } from '../src/core/model/ids.ts';
 import type { Address } from '../src/core/seams/system.ts';
@@ -26,6 +31,10 @@ import { readWireLog } from '../src/store/wire-log.ts';
 
 const [seconds = 3, rounds = 3] = process.argv.slice(2).map(Number);
 const modes = ['no relay', 'copying', 'reading'] as const;
+const usPerTick = 10_000;
+const root = join(import.meta.dirname, '..');
+if (!isBuildCurrent(root)) throw new Error('dist/ does not match the sources: run npm run build');
+const builtRelay = join(root, 'dist/src/network/relay/relay-main.js');
 const folder = mkdtempSync(join(tmpdir(), 'dsp-bench-'));
 
 interface Measured {
@@ -88,7 +97,7 @@ async function measure(load: Load, upstream: Address, mode: (typeof modes)[numbe
   };
   await using server = await startToxiproxy(options, new AbortController().signal);
   let pid = 0;
-  await using relay = startRelay([], (started) => (pid = started));
+  await using relay = startRelay([], (started) => (pid = started), builtRelay);
   await using links = await openLinks({
     server,
     links: [{ from: nodeId(1), to: nodeId(2) }],
@@ -104,14 +113,18 @@ async function measure(load: Load, upstream: Address, mode: (typeof modes)[numbe
   // Warms up the relay's compiler.
   await load(listen, 8, seconds);
   const { medianMs } = await load(listen, 1, 1);
+  if (mode === 'reading') await recording.flush();
+  const hostUs = hostProcessorUs();
   const relayUs = processorUs(pid);
   const ownUs = processorUs(process.pid);
   const { requests, perSecond } = await load(listen, 8, seconds);
+  if (mode === 'reading') await recording.flush();
   return {
     'requests/s': perSecond,
     'median µs': medianMs * 1000,
     'relay CPU µs': (processorUs(pid) - relayUs) / requests,
     'log CPU µs': (processorUs(process.pid) - ownUs) / requests,
+    'host CPU µs': (hostProcessorUs() - hostUs) / requests,
     'relay peak MB':
       Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1024,
   };
@@ -121,7 +134,14 @@ const scripts = () => ({ greets: false, ask: Buffer.from('probe') });
 
 function processorUs(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ');
-  return (Number(fields[13]) + Number(fields[14])) * 10_000;
+  return (Number(fields[13]) + Number(fields[14])) * usPerTick;
+}
+
+/** The time that all processors have spent in user mode, in the kernel and in interrupts. */
+function hostProcessorUs(): number {
+  const ticks = readFileSync('/proc/stat', 'utf8').split(/\s+/, 8).slice(1).map(Number);
+  const [user = 0, nice = 0, system = 0, , , interrupts = 0, softInterrupts = 0] = ticks;
+  return (user + nice + system + interrupts + softInterrupts) * usPerTick;
 }
 
 async function compare(name: string, load: Load, upstream: Address): Promise<void> {

@@ -14,7 +14,7 @@ import type { RelayOptions } from '../../network/relay/relayed.ts';
 import { needsRelay } from '../capabilities.ts';
 import { nodeFlags } from '../node-flags.ts';
 
-const program = fileURLToPath(
+const ownProgram = fileURLToPath(
   new URL(`../../network/relay/relay-main${extname(import.meta.url)}`, import.meta.url),
 );
 
@@ -43,10 +43,14 @@ export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions
   return needsRelay(spec) ? options : { ...options, onFailure };
 }
 
-/** `prefix` is a command prefix that enters the network in which the relay must run. */
+/**
+ * `prefix` is a command prefix that enters the network in which the relay must run. `program` lets
+ * a benchmark start the built relay from the sources.
+ */
 export function startRelay(
   prefix: readonly string[],
   onSpawn: (pid: number) => void,
+  program: string = ownProgram,
 ): RelayProcess {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
   const child = spawn(file, args, { stdio: ['ignore', 'ignore', 'ignore', 'ipc'], detached: true });
