@@ -18,8 +18,8 @@ export interface Problem {
   readonly model: Model;
   readonly size: number;
   /** By number. Computed on first use; most problems do not need them. */
-  /** By number, the model's form of each operation. Also computed on first use. */
   readonly operations: readonly Operation[];
+  /** By number, the model's form of each operation. Also computed on first use. */
   readonly calls: readonly unknown[];
   /** How many must take effect: those with numbers below this. */
   readonly required: number;
@@ -121,32 +121,41 @@ const callOf = (candidate: CandidateOperation): unknown => candidate.call;
 export function problemOf(model: Model, candidates: readonly CandidateOperation[]): Problem {
   const requiredCandidates = candidates.filter((each) => each.required);
   const required = requiredCandidates.length;
-  if (required === candidates.length) return problemIn(model, candidates, required);
+  if (required === candidates.length)
+    return problemIn(model, columnsOf(model, candidates), required);
   const all = requiredCandidates.concat(candidates.filter((each) => !each.required));
-  const effects = callEffectsOf(model, all.map(callOf), new Uint8Array(all.length));
-  const useful = usefulOperations(effects, Int32Array.from(all.keys()), required);
-  const ordered = useful.length === all.length ? all : Array.from(useful, (number) => all[number]!);
-  return problemIn(model, ordered, required);
+  const columns = columnsOf(model, all);
+  const numbers = new Int32Array(all.length);
+  for (let number = 0; number < all.length; number++) numbers[number] = number;
+  const useful = usefulOperations(columns.effects, numbers, required);
+  if (useful.length === all.length) return problemIn(model, columns, required);
+  const usefulOnly = Array.from(useful, (number) => all[number]!);
+  return problemIn(model, columnsOf(model, usefulOnly), required);
 }
 
-function problemIn(
-  model: Model,
-  ordered: readonly CandidateOperation[],
-  required: number,
-): Problem {
+type Columns = Pick<Problem, 'operations' | 'calls' | 'readOnly' | 'effects'>;
+
+function columnsOf(model: Model, ordered: readonly CandidateOperation[]): Columns {
   const calls = ordered.map(callOf);
   const operations = ordered.map((each) => each.operation);
   const readOnly = new Uint8Array(ordered.length);
   for (let number = 0; number < ordered.length; number++)
     readOnly[number] = ordered[number]!.readOnly ? 1 : 0;
-  const effects = callEffectsOf(model, calls, readOnly);
+  return { operations, calls, readOnly, effects: callEffectsOf(model, calls, readOnly) };
+}
+
+function problemIn(
+  model: Model,
+  { operations, calls, readOnly, effects }: Columns,
+  required: number,
+): Problem {
   return problemWith({
     model,
-    size: ordered.length,
+    size: operations.length,
     required,
     readOnly,
     effects,
-    twin: twins(effects, required, ordered.length),
+    twin: twins(effects, required, operations.length),
     events: eventsOf(operations, required),
     operations: () => operations,
     calls: () => calls,

@@ -8,12 +8,12 @@
  * legal, because that changes nothing.
  *
  * All steps are on one trail, so that they can be undone in reverse order: the number of an
+ * operation that took effect, or the complement (`~`) of the position of a passed return.
  *
  * Required operations must take effect, and have the numbers below `required`. Optional ones have
  * an unknown outcome, and may take effect or not. In `events`, an operation's number stands for
  * its call, and `~number` for its return. `pending` keeps the operations that were called and have
  * not taken effect, in three circular lists.
- * operation that took effect, or the complement (`~`) of the position of a passed return.
  */
 import { addToSet, has, operationSet, type OperationSet, removeFromSet } from '../operation-set.ts';
 import type { Problem } from '../problem.ts';
