@@ -125,3 +125,26 @@ export function proofOf(problem: Problem, { operation, event, witness }: Anomaly
       : retentionWithoutResult(problem, each),
   );
 }
+
+/**
+ * Whether a violation that ends at this operation's return certainly has none of the titles above.
+ * That is so if a plain write of the value that it needs had not returned by its call, because the
+ * smallest counterexample must then include that write or its like (see `headline.ts`).
+ */
+export function isUnclassified({ effects, events }: Problem, blocked: number): boolean {
+  const { needs, forbids, leaves } = effects!;
+  const value = needs[blocked]!;
+  if (value === noState) return true;
+  let unfinishedWrites = 0;
+  let isCalled = false;
+  for (let position = 0; events[position] !== ~blocked; position++) {
+    const event = events[position]!;
+    if (event === blocked) isCalled = true;
+    const operation = event < 0 ? ~event : event;
+    if (leaves[operation] !== value) continue;
+    if (needs[operation] !== noState || forbids[operation] !== noState) continue;
+    if (event >= 0) unfinishedWrites++;
+    else if (!isCalled) unfinishedWrites--;
+  }
+  return unfinishedWrites > 0;
+}

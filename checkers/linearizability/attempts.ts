@@ -8,6 +8,7 @@
  * the call (`forgotten`), or nothing.
  */
 import type { Engine, SearchLimits, SearchOutcome } from './engine.ts';
+import { searchDirectly } from './few-values/direct.ts';
 import type { Problem } from './problem.ts';
 import { relax, type Retention } from './relax.ts';
 
@@ -16,6 +17,11 @@ export interface Attempts {
    * Searches the weakened problem. An order in the outcome uses the operation numbers of `problem`.
    */
   search(problem: Problem, retention: Retention): SearchOutcome;
+  /**
+   * The same without the engine (`few-values/direct.ts`), and with the exact `furthestEvent` in
+   * `problem`. Undefined if it takes the engine.
+   */
+  searchDirectly(problem: Problem, retention: Retention): SearchOutcome | undefined;
   /** Whether the steps are used up, or the deadline of the whole check has passed. */
   areOver(): boolean;
 }
@@ -23,8 +29,17 @@ export interface Attempts {
 /** `limits` apply to each search, `stepsInAll` to their sum. */
 export function attemptsOf(engine: Engine, limits: SearchLimits, stepsInAll: number): Attempts {
   let steps = 0;
+  function direct(problem: Problem, retention: Retention): SearchOutcome | undefined {
+    const outcome = searchDirectly(engine, problem, retention, limits.stepsMax);
+    if (outcome === undefined) return undefined;
+    steps += problem.size / operationsPerStep + outcome.steps;
+    return outcome.kind === 'exhausted' ? undefined : outcome;
+  }
   return {
+    searchDirectly: direct,
     search(problem, retention) {
+      const directOutcome = direct(problem, retention);
+      if (directOutcome !== undefined) return directOutcome;
       const { problem: weaker, origin } = relax(problem, retention);
       const outcome = engine(weaker, limits);
       steps += stepsToBegin + problem.size / operationsPerStep + weaker.size + outcome.steps;

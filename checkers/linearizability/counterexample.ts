@@ -12,13 +12,14 @@ import type {
   CounterexampleOperation,
   LinearizabilityCounterexample,
 } from '../../src/core/findings/counterexample.ts';
+import { titleOf } from '../../src/core/findings/finding-title.ts';
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { attemptsOf } from './attempts.ts';
 import type { Engine, SearchLimits } from './engine.ts';
 import type { Model } from './model.ts';
 import { violationHeadline, describeClientCall, onKey } from './headline.ts';
-import { type Orders, partialsOf } from './partials.ts';
+import { partialsOf } from './partials.ts';
 import type { Problem } from './problem.ts';
 import { lastReturnOf } from './queue/order.ts';
 import { forgotten, kept, relax, upTo } from './relax.ts';
@@ -42,6 +43,8 @@ export interface FindingLimits {
  * The reference engine checks the reduced problem including the operations whose results are
  * ignored, because without them any read looks wrong. If it runs out of budget, a violation of a
  * custom model is only a note, unless the reference engine proves it on the whole problem.
+ *
+ * A finding with one of `knownTitles` is of no use, and is returned without that check.
  */
 export function findingOf(
   engine: Engine,
@@ -49,9 +52,13 @@ export function findingOf(
   problem: Problem,
   furthestEvent: number,
   limits: FindingLimits,
+  knownTitles: ReadonlySet<string>,
 ): Finding | undefined {
   const attempts = attemptsOf(engine, limits.shrinking, limits.stepsInAll);
   const evidence = shrinkViolation(attempts, problem, furthestEvent);
+  const details = counterexampleOf(key, problem, evidence);
+  const finding = findingWith(problem, details);
+  if (knownTitles.has(titleOf(finding))) return finding;
   const { kind } = wgl(relax(problem, evidence.retention).problem, limits.orders);
   if (kind === 'linearizable') return undefined;
   if (kind === 'exhausted' && engine !== wgl && needsProof(problem.model)) {
@@ -61,7 +68,7 @@ export function findingOf(
   }
   const orders = partialsOf(problem, evidence, limits.orders);
   if (orders === undefined) return undefined;
-  return findingWith(problem, counterexampleOf(key, problem, evidence, orders));
+  return { ...finding, details: { ...details, ...orders } };
 }
 
 /** Shows the whole of a problem that is known to have no order, but is too hard for a search. */
@@ -75,16 +82,14 @@ export function findingOfAll(key: Key | undefined, problem: Problem): Finding {
     retention,
     smallest: false,
   };
-  const orders = { partials: [], exhaustive: false };
-  return findingWith(problem, counterexampleOf(key, problem, evidence, orders));
+  return findingWith(problem, counterexampleOf(key, problem, evidence));
 }
 
 /** Shows the given operations, the blocked one first, without orders. */
 export function findingOfSome(problem: Problem, needed: readonly number[]): Finding {
   const retention = new Uint8Array(0);
   const evidence = { needed, supporting: [], blocked: needed[0]!, retention, smallest: false };
-  const orders = { partials: [], exhaustive: false };
-  return findingWith(problem, counterexampleOf(undefined, problem, evidence, orders));
+  return findingWith(problem, counterexampleOf(undefined, problem, evidence));
 }
 
 function findingWith(problem: Problem, details: LinearizabilityCounterexample): Finding {
@@ -136,11 +141,11 @@ function unproven(
   };
 }
 
+/** Without partial orders. */
 function counterexampleOf(
   key: Key | undefined,
   problem: Problem,
   evidence: ViolationEvidence,
-  orders: Orders,
 ): LinearizabilityCounterexample {
   const supporting = new Set(evidence.supporting);
   const numbers = [...evidence.needed, ...supporting];
@@ -151,7 +156,8 @@ function counterexampleOf(
       .map((number) => describe(problem, number, supporting.has(number)))
       .toSorted((a, b) => a.invokeIndex - b.invokeIndex),
     initial: problem.model.describeState(problem.model.initial),
-    ...orders,
+    partials: [],
+    exhaustive: false,
     blocked: problem.operations[evidence.blocked]!.invokeIndex,
     smallest: evidence.smallest,
   };

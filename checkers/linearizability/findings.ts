@@ -9,6 +9,7 @@
  */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
+import { titleOf } from '../../src/core/findings/finding-title.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { attemptsOf } from './attempts.ts';
 import { withCause } from './causes.ts';
@@ -18,11 +19,13 @@ import {
   findingOfAll,
   withoutCounterexample,
 } from './counterexample.ts';
+import { noState } from './effects.ts';
 import type { SearchLimits } from './engine.ts';
 import { type EngineName, engines } from './engines.ts';
 import { etcdFinding } from './etcd/finding.ts';
 import { onKey } from './headline.ts';
 import { furthestEventOf } from './jit/furthest.ts';
+import type { Model } from './model.ts';
 import type { HistoryPart } from './parts.ts';
 import type { Problem } from './problem.ts';
 import { queueCoreOf } from './queue/core.ts';
@@ -42,10 +45,19 @@ export function violationFindings(
   counterexamples: boolean,
 ): Finding[] {
   const shown = violations.toSorted((a, b) => entryOf(a) - entryOf(b)).slice(0, findingsMax);
-  const findings = shown.map(explainer(engine, parts, limits, counterexamples, shown.length));
+  const explain = explainer(engine, parts, limits, counterexamples, shown.length);
+  const findings = shown.map((violation) => explain(violation, noTitles));
   // The blocked operation may be a later one than the search reported.
   return findings.toSorted((a, b) => blockedEntryOf(a) - blockedEntryOf(b));
 }
+
+/**
+ * Turns a violation into a finding. If its title is among `knownTitles`, the finding is neither
+ * confirmed nor complete, and must not be reported.
+ */
+export type Explain = (violation: PartViolation, knownTitles: ReadonlySet<string>) => Finding;
+
+const noTitles: ReadonlySet<string> = new Set();
 
 /**
  * Returns a function that turns a violation into a finding. Each call gets `1 / sharers` of the
@@ -57,9 +69,9 @@ export function explainer(
   limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
   sharers = findingsMax,
-): (violation: PartViolation) => Finding {
+): Explain {
   // The general case: shrinks the problem by repeated searches.
-  const bySearch = ({ partIndex, problem, furthestEvent: reached }: PartViolation): Finding => {
+  const bySearch: Explain = ({ partIndex, problem, furthestEvent: reached }, knownTitles) => {
     const stepsMax = shrinkStepsMax + shrinkStepsPerOperation * problem.size;
     const shrinking = { ...limits, stepsMax };
     const stepsInAll = stepsForAllFindings / sharers;
@@ -80,7 +92,7 @@ export function explainer(
     // `findingOf` gives undefined if the reference engine finds an order for the counterexample.
     // That engine then tries the whole problem. If it finds no violation, the engines disagree.
     return (
-      findingOf(engines[engine], key, problem, furthest, findingLimits) ??
+      findingOf(engines[engine], key, problem, furthest, findingLimits, knownTitles) ??
       byReference(key, problem, findingLimits) ??
       disagreement(engine, key, operationOf(problem, reached).invokeIndex)
     );
@@ -96,18 +108,43 @@ export function explainer(
     if (outcome.kind === 'exhausted') return findingOfAll(key, problem);
     if (outcome.kind === 'linearizable')
       return disagreement(engine, key, problem.operations[0]!.invokeIndex);
-    return bySearch({ partIndex, problem, furthestEvent: outcome.furthestEvent });
+    return bySearch({ partIndex, problem, furthestEvent: outcome.furthestEvent }, noTitles);
   };
   // For etcd. Undefined for other models.
   const byRevisions = ({ problem }: PartViolation): Finding | undefined =>
     engine === 'dsp' ? etcdFinding(problem, limits) : undefined;
-  return (violation) =>
-    withCause(
-      byQueueCore(violation) ?? byRevisions(violation) ?? bySearch(violation),
-      violation.problem.model,
-      parts[violation.partIndex]!.recorded(),
-    );
+  return (violation, knownTitles) => {
+    const { partIndex, problem } = violation;
+    const finding =
+      byQueueCore(violation) ?? byRevisions(violation) ?? bySearch(violation, knownTitles);
+    if (knownTitles.has(titleOf(finding)) || hasOnlyCommonValues(problem, finding)) return finding;
+    return withCause(finding, problem.model, parts[partIndex]!.recorded());
+  };
 }
+
+/**
+ * Whether each value that the finding's operations need had several writes by the blocked return.
+ * `withCause` comments only on values with at most one, and reads the whole object to find them.
+ */
+function hasOnlyCommonValues(problem: Problem, { kind, entries }: Finding): boolean {
+  const { model, effects, operations } = problem;
+  if (kind !== 'safety' || effects === undefined || !isSingleRegister(model)) return false;
+  const shown = new Set(entries);
+  const blocked = operations.find(({ invokeIndex }) => invokeIndex === entries[0])!;
+  const writes = new Int32Array(effects.values);
+  const needed: number[] = [];
+  for (let number = 0; number < operations.length; number++) {
+    const { invokeIndex } = operations[number]!;
+    if (invokeIndex > blocked.completeIndex!) continue;
+    if (effects.leaves[number] !== noState) writes[effects.leaves[number]!]!++;
+    if (effects.needs[number] !== noState && shown.has(invokeIndex))
+      needed.push(effects.needs[number]!);
+  }
+  return needed.every((value) => writes[value]! > 1);
+}
+
+const isSingleRegister = ({ name }: Model): boolean =>
+  name === 'register' || name === 'cas-register';
 
 /** A finding's first entry is the operation that cannot return. */
 const blockedEntryOf = ({ entries: [operation] }: Finding): number => operation!;
@@ -119,7 +156,7 @@ function byReference(
 ): Finding | undefined {
   const outcome = wgl(problem, limits.shrinking);
   if (outcome.kind !== 'not-linearizable') return undefined;
-  return findingOf(wgl, key, problem, outcome.furthestEvent, limits);
+  return findingOf(wgl, key, problem, outcome.furthestEvent, limits, noTitles);
 }
 
 const disagreement = (engine: EngineName, key: Key | undefined, operation: number): Finding => ({

@@ -1,11 +1,12 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { titleOf } from '../../src/core/findings/finding-title.ts';
+import { titleOf, unclassified } from '../../src/core/findings/finding-title.ts';
 import type { History } from '../../src/core/history/entry.ts';
 import { scaled } from '../../test/support/size.ts';
-import { anomaliesIn, proofOf } from './anomalies.ts';
+import { anomaliesIn, isUnclassified, proofOf } from './anomalies.ts';
 import { check } from './check.fixture.ts';
 import { linearizable } from './checker.ts';
+import { arbitraryCalls, linesOf } from './few-values/histories.fixture.ts';
 import {
   historyFrom,
   historyFromTape,
@@ -60,6 +61,13 @@ describe.each(['dsp', 'porcupine'] as const)('with the engine %s, stale reads', 
     });
   });
 
+  test('that only a search finds are reported behind a contradiction', async () => {
+    // The unknown operation could write 1 if the register ever had 8.
+    const hidden = ['5 invoke cas [8,1]', ...write(1), ...write(2), ...read(1)];
+    const history = historyFrom([...flipFlop, ...hidden]);
+    expect(await titlesOf(history, engine)).toEqual(['contradiction', 'stale read']);
+  });
+
   test('are not reported for the correct reads after a wrong one', async () => {
     const history = historyFrom([...write(1), ...read(7), ...read(1), ...swap(1), ...read(9)]);
     expect(await titlesOf(history, engine)).toEqual(['impossible read']);
@@ -79,4 +87,20 @@ test.prop([tapes(120), fc.constantFrom('cas-register', 'kv' as const), fc.boolea
     expect(wgl(relax(problem, proofOf(problem, anomaly)).problem, limits).kind).toBe(
       'not-linearizable',
     );
+});
+
+test('a violation that is predicted to have no title gets none', async () => {
+  const model = models['cas-register']({});
+  const checker = linearizable('cas-register', { failedIsEvidence: true });
+  let predicted = 0;
+  for (const calls of fc.sample(arbitraryCalls(14, 3), { numRuns: scaled(4000), seed: 1 })) {
+    const history = historyFrom(linesOf(calls));
+    const problem = problemOf(model, candidateOperationsOf(model, operationsOf(history), true));
+    const outcome = wgl(problem, limits);
+    if (outcome.kind !== 'not-linearizable') continue;
+    if (!isUnclassified(problem, ~problem.events[outcome.furthestEvent]!)) continue;
+    predicted++;
+    expect(titleOf((await check(checker, history)).findings[0]!)).toBe(unclassified);
+  }
+  expect(predicted).toBeGreaterThan(scaled(200));
 });

@@ -12,17 +12,19 @@
 import type { LinearizabilityCounterexample } from '../../src/core/findings/counterexample.ts';
 import { titleOf, unclassified } from '../../src/core/findings/finding-title.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { anomaliesIn, proofOf } from './anomalies.ts';
+import { anomaliesIn, isUnclassified, proofOf } from './anomalies.ts';
 import type { Decided } from './decide.ts';
 import type { Engine, SearchLimits } from './engine.ts';
+import { searchDirectly } from './few-values/direct.ts';
+import type { Explain } from './findings.ts';
 import type { Problem } from './problem.ts';
-import { retentionWithoutResult, relax, upTo } from './relax.ts';
+import { everythingOf, relax, type Retention, retentionWithoutResult } from './relax.ts';
 import type { PartViolation } from './search.ts';
 
 export interface TitleSearch {
   readonly engine: Engine;
   readonly limits: Omit<SearchLimits, 'stepsMax'>;
-  readonly explain: (violation: PartViolation) => Finding;
+  readonly explain: Explain;
 }
 
 /** One finding for each title that `found` lacks. */
@@ -35,21 +37,17 @@ export function findingsOfOtherTitles(
   if (violations[0]?.problem.model.effect === undefined) return [];
   const titles = new Set(found.map(titleOf));
   const others: Finding[] = [];
-  const attemptsByTitle = new Map<string, number>();
-  /**
-   * Explains the violation, and keeps the finding if its title is new. Returns undefined if the
-   * attempts for the `wanted` title are used up.
-   */
-  const attempt = (wanted: string, violation: PartViolation): Finding | undefined => {
-    attemptsByTitle.set(wanted, (attemptsByTitle.get(wanted) ?? 0) + 1);
-    if (attemptsByTitle.get(wanted)! > attemptsMax) return undefined;
-    const finding = explain(violation);
+  /** Explains the violation, and keeps the finding if its title is new. */
+  const attempt = (violation: PartViolation): Finding => {
+    const finding = explain(violation, titles);
     if (hasCertainTitle(finding) && !titles.has(titleOf(finding))) {
       titles.add(titleOf(finding));
       others.push(finding);
     }
     return finding;
   };
+  const attemptsByTitle = new Map<string, number>();
+  let searchAttempts = 0;
   let stepsLeft = stepsInAll;
   const objects = [...violations, ...undecided.map((each) => ({ ...each, problem: undefined }))];
   for (const { partIndex, problem = parts[partIndex]!.problem() } of objects) {
@@ -57,28 +55,74 @@ export function findingsOfOtherTitles(
     // Step 1: the first anomaly of each new title.
     const anomalies = anomaliesIn(problem);
     for (const [title, [first]] of Map.groupBy(anomalies, (anomaly) => anomaly.title)) {
-      if (titles.has(title)) continue;
+      const attempts = attemptsByTitle.get(title) ?? 0;
+      if (titles.has(title) || attempts === attemptsMax) continue;
+      attemptsByTitle.set(title, attempts + 1);
       const proof = relax(problem, proofOf(problem, first!)).problem;
-      attempt(title, { partIndex, problem: proof, furthestEvent: proof.events.length - 1 });
+      attempt({ partIndex, problem: proof, furthestEvent: proof.events.length - 1 });
     }
     // Step 2: search without those results. Each violation found is ignored in the next round.
     stepsLeft += stepsPerOperation * problem.size;
-    const ignored = new Set(anomalies.map(({ operation }) => operation));
-    while (stepsLeft > 0 && (attemptsByTitle.get(unclassified) ?? 0) < attemptsMax) {
-      const weakened = ignoringResults(problem, ignored);
-      const outcome = engine(weakened, { ...limits, stepsMax: stepsLeft });
-      stepsLeft -= outcome.steps;
-      if (outcome.kind !== 'not-linearizable') break;
-      const { furthestEvent } = outcome;
-      const [blocked] = attempt(unclassified, {
-        partIndex,
-        problem: weakened,
-        furthestEvent,
-      })!.entries;
-      ignored.add(problem.operations.findIndex(({ invokeIndex }) => invokeIndex === blocked));
+    const retention = everythingOf(problem);
+    const ignore = (operation: number): void => {
+      retention[operation] = retentionWithoutResult(problem, operation);
+    };
+    for (const { operation } of anomalies) ignore(operation);
+    while (stepsLeft > 0 && searchAttempts < attemptsMax) {
+      const { steps, blocked } = nextViolation(engine, problem, retention, {
+        ...limits,
+        stepsMax: stepsLeft,
+      });
+      stepsLeft -= steps;
+      if (blocked === undefined) break;
+      searchAttempts++;
+      // A counterexample is not worth computing if its title is certain, and not new.
+      if (
+        blocked.isFirst &&
+        titles.has(unclassified) &&
+        isUnclassified(problem, blocked.operation)
+      ) {
+        ignore(blocked.operation);
+        continue;
+      }
+      const { problem: weakened, origin } = relax(problem, retention);
+      const furthestEvent = weakened.events.indexOf(~origin.indexOf(blocked.operation));
+      const [entry] = attempt({ partIndex, problem: weakened, furthestEvent }).entries;
+      ignore(problem.operations.findIndex(({ invokeIndex }) => invokeIndex === entry));
     }
   }
   return others;
+}
+
+interface NextViolation {
+  readonly steps: number;
+  /** Absent if no violation was found. */
+  readonly blocked?: {
+    /** The operation at whose return the search stopped. */
+    readonly operation: number;
+    /** Whether that is known to be the first return that no order gets past. */
+    readonly isFirst: boolean;
+  };
+}
+
+function nextViolation(
+  engine: Engine,
+  problem: Problem,
+  retention: Retention,
+  limits: SearchLimits,
+): NextViolation {
+  const direct = searchDirectly(engine, problem, retention, limits.stepsMax);
+  if (direct?.kind === 'linearizable') return { steps: direct.steps };
+  if (direct?.kind === 'not-linearizable') {
+    const operation = ~problem.events[direct.furthestEvent]!;
+    return { steps: direct.steps, blocked: { operation, isFirst: true } };
+  }
+  const { problem: weakened, origin } = relax(problem, retention);
+  const outcome = engine(weakened, limits);
+  const steps = (direct?.steps ?? 0) + outcome.steps;
+  if (outcome.kind !== 'not-linearizable') return { steps };
+  const operation = origin[~weakened.events[outcome.furthestEvent]!]!;
+  return { steps, blocked: { operation, isFirst: false } };
 }
 
 const attemptsMax = 10;
@@ -94,10 +138,3 @@ const hasCertainTitle = (finding: Finding): boolean =>
   finding.kind === 'safety' &&
   (titleOf(finding) !== unclassified ||
     (finding.details as LinearizabilityCounterexample | undefined)?.smallest === true);
-
-function ignoringResults(problem: Problem, ignored: ReadonlySet<number>): Problem {
-  const retention = upTo(problem, problem.events.length - 1).map((retained, operation) =>
-    ignored.has(operation) ? retentionWithoutResult(problem, operation) : retained,
-  );
-  return relax(problem, retention).problem;
-}

@@ -38,12 +38,17 @@ export type Retention = Uint8Array;
  */
 export function upTo(problem: Problem, lastEvent: number): Retention {
   const retention = new Uint8Array(problem.size);
-  for (const event of problem.events.subarray(0, lastEvent + 1)) {
+  for (let position = 0; position <= lastEvent; position++) {
+    const event = problem.events[position]!;
     if (event < 0) retention[~event] = kept;
     else retention[event] = retentionWithoutResult(problem, event);
   }
   return retention;
 }
+
+/** The retention that weakens nothing. */
+export const everythingOf = ({ size, required }: Problem): Retention =>
+  new Uint8Array(size).fill(kept, 0, required).fill(forgotten, required);
 
 /** The retention of an operation whose result is ignored; a read-only one is omitted. */
 export const retentionWithoutResult = (problem: Problem, operation: number): number =>
@@ -68,8 +73,8 @@ export function relax(problem: Problem, retention: Retention): Relaxed {
       effects,
       twin: twins(effects, required, origin.length),
       events: eventsOf(problem, origin, required),
-      operations: () => Array.from(origin, (number) => problem.operations[number]!),
-      calls: () => Array.from(origin, (number) => problem.calls[number]),
+      operations: () => elementsAt(problem.operations, origin),
+      calls: () => elementsAt(problem.calls, origin),
     }),
   };
 }
@@ -87,6 +92,12 @@ function remaining({ events }: Problem, retention: Retention) {
   const required = length;
   collect(forgotten);
   return { numbers: numbers.subarray(0, length), required };
+}
+
+function elementsAt<T>(elements: readonly T[], numbers: Int32Array): T[] {
+  const result: T[] = [];
+  for (let i = 0; i < numbers.length; i++) result.push(elements[numbers[i]!]!);
+  return result;
 }
 
 function picked(flags: Uint8Array, numbers: Int32Array): Uint8Array {

@@ -16,9 +16,11 @@
  * the call (`forgotten`), or nothing. `attempts` runs searches under a shared limit of work.
  */
 import type { Attempts } from './attempts.ts';
+import type { SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
 import { recentOnly } from './recent.ts';
 import {
+  everythingOf,
   retentionWithoutResult,
   forgotten,
   gone,
@@ -53,9 +55,7 @@ export function shrinkViolation(
   const initial = clashingOnly(whole, past) ?? recentOnly(attempts, whole, past) ?? past;
   // The weakened problem is usually small, and only it is examined from here on.
   const { problem, origin } = relax(whole, initial);
-  const retention = Uint8Array.from(origin, (_, number) =>
-    number < problem.required ? kept : forgotten,
-  );
+  const retention = everythingOf(problem);
   const blocked = ~whole.events[furthestEvent]!;
   const smallest = minimize(problem, retention, origin.indexOf(blocked), attempts);
   const needed = numbersWhere(retention, kept);
@@ -99,23 +99,34 @@ function minimize(
   attempts: Attempts,
 ): boolean {
   let decided = true;
-  const readsFirst = (number: number) => 1 - problem.readOnly[number]!;
-  let candidates = numbersWhere(retention, kept)
-    .filter((number) => number !== blocked)
-    .toSorted((a, b) => readsFirst(a) - readsFirst(b));
+  const { readOnly } = problem;
+  const others = numbersWhere(retention, kept).filter((number) => number !== blocked);
+  let candidates = others
+    .filter((number) => readOnly[number] === 1)
+    .concat(others.filter((number) => readOnly[number] === 0));
   for (let size = Math.ceil(candidates.length / 2); size > 0; size = nextSize(size)) {
     for (let start = 0; start < candidates.length; start += size) {
       if (attempts.areOver()) return false;
       const group = candidates.slice(start, start + size);
-      for (const number of group) retention[number] = retentionWithoutResult(problem, number);
-      const outcome = attempts.search(problem, retention);
-      if (outcome.kind === 'not-linearizable') continue;
-      for (const number of group) retention[number] = kept;
-      if (outcome.kind === 'exhausted' && size === 1) decided = false;
+      if (tryToIgnore(attempts, problem, retention, group) === 'exhausted' && size === 1)
+        decided = false;
     }
     candidates = candidates.filter((number) => retention[number] === kept);
   }
   return decided;
+}
+
+/** Ignores the group's results if the problem stays not linearizable without them. */
+function tryToIgnore(
+  attempts: Attempts,
+  problem: Problem,
+  retention: Retention,
+  group: readonly number[],
+): SearchOutcome['kind'] {
+  for (const number of group) retention[number] = retentionWithoutResult(problem, number);
+  const { kind } = attempts.search(problem, retention);
+  if (kind !== 'not-linearizable') for (const number of group) retention[number] = kept;
+  return kind;
 }
 
 const nextSize = (size: number): number => (size === 1 ? 0 : Math.ceil(size / 2));
@@ -132,37 +143,55 @@ function supporting(
   needed: readonly number[],
 ): { operations: number[]; complete: boolean } {
   const all = numbersWhere(retention, forgotten);
-  const chosen = new Set<number>();
+  const neededOnly = new Uint8Array(retention.length);
+  for (const number of needed) neededOnly[number] = kept;
   /**
    * Returns the supporting operations of an order that ignores the result of `spared`, or undefined
    * if there is no such order.
    */
-  const supportUsed = (spared: number, support: Iterable<number>): number[] | undefined => {
-    const weaker = new Uint8Array(retention.length).fill(gone);
-    for (const number of needed) weaker[number] = kept;
+  const supportUsed = (spared: number, support: readonly number[]): number[] | undefined => {
+    const weaker = neededOnly.slice();
     weaker[spared] = retentionWithoutResult(problem, spared);
     for (const number of support) weaker[number] = forgotten;
     const outcome = attempts.search(problem, weaker);
     if (outcome.kind !== 'linearizable') return undefined;
-    return [...outcome.order].filter((number) => weaker[number] === forgotten && number !== spared);
+    const used: number[] = [];
+    for (let i = 0; i < outcome.order.length; i++)
+      if (neededOnly[outcome.order[i]!] === gone) used.push(outcome.order[i]!);
+    return used;
   };
-  let complete = true;
+  let chosen: number[] = [];
+  /** By needed operation: the support of the last order that was found without its result. */
+  const usedFor = new Map<number, readonly number[]>();
   // Step 1: add supporting operations until ignoring any one needed result leaves an order.
   for (const spared of needed) {
-    if (attempts.areOver()) return { operations: [...chosen], complete: false };
-    if (supportUsed(spared, chosen) !== undefined) continue;
-    const more = supportUsed(spared, all);
-    if (more === undefined) complete = false;
-    for (const number of more ?? []) chosen.add(number);
+    if (attempts.areOver()) return { operations: chosen, complete: false };
+    const used = supportUsed(spared, chosen) ?? supportUsed(spared, all);
+    if (used === undefined) continue;
+    usedFor.set(spared, used);
+    chosen = [...new Set(chosen.concat(used))];
   }
+  if (usedFor.size < needed.length) return { operations: chosen, complete: false };
+  /** Whether `support` allows all those orders. Only one that used `dropped` is searched again. */
+  const isEnough = (support: readonly number[], dropped: number): boolean =>
+    needed.every((spared) => {
+      if (!usedFor.get(spared)!.includes(dropped)) return true;
+      const used = supportUsed(spared, support);
+      if (used !== undefined) usedFor.set(spared, used);
+      return used !== undefined;
+    });
   // Step 2: drop those that turn out to be unnecessary.
   for (const number of chosen) {
     if (attempts.areOver()) break;
-    const fewer = [...chosen].filter((other) => other !== number);
-    if (needed.every((spared) => supportUsed(spared, fewer) !== undefined)) chosen.delete(number);
+    const fewer = chosen.filter((other) => other !== number);
+    if (isEnough(fewer, number)) chosen = fewer;
   }
-  return { operations: [...chosen], complete };
+  return { operations: chosen, complete: true };
 }
 
-export const numbersWhere = (retention: Retention, level: number): number[] =>
-  Array.from(retention.keys()).filter((number) => retention[number] === level);
+export function numbersWhere(retention: Retention, level: number): number[] {
+  const numbers: number[] = [];
+  for (let number = 0; number < retention.length; number++)
+    if (retention[number] === level) numbers.push(number);
+  return numbers;
+}

@@ -12,7 +12,7 @@
 import type { Attempts } from '../attempts.ts';
 import type { Problem } from '../problem.ts';
 import { recentOnly } from '../recent.ts';
-import { upTo } from '../relax.ts';
+import { everythingOf, upTo } from '../relax.ts';
 import { firstClash } from '../zones.ts';
 
 /**
@@ -23,6 +23,8 @@ export function furthestEventOf(attempts: Attempts, problem: Problem, near: numb
   // For registers with unique writes, the event can be computed without a search.
   const clash = firstClash(problem);
   if (clash !== undefined) return clash.event;
+  const direct = attempts.searchDirectly(problem, everythingOf(problem));
+  if (direct?.kind === 'not-linearizable') return direct.furthestEvent;
   const returns: number[] = [];
   for (let position = 0; position < problem.events.length; position++)
     if (problem.events[position]! < 0) returns.push(position);
