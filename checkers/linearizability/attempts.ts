@@ -19,7 +19,7 @@ export interface Attempts {
   search(problem: Problem, retention: Retention): SearchOutcome;
   /**
    * The same without the engine (`few-values/direct.ts`), and with the exact `furthestEvent` in
-   * `problem`. Undefined if it takes the engine.
+   * `problem`. Undefined if the engine is needed.
    */
   searchDirectly(problem: Problem, retention: Retention): SearchOutcome | undefined;
   /** Whether the steps are used up, or the deadline of the whole check has passed. */

@@ -55,7 +55,10 @@ export function violationFindings(
  * Turns a violation into a finding. If its title is among `knownTitles`, the finding is neither
  * confirmed nor complete, and must not be reported.
  */
-export type Explain = (violation: PartViolation, knownTitles: ReadonlySet<string>) => Finding;
+export type ExplainViolation = (
+  violation: PartViolation,
+  knownTitles: ReadonlySet<string>,
+) => Finding;
 
 const noTitles: ReadonlySet<string> = new Set();
 
@@ -69,9 +72,12 @@ export function explainer(
   limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
   sharers = findingsMax,
-): Explain {
+): ExplainViolation {
   // The general case: shrinks the problem by repeated searches.
-  const bySearch: Explain = ({ partIndex, problem, furthestEvent: reached }, knownTitles) => {
+  const bySearch: ExplainViolation = (
+    { partIndex, problem, furthestEvent: reached },
+    knownTitles,
+  ) => {
     const stepsMax = shrinkStepsMax + shrinkStepsPerOperation * problem.size;
     const shrinking = { ...limits, stepsMax };
     const stepsInAll = stepsForAllFindings / sharers;

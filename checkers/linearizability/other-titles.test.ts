@@ -6,7 +6,7 @@ import { scaled } from '../../test/support/size.ts';
 import { anomaliesIn, isUnclassified, proofOf } from './anomalies.ts';
 import { check } from './check.fixture.ts';
 import { linearizable } from './checker.ts';
-import { arbitraryCalls, linesOf } from './few-values/histories.fixture.ts';
+import { arbitraryCalls, linesOfCalls } from './few-values/histories.fixture.ts';
 import {
   historyFrom,
   historyFromTape,
@@ -94,7 +94,7 @@ test('a violation that is predicted to have no title gets none', async () => {
   const checker = linearizable('cas-register', { failedIsEvidence: true });
   let predicted = 0;
   for (const calls of fc.sample(arbitraryCalls(14, 3), { numRuns: scaled(4000), seed: 1 })) {
-    const history = historyFrom(linesOf(calls));
+    const history = historyFrom(linesOfCalls(calls));
     const problem = problemOf(model, candidateOperationsOf(model, operationsOf(history), true));
     const outcome = wgl(problem, limits);
     if (outcome.kind !== 'not-linearizable') continue;

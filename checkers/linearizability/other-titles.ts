@@ -16,7 +16,7 @@ import { anomaliesIn, isUnclassified, proofOf } from './anomalies.ts';
 import type { Decided } from './decide.ts';
 import type { Engine, SearchLimits } from './engine.ts';
 import { searchDirectly } from './few-values/direct.ts';
-import type { Explain } from './findings.ts';
+import type { ExplainViolation } from './findings.ts';
 import type { Problem } from './problem.ts';
 import { everythingOf, relax, type Retention, retentionWithoutResult } from './relax.ts';
 import type { PartViolation } from './search.ts';
@@ -24,7 +24,7 @@ import type { PartViolation } from './search.ts';
 export interface TitleSearch {
   readonly engine: Engine;
   readonly limits: Omit<SearchLimits, 'stepsMax'>;
-  readonly explain: Explain;
+  readonly explain: ExplainViolation;
 }
 
 /** One finding for each title that `found` lacks. */

@@ -7,7 +7,7 @@ import { searchTimeline } from './search.ts';
 import { type Timeline, timelineOf } from './timeline.ts';
 
 /**
- * Searches a weakening without building its problem, in place of `engine`. The outcome has the
+ * Searches a weakening without building its problem, instead of `engine`. The outcome has the
  * numbers and events of `problem`, and an exact `furthestEvent`. If it is undefined or `exhausted`,
  * the engine must search.
  */

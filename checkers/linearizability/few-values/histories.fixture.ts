@@ -5,34 +5,34 @@
 import fc from 'fast-check';
 
 interface DrawnCall {
-  readonly kind: (typeof kinds)[number];
+  readonly kind: string;
   readonly from: number;
   readonly to: number;
   /** How many later operations are called before it returns. */
   readonly overlaps: number;
 }
 
-const kinds = [
-  ...['read', 'read', 'read', 'write', 'cas', 'refused cas'],
-  ...['unknown write', 'unknown write', 'unknown cas', 'unknown cas', 'unknown cas', 'unknown cas'],
-] as const;
+const knownKinds = ['read', 'read', 'read', 'write', 'cas', 'refused cas'];
+const unknownKinds = ['write', 'write', 'cas', 'cas', 'cas', 'cas'].map((f) => `unknown ${f}`);
 
 /** Unknown operations tend to come first, where they can explain more. */
 export function arbitraryCalls(count: number, values: number): fc.Arbitrary<DrawnCall[]> {
   const value = fc.noBias(fc.nat({ max: values - 1 }));
-  const kind = fc.noBias(fc.constantFrom(...kinds));
+  const kind = fc.noBias(fc.constantFrom(...knownKinds, ...unknownKinds));
   const call = fc.record({ kind, from: value, to: value, overlaps: fc.constantFrom(0, 0, 1, 3) });
   const isUnknown = (each: DrawnCall) => Number(each.kind.startsWith('unknown'));
   return fc
     .tuple(fc.array(call, { minLength: count, maxLength: count }), fc.nat({ max: count }))
-    .map(([calls, sorted]) => [
-      ...calls.slice(sorted).toSorted((a, b) => isUnknown(b) - isUnknown(a)),
-      ...calls.slice(0, sorted),
-    ]);
+    .map(([calls, sorted]) =>
+      calls
+        .slice(sorted)
+        .toSorted((a, b) => isUnknown(b) - isUnknown(a))
+        .concat(calls.slice(0, sorted)),
+    );
 }
 
 /** The lines for `historyFrom`. Each call has its own process. */
-export function linesOf(calls: readonly DrawnCall[]): string[] {
+export function linesOfCalls(calls: readonly DrawnCall[]): string[] {
   const timed = calls.flatMap(({ kind, from, to, overlaps }, process) => {
     const f = kind.split(' ').at(-1);
     const call = `${f} ${f === 'cas' ? `[${from},${to}]` : to}`;

@@ -11,7 +11,7 @@ import { everythingOf, forgotten, gone, kept, relax, retentionWithoutResult } fr
 import { wgl } from '../wgl.ts';
 import { isLinearization } from '../witness.ts';
 import { searchDirectly } from './direct.ts';
-import { arbitraryCalls, linesOf } from './histories.fixture.ts';
+import { arbitraryCalls, linesOfCalls } from './histories.fixture.ts';
 
 const limits = { stepsMax: Infinity, memoryBytesMax: Infinity, deadlineMs: Infinity };
 
@@ -40,7 +40,7 @@ const lost = (operation: Operation): Operation => ({ ...operation, outcome: 'inf
 test.prop([arbitraryCalls(8, 3), levels], { numRuns: scaled(10_000) })(
   'every weakening has an order exactly if the oracle finds one',
   (calls, wanted) => {
-    const problem = problemFrom(linesOf(calls));
+    const problem = problemFrom(linesOfCalls(calls));
     const retention = weakened(problem, wanted);
     const operations = problem.operations.flatMap((operation, number) => {
       if (retention[number] === gone) return [];
@@ -55,7 +55,7 @@ test.prop([arbitraryCalls(8, 3), levels], { numRuns: scaled(10_000) })(
 test.prop([arbitraryCalls(24, 4)], { numRuns: scaled(20_000) })(
   'returns a legal order, or stops at the same return as the reference engine',
   (calls) => {
-    const problem = problemFrom(linesOf(calls));
+    const problem = problemFrom(linesOfCalls(calls));
     const outcome = searchAllOf(problem)!;
     if (outcome.kind === 'linearizable') expect(isLinearization(problem, outcome.order)).toBe(true);
     else expect({ ...wgl(problem, limits), steps: outcome.steps }).toEqual(outcome);
@@ -65,7 +65,7 @@ test.prop([arbitraryCalls(24, 4)], { numRuns: scaled(20_000) })(
 test.prop([arbitraryCalls(24, 4), levels], { numRuns: scaled(4000) })(
   'reads a retention like the problem that is built from it, and leaves it unchanged',
   (calls, wanted) => {
-    const problem = problemFrom(linesOf(calls));
+    const problem = problemFrom(linesOfCalls(calls));
     const retention = weakened(problem, wanted);
     const { kind } = searchDirectly(jit, problem, retention, Infinity)!;
     expect(retention).toEqual(weakened(problem, wanted));

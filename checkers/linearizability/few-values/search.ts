@@ -42,7 +42,11 @@ export function searchTimeline(
   const result = extend(search, 0, 0, 0);
   const steps = stepsMax - search.stepsLeft;
   if (result === complete)
-    return { kind: 'linearizable', order: new Int32Array(search.reversedOrder).reverse(), steps };
+    return {
+      kind: 'linearizable',
+      order: new Int32Array(search.reversedOrder.toReversed()),
+      steps,
+    };
   if (result === outOfSteps) return { kind: 'exhausted', by: 'steps', linearized: 0, steps };
   const furthestEvent = timeline.returns[search.furthest]!.event;
   return { kind: 'not-linearizable', furthestEvent, steps };

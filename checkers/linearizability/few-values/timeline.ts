@@ -11,9 +11,9 @@ export interface Timeline {
   readonly forbids: Int32Array;
   readonly leaves: Int32Array;
   /** By operation: the position of its call among the events. */
-  readonly calledAt: readonly number[];
+  readonly calledAt: Int32Array;
   /** By required operation: a single bit, which no operation that overlaps it has. */
-  readonly bitOf: readonly number[];
+  readonly bitOf: Int32Array;
   /** In the order of the events. */
   readonly returns: readonly Return[];
   /** By value: the operations that leave it, in the order of their calls. */
@@ -40,8 +40,8 @@ export function timelineOf({ effects, events, size, required }: Problem): Timeli
   if (effects === undefined || effects.anyUndeclared) return undefined;
   if (effects.values > valuesMax || size > sizeMax) return undefined;
   const { needs, forbids, leaves } = effects;
-  const calledAt = new Array<number>(size).fill(0);
-  const bitOf = new Array<number>(size).fill(0);
+  const calledAt = new Int32Array(size);
+  const bitOf = new Int32Array(size);
   const returns: Return[] = [];
   const writers: number[][] = [];
   for (let value = 0; value < effects.values; value++) writers.push([]);
