@@ -16,7 +16,8 @@ import { type Operation, pair } from '../src/core/history/operation.ts';
 export interface Porcupine extends AsyncDisposable {
   /**
    * The path of the program. With the path of a key-value log it prints the verdict and its peak
-   * memory; with a folder of Jepsen's register logs, the number of violations.
+   * memory; with a folder of Jepsen's register logs, the number of violations. A second folder
+   * gets a visualization of each violation.
    */
   readonly program: string;
   /** The folder of the Go module, which includes its test data. */

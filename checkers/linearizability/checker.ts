@@ -44,7 +44,7 @@ export interface LinearizableOptions extends ModelOptions {
   readonly failedIsEvidence?: boolean;
   /**
    * If false, a violation only names the operation that cannot return, and the reference engine
-   * does not confirm it: that takes half the time for many short histories. Your own models always
+   * does not confirm it: that saves a third of the time for short histories. Your own models always
    * have counterexamples, because they are the proof.
    */
   readonly counterexamples?: boolean;

@@ -36,6 +36,8 @@ export function effectReader(
   failedIsEvidence: boolean,
 ): EffectReader {
   const { type, f, value } = entries;
+  // A short history would spend more time on clearing a large cache than on its operations.
+  const slotBits = Math.min(slotBitsMax, Math.ceil(Math.log2(entries.length + 2)));
   const cache = new Int32Array(2 ** slotBits * slotLength).fill(noValue);
   const readFromModel = (invoked: number, completed: number): boolean => {
     const call = modelCallOf(model, operationAt(entries, invoked, completed), failedIsEvidence);
@@ -65,7 +67,7 @@ export function effectReader(
         return readFromModel(invoked, completed);
       // One number for the function and the outcome, of which there are fewer than four.
       const kind = 4 * f[invoked]! + outcome;
-      const slot = slotLength * slotOf(input, output, kind);
+      const slot = slotLength * (hashOf(input, output, kind) >>> (32 - slotBits));
       // A slot is the key (input, output, kind), and then needs, leaves, forbids and isEvent.
       if (cache[slot] === input && cache[slot + 1] === output && cache[slot + 2] === kind) {
         reader.needs = cache[slot + 3]!;
@@ -88,11 +90,9 @@ export function effectReader(
   return reader;
 }
 
-const slotBits = 14;
+const slotBitsMax = 14;
 const slotLength = 8;
 
-/**
- * A multiplicative hash. It takes the upper bits of the product, which depend on all input bits.
- */
-const slotOf = (input: number, output: number, kind: number): number =>
-  Math.imul(Math.imul(input, 31) + output + Math.imul(kind, 7919), 0x9e3779b1) >>> (32 - slotBits);
+/** A multiplicative hash. Use its upper bits, which depend on all input bits. */
+const hashOf = (input: number, output: number, kind: number): number =>
+  Math.imul(Math.imul(input, 31) + output + Math.imul(kind, 7919), 0x9e3779b1);

@@ -29,6 +29,7 @@ interface Interval extends PorcupineRequest {
 
 /** Checks the first key of the first object, because values in other formats may have any keys. */
 export const isPorcupineOperations = (head: string): boolean =>
+  head.includes('{') &&
   /^[^{]*\{\s*"(?:client_?id|input|output|call|return)"\s*:/i.test(head) &&
   /"input"\s*:/i.test(head) &&
   /"call"\s*:/i.test(head) &&
