@@ -11,10 +11,10 @@ import type { GateResult } from './gate.ts';
 import type { CampaignSummary, CellSummary } from './summary.ts';
 import type { CampaignRow } from './row.ts';
 
-/** The content of the file; `folder` is the campaign's folder as shown to people. */
-export const campaignJunit = (summary: CampaignSummary, folder: string): string =>
+/** `folder` is the campaign's folder as shown to people, and `dsp` the version that started it. */
+export const campaignJunit = (summary: CampaignSummary, folder: string, dsp: string): string =>
   suitesXml([
-    ...summary.cells.map((cell) => suiteOf(cell, summary, folder)),
+    ...summary.cells.map((cell) => suiteOf(cell, summary, { folder, dsp })),
     ...unreached(summary),
     ...failingWarnings(summary),
   ]);
@@ -49,13 +49,17 @@ function unreached({ gate, seed }: CampaignSummary): Suite[] {
   return optionalSuite('assertions', seed, cases);
 }
 
-function suiteOf(cell: CellSummary, summary: CampaignSummary, folder: string): Suite {
+function suiteOf(
+  cell: CellSummary,
+  summary: CampaignSummary,
+  properties: Suite['properties'],
+): Suite {
   const failures = summary.failures.filter((row) => row.cell === cell.name);
   return {
     name: cell.name,
     className: cell.name,
     seconds: cell.cpuSeconds,
-    properties: { seed: summary.seed, folder, runs: String(cell.runs) },
+    properties: { seed: summary.seed, ...properties, runs: String(cell.runs) },
     cases: [caseOfAll(cell), ...cell.groups.map((group) => caseOf(group, failures, summary.gate))],
   };
 }

@@ -14,7 +14,7 @@ import type { CampaignSummary } from './summary.ts';
 
 /** The content of the file; `folder` is the campaign's folder as shown to people. */
 export function campaignMarkdown(
-  { seeds, shard }: CampaignSpec,
+  { seeds, shard, dsp }: CampaignSpec,
   summary: CampaignSummary,
   folder: string,
 ): string {
@@ -34,6 +34,7 @@ export function campaignMarkdown(
     cells(summary),
     ...(reach.length === 0 ? [] : [codeBlock(reach.join('\n'))]),
     ...failures(summary),
+    markdownText(`dsp ${dsp}`),
     '',
   ].join('\n\n');
 }

@@ -51,7 +51,7 @@ test('runs of one kind are one group and one test case', () => {
   expect(summary.groups.map(groupLine)).toEqual([
     `3 × ${stale} · first seed 1 · smallest run: seed 2, 5 operations`,
   ]);
-  expect(campaignJunit(summary, 'c').match(/<failure/g)).toHaveLength(1);
+  expect(campaignJunit(summary, 'c', '2.3.4').match(/<failure/g)).toHaveLength(1);
 });
 
 // Through the checker itself: rewording its headline must not outdate users' files.
@@ -123,7 +123,7 @@ test.each(['utf8', 'utf16le'] as const)('known failures pass, from a file in %s'
     verdict: 'invalid',
     gate: { passed: true, known: [stale], gone: ['invalid set lost'] },
   });
-  expect(campaignJunit(summary, 'c')).not.toContain('<failure');
+  expect(campaignJunit(summary, 'c', '2.3.4')).not.toContain('<failure');
 });
 
 test('a known failure hides no new one, no error and no missing run', () => {

@@ -150,5 +150,5 @@ function writeSummary(campaign: CampaignSpec, summary: CampaignSummary, folder: 
   const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
   write(campaignFiles.summaryData, `${JSON.stringify(summary, null, 2)}\n`);
   write(campaignFiles.summary, campaignMarkdown(campaign, summary, folder));
-  write(campaignFiles.junit, campaignJunit(summary, folder));
+  write(campaignFiles.junit, campaignJunit(summary, folder, campaign.dsp));
 }

@@ -86,19 +86,25 @@ describe('the files of a campaign', () => {
     expect(text).toContain('## ❌ invalid');
     expect(text).toMatch(/\| cell-1 \| 2 \| invalid .*safety.* \| linearizable \| key 3/);
     expect(text).toContain('```sh\nnpx dsp test --seed 2\n```');
+    expect(text).toContain('\ndsp 0.1.0\n');
   });
 
   test('junit.xml has a failure for each invalid run, an error for each unknown one, and a case for the others', () => {
     const vacuous = rowWith({ seed: '3', verdict: 'unknown', reason: 'vacuous' });
     const summary = summaryOf(campaignOf({ seeds: 3 }), [rowWith(), stale, vacuous]);
-    const xml = campaignJunit(summary, 'results/c');
+    const xml = campaignJunit(summary, 'results/c', '2.3.4');
+    expect(xml).toContain('<property name="dsp" value="2.3.4"/>');
     expect(xml).toContain('name="cell-1" tests="3" failures="1" errors="1"');
     expect(xml).toContain('<testcase classname="cell-1" name="1 of 3 runs" time="3.000"/>');
     expect(xml).toContain('<failure type="invalid (safety)" message="key 3');
   });
 
   test('a cell with missing runs does not pass', () => {
-    const xml = campaignJunit(summaryOf(campaignOf({ seeds: 3 }), [rowWith()]), 'results/c');
+    const xml = campaignJunit(
+      summaryOf(campaignOf({ seeds: 3 }), [rowWith()]),
+      'results/c',
+      '2.3.4',
+    );
     expect(xml).toContain('<error type="incomplete" message="1 of 3 runs finished">');
   });
 
@@ -120,7 +126,7 @@ describe('the files of a campaign', () => {
     const told = campaignMarkdown(campaign, summaryOf(campaign, [text]), 'results/c');
     expect(told).not.toMatch(/<(script|img|b)|\]\(|\n::/);
     for (const control of ['\u001b', '\u202e']) expect(told).not.toContain(control);
-    const xml = campaignJunit(summaryOf(campaign, [text]), 'results/c');
+    const xml = campaignJunit(summaryOf(campaign, [text]), 'results/c', '2.3.4');
     expect(xml).not.toMatch(/<(script|img|b)>|\n::/);
     for (const control of ['\u001b', '\u202e']) expect(xml).not.toContain(control);
   });

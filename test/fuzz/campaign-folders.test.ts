@@ -31,7 +31,7 @@ function resumed(): void {
   const summary = tally.summary();
   campaignClosing(summary, folder);
   campaignMarkdown(campaign, summary, folder);
-  campaignJunit(summary, folder);
+  campaignJunit(summary, folder, '2.3.4');
 }
 
 test.each(Object.keys(files))('%s', async (name) => {

@@ -70,7 +70,8 @@ export function campaignEntry(path: string): Content<ListedCampaign> {
         column: nemeses.join(', ') || 'none',
       });
     });
-    return { verdict, summary, seed, cells: matrix, groups: groups.map(groupLine) };
+    const { dsp } = campaign;
+    return { verdict, summary, seed, dsp, cells: matrix, groups: groups.map(groupLine) };
   } catch (thrown) {
     return { ...unreadable(thrown), cells: [], groups: [] };
   }

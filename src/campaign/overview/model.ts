@@ -4,7 +4,7 @@ import type { VerdictFile } from '../../store/verdict-file.ts';
 /**
  * Increase this whenever entries are computed differently, to invalidate the data cached in pages.
  */
-export const overviewVersion = 2;
+export const overviewVersion = 3;
 
 /** Both lists are sorted oldest first. */
 export interface Overview {
@@ -35,6 +35,8 @@ export interface ListedRun extends OverviewEntry {
 }
 
 export interface ListedCampaign extends OverviewEntry {
+  /** The version that started it. Absent if the campaign is unreadable. */
+  readonly dsp?: string;
   readonly cells: readonly MatrixCell[];
   /** A line for each kind of failure. */
   readonly groups: readonly string[];

@@ -20,6 +20,10 @@ describe('summary.md', () => {
     expect(text).not.toContain('- **');
   });
 
+  test('ends with the version that made the run', () => {
+    expect(summaryMarkdown(judgedRun()).trimEnd()).toMatch(/\ndsp 0\.1\.0$/);
+  });
+
   test('a long list of findings is cut, and says so', () => {
     const { findings } = invalidRun('no').verdict;
     const many = Array.from({ length: 30 }, () => findings[0]!);

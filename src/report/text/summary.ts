@@ -30,6 +30,7 @@ export function summaryMarkdown(run: JudgedRun): string {
     ...(verdict.exploration ? explorationMarkdown(verdict) : loadMarkdown(run)),
     'Repeat the run, or judge it again:',
     codeBlock(`${verdict.replay}\n${verdict.recheck}`, 'sh'),
+    markdownText(`dsp ${verdict.versions.dsp}`),
     '',
   ].join('\n\n');
 }

@@ -8,8 +8,8 @@ export const campaignList = (all: readonly ListedCampaign[]): HTMLElement | unde
   all.length === 0 ? undefined : el('div', {}, ...all.map(campaign));
 
 function campaign(listed: ListedCampaign, index: number): HTMLElement {
-  const { cells, groups, started, seed, verdict, summary, folder } = listed;
-  const facts = [started, seed && `seed ${seed}`, summary].filter(Boolean);
+  const { cells, groups, started, seed, verdict, summary, folder, dsp } = listed;
+  const facts = [started, seed && `seed ${seed}`, dsp && `dsp ${dsp}`, summary].filter(Boolean);
   return el(
     'details',
     { open: index === 0 },
