@@ -15,7 +15,9 @@ export interface LostReply {
   readonly request?: string;
   /**
    * The integers in the request or its transaction, which may be the ids of the actions that sent
-   * it. Only real runs of older versions (a plan with `rules` below 9) record them.
+   * it. Only real runs record them.
+   *
+   * @deprecated Read the exchanges with `isReplyLost` in `wire.jsonl`.
    */
   readonly numbers?: readonly number[];
 }

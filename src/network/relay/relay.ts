@@ -20,7 +20,7 @@ import type { Wire } from '../../core/seams/wire.ts';
 import { hostClock, trueTimeNow } from '../../core/time.ts';
 import { RelayScheduler } from '../scheduler/relay-scheduler.ts';
 import { Activity } from '../wire/activity.ts';
-import { ReplyDropper } from '../wire/dropper.ts';
+import { type ListedReplies, ReplyDropper } from '../wire/dropper.ts';
 import { errorPolicy } from '../wire/error-policy.ts';
 import { holdPolicy } from '../wire/holds.ts';
 import { ExchangeBacklog } from './backlog.ts';
@@ -54,6 +54,7 @@ export interface RelayApi
   nowNs(): Promise<number>;
   /** Returns and clears what has been recorded since the last call. */
   take(): Promise<ReturnType<ExchangeBacklog['take']>>;
+  heal(): Promise<ListedReplies>;
   tlsFailures(): Promise<readonly TlsFailure[]>;
   /** Calls a method of `StatementScheduler`. */
   scheduler(request: RpcRequest): Promise<unknown>;
@@ -63,7 +64,7 @@ export interface RelayApi
 export function createRelay(): RelayApi & Disposable {
   let random = seededRandom('');
   const fraction = (): number => random.fraction();
-  const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction });
+  const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction, listsRequests: true });
   const late = new LateMessages();
   const holds = new RationedHolds();
   const backlog = new ExchangeBacklog();
