@@ -4,7 +4,9 @@
  * exchange's `action` is the id of the client's action that caused it, if that is known.
  */
 import { join } from 'node:path';
+import type { SentCall } from '../core/model/simulated-record.ts';
 import { isServiceCall } from '../core/protocols/registry.ts';
+import { redactExchange } from '../core/redaction/exchange.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { Exchange } from '../core/wire/exchange.ts';
 import { runFiles } from './run-folder.ts';
@@ -12,41 +14,47 @@ import { writeRedactedJson } from './simulated-record.ts';
 
 const exchangesMax = 5000;
 
+/** Writes the calls of the actions `ids`. */
+export function writeCalls(
+  folder: string,
+  calls: readonly SentCall[],
+  ids: readonly number[],
+): void {
+  const wanted = calls.filter(({ exchange }) => isOfActions(exchange, ids));
+  writeRedactedJson(join(folder, runFiles.calls), wanted.slice(0, exchangesMax).map(recordOf));
+}
+
 /**
- * Writes the exchanges of the actions `ids` as calls, and those that are not HTTP as statements
- * too. A statement without an action is included if one of its parameters is such an id. `log` must
- * be redacted already.
+ * Writes the exchanges of the actions `ids` that are not HTTP. A statement without an action is
+ * included if one of its parameters is such an id. `log` must be redacted already.
  */
-export function writeExcerpts(
+export function writeStatements(
   folder: string,
   log: readonly Exchange[],
   ids: readonly number[],
 ): void {
-  const isOfActions = ({ action }: Exchange): boolean =>
-    action !== undefined && ids.includes(action);
-  const calls = log.filter(isOfActions).slice(0, exchangesMax).map(callOf);
-  writeRedactedJson(join(folder, runFiles.calls), calls);
   const statements = log.flatMap((exchange) => {
     const { protocol = 'http', frames, ...rest } = exchange;
     const mentions = rest.action === undefined ? mentionedIn(exchange, ids) : undefined;
-    const isWanted = !isServiceCall(protocol) && (isOfActions(exchange) || mentions !== undefined);
+    const isWanted =
+      !isServiceCall(protocol) && (isOfActions(exchange, ids) || mentions !== undefined);
     return isWanted ? [{ ...rest, mentions, place: frames?.[0] }] : [];
   });
   if (statements.length > 0)
     writeRedactedJson(join(folder, runFiles.statements), statements.slice(0, exchangesMax));
 }
 
+const isOfActions = ({ action }: Exchange, ids: readonly number[]): boolean =>
+  action !== undefined && ids.includes(action);
+
 const mentionedIn = ({ parameters }: Exchange, ids: readonly number[]): number | undefined =>
   ids.find((id) => parameters.includes(`${id}`) || parameters.includes(`'${id}'`));
 
-/** Converts an exchange to a record of `calls.json`. */
-function callOf(exchange: Exchange): object {
-  const { action, from, to, protocol, text, arrivedNs, heldNs = 0, endedNs } = exchange;
-  // `heldNs` is how long the request was held back before it arrived.
+/** Converts a call to a record of `calls.json`. */
+function recordOf({ exchange, sentNs, hasArrived, end, endedNs }: SentCall): object {
+  const { action, from, to, protocol, text, frames, result: reply } = redactExchange(exchange);
   const request = protocol === undefined ? text : briefOf(protocol, text);
-  const times = { sentNs: arrivedNs - heldNs, arrivedNs, answeredNs: endedNs, endedNs };
-  const end = exchange.isReplyLost ? 'reset' : endedNs === undefined ? 'open' : 'replied';
-  const place = exchange.frames?.[0];
-  const reply = exchange.result;
-  return { action, from, to, request, place, ...times, reply, end };
+  const arrivedNs = hasArrived ? exchange.arrivedNs : undefined;
+  const times = { sentNs, arrivedNs, answeredNs: exchange.endedNs, endedNs };
+  return { action, from, to, request, place: frames?.[0], ...times, reply, end };
 }

@@ -15,7 +15,7 @@ import { shownIds } from '../../judge/stories/actions/action.ts';
 import { withWireNotes } from '../../judge/stories/actions/wire/notes.ts';
 import type { StoryInput } from '../../judge/stories/story-input.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { writeExcerpts } from '../../store/wire-excerpts.ts';
+import { writeCalls, writeStatements } from '../../store/wire-excerpts.ts';
 import { readWireLog } from '../../store/wire-log.ts';
 import { WireLogWriter } from '../../store/wire-writer.ts';
 import type { Definitions } from '../plan/definitions.ts';
@@ -45,7 +45,7 @@ export async function withWireLog(
    * diverges.
    */
   const replay = async (ids: readonly number[]) => {
-    const { result, exchanges, unread, withFrames } = await traceCalls(ids, (useClock) =>
+    const { result, exchanges, calls, unread, withFrames } = await traceCalls(ids, (useClock) =>
       simulate(plan, definitions, { signal, useClock }),
     );
     if (!compareRuns(comparable(linesInFolder(folder)), comparable(linesOf(result))).same)
@@ -57,7 +57,9 @@ export async function withWireLog(
     const wire = readWireLog(folder);
     const explained = explainFindings(verdict, { ...input, wire });
     const logged = wire?.between(-Infinity, Infinity) ?? [];
-    writeExcerpts(folder, logged, findingsAboutActions(explained).flatMap(shownIds));
+    const shownActions = findingsAboutActions(explained).flatMap(shownIds);
+    writeCalls(folder, calls, shownActions);
+    writeStatements(folder, logged, shownActions);
     return { verdict: explained, withFrames };
   };
 
