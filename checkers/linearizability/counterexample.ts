@@ -169,6 +169,7 @@ function describe(
   isSupporting: boolean,
 ): CounterexampleOperation {
   const operation = problem.operations[number]!;
+  const description = problem.model.describeCall(problem.calls[number], operation.outcome);
   return {
     invokeIndex: operation.invokeIndex,
     completeIndex: operation.completeIndex,
@@ -176,7 +177,8 @@ function describe(
     callNs: operation.callNs,
     returnNs: operation.outcome === 'info' ? undefined : operation.returnNs,
     outcome: operation.outcome,
-    description: problem.model.describeCall(problem.calls[number], operation.outcome),
+    description,
+    says: description,
     ...(isSupporting ? { supporting: true } : {}),
   };
 }

@@ -44,6 +44,7 @@ const introducedIn = {
   pausedSockets: 10, // A socket that starts paused reads nothing, so its close is a reset.
   indirectDates: 10, // `date.constructor` and `File.lastModified` use the program's clock.
   listsStalls: 11, // A simulated sweep lists the steps `lag` and `lease` as not tried.
+  repeatsRecovery: 12, // The mark `final-reads` repeats the counts of the mark `settle`.
 };
 
 /**

@@ -20,7 +20,7 @@ import type { ActiveRun } from './active-run.ts';
  * Reads everything on the existing sessions, and then at every node on new ones. If the run is
  * judged by convergence, clients instead read every node until the nodes agree.
  */
-export async function runFinalReads(run: ActiveRun): Promise<void> {
+export async function runFinalReads(run: ActiveRun, hadRecoverPhase: boolean): Promise<void> {
   const { plan, resolved, cluster, interpreter, clients, observations, signal } = run;
   const finalReads = (keys: readonly Key[]) => finalGenerator(plan, resolved, keys);
   // `pooled` means that an old session may behave differently from a new one.
@@ -43,13 +43,13 @@ export async function runFinalReads(run: ActiveRun): Promise<void> {
     signal,
   };
   const leader = cluster.nodes.lastKnownLeader();
-  const leadership = leader === undefined ? {} : { leader };
+  const mark = { ...present({ leader }), ...(hadRecoverPhase && recoveryCounts(run)) };
   const converged = run.checks.find(({ checker }) => checker === 'converged');
   if (converged !== undefined) {
     const anyOrder = converged.options?.['anyOrder'] as boolean | undefined;
-    return runConvergenceReads(run, atNodes, { leadership, anyOrder, renew });
+    return runConvergenceReads(run, atNodes, { mark, anyOrder, renew });
   }
-  interpreter.markPhase('final-reads', leadership);
+  interpreter.markPhase('final-reads', mark);
   observations.startPhase();
   const keys = observations.keys();
   await interpreter.interpret(finalReads(keys), signal);
@@ -62,8 +62,16 @@ export async function runFinalReads(run: ActiveRun): Promise<void> {
   await readAtEveryNode({ ...atNodes, finalReads: untilRefused }, keys.toReversed());
 }
 
+/** Deprecated fields of the mark, which users' scripts read. Checkers read them from `settle`. */
+function recoveryCounts({ plan, rules, observations }: ActiveRun): object {
+  if (!rules.repeatsRecovery) return {};
+  const threads = plan.concurrency;
+  return { recoveredThreads: observations.threadsWithOk(threads).size, threads };
+}
+
 interface ConvergenceOptions {
-  readonly leadership: object;
+  /** The fields that every mark `final-reads` has. */
+  readonly mark: object;
   readonly anyOrder: boolean | undefined;
   readonly renew: () => void;
 }
@@ -75,7 +83,7 @@ interface ConvergenceOptions {
 async function runConvergenceReads(
   { plan, rules, resolved, cluster, calm, interpreter, observations, signal }: ActiveRun,
   atNodes: NodeReadOptions,
-  { leadership, anyOrder, renew }: ConvergenceOptions,
+  { mark, anyOrder, renew }: ConvergenceOptions,
 ): Promise<void> {
   const boundSeconds = plan.recoveryBoundSeconds;
   const { withoutClients } = resolved.system;
@@ -88,7 +96,7 @@ async function runConvergenceReads(
   interpreter.markPhase('final-reads', {
     agreeWithinSeconds: boundSeconds,
     ...(withoutClients === undefined ? {} : { withoutClients }),
-    ...leadership,
+    ...mark,
   });
   if (resolved.system.sessions.pooled) renew();
   const { clock } = cluster;

@@ -62,7 +62,7 @@ export async function testUnderFaults(
     return;
   }
 
-  await runFinalReads(run);
+  await runFinalReads(run, recovery.hadRecoverPhase);
   await actions?.inspector.afterHealing();
   await recordHeldResources(run);
   await noteIdleTraffic(run.calm, cluster, interpreter, plan.recoveryBoundSeconds, signal);
