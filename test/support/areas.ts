@@ -16,7 +16,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
   docker: ['src/runtimes/docker/**/*.test.ts', 'test/e2e/docker*.test.ts'],
   checkers: [
     below('checkers workloads src/store src/judge'),
-    e2e('clues live-judge own-checkers released-runs torn-traces workloads'),
+    e2e('clues live-judge own-checkers released-* torn-traces workloads'),
     'test/*.long.test.ts',
   ],
   demo: [below('nodes nemeses'), e2e('calm *nemes* fault-effects main-job new-pattern')],
@@ -47,7 +47,7 @@ const quick = [
     maelstrom main-job nemeses outside own-database package public-types restart rules lost-reply
     secrets upgrade usage-errors actions-strict recovery shrink-regression warnings lifecycle
     database-images server-stdin wire statements-report simulated-wire sweep leftovers
-    injected-errors explore explore-command sweep-cluster simulated-files`),
+    injected-errors explore explore-command sweep-cluster simulated-files released-fields`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',
