@@ -282,6 +282,13 @@ describe('stdout is data', () => {
   });
 });
 
+test('dsp doctor fits into 80 columns, also in a pipe', async () => {
+  // A path is never broken, so that it can be copied. The checkout's may be long.
+  const { stdout } = await dsp('doctor --out /tmp');
+  expect(stdout).toContain('faults (--nemesis)');
+  expect(stdout.split('\n').filter((line) => line.length > 80)).toEqual([]);
+});
+
 describe('help', () => {
   const commands = [
     '',

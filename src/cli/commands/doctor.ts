@@ -1,7 +1,7 @@
 /** `dsp doctor`: checks which features work on this machine, and suggests how to fix the others. */
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
-import { listColumns, print, printJson, terminalColumns } from '../output.ts';
+import { listColumns, print, printJson } from '../output.ts';
 import { paint } from '../paint.ts';
 import { wrappedTable } from '../table.ts';
 import { withSays } from '../../core/model/described.ts';
@@ -37,7 +37,7 @@ export class Doctor extends DspCommand {
     if (flags.json) printJson(diagnoses.map(withSays));
     else {
       const { faultSupportTable: faultTable } = await import('../doctor/runtimes.ts');
-      print(wrappedTable(diagnoses.flatMap(rows), terminalColumns()));
+      print(wrappedTable(diagnoses.flatMap(rows), listColumns()));
       for (const { faults } of diagnoses)
         if (faults) print(['', ...faultTable(faults, listColumns())]);
     }
