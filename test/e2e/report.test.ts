@@ -2,11 +2,31 @@
  * The report in a real browser: it opens from disk, asks the network for nothing, and findings and
  * operations lead to each other.
  */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { hasBrowser } from '../support/browser.ts';
 import { eventually, reportInBrowser } from '../support/report-page.ts';
+
+/** A script for the page. It records the labels that the charts draw from then on. */
+const recordChartTexts = `
+  globalThis.chartTexts = { all: [], amongLines: [] };
+  for (const chart of document.querySelectorAll('.uplot')) {
+    const area = chart.querySelector('.u-over');
+    const pen = chart.querySelector('canvas').getContext('2d');
+    const fillText = pen.fillText.bind(pen);
+    pen.fillText = (text, x, y) => {
+      const isBelowTop = y + pen.measureText(text).actualBoundingBoxDescent > area.offsetTop;
+      const isInside = x > area.offsetLeft && isBelowTop && y < area.offsetTop + area.offsetHeight;
+      chartTexts.all.push(text);
+      if (isInside) chartTexts.amongLines.push(text);
+      fillText(text, x, y);
+    };
+  }
+`;
 
 describe.skipIf(!hasBrowser())('report.html', () => {
   const { open, opened } = reportInBrowser();
@@ -307,6 +327,31 @@ describe.skipIf(!hasBrowser())('report.html', () => {
       opened().complaints.length = 0;
       opened().requests.length = 0;
     });
+  });
+
+  test('a warning has its text once, and the banner links to it', async () => {
+    const summary = 'save got 500 without a fault';
+    const warning = { type: 'server-error', kind: 'note', warning: true, summary, entries: [] };
+    const page = await open({ seed: '9', kind: 'valid' }, 'light', (folder) => {
+      const path = join(folder, 'verdict.json');
+      const verdict = JSON.parse(readFileSync(path, 'utf8')) as VerdictFile;
+      const [first, ...others] = verdict.checks;
+      const checks = [{ ...first, findings: [warning] }, ...others];
+      writeFileSync(path, JSON.stringify({ ...verdict, checks, findings: [warning] }));
+    });
+    expect(await page.locator('main').getByText(summary).count()).toBe(1);
+    expect(await page.locator('.warned').innerText()).toBe('1 warning: server-error');
+    await page.locator('.warned a').click();
+    await page.locator('.finding.warning[aria-pressed="true"]').waitFor();
+  });
+
+  test.each([1100, 390])('no text is among the lines of a chart, at %i pixels', async (width) => {
+    const page = await open({ seed: '1', kind: 'valid' });
+    await page.locator('.u-over').first().waitFor();
+    await page.evaluate(recordChartTexts);
+    await page.setViewportSize({ width, height: 900 });
+    await eventually(() => page.evaluate('chartTexts.all')).toContain('partition');
+    expect(await page.evaluate('chartTexts.amongLines')).toEqual([]);
   });
 
   test('files of the run are linked beside the report', async () => {

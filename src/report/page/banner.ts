@@ -4,12 +4,12 @@
  */
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { unreadNotes } from '../../core/findings/unread-notes.ts';
-import type { Report } from '../model.ts';
+import type { Report, ReportFinding } from '../model.ts';
 import { asides } from './asides.ts';
 import type { Context } from './context.ts';
 import { commandRow } from './copy.ts';
 import { el } from './dom.ts';
-import { formatCount, formatDuration } from './format.ts';
+import { countWithNoun, formatCount, formatDuration } from './format.ts';
 import { leadingFinding, story } from './story.ts';
 import { verdictSign } from './verdict-sign.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
@@ -48,7 +48,8 @@ export function banner(context: Context): HTMLElement {
     ...(leading === undefined
       ? []
       : story(context, leading, leading.trial ? undefined : asides(context, leading))),
-    ...(report.exploration ? [explorationRemarks(report, leading)] : warningLinks(report)),
+    warningsLink(report, leading),
+    report.exploration ? explorationRemarks(report, leading) : undefined,
     sweepTable(report),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
@@ -62,20 +63,18 @@ export function banner(context: Context): HTMLElement {
   );
 }
 
-const warningsMax = 3;
-
-const warningLinks = ({ findings }: Report): HTMLElement[] =>
-  findings
-    .filter(({ warning }) => warning)
-    .slice(0, warningsMax)
-    .map((finding) =>
-      el(
-        'p',
-        { class: 'warned' },
-        el('a', { href: `#finding-${findings.indexOf(finding) + 1}` }, 'Warning'),
-        `: ${finding.summary}`,
-      ),
-    );
+/** Counts the warnings and links to the first. Their text is in the section of checks. */
+function warningsLink(
+  { findings }: Report,
+  leading: ReportFinding | undefined,
+): HTMLElement | undefined {
+  const warnings = findings.filter((finding) => finding.warning && finding !== leading);
+  if (warnings.length === 0) return undefined;
+  const href = `#finding-${findings.indexOf(warnings[0]!) + 1}`;
+  const count = countWithNoun(warnings.length, leading?.warning ? 'more warning' : 'warning');
+  const types = [...new Set(warnings.map(({ type }) => type))];
+  return el('p', { class: 'warned' }, el('a', { href }, count), `: ${types.join(', ')}`);
+}
 
 function failedChecks({ checks }: Report): HTMLElement | undefined {
   const failed = checks.filter(({ verdict }) => verdict === 'invalid').length;

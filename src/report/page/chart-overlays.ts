@@ -1,6 +1,6 @@
 /**
- * Draws on top of the uPlot charts: a band for each fault behind the lines, and a frame around the
- * time range that the timeline shows.
+ * Draws on top of the uPlot charts: a band for each fault behind the lines, the faults' labels
+ * above them, and a frame around the time range that the timeline shows.
  */
 import type uPlot from 'uplot';
 import type { Report } from '../model.ts';
@@ -8,39 +8,64 @@ import type { TimeRange } from '../time-model.ts';
 import type { Theme } from './theme.ts';
 import { fitText } from './timeline-draw.ts';
 
+const rowHeight = 16;
+
 /** Draws a band for each fault that was not skipped. An unconfirmed or ineffective one is paler. */
-export function drawFaults(plot: uPlot, { faults }: Report, theme: Theme): void {
+export function drawFaults(plot: uPlot, report: Report, theme: Theme): void {
+  // The bands of different families add up, and must not become so dark that they hide the lines.
+  const opacity = Math.min(1, 2 / familiesOf(report).length);
   clipToPlot(plot, (pen) => {
     const { top, height } = plot.bbox;
-    for (const fault of faults) {
-      if (fault.outcome === 'skipped') continue;
+    for (const fault of shownFaults(report)) {
       const [from, to] = pixelRange(plot, fault);
-      pen.globalAlpha = fault.outcome === 'installed' ? 1 : 0.5;
+      pen.globalAlpha = fault.outcome === 'installed' ? opacity : opacity / 2;
       pen.fillStyle = theme.fault;
       pen.fillRect(from, top, Math.max(1, to - from), height);
     }
   });
 }
 
-/** Labels the fault bands where there is room. Each fault family has a separate line of text. */
-export function nameFaults(plot: uPlot, { faults }: Report, theme: Theme): void {
-  const families = [...new Set(faults.map((fault) => fault.family))];
-  clipToPlot(plot, (pen) => {
-    const gap = 4 * devicePixelRatio;
-    pen.font = `${10 * devicePixelRatio}px ${theme.font}`;
-    pen.textBaseline = 'top';
-    pen.textAlign = 'left';
+/** The height that `drawFaultRows` needs above the plotting area, in CSS pixels. */
+export const faultRowsHeight = (report: Report): number => familiesOf(report).length * rowHeight;
+
+/**
+ * Draws a row of labelled bars for each fault family. The rows are above the plotting area, so no
+ * line of the chart crosses a label.
+ */
+export function drawFaultRows(plot: uPlot, report: Report, theme: Theme): void {
+  const { ctx: pen, bbox } = plot;
+  const families = familiesOf(report);
+  const gap = 4 * devicePixelRatio;
+  const barHeight = (rowHeight - 2) * devicePixelRatio;
+  pen.save();
+  pen.font = `${10 * devicePixelRatio}px ${theme.font}`;
+  pen.textBaseline = 'middle';
+  for (const [row, family] of families.entries()) {
+    const top = row * rowHeight * devicePixelRatio;
+    const middle = top + barHeight / 2;
     pen.fillStyle = theme.faultInk;
-    for (const fault of faults) {
-      if (fault.outcome === 'skipped') continue;
-      const [from, to] = pixelRange(plot, fault);
-      const name = families.length === 1 ? fault.label : `${fault.family}: ${fault.label}`;
-      const line = families.indexOf(fault.family) * 12 * devicePixelRatio;
-      const top = plot.bbox.top + gap + line;
-      pen.fillText(fitText(pen, name, to - from - 2 * gap), from + gap, top);
+    pen.textAlign = 'right';
+    pen.fillText(fitText(pen, family, bbox.left - gap), bbox.left - gap, middle);
+    pen.textAlign = 'left';
+    for (const fault of shownFaults(report).filter((each) => each.family === family)) {
+      const [start, end] = pixelRange(plot, fault);
+      const from = Math.max(start, bbox.left);
+      const width = Math.max(1, Math.min(end, bbox.left + bbox.width) - from);
+      pen.fillStyle = theme.fault;
+      pen.fillRect(from, top, width, barHeight);
+      pen.fillStyle = theme.faultInk;
+      pen.fillText(fitText(pen, fault.label, width - 2 * gap), from + gap, middle);
     }
-  });
+  }
+  pen.restore();
 }
+
+const shownFaults = ({ faults }: Report): Report['faults'] =>
+  faults.filter(({ outcome }) => outcome !== 'skipped');
+
+const familiesOf = (report: Report): string[] => [
+  ...new Set(shownFaults(report).map(({ family }) => family)),
+];
 
 /** Draws within the plotting area only. */
 function clipToPlot(plot: uPlot, draw: (pen: CanvasRenderingContext2D) => void): void {

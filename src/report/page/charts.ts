@@ -8,7 +8,7 @@ import type { Report } from '../model.ts';
 import type { Context } from './context.ts';
 import { el, fill } from './dom.ts';
 import { formatCount, formatDuration } from './format.ts';
-import { drawFaults, drawWindow, nameFaults } from './chart-overlays.ts';
+import { drawFaultRows, drawFaults, drawWindow, faultRowsHeight } from './chart-overlays.ts';
 import { currentTheme, onThemeChange, type Theme } from './theme.ts';
 import { gutter } from './timeline-geometry.ts';
 import { clampWindow } from './window.ts';
@@ -47,6 +47,9 @@ export function charts(context: Context): HTMLElement {
 // oxlint-disable-next-line typescript/no-unsafe-enum-assignment
 const logarithmic = 3 as uPlot.Scale.Distr;
 
+const paddingTop = 8;
+const paddingRight = 12;
+
 const width = (box: HTMLElement): number => Math.max(200, box.clientWidth);
 const seconds = (us: number): number => us / 1e6;
 
@@ -75,8 +78,14 @@ const latencyText = (_: uPlot, value: number | null) =>
 function throughputChart(context: Context, theme: Theme, width: number): uPlot.Options {
   const stepped = uPlot.paths.stepped!({ align: 1 });
   const line = { paths: stepped, points: { show: false }, value: perSec };
+  const common = commonOptions(context, theme, width);
+  // The charts share their time axis, so only the upper one labels the faults.
+  const rowsHeight = faultRowsHeight(context.report);
   return {
-    ...commonOptions(context, theme, width),
+    ...common,
+    height: common.height + rowsHeight,
+    padding: [paddingTop + rowsHeight, paddingRight, 0, 0],
+    hooks: { ...common.hooks, drawAxes: [(plot) => drawFaultRows(plot, context.report, theme)] },
     scales: {
       x: timeScale(context.report),
       y: { range: (_, __, max) => [0, Math.max(1, max * 1.1)] },
@@ -155,7 +164,7 @@ function commonOptions({ report, store }: Context, theme: Theme, width: number) 
   return {
     width,
     height: 150,
-    padding: [8, 12, 0, 0] as uPlot.Padding,
+    padding: [paddingTop, paddingRight, 0, 0] as uPlot.Padding,
     cursor: { y: false, drag: { x: true, y: false, setScale: false }, sync: { key: 'run' } },
     legend: {
       live: true,
@@ -163,7 +172,6 @@ function commonOptions({ report, store }: Context, theme: Theme, width: number) 
     },
     hooks: {
       drawClear: [(plot: uPlot) => drawFaults(plot, report, theme)],
-      drawAxes: [(plot: uPlot) => nameFaults(plot, report, theme)],
       draw: [(plot: uPlot) => drawWindow(plot, report.range, store.get().window, theme)],
       // A drag selects a time range for the timeline. A selection under two pixels is only a click.
       setSelect: [

@@ -37,8 +37,8 @@ export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[
 }
 
 /**
- * Lists the violations and warnings besides the `leading` finding, and the remarks that the
- * verdict's summary does not already contain.
+ * Lists the violations besides the `leading` finding, and the remarks that the verdict's summary
+ * does not already contain.
  */
 export function explorationRemarks(
   { exploration, findings, verdict }: Report,
@@ -49,17 +49,16 @@ export function explorationRemarks(
     el('dt', { 'data-result': grade }, label),
     el('dd', {}, text),
   ];
-  const reported = findings.filter(({ kind, warning }) => kind !== 'note' || warning);
+  const violations = findings.filter(({ kind }) => kind !== 'note');
   return el(
     'dl',
     { class: 'remarks' },
-    ...groupFindings(reported, ({ trial }) => trial?.trialIndex).flatMap(
+    ...groupFindings(violations, ({ trial }) => trial?.trialIndex).flatMap(
       ({ first, summary, also }) => {
-        const grade = first.warning ? 'warning' : 'violation';
-        const link = el('a', { href: `#finding-${findings.indexOf(first) + 1}` }, grade);
+        const link = el('a', { href: `#finding-${findings.indexOf(first) + 1}` }, 'violation');
         const isShownAbove = first === leading && summary === first.summary;
         const further = also.flatMap((text) => item('also', text, 'also'));
-        return isShownAbove ? further : item(link, summary, grade).concat(further);
+        return isShownAbove ? further : item(link, summary, 'violation').concat(further);
       },
     ),
     ...[...remarks, { name: 'coverage', value: tried ?? '' }]
