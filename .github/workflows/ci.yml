@@ -17,7 +17,8 @@ jobs:
   ci:
     # The image has Python, Java, Docker and Chromium. .ci/run installs the servers under test.
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    # --full takes about 160 minutes on two idle cores, and a slow runner must not block a release.
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
         with:
@@ -75,3 +76,63 @@ jobs:
       - name: The tests
         if: ${{ !cancelled() }}
         run: npm ci && npm test
+  pack:
+    # Separate from `release`, so that no dependency's code runs with a token that can write.
+    if: startsWith(github.ref, 'refs/tags/v')
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - name: Compare the tag with the version
+        run: |
+          version=$(node --print 'require("./package.json").version')
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "::error::the tag is $GITHUB_REF_NAME, but package.json has the version $version"
+            exit 1
+          fi
+      - run: npm ci && npm pack
+      - uses: actions/upload-artifact@v7
+        with:
+          name: package
+          path: dsp-harness-*.tgz
+          if-no-files-found: error
+          overwrite: true
+  release:
+    needs: [ci, macos, pack]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: package
+      # Safe to repeat: it completes a draft that a failed attempt left, and never replaces a
+      # published file, whose checksum is in users' lock files.
+      - name: Publish the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          tag=$GITHUB_REF_NAME
+          file=dsp-harness-${tag#v}.tgz
+          # Unlike `gh release view`, the list tells a missing release from a failed request.
+          is_draft=$(gh release list --limit 1000 --json tagName,isDraft \
+            --jq '.[] | select(.tagName == env.GITHUB_REF_NAME) | .isDraft')
+          if [ -z "$is_draft" ]; then
+            case $tag in *-*) is_prerelease=true ;; *) is_prerelease=false ;; esac
+            gh release create "$tag" "$file" --verify-tag --prerelease="$is_prerelease" \
+              --title "dsp ${tag#v}" --notes "$GITHUB_SERVER_URL/$GH_REPO/blob/$tag/CHANGELOG.md"
+          elif [ "$is_draft" = true ]; then
+            gh release upload "$tag" "$file" --clobber
+            gh release edit "$tag" --draft=false
+          else
+            assets=$(gh release view "$tag" --json assets --jq '.assets[].name')
+            grep -qxF "$file" <<<"$assets" || gh release upload "$tag" "$file"
+          fi
