@@ -6,17 +6,20 @@
  * dsp's own colours use a random token instead of the escape character until the line is written,
  * and only that token becomes a real escape.
  */
-import { randomUUID } from 'node:crypto';
 import { styleText } from 'node:util';
 import { visibleLine } from '../core/text/visible-text.ts';
 
 type Style = Parameters<typeof styleText>[0];
 
-const escapeToken = randomUUID();
+/** Created with the first colour, because loading `crypto` is a noticeable part of the start. */
+let escapeToken: string | undefined;
 
 /** The text in the given style, for stdout. */
 export const paint = (style: Style, text: string): string =>
-  styleText(style, visibleLine(text), { stream: process.stdout }).replaceAll('\u001b', escapeToken);
+  styleText(style, visibleLine(text), { stream: process.stdout }).replaceAll(
+    '\u001b',
+    () => (escapeToken ??= crypto.randomUUID()),
+  );
 
 /**
  * The line as it is written to a terminal: with dsp's colours, and all other control characters
@@ -24,8 +27,7 @@ export const paint = (style: Style, text: string): string =>
  * anywhere.
  */
 export const terminalLine = (line: string): string =>
-  line
-    .split(escapeToken)
+  (escapeToken === undefined ? [line] : line.split(escapeToken))
     .map(visibleLine)
     .join('\u001b')
     .replace(/^(\s*):(?=:)/, '$1\\u{3a}')
