@@ -1,8 +1,7 @@
 /**
- * Builds what the package ships of the code: declarations, and few large modules instead of
- * hundreds of small ones, for reading those takes longer than most of what they are asked to do.
- * Programs and entry points keep their places, what several of them use is shared, so that each
- * module is there once in a process.
+ * Builds the package's code and declarations. Many small modules are bundled into a few large ones,
+ * because loading them takes longer than most commands. Programs and entry points keep their paths,
+ * and share their common code, so that a process has each module once.
  */
 import { cp, glob, rm } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
@@ -52,7 +51,7 @@ async function bundle(folder: string): Promise<void> {
   await using build = await rolldown({
     cwd: root,
     input: Object.fromEntries([...entries, ...found].map((path) => [withoutEnding(path), path])),
-    // oclif's own check of Node's version looks for its package.json, and the launcher has one.
+    // The launcher checks Node's version. oclif's own check would load semver for nothing.
     transform: { define: { 'process.env.OCLIF_DISABLE_ENGINE_WARNING': '"true"' } },
     preserveEntrySignatures: 'allow-extension',
     platform: 'node',

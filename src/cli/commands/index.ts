@@ -37,11 +37,12 @@ export const commands: Record<string, Command.Class> = {};
 export async function loadCommands(argv?: readonly string[]): Promise<void> {
   const all = argv === undefined || argv[0] === 'autocomplete';
   for (const name of Object.keys(loaders) as CommandName[]) {
+    // Deleted first, so that the order of the commands does not depend on an earlier call.
+    delete commands[name];
     if (all || argv.includes(name)) commands[name] = await loaders[name]();
-    // oclif sorts several commands by locale, and loading that takes a tenth of a short command.
-    else if (isOwnCommand(argv[0])) delete commands[name];
-    // The help and the hint for an unknown command list the others.
-    else commands[name] = summaryOnly(name);
+    // Only the help and the hint for an unknown command need the others. oclif would sort them by
+    // locale, and loading that takes a tenth of a short command's time.
+    else if (!isOwnCommand(argv[0])) commands[name] = summaryOnly(name);
   }
 }
 
