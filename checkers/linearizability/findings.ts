@@ -8,7 +8,6 @@
  * engine, which users know as `porcupine`.
  */
 import type { Key } from '../../src/core/history/entry.ts';
-import type { Operation } from '../../src/core/history/operation.ts';
 import { titleOf } from '../../src/core/findings/finding-title.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { attemptsOf } from './attempts.ts';
@@ -23,6 +22,7 @@ import { noState } from './effects.ts';
 import type { SearchLimits } from './engine.ts';
 import { type EngineName, engines } from './engines.ts';
 import { etcdFinding } from './etcd/finding.ts';
+import { firstViolations, operationOf } from './first-violations.ts';
 import { onKey } from './headline.ts';
 import { furthestEventOf } from './jit/furthest.ts';
 import type { Model } from './model.ts';
@@ -44,7 +44,10 @@ export function violationFindings(
   limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
 ): Finding[] {
-  const shown = violations.toSorted((a, b) => entryOf(a) - entryOf(b)).slice(0, findingsMax);
+  const choosing = { ...limits, stepsMax: shrinkStepsMax };
+  const attempts =
+    engine === 'dsp' ? attemptsOf(engines.dsp, choosing, stepsForChoosing) : undefined;
+  const shown = firstViolations(violations, findingsMax, attempts);
   const explain = explainer(engine, parts, limits, counterexamples, shown.length);
   const findings = shown.map((violation) => explain(violation, noTitles));
   // The blocked operation may be a later one than the search reported.
@@ -188,15 +191,10 @@ const findingsMax = 3;
 const searchedCoreSizeMax = 100;
 /** Shrinking only helps the reader, so all findings share a small separate budget for it. */
 const stepsForAllFindings = 1_500_000;
+/** The budget for telling which violations come first. */
+const stepsForChoosing = 500_000;
 /** Finding orders copies one at every dead end, so its limit does not grow with the history. */
 const ordersStepsMax = 200_000;
 /** Each search while shrinking may take this many steps, plus some for each operation. */
 const shrinkStepsMax = 50_000;
 const shrinkStepsPerOperation = 50;
-
-/** The completion that no order gets past. */
-export const entryOf = ({ problem, furthestEvent }: PartViolation): number =>
-  operationOf(problem, furthestEvent).completeIndex!;
-
-const operationOf = ({ operations, events }: Problem, event: number): Operation =>
-  operations[~events[event]!]!;
