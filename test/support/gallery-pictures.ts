@@ -59,7 +59,9 @@ function unfoldedColumns({ findings }: VerdictFile): readonly Column[] {
   const { columns, rows } = findings.find(({ interleaving }) => interleaving)!.interleaving!;
   // Rows of relevance 1 are folded as well where the screen is full.
   const unfolded = rows.filter(({ relevance = 1 }) => relevance > 1);
-  return columns.map((_, index) => unfolded.filter(({ column }) => column === index));
+  // The column `others` is there only if a third action wrote the same row at that moment.
+  const ofActions = columns.filter((name) => name !== 'others');
+  return ofActions.map((_, index) => unfolded.filter(({ column }) => column === index));
 }
 
 function rowOf(rows: Column, pattern: string | RegExp): InterleavingRow {
