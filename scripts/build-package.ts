@@ -24,6 +24,8 @@ const copied = [
 ];
 const entries = ['src/index.ts', 'src/cli/commands/index.ts', 'src/cli/help.ts'];
 const programs = '{src,nodes}/**/{main,*-main}.ts';
+/** A container gets this program without the rest of dsp, so it must share no chunk. */
+const mailProgram = 'src/databases/mail-main.ts';
 
 /** Fills `folder`, which is the package's `dist`. */
 export async function buildPackage(folder: string): Promise<void> {
@@ -34,6 +36,7 @@ export async function buildPackage(folder: string): Promise<void> {
     execa('tsc', options, { cwd: root, preferLocal: true, stdio: 'inherit' }),
     bundle(folder),
     bundleAssertions(join(folder, 'src/assert')),
+    bundleMailProgram(folder),
     ...copied.map((path) => cp(join(root, path), join(folder, path), { recursive: true })),
   ]);
   await cp(join(folder, 'src/assert/index.d.ts'), join(folder, 'src/assert/index.d.cts'));
@@ -46,8 +49,16 @@ async function bundleAssertions(folder: string): Promise<void> {
   await build.write({ file: join(folder, 'index.cjs'), format: 'cjs' });
 }
 
+async function bundleMailProgram(folder: string): Promise<void> {
+  const external = /^[^./]/;
+  const input = join(root, mailProgram);
+  await using build = await rolldown({ cwd: root, input, platform: 'node', external });
+  await build.write({ file: join(folder, `${withoutEnding(mailProgram)}.js`) });
+}
+
 async function bundle(folder: string): Promise<void> {
-  const found = await Array.fromAsync(glob(programs, { cwd: root, exclude: ['src/**/page'] }));
+  const exclude = ['src/**/page', mailProgram];
+  const found = await Array.fromAsync(glob(programs, { cwd: root, exclude }));
   await using build = await rolldown({
     cwd: root,
     input: Object.fromEntries([...entries, ...found].map((path) => [withoutEnding(path), path])),

@@ -96,6 +96,13 @@ describe('the packed package', () => {
     expect(examples.filter((path) => /node_modules|results/.test(path))).toEqual([]);
   });
 
+  test('has a mail server that needs no other file of dsp, which a container lacks', () => {
+    const program = join(project, 'node_modules/dsp-harness/dist/src/databases/mail-main.js');
+    const imports = readFileSync(program, 'utf8').match(/^import .*/gm);
+    expect(imports).toContainEqual(expect.stringContaining('"smtp-server"'));
+    expect(imports).not.toContainEqual(expect.stringContaining('".'));
+  });
+
   test('runs the main job to its verdict', async () => {
     const args = ['test', '--nemesis', 'partition', '--time-limit', '5', '--json'];
     const { stdout } = await inProject('npx', 'dsp', ...args);
