@@ -17,6 +17,7 @@ import { whyInapplicable } from '../../src/run/plan/families.ts';
 import { makePlan } from '../../src/run/plan/plan.ts';
 import { bindCalls } from '../../src/run/clients/session-calls.ts';
 import { judgeSimulated, simulate } from '../../src/run/simulate.ts';
+import { missingCapabilities, runtimeProfiles } from '../../src/runtimes/capabilities.ts';
 import { whyNotSimulated } from '../../src/simulator/runtime.ts';
 import { workloads } from '../../workloads/registry.ts';
 import { scaled } from '../support/size.ts';
@@ -42,10 +43,7 @@ async function verdictOf(system: System, workload: string, option: Options, isCa
     : Object.values<Nemesis>(nemeses)
         .filter((each) => whyInapplicable(each, system) === undefined)
         .filter((each) => each.isForServers !== true && each.needsIdempotentActions !== true)
-        // Only Maelstrom's nodes have faults of single messages.
-        .filter(({ needs }) => !needs.some((need) => need.startsWith('messages.')))
-        // Simulated disks have no crash points.
-        .filter(({ needs }) => !needs.includes('disks.crash-points'))
+        .filter(({ needs }) => missingCapabilities(runtimeProfiles.sim, system, needs).length === 0)
         // Under all faults at once, too few lock holders get to write for a verdict.
         .filter(({ family }) => workload !== 'lock' || family === 'pause')
         .map(({ family }) => family);
