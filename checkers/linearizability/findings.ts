@@ -22,12 +22,12 @@ import { noState } from './effects.ts';
 import type { SearchLimits } from './engine.ts';
 import { type EngineName, engines } from './engines.ts';
 import { etcdFinding } from './etcd/finding.ts';
-import { firstViolations, operationOf } from './first-violations.ts';
+import { firstViolations } from './first-violations.ts';
 import { onKey } from './headline.ts';
 import { furthestEventOf } from './jit/furthest.ts';
 import type { Model } from './model.ts';
 import type { HistoryPart } from './parts.ts';
-import type { Problem } from './problem.ts';
+import { operationOfEvent, type Problem } from './problem.ts';
 import { queueCoreOf } from './queue/core.ts';
 import type { PartViolation } from './search.ts';
 import { wgl } from './wgl.ts';
@@ -44,9 +44,9 @@ export function violationFindings(
   limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
 ): Finding[] {
-  const choosing = { ...limits, stepsMax: shrinkStepsMax };
+  const searchLimits = { ...limits, stepsMax: shrinkStepsMax };
   const attempts =
-    engine === 'dsp' ? attemptsOf(engines.dsp, choosing, stepsForChoosing) : undefined;
+    engine === 'dsp' ? attemptsOf(engines.dsp, searchLimits, stepsForRanking) : undefined;
   const shown = firstViolations(violations, findingsMax, attempts);
   const explain = explainer(engine, parts, limits, counterexamples, shown.length);
   const findings = shown.map((violation) => explain(violation, noTitles));
@@ -103,7 +103,7 @@ export function explainer(
     return (
       findingOf(engines[engine], key, problem, furthest, findingLimits, knownTitles) ??
       byReference(key, problem, findingLimits) ??
-      disagreement(engine, key, operationOf(problem, reached).invokeIndex)
+      disagreement(engine, key, operationOfEvent(problem, reached).invokeIndex)
     );
   };
   // For a queue with unique values: first reduces the problem to its core, the few elements that
@@ -191,8 +191,8 @@ const findingsMax = 3;
 const searchedCoreSizeMax = 100;
 /** Shrinking only helps the reader, so all findings share a small separate budget for it. */
 const stepsForAllFindings = 1_500_000;
-/** The budget for telling which violations come first. */
-const stepsForChoosing = 500_000;
+/** The budget for finding out which violations are the earliest. */
+const stepsForRanking = 500_000;
 /** Finding orders copies one at every dead end, so its limit does not grow with the history. */
 const ordersStepsMax = 200_000;
 /** Each search while shrinking may take this many steps, plus some for each operation. */

@@ -12,11 +12,11 @@ const blockedIn = async (history: History, engine: 'dsp' | 'porcupine'): Promise
   return (await check(checker, history)).findings.map(({ entries }) => entries[0]!);
 };
 
-test('values that only the final reads miss do not hide a stale read under load', async () => {
+test('lost writes that only the final reads reveal do not hide an earlier stale read', async () => {
   const lostKeys = ['a', 'b', 'c', 'd'];
   const write = (key: string): string[] => [`0 invoke ${key}:write 1`, `0 ok ${key}:write 1`];
   const readNothing = (key: string): string[] => [`1 invoke ${key}:read`, `1 ok ${key}:read null`];
-  // A value that is written twice needs a search.
+  // Each value is written twice, because unique values are checked without a search.
   const load = [...lostKeys, 'stale'].flatMap((key) => write(key).concat(write(key)));
   const history = historyFrom([...load, ...['stale', ...lostKeys].flatMap(readNothing)]);
   const { findings } = await check(linearizable('cas-register'), history);
@@ -27,7 +27,7 @@ test('values that only the final reads miss do not hide a stale read under load'
   ]);
 });
 
-test('of many keys, both engines show the same first violations', async () => {
+test('both engines list the same earliest violations when many keys have one', async () => {
   const options = { operationsMax: 10, processes: 3, lieEvery: 3, values: 3 };
   const keys = fc.array(tapes(100), { minLength: 10, maxLength: 10 });
   let withThree = 0;

@@ -1,20 +1,20 @@
 /**
- * Chooses the violations that come first in the history, among those of many objects.
+ * Selects the earliest violations when many objects (keys) have one.
  *
- * The default engine backtracks early when a later operation becomes impossible. A value that was
- * lost early and is missed only by the final reads therefore seems to be the first violation, and
- * would hide those under load. A sweep would then show a step with a violation as passed.
+ * The default engine backtracks as soon as a later operation becomes impossible, so the event that
+ * it reports can be too early. A lost write that only the final reads reveal would then outrank a
+ * stale read under load, and a sweep would show that read's step as passed.
  */
-import type { Operation } from '../../src/core/history/operation.ts';
 import type { Attempts } from './attempts.ts';
 import { furthestEventOf } from './jit/furthest.ts';
 import type { Problem } from './problem.ts';
 import { queueHistoryOf } from './queue/elements.ts';
-import type { PartViolation } from './search.ts';
+import { entryOf, type PartViolation } from './search.ts';
 
 /**
- * At most `count` violations, the earliest first. Without `attempts`, or once they are over, the
- * events that the engine has reported decide.
+ * Returns at most `count` violations, the earliest first. `attempts` is the budget for locating
+ * them exactly. Without it, or once it is spent, they are ranked by the event that the engine
+ * reported.
  */
 export function firstViolations(
   violations: readonly PartViolation[],
@@ -25,9 +25,8 @@ export function firstViolations(
   if (attempts === undefined || candidates.length <= count) return candidates.slice(0, count);
   let first: PartViolation[] = [];
   for (const candidate of candidates) {
-    const mayBeEarlier = first.length < count || byEntry(candidate, first.at(-1)!) < 0;
-    if (!mayBeEarlier) break;
-    if (attempts.areOver() && first.length === count) break;
+    const isFull = first.length === count;
+    if (isFull && (attempts.areOver() || byEntry(candidate, first.at(-1)!) >= 0)) break;
     first = [...first, withExactEvent(candidate, attempts)].toSorted(byEntry).slice(0, count);
   }
   return first;
@@ -39,16 +38,12 @@ function withExactEvent(violation: PartViolation, attempts: Attempts): PartViola
   return { ...violation, furthestEvent: furthestEventOf(attempts, problem, furthestEvent) };
 }
 
-/** A queue with unique values is decided without a search. */
+/**
+ * The engine looks ahead only with a model's effects or `canReach`. It decides a queue with unique
+ * values without a search.
+ */
 const mayBacktrackEarly = (problem: Problem): boolean =>
   problem.effects !== undefined ||
   (problem.model.canReach !== undefined && queueHistoryOf(problem) === undefined);
-
-/** The completion that no order gets past. */
-export const entryOf = ({ problem, furthestEvent }: PartViolation): number =>
-  operationOf(problem, furthestEvent).completeIndex!;
-
-export const operationOf = ({ operations, events }: Problem, event: number): Operation =>
-  operations[~events[event]!]!;
 
 const byEntry = (a: PartViolation, b: PartViolation): number => entryOf(a) - entryOf(b);

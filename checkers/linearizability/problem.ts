@@ -187,3 +187,7 @@ function eventsOf(operations: readonly Operation[], required: number): Int32Arra
   }
   return events;
 }
+
+/** The operation that returns at this position of `events`. */
+export const operationOfEvent = ({ operations, events }: Problem, position: number): Operation =>
+  operations[~events[position]!]!;

@@ -8,7 +8,7 @@
  * the index of a problem in the list that was passed in.
  */
 import type { Engine, SearchLimits, SearchOutcome } from './engine.ts';
-import type { Problem } from './problem.ts';
+import { operationOfEvent, type Problem } from './problem.ts';
 import { isLinearization } from './witness.ts';
 
 export interface SearchResult {
@@ -28,6 +28,10 @@ export interface PartViolation {
   readonly problem: Problem;
   readonly furthestEvent: number;
 }
+
+/** The history index of the completion that no order gets past. */
+export const entryOf = ({ problem, furthestEvent }: PartViolation): number =>
+  operationOfEvent(problem, furthestEvent).completeIndex!;
 
 /** The index of a problem that was not decided, and the limit that stopped it. */
 export interface Undecided {
