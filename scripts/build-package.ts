@@ -50,6 +50,7 @@ async function bundleAssertions(folder: string): Promise<void> {
 }
 
 async function bundleMailProgram(folder: string): Promise<void> {
+  // `mail()` mounts the packages that the program imports, so they are not bundled.
   const external = /^[^./]/;
   const input = join(root, mailProgram);
   await using build = await rolldown({ cwd: root, input, platform: 'node', external });

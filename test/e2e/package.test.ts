@@ -96,7 +96,7 @@ describe('the packed package', () => {
     expect(examples.filter((path) => /node_modules|results/.test(path))).toEqual([]);
   });
 
-  test('has a mail server that needs no other file of dsp, which a container lacks', () => {
+  test('has a mail server without relative imports, because containers mount it alone', () => {
     const program = join(project, 'node_modules/dsp-harness/dist/src/databases/mail-main.js');
     const imports = readFileSync(program, 'utf8').match(/^import .*/gm);
     expect(imports).toContainEqual(expect.stringContaining('"smtp-server"'));

@@ -59,9 +59,9 @@ function unfoldedColumns({ findings }: VerdictFile): readonly Column[] {
   const { columns, rows } = findings.find(({ interleaving }) => interleaving)!.interleaving!;
   // Rows of relevance 1 are folded as well where the screen is full.
   const unfolded = rows.filter(({ relevance = 1 }) => relevance > 1);
-  // The column `others` is there only if a third action wrote the same row at that moment.
-  const ofActions = columns.filter((name) => name !== 'others');
-  return ofActions.map((_, index) => unfolded.filter(({ column }) => column === index));
+  const rowsByColumn = columns.map((_, index) => unfolded.filter(({ column }) => column === index));
+  // The column `others` has concurrent writes by actions that are not part of the race.
+  return rowsByColumn.filter((_, index) => columns[index] !== 'others');
 }
 
 function rowOf(rows: Column, pattern: string | RegExp): InterleavingRow {
