@@ -194,6 +194,32 @@ test.each([
   expect(interleaving!.columns).toEqual(columns);
 });
 
+describe('an action that took effect twice, after two attempts without a COMMIT', () => {
+  const insert = 'INSERT INTO deposits (id) VALUES (17)';
+  const statements = [
+    ...transaction(1, 1, insert).slice(0, -1),
+    ...transaction(2, 101, insert).slice(0, -1),
+    ...transaction(3, 201, insert),
+    ...transaction(4, 401, insert),
+  ];
+  const unfoldedInserts = (exchanges: readonly Exchange[]): string[] =>
+    statementsIn(tell('took-effect-twice', [[17, 0, 500]], exchanges))
+      .filter(({ text, relevance }) => text === insert && relevance! > 1)
+      .map(({ connection }) => connection!.at(-1)!);
+
+  test('is explained by the writes that were committed', () => {
+    const { story } = tell('took-effect-twice', [[17, 0, 500]], statements);
+    expect(story![1]).toBe('0.19 s later api-1 ran the transaction again.');
+    expect(unfoldedInserts(statements)).toEqual(['3', '4']);
+  });
+
+  test('shows the committed writes if the reply to a COMMIT was lost', () => {
+    const commit = statements.findIndex(({ text }) => text === 'COMMIT');
+    const withLoss = statements.with(commit, { ...statements[commit]!, isReplyLost: true });
+    expect(unfoldedInserts(withLoss)).toEqual(['3', '4']);
+  });
+});
+
 test('the holder of a lock gets a column, and the waiter resumes after its COMMIT', () => {
   const waitedFor = { connection: 2, until: 'COMMIT' };
   const finding = tell(

@@ -9,7 +9,7 @@
 import { isKeyValue } from '../../../../core/protocols/registry.ts';
 import { foldedText } from '../../../../core/wire/folded.ts';
 import { type MissedWrite, missesOf, overlapOf } from './conflicts.ts';
-import { wasHitByFault, type LoggedStatement, tookEffect } from './statement.ts';
+import { wasAbandoned, wasHitByFault, type LoggedStatement, tookEffect } from './statement.ts';
 import { isOnTables, keyMatch, matchOf, type FindingSubject } from './subject.ts';
 import { isColumn, valuesOf } from './values.ts';
 
@@ -141,8 +141,11 @@ export function rankStatements(
     );
     const matches = writes.map((each) => Math.min(keyMatch, matchOf([each], subject)));
     const best = Math.max(subject.tables.length > 0 ? 0 : Number.MIN_VALUE, ...matches);
-    for (const each of writes.filter((_, index) => matches[index] === best).slice(0, 2))
-      raise(each, relevanceRanks.evidence);
+    // Committed writes come first. An abandoned one may still explain why an action was lost.
+    const fitting = writes
+      .filter((_, index) => matches[index] === best)
+      .toSorted((a, b) => Number(wasAbandoned(a)) - Number(wasAbandoned(b)));
+    for (const each of fitting.slice(0, 2)) raise(each, relevanceRanks.evidence);
   }
   // Raise each central statement, what led up to it, the write that overwrote it, and the start and
   // end of its transaction.

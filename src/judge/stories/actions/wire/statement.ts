@@ -2,7 +2,7 @@
  * Turns the exchanges (requests with their replies) that dsp logged between nodes into statements,
  * which also record what they access and their transaction.
  */
-import { isServiceCall } from '../../../../core/protocols/registry.ts';
+import { isServiceCall, isSql } from '../../../../core/protocols/registry.ts';
 import { type Access, accessOf } from '../../../../core/wire/access.ts';
 import { briefOf } from '../../../../core/wire/brief.ts';
 import type { Exchange } from '../../../../core/wire/exchange.ts';
@@ -59,6 +59,16 @@ export const tookEffect = ({
       !/^((INSERT|UPDATE|DELETE) 0|0 rows|nil)$/.test(result) &&
       transaction.at(-1)!.access.kind !== 'rollback' &&
       !transaction.at(-1)!.isError));
+
+/**
+ * Whether the statement's SQL transaction has neither a commit nor a rollback in the log. The
+ * database rolls such a transaction back when its connection ends.
+ */
+export function wasAbandoned({ protocol, transaction }: LoggedStatement): boolean {
+  const last = transaction.at(-1)!.access;
+  const hasEnded = last.transaction === 'closed' || last.kind === 'commit';
+  return isSql(protocol) && transaction[0]!.access.transaction === 'open' && !hasEnded;
+}
 
 /** Whether the statement's sender had to deal with a fault. */
 export const wasHitByFault = (statement: LoggedStatement): boolean =>

@@ -13,6 +13,7 @@ import type { MissedWrite } from './conflicts.ts';
 import {
   brief,
   endNs,
+  wasAbandoned,
   wasHitByFault,
   sentNs,
   type LoggedStatement,
@@ -90,7 +91,7 @@ export function repeatStory(
   const hasId = (each: LoggedStatement): boolean =>
     hasValue(valuesOf(each).sent, id) || hasIdInText(each, id);
   const writes = statements.filter(
-    (each) => tookEffect(each) && each.from !== clientsHost && hasId(each),
+    (each) => tookEffect(each) && !wasAbandoned(each) && each.from !== clientsHost && hasId(each),
   );
   const first = writes.find((each) => repetitionOf(each, writes));
   if (first === undefined) return undefined;
