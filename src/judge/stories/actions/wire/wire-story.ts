@@ -112,7 +112,8 @@ function retrySentence(first: LoggedStatement, retry: LoggedStatement): string {
 
 /**
  * Finds a later statement with the same brief. Values may differ, as a timestamp does. A commit
- * counts as repeated only if its transaction has the same first write.
+ * counts as repeated only if its transaction has the same first write. A statement whose action was
+ * guessed may belong to another request, so it is chosen only if there are no others.
  */
 function repetitionOf(
   first: LoggedStatement,
@@ -120,13 +121,12 @@ function repetitionOf(
 ): LoggedStatement | undefined {
   const wordsOf = (each: LoggedStatement): string =>
     brief(each) + brief(each.transaction.find(({ access }) => access.kind === 'write') ?? each);
-  return all.find(
-    (each) =>
-      each.arrivedNs > first.arrivedNs &&
-      each.transaction !== first.transaction &&
-      (each.from === clientsHost) === (first.from === clientsHost) &&
-      wordsOf(each) === wordsOf(first),
-  );
+  const isRepetition = (each: LoggedStatement): boolean =>
+    each.arrivedNs > first.arrivedNs &&
+    each.transaction !== first.transaction &&
+    (each.from === clientsHost) === (first.from === clientsHost) &&
+    wordsOf(each) === wordsOf(first);
+  return all.find((each) => !each.isGuess && isRepetition(each)) ?? all.find(isRepetition);
 }
 
 /** Says what happened to a statement: `the reply was lost (lost-reply api-1 → db)`. */
