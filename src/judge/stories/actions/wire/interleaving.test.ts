@@ -222,13 +222,17 @@ describe('an action that took effect twice, after two attempts without a COMMIT'
 
 test('a retry with the id of the action is preferred to an earlier one that is guessed', () => {
   const insert = 'INSERT INTO deposits (id) VALUES ($1)';
-  const attempt = (connection: number, ms: number, id: number): Exchange[] => [
+  const attempt = (connection: number, ms: number, id: number, commit = {}): Exchange[] => [
     sql(connection, ms, 'BEGIN'),
     sql(connection, ms + 10, insert, { parameters: [String(id)] }),
-    sql(connection, ms + 20, 'COMMIT', { ...(connection === 1 && { isReplyLost: true }) }),
+    sql(connection, ms + 20, 'COMMIT', commit),
   ];
-  // The second belongs to a request that its client gave up long ago.
-  const statements = [...attempt(1, 1, 17), ...attempt(2, 101, 43), ...attempt(3, 401, 17)];
+  const statements = [
+    ...attempt(1, 1, 17, { isReplyLost: true }),
+    // The node is still working on a request that timed out long ago.
+    ...attempt(2, 101, 43),
+    ...attempt(3, 401, 17),
+  ];
   const { story } = tell('took-effect-twice', [[17, 0, 500]], statements);
   expect(story![1]).toBe('0.38 s later api-1 ran the transaction again.');
 });

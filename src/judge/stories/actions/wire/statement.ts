@@ -45,6 +45,7 @@ export const brief = ({ protocol, text }: Exchange): string =>
 /**
  * Whether the statement is a write that may have changed something and was not rolled back. If dsp
  * replaced the real reply with an error (`replacedStatus`), the write counts despite that error.
+ * So does a write whose transaction never ended: see `wasAbandoned`.
  */
 export const tookEffect = ({
   access,
