@@ -46,7 +46,12 @@ export function expectWriteSkew(verdict: VerdictFile): void {
 export function expectRetriedCommit(verdict: VerdictFile): void {
   const [, order] = /^invoice (\d+) took effect/.exec(verdict.summary)!;
   const insert = new RegExp(`^INSERT INTO invoices .*VALUES \\(${order},`);
-  const steps = unfoldedColumns(verdict)[0]!.flatMap(({ text, trouble }) => {
+  // A retry that comes long after the client gave up has a column of its own.
+  const isOfOrder = (name: string): boolean => name.endsWith(` ${order}`);
+  const rows = unfoldedColumns(verdict, isOfOrder)
+    .flat()
+    .toSorted((a, b) => a.timeNs - b.timeNs);
+  const steps = rows.flatMap(({ text, trouble }) => {
     if (text === 'COMMIT') return trouble?.includes('never got this reply') ? 'lost' : 'commit';
     if (text.startsWith('INSERT')) return insert.test(text) ? 'insert' : 'bystander';
     return [];
@@ -55,13 +60,15 @@ export function expectRetriedCommit(verdict: VerdictFile): void {
   expect(steps.join(' ')).toMatch(/insert lost( insert)+ (commit|lost)/);
 }
 
-function unfoldedColumns({ findings }: VerdictFile): readonly Column[] {
+/** The column `others` has concurrent writes by actions that are not part of the race. */
+const isOfRace = (name: string): boolean => name !== 'others';
+
+function unfoldedColumns({ findings }: VerdictFile, isWanted = isOfRace): readonly Column[] {
   const { columns, rows } = findings.find(({ interleaving }) => interleaving)!.interleaving!;
   // Rows of relevance 1 are folded as well where the screen is full.
   const unfolded = rows.filter(({ relevance = 1 }) => relevance > 1);
   const rowsByColumn = columns.map((_, index) => unfolded.filter(({ column }) => column === index));
-  // The column `others` has concurrent writes by actions that are not part of the race.
-  return rowsByColumn.filter((_, index) => columns[index] !== 'others');
+  return rowsByColumn.filter((_, index) => isWanted(columns[index]!));
 }
 
 function rowOf(rows: Column, pattern: string | RegExp): InterleavingRow {
