@@ -19,13 +19,33 @@ test('retires keys while a fault lasts, and other ones in the next step', () => 
   const { keys, usedAt } = started();
   keys.beginStep();
   keys.beginFault(3, false);
+  keys.confirmFault();
   const [early, middle, late] = [0, 1.5, 9].map((at) => usedAt(at));
   expect([early, middle, late].map((used) => used!.size)).toEqual([5, 4, 2]);
   expect(late!.isSubsetOf(middle!)).toBe(true);
   keys.beginStep();
   expect(usedAt(9).size).toBe(5);
   keys.beginFault(3, false);
+  keys.confirmFault();
   expect(usedAt(20)).not.toEqual(late);
+});
+
+test('retires some keys only after a fault that is slow to start has taken effect', () => {
+  const { keys, usedAt } = started();
+  keys.beginFault(0.5, false);
+  expect(usedAt(4).size).toBe(4);
+  keys.confirmFault();
+  expect([4, 4.25, 4.5].map((at) => usedAt(at).size)).toEqual([4, 3, 2]);
+});
+
+test('a repeated fault brings no key back', () => {
+  const { keys, usedAt } = started();
+  keys.beginFault(0.5, false);
+  keys.confirmFault();
+  const live = usedAt(2);
+  keys.beginFault(0.5, false);
+  keys.confirmFault();
+  expect(usedAt(2)).toEqual(live);
 });
 
 test('keeps every key for a fault that needs contention', () => {

@@ -12,13 +12,20 @@ import { type Clock, nsPerSecond } from '../../core/time.ts';
 /** Far above ids and seeded data, and within a 32-bit integer. */
 export const firstNewKey = 1_000_001;
 
-/** A fault takes effect about this long after its load has started. */
+/** A fault is invoked about this long after its load has started. */
 const leadNs = 0.3 * nsPerSecond;
 const retiredShareMax = 0.6;
 const sparedShareMax = 0.2;
 /** This many keys are never replaced, so that some data grows and stays contended. */
 const lastingKeys = 2;
 const roundsPerNewKey = 12;
+
+interface RetiringFault {
+  readonly expectedNs: number;
+  readonly lengthNs: number;
+  /** When its `start` was completed, or Infinity until then. */
+  startedNs: number;
+}
 
 export class SweepKeys {
   usesNewKeys = false;
@@ -32,7 +39,7 @@ export class SweepKeys {
   #stepCount = 0;
   #isFrozen = false;
   /** The current fault, if it retires keys. */
-  #fault: { readonly fromNs: number; readonly lengthNs: number } | undefined;
+  #fault: RetiringFault | undefined;
 
   constructor(clock: Pick<Clock, 'now'>) {
     this.#clock = clock;
@@ -53,7 +60,16 @@ export class SweepKeys {
   beginFault(seconds: number, needsContention: boolean): void {
     this.#isFrozen = needsContention;
     if (needsContention) return;
-    this.#fault ??= { fromNs: this.#clock.now() + leadNs, lengthNs: seconds * nsPerSecond };
+    this.#fault ??= {
+      expectedNs: this.#clock.now() + leadNs,
+      lengthNs: seconds * nsPerSecond,
+      startedNs: Infinity,
+    };
+  }
+
+  /** Notes that the `start` of the fault has been completed. Only the first of a step counts. */
+  confirmFault(): void {
+    if (this.#fault?.startedNs === Infinity) this.#fault.startedNs = this.#clock.now();
   }
 
   /** The key to use instead of one that the workload has drawn. */
@@ -94,10 +110,16 @@ export class SweepKeys {
     return live[rank % live.length] ?? key;
   }
 
-  /** From 0 before the current fault to 1 at its end. */
+  /**
+   * From 0 before the current fault to 1 at its end. A `start` can take seconds. A restart does its
+   * harm early in that time, but a kill on a busy host may do it late. So half of the progress
+   * counts from when the fault was expected, and half from when it was confirmed.
+   */
   #faultProgress(): number {
     if (this.#fault === undefined) return 0;
-    const { fromNs, lengthNs } = this.#fault;
-    return Math.min(1, Math.max(0, (this.#clock.now() - fromNs) / lengthNs));
+    const { expectedNs, startedNs, lengthNs } = this.#fault;
+    const since = (fromNs: number): number =>
+      Math.min(1, Math.max(0, this.#clock.now() - fromNs) / lengthNs);
+    return (since(expectedNs) + since(startedNs)) / 2;
   }
 }

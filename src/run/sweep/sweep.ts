@@ -108,7 +108,9 @@ export class Sweep {
       this.#load.note(entry);
       this.#baseline.note(entry);
       this.#problems.add(problemIn(entry));
-      if (isNemesis(entry.process)) this.#healedNs = cluster.clock.now();
+      if (!isNemesis(entry.process)) return;
+      this.#healedNs = cluster.clock.now();
+      if (entry.f === 'start' && entry.type !== 'invoke') this.#keys?.confirmFault();
     };
     for (const entry of run.history) observe(entry);
     run.listeners.add(observe);
