@@ -5,13 +5,14 @@
  */
 import { EffectJudge } from '../../../../checkers/effects/judge.ts';
 import { writingRequests } from '../../../../checkers/effects/usual.ts';
-import { type Entry, isClient, type Key } from '../../../core/history/entry.ts';
+import { type Entry, isClient, isNemesis, type Key } from '../../../core/history/entry.ts';
 import { type Census, locationId } from '../../../core/model/effects.ts';
 import { nsPerSecond, sleep } from '../../../core/time.ts';
 import type { ActiveRun } from '../../phases/active-run.ts';
 import { directUrl } from '../../phases/actions-run.ts';
 import type { KeyRead } from '../load.ts';
 import { CensusTaker } from './census.ts';
+import { keysToRead } from './keys-to-read.ts';
 import { EffectStores } from './stores.ts';
 import { EffectTraffic } from './traffic.ts';
 
@@ -43,6 +44,8 @@ export class EffectWatcher {
   #hasFailed = false;
   /** How many actions preceded the current step. */
   #stepStart = 0;
+  /** The time of the last entry of a nemesis. After a step, that is when its fault was healed. */
+  #healedNs = -Infinity;
 
   constructor(run: ActiveRun, reader: KeyReader) {
     const { cluster, resolved, actions, history, listeners, wire } = run;
@@ -112,6 +115,7 @@ export class EffectWatcher {
 
   #note(entry: Entry): void {
     this.#judge.note(entry);
+    if (isNemesis(entry.process)) this.#healedNs = entry.timeNs;
     if (!isClient(entry.process) || entry.type !== 'ok' || this.#judge.reads.pairs.size === 0)
       return;
     const recent = this.#judge.log.actions.slice(-recentActionsMax);
@@ -157,9 +161,7 @@ export class EffectWatcher {
     const written = log.actions
       .slice(this.#stepStart)
       .filter((each) => writingRequests(each).length > 0);
-    const keys = [...new Set(written.toReversed().map(({ key }) => key))].toReversed();
-    const stride = Math.ceil(keys.length / this.#reader.keysMax());
-    const chosen = keys.filter((_, index) => index % stride === 0);
+    const chosen = keysToRead(written, this.#healedNs, this.#reader.keysMax());
     return reads.actions.flatMap((action) => chosen.map((key) => ({ action, key })));
   }
 

@@ -1,0 +1,31 @@
+/** Chooses the keys that a sweep reads after a step, to find those that are stale. */
+import type { Key } from '../../../core/history/entry.ts';
+import type { PerformedAction } from '../../../core/history/performed-actions.ts';
+
+/** Some faults do lasting harm, such as to a subscriber that invalidates a cache. */
+const rewrittenShareMin = 1 / 3;
+
+/**
+ * Returns up to `countMax` of the keys of `writes`, in the order of their last write. A write after
+ * `healedNs` usually repairs its key, so keys without one are preferred.
+ */
+export function keysToRead(
+  writes: readonly Pick<PerformedAction, 'key' | 'callNs'>[],
+  healedNs: number,
+  countMax: number,
+): Key[] {
+  const lastWrites = [...new Map(writes.map((write) => [write.key, write])).values()].toSorted(
+    (a, b) => a.callNs - b.callNs,
+  );
+  const untouched = lastWrites.filter(({ callNs }) => callNs < healedNs);
+  const rewritten = lastWrites.slice(untouched.length);
+  const reserved = Math.min(rewritten.length, Math.ceil(rewrittenShareMin * countMax));
+  const first = spread(untouched, countMax - reserved);
+  return [...first, ...spread(rewritten, countMax - first.length)].map(({ key }) => key);
+}
+
+/** Picks up to `countMax` items at even distances. */
+function spread<T>(items: readonly T[], countMax: number): T[] {
+  const length = Math.min(items.length, countMax);
+  return Array.from({ length }, (_, index) => items[Math.floor((index * items.length) / length)]!);
+}
