@@ -21,10 +21,11 @@ const lastingKeys = 2;
 const roundsPerNewKey = 12;
 
 interface RetiringFault {
+  /** When it is expected to be invoked. */
   readonly expectedNs: number;
   readonly lengthNs: number;
   /** When its `start` was completed, or Infinity until then. */
-  startedNs: number;
+  confirmedNs: number;
 }
 
 export class SweepKeys {
@@ -63,13 +64,13 @@ export class SweepKeys {
     this.#fault ??= {
       expectedNs: this.#clock.now() + leadNs,
       lengthNs: seconds * nsPerSecond,
-      startedNs: Infinity,
+      confirmedNs: Infinity,
     };
   }
 
   /** Notes that the `start` of the fault has been completed. Only the first of a step counts. */
   confirmFault(): void {
-    if (this.#fault?.startedNs === Infinity) this.#fault.startedNs = this.#clock.now();
+    if (this.#fault?.confirmedNs === Infinity) this.#fault.confirmedNs = this.#clock.now();
   }
 
   /** The key to use instead of one that the workload has drawn. */
@@ -117,9 +118,9 @@ export class SweepKeys {
    */
   #faultProgress(): number {
     if (this.#fault === undefined) return 0;
-    const { expectedNs, startedNs, lengthNs } = this.#fault;
-    const since = (fromNs: number): number =>
+    const { expectedNs, confirmedNs, lengthNs } = this.#fault;
+    const progressSince = (fromNs: number): number =>
       Math.min(1, Math.max(0, this.#clock.now() - fromNs) / lengthNs);
-    return (since(expectedNs) + since(startedNs)) / 2;
+    return (progressSince(expectedNs) + progressSince(confirmedNs)) / 2;
   }
 }

@@ -2,7 +2,10 @@
 import type { Key } from '../../../core/history/entry.ts';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
 
-/** Some faults do lasting harm, such as to a subscriber that invalidates a cache. */
+/**
+ * The share of reads reserved for keys written after the fault was healed. Those can be stale too,
+ * for example if the subscriber that invalidates a cache never reconnects.
+ */
 const rewrittenShareMin = 1 / 3;
 
 /**
@@ -20,12 +23,12 @@ export function keysToRead(
   const untouched = lastWrites.filter(({ callNs }) => callNs < healedNs);
   const rewritten = lastWrites.slice(untouched.length);
   const reserved = Math.min(rewritten.length, Math.ceil(rewrittenShareMin * countMax));
-  const first = spread(untouched, countMax - reserved);
-  return [...first, ...spread(rewritten, countMax - first.length)].map(({ key }) => key);
+  const preferred = sampleEvenly(untouched, countMax - reserved);
+  const others = sampleEvenly(rewritten, countMax - preferred.length);
+  return [...preferred, ...others].map(({ key }) => key);
 }
 
-/** Picks up to `countMax` items at even distances. */
-function spread<T>(items: readonly T[], countMax: number): T[] {
+function sampleEvenly<T>(items: readonly T[], countMax: number): T[] {
   const length = Math.min(items.length, countMax);
   return Array.from({ length }, (_, index) => items[Math.floor((index * items.length) / length)]!);
 }

@@ -44,7 +44,7 @@ export class EffectWatcher {
   #hasFailed = false;
   /** How many actions preceded the current step. */
   #stepStart = 0;
-  /** The time of the last entry of a nemesis. After a step, that is when its fault was healed. */
+  /** When the last fault was healed. Unlike the sweep's own field, this is in history time. */
   #healedNs = -Infinity;
 
   constructor(run: ActiveRun, reader: KeyReader) {
