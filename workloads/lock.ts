@@ -5,12 +5,13 @@
  * that accepts older tokens than it has seen. Some writes are sent late, after their client has
  * released the lock, like those of a holder that was paused. If a lease time is configured, clients
  * hold locks for longer: one that does not notice that it has lost its lock shares it with the
- * next. A lock whose holder is gone may stay taken, so clients move on to new ones. Does not detect
- * locks that no client can acquire.
+ * next. A lock whose holder is gone may stay taken, so clients use spares (`spare-locks.ts`). Does
+ * not detect locks that no client can acquire.
  *
  * A turn is one client's cycle of acquire, write, hold and release.
  */
 import { usageError } from '../src/core/errors.ts';
+import { rulesOf } from '../src/core/model/rules.ts';
 import { fail } from '../src/core/seams/client.ts';
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Generator } from '../src/core/seams/generator.ts';
@@ -24,6 +25,7 @@ import { nothing } from '../src/core/generator/step.ts';
 import { sleep } from '../src/core/generator/time-limit.ts';
 import { untilOk } from '../src/core/generator/until.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
+import { heldByAnother, withSpareLocks } from './spare-locks.ts';
 
 export interface LockCalls {
   /** Resolves to false if another client holds the lock, otherwise to true or a fencing token. */
@@ -126,9 +128,10 @@ export const lock = {
     },
   },
 
-  generator({ random, options }) {
+  generator({ random, options, rules }) {
     const hold = holdsOf(options);
-    return eachThread(sequence((turn) => turnWithLock(random, turn, hold)));
+    const turns = eachThread(sequence((turn) => turnWithLock(random, turn, hold)));
+    return rulesOf({ rules }).spareLocks ? withSpareLocks(turns) : turns;
   },
 
   // Runs after the faults are healed, to find out when the system works again.
@@ -150,7 +153,7 @@ export const lock = {
       async acquire({ key }, signal) {
         const name = String(key);
         const result = await session.lock(name, signal);
-        if (result === false) return fail('held by another client');
+        if (result === false) return fail(heldByAnother);
         held.add(name);
         if (typeof result === 'number') tokens.set(name, result);
         return result;

@@ -45,6 +45,7 @@ const introducedIn = {
   indirectDates: 10, // `date.constructor` and `File.lastModified` use the program's clock.
   listsStalls: 11, // A simulated sweep lists the steps `lag` and `lease` as not tried.
   repeatsRecovery: 12, // The mark `final-reads` repeats the counts of the mark `settle`.
+  spareLocks: 13, // The lock workload uses a spare while a lock is taken and has no holder.
 };
 
 /**
