@@ -46,7 +46,8 @@ export class ActionSource implements RequestSource {
 
   async plan(idle: IdleService): Promise<SourcePlan> {
     const { requests, settings } = this.#context;
-    const { schema, backgroundWrites } = idle;
+    const { schema, timers, backgroundWrites } = idle;
+    this.preparer.learnTimers(timers, schema);
     await this.#surveyAll(idle);
 
     const byAction = Map.groupBy(this.surveyed, ({ action }) => action);

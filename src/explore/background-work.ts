@@ -29,7 +29,7 @@ export const patientGapMs = 3500;
 /** Timers and jobs run late on a busy host, so each measured time is stretched. */
 const stretch = { gap: 1.5, period: 1.25 };
 
-const longestPeriodMs = (timers: readonly ServiceTimer[]): number =>
+export const longestPeriodMs = (timers: readonly ServiceTimer[]): number =>
   stretch.period * Math.max(0, ...timers.map(({ periodMs = 0 }) => periodMs));
 
 /** The silence after which the survey takes a request as done, given what it has caused so far. */

@@ -6,11 +6,13 @@
  * that the request can be sent many times from the same state.
  */
 import type { PerformedAction } from '../core/history/performed-actions.ts';
-import type { Actor } from '../core/model/explore.ts';
+import type { Actor, Statement } from '../core/model/explore.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
-import type { Pace } from '../core/seams/statement-scheduler.ts';
+import type { Pace, ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import type { BackgroundWork } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
+import type { DatabaseSchema } from './footprint.ts';
+import { HookJobs } from './hook-jobs.ts';
 import { PreparedRequests } from './prepared-requests.ts';
 import { orGiveUp } from './seams.ts';
 import { awaitSettled } from './settle.ts';
@@ -69,6 +71,7 @@ export class RequestPreparer implements Preparer {
   /** By action, the pace of its slowest work. A wait for a timer is too long for every step. */
   readonly #paces = new Map<string, Pace>();
   readonly #context: ExploreContext;
+  #hookJobs: HookJobs | undefined;
   #preparations = 0;
   /** The actions whose effects stay in the databases. */
   readonly #warmUp: PerformedAction[];
@@ -80,6 +83,11 @@ export class RequestPreparer implements Preparer {
 
   get keepsWarmUp(): boolean {
     return this.#warmUp.length > 0;
+  }
+
+  /** Takes the periodic timers of the idle service. */
+  learnTimers(timers: readonly ServiceTimer[], schema: DatabaseSchema): void {
+    this.#hookJobs = new HookJobs(this.#context, timers, schema);
   }
 
   /** Takes what the survey has learned about one request of the action. */
@@ -126,10 +134,11 @@ export class RequestPreparer implements Preparer {
     };
     // Logins and prepared keys are not undone, because a service may keep a part of them outside
     // its databases.
-    await this.#runAndSettle(async () => {
+    const hookStatements = await this.#runAndSettle(async () => {
       for (const [actor, { action }] of paths.entries())
         await orGiveUp(requests.ready(callOf(action, actor)));
     });
+    await this.#hookJobs?.awaitAfter(hookStatements);
     return this.#withRollback(async () => {
       // Run the prerequisite actions to their end, and then each action up to its request.
       const earlier: PerformedAction[] = [...this.#warmUp];
@@ -170,17 +179,14 @@ export class RequestPreparer implements Preparer {
     return action;
   }
 
-  /**
-   * Runs `work`, and waits until the service has finished what it caused. The scheduler records the
-   * statements only so that it can tell when the service is quiet again.
-   */
-  async #runAndSettle(work: () => Promise<unknown>, pace?: Pace): Promise<void> {
+  /** Runs `work`, waits until the service is quiet, and resolves to the statements it has sent. */
+  async #runAndSettle(work: () => Promise<unknown>, pace?: Pace): Promise<readonly Statement[]> {
     const { scheduler, boundMs, signal } = this.#context;
     signal.throwIfAborted();
     await scheduler.begin(undefined, false, pace);
     await work();
     await awaitSettled(this.#context, pace?.quietMs ?? this.#quietMs);
-    await scheduler.end(boundMs);
+    return (await scheduler.end(boundMs)).statements;
   }
 
   /** Undoes what `work` changes in the databases and in the clients' sessions. */

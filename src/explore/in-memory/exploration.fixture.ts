@@ -17,6 +17,8 @@ import { api1, MemoryCluster, type Query } from './cluster.fixture.ts';
 export interface MemoryService {
   /** Each action is one request. `key` is the id of a wallet. */
   readonly actions: Record<string, (query: Query, key: number) => Promise<number | void>>;
+  /** Runs once for each key. */
+  readonly prepare?: (query: Query, key: number) => Promise<void>;
   readonly idempotent?: readonly string[];
   readonly readOnly?: readonly string[];
   readonly killable?: readonly NodeId[];
@@ -28,6 +30,8 @@ export interface MemoryService {
   /** Returns the problems of the failing invariants, by name. */
   readonly inspect?: () => Record<string, string>;
 }
+
+const boundMs = 5000;
 
 export async function exploreInMemory(
   service: MemoryService,
@@ -53,7 +57,7 @@ export async function exploreInMemory(
     wallMs: () => 0,
     usedKeys: [],
     warmUp: [],
-    boundMs: 5000,
+    boundMs,
     startupMs: service.restartMs ?? 0,
     deadlineMs: startTimeLimit(cluster, settings),
     async restart() {
@@ -107,10 +111,11 @@ function startTimeLimit(
 }
 
 function requestsOf(
-  { actions, idempotent = [], readOnly = [], inspect, isSettled }: MemoryService,
+  { actions, prepare, idempotent = [], readOnly = [], inspect, isSettled }: MemoryService,
   cluster: MemoryCluster,
   onRequest: () => void,
 ): Requests {
+  const preparedKeys = new Set<ActionCall['key']>();
   function begin({ action, node, key, id }: ActionCall): PausedAction {
     let hasEnded = false;
     const send = (timeoutMs: number, to = node) => {
@@ -139,7 +144,11 @@ function requestsOf(
     uncheckedAssertions: () => [],
     ignore: [],
     key: (n) => n + 1,
-    ready: async () => {},
+    async ready({ node, key }) {
+      if (prepare === undefined || preparedKeys.has(key)) return;
+      preparedKeys.add(key);
+      await cluster.serve(node, (query) => prepare(query, Number(key)), boundMs);
+    },
     begin: async (call) => begin(call),
     read: async (call, timeoutMs) => [await begin(call).send(timeoutMs)],
     checkpoint: () => () => {},
