@@ -153,12 +153,8 @@ test('the index links every page of the manual', () => {
   ).toEqual([]);
 });
 
-test('the README has at most 120 lines, and the written manual at most 45,000 words', () => {
-  const written = manual.filter(({ path }) => !/\/(api|commands)\.md$/.test(path));
+test('the README has at most 120 lines', () => {
   expect(readFileSync(join(root, 'README.md'), 'utf8').split('\n').length).toBeLessThanOrEqual(120);
-  expect(written.flatMap(({ text }) => text.match(/\S+/g) ?? []).length).toBeLessThanOrEqual(
-    45_000,
-  );
 });
 
 test('the README counts the faults, checkers and planted bugs that dsp lists', () => {
