@@ -10,7 +10,7 @@ import { actionsIn } from '../src/core/history/performed-actions.ts';
 import type { CheckInput } from '../src/core/seams/checker.ts';
 import { undisturbedActions } from './actions/undisturbed.ts';
 import { fieldOf } from './availability/marks.ts';
-import { nodeExited } from './unexpected-exits.ts';
+import { nodeExited } from './exit-marks.ts';
 
 /**
  * Whether the node's assertion errors may have come from rejecting bad requests. That requires that

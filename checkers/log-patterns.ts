@@ -18,6 +18,9 @@
  *
  * Lines logged before the load are ignored: a server that cannot start because of a wrong option
  * proves nothing about its behaviour.
+ *
+ * The report of a race detector or sanitizer has none of these excuses. A race is reported only
+ * once in the life of a process, which may be during its start.
  */
 import { stripVTControlCharacters } from 'node:util';
 import { usageError } from '../src/core/errors.ts';
@@ -51,8 +54,10 @@ import {
   isPlainCrash,
   kindOfLine,
 } from './log-patterns-default.ts';
+import { leakDetectionNotes } from './runtime-reports/leak-detection.ts';
+import { reportFindings } from './runtime-reports/reports.ts';
 import type { NamedChecker } from './spec.ts';
-import { isCoveredExit } from './unexpected-exits.ts';
+import { isCoveredExit } from './exit-marks.ts';
 
 /** `patterns`: case-insensitive regular expressions that replace the default ones. */
 export function logPatternsFrom(options: RawCheckerOptions): NamedChecker {
@@ -74,14 +79,15 @@ export function logPatternsFrom(options: RawCheckerOptions): NamedChecker {
       // Histories of other tools have operations, but no marks.
       const isForeignHistory = marks.length === 0 && entryCount(history) > 0;
       if (load === undefined && !isForeignHistory) return neverLoaded;
-      const judgedLogs = logs().filter(({ node }) => !excused.has(node));
-      return judgeLogs(judgedLogs, patterns, {
+      const result = judgeLogs(logs(), patterns, {
+        isExcusedByDisk: (node) => excused.has(node),
         linesBeforeLoad: (log) => linesBefore(load, log),
         isGivingUpAllowed: (node) => mayGiveUp(marks, node),
         mayHaveCaught: (node) => mayHaveRefused(input, allMarks, node),
         wasRestarted: (node) =>
           marks.some((mark) => isCoveredExit(mark) && fieldOf(mark, 'node') === node),
       });
+      return { ...result, findings: [...result.findings, ...leakDetectionNotes(marks)] };
     },
   };
 }
@@ -140,6 +146,7 @@ const neverLoaded: CheckResult = {
 
 /** What the history shows about the nodes, as far as it excuses lines of their logs. */
 interface LogContext {
+  readonly isExcusedByDisk: (node: string) => boolean;
   readonly linesBeforeLoad: (log: NodeLog) => number;
   readonly isGivingUpAllowed: (node: string) => boolean;
   /** Whether the node may have caught an assertion error to refuse a request. */
@@ -154,13 +161,14 @@ interface LogContext {
 function judgeLogs(
   logs: readonly NodeLog[],
   patterns: readonly RegExp[],
-  { linesBeforeLoad, isGivingUpAllowed, mayHaveCaught, wasRestarted }: LogContext,
+  context: LogContext,
 ): CheckResult {
+  const { linesBeforeLoad, isGivingUpAllowed, mayHaveCaught, wasRestarted } = context;
   const figures = { lines: 0, linesMatched: 0 };
-  const violations = findingList();
+  const { violations, threadExceptions } = judgeReports(logs, patterns, context);
   const caughtAssertions = findingList();
   const restartedCrashes = findingList();
-  for (const log of logs) {
+  for (const log of logs.filter(({ node }) => !context.isExcusedByDisk(node))) {
     const isStackTrace = stackTraceFilter();
     const mayLogFatal = isGivingUpAllowed(log.node);
     const mayCrash = mayLogFatal && patterns === defaultPatterns && wasRestarted(log.node);
@@ -207,10 +215,36 @@ function judgeLogs(
     verdict: first === undefined ? valid : invalid(first.kind as InvalidKind),
     summary:
       first?.summary ?? `none of ${counted(figures.lines, 'line')} of nodes' logs ${predicate}`,
-    findings: [...findings, ...warningFindings],
+    findings: [...findings, ...warningFindings, ...sampleFindings(threadExceptions.kept, 0)],
     judged: figures.lines,
     figures,
   };
+}
+
+/** Collects the reports of race detectors, sanitizers and runtimes. */
+function judgeReports(
+  logs: readonly NodeLog[],
+  patterns: readonly RegExp[],
+  { linesBeforeLoad, isExcusedByDisk }: LogContext,
+): Record<'violations' | 'threadExceptions', FindingList> {
+  const violations = findingList();
+  const threadExceptions = findingList();
+  for (const log of logs) {
+    const isJudged = (line: number) => !isExcusedByDisk(log.node) && line > linesBeforeLoad(log);
+    // A line that a pattern matches has a finding already, which `--known` files may list.
+    const isMatched = (text: string, line: number) =>
+      isJudged(line) && patterns.some((pattern) => pattern.test(text));
+    for (const finding of reportFindings(log, isMatched)) {
+      if (finding.kind !== 'note') violations.add(finding);
+      else if (isJudged(lineOf(finding))) threadExceptions.add(finding);
+    }
+  }
+  return { violations, threadExceptions };
+}
+
+interface FindingList {
+  readonly kept: readonly Finding[];
+  add(found: Finding): void;
 }
 
 const asRestartedCrash = (finding: Finding): Finding => ({
@@ -222,7 +256,7 @@ const asRestartedCrash = (finding: Finding): Finding => ({
  * Returns a list of bounded size. It keeps the first `findingsMax` findings, and after those only
  * the first of each new message. Messages beyond `titlesMax` are merged into one finding.
  */
-function findingList(): { readonly kept: readonly Finding[]; add(found: Finding): void } {
+function findingList(): FindingList {
   const kept: Finding[] = [];
   const seen = new Set<string>();
   return {

@@ -15,7 +15,7 @@ import {
 import { rolesIn } from './availability/roles.ts';
 import { finalResultsIn, type LastResult } from './converged/last-results.ts';
 import type { NamedChecker } from './spec.ts';
-import { nodeExited } from './unexpected-exits.ts';
+import { nodeExited } from './exit-marks.ts';
 
 const checker = 'members';
 

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { RecordedEntry } from './check-history.ts';
 import { inputOf } from './input.fixture.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
-import { nodeExited, unexpectedExits } from './unexpected-exits.ts';
+import { nodeExited } from './exit-marks.ts';
+import { unexpectedExits } from './unexpected-exits.ts';
 
 const check = (entry: RecordedEntry) => unexpectedExits.check(inputOf([entry]), defaultBudget);
 

@@ -10,7 +10,7 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { firedNames } from '../../src/core/model/assertions.ts';
 import { fields } from '../../src/core/data/fields.ts';
 import { targetLabelOf, sidesOf } from '../../src/core/faults/fault-aim.ts';
-import { isCoveredExit, nodeExited, nodeRecovered } from '../unexpected-exits.ts';
+import { isCoveredExit, nodeExited, nodeRecovered } from '../exit-marks.ts';
 import { fieldOf } from './marks.ts';
 
 export interface FaultImpact {

@@ -7,7 +7,7 @@
  */
 import { faultTimeline } from '../../src/core/faults/timeline.ts';
 import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
-import { nodeExited } from '../unexpected-exits.ts';
+import { nodeExited } from '../exit-marks.ts';
 
 /** In nanoseconds of the run's true time; `node` is absent if it may be any node. */
 export interface NodeOutage {

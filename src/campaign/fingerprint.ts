@@ -102,6 +102,9 @@ export const isErrorFingerprint = (fingerprint: string): boolean =>
  * The broader fingerprints that earlier versions gave this failure. `--known` still accepts them.
  */
 export function aliasesOf({ fingerprint, summary }: FailureKind): string[] {
+  // Earlier versions reported a crash loop only as clients that did not recover.
+  if (fingerprint.startsWith('invalid unexpected-exits crash-loop '))
+    return ['', afterCrash].map((cause) => `invalid availability not-recovered${cause}`);
   // Earlier versions reported each reverted column as a lost update.
   const [, reverted] = /wrote back the old value of (\S+)$/.exec(summary) ?? [];
   if (reverted !== undefined) return [`${verdictIn(fingerprint)} explore lost-update ${reverted}`];

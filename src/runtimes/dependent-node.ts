@@ -4,7 +4,7 @@
  *
  * Many services exit during startup when their database is down, and rely on being started again.
  * That is correct, so a restarted node that depends on other roles is relaunched until it has been
- * ready once. A node that never becomes ready fails the recovery check, and an exit after it was
+ * ready once. A node that never becomes ready is in a crash loop, and an exit after it was
  * ready is a crash.
  */
 import { type Deployment, roleAt } from '../core/model/roles.ts';
@@ -19,8 +19,12 @@ interface RelaunchPolicy {
   readonly crashed: RunningNode | undefined;
   /** The wait before each relaunch. */
   readonly delayMs: number;
+}
+
+interface RelaunchOptions {
+  readonly policy?: RelaunchPolicy | undefined;
   /** Called when a relaunched process exits and will be launched again. */
-  readonly onExit: (failed: RunningNode, exit: string) => void;
+  readonly onExit?: (failed: RunningNode, exit: string) => void;
 }
 
 /**
@@ -31,7 +35,7 @@ export async function relaunching(
   launch: () => Promise<RunningNode>,
   isStartingUp: (node: RunningNode) => boolean,
   clock: Clock,
-  policy?: RelaunchPolicy,
+  { policy, onExit }: RelaunchOptions = {},
 ): Promise<RunningNode> {
   let current = policy?.crashed ?? (await launch());
   // The latest relaunch. Changes of state wait for it, so that they act on the new process.
@@ -48,7 +52,7 @@ export async function relaunching(
       isBetweenLaunches =
         desiredState !== 'dead' && (current === policy?.crashed || isStartingUp(node));
       if (!isBetweenLaunches) return exit;
-      if (current !== policy?.crashed) policy?.onExit(current, exit);
+      if (current !== policy?.crashed) onExit?.(current, exit);
       const delayMs = policy?.delayMs ?? relaunchDelayMs;
       // Wait for the delay, and for as long as the node should be paused. A kill ends the wait.
       do await Promise.race([sleep(clock, delayMs * nsPerMs), killed.promise]);

@@ -44,6 +44,9 @@ export class Exits {
   readonly #clock: Clock;
   readonly #exits = eventLog<Parameters<ExitListener>>();
   readonly #recoveries = eventLog<[NodeId]>();
+  readonly #failedStarts = eventLog<Parameters<ExitListener>>();
+  /** Nodes that have not been ready since a failed start. */
+  readonly #failingToStart = new Set<NodeId>();
   readonly #restartCounts = new Map<NodeId, number>();
   /** Nodes that have not been ready since their exit. */
   readonly #down = new Set<NodeId>();
@@ -106,7 +109,7 @@ export class Exits {
   exited(node: NodeId, status: string, error: string | undefined): boolean {
     this.#lastExits.set(node, status);
     if (this.#starting.has(node)) {
-      this.relaunched(node, status, error);
+      this.#exitedBeforeReady(node, status, error);
       return false;
     }
     if (this.#policyRestarts(node, status)) {
@@ -124,15 +127,24 @@ export class Exits {
     return false;
   }
 
-  /** Records an exit before the node was ready. A crash loop is reported only once. */
+  /** Records that a restarted node has exited before it was ready, and is launched again. */
   relaunched(node: NodeId, status: string, error: string | undefined): void {
+    this.#exitedBeforeReady(node, status, error);
+    if (!rulesOf(this.#spec).failedStarts || this.isPeriodic(node, status)) return;
+    this.#failingToStart.add(node);
+    this.#failedStarts.report(node, status, error);
+  }
+
+  /** Only the first exit of a crash loop counts as a restart by the policy. */
+  #exitedBeforeReady(node: NodeId, status: string, error: string | undefined): void {
     this.#lastExits.set(node, status);
     if (this.#policyRestarts(node, status) && !this.#down.has(node))
       this.#record(node, status, error, 'restarted');
   }
 
   ready(node: NodeId): void {
-    if (this.#down.delete(node)) this.#recoveries.report(node);
+    const hadFailed = this.#failingToStart.delete(node);
+    if (this.#down.delete(node) || hadFailed) this.#recoveries.report(node);
   }
 
   /** A failed restart is only a warning. The node stays down, and the recovery check reports it. */
@@ -153,6 +165,7 @@ export class Exits {
     return {
       endStartup: () => void (this.#startupEndNs = -Infinity),
       isPeriodic: (node) => this.isPeriodic(node),
+      onFailedStart: this.#failedStarts.listen,
       onRecovered: this.#recoveries.listen,
       restartCrashed: async () => {
         const crashed = [...this.#down].filter((node) => this.#isService(node));

@@ -149,8 +149,9 @@ export function launchedNodes(
       if (expectedExits.has(node) || hasFaultyDisk(node)) return;
       exits.relaunched(node, status, crashLineIn(startupOf(node, failed).output(), status));
     };
-    const policy = exits.policyOf(node) && { crashed, delayMs: exits.delayMsOf(node), onExit };
-    const launchUntilReady = () => relaunching(() => launchOnce(node), isStartingUp, clock, policy);
+    const policy = exits.policyOf(node) && { crashed, delayMs: exits.delayMsOf(node) };
+    const launchUntilReady = () =>
+      relaunching(() => launchOnce(node), isStartingUp, clock, { policy, onExit });
     const started = await withLock(node, async () => {
       const current = running.get(node);
       if (crashed && (closed || killed.has(crashed))) return undefined;

@@ -3,9 +3,13 @@ import type { Finding } from './verdict.ts';
 
 export const effectNotes = { checked: 'effects-checked', untested: 'effects-not-tested' } as const;
 
+/** The type of a note about any other blind spot of a run. It is printed with these notes. */
+export const notTested = 'not-tested';
+
 const labels = new Map<string, string>([
   [effectNotes.checked, 'checked'],
   [effectNotes.untested, 'not tested'],
+  [notTested, 'not tested'],
 ]);
 
 export const isEffectNote = ({ type }: Pick<Finding, 'type'>): boolean => labels.has(type);

@@ -46,6 +46,7 @@ const introducedIn = {
   listsStalls: 11, // A simulated sweep lists the steps `lag` and `lease` as not tried.
   repeatsRecovery: 12, // The mark `final-reads` repeats the counts of the mark `settle`.
   spareLocks: 13, // The lock workload uses a spare while a lock is taken and has no holder.
+  failedStarts: 14, // Each exit of a restarted node before it is ready is recorded.
 };
 
 /**

@@ -30,6 +30,8 @@ export interface Clocks {
   heal(node: NodeId): Promise<void>;
   /** Works for dead nodes, too. */
   read(node: NodeId): Promise<ClockReading>;
+  /** The nodes with a sanitizer whose leak detection had to be turned off for these faults. */
+  nodesWithoutLeakDetection?(): readonly NodeId[];
 }
 
 /** Which operations of a disk end with an I/O error. */

@@ -267,7 +267,9 @@ export interface Supervision {
   isPeriodic(node: NodeId): boolean;
   /** Starts the services that are down after a crash. */
   restartCrashed(): Promise<void>;
-  /** Reports every node that is ready again after an unexpected exit. */
+  /** Reports every restarted node that exits before it is ready, and is launched again. */
+  onFailedStart(listener: ExitListener): void;
+  /** Reports every node that is ready again after an unexpected exit or a failed start. */
   onRecovered(listener: (node: NodeId) => void): void;
 }
 

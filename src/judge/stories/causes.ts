@@ -47,6 +47,7 @@ export function withInsideStory(checks: readonly CheckResult[]): readonly CheckR
 export function causesFirst(findings: readonly Finding[]): Finding[] {
   const cause =
     findings.find(({ type }) => type === 'unexpected-exit') ??
+    findings.find(({ type, kind }) => type === 'crash-loop' && kind === 'liveness') ??
     findings.find(({ type, kind }) => type === 'pool-starved' && kind === 'liveness');
   if (cause !== undefined && findings[0]!.kind === 'liveness')
     return [...new Set([cause, ...findings])];

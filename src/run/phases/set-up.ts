@@ -6,7 +6,13 @@
  * Each `rules.x` is a switch that is off for plans recorded by older versions, so that they replay
  * unchanged.
  */
-import { jobFinished, nodeExited, nodeRecovered } from '../../../checkers/unexpected-exits.ts';
+import {
+  jobFinished,
+  nodeExited,
+  nodeRecovered,
+  startFailed,
+} from '../../../checkers/exit-marks.ts';
+import { leakDetectionOff } from '../../../checkers/runtime-reports/leak-detection.ts';
 import { present } from '../../core/data/present.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { setUpMark } from '../versions.ts';
@@ -22,6 +28,11 @@ export function beginSetUp(run: ActiveRun): void {
   interpreter.markPhase('set-up', setUpMark(cluster));
   recordExits(run);
   cluster.nodes.supervision?.onRecovered((node) => interpreter.note(nodeRecovered, { node }));
+  cluster.nodes.supervision?.onFailedStart((node, how, error) =>
+    interpreter.note(startFailed, { node, how, ...present({ error }) }),
+  );
+  const nodes = cluster.clocks?.nodesWithoutLeakDetection?.() ?? [];
+  if (nodes.length > 0) interpreter.note(leakDetectionOff, { nodes });
   run.userCode?.errors.attach(interpreter);
   run.host?.attach(interpreter);
   run.program?.admission.attach(interpreter, cluster.clock, run.originNs);

@@ -123,7 +123,13 @@ interface Judged {
  * the part that identifies it as one, so redacting the quote alone could miss it. The run is
  * therefore judged again with the redacted logs.
  */
-const quotingFindings = new Set(['log-pattern', 'unexpected-exit']);
+const quotingFindings = new Set([
+  'log-pattern',
+  'unexpected-exit',
+  'crash-loop',
+  'sanitizer-report',
+  'thread-exception',
+]);
 
 export const quotesLogs = ({ checks }: Judged): boolean =>
   checks.some(({ findings }) => findings.some(({ type }) => quotingFindings.has(type)));

@@ -3,7 +3,7 @@
  * entry of the history that the run itself writes: `f` is its name. The verdict comes from the
  * checkers, not from here.
  */
-import { nodeExited } from '../../../checkers/unexpected-exits.ts';
+import { nodeExited } from '../../../checkers/exit-marks.ts';
 import { fields } from '../../core/data/fields.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import { assertionFailed } from '../../core/model/assertions.ts';

@@ -55,7 +55,13 @@ export function headlineOf(judged: Judged): string {
 
 const reasonsMax = 2;
 /** These findings quote a log line, which identifies the failure, so their summary stays whole. */
-const quotesLog = new Set(['unexpected-exit', 'log-pattern']);
+const quotesLog = new Set([
+  'unexpected-exit',
+  'crash-loop',
+  'log-pattern',
+  'data-race',
+  'sanitizer-report',
+]);
 
 /**
  * The headline of a valid run. An exploration and a sweep (one fault per step) have a check whose

@@ -70,6 +70,7 @@ const asNote = (finding: Finding): Finding =>
  */
 const phasesOf: Readonly<Record<string, readonly [begin: string, end: string]>> = {
   'not-recovered': ['recover', 'settle'],
+  'crash-loop': ['recover', 'settle'],
   'not-settled': ['recover', 'done'],
   'not-converged': ['final-reads', 'done'],
 };

@@ -13,6 +13,7 @@ import type { ClockReading, Clocks } from '../../core/seams/host-faults.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { hostDate, nsPerMs, trueTimeNow } from '../../core/time.ts';
 import { clockCapabilities } from '../capabilities.ts';
+import { hasLeakSanitizer } from './leak-sanitizer.ts';
 import { refuseUnchangeable } from './refuse.ts';
 import { decodeSettings, encodeSettings } from './settings.ts';
 import { startTracer } from './start-tracer.ts';
@@ -24,7 +25,10 @@ export interface ProcessClocks extends Clocks, AsyncDisposable {
   readonly lost: AbortSignal;
   /** Must be called right after a node's process was spawned, with or without the launcher. */
   started(node: NodeId, leader: number): void;
-  /** Throws an environment error if a node runs a program whose clock cannot be changed. */
+  /**
+   * Throws an environment error if a node runs a program whose clock cannot be changed. Also finds
+   * the nodes that have LeakSanitizer.
+   */
   check(): Promise<void>;
 }
 
@@ -33,14 +37,11 @@ export interface ProcessClocks extends Clocks, AsyncDisposable {
  * own demo programs (`usesEnv`) need no tracer. Throws an environment error if this host cannot
  * skew the clock of a process.
  */
-export const clocksOfServers = async ({
-  system,
-  needs,
-  topology,
-}: ClusterSpec): Promise<ProcessClocks | undefined> =>
-  !usesEnv(system) && needs.some((need) => clockCapabilities.includes(need))
-    ? processClocks(topology.nodes)
-    : undefined;
+export const clocksOfServers = async (spec: ClusterSpec): Promise<ProcessClocks | undefined> =>
+  tracesClocks(spec) ? processClocks(spec.topology.nodes) : undefined;
+
+export const tracesClocks = ({ system, needs }: ClusterSpec): boolean =>
+  !usesEnv(system) && needs.some((need) => clockCapabilities.includes(need));
 
 export async function processClocks(nodes: readonly NodeId[]): Promise<ProcessClocks> {
   await using starting = new AsyncDisposableStack();
@@ -65,13 +66,21 @@ export async function processClocks(nodes: readonly NodeId[]): Promise<ProcessCl
     await sendSettings(node);
   };
 
+  const sanitized = new Set<NodeId>();
+  const check = async (): Promise<void> => {
+    const processes = await tracer.api.read();
+    refuseUnchangeable(processes);
+    for (const { node, pid } of processes) if (await hasLeakSanitizer(pid)) sanitized.add(node);
+  };
+
   const resources = starting.move();
   return {
     launcher: tracer.launcher,
     lost: tracer.lost,
     // The rejection is ignored here, because `lost` reports the same failure.
     started: (node, leader) => void tracer.api.attach(node, leader).catch(() => {}),
-    check: async () => refuseUnchangeable(await tracer.api.read()),
+    check,
+    nodesWithoutLeakDetection: () => nodes.filter((node) => sanitized.has(node)),
     offset: (node, offsetMs) => change(node, (clock) => clock.offset(offsetMs)),
     drift: (node, rate) => change(node, (clock) => clock.drift(rate)),
     strobe: (node, offsetMs, periodMs) => change(node, (clock) => clock.strobe(offsetMs, periodMs)),

@@ -21,6 +21,7 @@ export type Obstacle = 'denied' | 'foreign';
 /** The clock of one live process of a node. */
 export interface ProcessClock {
   readonly node: NodeId;
+  readonly pid: number;
   readonly name: string;
   /** Read back from the process's memory. Undefined if the process uses the kernel's clock. */
   readonly settings: Buffer | undefined;

@@ -14,6 +14,8 @@ import type { NodeAddress } from '../../core/seams/system.ts';
 import { receiversOf } from '../../core/model/topology.ts';
 import type { Version, Versions } from '../../core/seams/runtime.ts';
 import { withAssertions } from '../assertions/real-nodes.ts';
+import { tracesClocks } from '../clocks/clocks.ts';
+import { withoutLeakDetection } from '../clocks/leak-sanitizer.ts';
 import { demoEnvironment, launchSpec, type NodePlacement } from '../launch-spec.ts';
 import { hostEntries } from '../network/host-entries.ts';
 import { nodeFlags } from '../node-flags.ts';
@@ -299,7 +301,10 @@ function serverContainer(
     copies: kept(copies),
     volumes: kept(volumes),
     ...present({ command, arguments: commandArguments }),
-    environment,
+    environment: {
+      ...environment,
+      ...(tracesClocks(run.spec) && withoutLeakDetection(environment)),
+    },
     mounts: { [dataFolder]: diskName(run, node) },
     temporaryFolder: containerTemporaryFolder,
   };

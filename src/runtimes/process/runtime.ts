@@ -37,6 +37,7 @@ import { dataSince, nodeFolder } from '../nodes.ts';
 import { unavailableClocks, unavailableDisks, withoutUnavailable } from '../optional-faults.ts';
 import { linkBypassChecks } from './link-bypass.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
+import { withoutLeakDetection } from '../clocks/leak-sanitizer.ts';
 import { nodeVersions } from '../versions.ts';
 import { nodeCommandOf, dataFolderOf } from './commands.ts';
 import { type DisksOfServers, disksOfServers } from '../disks/served/disks-of-servers.ts';
@@ -154,7 +155,8 @@ async function openBackend(
       if (network) addOutsideHosts(spec, node);
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
-      const environment = { ...mounted.environment, ...variables };
+      const forTracer = clocks && withoutLeakDetection({ ...process.env, ...mounted.environment });
+      const environment = { ...mounted.environment, ...variables, ...forTracer };
       const started = startNodeProcess(
         { ...mounted, environment, ...daemons },
         supervisor,

@@ -93,7 +93,8 @@ export class TracedProcess {
 
   /** Returns undefined if the process has exited, or is still waiting to be patched. */
   read(): ProcessClock | undefined {
-    const clock = { node: this.node, name: processName(this.pid), obstacle: this.#obstacle };
+    const { node, pid } = this;
+    const clock = { node, pid, name: processName(pid), obstacle: this.#obstacle };
     if (this.#obstacle !== undefined)
       return hasProcessExited(this.pid) ? undefined : { ...clock, settings: undefined };
     if (this.#patch === undefined) return undefined;

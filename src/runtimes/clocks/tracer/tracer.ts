@@ -76,7 +76,7 @@ export class ClockTracer {
     return [
       ...[...this.#processes.values()].flatMap((each) => each.read() ?? []),
       ...Array.from(this.#denied, ([pid, node]): ProcessClock => {
-        return { node, name: processName(pid), settings: undefined, obstacle: 'denied' };
+        return { node, pid, name: processName(pid), settings: undefined, obstacle: 'denied' };
       }),
     ];
   }
