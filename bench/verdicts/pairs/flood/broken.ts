@@ -1,0 +1,5 @@
+#!/usr/bin/env node
+/** What a partition drops is never sent again. */
+import { startNode } from './node.ts';
+
+startNode();

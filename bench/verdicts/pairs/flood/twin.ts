@@ -1,0 +1,5 @@
+#!/usr/bin/env node
+import { resendAll, startNode } from './node.ts';
+
+startNode();
+setInterval(resendAll, 500).unref();

@@ -1,0 +1,33 @@
+/** The bugs that damage some keys when a node restarts. */
+import { openJournal } from '../shared/journal.ts';
+import { bug, self } from './settings.ts';
+import type { Entry, Storage } from './storage.ts';
+
+/** `stuck-keys`: the keys of the last writes before a crash can never be written again. */
+export function lockedKeysOf({ log }: Storage): ReadonlySet<string> {
+  if (bug !== 'stuck-keys') return new Set();
+  return keysOf(log.filter(({ command }) => command?.value !== undefined).slice(-8));
+}
+
+/**
+ * `follower-forgets`: after its first crash as a follower, a node lacks the keys that the load no
+ * longer uses. Its log is intact, so its next restart repairs it before the final reads.
+ */
+export function forgottenKeysOf({ log, vote }: Storage): ReadonlySet<string> {
+  if (bug !== 'follower-forgets') return new Set();
+  const lifecycle = openJournal<'started' | 'stopped' | 'forgot'>('lifecycle');
+  process.on('SIGTERM', () => {
+    lifecycle.append('stopped');
+    process.exit(0);
+  });
+  const hasCrashed = lifecycle.records.at(-1) === 'started';
+  const forgets = hasCrashed && vote !== self && !lifecycle.records.includes('forgot');
+  lifecycle.append(forgets ? 'forgot' : 'started');
+  if (!forgets) return new Set();
+  const oldKeys = keysOf(log).difference(keysOf(log.slice(-80)));
+  console.log(`serving without the keys ${[...oldKeys].join(', ')}`);
+  return oldKeys;
+}
+
+const keysOf = (entries: readonly Entry[]): Set<string> =>
+  new Set(entries.flatMap(({ command }) => command?.key ?? []));

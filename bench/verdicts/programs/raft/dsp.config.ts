@@ -1,0 +1,65 @@
+/** `ONE_PORT=1` serves peers on the client port, and `NO_STATUS=1` leaves out `status`. */
+import {
+  type Address,
+  defineConfig,
+  defineSystem,
+  fail,
+  type ReportedStatus,
+  SessionError,
+  type StatusContext,
+  type Value,
+} from 'dsp-harness';
+import { post } from '../shared/client.ts';
+import { bugs, readModes } from './settings.ts';
+
+const { ONE_PORT, NO_STATUS } = process.env;
+
+async function status({ host, port }: Address, { signal }: StatusContext): Promise<ReportedStatus> {
+  const response = await fetch(`http://${host}:${port}/`, { signal });
+  return (await response.json()) as ReportedStatus;
+}
+
+const raft = defineSystem({
+  options: {
+    bug: { description: 'the planted bug [none]', values: bugs },
+    reads: { description: 'which nodes serve reads [leader]', values: readModes },
+    clients: {
+      description: 'whether a refused client lets dsp move it, asks all nodes, or stays [follow]',
+      values: ['follow', 'search', 'stay'],
+    },
+    'boot-seconds': 'how long a node takes to start [0]',
+  },
+  command: ['node', 'server.ts'],
+  environment: ({ id, members, listenHost, dataFolder, options }) => ({
+    NODE: id,
+    MEMBERS: members.join(),
+    HOST: listenHost,
+    PEER_PORT: ONE_PORT ? '8080' : '9000',
+    DATA: dataFolder,
+    BUG: options['bug'] ?? '',
+    READS: options['reads'] ?? '',
+    BOOT_SECONDS: options['boot-seconds'] ?? '0',
+  }),
+  ports: ONE_PORT ? { client: 8080 } : { client: 8080, peers: [8080, 9000] },
+  ...(!NO_STATUS && { status }),
+  offers: ['get', 'put'],
+  connect(home, { options: { clients = 'follow' }, nodes }) {
+    const addresses = clients === 'search' ? [home, ...Object.values(nodes)] : [home];
+    const call = async (request: object, signal: AbortSignal): Promise<Value> => {
+      for (const address of addresses) {
+        const { status, body } = await post(address, request, signal);
+        if (status === 200) return body as Value;
+        if (status === 409) throw fail('locked');
+        if (status === 503) throw new SessionError('no-leader');
+        if (status !== 421) throw new SessionError('timeout');
+      }
+      throw new SessionError(clients === 'follow' ? 'not-leader' : 'no-leader');
+    };
+    return {
+      get: (key, signal) => call({ key }, signal),
+      put: async (key, value, signal) => void (await call({ key, value }, signal)),
+    };
+  },
+});
+
+export default defineConfig({ systems: { raft }, system: 'raft', nodes: 3 });

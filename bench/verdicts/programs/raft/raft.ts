@@ -1,0 +1,185 @@
+/**
+ * Raft's elections and log replication, without snapshots or changes of membership. A leader that
+ * is cut off keeps leading until it sees a later term.
+ */
+import { randomInt } from 'node:crypto';
+import { bug, peers, self } from './settings.ts';
+import type { Command, Storage } from './storage.ts';
+import { type Append, type Body, type Campaign, type Message, send } from './transport.ts';
+
+export interface StateMachine {
+  apply(command: Command, index: number): void;
+  /** Commands that were submitted in the old term may never be applied. */
+  termEnded(): void;
+}
+
+interface Follower {
+  nextIndex: number;
+  matchIndex: number;
+}
+
+const heartbeatMs = 100;
+const electionMsMin = 700;
+const batchLengthMax = 64;
+
+const isMajority = (count: number): boolean => count > (peers.length + 1) / 2;
+
+export class Raft {
+  leader: string | undefined;
+  readonly #storage: Storage;
+  readonly #machine: StateMachine;
+  readonly #followers = new Map<string, Follower>();
+  /** Set while this node is a candidate. */
+  #votes: Set<string> | undefined;
+  #commitIndex = 0;
+  #electionAtMs = 0;
+
+  constructor(storage: Storage, machine: StateMachine) {
+    this.#storage = storage;
+    this.#machine = machine;
+    this.#postponeElection();
+    setInterval(() => this.#tick(), heartbeatMs);
+  }
+
+  get hasCommittedInTerm(): boolean {
+    return this.#storage.log[this.#commitIndex]!.term === this.#storage.term;
+  }
+
+  /** A leader must be known. */
+  submit(command: Command): void {
+    if (this.leader === self) this.#propose(command);
+    else this.#send(this.leader!, { type: 'forward', command });
+  }
+
+  receive(message: Message): void {
+    const { from, term } = message;
+    if (term < this.#storage.term) return this.#send(from, { type: 'outdated' });
+    if (term > this.#storage.term) this.#enterTerm(term, null);
+    if (message.type === 'campaign') return this.#onCampaign(from, message);
+    if (message.type === 'vote') return this.#onVote(from);
+    if (message.type === 'append') return this.#onAppend(from, message);
+    if (this.leader !== self) return;
+    if (message.type === 'stored') return this.#onStored(from, message.index);
+    if (message.type === 'refused') return this.#onRefused(from, message.index);
+    if (message.type === 'forward') return this.#propose(message.command);
+  }
+
+  #tick(): void {
+    if (this.leader === self) for (const peer of peers) this.#replicate(peer);
+    else if (performance.now() >= this.#electionAtMs) this.#campaign();
+  }
+
+  #enterTerm(term: number, vote: string | null): void {
+    if (this.leader === self) this.#postponeElection();
+    this.#storage.save({ term, vote });
+    this.leader = undefined;
+    this.#votes = undefined;
+    this.#machine.termEnded();
+  }
+
+  #campaign(): void {
+    const { term, log } = this.#storage;
+    this.#enterTerm(term + 1, self);
+    this.#votes = new Set([self]);
+    this.#postponeElection();
+    for (const peer of peers)
+      this.#send(peer, { type: 'campaign', logLength: log.length, lastTerm: log.at(-1)!.term });
+  }
+
+  #onCampaign(from: string, { logLength, lastTerm }: Campaign): void {
+    const { term, vote, log } = this.#storage;
+    const ownLastTerm = log.at(-1)!.term;
+    const isUpToDate = lastTerm === ownLastTerm ? logLength >= log.length : lastTerm > ownLastTerm;
+    if (!isUpToDate || (vote !== null && vote !== from)) return;
+    this.#storage.save({ term, vote: from });
+    this.#postponeElection();
+    this.#send(from, { type: 'vote' });
+  }
+
+  #onVote(from: string): void {
+    if (this.#votes === undefined || !isMajority(this.#votes.add(from).size)) return;
+    const { term, log } = this.#storage;
+    this.leader = self;
+    this.#votes = undefined;
+    for (const peer of peers) this.#followers.set(peer, { nextIndex: log.length, matchIndex: 0 });
+    console.log(`${self} leads term ${term}`);
+    this.#propose(undefined);
+  }
+
+  #propose(command: Command | undefined): void {
+    const { term, log } = this.#storage;
+    this.#storage.save({ index: log.length, entries: [{ term, command }] });
+    for (const peer of peers) this.#replicate(peer);
+  }
+
+  #replicate(peer: string): void {
+    const { log } = this.#storage;
+    const follower = this.#followers.get(peer)!;
+    const index = follower.nextIndex;
+    const entries = log.slice(index, index + batchLengthMax);
+    follower.nextIndex += entries.length;
+    const previousTerm = log[index - 1]!.term;
+    this.#send(peer, {
+      type: 'append',
+      index,
+      previousTerm,
+      entries,
+      commitIndex: this.#commitIndex,
+    });
+  }
+
+  #onAppend(from: string, { index, previousTerm, entries, commitIndex }: Append): void {
+    const { log } = this.#storage;
+    this.leader = from;
+    this.#votes = undefined;
+    this.#postponeElection();
+    if (log[index - 1]?.term !== previousTerm) {
+      const retryIndex = Math.max(1, Math.min(index - batchLengthMax / 2, log.length));
+      return this.#send(from, { type: 'refused', index: retryIndex });
+    }
+    // A late message must not truncate the entries that followed it.
+    const firstNew = entries.findIndex(({ term }, offset) => log[index + offset]?.term !== term);
+    if (firstNew >= 0)
+      this.#storage.save({ index: index + firstNew, entries: entries.slice(firstNew) });
+    const lastIndex = index + entries.length - 1;
+    this.#commit(Math.min(commitIndex, lastIndex));
+    this.#send(from, { type: 'stored', index: lastIndex });
+  }
+
+  #onRefused(from: string, index: number): void {
+    const follower = this.#followers.get(from)!;
+    follower.nextIndex = Math.min(follower.nextIndex, index);
+  }
+
+  #onStored(from: string, index: number): void {
+    const { term, log } = this.#storage;
+    const follower = this.#followers.get(from)!;
+    follower.matchIndex = Math.max(follower.matchIndex, index);
+    const holders = [...this.#followers.values()].filter(({ matchIndex }) => matchIndex >= index);
+    // An entry of an older term can be overwritten even on a majority (figure 8 of the paper).
+    const mayCommit = log[index]?.term === term || bug === 'commits-old-term';
+    if (mayCommit && isMajority(1 + holders.length)) this.#commit(index);
+    if (follower.nextIndex < log.length) this.#replicate(from);
+  }
+
+  #commit(index: number): void {
+    const origins = new Set<string>();
+    while (this.#commitIndex < index) {
+      const { command } = this.#storage.log[++this.#commitIndex]!;
+      if (command === undefined) continue;
+      this.#machine.apply(command, this.#commitIndex);
+      origins.add(command.origin);
+    }
+    if (this.leader !== self) return;
+    // The clients of a follower need not wait for the next heartbeat.
+    for (const peer of peers) if (origins.has(peer)) this.#replicate(peer);
+  }
+
+  #postponeElection(): void {
+    this.#electionAtMs = performance.now() + randomInt(electionMsMin, 2 * electionMsMin);
+  }
+
+  #send(peer: string, body: Body): void {
+    send(peer, { ...body, from: self, term: this.#storage.term });
+  }
+}

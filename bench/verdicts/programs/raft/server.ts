@@ -1,0 +1,55 @@
+/** A key-value store on Raft. Unless `reads` says otherwise, only the leader serves clients. */
+import { randomUUID } from 'node:crypto';
+import { createServer } from 'node:http';
+import { setTimeout } from 'node:timers/promises';
+import type { Value } from 'dsp-harness';
+import { type Reply, serve } from '../shared/serve.ts';
+import { forgottenKeysOf, lockedKeysOf } from './crash-damage.ts';
+import { Raft } from './raft.ts';
+import { bug, peerPort, readMode, self } from './settings.ts';
+import { type Command, Storage } from './storage.ts';
+import { acceptPeers } from './transport.ts';
+
+// Stands for the start of a JVM.
+await setTimeout(1000 * Number(process.env['BOOT_SECONDS']));
+
+const storage = new Storage();
+const recoveredLength = storage.log.length;
+const lockedKeys = lockedKeysOf(storage);
+const forgottenKeys = forgottenKeysOf(storage);
+const values = new Map<string, Value>();
+const waiting = new Map<string, Reply>();
+
+const raft = new Raft(storage, {
+  apply({ id, key, value }, index) {
+    const isForgotten = index < recoveredLength && forgottenKeys.has(key);
+    if (value !== undefined && !isForgotten) values.set(key, value);
+    waiting.get(id)?.(200, values.get(key) ?? null);
+    waiting.delete(id);
+  },
+  termEnded() {
+    for (const reply of waiting.values()) reply(504, 'the term has ended');
+    waiting.clear();
+  },
+});
+
+const clientServer = serve(handle, () => ({ leader: raft.leader, generation: storage.term }));
+const peerServer =
+  peerPort === 8080 ? clientServer : createServer().listen(peerPort, process.env['HOST']);
+acceptPeers(peerServer, (message) => raft.receive(message));
+
+function handle({ key, value }: Pick<Command, 'key' | 'value'>, reply: Reply): void {
+  if (value === undefined && readsFromMemory()) return reply(200, values.get(key) ?? null);
+  if (readMode !== 'every-node' && raft.leader !== self) return reply(421, 'not the leader');
+  if (raft.leader === undefined) return reply(503, 'no leader');
+  if (value !== undefined && lockedKeys.has(key)) return reply(409, 'locked');
+  const id = randomUUID();
+  waiting.set(id, reply);
+  raft.submit({ id, origin: self, key, value });
+}
+
+function readsFromMemory(): boolean {
+  if (readMode === 'stale') return true;
+  // The bug: a leader does not ask a majority whether it still leads.
+  return bug === 'stale-leader-reads' && raft.leader === self && raft.hasCommittedInTerm;
+}

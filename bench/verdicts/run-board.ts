@@ -1,0 +1,93 @@
+/** Runs the selected trials that have no saved result yet. */
+import { Worker } from 'node:worker_threads';
+import { execa } from 'execa';
+import { isBuildCurrent } from '../../src/cli/build-stamp.ts';
+import { missingPrograms } from '../../src/cli/init/programs.ts';
+import { digestOfPair } from './pair-files.ts';
+import { type Pair, repository } from './pair.ts';
+import { progressOf, readResults, type Result, saveResult } from './results.ts';
+import { evidenceFolder, runTrial } from './run-trial.ts';
+import { isRight } from './score.ts';
+import { type Selection, trialName, trialsOf } from './selection.ts';
+import { Workspace } from './workspace.ts';
+
+export interface BoardContext {
+  readonly checkout: string;
+  readonly out: string;
+  readonly signal: AbortSignal;
+}
+
+/** Returns the selection's saved and new results. Interrupted trials have none. */
+export async function runBoard(
+  selection: Selection,
+  { checkout, out, signal }: BoardContext,
+): Promise<Result[]> {
+  const { pairs, jobs, busyLoops } = selection;
+  for (const pair of pairs) requirePrograms(pair);
+  await requireBuild(checkout);
+  using workspace = new Workspace();
+  const dspDigest = workspace.installDsp(checkout);
+  const pairDigests = new Map(pairs.map((pair) => [pair.name, digestOfPair(pair)]));
+  const trials = trialsOf(selection);
+  const { done, waiting, changedPairs } = progressOf(
+    trials,
+    readResults(out),
+    dspDigest,
+    pairDigests,
+  );
+  for (const name of changedPairs) console.error(`${name} has changed, so it runs again`);
+  console.error(`${done.length} of ${trials.length} results are saved in ${out}`);
+
+  const needed = pairs.filter(({ name }) => waiting.some(({ pair }) => pair === name));
+  for (const pair of needed) workspace.copy(pair);
+  for (const pair of needed) if (!signal.aborted) await workspace.build(pair);
+
+  await using loops = new AsyncDisposableStack();
+  for (let count = 0; count < busyLoops; count++)
+    loops.use(new Worker('for (;;);', { eval: true }));
+
+  const results = [...done];
+  // The jobs share one iterator, so each trial is taken once.
+  const queue = waiting.values();
+  const work = async (): Promise<void> => {
+    for (const trial of queue) {
+      if (signal.aborted) return;
+      const pair = pairs.find(({ name }) => name === trial.pair)!;
+      const measurement = await runTrial(pair, trial, { workspace, out, signal });
+      if (measurement === undefined) continue;
+      const result = {
+        ...trial,
+        ...measurement,
+        dspDigest,
+        pairDigest: pairDigests.get(pair.name)!,
+      };
+      saveResult(out, result);
+      results.push(result);
+      console.error(`[${results.length}/${trials.length}] ${describeResult(result, out)}`);
+    }
+  };
+  // The workspace must outlive every run, even if one job throws.
+  for (const job of await Promise.allSettled(Array.from({ length: jobs }, work)))
+    if (job.status === 'rejected') throw job.reason;
+  return results;
+}
+
+function requirePrograms({ name, needs }: Pair): void {
+  const missing = missingPrograms(needs);
+  if (missing.length > 0)
+    throw new Error(`${name} needs ${missing.join(', ')}: install that, or select other pairs`);
+}
+
+async function requireBuild(checkout: string): Promise<void> {
+  if (isBuildCurrent(checkout)) return;
+  if (checkout !== repository)
+    throw new Error(`${checkout} has no current build: run npm run build there`);
+  await execa('npm', ['run', '--silent', 'build'], { cwd: repository });
+}
+
+function describeResult(result: Result, out: string): string {
+  const line = `${trialName(result)}: ${result.outcome} in ${result.seconds.toFixed(0)} s`;
+  return isRight(result)
+    ? line
+    : `${line}\n    ${result.summary}\n    ${evidenceFolder(out, result)}`;
+}
