@@ -25,6 +25,8 @@ export function forgottenKeysOf({ log, vote }: Storage): ReadonlySet<string> {
   lifecycle.append(forgets ? 'forgot' : 'started');
   if (!forgets) return new Set();
   const oldKeys = keysOf(log).difference(keysOf(log.slice(-80)));
+  // Clients use this key after every fault, so it is never old.
+  oldKeys.delete('recovery');
   console.log(`serving without the keys ${[...oldKeys].join(', ')}`);
   return oldKeys;
 }

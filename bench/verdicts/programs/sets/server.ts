@@ -24,7 +24,10 @@ const sets = new Map<string, number[]>();
 for (const addition of additions) add(addition);
 
 // The load has moved on from these sets, so it does not notice what happens to them.
-const recentSets = new Set(additions.slice(-80).map(({ set }) => set));
+const recentRecords = journal.records.slice(journal.records.lastIndexOf('started')).slice(-80);
+const recentSets = new Set(
+  recentRecords.flatMap((record) => (record === 'started' ? [] : record.set)),
+);
 const oldSets = new Set(sets.keys().filter((set) => /^\d+$/.test(set) && !recentSets.has(set)));
 
 // The next restart repairs this, as a snapshot from a healthy peer would.
