@@ -34,6 +34,12 @@ import { lockFrom } from './lock/lock.ts';
 import { logFrom } from './log/log.ts';
 import { longFork } from './long-fork/long-fork.ts';
 import type { CheckerSpec } from '../src/core/seams/checker.ts';
+import { reportingLostWrites } from './lost-writes/finding.ts';
+import {
+  listsInTransactions,
+  registersInTransactions,
+  storedCounters,
+} from './lost-writes/stored-types.ts';
 import { members } from './members.ts';
 import { messagesFrom } from './messages.ts';
 import { sessionGuaranteesFrom } from './session-guarantees/session-guarantees.ts';
@@ -92,11 +98,11 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   },
   'list-append': {
     description: 'transactions that append to lists and read them keep an isolation level',
-    make: listAppendFrom,
+    make: (options) => reportingLostWrites(listAppendFrom(options), listsInTransactions),
   },
   'rw-register': {
     description: 'transactions that write to registers and read them keep an isolation level',
-    make: rwRegisterFrom,
+    make: (options) => reportingLostWrites(rwRegisterFrom(options), registersInTransactions),
   },
   'weak-isolation': {
     description: 'transactions that write to registers and read them are causal, or weaker',
@@ -104,7 +110,14 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   },
   set: fixedClaim(set),
   'set-full': claim(setFullFrom),
-  counter: claim(counterFrom),
+  counter: {
+    description: counterFrom({}).description,
+    make(options) {
+      const checker = claimChecker(counterFrom(options), options);
+      // An eventual counter allows stale reads, so a count that is too low already means a loss.
+      return options['eventual'] === true ? checker : reportingLostWrites(checker, storedCounters);
+    },
+  },
   echo: fixedClaim(echo),
   'unique-ids': fixedClaim(uniqueIds),
   'total-queue': claim(totalQueueFrom),

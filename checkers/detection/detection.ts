@@ -6,6 +6,7 @@
  * and which may have been silent. A pause is a reason to suspect the paused node, but gives no node
  * a reason to suspect any other. Clock skew and a slow disk are not reasons either.
  */
+import { type StepLocator, stepLocator } from '../../src/core/history/step-locator.ts';
 import { sampleFindings } from '../../src/core/findings/finding-title.ts';
 import { usageError } from '../../src/core/errors.ts';
 import type { Entry, ProcessId } from '../../src/core/history/entry.ts';
@@ -61,7 +62,7 @@ export function detectionFrom(options: RawCheckerOptions): NamedChecker {
       // If the network alone can delay heartbeats beyond the timeout, false suspicions are excused.
       const silenceMs = silenceMsMax(marks, heartbeatMs) ?? 0;
       const excuse = `the timeout of ${timeoutMs} ms is too short for the simulated network, which can hold back heartbeats for ${silenceMs} ms`;
-      return resultOf(judged, silenceMs >= timeoutMs ? excuse : undefined);
+      return resultOf(judged, silenceMs >= timeoutMs ? excuse : undefined, stepLocator(history));
     },
   };
 }
@@ -179,11 +180,15 @@ const suspectedLiveNode = ({ node, toNs, entries }: SuspicionReport, peer: strin
 });
 
 /** `excuse`: why the detector cannot be blamed for suspecting live nodes. */
-function resultOf(judged: readonly Judged[], excuse: string | undefined): CheckResult {
+function resultOf(
+  judged: readonly Judged[],
+  excuse: string | undefined,
+  stepAt: StepLocator,
+): CheckResult {
   const all = judged.flatMap((each) => each.findings);
   const opinions = judged.reduce((sum, each) => sum + each.opinions, 0);
   const figures = { answers: judged.length, opinions, wrong: all.length };
-  const sample = sampleFindings(all, findingsMax);
+  const sample = sampleFindings(all, findingsMax, ({ entries }) => stepAt(entries[0]));
   const findings = excuse === undefined ? sample : sample.map(excused);
   const shared = { checker: 'detection', findings, figures };
   const violation = findings.find(({ kind }) => kind !== 'note');

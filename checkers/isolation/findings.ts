@@ -32,14 +32,21 @@ export interface SimpleAnomalies {
   readonly kept: readonly SimpleAnomaly[];
 }
 
-export function simpleAnomalyList(): SimpleAnomalies {
+/** With `stepOf`, the first of each name in each step of a sweep is kept too. */
+export function simpleAnomalyList(
+  stepOf?: (transaction: number) => string | undefined,
+): SimpleAnomalies {
   const counts = new Map<SimpleAnomalyName, number>();
   const kept: SimpleAnomaly[] = [];
+  const namesInSteps = new Set<string>();
   return {
     add(name, transactions, describe, meaning) {
       const count = (counts.get(name) ?? 0) + 1;
       counts.set(name, count);
-      if (count <= keptMax) kept.push({ name, transactions, description: describe(), meaning });
+      const nameInStep = `${stepOf?.(transactions[0]!)} ${name}`;
+      if (count > keptMax && namesInSteps.has(nameInStep)) return;
+      namesInSteps.add(nameInStep);
+      kept.push({ name, transactions, description: describe(), meaning });
     },
     counts,
     kept,

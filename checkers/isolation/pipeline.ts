@@ -9,7 +9,8 @@
  * client's order, 2 for real time too. `meter` counts work and bytes of memory, and throws when
  * the check's budget is spent.
  */
-import type { History, HistoryHeader } from '../../src/core/history/entry.ts';
+import type { History } from '../../src/core/history/entry.ts';
+import { stepLocator } from '../../src/core/history/step-locator.ts';
 import type { Budget } from '../../src/core/seams/checker.ts';
 import { type CheckResult, unknown } from '../../src/core/findings/verdict.ts';
 import type { Explain } from './cycle-finding.ts';
@@ -28,7 +29,7 @@ import { dependsOnVersionOrder, excludedBy, variantOf } from './levels/levels.ts
 import { searchedLevel } from './levels/searched-level.ts';
 import { BudgetEnded, type Meter, meterOf } from '../meter.ts';
 import { type TransactionKind, readTransactions } from './read-transactions.ts';
-import { type Reads, somethingWasRead, type Transactions } from './transactions.ts';
+import { invocationOf, type Reads, somethingWasRead, type Transactions } from './transactions.ts';
 import { isolationResultOf, vacuousIsolationResult } from './verdicts.ts';
 import { type StatedOrder, statedOrder } from './stated-order.ts';
 import type { EarlierOf } from './swaps.ts';
@@ -96,7 +97,7 @@ export function judgeIsolation(
     return judgeTransactions(
       question,
       readTransactions(history, question.kind, meter),
-      history.header,
+      history,
       meter,
     );
   } catch (thrown) {
@@ -116,10 +117,11 @@ export function judgeIsolation(
 function judgeTransactions(
   question: IsolationCheck,
   txns: Transactions,
-  header: HistoryHeader,
+  history: History,
   meter: Meter,
 ): CheckResult {
   const { checker, kind } = question;
+  const { header } = history;
   // The claimed level may not be decidable as it is, so a related one may be searched for.
   const level = searchedLevel(question.level, header.order);
   if (!somethingWasRead(txns) && !header.explanation?.length)
@@ -127,7 +129,9 @@ function judgeTransactions(
   // The file may be an excerpt: the explanation of one cycle by Elle, Jepsen's checker.
   const isExplanation = header.explanation !== undefined;
   const words = transactionFormatter(txns, kind);
-  const anomalies = simpleAnomalyList();
+  const stepAt = stepLocator(history);
+  const stepOf = (transaction: number) => stepAt(invocationOf(txns, transaction));
+  const anomalies = simpleAnomalyList(stepOf);
   const cycles: AnomalyCycle[] = [];
   const found = { checker, level: question.level, searched: level, txns, words, anomalies, cycles };
   // The steps below fill these in, so that `result()` is usable wherever the budget ends.
@@ -139,6 +143,7 @@ function judgeTransactions(
     const figures = { transactions: txns.count, dependencies, cycles: cycles.length };
     return isolationResultOf({
       ...found,
+      stepOf,
       explain,
       spent: budgetEnded,
       open: undecidedKeys,

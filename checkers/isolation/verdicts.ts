@@ -43,6 +43,8 @@ export interface IsolationFindings {
   readonly anomalies: SimpleAnomalies;
   readonly cycles: readonly AnomalyCycle[];
   readonly explain: Explain;
+  /** The step of a sweep in which a transaction began. */
+  readonly stepOf: (transaction: number) => string | undefined;
   /** Set if the budget ended the search. */
   readonly spent: BudgetEnded | undefined;
   /** Keys whose unobserved order of versions leaves the verdict open. */
@@ -127,7 +129,12 @@ function findingsOf(found: IsolationFindings, violates: (name: AnomalyName) => b
     }),
   );
   const ofCycles = anomalyOrder
-    .flatMap((type) => shortest(cycles.filter(({ name }) => name === type)))
+    .flatMap((type) =>
+      shortest(
+        cycles.filter(({ name }) => name === type),
+        found,
+      ),
+    )
     .map((cycle): Finding => {
       const details = describeCycle(cycle, txns.count, words, explain);
       const nodes = cycle.nodes.filter((node) => node < txns.count);
@@ -147,8 +154,17 @@ function findingsOf(found: IsolationFindings, violates: (name: AnomalyName) => b
   return [...ofSimple, ...ofCycles].toSorted((a, b) => rank(a) - rank(b));
 }
 
-const shortest = (cycles: readonly AnomalyCycle[]): readonly AnomalyCycle[] =>
-  cycles.toSorted((a, b) => a.nodes.length - b.nodes.length).slice(0, cyclesMax);
+/** The few shortest cycles, and the shortest in each other step of a sweep. */
+function shortest(
+  cycles: readonly AnomalyCycle[],
+  { txns, stepOf }: IsolationFindings,
+): AnomalyCycle[] {
+  const sorted = cycles.toSorted((a, b) => a.nodes.length - b.nodes.length);
+  const byStep = Map.groupBy(sorted, ({ nodes }) =>
+    stepOf(nodes.find((node) => node < txns.count)!),
+  );
+  return [...new Set([...sorted.slice(0, cyclesMax), ...byStep.values().map(([first]) => first!)])];
+}
 
 const cyclesMax = 3;
 const keysListedMax = 6;

@@ -115,7 +115,10 @@ function latestObservations({ needs, leaves }: CallEffects, calledAt: Int32Array
  * mask it. A retention says for each operation how much of it a weakened problem keeps
  * (`relax.ts`): call and result (`kept`), only the call (`forgotten`), or nothing.
  */
-export function proofOf(problem: Problem, { operation, event, witness }: Anomaly): Retention {
+export function proofOf(
+  problem: Problem,
+  { operation, event, witness }: Omit<Anomaly, 'title'>,
+): Retention {
   const { needs, leaves, undeclared } = problem.effects!;
   const mayWrite = (each: number): boolean =>
     leaves[each] === needs[operation] || (undeclared[each] === 1 && problem.readOnly[each] === 0);

@@ -155,6 +155,7 @@ describe('independent objects', () => {
     expect((await check(brief, historyFrom(keyed))).findings).toEqual([
       {
         type: 'not-linearizable',
+        title: 'contradiction',
         kind: 'safety',
         summary:
           'key x9: read → 1 by client 1 (operation 4) does not fit any order of the operations that had started',

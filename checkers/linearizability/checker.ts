@@ -6,6 +6,7 @@
  * at any later time or never, and a failed one did not happen. Each independent object (key) is
  * checked separately, which is equivalent (Herlihy & Wing 1990, theorem 1).
  */
+import { unclassified } from '../../src/core/findings/finding-title.ts';
 import { usageError } from '../../src/core/errors.ts';
 import { entryCount, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { nearestHint } from '../../src/core/text/nearest.ts';
@@ -24,7 +25,7 @@ import type { ModelOptions } from './models/options.ts';
 import { type ModelName, modelNames, models, registerModelNames } from './models/registry.ts';
 import { entryOf } from './search.ts';
 import { hasVersionedCalls, versionedKv } from './models/versioned-kv.ts';
-import { findingsOfOtherTitles } from './other-titles.ts';
+import { findingsOfEveryKind } from './every-kind.ts';
 import { ownModel, type OwnModel } from './own-model.ts';
 import {
   disputed,
@@ -101,7 +102,7 @@ function judge(
     if (decided.isVacuous) return vacuousResult(decided.operations);
     // A user's own model may be inconsistent, so its violations are reported only once proven.
     if (decided.violations.length > 0 && model.isOwn !== true) found(unexplained(decided));
-    return explain(engine, decided, limits, counterexamples);
+    return explain(engine, history, decided, limits, counterexamples);
   } catch (thrown) {
     if (!(thrown instanceof BudgetEnded)) throw thrown;
     return unread(entryCount(history));
@@ -114,7 +115,13 @@ function unexplained(decided: Decided): CheckResult {
   // The earliest violation. Its `partIndex` is the index of its object in `parts`.
   const { partIndex } = violations.reduce((a, b) => (entryOf(b) < entryOf(a) ? b : a));
   const summary = `${onKey(parts[partIndex]!.key)}no order of the operations explains all results`;
-  const finding = { type: 'not-linearizable', kind: 'safety', summary, entries: [] } as const;
+  const finding = {
+    type: 'not-linearizable',
+    title: unclassified,
+    kind: 'safety',
+    summary,
+    entries: [],
+  } as const;
   return violatedResult(decided, violations.length, [finding]);
 }
 
@@ -124,6 +131,7 @@ function unexplained(decided: Decided): CheckResult {
  */
 function explain(
   engine: EngineName,
+  history: HistoryEntries,
   decided: Decided,
   limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
@@ -133,10 +141,9 @@ function explain(
   const proven = findings.filter(({ kind }) => kind === 'safety');
   if (proven.length > 0) {
     const unconfirmedCount = findings.length - proven.length;
-    const first = violatedResult(decided, violations.length - unconfirmedCount, proven);
-    if (!counterexamples) return first;
-    // Also look for other kinds of violation, which the first ones would hide.
-    const others = findingsOfOtherTitles(decided, proven, {
+    const count = violations.length - unconfirmedCount;
+    if (!counterexamples) return violatedResult(decided, count, proven);
+    const all = findingsOfEveryKind(history, decided, proven, {
       engine: engines[engine],
       limits,
       explain: explainer(engine, parts, limits, true),
@@ -144,10 +151,7 @@ function explain(
     const isCutShort =
       performance.now() > limits.deadlineMs ||
       decided.undecided.some(({ outcome }) => outcome.by !== 'steps');
-    return {
-      ...first,
-      findings: [...proven, ...others, ...(isCutShort ? [unfinishedNote()] : [])],
-    };
+    return violatedResult(decided, count, isCutShort ? [...all, unfinishedNote()] : all);
   }
   // No violation is proven. `refuted` has the objects for which an engine returned an invalid
   // order.

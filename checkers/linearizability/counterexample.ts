@@ -12,7 +12,7 @@ import type {
   CounterexampleOperation,
   LinearizabilityCounterexample,
 } from '../../src/core/findings/counterexample.ts';
-import { titleOf } from '../../src/core/findings/finding-title.ts';
+import { titleOf, unclassified } from '../../src/core/findings/finding-title.ts';
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { attemptsOf } from './attempts.ts';
@@ -114,6 +114,7 @@ export function withoutCounterexample(
   const blocked = describe(problem, ~problem.events[furthestEvent]!, false);
   return {
     type: 'not-linearizable',
+    title: unclassified,
     kind: 'safety',
     summary: `${onKey(key)}${describeClientCall(blocked)} does not fit any order of the operations that had started`,
     entries: [blocked.invokeIndex],

@@ -9,6 +9,7 @@
  * value that it `needs` to find and the one that it `leaves`. A `supporting` operation is in the
  * counterexample only as context: its result is not part of the contradiction.
  */
+import { staleRead, unclassified } from '../../src/core/findings/finding-title.ts';
 import { firstHeadline, isHeadline } from '../../src/core/text/sentences.ts';
 import type { CounterexampleOperation } from '../../src/core/findings/counterexample.ts';
 import type { Key } from '../../src/core/history/entry.ts';
@@ -19,7 +20,7 @@ import { counted } from '../claims/shown.ts';
 import type { Effect } from './model.ts';
 import type { Problem } from './problem.ts';
 
-type Headline = Pick<Finding, 'summary' | 'story'>;
+type Headline = Pick<Finding, 'title' | 'summary' | 'story'>;
 
 /** `operations` are those of the counterexample, the blocked one first. */
 export function violationHeadline(
@@ -40,17 +41,16 @@ export function violationHeadline(
     return contradiction(key, blocked, others);
   const ofKey = key === undefined ? '' : ` of key ${key}`;
   const found = `client ${process} ${isRead ? 'read' : 'replaced'} ${model.describeState(effect.needs)}`;
-  if (others.length === 0)
-    return {
-      summary: `impossible ${isRead ? 'read' : 'update'}${ofKey}: ${found}, which no write before it explains`,
-    };
+  if (others.length === 0) {
+    const title = isRead ? 'impossible read' : 'impossible update';
+    return { title, summary: `${title}${ofKey}: ${found}, which no write before it explains` };
+  }
   const newer = newerValue(effect.needs, blocked, others);
   if (newer === undefined) return contradiction(key, blocked, others);
   const after = `${hasTime(blocked) ? durationOf(blocked.callNs - newer.returnNs!) : ''}after`;
   const state = model.describeState(stateAfter(newer));
-  return {
-    summary: `${isRead ? 'stale read' : 'lost update'}${ofKey}: ${found}, ${after} ${state} had replaced it`,
-  };
+  const title = isRead ? staleRead : 'lost update';
+  return { title, summary: `${title}${ofKey}: ${found}, ${after} ${state} had replaced it` };
 }
 
 interface Explained extends CounterexampleOperation {
@@ -112,15 +112,17 @@ function contradiction(
   const needed = others.filter(({ supporting }) => supporting === undefined);
   if (needed.length === 0)
     return {
+      title: unclassified,
       summary: `${onKey(key)}no operation that had started explains ${describeClientCall(blocked)}`,
     };
   const listed = needed.slice(0, listedMax).map(describeClientCall);
   if (needed.length > listedMax) listed.push(`${needed.length - listedMax} more`);
   const claim = `${onKey(key)}${describeClientCall(blocked)} contradicts`;
   const summary = `${claim} ${listed.join(', ')}`;
-  if (isHeadline(summary)) return { summary };
+  if (isHeadline(summary)) return { title: unclassified, summary };
   const othersCount = counted(needed.length, 'other operation');
   return {
+    title: unclassified,
     summary: firstHeadline(
       `${claim} ${othersCount}`,
       `${onKey(key)}operation ${blocked.invokeIndex} by client ${blocked.process} contradicts ${othersCount}`,

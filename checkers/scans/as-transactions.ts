@@ -3,7 +3,7 @@
  * range.
  */
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
-import type { Entry, History } from '../../src/core/history/entry.ts';
+import { type Entry, type History, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachOperation, type Operation } from '../../src/core/history/operation.ts';
 import { stringsBetween } from '../../src/core/data/sorted.ts';
 import { scanRangeOf, rowsOf, rowWritten } from './results.ts';
@@ -12,7 +12,8 @@ export type RowAccess = readonly ['r' | 'w', row: string, value: unknown];
 
 /**
  * Returns the clients' entries as `txn` entries, with the same indexes. A scan reads each row in
- * its range that appears anywhere in the history, and reads null for one that it did not find.
+ * its range that appears anywhere in the history, and reads null for one that it did not find. The
+ * marks of phases are kept.
  */
 export function asTransactions(history: History): History {
   const operations = [...eachOperation(history)];
@@ -34,8 +35,12 @@ export function asTransactions(history: History): History {
     stepsOf.set(invokeIndex, steps).set(completeIndex, steps);
   }
   const entries = eachEntry(history)
-    .filter(({ index }) => stepsOf.has(index))
-    .map((entry): Entry => Object.assign({}, entry, { f: 'txn', value: stepsOf.get(entry.index) }));
+    .filter(({ index, process }) => stepsOf.has(index) || process === phaseProcess)
+    .map((entry): Entry =>
+      entry.process === phaseProcess
+        ? entry
+        : Object.assign({}, entry, { f: 'txn', value: stepsOf.get(entry.index) }),
+    );
   return { header: history.header, entries: [...entries], torn: history.torn };
 }
 

@@ -3,7 +3,7 @@
  * same kind, and have a finding of the same type and title. So a crash does not shrink to another
  * crash. The cause is then probably the same, but this is not proved.
  */
-import { titleOf, unclassified } from '../../core/findings/finding-title.ts';
+import { lostWrite, staleRead, titleOf, unclassified } from '../../core/findings/finding-title.ts';
 import type { Finding, InvalidKind } from '../../core/findings/verdict.ts';
 import type { BriefVerdict } from '../workers/task.ts';
 
@@ -38,8 +38,12 @@ export function targetFailureOf(
   return { kind, finding: finding.type, ...(matchesAnyTitle ? {} : { title }) };
 }
 
+/** A stale read often shrinks to a lost write, once the writes that repaired its key are gone. */
 export const isFindingOf = ({ finding, title }: TargetFailure, found: BriefFinding): boolean =>
-  found.type === finding && (title === undefined || titleOf(found) === title);
+  found.type === finding &&
+  (title === undefined ||
+    titleOf(found) === title ||
+    (title === staleRead && found.title === lostWrite));
 
 /**
  * Whether the run has this failure, possibly among others. The verdict's kind must be the same too,

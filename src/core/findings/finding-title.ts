@@ -14,10 +14,10 @@ export const titleOf = ({ type, title, summary }: TitleSource): string =>
 
 /**
  * The title of a finding that has none, as in runs of earlier versions. `--known` files contain
- * these titles, so the result for a given summary must never change.
+ * these titles, so they must keep matching. Built-in checkers never rely on this.
  */
 export function titleFromSummary(type: string, summary: string): string {
-  if (type === 'not-linearizable') return anomalies.exec(summary)?.[0] ?? unclassified;
+  if (type === 'not-linearizable') return anomalies.exec(summary)?.[1] ?? unclassified;
   if (type !== 'log-pattern' && type !== 'unexpected-exit') return '';
   // The title is the text between the first `: ` and the next `;`. The placeholders of redacted
   // secrets and all words with a digit become `_`, because they differ from run to run.
@@ -29,10 +29,20 @@ export function titleFromSummary(type: string, summary: string): string {
 }
 
 /**
- * The anomalies that a summary may begin with. They are listed, because the keys and values that
- * follow them may be any words.
+ * The anomalies that a summary may begin with, after the name of its step. They are listed, because
+ * the keys and values that follow them may be any words.
  */
-const anomalies = /^(stale read|lost update|impossible (read|update))/;
+const anomalies =
+  /^(?:in step \S+, |without any fault, )?(stale read|lost update|impossible (read|update))/;
+
+export const staleRead = 'stale read';
+
+/** The title of a read that lacks a write which never comes back. */
+export const lostWrite = 'lost write';
+
+/** Checkers other than `linearizable` report a lost write with a type of its own. */
+export const isLostWrite = ({ type, title }: TitleSource): boolean =>
+  type === 'lost-write' || title === lostWrite;
 
 /** The title of every other violation of linearizability. */
 export const unclassified = 'contradiction';
@@ -44,10 +54,15 @@ export const signatureOf = (finding: TitleSource): string =>
 /**
  * The first finding of each signature, and the earliest others as long as there are fewer than
  * `count`. The order is kept. A plain `slice` would let a frequent failure hide a rare one.
+ * With `stepOf`, each step of a sweep keeps its first of each signature, or it would seem to pass.
  */
-export function sampleFindings<T extends TitleSource>(findings: readonly T[], count: number): T[] {
+export function sampleFindings<T extends TitleSource>(
+  findings: readonly T[],
+  count: number,
+  stepOf?: (finding: T) => string | undefined,
+): T[] {
   const firsts = new Set(
-    Map.groupBy(findings, signatureOf)
+    Map.groupBy(findings, (finding) => `${stepOf?.(finding)} ${signatureOf(finding)}`)
       .values()
       .map(([first]) => first),
   );

@@ -6,6 +6,7 @@
  * Memory is limited: the keys that have been idle for longest are forgotten first, and then never
  * judged again.
  */
+import { present } from '../../core/data/present.ts';
 import { signatureOf } from '../../core/findings/finding-title.ts';
 import { type Entry, isClient, type Key } from '../../core/history/entry.ts';
 import type { EarlyCheck } from '../../../checkers/early.ts';
@@ -81,7 +82,12 @@ export function growingHistory(
           for (const finding of everyKind ? findings : findings.slice(0, 1)) {
             const kind = `${checker} ${signatureOf(finding)}`;
             if (!reported.has(kind))
-              yield { checker, type: finding.type, summary: finding.summary };
+              yield {
+                checker,
+                type: finding.type,
+                ...present({ title: finding.title }),
+                summary: finding.summary,
+              };
             reported.add(kind);
           }
         }

@@ -5,6 +5,7 @@
  */
 import { faultImpactsIn } from '../../../checkers/availability/disturbances.ts';
 import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
+import { sampleFindings } from '../../core/findings/finding-title.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { actionExplainer, updatedSummary } from './actions/action-story.ts';
 import { cluesOf, storyEvents } from './clues.ts';
@@ -17,7 +18,7 @@ import { sinceLastFault } from './since-last-fault.ts';
 import type { StoryInput } from './story-input.ts';
 import { inStep } from '../finding-steps.ts';
 
-/** Only this many findings of a check get a story. */
+/** Only this many findings of a check get a story, among them the first of each kind. */
 const storiesMax = 20;
 /**
  * A history with more entries gets stories without its traces, because reading them could exhaust
@@ -32,8 +33,10 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
   const faults = faultImpactsIn(marksIn(history), nodes);
   const events = entryCount(history) > tracedEntriesMax ? [] : storyEvents(trace);
   const explainActions = actionExplainer(input);
-  const withStory = (finding: Finding, index: number): Finding => {
-    if (index >= storiesMax || finding.kind === 'note') return finding;
+  const violations = result.findings.filter(({ kind }) => kind !== 'note');
+  const chosen = new Set(sampleFindings(violations, storiesMax).slice(0, storiesMax));
+  const withStory = (finding: Finding): Finding => {
+    if (!chosen.has(finding)) return finding;
     // Findings about actions (operations in the user's terms) have their own kind of story.
     const ofActions = explainActions(finding);
     if (ofActions !== undefined) return ofActions;

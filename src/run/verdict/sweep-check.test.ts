@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { uncheckedStepNote } from '../../core/findings/unfinished-check.ts';
 import { nemesis, phase } from '../../../checkers/availability/history.fixture.ts';
 import { historyOf, type RecordedEntry } from '../../../checkers/check-history.ts';
 import { makeChecker } from '../../../checkers/registry.ts';
@@ -163,7 +164,7 @@ describe('the steps of a sweep', () => {
     );
   });
 
-  test("after a cluster's third violation, a step without a finding has not passed", () => {
+  test('a step that a checker could not finish has not passed', () => {
     const ids = ['calm', 'first', 'clean', 'second', 'later'];
     const stepEntries = (id: string) => [
       ...phase('sweep-step', { id, fault: id, target: '', group: 'nodes' }),
@@ -179,6 +180,7 @@ describe('the steps of a sweep', () => {
       entries: [],
       step,
     }));
+    findings.push(uncheckedStepNote('later'));
     const result = { checker: 'linearizable', verdict: invalid('safety'), summary: '', findings };
     const { sweep = [] } = verdictFrom(simPlan(), history, [result], 0);
     expect(sweep.map(({ outcome }) => outcome).join(' ')).toBe(

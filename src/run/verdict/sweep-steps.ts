@@ -11,6 +11,7 @@ import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
 import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
+import { uncheckedStep } from '../../core/findings/unfinished-check.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
 import { stepIn, type StepSpan, stepSpans, sweepMarks } from '../../core/history/sweep-spans.ts';
 import { actionMarks } from '../../core/model/action-marks.ts';
@@ -36,12 +37,11 @@ export function stepResults(
     (each) => each.failure && each.underLoad,
   );
   const spans = stepSpans(marks);
-  const listsEndAt = firstStepPastLists(spans, findings);
   const ran = spans.map((span, index): StepResult => {
     const { requests, failed } = counts[index]!;
     const ofStep = findings.filter(({ step }) => step === span.id);
     // `span.from` and the mark's `index` are positions in the history.
-    const lacksInvariant = span.from > (brokenUnderLoad?.index ?? Infinity) || index >= listsEndAt;
+    const lacksInvariant = span.from > (brokenUnderLoad?.index ?? Infinity);
     const passed: Outcome = { outcome: ofStep.some(isWarning) ? 'warning' : 'passed' };
     const hasViolation = ofStep.some(({ kind }) => kind !== 'note');
     const calmCounts = counts[0]!;
@@ -81,23 +81,6 @@ export function stepResults(
   return [...ran.concat(skipped).map(withCommand), ...notTried];
 }
 
-/** Every checker lists at least this many of its first violations. */
-const violationsListedMin = 3;
-
-/**
- * The checkers of a cluster may not list the violations from this step on. Such a step without a
- * finding has not passed.
- */
-function firstStepPastLists(spans: readonly StepSpan[], findings: readonly Finding[]): number {
-  if (spans.every(({ group }) => group === undefined)) return Infinity;
-  const stepIndexes = findings
-    .filter(({ kind }) => kind === 'safety')
-    .map(({ step }) => spans.findIndex(({ id }) => id === step))
-    .filter((index) => index >= 0)
-    .toSorted((a, b) => a - b);
-  return stepIndexes[violationsListedMin - 1] ?? Infinity;
-}
-
 /**
  * The outcome of a step without a violation that cannot count as passed; undefined if it can.
  * `lacksInvariant` means that an invariant broke in an earlier step, and was not checked in this
@@ -130,6 +113,8 @@ function inconclusiveOutcome(
     ) && 'the run was interrupted or the host overloaded',
     (lacksInvariant || invariants.some(({ failure, unfinished }) => failure && !unfinished)) &&
       alreadyBroken,
+    findings.some(({ type }) => type === uncheckedStep) &&
+      'the search for further violations reached its limit',
     results.some(({ unfinished }) => unfinished) && 'effects were still pending',
   ];
   const why = reasons.find((reason) => reason !== false);
