@@ -75,7 +75,7 @@ export const campaignSchema: z.ZodType<CampaignSpec> = object({
 
 /** A list of `FailureKind`. */
 const failureKindsSchema = z.array(
-  object({ fingerprint: text, summary: text }),
+  object({ fingerprint: text, summary: text, alias: text.exactOptional() }),
   'a list of objects',
 );
 

@@ -5,21 +5,24 @@
  *
  * Users keep fingerprints in `--known` files, so a form that was once printed must keep matching.
  */
-import { titleFromSummary, titleOf } from '../core/findings/finding-title.ts';
+import { titleFromSummary, titleOf, unclassified } from '../core/findings/finding-title.ts';
 import { messageTitle } from '../core/text/log-message.ts';
 import { unfinishedCheck } from '../core/findings/unfinished-check.ts';
 import { type CheckResult, type Finding, isWarning } from '../core/findings/verdict.ts';
 import { visibleLine } from '../core/text/visible-text.ts';
 import { isIgnored } from '../report/text/ignored-check.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
+import { formerContradiction } from './sweep-aliases.ts';
 
 export interface FailureKind {
   readonly fingerprint: string;
   /** One sentence about its first occurrence in the run. */
   readonly summary: string;
+  /** Its fingerprint in earlier versions, where that depends on the rest of the run. */
+  readonly alias?: string;
 }
 
-type BriefFinding = Pick<Finding, 'type' | 'title' | 'kind' | 'warning' | 'summary'>;
+type BriefFinding = Pick<Finding, 'type' | 'title' | 'kind' | 'warning' | 'summary' | 'step'>;
 type VerdictFields = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
 
 interface BriefCheck extends Pick<
@@ -101,7 +104,7 @@ export const isErrorFingerprint = (fingerprint: string): boolean =>
 /**
  * The broader fingerprints that earlier versions gave this failure. `--known` still accepts them.
  */
-export function aliasesOf({ fingerprint, summary }: FailureKind): string[] {
+export function aliasesOf({ fingerprint, summary, alias }: FailureKind): string[] {
   // Earlier versions reported a crash loop only as clients that did not recover.
   if (fingerprint.startsWith('invalid unexpected-exits crash-loop '))
     return ['', afterCrash].map((cause) => `invalid availability not-recovered${cause}`);
@@ -114,7 +117,8 @@ export function aliasesOf({ fingerprint, summary }: FailureKind): string[] {
     return fingerprint.endsWith(afterCrash) ? [fingerprint.slice(0, -afterCrash.length)] : [];
   // Earlier versions gave `not-linearizable` no title, and took the others' from the summary.
   const former = normalFingerprint(`${untitled} ${titleFromSummary(type, summary)}`);
-  return type === 'not-linearizable' ? [untitled] : [former];
+  if (type !== 'not-linearizable') return [former];
+  return alias === undefined ? [untitled] : [untitled, alias];
 }
 
 /**
@@ -171,7 +175,12 @@ export function kindOfFinding(
   const hasCrash = ({ findings = [] }: BriefCheck) =>
     findings.some(({ type }) => type === 'unexpected-exit' || type === 'restarted-exit');
   const cause = checker === 'availability' && run?.checks.some(hasCrash) ? afterCrash : '';
-  return failureKind(finding.summary, 'invalid', checker, finding.type, titleOf(finding), cause);
+  const title = titleOf(finding);
+  const kind = failureKind(finding.summary, 'invalid', checker, finding.type, title, cause);
+  if (finding.type !== 'not-linearizable' || title === unclassified) return kind;
+  const ofCheck = run?.checks.find((check) => check.checker === checker)?.findings ?? [];
+  const alias = normalFingerprint(`invalid ${checker} ${finding.type} ${unclassified}`);
+  return title === formerContradiction(ofCheck) ? { ...kind, alias } : kind;
 }
 
 const failureKind = (summary: string, ...words: readonly string[]): FailureKind => ({

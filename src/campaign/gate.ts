@@ -89,6 +89,16 @@ export function openGate(policy: FailurePolicy): GateEvaluator {
   };
 }
 
+/** Moves the groups that fail the gate to the front, where a list that is cut short keeps them. */
+export function failingFirst(
+  groups: readonly FailureGroup[],
+  gate: GateResult | undefined,
+): FailureGroup[] {
+  const failing = new Set(gate?.failing);
+  const rank = ({ fingerprint }: FailureGroup): number => (failing.has(fingerprint) ? 0 : 1);
+  return groups.toSorted((a, b) => rank(a) - rank(b));
+}
+
 /**
  * The text to show for a line of `--known`, normally without its comment. For a log pattern it is
  * the whole line (the last reading), because what looks like a comment may be part of the logged

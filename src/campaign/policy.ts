@@ -6,10 +6,12 @@
 import { usageError } from '../core/errors.ts';
 import { shown } from '../core/text/shown.ts';
 import type { JunitGate } from '../report/text/junit.ts';
+import type { IsKnown } from '../run/verdict/new-first.ts';
 import {
   aliasesOf,
   isErrorFingerprint,
   isWarningKind,
+  kindOfFinding,
   kindsOfCheck,
   verdictIn,
   warningsOf,
@@ -63,6 +65,11 @@ export const fails = (kind: FailureKind, policy: FailurePolicy | undefined): boo
     ? !isWarningKind(kind)
     : isErrorFingerprint(kind.fingerprint) ||
       (policy.failOn.includes(verdictIn(kind.fingerprint)) && linesFor(kind, policy).length === 0);
+
+export const isKnownUnder =
+  (policy: FailurePolicy): IsKnown =>
+  (checker, violation, run) =>
+    linesFor(kindOfFinding(checker, violation, run), policy).length > 0;
 
 /** Applies the policy to a run's `junit.xml`: which checks pass anyway, and which warnings fail. */
 export const junitGate = (policy: FailurePolicy | undefined): JunitGate => ({

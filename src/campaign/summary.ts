@@ -7,7 +7,7 @@ import { confidenceSentence } from '../core/findings/confidence.ts';
 import type { CoverageSummary } from '../runtimes/coverage/summary.ts';
 import { runsPlanned, type CampaignSpec } from './campaign.ts';
 import { isWarningKind } from './fingerprint.ts';
-import { openGate, type GateResult } from './gate.ts';
+import { failingFirst, openGate, type GateResult } from './gate.ts';
 import { type GoalsSummary, openGoals } from './goals.ts';
 import { openGroups, type FailureGroup } from './groups.ts';
 import type { FailurePolicy } from './policy.ts';
@@ -101,6 +101,7 @@ export function openTally(campaign: CampaignSpec, policy?: FailurePolicy): Campa
       const all = total();
       const goalSummary = goals.summary();
       const complete = all.runs === all.planned;
+      const gateResult = gate?.result(groups.all(), complete, goalSummary?.unmet);
       // A campaign with missing runs is never valid.
       const { verdict, errorCode } =
         complete || worst.verdict !== 'valid' ? worst : { verdict: 'unknown' as const };
@@ -118,9 +119,9 @@ export function openTally(campaign: CampaignSpec, policy?: FailurePolicy): Campa
         ),
         failures: [...failures],
         failuresBeyond: failed - failures.length,
-        ...splitWarnings(groups.all()),
+        ...splitWarnings(failingFirst(groups.all(), gateResult)),
         ...(goalSummary && { goals: goalSummary }),
-        ...(gate && { gate: gate.result(groups.all(), complete, goalSummary?.unmet) }),
+        ...(gateResult && { gate: gateResult }),
       };
     },
   };

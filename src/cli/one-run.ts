@@ -1,6 +1,6 @@
 /** Executes one run for the command line, with a progress view and signal handling. */
 import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
-import { fails, type FailurePolicy } from '../campaign/policy.ts';
+import { fails, type FailurePolicy, isKnownUnder } from '../campaign/policy.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { redactor } from '../core/redaction/current.ts';
 import { modeTraitsOf } from '../core/model/mode-traits.ts';
@@ -66,6 +66,7 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
       stopOnViolation: options.stopOnViolation,
       isExcused:
         policy && ((violation) => !fails(kindOfFinding(violation.checker, violation), policy)),
+      isKnown: policy && isKnownUnder(policy),
       onViolation(violation) {
         if (violation.endsLoad) stoppedBy = kindOfFinding(violation.checker, violation);
         const suffix = violation.endsLoad

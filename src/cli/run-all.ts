@@ -7,7 +7,7 @@
 import { type CompleteConfig, configSchema } from '../config/schema.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { acceptCommand } from '../campaign/accept-findings.ts';
-import { gateLines, openGate } from '../campaign/gate.ts';
+import { failingFirst, gateLines, openGate } from '../campaign/gate.ts';
 import { groupLine, openGroups } from '../campaign/groups.ts';
 import type { FailurePolicy } from '../campaign/policy.ts';
 import { binFlagOf } from '../core/text/bin-flag.ts';
@@ -101,10 +101,11 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
     if (interruptedBy !== undefined) break;
     if (options.untilFail && hasFailed) break;
   }
+  const outcome = gate?.result(groups.all(), signalStatus === undefined);
   if (options.json) printJson(runs === 1 ? verdicts[0] : verdicts);
-  else if (runs > 1 && tally.size > 0) print([...groups.all().map(groupLine), tallyLine(tally)]);
-  if (gate !== undefined) {
-    const outcome = gate.result(groups.all(), signalStatus === undefined);
+  else if (runs > 1 && tally.size > 0)
+    print([...failingFirst(groups.all(), outcome).map(groupLine), tallyLine(tally)]);
+  if (outcome !== undefined) {
     (options.json ? printMessage : print)(gateLines(outcome));
     status = worstStatus([status, gateStatus(outcome)]);
   }
@@ -119,12 +120,11 @@ function printResult(
   plan: Plan,
   runs: number,
   { json, checkDeterminism, definitions, policy }: RunAllOptions,
-  { newFinding, hasFailed }: GatedRun,
+  { hasFailed }: GatedRun,
 ): void {
   const { verdict } = result.verdict;
   // Rows to add to the report of a single run, by label.
   const extraRows = {
-    ...(newFinding === undefined ? {} : { new: newFinding.summary }),
     ...(definitions.file === undefined && isConfigLikelyMissing(plan)
       ? { tested: `dsp's own ${plan.system}: this folder has no dsp.config.ts` }
       : {}),

@@ -2,6 +2,7 @@
 import type { LoadWatchOptions } from './phases/load-watch.ts';
 import type { RunContext } from './phases/run-context.ts';
 import type { Definitions } from './plan/definitions.ts';
+import type { IsKnown } from './verdict/new-first.ts';
 import type { RunSnapshot } from './watch.ts';
 
 export interface RunOptions
@@ -17,6 +18,8 @@ export interface RunOptions
   readonly coverage?: boolean;
   /** Execute a simulated run twice; any difference is a harness error. */
   readonly checkDeterminism?: boolean;
+  /** Identifies accepted violations, which the verdict lists after the others. */
+  readonly isKnown?: IsKnown | undefined;
   /** Called about twice a second. */
   readonly onProgress?: (snapshot: RunSnapshot) => void;
   /** Called with the run's folder as soon as it exists. */

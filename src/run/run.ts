@@ -31,6 +31,7 @@ import { withWireLog } from './recording/replay-for-wire.ts';
 import type { RunOptions } from './run-options.ts';
 import { budgetOf } from './verdict/checker-specs.ts';
 import { judgeRun } from './verdict/judge.ts';
+import { withNewFirst } from './verdict/new-first.ts';
 import { withFailure, withLostStorage } from './verdict/with-failure.ts';
 
 export interface RunResult {
@@ -94,7 +95,7 @@ async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
   const isComplete = stopReason === undefined;
 
   // Judge it.
-  let verdict = await judgeHistory(run, judge, stopReason, log);
+  let verdict = withNewFirst(await judgeHistory(run, judge, stopReason, log), options.isKnown);
   if (!isComplete)
     log(
       `failed: ${stopReason instanceof Error ? (stopReason.stack ?? '') : messageOf(stopReason)}`,
@@ -104,7 +105,8 @@ async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
   // Add the messages and statements that explain the findings.
   if (!verdict.interrupted && isComplete) {
     await recordMessages(folder, plan, options.definitions, verdict.findings, deliveries.all());
-    if (isVirtual) verdict = await withWireLog(verdict, folder, plan, options);
+    if (isVirtual)
+      verdict = withNewFirst(await withWireLog(verdict, folder, plan, options), options.isKnown);
   }
 
   if (mayHaveSecrets(plan)) verdict = redactRecord(verdict);

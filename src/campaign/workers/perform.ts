@@ -114,7 +114,7 @@ export function toBriefVerdict(verdict: RunVerdict): BriefVerdict {
         ...present({ notApplicable }),
         findings: findings.map((each) => ({
           type: each.type,
-          ...present({ title: each.title, warning: each.warning }),
+          ...present({ title: each.title, warning: each.warning, step: each.step }),
           kind: each.kind,
           summary: each.summary,
         })),

@@ -75,7 +75,10 @@ export interface BriefVerdict extends Pick<
     CheckResult,
     'checker' | 'verdict' | 'summary' | 'notApplicable'
   > & {
-    readonly findings?: readonly Pick<Finding, 'type' | 'title' | 'kind' | 'warning' | 'summary'>[];
+    readonly findings?: readonly Pick<
+      Finding,
+      'type' | 'title' | 'kind' | 'warning' | 'summary' | 'step'
+    >[];
   })[];
   readonly durationSeconds: VerdictFile['durationSeconds'];
 }

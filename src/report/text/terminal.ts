@@ -6,7 +6,7 @@ import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
 import { isUnreadNote, unreadNotes } from '../../core/findings/unread-notes.ts';
 import { linesOf, sentencesOf } from '../../core/text/sentences.ts';
-import { sampleFindings } from '../../core/findings/finding-title.ts';
+import { isLostWrite, sampleFindings } from '../../core/findings/finding-title.ts';
 import { join } from 'node:path';
 import type { styleText } from 'node:util';
 import { describeClients, describeCluster } from '../../core/model/cluster-size.ts';
@@ -110,12 +110,16 @@ function lateViolationLines({ verdict, sweep = [] }: VerdictFile, columns: numbe
 
 const otherViolationsMax = 8;
 
-/** A sweep that keeps going may find several bugs. Shows the first violation of each other kind. */
+/**
+ * A sweep that keeps going may find several bugs. Shows the first violation of each other kind. Any
+ * other run shows only a lost write, which is worse than the stale read that may precede it.
+ */
 function otherViolationLines({ plan, verdict }: JudgedRun, columns: number): string[] {
-  if (plan.options[sweepKeepGoing] !== 'true') return [];
+  const keepsGoing = plan.options[sweepKeepGoing] === 'true';
   const violations = verdict.findings.filter(({ kind }) => kind !== 'note');
   const others = sampleFindings(violations, 0)
     .slice(1)
+    .filter((finding) => keepsGoing || isLostWrite(finding))
     .map(({ summary }) => summary);
   const more = others.splice(otherViolationsMax).length;
   return [...others, ...(more > 0 ? [`${more} more kinds in the report`] : [])].flatMap((text) =>

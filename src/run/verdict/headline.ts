@@ -39,11 +39,7 @@ export function headlineOf(judged: Judged): string {
     // A safety violation is described by its check's summary, which covers all findings of the
     // check.
     const { summary } = mostSevere.kind === 'safety' ? (check ?? mostSevere) : mostSevere;
-    if (quotesLog.has(mostSevere.type)) return summary;
-    const [headline] = headlineAndRest(summary);
-    // An outage may hide a loss of data.
-    const unread = findings.find(({ type }) => type === neverRead);
-    return unread && mostSevere.kind === 'liveness' ? `${headline}; ${unread.summary}` : headline;
+    return violationHeadlineOf({ ...mostSevere, summary }, findings);
   }
   if (verdict.verdict === 'valid') return describeCoverage(judged);
   // Quote the checks that have the same verdict as the run.
@@ -51,6 +47,18 @@ export function headlineOf(judged: Judged): string {
     .filter((check) => describeVerdict(check.verdict) === describeVerdict(verdict))
     .map(({ summary }) => summary);
   return [...new Set(reasons)].slice(0, reasonsMax).join('; ');
+}
+
+/** The headline of a run that leads with this one of its `findings`. */
+export function violationHeadlineOf(
+  { type, kind, summary }: Finding,
+  findings: readonly Finding[],
+): string {
+  if (quotesLog.has(type)) return summary;
+  const [headline] = headlineAndRest(summary);
+  // An outage may hide a loss of data.
+  const unread = findings.find((finding) => finding.type === neverRead);
+  return unread && kind === 'liveness' ? `${headline}; ${unread.summary}` : headline;
 }
 
 const reasonsMax = 2;

@@ -1,0 +1,33 @@
+/**
+ * Orders a verdict so that new violations come before those that the user has accepted. Every
+ * output leads with the first finding, and `dsp shrink` shrinks it.
+ */
+import { signatureOf } from '../../core/findings/finding-title.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import { causesFirst } from '../../judge/stories/causes.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { violationHeadlineOf } from './headline.ts';
+
+export type IsKnown = (checker: string, violation: Finding, run: VerdictFile) => boolean;
+
+/** Changes only the order of the findings and the headline. */
+export function withNewFirst(run: VerdictFile, isKnown: IsKnown | undefined): VerdictFile {
+  if (isKnown === undefined || run.verdict !== 'invalid') return run;
+  const known = new Set(
+    run.checks.flatMap(({ checker, findings }) =>
+      findings
+        .filter((each) => each.kind !== 'note' && isKnown(checker, each, run))
+        .map(identityOf),
+    ),
+  );
+  const fresh = run.findings.filter((each) => each.kind !== 'note' && !known.has(identityOf(each)));
+  if (known.size === 0 || fresh.length === 0) return run;
+  const findings = [...new Set([...causesFirst(fresh), ...run.findings])];
+  const leading = findings[0]!;
+  const summary =
+    leading === run.findings[0] ? run.summary : violationHeadlineOf(leading, findings);
+  return { ...run, summary, findings };
+}
+
+/** After redaction, the run's findings are copies of those in its checks. */
+const identityOf = (finding: Finding): string => `${signatureOf(finding)} ${finding.summary}`;
