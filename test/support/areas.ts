@@ -7,6 +7,7 @@ const below = (folders: string): string => `{${folders.split(' ').join(',')}}/**
 /** A file belongs to the first area that matches it. CONTRIBUTING.md lists their source folders. */
 const areas: Readonly<Record<string, readonly string[]>> = {
   drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel')],
+  verdicts: ['test/{e2e/,}scoreboard*.test.ts'],
   explore: [
     'src/explore/**/*.test.ts',
     'src/traffic/**/*.test.ts',
@@ -47,7 +48,8 @@ const quick = [
     maelstrom main-job nemeses outside own-database package public-types restart rules lost-reply
     secrets upgrade usage-errors actions-strict recovery shrink-regression warnings lifecycle
     database-images server-stdin wire statements-report simulated-wire sweep leftovers
-    injected-errors explore explore-command sweep-cluster simulated-files released-fields`),
+    injected-errors explore explore-command sweep-cluster simulated-files released-fields
+    scoreboard-pairs`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',

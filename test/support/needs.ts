@@ -25,6 +25,7 @@ export type Need =
   | 'mysql8'
   | 'namespaces'
   | 'networks'
+  | 'pairs'
   | 'perl'
   | 'podman'
   | 'porcupine'

@@ -1,0 +1,227 @@
+/** How `npm run bench:verdicts` selects, scores, resumes and prints its runs. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { filesOf } from '../bench/verdicts/pair-files.ts';
+import { invocationOf, type Pair, parsePair, readPairs } from '../bench/verdicts/pair.ts';
+import { progressOf, readResults, type Result, saveResult } from '../bench/verdicts/results.ts';
+import { isAsExpected, type Observation, type Outcome, score } from '../bench/verdicts/score.ts';
+import { parseSelection, type Trial, trialName, trialsOf } from '../bench/verdicts/selection.ts';
+import { withScoreboard } from '../bench/verdicts/table.ts';
+import { readGallery } from '../scripts/examples/gallery.ts';
+import type { Finding } from '../src/core/findings/verdict.ts';
+import { scratchFolder } from '../src/core/host/scratch-folder.ts';
+
+function pairWith(name: string, fields: object = {}): Pair {
+  const expected = { kind: 'safety', finding: 'lost', text: 'gate failed', steps: ['kill:*'] };
+  const file = { bug: 'loses data', command: 'dsp test', broken: 'BUG=1', expected, ...fields };
+  return parsePair(name, JSON.stringify(file));
+}
+
+const loss = pairWith('loss', { groups: ['disks'] });
+const vote = pairWith('vote', { knownMiss: 'too rare' });
+
+const select = (args: string): Trial[] => trialsOf(parseSelection(args.split(' '), [loss, vote]));
+
+const resultWith = (fields: Partial<Result>): Result => ({
+  pair: 'loss',
+  side: 'broken',
+  form: 'whole',
+  seed: 1,
+  busyLoops: 0,
+  outcome: 'found',
+  seconds: 10,
+  summary: '',
+  dspDigest: 'd1',
+  pairDigest: 'p1',
+  ...fields,
+});
+
+describe('pairs', () => {
+  test('each has its program, and a command that names neither a step nor the bug', () => {
+    for (const pair of readPairs()) {
+      expect(
+        filesOf(pair).filter((path) => path.startsWith(pair.program) && /\.m?[jt]s$/.test(path)),
+      ).not.toEqual([]);
+      expect(pair.command).not.toMatch(/sweep\.only|bug/i);
+    }
+  });
+
+  test('each service of the gallery is a pair with the same build and needs', () => {
+    const pairs = readPairs();
+    for (const { name, needs, build } of readGallery()) {
+      const pair = pairs.find(({ program }) => program === `examples/services/${name}`);
+      expect([pair?.needs, pair?.build], name).toEqual([needs, build]);
+    }
+  });
+
+  test('only leading assignments become variables', () => {
+    const pair = pairWith('a', { command: 'A=b=c dsp test', deciding: '--option x=y' });
+    expect(invocationOf(pair, 'broken', 'deciding')).toEqual({
+      env: { A: 'b=c', BUG: '1' },
+      args: ['test', '--option', 'x=y'],
+    });
+    expect(invocationOf(pair, 'twin', 'whole')).toEqual({ env: { A: 'b=c' }, args: ['test'] });
+  });
+
+  test.each([{ expected: { step: 'calm' } }, { expected: { text: '(' } }, { broken: '' }])(
+    '%j is rejected with the name of its file',
+    (fields) => {
+      expect(() => pairWith('a', fields)).toThrow('pairs/a/pair.json');
+    },
+  );
+});
+
+describe('selection', () => {
+  test.each(['loss', 'disks', 'l*', 'loss disks'])('%s selects both sides of one pair', (names) => {
+    expect(select(`${names} --seeds 1`).map(trialName)).toEqual([
+      'loss.broken.whole.seed-1',
+      'loss.twin.whole.seed-1',
+    ]);
+  });
+
+  test('every pair runs a seed before any runs the next', () => {
+    expect(select('--seeds 4-5 --only twin --deciding --busy 2').map(trialName)).toEqual([
+      'loss.twin.deciding.seed-4.busy-2',
+      'vote.twin.deciding.seed-4.busy-2',
+      'loss.twin.deciding.seed-5.busy-2',
+      'vote.twin.deciding.seed-5.busy-2',
+    ]);
+  });
+
+  test.each([
+    'typo',
+    '--seeds 0',
+    '--seeds 5-4',
+    '--seeds x',
+    '--jobs 0',
+    '--only both',
+    '--write',
+  ])('%s is rejected by name', (args) => {
+    expect(() => select(args)).toThrow(args.split(' ')[0]);
+  });
+});
+
+describe('scoring', () => {
+  const finding: Finding = {
+    type: 'lost',
+    kind: 'safety',
+    step: 'kill:all',
+    summary: '',
+    entries: [],
+  };
+  const observed = (exitCode: number, changes: Partial<Finding> = {}): Observation => ({
+    exitCode,
+    output: 'gate failed',
+    verdict: { findings: [{ ...finding, ...changes }] },
+  });
+
+  test.each([
+    [0, 'missed', 'passed'],
+    [1, 'found', 'accused'],
+    [2, 'unknown', 'unknown'],
+    [70, 'error', 'error'],
+  ])('exit status %i is %s for the bug and %s for the twin', (status, broken, twin) => {
+    expect(score(loss, 'broken', observed(status))).toBe(broken);
+    expect(score(loss, 'twin', observed(status))).toBe(twin);
+  });
+
+  test.each<[string, Outcome, Observation]>([
+    ['another kind', 'misreported', observed(1, { kind: 'liveness' })],
+    ['another finding', 'misreported', observed(1, { type: 'stale' })],
+    ['other output', 'misreported', { ...observed(1), output: '' }],
+    ['another step', 'wrong-step', observed(1, { step: 'slow-kill:all' })],
+    ['no verdict', 'error', { ...observed(1), verdict: undefined }],
+  ])('a failure with %s counts as %s', (_, outcome, observation) => {
+    expect(score(loss, 'broken', observation)).toBe(outcome);
+  });
+
+  test('a note does not show the bug', () => {
+    expect(score(pairWith('a', { expected: {} }), 'broken', observed(1, { kind: 'note' }))).toBe(
+      'misreported',
+    );
+  });
+
+  test('a hint excuses an unknown twin, but not an accused one', () => {
+    const pair = pairWith('a', { expected: { twinHint: 'not-leader' } });
+    const output = 'throw not-leader';
+    expect(score(pair, 'twin', { ...observed(2), output })).toBe('passed');
+    expect(score(pair, 'twin', observed(2))).toBe('unknown');
+    expect(score(pair, 'twin', { ...observed(1), output })).toBe('accused');
+  });
+
+  test('one run in ten may miss the bug', () => {
+    const results = [resultWith({ outcome: 'missed' }), ...Array<Result>(9).fill(resultWith({}))];
+    expect(isAsExpected(loss, results)).toBe(true);
+    expect(isAsExpected(loss, results.slice(0, 9))).toBe(false);
+  });
+
+  test('a known miss excuses neither an error nor a twin that does not pass', () => {
+    expect(isAsExpected(vote, [{ side: 'broken', outcome: 'missed' }])).toBe(true);
+    expect(isAsExpected(vote, [{ side: 'broken', outcome: 'error' }])).toBe(false);
+    expect(isAsExpected(vote, [{ side: 'twin', outcome: 'accused' }])).toBe(false);
+    expect(isAsExpected(vote, [{ side: 'twin', outcome: 'unknown' }])).toBe(false);
+  });
+});
+
+describe('resuming', () => {
+  const trials = select('loss --only broken --seeds 2');
+  const resume = (...saved: Result[]) => progressOf(trials, saved, 'd1', new Map([['loss', 'p1']]));
+
+  test('keeps a saved miss, and repeats a result that was not saved completely', () => {
+    using out = scratchFolder();
+    const miss = resultWith({ outcome: 'missed' });
+    saveResult(out.path, miss);
+    writeFileSync(join(out.path, 'trials', `${trialName(trials[1]!)}.partial`), '{"pa');
+    expect(resume(...readResults(out.path))).toEqual({
+      done: [miss],
+      waiting: [trials[1]],
+      changedPairs: [],
+    });
+  });
+
+  test.each<Partial<Result>>([{ form: 'deciding' }, { busyLoops: 2 }, { seed: 3 }])(
+    'does not count a result with %j',
+    (fields) => {
+      expect(resume(resultWith(fields))).toMatchObject({ done: [], waiting: trials });
+    },
+  );
+
+  test('repeats a pair that has changed', () => {
+    expect(resume(resultWith({ pairDigest: 'p0' }))).toEqual({
+      done: [],
+      waiting: trials,
+      changedPairs: ['loss'],
+    });
+  });
+
+  test('refuses the results of another dsp, even those of another pair', () => {
+    expect(() => resume(resultWith({ pair: 'vote', dspDigest: 'd0' }))).toThrow('other sources');
+  });
+});
+
+describe("the manual's table", () => {
+  const empty = 'Above\n<!-- scoreboard -->\n<!-- end of scoreboard -->\nBelow';
+  const outcomes: Outcome[] = ['found', 'wrong-step', 'missed', 'misreported', 'unknown'];
+  const results = [
+    ...outcomes.map((outcome) => resultWith({ outcome })),
+    resultWith({ side: 'twin', outcome: 'accused', seconds: 30 }),
+  ];
+  const page = withScoreboard(empty, [loss, vote], results);
+  const lossRow = '| loss | whole | 2 of 5 | 2 | 1 | 1 of 2 | 1 of 1 | 0 | 10 / 30 | d1 |';
+
+  test('shows misses, and pairs that have not run', () => {
+    expect(page).toContain(lossRow);
+    expect(page).toContain('| vote | not run |');
+    expect(page).toContain('| `vote` | loses data | too rare |');
+    expect(withScoreboard(page, [loss, vote], results)).toBe(page);
+  });
+
+  test('keeps a row until its pair is measured again or removed', () => {
+    const extended = withScoreboard(page, [loss, vote], [resultWith({ pair: 'vote' })]);
+    expect(extended).toContain(lossRow);
+    expect(extended).not.toContain('not run');
+    expect(withScoreboard(page, [loss], [resultWith({})])).not.toContain(lossRow);
+    expect(withScoreboard(page, [vote], [])).not.toContain(lossRow);
+  });
+});
