@@ -24,6 +24,7 @@ import { keptConnection } from './kept-connection.ts';
 import { livenessOf } from './liveness.ts';
 import { longOutage } from './long-outage.ts';
 import { recoveryOf } from './recovery.ts';
+import { retryStormNotes, retryStormsIn } from './retry-storms.ts';
 import { settlementOf } from './settlement.ts';
 import { shortTimeoutIn } from './short-timeout.ts';
 import { stallsIn } from './stalls.ts';
@@ -60,6 +61,7 @@ export const availability: NamedChecker = {
     const liveness = livenessOf({
       // If nothing ever worked, the client is more likely at fault than the system.
       ...(nothingWorked || isWorkloadBroken ? {} : { recovery, stalls, kept: keptReadOnly }),
+      storms: isWorkloadBroken ? [] : retryStormsIn(marks, history),
       isVacuous: vacuousReason !== undefined,
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
@@ -93,6 +95,7 @@ export const availability: NamedChecker = {
         ...liveness.findings,
         ...(settlement?.findings ?? []),
         ...requestNotes,
+        ...retryStormNotes(marks),
         ...soldOut,
         ...notes,
       ],

@@ -20,6 +20,8 @@ export interface LivenessEvidence {
   readonly stalls?: Stalls | undefined;
   /** A connection that stayed in use after a failover made it read-only: a violation or a note. */
   readonly kept?: Finding | undefined;
+  /** Steady loads that were served before a fault, and not after it. */
+  readonly storms?: readonly Finding[];
   /** Too little succeeded, which a short timeout may explain too. */
   readonly isVacuous: boolean;
   /**
@@ -36,13 +38,27 @@ export interface Liveness {
 }
 
 export function livenessOf({ kept, ...evidence }: LivenessEvidence): Liveness {
-  const others = judgeRecoveryAndStalls(evidence);
+  const others = withStorms(judgeRecoveryAndStalls(evidence), evidence.storms ?? []);
   if (kept === undefined) return others;
   if (kept.kind === 'note') return { ...others, findings: [...others.findings, kept] };
   return {
     verdict: invalid('liveness'),
     problems: [kept.summary, ...others.problems],
     findings: [kept, ...others.findings],
+  };
+}
+
+/**
+ * A load that was served before the fault is not too high, so a storm replaces that excuse. A
+ * system that stays down even without the load has a finding already.
+ */
+function withStorms(others: Liveness, storms: readonly Finding[]): Liveness {
+  const [first] = storms;
+  if (first === undefined || others.verdict.verdict === 'invalid') return others;
+  return {
+    verdict: invalid('liveness'),
+    problems: [first.summary],
+    findings: [...storms, ...others.findings],
   };
 }
 

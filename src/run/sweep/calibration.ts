@@ -70,6 +70,13 @@ export function calibrate(
 }
 
 /**
+ * The rate that must be served again after a fault: the user's, or half of what a single client
+ * gets. Even a service that handles one request at a time then has room to drain a backlog.
+ */
+export const steadyRateOf = ({ latencyMs }: LoadSettings, fixed: FixedSettings): number =>
+  fixed.rateOpsPerSec || Math.min(rateMax.real, Number((1000 / latencyMs / 2).toPrecision(2)));
+
+/**
  * A lighter load, with an eighth of the clients and twice the timeout. It is for a service that is
  * fast for one client but collapses under many, as with deadlocks.
  */

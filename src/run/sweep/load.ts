@@ -11,7 +11,7 @@ import { eachThread } from '../../core/generator/each-thread.ts';
 import { limit } from '../../core/generator/limit.ts';
 import { onNemesis, onThreads } from '../../core/generator/on-threads.ts';
 import { once } from '../../core/generator/operations.ts';
-import { stagger } from '../../core/generator/pace.ts';
+import { rate, stagger } from '../../core/generator/pace.ts';
 import { phases } from '../../core/generator/phases.ts';
 import { sequence } from '../../core/generator/sequence.ts';
 import { done, mapNext, nothing } from '../../core/generator/step.ts';
@@ -100,9 +100,14 @@ export class SweepLoad {
 
   /**
    * Injects the fault, with load until it has been healed. The fault begins during a surge: at the
-   * steady rate, a kill would often find no request in flight.
+   * steady rate, a kill would often find no request in flight. `afterHealing` follows that load
+   * without waiting for its open actions.
    */
-  around({ family, value, seconds }: Fault, settings: LoadSettings): Generator {
+  around(
+    { family, value, seconds }: Fault,
+    settings: LoadSettings,
+    afterHealing?: Generator,
+  ): Generator {
     const completedBefore = this.#faultOperations;
     const hasStarted = () => this.#faultOperations > completedBefore;
     const hasHealed = () => this.#faultOperations > completedBefore + 1;
@@ -112,11 +117,17 @@ export class SweepLoad {
       onNemesis(family, phases(start, sleep(seconds), stop)),
       until(hasStarted, this.#surge(settings, 6)),
     );
+    const load = until(hasHealed, this.#paced(settings));
     // Beside the steady load: a pause, a short surge, then the fault while a second surge lasts.
     return any(
-      until(hasHealed, this.#paced(settings)),
+      afterHealing ? sequence([load, afterHealing]) : load,
       sequence([sleep(leadSeconds), this.#surge(settings, 2), fault]),
     );
+  }
+
+  /** Actions at equal intervals. */
+  even(clients: number, opsPerSec: number): Generator {
+    return onFirstClients(clients, rate(opsPerSec, this.#actions));
   }
 
   /** The steady load: actions at the given rate, or without pauses if that is 0. */

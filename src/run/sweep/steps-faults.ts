@@ -20,6 +20,8 @@ export interface Fault {
   readonly repeatSeconds?: number;
   /** It hits only some requests, so its step needs more of them. */
   readonly isSampled?: true;
+  /** Requests queue up while it lasts, which may start a retry storm. */
+  readonly buildsBacklog?: true;
 }
 
 /** The nemeses that the faults below use. */
@@ -55,7 +57,12 @@ export const roleFaults = {
   kill: (role) => ({ family: 'kill', value: targetOf(role, 'all'), seconds: 0.5 }),
   // One instance pauses for longer than the common timeout of 5 s, while the others take over its
   // locks and jobs.
-  pause: (role) => ({ family: 'pause', value: targetOf(role, 'one'), seconds: 6 }),
+  pause: (role) => ({
+    family: 'pause',
+    value: targetOf(role, 'one'),
+    seconds: 6,
+    buildsBacklog: true,
+  }),
 } satisfies Record<string, (role: RoleNodes) => Fault>;
 
 /** The largest share of a link's requests that a fault hits. */

@@ -35,6 +35,7 @@ import { awaitRecovery } from './recovery.ts';
 import { effectBoundSeconds } from './redelivery.ts';
 import { calmStep, type PlannedStep, stepsOf } from './steps.ts';
 import { watchStillness } from './stillness.ts';
+import { StormProbe } from './storm-probe.ts';
 import { type Problem, problemIn } from './violations.ts';
 
 /**
@@ -77,6 +78,8 @@ export class Sweep {
   /** The clients, rate and timeout of the load. `run` sets this and `#leakWatcher` first. */
   #settings!: LoadSettings;
   #leakWatcher!: LeftoverWatcher;
+  /** Set after the calm step, unless the run is a simulation. */
+  #stormProbe: StormProbe | undefined;
   /** The time of the last entry of a nemesis. After a step, that is when its fault was healed. */
   #healedNs: number | undefined;
   /** Whether the time limit has shortened a step. */
@@ -154,6 +157,9 @@ export class Sweep {
     const planned = { steps: steps.map(({ step }) => step), notTried };
     const readOnly = this.#run.isVirtual ? undefined : resolved.workload.readOnly;
     this.#note('sweep-planned', { ...this.#settings, ...planned, ...present({ readOnly }) });
+
+    if (!this.#run.isVirtual)
+      this.#stormProbe = new StormProbe(this.#run, this.#load, this.#settings);
 
     // Run them. Positions count from 1, and the calm step was the first.
     for (const [index, plannedStep] of steps.entries()) {
@@ -235,6 +241,8 @@ export class Sweep {
    */
   async #inject(planned: PlannedStep): Promise<boolean> {
     const { history, actions } = this.#run;
+    const probe = planned.buildsBacklog && this.#stormProbe;
+    if (probe) await probe.measure();
     const firstEntry = history.length;
     const actionsBefore = actions!.log.actions.length;
     const wantedLength = planned.isSampled ? sampledFaultLength : faultLength;
@@ -243,8 +251,13 @@ export class Sweep {
     const checksKeys = !this.#run.resolved.workload.mayGetNewKeys || this.#effects?.judgesReads;
     const needsContention = contendedFaults.has(planned.step.fault);
     this.#keys?.beginFault(checksKeys ? seconds : Infinity, needsContention);
-    const load = this.#load.around({ ...planned, seconds }, this.#settings);
-    await this.#runLoad(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
+    const inject = (afterHealing?: Generator): Promise<void> => {
+      const load = this.#load.around({ ...planned, seconds }, this.#settings, afterHealing);
+      return this.#runLoad(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
+    };
+    if (!probe) await inject();
+    else if (await probe.findsStorm(inject, () => this.#mustStop() || this.#isCutOff))
+      this.#problems.add('violation');
     if (planned.isSampled && actions!.log.actions.length - actionsBefore < wantedLength.requests)
       return false;
     const faults = faultTimeline(

@@ -78,6 +78,7 @@ const phasesOf: Readonly<Record<string, readonly [begin: string, end: string]>> 
 /** The types of findings whose details contain the period in which they happened. */
 const typesWithSpan = new Set([
   'stall',
+  'retry-storm',
   'slow-response',
   'too-many-failures',
   'first-reads-differ',

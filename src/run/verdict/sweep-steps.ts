@@ -109,6 +109,7 @@ function inconclusiveOutcome(
       'consumer-stopped',
       'idle-in-transaction',
       'stall',
+      'retry-storm',
       'unexpected-exit',
     ) && 'the run was interrupted or the host overloaded',
     (lacksInvariant || invariants.some(({ failure, unfinished }) => failure && !unfinished)) &&
