@@ -32,7 +32,7 @@ export interface LoadComparison {
 }
 
 /** The load is judged this long beyond the bound, so that a recovery just in time shows. */
-export const graceSeconds = 2;
+export const stormMarginSeconds = 2;
 /** Unmarked periods must be at least this long. */
 const periodNsMin = { before: 2 * nsPerSecond, after: 10 * nsPerSecond };
 /** A restart may take this many times as long as the set-up before the bound counts. */
@@ -110,7 +110,10 @@ function aroundFaults(marks: readonly Entry[]): LoadComparison[] {
     if (steadyNs < periodNsMin.before || period.toNs < deadlineNs) return [];
     return {
       before: { ...previous, fromNs: previous.toNs - steadyNs },
-      after: { ...period, toNs: Math.min(period.toNs, deadlineNs + graceSeconds * nsPerSecond) },
+      after: {
+        ...period,
+        toNs: Math.min(period.toNs, deadlineNs + stormMarginSeconds * nsPerSecond),
+      },
       clients,
     };
   });

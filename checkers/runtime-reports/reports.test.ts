@@ -7,6 +7,7 @@ import { defaultBudget } from '../../src/core/seams/checker.ts';
 import { phase } from '../availability/history.fixture.ts';
 import { historyOf } from '../check-history.ts';
 import { logPatternsFrom } from '../log-patterns.ts';
+import { leakDetectionOff } from './leak-detection.ts';
 
 const outputOf = (name: string): string =>
   readFileSync(`test/fixtures/runtime-reports/${name}.txt`, 'utf8');
@@ -50,6 +51,14 @@ test.for([
     verdict: { verdict: 'valid' },
     findings: [{ type: 'thread-exception', warning: true, title }],
   });
+});
+
+test('a run without leak detection passes, and says so', async () => {
+  const history = historyOf([...phase(leakDetectionOff, { nodes: ['n2'] }), ...phase('load')]);
+  const input = { history, trace: traceOf([]), nodes: [], logs: () => [] };
+  const { verdict, findings } = await logPatternsFrom({}).check(input, defaultBudget);
+  expect(verdict.verdict).toBe('valid');
+  expect(findings[0]!.summary).toMatch(/^memory leaks of n2: LeakSanitizer is off/);
 });
 
 test('the panic of a Rust thread is a violation, like any panic', async () => {

@@ -1,11 +1,11 @@
 /**
  * Looks for a retry storm in the sweep of a service. A storm ends when its load does, so the probe
- * keeps a steady load on after a fault has healed, until the service serves it again or the recovery
+ * keeps a steady load on after a fault has healed, until it is served again or the recovery
  * bound has passed. It first shows, once, that the service serves this load without a fault.
  */
 import { isResponse } from '../../../checkers/availability/error-classes.ts';
 import {
-  graceSeconds,
+  stormMarginSeconds,
   loadCompared,
   loadNotCompared,
   retryStormOf,
@@ -88,7 +88,7 @@ export class StormProbe {
       await inject();
       return false;
     }
-    const seconds = plan.recoveryBoundSeconds + graceSeconds;
+    const seconds = plan.recoveryBoundSeconds + stormMarginSeconds;
     const results = new ResultsAfterHealing();
     const listener = (entry: Entry): void => results.note(entry);
     let hasEndedEarly = false;

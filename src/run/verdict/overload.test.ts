@@ -60,9 +60,9 @@ describe('a system that did not get on in time', () => {
     expect(judged(check, ...lateness)).toEqual(check);
   });
 
-  test('is judged by the time of a stall, not by that of the whole load', () => {
+  test.each(['stall', 'retry-storm'])('is judged only by the time of a %s', (type) => {
     const during = { fromNs: 5 * nsPerSecond, toNs: 15 * nsPerSecond };
-    const stall = violation('stall', 'liveness', during);
+    const stall = violation(type, 'liveness', during);
     expect(judged(stall, late(6, 3000)).verdict.verdict).toBe('unknown');
     expect(judged(stall, late(16, 3000))).toEqual(stall);
   });
