@@ -6,13 +6,14 @@
 import { usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
+import type { NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
 import { roleOf } from '../src/core/model/topology.ts';
 import { type AimCandidate, firstThatHits, rankAims, withFallbacks, type Ranked } from './aim.ts';
 import { choice } from './options.ts';
 import {
   bothWays,
-  isolatesLeader,
+  firstCandidates,
   type PartitionShapeName,
   partitionShapeNames,
   partitionShapes,
@@ -24,7 +25,7 @@ import {
   faultableLinks,
   faultableNodes,
 } from './roles.ts';
-import { faultRoles, type ClusterLayout, type TargetScope, scopesOf } from './scopes.ts';
+import { faultRoles, type TargetScope, scopesOf } from './scopes.ts';
 
 /**
  * `role-alone`: all nodes of a role are cut from all other roles. `node-from-role`: one node is cut
@@ -56,13 +57,12 @@ export type Sides = readonly [readonly NodeId[], readonly NodeId[]];
  * Throws if the options allow no partition.
  */
 export function drawSplits(
-  options: Readonly<Record<string, string>>,
-  layout: ClusterLayout,
-  leaderFirst: boolean,
+  context: NemesisContext,
 ): (random: Random, isFirst: boolean) => DrawnSplit {
+  const { options } = context;
   // The candidates are all pairs of an allowed shape and a role or node that it suits.
   const shapes = choice(options, 'partition.shape', shapeNames);
-  const candidates = scopesOf('partition.target', options, layout).flatMap((scope) =>
+  const candidates = scopesOf('partition.target', options, context).flatMap((scope) =>
     shapes
       .filter((shape) => suits(shape, scope, 'partition.shape' in options))
       .map((target): AimCandidate<ShapeName> => ({ target, scope })),
@@ -70,13 +70,12 @@ export function drawSplits(
   if (candidates.length === 0)
     throw usageError(
       `option partition.shape: ${shapes.join(', ')} divides the peers of one role, and ${options['partition.target'] ?? 'every role'} has too few`,
-      layout.topology === undefined ? 'one' : `one, ${roleShapeNames.join(', ')}`,
+      context.topology === undefined ? 'one' : `one, ${roleShapeNames.join(', ')}`,
     );
-  // With `leaderFirst`, the first fault of a run cuts off a leader if any candidate does.
-  const isolating = candidates.filter(({ target }) => leaderFirst && isolatesLeader(target));
-  const roles = faultRoles(layout).map(({ name }) => name);
+  const first = firstCandidates(candidates, ({ target }) => target, context);
+  const roles = faultRoles(context).map(({ name }) => name);
   return (random, isFirst) => {
-    const aims = rankAims(isFirst && isolating.length > 0 ? isolating : candidates, random);
+    const aims = rankAims(isFirst ? first : candidates, random);
     const splits = aims.map(({ target: shape, role, order }): Split =>
       role === undefined ? { shape, order } : { shape, role, order },
     );

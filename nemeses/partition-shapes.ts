@@ -3,6 +3,7 @@
  * probes and heals any of them.
  */
 import { type Link, majorityOf, type NodeId } from '../src/core/model/ids.ts';
+import type { NemesisContext } from '../src/core/seams/nemesis.ts';
 import { type TargetCandidates, leaderFirst } from './targets.ts';
 
 export interface PartitionShape {
@@ -90,6 +91,25 @@ const leaderShapes: ReadonlySet<string> = new Set<PartitionShapeName>([
 /** The shapes that separate the leader from a majority, which may elect another. */
 export const isolatesLeader = (shape: string): boolean =>
   shape === 'leader-alone' || shape === 'leader-in-minority';
+
+/** The shapes after which no message gets from one side to the other, even through a third node. */
+const separates = (shape: string): boolean =>
+  isolatesLeader(shape) || ['halves', 'one', 'role-alone'].includes(shape);
+
+/**
+ * The candidates for the first partition of a run: those that isolate the leader, or else those
+ * that separate nodes. A short run might otherwise draw only shapes that messages can get around.
+ */
+export function firstCandidates<Candidate>(
+  candidates: readonly Candidate[],
+  shapeOf: (candidate: Candidate) => string,
+  wanted: Pick<NemesisContext, 'leaderFirst' | 'separatesFirst'>,
+): readonly Candidate[] {
+  const isolating = candidates.filter((each) => isolatesLeader(shapeOf(each)));
+  if (wanted.leaderFirst && isolating.length > 0) return isolating;
+  const separating = candidates.filter((each) => separates(shapeOf(each)));
+  return wanted.separatesFirst === true && separating.length > 0 ? separating : candidates;
+}
 
 type Side = readonly NodeId[];
 

@@ -10,7 +10,12 @@ import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
+import type {
+  ClientFaults,
+  FaultReport,
+  Nemesis,
+  NemesisContext,
+} from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { cutLinks, healCuts } from './link-fault.ts';
 import { faultCycle } from './cycle.ts';
@@ -26,8 +31,8 @@ import {
 } from './partition-roles.ts';
 import {
   bothWays,
+  firstCandidates,
   isForLeader,
-  isolatesLeader,
   type PartitionShapeName,
   partitionShapeNames,
   partitionShapes,
@@ -73,29 +78,35 @@ export const partition = {
     return faultCycle({ random, stability, draw });
   },
 
-  apply({ value }, cluster) {
+  apply({ value }, cluster, clients?: ClientFaults) {
     const fault = value as PartitionFault;
     if ('groups' in fault)
       return cutLinks(cluster, linksBetween(fault.groups, fault.order), { kind: fault.mode });
     const dividesWholeCluster =
       fault.role === undefined && fault.order.length === cluster.nodes.ids.length;
+    const presumed = clients?.presumedLeader?.();
     return dividesWholeCluster
-      ? cutShape(cluster, fault.shape as PartitionShapeName, fault.order, fault.mode)
-      : cutPart(cluster, fault, fault.mode);
+      ? cutShape(cluster, fault.shape as PartitionShapeName, fault.order, fault.mode, presumed)
+      : cutPart(cluster, fault, fault.mode, presumed);
   },
 
   heal: healCuts,
 } satisfies Nemesis;
 
-/** Cuts the nodes of `order` in a shape. `role` is their role, in which the leader is looked up. */
+/**
+ * Cuts the nodes of `order` in a shape. `role` is their role, in which the leader is looked up. If
+ * no node names one, the shape takes `presumed` for it.
+ */
 async function cutShape(
   cluster: Cluster,
   shape: PartitionShapeName,
   order: readonly NodeId[],
   kind: Mode,
+  presumed: NodeId | undefined,
   role?: string,
 ): Promise<FaultReport<FaultEvidence>> {
-  const leadership = await findLeader(restrictToRole(cluster, role).nodes);
+  const found = await findLeader(restrictToRole(cluster, role).nodes);
+  const leadership = { ...found, leader: found.leader ?? order.find((node) => node === presumed) };
   const links = partitionShapes[shape].links({ order, leader: leadership.leader });
   if (links.length === 0) {
     const why =
@@ -110,26 +121,28 @@ async function cutShape(
 }
 
 /** Applies a partition that targets a role or a node. */
-async function cutPart(cluster: Cluster, drawn: DrawnSplit, kind: Mode): Promise<FaultReport> {
+async function cutPart(
+  cluster: Cluster,
+  drawn: DrawnSplit,
+  kind: Mode,
+  presumed: NodeId | undefined,
+): Promise<FaultReport> {
   const { shape, role, order, sides } = await resolveSplit(drawn, cluster, kind);
   if (sides?.some((side) => side.length === 0))
     return { outcome: 'skipped', evidence: { why: 'no other node allows faults' } };
   const report =
     sides === undefined
-      ? await cutShape(cluster, shape as PartitionShapeName, order, kind, role)
+      ? await cutShape(cluster, shape as PartitionShapeName, order, kind, presumed, role)
       : await cutLinks(cluster, bothWays(...sides), { kind });
   const aim = { shape, ...(role !== undefined && { role }), ...(sides ? { sides } : { order }) };
   return { ...report, evidence: { ...aim, ...report.evidence } };
 }
 
-/**
- * Returns a function that draws the links to cut: always the configured groups, or a shape. With
- * `leaderFirst` the first shape isolates the leader, if the options allow one that does.
- */
+/** Returns a function that draws the links to cut: always the configured groups, or a shape. */
 function splitDrawer(
   context: NemesisContext,
 ): (random: Random, isFirst: boolean) => DrawnSplit | GroupSplit {
-  const { options, nodes, topology, leaderFirst } = context;
+  const { options, nodes, topology } = context;
   const groupsOption = options['partition.groups'];
   if (groupsOption !== undefined) {
     const conflicting = ['partition.shape', 'partition.target'].find((name) => name in options);
@@ -139,8 +152,7 @@ function splitDrawer(
     const participants = topology === undefined ? nodes : groups.flat();
     return (random) => ({ groups, order: random.fork('order').shuffle(participants) });
   }
-  if (topology !== undefined || 'partition.target' in options)
-    return drawSplits(options, context, leaderFirst);
+  if (topology !== undefined || 'partition.target' in options) return drawSplits(context);
   // A system without roles: draw among the shapes that cut a link of this many nodes.
   const shapes = effectiveChoice(
     options,
@@ -148,8 +160,7 @@ function splitDrawer(
     partitionShapeNames,
     (shape) => partitionShapes[shape].links({ order: nodes, leader: undefined }).length > 0,
   );
-  const isolating = leaderFirst ? shapes.filter(isolatesLeader) : [];
-  const firstShapes = isolating.length > 0 ? isolating : shapes;
+  const firstShapes = firstCandidates(shapes, (shape) => shape, context);
   return (random, isFirst) => ({
     shape: random.fork('shape').pick(isFirst ? firstShapes : shapes),
     order: random.fork('order').shuffle(nodes),

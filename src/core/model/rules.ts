@@ -47,6 +47,9 @@ const introducedIn = {
   repeatsRecovery: 12, // The mark `final-reads` repeats the counts of the mark `settle`.
   spareLocks: 13, // The lock workload uses a spare while a lock is taken and has no holder.
   failedStarts: 14, // Each exit of a restarted node before it is ready is recorded.
+  clientsOnBothSides: 14, // Clients that follow the leader spread over the nodes during a fault.
+  separatesFirst: 14, // The first partition leaves no path between its sides.
+  provesSteps: 14, // A cluster's sweep awaits the condition of each step, and audits the data.
 };
 
 /**

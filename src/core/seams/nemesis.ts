@@ -56,6 +56,8 @@ export interface NemesisContext {
   readonly options: Readonly<Record<string, string>>;
   /** Whether the first partition, kill and the like target the leader, if the options allow it. */
   readonly leaderFirst: boolean;
+  /** Whether a first partition that does not target a leader leaves no path between its sides. */
+  readonly separatesFirst?: boolean;
   /** The nodes are not simulated, so no recorded run depends on the exact faults of a seed. */
   readonly isReal?: boolean;
 }
@@ -69,6 +71,8 @@ export interface ClientFaults {
   duplicateRequests(modes: readonly DuplicateMode[]): void;
   /** How many second requests have been sent in the run. */
   requestsDuplicated(): number;
+  /** The only node that accepts writes, as far as clients can tell. It stands in for `status`. */
+  presumedLeader?(): NodeId | undefined;
 }
 
 /** The extra fields of a nemesis defined in a configuration file. */

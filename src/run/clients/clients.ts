@@ -4,23 +4,25 @@
  */
 import type { NoteMark } from '../../core/model/action-marks.ts';
 import { classify } from '../../core/model/error-registry.ts';
-import type { ProcessId } from '../../core/history/entry.ts';
+import { nemesisProcess, type ProcessId } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Client } from '../../core/seams/client.ts';
-import type { ClientFaults } from '../../core/seams/nemesis.ts';
+import type { ClientFaults, Nemesis } from '../../core/seams/nemesis.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { WorkloadRun } from '../../core/seams/workload.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import type { ErrorSink } from '../../core/host/user-code.ts';
 import { duplicatesOf } from './duplicates.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import { Placement } from './placement.ts';
 import { sessionAges } from './session-ages.ts';
 import { sessionClients } from './session-client.ts';
 
 export interface Clients {
   /** The controls of faults that clients inject themselves: duplicated requests. */
   readonly faults: ClientFaults;
+  readonly placement: Placement;
   /** Opens the client of a process that runs on the thread. */
   open(process: ProcessId, thread: number): Promise<Client>;
   /** Makes thread t use node t + `offset`, whichever node leads: for reads that compare nodes. */
@@ -40,34 +42,34 @@ export interface Clients {
   readonly lastNodes: ReadonlyMap<number, NodeId>;
 }
 
-/**
- * Thread t uses node t modulo the number of nodes that serve clients. If sessions follow the leader
- * and a node refuses one because it is not the leader, the thread's next client uses the next node,
- * as a driver would.
- */
+/** `Placement` chooses the node of each thread, unless a phase pins the threads to nodes. */
 export function clientsOf(
   cluster: Cluster,
-  { system, workload }: Pick<ResolvedPlan, 'system' | 'workload'>,
-  { seed, options, rules = 1 }: Pick<Plan, 'seed' | 'options' | 'rules'>,
+  { system, workload, nemeses }: ResolvedPlan,
+  { seed, options, concurrency, rules = 1 }: Plan,
   sink?: ErrorSink,
   note: NoteMark = () => {},
   workloadRun?: WorkloadRun,
 ): Clients {
   const ids = clientNodes(cluster.topology);
-  /**
-   * For each thread, how often a node has refused it as a non-leader. Each moves it on by one node.
-   */
-  const refusalsOf = new Map<number, number>();
   const ages = sessionAges(seed);
   // Sessions are replaced after faults only if both the system and the workload allow that.
   const sessionsExpire = system.sessions.pooled && workload.poolsSessions === true;
-  /** While set, this replaces the refusals as the offset from a thread's number to its node. */
+  const placement = new Placement({
+    nodes: ids,
+    threads: concurrency,
+    mayMove: sessionsExpire,
+    dividing: new Set(nemeses.filter(mayDivide).map(({ family }) => nemesisProcess(family))),
+  });
+  /** While set, this offset from a thread's number to its node replaces the placement. */
   let fixedOffset: number | undefined;
   let isRoundRobin = false;
   /** Incremented when all sessions are to be renewed. */
   let generation = 0;
   const nodeOf = (thread: number): NodeId =>
-    ids[(thread + (fixedOffset ?? refusalsOf.get(thread) ?? 0)) % ids.length]!;
+    fixedOffset === undefined
+      ? placement.nodeOf(thread)
+      : ids[(thread + fixedOffset) % ids.length]!;
   const failures = new Map<NodeId, unknown>();
   const lastNodes = new Map<number, NodeId>();
   const settings = { cluster, system, workload, seed, options, rules };
@@ -75,16 +77,17 @@ export function clientsOf(
   const { idempotent = [] } = workload;
   const duplicates = duplicatesOf(seed, idempotent, ids);
   /**
-   * Whether the server refused because it is not the leader. If so, the thread's next client uses
-   * another node.
+   * Whether the server refused because it is not the leader. If so, the thread's next client may
+   * use another node.
    */
   const isRefused = (thread: number, thrown: unknown): boolean => {
     if (!system.sessions.followLeader || !isNotLeader(thrown)) return false;
-    refusalsOf.set(thread, (refusalsOf.get(thread) ?? 0) + 1);
+    placement.refused(thread);
     return true;
   };
   return {
-    faults: duplicates,
+    faults: { ...duplicates, presumedLeader: () => placement.presumedLeader() },
+    placement,
     failures,
     lastNodes,
     pinToNodes: (offset) => void (fixedOffset = offset),
@@ -111,6 +114,12 @@ export function clientsOf(
     },
   };
 }
+
+/** Whether a leader may outlive the fault without knowing of its successor. A custom one may. */
+const mayDivide = ({ needs, custom, isOneShot }: Nemesis): boolean =>
+  needs.includes('links.blackhole') ||
+  needs.includes('nodes.pause') ||
+  (custom !== undefined && isOneShot !== true);
 
 function isNotLeader(thrown: unknown): boolean {
   const completion = classify(thrown);

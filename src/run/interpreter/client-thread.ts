@@ -27,6 +27,8 @@ export interface ClientSource {
    * that the wait does not count against a timeout.
    */
   mayOpen?(thread: number): boolean;
+  /** True once after the thread was moved to another node, which ends its process. */
+  takeMove?(thread: number): boolean;
   /**
    * Distinguishes errors that mean "definitely did not happen" from all others. Not called for a
    * harness error, which ends the run.
@@ -65,7 +67,8 @@ export class ClientThread implements Performer {
   }
 
   endsProcess(): boolean {
-    if (this.#client?.isOver?.() !== true) return false;
+    const hasMoved = this.#source.takeMove?.(this.#thread) === true;
+    if (!hasMoved && this.#client?.isOver?.() !== true) return false;
     this.#drop();
     return true;
   }

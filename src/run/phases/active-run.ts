@@ -75,6 +75,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
       return clients.open(process, thread);
     },
     mayOpen: (thread: number) => program?.admission.mayOpen(thread) ?? true,
+    takeMove: (thread: number) => clients.placement.takeMove(thread),
     classify,
     async applyNemesis(family, operation) {
       const nemesis = families.get(family)!;
@@ -86,6 +87,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
       observations.note(entry);
       actions?.log.note(entry);
       if (isNemesis(entry.process) && entry.type !== 'invoke') clients.faultChanged();
+      if (rules.clientsOnBothSides) clients.placement.note(entry);
       record(entry);
       for (const listener of listeners) listener(entry);
     },

@@ -6,6 +6,7 @@ import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts
 import type { Key } from '../../core/history/entry.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { rulesOf } from '../../core/model/rules.ts';
 import { seededRandom } from '../../core/random.ts';
 import { readyMadeRoles } from '../../core/model/roles.ts';
 import type { Generator } from '../../core/seams/generator.ts';
@@ -79,6 +80,7 @@ function randomLoad(
           stability: plan.stability,
           options: plan.options,
           leaderFirst: plan.leaderFirst === true,
+          separatesFirst: rulesOf(plan).separatesFirst,
           isReal: !traitsOf(plan.runtime).isVirtual,
         }),
       ),
