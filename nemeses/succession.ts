@@ -27,6 +27,8 @@ interface SuccessionFault {
   readonly termsMs: readonly number[];
   /** For each leader, whether one other node is cut off with it. */
   readonly withFollower: readonly boolean[];
+  /** How long to wait for each new leader. */
+  readonly electionMs?: number;
   /** Absent in a system without roles. */
   readonly role?: string;
   readonly order: readonly NodeId[];
@@ -70,13 +72,13 @@ export const succession = {
   },
 
   async apply({ value }, whole) {
-    const { termsMs, withFollower, role, order } = value as SuccessionFault;
+    const { termsMs, withFollower, role, order, electionMs } = value as SuccessionFault;
     const cluster = restrictToRole(whole, role);
     if (whole.topology.roles.some((each) => each.name === role && !isReplicated(each)))
       return { outcome: 'skipped', evidence: { why: `${role} is not a replicated role` } };
     const terms: LeaderTerm[] = [];
     for (const [n, termMs] of termsMs.entries()) {
-      const next = await nextLeader(cluster, terms);
+      const next = await nextLeader(cluster, terms, electionMs);
       if (next === undefined) break;
       await sleep(cluster.clock, termMs * nsPerMs);
       terms.push(await endTerm(cluster, next, withFollower[n]! ? order : [], terms.at(-1)));
@@ -122,9 +124,10 @@ interface LeaderTerm {
 async function nextLeader(
   { clock, nodes }: Cluster,
   terms: readonly LeaderTerm[],
+  waitMs = electionMsMax,
 ): Promise<NodeStatus | undefined> {
   const lastGeneration = terms.at(-1)?.generation ?? -1;
-  const deadline = clock.now() + electionMsMax * nsPerMs;
+  const deadline = clock.now() + waitMs * nsPerMs;
   while (clock.now() < deadline) {
     const statuses = await runningStatuses(nodes);
     const found = statuses.find(

@@ -10,7 +10,13 @@
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { operationsOnKeys, readEveryKey, recoveryAttempts } from './objects.ts';
+import {
+  operationsOnKeys,
+  readEveryKey,
+  readOf,
+  overwriteOf,
+  recoveryAttempts,
+} from './objects.ts';
 import { staleMsMaxOf } from './stale-reads.ts';
 
 export interface CausalCalls {
@@ -60,6 +66,8 @@ export const causal = {
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
+  overwriteOf,
 
   client: (session) => ({
     read: ({ key }, signal) => session['get-with-time'](String(key), signal),

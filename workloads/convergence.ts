@@ -9,7 +9,7 @@
 import type { CallTable } from '../src/core/seams/calls.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { operationsOnKeys, readEveryKey, recoveryAttempts } from './objects.ts';
+import { operationsOnKeys, readEveryKey, readOf, recoveryAttempts } from './objects.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
 
 export type ConvergenceCalls = Pick<RegisterCalls, 'get' | 'put'>;
@@ -32,6 +32,7 @@ export const convergence = {
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
 
   client: (session) => ({
     read: ({ key }, signal) => session.get(String(key), signal),

@@ -21,6 +21,7 @@ import {
   recoveryAttempts,
   recoveryKey,
   readEveryKey,
+  readOf,
   operationsOnKeys,
 } from './objects.ts';
 import { readModifyWrite } from './read-modify-write.ts';
@@ -101,6 +102,7 @@ export const counter = {
       : recoveryAttempts(context.random, context, thread, () => ({ f: 'add', value: 1 })),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
 
   client: (session) => ({
     read: ({ key }, signal) => session['read-counter'](String(key), signal),

@@ -10,7 +10,7 @@ import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { route } from '../src/core/generator/route.ts';
-import { recoveryAttempts, operationsOnKeys, readEveryKey } from './objects.ts';
+import { recoveryAttempts, operationsOnKeys, readEveryKey, readOf } from './objects.ts';
 import { readersApart } from './readers-apart.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
 import { staleMsMaxOf } from './stale-reads.ts';
@@ -80,6 +80,7 @@ export const decree = {
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'propose', value })),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
 
   client: (session) => ({
     read: ({ key }, signal) => session['read-decree'](String(key), signal),

@@ -56,6 +56,7 @@ export const external = {
   calls,
   keysOf: transactional.keysOf,
   finalReads: transactional.finalReads,
+  readOf: transactional.readOf,
 
   // Of five transactions, two only read, one reads a key and writes it, and two write blindly.
   generator: ({ random }) =>

@@ -44,6 +44,10 @@ export const operationsOnKeys = (
     operationsMax,
   );
 
+export const readOf = (key: Key): OperationSpec => ({ f: 'read', key, value: null });
+
+export const overwriteOf = (key: Key, value: number): OperationSpec => ({ f: 'write', key, value });
+
 /** Reads every key in each round, and ends. `argumentOf` gives the value of each read. */
 export const readEveryKey = (
   random: Random,

@@ -10,7 +10,7 @@
 import type { CheckerSpec } from '../src/core/seams/checker.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { route } from '../src/core/generator/route.ts';
-import { recoveryAttempts, keysInTurn, readEveryKey } from './objects.ts';
+import { recoveryAttempts, keysInTurn, readEveryKey, readOf, overwriteOf } from './objects.ts';
 import { readersApart } from './readers-apart.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
 import { registerClient, registerOperations, registerTrial } from './register-operations.ts';
@@ -43,6 +43,8 @@ export const register = {
   trial: registerTrial,
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
+  overwriteOf,
 
   client: registerClient,
 

@@ -15,7 +15,7 @@ import {
   type RevisionRead,
   type WatchProgress,
 } from '../checkers/revisions/responses.ts';
-import { onRecoveryKey, readEveryKey } from './objects.ts';
+import { onRecoveryKey, readEveryKey, readOf } from './objects.ts';
 import { hotKeys, revisionOperations } from './revision-operations.ts';
 import { watch, type WatchCalls } from './watch.ts';
 
@@ -59,6 +59,7 @@ export const revisions = {
     sequence([watch.trial(context, unique), onRecoveryKey([{ f: 'read', value: null }])]),
 
   finalReads: ({ random }) => sequence([readEveryKey(random, hotKeys), watch.finalReads()]),
+  readOf,
 
   client: (session) => ({
     ...watch.client(session),

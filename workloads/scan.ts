@@ -78,6 +78,7 @@ export const scan = {
     ),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys, 'scan', wholeTable),
+  readOf: (key) => ({ f: 'scan', key, value: wholeTable(key) }),
 
   client: (session) => ({
     scan: ({ value }, signal) => session.scan(...(value as [string, string]), signal),

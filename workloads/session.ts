@@ -8,7 +8,7 @@
  * the system moves them. Does not detect staleness that no client can notice.
  */
 import type { Workload } from '../src/core/seams/workload.ts';
-import { recoveryAttempts, keysInTurn, readEveryKey } from './objects.ts';
+import { recoveryAttempts, keysInTurn, readEveryKey, readOf, overwriteOf } from './objects.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
 import { registerClient, registerOperations, registerTrial } from './register-operations.ts';
 
@@ -34,6 +34,8 @@ export const session = {
   trial: registerTrial,
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
+  overwriteOf,
 
   client: registerClient,
 

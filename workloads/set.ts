@@ -7,7 +7,7 @@
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { route } from '../src/core/generator/route.ts';
-import { recoveryAttempts, readEveryKey, operationsOnKeys } from './objects.ts';
+import { recoveryAttempts, readEveryKey, readOf, operationsOnKeys } from './objects.ts';
 import { appended, listIn, readModifyWrite } from './read-modify-write.ts';
 import { readersApart } from './readers-apart.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
@@ -76,6 +76,7 @@ export const set = {
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'add', value })),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
 
   client: (session) => ({
     read: ({ key }, signal) => session['read-set'](String(key), signal),

@@ -12,7 +12,7 @@ import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Random } from '../src/core/random.ts';
 import { eachThread } from '../src/core/generator/each-thread.ts';
 import { operationStep, pending } from '../src/core/generator/step.ts';
-import { onRecoveryKey, readEveryKey, recoveryAttempts } from './objects.ts';
+import { onRecoveryKey, readEveryKey, readOf, recoveryAttempts } from './objects.ts';
 
 /** The values of a key, and the context that a later write needs to replace exactly these. */
 export interface SiblingValues {
@@ -77,6 +77,7 @@ export const siblings = {
     ]),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
 
   client(session) {
     // By key, the context of this client's latest read.

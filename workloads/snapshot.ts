@@ -10,7 +10,7 @@ import { fail } from '../src/core/seams/client.ts';
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
-import { operationsOnKeys, readEveryKey, recoveryAttempts } from './objects.ts';
+import { operationsOnKeys, readEveryKey, readOf, recoveryAttempts } from './objects.ts';
 import { withIsolationLevel, type TransactionCalls } from './transactions.ts';
 
 export interface SnapshotRead {
@@ -70,6 +70,7 @@ export const snapshot = {
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
+  readOf,
 
   client(session) {
     // By key, the time of this client's first snapshot, which `read-again` repeats.

@@ -53,6 +53,7 @@ export const transactional = {
   ...withIsolationLevel,
   keysOf: ({ value }) => (value as readonly Step[]).map(([, key]) => key),
   finalReads: ({ random }, keys) => readKeys(random, keys),
+  readOf: (key) => transaction([['r', String(key), null]]),
   client: (session) => ({
     txn: ({ value }, signal) => session.transact(value as readonly Step[], signal),
   }),

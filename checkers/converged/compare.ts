@@ -30,5 +30,9 @@ export function compareNodeResults(
   return isContradiction ? 'contradicting' : 'changing';
 }
 
+/** Whether the results are equal, apart from the order of a list. */
+export const areAlike = (values: readonly unknown[]): boolean =>
+  new Set(values.map(serializeUnordered)).size <= 1;
+
 const serializeUnordered = (value: unknown): string =>
   Array.isArray(value) ? value.map(serializeResult).toSorted().join() : serializeResult(value);

@@ -97,6 +97,16 @@ const check = object({
   figures: figures.exactOptional(),
 });
 
+const stepAudit = object({
+  keys: count,
+  writtenKeys: count,
+  nodes: z.array(text, 'a list of nodes'),
+  failedReads: count,
+  unreadKeys: count,
+  unreadNodes: z.array(text, 'a list of nodes'),
+  promoted: text.exactOptional(),
+});
+
 const sweepStep = object({
   id: text,
   fault: text,
@@ -107,6 +117,8 @@ const sweepStep = object({
   requests: count.exactOptional(),
   failed: count.exactOptional(),
   recoverySeconds: z.number('a number').exactOptional(),
+  observed: text.exactOptional(),
+  audit: stepAudit.exactOptional(),
   replay: text.exactOptional(),
 });
 

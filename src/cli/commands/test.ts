@@ -78,8 +78,10 @@ export class Test extends DspCommand {
     if (!flags.quiet) printMessage(systemNotes([config], definitions));
     if (flags['dry-run']) {
       const plan = plans.next().value as Plan;
-      (await import('../announce.ts')).announce([plan], definitions);
+      const { announce, announceSteps } = await import('../announce.ts');
+      announce([plan], definitions);
       printJson(plan);
+      if (!flags.quiet) announceSteps(plan, definitions);
       return exitStatus.valid;
     }
     const checkDeterminism = flags['check-determinism'];

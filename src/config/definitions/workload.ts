@@ -69,6 +69,8 @@ export function workloadFrom(
       // Without keys, one operation reads everything. It is performed twice.
       return fromFunction(random, (_, n) => (n < 2 ? { f: finalRead, value: null } : undefined));
     },
+    ...(keyed &&
+      finalRead !== undefined && { readOf: (key) => ({ f: finalRead, key, value: null }) }),
 
     client:
       (_, session, context) =>

@@ -2,7 +2,7 @@
  * The results of a sweep (a run that tries one fault per step), and the wording that all outputs
  * share for them.
  */
-import type { SweepStep } from '../model/sweep.ts';
+import type { StepAudit, SweepStep } from '../model/sweep.ts';
 import { grouped } from '../text/numbers.ts';
 
 export const stepOutcomes = [
@@ -26,6 +26,9 @@ export interface StepResult extends SweepStep {
   readonly failed?: number;
   /** From healing until every action worked at every instance. */
   readonly recoverySeconds?: number;
+  /** In a cluster's sweep, the evidence that its condition was met, and what was read after it. */
+  readonly observed?: string;
+  readonly audit?: StepAudit;
   /** The command that runs only this step. */
   readonly replay?: string;
 }
@@ -90,7 +93,7 @@ const asColumn = ({ title, faults, rows: [row] }: StepGrid): StepGrid => ({
 export const notTriedOf = (steps: readonly StepResult[]): StepResult[] =>
   steps.filter(({ outcome }) => outcome === 'not-tried');
 
-export const notTriedText = ({ fault, target, why }: StepResult): string =>
+export const notTriedText = ({ fault, target, why }: Omit<StepResult, 'outcome'>): string =>
   `${fault}${target === '' ? '' : ` (${target})`}: ${why}`;
 
 /** The command that repeats the step of a finding. */

@@ -3,7 +3,7 @@
  * per step. Its steps are delimited by marks: entries that are not a client's operation.
  */
 import { fields } from '../data/fields.ts';
-import type { SweepMarks, SweepStep } from '../model/sweep.ts';
+import type { StepAudit, SweepMarks, SweepStep } from '../model/sweep.ts';
 import { type Entry, phaseProcess } from './entry.ts';
 
 export interface StepSpan extends SweepStep {
@@ -58,6 +58,34 @@ export function stepIn(value: unknown): SweepStep {
   const { id, fault, target, group } = fields(value);
   const step = { id: String(id), fault: String(fault), target: String(target) };
   return typeof group === 'string' ? { ...step, group } : step;
+}
+
+/** The step's audit, if it had one. Fields of another type count as empty. */
+export function auditIn({ ended }: StepSpan): StepAudit | undefined {
+  if (ended?.audit === undefined) return undefined;
+  const { keys, writtenKeys, nodes, failedReads, unreadKeys, unreadNodes, promoted } = fields(
+    ended.audit,
+  );
+  return {
+    keys: countIn(keys),
+    writtenKeys: countIn(writtenKeys),
+    nodes: namesIn(nodes),
+    failedReads: countIn(failedReads),
+    unreadKeys: countIn(unreadKeys),
+    unreadNodes: namesIn(unreadNodes),
+    ...(typeof promoted === 'string' && { promoted }),
+  };
+}
+
+const countIn = (value: unknown): number =>
+  Number.isSafeInteger(value) ? Math.max(0, Number(value)) : 0;
+
+const namesIn = (value: unknown): string[] => (Array.isArray(value) ? value.map(String) : []);
+
+/** The marks of the step without those of its audit, which may inject faults of its own. */
+export function marksBeforeAudit({ marks }: StepSpan): readonly Entry[] {
+  const end = marks.findIndex(isMark('sweep-audit'));
+  return end < 0 ? marks : marks.slice(0, end);
 }
 
 const isMark =

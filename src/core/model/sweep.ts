@@ -51,6 +51,35 @@ export interface Leftover {
   readonly isCertain: boolean;
 }
 
+/** What was read after a step of a cluster's sweep. */
+export interface StepAudit {
+  /** The number of keys that were read, and of those that had been written by then. */
+  readonly keys: number;
+  readonly writtenKeys: number;
+  /** The nodes that served the reads. */
+  readonly nodes: readonly string[];
+  /** The number of reads that failed at these nodes. */
+  readonly failedReads: number;
+  /** The number of keys whose reads all failed. */
+  readonly unreadKeys: number;
+  /** The nodes that crashed in the step, and served no read. */
+  readonly unreadNodes: readonly string[];
+  /** A crashed node that was made the leader, in order to read its data. */
+  readonly promoted?: string;
+}
+
+export const damageTypes = ['unreadable-after-step', 'diverged-after-step'] as const;
+
+/** What an audit has found wrong with some keys throughout the recovery bound. */
+export interface AuditDamage {
+  readonly type: (typeof damageTypes)[number];
+  readonly keys: readonly (string | number)[];
+  readonly seconds: number;
+  /** The completions of the last reads of the first key, and the error of one that failed. */
+  readonly entries: readonly number[];
+  readonly error?: string;
+}
+
 /**
  * The value of each mark, by name. All marks are in the load phase. A step spans the entries from
  * its `sweep-step` to the next.
@@ -73,6 +102,9 @@ export interface SweepMarks {
   /** Further steps, for crash points that a step has shown. */
   'sweep-extended': Pick<SweepMarks['sweep-planned'], 'steps' | 'notTried'>;
   'sweep-leftover': Leftover;
+  /** The step's own faults have ended. Any that follow change the leader for its audit. */
+  'sweep-audit': null;
+  'sweep-damage': AuditDamage;
   'sweep-effects': Census;
   /** Absent for a step that a time limit or an interruption has cut off. */
   'sweep-step-ended': {
@@ -83,5 +115,8 @@ export interface SweepMarks {
     readonly isInspected: boolean;
     /** What the step did not reach, although one of its faults may have hit something. */
     readonly missed?: string;
+    /** The evidence that the step's condition was met. */
+    readonly observed?: string;
+    readonly audit?: StepAudit;
   };
 }

@@ -188,6 +188,13 @@ export interface Workload<Calls extends object = object> {
    * The final reads, after recovery and without faults, of the keys in the history. It is finite.
    */
   finalReads(context: WorkloadContext, keys: readonly Key[]): Generator;
+  /** A read of all that one key holds, which a sweep may make at any time to audit old keys. */
+  readonly readOf?: (key: Key) => OperationSpec;
+  /**
+   * A write that replaces the key's value. Around a crash, a sweep may turn any write of the load
+   * into such a write of a fresh key, or into a read.
+   */
+  readonly overwriteOf?: (key: Key, value: number) => OperationSpec;
   /** `rawSession` is the session as the system opened it, for workloads written for one system. */
   client(session: Session<Calls>, rawSession: Session, context?: ClientContext): Performs;
   /** Only an actions workload has it. */

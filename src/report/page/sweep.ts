@@ -3,6 +3,7 @@
  * a column for each fault, and each cell is a step. Selecting a step shows its findings and
  * command.
  */
+import { auditsText, auditText } from '../../core/findings/audit-text.ts';
 import {
   figuresText,
   gridsOf,
@@ -31,6 +32,8 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
       findingIndex < 0
         ? el('p', {}, `Step ${step.id}: ${step.why ?? outcomeText(step)}`)
         : el('a', { href: `#finding-${findingIndex + 1}` }, findings[findingIndex]!.summary),
+      labelled('Observed', step.observed),
+      labelled('Read', step.audit && auditText(step.audit)),
       commandRow('This step', step.replay),
     );
   };
@@ -58,12 +61,16 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
       'Each step has its failed requests and the time to recover. Select one for its command.',
     ),
     detail,
+    labelled('Audit', auditsText(steps)),
     ...notTriedOf(steps).flatMap((step) => [
-      el('p', {}, el('b', {}, 'Not tried: '), notTriedText(step)),
+      labelled('Not tried', notTriedText(step)),
       commandRow('Try it', step.replay),
     ]),
   );
 }
+
+const labelled = (label: string, text: string | undefined): DomChild =>
+  text === undefined ? undefined : el('p', {}, el('b', {}, `${label}: `), text);
 
 const bodyOf = (
   { title, faults, rows }: StepGrid,

@@ -2,6 +2,7 @@
  * The table of a sweep, for terminals and for Markdown. A sweep is a run that tests one fault after
  * another. Each step is one fault on one target, except for the calm step, which has no fault.
  */
+import { auditsText } from '../../core/findings/audit-text.ts';
 import {
   figuresText,
   gridsOf,
@@ -134,6 +135,7 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
   if (calm === undefined) return [];
   const withCommand = (text: string, { replay }: StepResult): string[] =>
     replay === undefined ? [markdownText(text)] : [markdownText(text), codeBlock(replay, 'sh')];
+  const audits = auditsText(steps);
   return [
     `Without a fault: ${longText(calm)}. Each step has its failed requests and the time to recover.`,
     ...gridsOf(steps).map(({ title, faults, rows }) =>
@@ -147,6 +149,7 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
     ...steps
       .filter(({ outcome }) => /^(violation|warning|hit-nothing)$/.test(outcome))
       .flatMap((step) => withCommand(`Step ${step.id} (${outcomeText(step)})`, step)),
+    ...(audits === undefined ? [] : [markdownText(`Audit: ${audits}`)]),
     ...notTriedOf(steps).flatMap((step) => withCommand(`Not tried: ${notTriedText(step)}`, step)),
   ];
 }

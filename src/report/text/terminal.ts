@@ -2,6 +2,7 @@
  * The text of a run for terminals: the closing lines of `dsp test`, and the details of `dsp show`.
  * Callers must escape control characters (`src/cli/output.ts`).
  */
+import { auditsText } from '../../core/findings/audit-text.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
 import { isUnreadNote, unreadNotes } from '../../core/findings/unread-notes.ts';
@@ -67,6 +68,7 @@ export function closingText(
       ...opening,
       ...noteLines(verdict, paint, columns),
       ...effectLines(verdict, paint, columns),
+      ...auditLines(verdict, columns),
       ...notTriedLines(verdict, paint, columns),
       ...fieldLines(more, paint),
       `  ${paint('dim', `${totalsOf(verdict)} · report`)} ${report}`,
@@ -133,6 +135,11 @@ const effectLines = ({ findings }: VerdictFile, paint: Paint, columns: number): 
       index === 0 ? line.replace(label, paint('dim', label)) : line,
     ),
   );
+
+function auditLines({ sweep = [] }: VerdictFile, columns: number): string[] {
+  const text = auditsText(sweep);
+  return text === undefined ? [] : wrapAtWords(field('audit', text, plain), columns);
+}
 
 const notTriedLines = ({ sweep = [] }: VerdictFile, paint: Paint, columns: number): string[] =>
   notTriedOf(sweep).flatMap((step) =>

@@ -31,6 +31,8 @@ export interface Mode {
 interface Planning {
   /** Throws a usage error for a plan that cannot run in this mode. */
   validate(plan: Plan, resolved: ResolvedPlan): void;
+  /** The lines in which `--dry-run` lists the steps, if the mode has any. */
+  listSteps?(plan: Plan, resolved: ResolvedPlan): readonly string[];
   /** The checks that the plan records, and that judge the load. */
   checks(plan: Plan, resolved: ResolvedPlan): readonly CheckerSpec[];
   /** The nemeses that must work. A mode leaves out others where the cluster cannot have them. */

@@ -1,5 +1,8 @@
 /** The modes of a run, by name. */
 import { type ModeName, modeNameOf, type ModeSelector } from '../../core/model/mode-traits.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import { sweepsCluster } from '../plan/sweep-settings.ts';
+import { clusterSweepMode } from './cluster-sweep.ts';
 import { explorationMode } from './exploration.ts';
 import type { Mode } from './mode.ts';
 import { randomMode } from './random.ts';
@@ -15,7 +18,13 @@ export const modeOf = (plan: ModeSelector): Mode => modes[modeNameOf(plan)];
 
 /**
  * The mode in which a plan runs. A plan that was written by hand may select a sweep by its nemesis
- * alone, so the resolved plan decides that.
+ * alone, so the resolved plan decides that. Its workload decides which of the two sweeps runs. They
+ * are judged alike, so a run on disk needs no workload.
  */
-export const modeOfRun = (plan: ModeSelector, resolved: ModeSelector): Mode =>
-  modeOf({ explore: plan.explore, sweep: resolved.sweep });
+export function modeOfRun(
+  plan: ModeSelector,
+  { sweep, workload }: ModeSelector & { readonly workload?: Workload },
+): Mode {
+  const mode = modeOf({ explore: plan.explore, sweep });
+  return mode === sweepMode && workload && sweepsCluster(workload) ? clusterSweepMode : mode;
+}

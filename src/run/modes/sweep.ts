@@ -1,6 +1,6 @@
 /**
- * The mode of `--nemesis sweep`: one fault at a time, on each role and link (ADR 31). It has the
- * phases and checkers of a random run, with another load: that for a service, or for a cluster.
+ * The mode of `--nemesis sweep` for a service: one fault at a time, on each role and link (ADR 31).
+ * It has the phases and checkers of a random run, with another load.
  */
 import { effectsChecker } from '../../core/model/effects.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -12,11 +12,9 @@ import type { ActiveRun, ClientSettings } from '../phases/active-run.ts';
 import { beginLoad, type Load } from '../phases/load.ts';
 import type { RunContext } from '../phases/run-context.ts';
 import { testUnderFaults } from '../phases/under-faults.ts';
-import { sweepEntry, sweepsCluster, validateSweep } from '../plan/sweep-settings.ts';
+import { sweepEntry, validateSweep } from '../plan/sweep-settings.ts';
 import { firstTimeoutMs, threadCount } from '../sweep/calibration.ts';
-import { clusterClients, clusterSweepLoadOf } from '../sweep/cluster/cluster-sweep.ts';
-import { validateClusterSteps } from '../sweep/cluster/plan-steps.ts';
-import { validateSteps } from '../sweep/steps.ts';
+import { listSteps, validateSteps } from '../sweep/steps.ts';
 import { Sweep } from '../sweep/sweep.ts';
 import { leftoversCheck, withSweep } from '../verdict/sweep-check.ts';
 import type { Mode } from './mode.ts';
@@ -26,19 +24,17 @@ export const sweepMode: Mode = {
   planning: {
     validate(plan, resolved) {
       validateSweep(plan);
-      if (sweepsCluster(resolved.workload)) validateClusterSteps(plan, resolved);
-      else validateSteps(plan, resolved);
+      validateSteps(plan, resolved);
     },
+    listSteps,
     checks: sweepChecks,
     requiredNemeses: () => [],
     optionNames: () => Object.keys(sweepEntry.options),
   },
   running: {
     controlsCluster: false,
-    clientSettings: (context) =>
-      sweepsCluster(context.resolved.workload) ? clusterClients(context) : serviceClients(context),
-    test: (run) =>
-      testUnderFaults(run, sweepsCluster(run.resolved.workload) ? clusterSweepLoadOf : sweepLoadOf),
+    clientSettings: serviceClients,
+    test: (run) => testUnderFaults(run, sweepLoadOf),
   },
   judging: {
     generalCheckers: (plan) => randomMode.judging.generalCheckers(plan),
@@ -52,7 +48,7 @@ export const sweepMode: Mode = {
 function sweepChecks(plan: Plan, resolved: ResolvedPlan): readonly CheckerSpec[] {
   const checks = randomMode.planning.checks(plan, resolved);
   const { workload } = resolved;
-  if (sweepsCluster(workload) || traitsOf(plan.runtime).isVirtual) return checks;
+  if (traitsOf(plan.runtime).isVirtual) return checks;
   const complaint = checks.find(({ options }) => options?.['checksNothing'] === true);
   const options = { isOnlyCheck: complaint !== undefined, idempotent: workload.idempotent ?? [] };
   return [

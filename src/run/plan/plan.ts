@@ -84,7 +84,10 @@ export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   return resolved;
 }
 
-type PlanNames = Pick<Plan, 'system' | 'workload' | 'nemeses' | 'runtime' | 'roles' | 'explore'>;
+type PlanNames = Pick<
+  Plan,
+  'system' | 'workload' | 'nemeses' | 'runtime' | 'roles' | 'explore' | 'rules'
+>;
 
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
 export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
@@ -94,7 +97,7 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
     const swept = { system, workload, runtime, sweep: sweepSettingsOf(plan) };
-    return { ...swept, nemeses: sweepNemeses(swept, definitions) };
+    return { ...swept, ...sweepNemeses(swept, definitions, rulesOf(plan)) };
   }
   return {
     system,

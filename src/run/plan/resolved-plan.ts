@@ -16,4 +16,6 @@ export interface ResolvedPlan {
   readonly traffic?: ConfiguredTraffic | undefined;
   /** Present for a sweep, whose `nemeses` are those that its steps may use. */
   readonly sweep?: SweepSettings;
+  /** The user's own nemeses that no step of the sweep can use. */
+  readonly unsweptNemeses?: readonly string[];
 }

@@ -1,9 +1,10 @@
 /** Selects the nemeses that the steps of a sweep may use: all of its catalogue that work here. */
 import { nemeses as builtInNemeses } from '../../../nemeses/registry.ts';
+import type { Rules } from '../../core/model/rules.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
+import { clusterFamilies } from '../cluster-sweep/steps/catalogue.ts';
 import { unreachable, withinReach } from '../external/reach.ts';
-import { clusterFamilies } from '../sweep/cluster/role-steps.ts';
 import { sweepFamilies } from '../sweep/steps-faults.ts';
 import { allNemesesOf, builtIn, type Definitions } from './definitions.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
@@ -12,23 +13,34 @@ import { sweepsCluster } from './sweep-settings.ts';
 
 type Swept = Omit<ResolvedPlan, 'nemeses'>;
 
-export function sweepNemeses(swept: Swept, definitions: Definitions): readonly Nemesis[] {
+export function sweepNemeses(
+  swept: Swept,
+  definitions: Definitions,
+  rules: Rules,
+): Pick<ResolvedPlan, 'nemeses' | 'unsweptNemeses'> {
   const { system, workload, runtime } = swept;
+  // Custom nemeses run the user's commands, which are not written for the built-in systems.
+  const isBuiltIn = builtIn.systems[system.name] === definitions.systems[system.name];
+  const ofSystem = isBuiltIn ? builtIn : definitions;
   const catalogue: readonly Nemesis[] = sweepsCluster(workload)
-    ? clusterNemeses(swept, definitions)
+    ? clusterNemeses(swept, ofSystem)
     : sweepFamilies.map((family) => builtInNemeses[family]);
-  return catalogue
+  const nemeses = catalogue
+    .filter(({ family }) => family !== 'upgrade' || rules.provesSteps)
     .filter(({ needs }) => missingCapabilities(runtime, system, needs).length === 0)
     .filter((nemesis) => suitsWorkload(nemesis, workload) && !unreachable(nemesis, system))
     .filter((nemesis) => whyInapplicable(nemesis, system) === undefined)
     .map((nemesis) => withinReach(nemesis, system));
+  const unsweptNemeses = Object.values(allNemesesOf(ofSystem))
+    .filter((nemesis) => nemesis.custom !== undefined && !unreachable(nemesis, system))
+    .map(({ family }) => family)
+    .filter((name) => !nemeses.some(({ family, custom }) => family === name && custom));
+  return { nemeses, unsweptNemeses };
 }
 
 /** dsp's faults for a cluster, the system's maintenance tasks, and the user's own nemeses. */
-function clusterNemeses({ system, runtime, sweep }: Swept, definitions: Definitions): Nemesis[] {
-  // Custom nemeses run the user's commands, which are not written for the built-in systems.
-  const isBuiltIn = builtIn.systems[system.name] === definitions.systems[system.name];
-  const ofSystem = Object.values(allNemesesOf(isBuiltIn ? builtIn : definitions))
+function clusterNemeses({ runtime, sweep }: Swept, definitions: Definitions): Nemesis[] {
+  const ofSystem = Object.values(allNemesesOf(definitions))
     .filter((nemesis) => nemesis.drawFault !== undefined && !runtime.isVirtual)
     .filter(({ family }) => !clusterFamilies.some((each) => each === family));
   const faults = clusterFamilies

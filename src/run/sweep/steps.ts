@@ -22,6 +22,7 @@ import { skippedByOption, sweepOnly, validateSkip } from '../plan/sweep-settings
 import type { UsedLink } from './leaks/leaks.ts';
 import { duplicate, type Fault, giveUp, lag, linkFaults, roleFaults } from './steps-faults.ts';
 import { leasePlanOf } from './steps-leases.ts';
+import { unsweptFaults } from './unswept-faults.ts';
 
 export interface PlannedStep extends Fault {
   readonly step: SweepStep;
@@ -68,7 +69,13 @@ export function stepsOf(
       ...checked.flatMap(({ step, why, flags }) =>
         why === undefined ? [] : [{ ...step, why, ...present({ flags }) }],
       ),
-      ...(only ? [] : [...idleRoles(topology, links), ...optInFaults(topology, links)]),
+      ...(only
+        ? []
+        : [
+            ...idleRoles(topology, links),
+            ...optInFaults(topology, links),
+            ...unsweptFaults(plan, resolved),
+          ]),
     ],
   };
 }
@@ -88,6 +95,16 @@ export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
     `option sweep.only: "${wrong}" ${why ? `cannot run: ${why}` : 'is not a step'}`,
     `valid: ${[calmStep.id, ...valid].join(', ')}`,
   );
+}
+
+/** For `--dry-run`. The steps on links are known only once the calm step has shown their traffic. */
+export function listSteps(plan: Plan, resolved: ResolvedPlan): string[] {
+  const { steps } = stepsOf(plan, resolved, topologyOf(plan), []);
+  return [
+    'The steps of the sweep:',
+    ...[calmStep, ...steps.map(({ step }) => step)].map(({ id }) => `  ${id}`),
+    ...(resolved.sweep?.only ? [] : ['The run adds steps for each link that carries traffic.']),
+  ];
 }
 
 /** The words by which `sweep.skip` can name the step. */

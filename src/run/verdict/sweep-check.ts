@@ -26,6 +26,7 @@ import { type StepSpan, stepSpans, sweepMarks } from '../../core/history/sweep-s
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
+import { auditFindings } from './audit-findings.ts';
 import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
 
@@ -33,13 +34,13 @@ import { alreadyBroken, stepResults } from './sweep-steps.ts';
 type Gap = [reason: UnknownReason, description: string];
 
 /**
- * Reports the leaks that the steps recorded. It runs before the allowances for an overloaded host
+ * Reports the leaks and damage of the steps. It runs before the allowances for an overloaded host
  * and an interrupted run, which may weaken it; `withSweep` completes it afterwards.
  */
 export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {
   const spans = stepSpans(marks);
   if (spans.length === 0) return [];
-  const findings = spans.flatMap(leftoversOf);
+  const findings = [...spans.flatMap(leftoversOf), ...spans.flatMap(auditFindings)];
   const certain = findings.find(({ kind }) => kind !== 'note');
   const verdict = certain ? invalid('liveness') : valid;
   return [{ checker: sweepName, verdict, summary: certain?.summary ?? '', findings }];

@@ -13,9 +13,17 @@ import { faultTimeline } from '../../core/faults/timeline.ts';
 import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
 import { uncheckedStep } from '../../core/findings/unfinished-check.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
-import { stepIn, type StepSpan, stepSpans, sweepMarks } from '../../core/history/sweep-spans.ts';
+import {
+  auditIn,
+  marksBeforeAudit,
+  stepIn,
+  type StepSpan,
+  stepSpans,
+  sweepMarks,
+} from '../../core/history/sweep-spans.ts';
 import { actionMarks } from '../../core/model/action-marks.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { damageTypes } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { otherFaultCommand, testCommand } from '../plan/test-command.ts';
 
@@ -53,7 +61,12 @@ export function stepResults(
         passed);
     const seconds = span.ended?.recoverySeconds;
     const recovery = Number.isFinite(seconds) && present({ recoverySeconds: seconds });
-    return Object.assign(stepIn(span), outcome, { requests, failed }, recovery);
+    const observed = span.ended?.observed;
+    const evidence = present({
+      observed: typeof observed === 'string' ? observed : undefined,
+      audit: auditIn(span),
+    });
+    return Object.assign(stepIn(span), outcome, { requests, failed, ...evidence }, recovery);
   });
 
   // A planned step was not reached because the sweep stopped at a problem (`not-run`), or else
@@ -111,6 +124,7 @@ function inconclusiveOutcome(
       'stall',
       'retry-storm',
       'unexpected-exit',
+      ...damageTypes,
     ) && 'the run was interrupted or the host overloaded',
     (lacksInvariant || invariants.some(({ failure, unfinished }) => failure && !unfinished)) &&
       alreadyBroken,
@@ -135,7 +149,7 @@ function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Ou
   // This fault makes clients time out early, so only a timeout shows its effect.
   if (span.fault === 'give-up')
     return counts.timedOut > 0 ? undefined : { outcome, why: 'no client had to give up' };
-  const faults = faultTimeline(span.marks);
+  const faults = faultTimeline(marksBeforeAudit(span));
   if (faults.some((fault) => fault.outcome === 'installed' && fault.miss === undefined))
     return undefined;
   // Prefer why an installed fault missed, then why the nemesis could not install it.

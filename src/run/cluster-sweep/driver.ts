@@ -1,47 +1,59 @@
 /**
  * The generator of a cluster's sweep. It runs the workload without a break from the first step to
- * the last, and between its operations emits those that the steps request from the nemeses. So a
+ * the last, and between its operations emits those that the steps and audits request. So a
  * step can be an ordinary async function, and the checkers see an ordinary load.
  *
  * Unlike other generators it has state, which is safe only because it is the outermost one: the
  * interpreter invokes every operation that it returns.
  */
-import { onClients } from '../../../core/generator/on-threads.ts';
-import { done, earliest, nothing, operationStep, pending } from '../../../core/generator/step.ts';
-import { type Entry, nemesisProcess, type ProcessId } from '../../../core/history/entry.ts';
-import type { Random } from '../../../core/random.ts';
+import { onClients } from '../../core/generator/on-threads.ts';
+import { done, earliest, nothing, operationStep, pending } from '../../core/generator/step.ts';
+import { type Entry, nemesisProcess } from '../../core/history/entry.ts';
+import type { Random } from '../../core/random.ts';
 import type {
   Generator,
   GeneratorContext,
   OperationSpec,
   Step,
-} from '../../../core/seams/generator.ts';
-import { nsPerMs, nsPerSecond } from '../../../core/time.ts';
+  ThreadId,
+} from '../../core/seams/generator.ts';
+import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 
 /** A request cannot wake the interpreter, so the driver asks to be polled this often. */
 const pollNs = 10 * nsPerMs;
 /** The load makes up for a delay of at most this length, so that no outage ends in a burst. */
 const latenessNsMax = 100 * nsPerMs;
 
-interface FaultRequest {
+/** An operation that a step or an audit asks for. */
+export interface Request {
   readonly operation: OperationSpec & Required<Pick<OperationSpec, 'thread'>>;
   readonly onCompletion: (entry: Entry) => void;
 }
 
 export class SweepDriver implements Generator {
   /** Operations per second; 0 is unlimited. */
-  rateOpsPerSec: number;
+  rateOpsPerSec = 0;
+  /** While set, the workload begins no operation. */
+  isHeld = false;
+  /** While set, it is offered the free client threads before the workload, and is not paced. */
+  borrower: ((free: readonly number[]) => Request | undefined) | undefined;
+  readonly #replace: (operation: OperationSpec) => OperationSpec;
   readonly #random: Random;
   #load: Generator;
   #dueNs = 0;
-  readonly #waiting: FaultRequest[] = [];
-  readonly #invoked = new Map<ProcessId, FaultRequest>();
+  readonly #waiting: Request[] = [];
+  readonly #invoked = new Map<ThreadId, Request>();
   #hasEnded = false;
 
-  constructor(operations: Generator, random: Random, rateOpsPerSec: number) {
+  /** `replace` may change each operation of the workload just before it is invoked. */
+  constructor(
+    operations: Generator,
+    random: Random,
+    replace: (operation: OperationSpec) => OperationSpec,
+  ) {
     this.#load = onClients(operations);
     this.#random = random;
-    this.rateOpsPerSec = rateOpsPerSec;
+    this.#replace = replace;
   }
 
   /** Resolves with the completion. The operations of one nemesis run in the order of the calls. */
@@ -60,17 +72,24 @@ export class SweepDriver implements Generator {
     const index = this.#waiting.findIndex(({ operation }) =>
       context.free.includes(operation.thread),
     );
-    if (index < 0) return this.#stepLoad(context);
-    const request = this.#waiting.splice(index, 1)[0]!;
+    const request =
+      index < 0
+        ? this.borrower?.(context.free.filter((thread) => typeof thread === 'number'))
+        : this.#waiting.splice(index, 1)[0];
+    if (request === undefined) return this.#stepLoad(context);
     this.#invoked.set(request.operation.thread, request);
     return operationStep(request.operation, this);
   }
 
   update(context: GeneratorContext, entry: Entry): Generator {
-    this.#load = this.#load.update(context, entry);
-    if (entry.type === 'invoke') return this;
-    this.#invoked.get(entry.process)?.onCompletion(entry);
-    this.#invoked.delete(entry.process);
+    const thread = context.threadOf(entry.process)!;
+    const request = this.#invoked.get(thread);
+    // The workload's generator sees only its own operations.
+    if (request === undefined) this.#load = this.#load.update(context, entry);
+    else if (entry.type !== 'invoke') {
+      this.#invoked.delete(thread);
+      request.onCompletion(entry);
+    }
     return this;
   }
 
@@ -78,6 +97,7 @@ export class SweepDriver implements Generator {
     const { timeNs } = context;
     const pollAt = (untilNs?: number): Step =>
       pending(this, earliest(timeNs, untilNs, timeNs + pollNs));
+    if (this.isHeld) return pollAt();
     const step = this.#load.step(context);
     if (step.kind !== 'operation') {
       this.#load = step.kind === 'done' ? nothing : step.next;
@@ -87,7 +107,7 @@ export class SweepDriver implements Generator {
     if (timeNs < this.#dueNs && step.operation.atOnce !== true) return pollAt(this.#dueNs);
     this.#load = step.next;
     this.#dueNs = Math.max(this.#dueNs, timeNs - latenessNsMax) + this.#drawIntervalNs();
-    return operationStep(step.operation, this);
+    return operationStep(this.#replace(step.operation), this);
   }
 
   /** Exponential intervals, as between the requests of many independent clients. */

@@ -1,0 +1,189 @@
+/**
+ * Reads a sample of the written keys through every node, after each step. The load soon leaves a
+ * key behind, and a later restart or snapshot may repair a node before the final reads.
+ *
+ * The reads are ordinary operations, so the workload's checkers judge their values. The audit
+ * itself only records damage that no single value shows, and that outlasts the recovery bound: keys
+ * that cannot be read, and, where reads may be stale, nodes that do not converge.
+ */
+import { operationKindOf } from '../../../../checkers/availability/kinds.ts';
+import { areAlike } from '../../../../checkers/converged/compare.ts';
+import { present } from '../../../core/data/present.ts';
+import type { Key } from '../../../core/history/entry.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
+import type { AuditDamage, StepAudit } from '../../../core/model/sweep.ts';
+import type { RoleNodes } from '../../../core/model/topology.ts';
+import { seededRandom } from '../../../core/random.ts';
+import type { StepControls } from '../controls.ts';
+import type { ClusterStep } from '../steps/step.ts';
+import { mayPromote, promote } from './promotion.ts';
+import { type KeyRead, readRound } from './read-round.ts';
+import { WrittenKeys } from './written-keys.ts';
+
+const retrySeconds = 0.25;
+
+export interface AuditOptions {
+  /** The nodes that serve clients. */
+  readonly nodes: readonly NodeId[];
+  readonly readersPerNode: number;
+  /** The system promises that its nodes converge, and single reads may be stale. */
+  readonly mustConverge: boolean;
+  /** Resolves with whether the cluster has recovered from a change of its leader. */
+  readonly awaitRecovery: () => Promise<boolean>;
+  readonly onDamage: (damage: AuditDamage) => void;
+}
+
+export class Auditor {
+  readonly #controls: StepControls;
+  readonly #options: AuditOptions;
+  readonly #written: WrittenKeys;
+  /** Each is reported once, or a sweep that keeps going would wait for it after every step. */
+  readonly #reported = new Set<AuditDamage['type']>();
+
+  constructor(controls: StepControls, options: AuditOptions) {
+    this.#controls = controls;
+    this.#options = options;
+    this.#written = new WrittenKeys(controls.environment.workload);
+    controls.environment.listeners.add((entry) => this.#written.note(entry));
+  }
+
+  /** A read that the load never makes may be one that a custom checker takes for a final read. */
+  get canRead(): boolean {
+    const { provesSteps, workload } = this.#controls.environment;
+    const read = workload.readOf?.(0);
+    return provesSteps && read !== undefined && this.#written.isReadBy(operationKindOf(read));
+  }
+
+  beginStep(): void {
+    this.#written.beginStep();
+  }
+
+  /** `step` is undefined for the calm one. */
+  async audit(id: string, step: ClusterStep | undefined): Promise<StepAudit> {
+    const controls = this.#controls;
+    const { seed } = controls.environment;
+    const keys = this.#written.sample(seededRandom(seed).fork(`audit/${id}`));
+    const reads = await this.#read(keys);
+    const candidate = step && (await this.#nodeToPromote(step, nodesOf(reads)));
+    let promoted: NodeId | undefined;
+    if (candidate !== undefined) {
+      const { role, node } = candidate;
+      await promote(controls, role, node);
+      if (await this.#options.awaitRecovery()) {
+        if ((await controls.environment.leaderOf(role)) === node) promoted = node;
+        reads.push(...(await this.#read(keys)));
+      }
+    }
+    const nodes = nodesOf(reads);
+    const crashed = this.#options.nodes.filter((node) => controls.record.crashed.has(node));
+    return {
+      keys: keysOf(served(reads)).length,
+      writtenKeys: this.#written.count,
+      nodes,
+      failedReads: reads.filter((read) => isFailure(read) && nodes.includes(read.completion.node!))
+        .length,
+      unreadKeys: unreadable(reads).length,
+      unreadNodes: crashed.filter((node) => !nodes.includes(node)),
+      ...present({ promoted }),
+    };
+  }
+
+  /**
+   * A crashed node is promoted if none has served a read. A follower may also pass its reads on to
+   * the leader unnoticed, so the two plain crashes of a follower always promote it.
+   */
+  async #nodeToPromote(
+    step: ClusterStep,
+    serving: readonly NodeId[],
+  ): Promise<{ role: RoleNodes; node: NodeId } | undefined> {
+    const { environment, record } = this.#controls;
+    const role = step.fault === 'crash-point' ? step.source?.role : step.role;
+    if (role === undefined || !mayPromote(environment, role)) return undefined;
+    const crashed = role.nodes.filter((node) => record.crashed.has(node));
+    const isPlainCrash = step.fault === 'kill' || step.fault === 'power-loss';
+    const isAlwaysPromoted = isPlainCrash && step.target === 'follower';
+    if (crashed.length === 0) return undefined;
+    if (!isAlwaysPromoted && crashed.some((node) => serving.includes(node))) return undefined;
+    const leader = await environment.leaderOf(role);
+    return leader === undefined || crashed.includes(leader)
+      ? undefined
+      : { role, node: crashed[0]! };
+  }
+
+  /** Reads the keys, and then the suspect ones until they are in order or the bound has passed. */
+  async #read(keys: readonly Key[]): Promise<KeyRead[]> {
+    const controls = this.#controls;
+    const boundSeconds = controls.environment.recoveryBoundSeconds;
+    let latest = await this.#round(keys);
+    const reads = [...latest];
+    const seconds = controls.stopwatch();
+    let suspects = this.#suspectsIn(latest);
+    while (suspects.length > 0 && seconds() < boundSeconds) {
+      await controls.wait(retrySeconds);
+      // A key that was served shows that the others do not fail for an outage of the whole store.
+      const control = keysOf(served(reads)).slice(0, 1);
+      const wanted = control.length === 0 ? keys : [...control, ...suspects];
+      latest = await this.#round([...new Set(wanted)]);
+      reads.push(...latest);
+      const earlier = suspects;
+      suspects = this.#suspectsIn(latest).filter((key) => earlier.includes(key));
+    }
+    if (served(latest).length === 0) return reads;
+    const lasting = latest.filter(({ key }) => suspects.includes(key));
+    const neverServed = unreadable(reads).filter((key) => suspects.includes(key));
+    this.#report('unreadable-after-step', neverServed, lasting.filter(isFailure));
+    this.#report('diverged-after-step', this.#diverged(lasting), served(lasting));
+    return reads;
+  }
+
+  #round(keys: readonly Key[]): Promise<KeyRead[]> {
+    const { nodes, readersPerNode } = this.#options;
+    const readOf = this.#controls.environment.workload.readOf!;
+    return readRound(this.#controls, { keys, nodes, readersPerNode, readOf });
+  }
+
+  #suspectsIn(reads: readonly KeyRead[]): Key[] {
+    return [
+      ...(this.#reported.has('unreadable-after-step') ? [] : unreadable(reads)),
+      ...(this.#reported.has('diverged-after-step') ? [] : this.#diverged(reads)),
+    ];
+  }
+
+  #diverged(reads: readonly KeyRead[]): Key[] {
+    if (!this.#options.mustConverge) return [];
+    return [...Map.groupBy(served(reads), ({ key }) => key)]
+      .filter(([key]) => this.#written.isAtRest(key))
+      .filter(([, ofKey]) => !areAlike(ofKey.map(({ completion }) => completion.value)))
+      .map(([key]) => key);
+  }
+
+  #report(type: AuditDamage['type'], keys: readonly Key[], reads: readonly KeyRead[]): void {
+    if (keys.length === 0) return;
+    this.#reported.add(type);
+    const evidence = reads.filter(({ key }) => key === keys[0]).map(({ completion }) => completion);
+    this.#options.onDamage({
+      type,
+      keys,
+      seconds: this.#controls.environment.recoveryBoundSeconds,
+      entries: evidence.map(({ index }) => index),
+      ...present({ error: evidence[0]?.error }),
+    });
+  }
+}
+
+const served = (reads: readonly KeyRead[]): KeyRead[] =>
+  reads.filter(({ completion }) => completion.type === 'ok');
+
+const isFailure = ({ completion }: KeyRead): boolean =>
+  completion.type !== 'ok' && completion.error !== 'not-leader';
+
+const keysOf = (reads: readonly KeyRead[]): Key[] => [...new Set(reads.map(({ key }) => key))];
+
+const nodesOf = (reads: readonly KeyRead[]): NodeId[] =>
+  [...new Set(served(reads).flatMap(({ completion }) => completion.node ?? []))].toSorted();
+
+/** The keys whose reads failed, and that no node has served. */
+function unreadable(reads: readonly KeyRead[]): Key[] {
+  const servedKeys = new Set(keysOf(served(reads)));
+  return keysOf(reads.filter(isFailure)).filter((key) => !servedKeys.has(key));
+}

@@ -1,0 +1,199 @@
+/**
+ * What the script of a step can do: inject faults, change the load, wait, and record what it has
+ * observed. One instance serves all steps of a sweep. Every promise rejects when the run is
+ * interrupted, which ends the step.
+ */
+import { evidenceOf } from '../../core/faults/evidence.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { RoleNodes } from '../../core/model/topology.ts';
+import { type Random, seededRandom } from '../../core/random.ts';
+import type { Generator } from '../../core/seams/generator.ts';
+import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
+import { CrashWrites } from './audit/crash-writes.ts';
+import { SweepDriver } from './driver.ts';
+import type { Pace, StepEnvironment } from './environment.ts';
+import type { Condition } from './steps/step.ts';
+import { Timings } from './timings.ts';
+import { Traffic } from './traffic.ts';
+
+const defaultPollMs = 50;
+
+/** The members of a role at the moment. */
+export interface RoleMembers {
+  readonly leader: NodeId | undefined;
+  /** All nodes: the followers in an order drawn from the seed, and then the leader. */
+  readonly order: readonly NodeId[];
+  /** The field that names the role in a fault; empty in a system without roles. */
+  readonly scope: { readonly role?: string };
+}
+
+/** What has happened in the current step. */
+interface StepRecord {
+  readonly writesBefore: number;
+  /** The conditions that were seen, each with its evidence in words. */
+  readonly observed: Map<Condition, string>;
+  readonly crashed: Set<NodeId>;
+  /** Why it has not tested what it is meant to. */
+  missed?: string;
+}
+
+export class StepControls {
+  readonly environment: StepEnvironment;
+  readonly driver: SweepDriver;
+  readonly traffic: Traffic;
+  readonly timings: Timings;
+  readonly crashWrites: CrashWrites;
+  record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set() };
+  /** Rejects when the load ends. */
+  readonly #interrupted: Promise<never>;
+  #random: Random;
+  #pace: Pace = 'usual';
+  readonly #activeFamilies = new Set<string>();
+  readonly #startSeconds = new Map<string, number>();
+  /** The nemeses whose last undisturbed `start` was not confirmed. */
+  readonly #failingFamilies = new Set<string>();
+
+  /** `operations` are those of the workload. The caller runs `driver`, which emits them. */
+  constructor(environment: StepEnvironment, operations: Generator) {
+    const { seed, signal, placement, threads, listeners, provesSteps, workload } = environment;
+    this.environment = environment;
+    this.#random = seededRandom(seed);
+    this.timings = new Timings(environment);
+    this.traffic = new Traffic((process) => placement.nodeOf(process % threads));
+    this.crashWrites = new CrashWrites(provesSteps ? workload : {});
+    this.driver = new SweepDriver(operations, seededRandom(seed).fork('pace'), (operation) =>
+      this.crashWrites.replace(operation),
+    );
+    this.#setRate();
+    this.#interrupted = new Promise((_, reject) => {
+      signal.addEventListener('abort', () => reject(signal.reason), { once: true });
+    });
+    this.#interrupted.catch(() => {});
+    listeners.add((entry) => {
+      this.traffic.note(entry);
+      this.crashWrites.note(entry);
+    });
+  }
+
+  /** Each step draws from its own stream, so it picks the same nodes when it runs alone. */
+  beginStep(id: string): void {
+    this.#random = seededRandom(this.environment.seed).fork(`sweep/${id}`);
+    this.record = { writesBefore: this.traffic.writes, observed: new Map(), crashed: new Set() };
+    this.traffic.closeWindows();
+    this.crashWrites.reset();
+  }
+
+  /**
+   * Injects a fault, and resolves with its completion. The step is a miss unless the fault is
+   * confirmed, or begins and `mayFail`.
+   */
+  async start(family: string, value: object, mayFail = false): Promise<Entry> {
+    const seconds = this.stopwatch();
+    const completion = await this.#perform(family, 'start', value);
+    const { why, after = {} } = evidenceOf(completion.value);
+    this.#activeFamilies.add(family);
+    this.#setRate();
+    const dead = this.environment.faultNodes.filter((node) => after[node] === 'dead');
+    for (const node of dead) this.record.crashed.add(node);
+    if (dead.length > 0) this.crashWrites.afterCrash();
+    if (completion.type === 'ok') {
+      this.#startSeconds.set(family, seconds());
+      this.#failingFamilies.delete(family);
+      return completion;
+    }
+    if (!mayFail) this.#failingFamilies.add(family);
+    // An action that fails without a crash too has not been interrupted by one.
+    if (completion.type === 'fail' || this.#failingFamilies.has(family))
+      this.miss(why ?? `the ${family} could not be confirmed`);
+    return completion;
+  }
+
+  async stop(family: string): Promise<void> {
+    this.#activeFamilies.delete(family);
+    this.#setRate();
+    await this.#perform(family, 'stop', null);
+  }
+
+  /** How long the last confirmed `start` of the nemesis took; undefined if there was none. */
+  secondsOfStart(family: string): number | undefined {
+    return this.#startSeconds.get(family);
+  }
+
+  observe(condition: Condition, evidence: string): void {
+    this.record.observed.set(condition, evidence);
+  }
+
+  miss(why: string): void {
+    this.record.missed ??= why;
+  }
+
+  /** Raises the rate of the load until `calmDown`, or the end of the step. */
+  surge(): void {
+    this.#pace = 'surge';
+    this.#setRate();
+  }
+
+  /** Lowers the rate until `calmDown`, so that a node can be down without falling behind. */
+  lull(): void {
+    this.#pace = 'lull';
+    this.#setRate();
+  }
+
+  calmDown(): void {
+    this.#pace = 'usual';
+    this.#setRate();
+  }
+
+  /** Returns a function that gives the seconds since this call. */
+  stopwatch(): () => number {
+    const { clock } = this.environment;
+    const beganNs = clock.now();
+    return () => (clock.now() - beganNs) / nsPerSecond;
+  }
+
+  wait(seconds: number): Promise<void> {
+    const { clock, signal } = this.environment;
+    return sleep(clock, Math.max(0, seconds) * nsPerSecond, signal);
+  }
+
+  /** Resolves with whether the condition became true in time. */
+  async waitFor(
+    condition: () => boolean | Promise<boolean>,
+    secondsMax: number,
+    pollMs = defaultPollMs,
+  ): Promise<boolean> {
+    const { clock, signal } = this.environment;
+    const deadlineNs = clock.now() + secondsMax * nsPerSecond;
+    while (!(await condition())) {
+      if (clock.now() >= deadlineNs) return false;
+      await sleep(clock, pollMs * nsPerMs, signal);
+    }
+    return true;
+  }
+
+  /** Waits for this many more accepted writes. */
+  waitForWrites(count: number, secondsMax: number): Promise<boolean> {
+    const wanted = this.traffic.writes + count;
+    return this.waitFor(() => this.traffic.writes >= wanted, secondsMax);
+  }
+
+  async membersOf(role: RoleNodes): Promise<RoleMembers> {
+    const leader = await this.environment.leaderOf(role);
+    const followers = this.#random.shuffle(role.nodes).filter((node) => node !== leader);
+    return {
+      leader,
+      order: leader === undefined ? followers : [...followers, leader],
+      scope: this.environment.hasRoles ? { role: role.name } : {},
+    };
+  }
+
+  #perform(family: string, f: 'start' | 'stop', value: object | null): Promise<Entry> {
+    this.environment.signal.throwIfAborted();
+    return Promise.race([this.driver.perform(family, f, value), this.#interrupted]);
+  }
+
+  #setRate(): void {
+    this.driver.rateOpsPerSec = this.environment.rateOf(this.#pace, this.#activeFamilies.size > 0);
+  }
+}

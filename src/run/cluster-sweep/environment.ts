@@ -1,0 +1,122 @@
+/** What the steps of a sweep know about their run. Tests supply one without a cluster. */
+import { findLeader } from '../../../nemeses/leader.ts';
+import { restrictToRole } from '../../../nemeses/roles.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { faultNodes, type RoleNodes } from '../../core/model/topology.ts';
+import { seededRandom } from '../../core/random.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import { type Clock, nsPerSecond } from '../../core/time.ts';
+import type { Placement } from '../clients/placement.ts';
+import type { ActiveRun } from '../phases/active-run.ts';
+import { faultTargets, workloadContext } from '../phases/generators.ts';
+import { rolesAllowing } from './steps/skip.ts';
+import type { BasicFault } from './steps/step.ts';
+
+export type Pace = 'lull' | 'usual' | 'surge';
+
+export interface StepEnvironment {
+  readonly clock: Clock;
+  /** Aborts when the load ends. */
+  readonly signal: AbortSignal;
+  readonly seed: string;
+  /** Off for plans of older versions, whose steps wait for fixed times and audit nothing. */
+  readonly provesSteps: boolean;
+  readonly hasRoles: boolean;
+  readonly threads: number;
+  readonly placement: Placement;
+  readonly workload: Pick<Workload, 'readOf' | 'overwriteOf' | 'keysOf'>;
+  /** Called with every entry of the history. */
+  readonly listeners: Set<(entry: Entry) => void>;
+  readonly recoveryBoundSeconds: number;
+  readonly operationTimeoutSeconds: number;
+  /** How long a node must stay down for the workload to judge that. */
+  readonly outageSecondsMin: number;
+  /** How long the system may stall, if it declares that. */
+  readonly stallSecondsMax: number | undefined;
+  /** The nodes that faults may target. */
+  readonly faultNodes: readonly NodeId[];
+  /** Those of them that the fault would hit, and for which the user has not skipped it. */
+  nodesAllowing(fault: BasicFault): readonly NodeId[];
+  canInject(family: string): boolean;
+  /** Operations per second; 0 is unlimited. */
+  rateOf(pace: Pace, isFaultActive: boolean): number;
+  leaderOf(role: RoleNodes): Promise<NodeId | undefined>;
+  /** The longest time that a restarted node has taken to start. */
+  startSeconds(): number;
+  /** How often an event has happened at these nodes; undefined if the run does not observe it. */
+  countEvent(name: string, nodes: readonly NodeId[]): number | undefined;
+  /** The value of a `start` of a nemesis that draws its own. It is the same in every step. */
+  faultOf(family: string): { readonly order: readonly NodeId[] };
+}
+
+/** Operations per second in a surge. In a simulation they cost CPU time, while seconds are free. */
+const surgeRate = { real: 2000, virtual: 300 };
+const lullRate = 20;
+
+export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironment {
+  const { plan, resolved, cluster, events } = run;
+  const { options } = workloadContext(plan, resolved, 'load');
+  const { skip = [] } = resolved.sweep!;
+  const nemesisOf = (family: string) => resolved.nemeses.find((each) => each.family === family);
+  const targets = faultNodes(cluster.topology);
+  return {
+    clock: cluster.clock,
+    signal,
+    seed: plan.seed,
+    provesSteps: run.rules.provesSteps,
+    hasRoles: plan.roles !== undefined,
+    threads: plan.concurrency,
+    placement: run.clients.placement,
+    workload: resolved.workload,
+    listeners: run.listeners,
+    recoveryBoundSeconds: plan.recoveryBoundSeconds,
+    operationTimeoutSeconds: plan.operationTimeoutMs / 1000,
+    outageSecondsMin: resolved.workload.outageSecondsMin?.(options) ?? 0,
+    stallSecondsMax: resolved.system.stallSecondsMax?.(plan.options),
+    faultNodes: targets,
+    nodesAllowing: (fault) =>
+      rolesAllowing(fault, skip, cluster.topology.roles)
+        .flatMap(({ nodes }) => nodes)
+        .filter((node) => targets.includes(node)),
+    canInject: (family) =>
+      !skip.includes(family) &&
+      nemesisOf(family)?.needs.every((need) => cluster.unavailable?.[need] === undefined) === true,
+    rateOf: (pace, isFaultActive) => rateOf(run, pace, isFaultActive),
+    async leaderOf(role) {
+      const { leader, isKnown } = await findLeader(restrictToRole(cluster, role.name).nodes);
+      return isKnown ? leader : undefined;
+    },
+    startSeconds() {
+      const durationsNs = (cluster.nodes.restarts?.() ?? []).map((each) =>
+        each.readyNs === undefined ? each.firstStartNs : each.readyNs - each.launchedNs,
+      );
+      return Math.max(0, ...durationsNs) / nsPerSecond;
+    },
+    countEvent(name, nodes) {
+      if (events?.isObserved(name) !== true) return undefined;
+      return nodes.reduce((sum, node) => sum + events.countOf(name, node), 0);
+    },
+    faultOf: (family) =>
+      nemesisOf(family)!.drawFault!({
+        ...faultTargets(plan, cluster.topology),
+        random: seededRandom(plan.seed).fork(`nemesis/${family}`),
+        stability: plan.stability,
+        options: plan.options,
+        leaderFirst: false,
+      }),
+  };
+}
+
+/**
+ * The load never exceeds a rate that the user has set. A system's bounds for calm times are meant
+ * for the plan's rate, so with such bounds a surge lasts only while a fault is active.
+ */
+function rateOf(run: ActiveRun, pace: Pace, isFaultActive: boolean): number {
+  const { plan, resolved, calm, isVirtual } = run;
+  const usual = plan.rateOpsPerSec;
+  if (pace === 'lull') return Math.min(usual || Infinity, lullRate);
+  const hasCalmBounds = Object.keys(calm).length > 0;
+  const maySurge = resolved.sweep!.rateOpsPerSec === undefined && (!hasCalmBounds || isFaultActive);
+  return pace === 'surge' && maySurge ? surgeRate[isVirtual ? 'virtual' : 'real'] : usual;
+}

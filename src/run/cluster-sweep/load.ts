@@ -1,0 +1,34 @@
+/** The load phase of a cluster's sweep: the interpreter runs the driver while the steps use it. */
+import type { ActiveRun } from '../phases/active-run.ts';
+import { workloadContext } from '../phases/generators.ts';
+import { beginLoad, type Load } from '../phases/load.ts';
+import { StepControls } from './controls.ts';
+import { environmentOf } from './environment.ts';
+import { ClusterSweep } from './sweep.ts';
+
+export const clusterSweepLoadOf = (run: ActiveRun): Load => ({
+  includesRecovery: false,
+  hasStopped: () => false,
+  async run() {
+    const { plan, resolved, interpreter } = run;
+    const { until, mark } = beginLoad(run, { holdsStatements: false });
+    const operations = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
+    const loadEnded = new AbortController();
+    const signal = AbortSignal.any([until, loadEnded.signal]);
+    const controls = new StepControls(environmentOf(run, signal), operations);
+    const sweep = new ClusterSweep(run, controls);
+    interpreter.markPhase('load', mark);
+    // An interruption rejects the step that is running, which is not a failure.
+    const failure = sweep
+      .runSteps()
+      .then(
+        () => undefined,
+        (error: unknown) => (signal.aborted ? undefined : { error }),
+      )
+      .finally(() => controls.driver.end());
+    await interpreter.interpret(controls.driver, until).finally(() => loadEnded.abort());
+    const failed = await failure;
+    if (failed !== undefined) throw failed.error;
+    await run.loadWatch?.end();
+  },
+});

@@ -1,0 +1,76 @@
+/** Runs the script of a step, and decides whether the step has shown what it claims. */
+import type { StepControls } from '../controls.ts';
+import { type ClusterStep, type Condition, conditions } from '../steps/step.ts';
+import { prepareAction, runAction } from './actions.ts';
+import { killDuringCatchUp, lagFollower } from './catch-up.ts';
+import { cutShape, cutSuccessiveLeaders, degradeLinks } from './link-faults.ts';
+import {
+  crashNodes,
+  crashOnSlowDisks,
+  jumpClock,
+  killNewLeader,
+  pauseNodes,
+  restartNodes,
+  upgradeNodes,
+} from './node-faults.ts';
+import { crashAtPoint, prepareLoad, runTrigger, type Trigger } from './triggers.ts';
+
+const lateWriteSeconds = 2;
+
+/** Injects the step's faults and heals them. */
+export async function perform(controls: StepControls, step: ClusterStep): Promise<void> {
+  switch (step.fault) {
+    case 'kill':
+    case 'power-loss':
+    case 'kill-again':
+      return crashNodes(controls, step);
+    case 'slow-crash':
+      return crashOnSlowDisks(controls, step);
+    case 'pause':
+      return pauseNodes(controls, step);
+    case 'clock-ahead':
+      return jumpClock(controls, step, 1);
+    case 'clock-back':
+      return jumpClock(controls, step, -1);
+    case 'restart':
+      return restartNodes(controls, (await controls.membersOf(step.role)).order);
+    case 'upgrade':
+      return upgradeNodes(controls, step.role);
+    case 'partition':
+      return cutShape(controls, step);
+    case 'kill-successor':
+      return killNewLeader(controls, step.role);
+    case 'succession':
+      return cutSuccessiveLeaders(controls, step.role);
+    case 'catch-up':
+      return runTrigger(await lagFollower(controls, step.role));
+    case 'catch-up+kill':
+      return killDuringCatchUp(controls, step.role);
+    case 'slow-link':
+    case 'flaky-link':
+      return degradeLinks(controls, step.role, step.fault, step.target);
+    case 'action':
+      return runAction(controls, step);
+    case 'crash-point':
+      return crashAtPoint(controls, step, await triggerOf(controls, step.source));
+  }
+}
+
+/** Prepares what makes the nodes change their files in this step, or without one in the load. */
+export async function triggerOf(controls: StepControls, step?: ClusterStep): Promise<Trigger> {
+  if (step?.fault === 'catch-up') return lagFollower(controls, step.role);
+  return step?.fault === 'action' ? prepareAction(controls, step) : prepareLoad(controls);
+}
+
+/**
+ * Called after recovery. Makes the step a miss unless its condition was seen. Any step has tested
+ * nothing if all its writes were refused, as when every lock stays taken.
+ */
+export async function requireCondition(controls: StepControls, wanted: Condition): Promise<void> {
+  const { environment, record, traffic } = controls;
+  const hasWritten = (): boolean => traffic.writes > record.writesBefore;
+  if (record.writesBefore > 0 && !(await controls.waitFor(hasWritten, lateWriteSeconds)))
+    controls.miss('no write succeeded');
+  if (environment.provesSteps && wanted !== 'write-accepted' && !record.observed.has(wanted))
+    controls.miss(`it was not seen that ${conditions[wanted]}`);
+}

@@ -1,0 +1,30 @@
+/** Lists the steps of a cluster's sweep before anything runs, for `--dry-run`. */
+import { notTriedText } from '../../../core/findings/sweep-table.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
+import { calmStep } from '../../sweep/steps.ts';
+import { declaredButUntried } from './blind-spots.ts';
+import { nameOf } from './names.ts';
+import { assumedCluster, learnsCrashPoints, plannedSteps } from './plan-steps.ts';
+import { conditions } from './step.ts';
+
+export function listClusterSteps(plan: Plan, resolved: ResolvedPlan): string[] {
+  const cluster = assumedCluster(plan, resolved);
+  const { steps, notTried } = plannedSteps(cluster);
+  const rows = [
+    { id: calmStep.id, condition: 'clients work without a fault' },
+    ...steps.map((step) => ({ id: nameOf(step, plan).id, condition: conditions[step.observes] })),
+  ];
+  const width = Math.max(...rows.map(({ id }) => id.length));
+  return [
+    'The steps of the sweep, and what each must observe:',
+    ...rows.map(({ id, condition }) => `  ${id.padEnd(width)}  ${condition}`),
+    ...[...notTried, ...declaredButUntried(cluster)].map(
+      (each) => `Not tried: ${notTriedText(each)}`,
+    ),
+    ...(learnsCrashPoints(cluster)
+      ? ['The run adds a step for each crash point that it sees.']
+      : []),
+    'It leaves out steps that lack a privilege, or a leader that the nodes name.',
+  ];
+}

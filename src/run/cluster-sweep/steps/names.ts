@@ -1,0 +1,60 @@
+/** Derives a step's id, and its cell in the table of results. */
+import { crashPointName } from '../../../core/faults/crash-point.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import type { SweepStep } from '../../../core/model/sweep.ts';
+import type { ClusterStep, RoleFault } from './step.ts';
+
+const groups: Readonly<Record<RoleFault['fault'], string>> = {
+  kill: 'nodes',
+  'power-loss': 'nodes',
+  pause: 'nodes',
+  'slow-crash': 'recovery',
+  'kill-again': 'recovery',
+  'clock-ahead': 'clocks, restart',
+  'clock-back': 'clocks, restart',
+  restart: 'clocks, restart',
+  partition: 'partitions',
+  'kill-successor': 'elections',
+  succession: 'elections',
+  'catch-up': 'catch-up',
+  'catch-up+kill': 'catch-up',
+  'slow-link': 'links',
+  'flaky-link': 'links',
+  upgrade: 'versions',
+};
+
+const actionColumns = {
+  alone: 'alone',
+  repeat: 'repeated',
+  kill: 'with kill',
+  'catch-up': 'in catch-up',
+};
+
+/** The role is named only if the system declares roles. */
+export function nameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepStep {
+  if (step.fault === 'action') {
+    const { family, variant } = step;
+    const id = variant === 'alone' ? family : `${family}+${variant}`;
+    return { id, fault: actionColumns[variant], target: family, group: 'actions' };
+  }
+  if (step.fault === 'crash-point') {
+    const { point } = step;
+    const source = step.source && nameOf(step.source, plan).id;
+    return {
+      id: source === undefined ? crashPointName(point) : `${source}+${crashPointName(point)}`,
+      fault: `${point.moment}-${point.call}`,
+      target: point.files,
+      group: `crash points of ${source ?? 'the load'}`,
+    };
+  }
+  const role = plan.roles === undefined ? [] : [step.role.name];
+  const fault = step.fault === 'slow-crash' ? `slow-${step.crash}` : step.fault;
+  // The shapes of partitions are the columns of one row.
+  const [column, row] = fault === 'partition' ? [step.target, fault] : [fault, step.target];
+  return {
+    id: [fault, ...role, step.target].join(':'),
+    fault: column,
+    target: [...role, row].join(' '),
+    group: groups[step.fault],
+  };
+}

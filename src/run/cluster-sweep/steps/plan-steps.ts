@@ -1,0 +1,176 @@
+/** Decides which steps a cluster's sweep runs, and says why it leaves out the others. */
+import { usageError } from '../../../core/errors.ts';
+import { parseCrashPoint } from '../../../core/faults/crash-point.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import { rulesOf } from '../../../core/model/rules.ts';
+import type { SweepMarks, SweepStep } from '../../../core/model/sweep.ts';
+import { type RoleNodes, type Topology, topologyOf } from '../../../core/model/topology.ts';
+import type { Unavailable } from '../../../core/seams/runtime.ts';
+import { reachOf } from '../../external/reach.ts';
+import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
+import { skippedByOption, stepHint, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
+import { calmStep } from '../../sweep/steps.ts';
+import {
+  clusterFamilies,
+  crashPointStep,
+  type Leadership,
+  stepsOfNemesis,
+  stepsOfRole,
+  upgradeStep,
+} from './catalogue.ts';
+import { nameOf } from './names.ts';
+import { isSkipped, wordsFor } from './skip.ts';
+import { type ClusterStep, familiesOf, needsLeader, showsCrashPoints } from './step.ts';
+
+export type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
+
+/** What decides whether a step can run. */
+export interface SweptCluster {
+  readonly plan: Plan;
+  readonly resolved: ResolvedPlan;
+  readonly topology: Topology;
+  readonly unavailable: Unavailable;
+  readonly hasLeader: (role: RoleNodes) => boolean;
+}
+
+export interface SelectedSteps {
+  readonly steps: readonly ClusterStep[];
+  readonly notTried: UntriedSteps;
+}
+
+/** The steps that are known before any crash point is: all, or those of `sweep.only`. */
+export function plannedSteps(cluster: SweptCluster): SelectedSteps {
+  const all = allSteps(cluster);
+  const only = cluster.resolved.sweep?.only;
+  const named = only?.flatMap((id) => stepNamed(id, all, cluster.plan) ?? []);
+  return selectRunnable(named === undefined ? all : named, cluster);
+}
+
+/** Those that cannot run are listed by their reason, of which there are few. */
+export function selectRunnable(
+  steps: readonly ClusterStep[],
+  cluster: SweptCluster,
+): SelectedSteps {
+  const byReason = Map.groupBy(steps, (step) => whyNotRunnable(step, cluster));
+  const runnable = byReason.get(undefined) ?? [];
+  // `kill` stands for its steps only if none of them runs.
+  const triedFaults = new Set(runnable.map((step) => nameOf(step, cluster.plan).fault));
+  const { provesSteps } = rulesOf(cluster.plan);
+  const labelOf = ({ id, fault, group }: SweepStep): string =>
+    group === 'actions' || (provesSteps && triedFaults.has(fault)) ? id : fault;
+  const notTried = [...byReason].flatMap(([why, same]) => {
+    if (why === undefined) return [];
+    const names = same.map((step) => nameOf(step, cluster.plan));
+    const labels = new Set(names.map(labelOf));
+    return [untriedStep(names[0]!.id, [...labels].join(', '), why)];
+  });
+  return { steps: runnable, notTried };
+}
+
+export const untriedStep = (id: string, fault: string, why: string): UntriedSteps[number] => ({
+  id,
+  fault,
+  target: '',
+  why,
+});
+
+/** Rejects a sweep without steps, and words in its options that are not steps. */
+export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
+  const cluster = assumedCluster(plan, resolved);
+  const all = allSteps(cluster);
+  const { only = [], skip = [] } = resolved.sweep ?? {};
+  const skipped = skip.filter((word) => crashStepNamed(word, all, plan) === undefined);
+  validateSkip(skipped, [...clusterFamilies, ...all.flatMap((step) => wordsFor(step, plan))]);
+  const { steps, notTried } = selectRunnable(all, cluster);
+  if (steps.length === 0 && whyNotInjectable('crash-point', undefined, cluster) !== undefined)
+    throw usageError(
+      `--nemesis: sweep has no fault to try: ${notTried[0]?.why ?? 'no role allows faults'}`,
+      '--nemesis none',
+    );
+  for (const id of only.filter((each) => each !== calmStep.id)) {
+    const step = stepNamed(id, all, plan);
+    const why = step && whyNotRunnable(step, cluster);
+    if (step !== undefined && why === undefined) continue;
+    throw usageError(
+      `option ${sweepOnly}: "${id}" ${why === undefined ? 'is not a step' : `cannot run: ${why}`}`,
+      stepHint(id, [calmStep.id, ...steps.map((each) => nameOf(each, plan).id)]),
+    );
+  }
+}
+
+/** The cluster before it runs: it has every privilege, and a leader if it may have one. */
+export const assumedCluster = (plan: Plan, resolved: ResolvedPlan): SweptCluster => ({
+  plan,
+  resolved,
+  topology: topologyOf(plan),
+  unavailable: {},
+  hasLeader: () => resolved.system.leaderless !== true,
+});
+
+export const learnsCrashPoints = (cluster: SweptCluster): boolean =>
+  cluster.resolved.sweep?.only === undefined &&
+  whyNotInjectable('crash-point', undefined, cluster) === undefined;
+
+const faultRolesOf = ({ roles }: Topology): RoleNodes[] =>
+  roles.filter(({ job, faults }) => !job && faults);
+
+function allSteps({ plan, resolved, topology, hasLeader }: SweptCluster): ClusterStep[] {
+  const { system, nemeses } = resolved;
+  const roles = faultRolesOf(topology);
+  const leadershipOf = (role: RoleNodes): Leadership => {
+    if (system.leaderless === true) return 'none';
+    return hasLeader(role) ? 'named' : 'unknown';
+  };
+  const upgradable = roles.filter(({ name }) => system.roles[name]?.next !== undefined);
+  return [
+    ...roles.flatMap((role) => stepsOfRole(role, leadershipOf(role))),
+    ...nemeses
+      .filter((each) => each.drawFault !== undefined)
+      .flatMap((nemesis) => stepsOfNemesis(nemesis, roles)),
+    ...(rulesOf(plan).provesSteps ? upgradable.map(upgradeStep) : []),
+  ];
+}
+
+const stepNamed = (id: string, all: readonly ClusterStep[], plan: Plan): ClusterStep | undefined =>
+  all.find((step) => nameOf(step, plan).id === id) ?? crashStepNamed(id, all, plan);
+
+/** A user may name a crash point before the sweep has seen it, as `POINT` or `STEP+POINT`. */
+function crashStepNamed(
+  id: string,
+  all: readonly ClusterStep[],
+  plan: Plan,
+): ClusterStep | undefined {
+  const plusIndex = id.lastIndexOf('+');
+  const point = parseCrashPoint(id.slice(plusIndex + 1));
+  if (point === undefined) return undefined;
+  if (plusIndex < 0) return crashPointStep(point);
+  const sourceId = id.slice(0, plusIndex);
+  const source = all.filter(showsCrashPoints).find((step) => nameOf(step, plan).id === sourceId);
+  return source && crashPointStep(point, source);
+}
+
+function whyNotRunnable(step: ClusterStep, cluster: SweptCluster): string | undefined {
+  const { plan, resolved, topology } = cluster;
+  if (isSkipped(step, resolved.sweep?.skip ?? [], plan, faultRolesOf(topology)))
+    return skippedByOption;
+  if (needsLeader(step) && !cluster.hasLeader(step.role!)) return 'no node names a leader';
+  return familiesOf(step)
+    .map((family) => whyNotInjectable(family, step.role, cluster))
+    .find((why) => why !== undefined);
+}
+
+export function whyNotInjectable(
+  family: string,
+  role: RoleNodes | undefined,
+  { plan, resolved, topology, unavailable }: SweptCluster,
+): string | undefined {
+  if (resolved.sweep?.skip?.includes(family)) return skippedByOption;
+  const nemesis = resolved.nemeses.find((each) => each.family === family);
+  if (nemesis === undefined) return `the runtime ${plan.runtime} cannot inject it into this system`;
+  if (plan.nodes < (nemesis.nodesMin ?? 1)) return `it needs ${nemesis.nodesMin} nodes`;
+  const reached = reachOf(nemesis, resolved.system, topology).roles;
+  return (
+    nemesis.needs.map((need) => unavailable[need]).find((why) => why !== undefined) ??
+    reached.find(({ name }) => name === role?.name)?.why
+  );
+}

@@ -1,0 +1,128 @@
+/**
+ * A step of a cluster's sweep, as data: a fault, where it hits, and what must be observed for the
+ * step to pass. Its name, its needs and its script are all derived from that.
+ */
+import { isForLeader, type PartitionShapeName } from '../../../../nemeses/partition-shapes.ts';
+import { isReplicated } from '../../../../nemeses/roles.ts';
+import { type CrashKind, crashKindAt, type CrashPoint } from '../../../core/faults/crash-point.ts';
+import type { RoleNodes } from '../../../core/model/topology.ts';
+
+/** What a step may have to observe, besides that its fault hit something. */
+export const conditions = {
+  'write-accepted': 'a write is accepted during the step',
+  failover: 'a new leader accepts a write while the old one is down',
+  'two-leaders': 'a new leader accepts a write while the old one is still asked',
+  'second-leader-hit': "the fault hits the leader's successor too",
+  'each-node-cut': 'each node is cut off in turn',
+  'follower-behind': 'a write is accepted while the follower is cut off',
+  upgraded: 'a write is accepted when every node runs the next version',
+} as const;
+export type Condition = keyof typeof conditions;
+
+export type NodeTarget = 'leader' | 'follower' | 'majority' | 'all';
+
+export type ClusterStep = (RoleFault | ActionFault | CrashPointFault) & {
+  readonly observes: Condition;
+};
+
+export type RoleFault = { readonly role: RoleNodes } & (
+  | { readonly fault: CrashKind | 'kill-again'; readonly target: NodeTarget }
+  | { readonly fault: 'slow-crash'; readonly crash: CrashKind; readonly target: NodeTarget }
+  | { readonly fault: 'pause' | 'clock-ahead' | 'clock-back'; readonly target: NodeTarget }
+  | { readonly fault: 'restart' | 'upgrade'; readonly target: 'all' }
+  | { readonly fault: 'partition'; readonly target: PartitionShapeName }
+  | { readonly fault: 'kill-successor' | 'succession'; readonly target: 'leader' }
+  | { readonly fault: 'catch-up' | 'catch-up+kill'; readonly target: 'follower' }
+  | { readonly fault: 'slow-link' | 'flaky-link'; readonly target: 'peers' | 'clients' }
+);
+
+/** A maintenance task or a custom nemesis, which chooses its own nodes. */
+export type ActionFault = {
+  readonly fault: 'action';
+  readonly family: string;
+  readonly isOneShot: boolean;
+  /** Other faults may hit while it runs. */
+  readonly mayOverlap: boolean;
+} & (
+  | { readonly variant: 'alone' | 'repeat' | 'kill'; readonly role?: undefined }
+  | { readonly variant: 'catch-up'; readonly role: RoleNodes }
+);
+
+export interface CrashPointFault {
+  readonly fault: 'crash-point';
+  readonly point: CrashPoint;
+  /** The step that makes the nodes reach the point; undefined if the load does. */
+  readonly source: ClusterStep | undefined;
+  readonly role?: undefined;
+}
+
+/** Whether the nodes may change their files in ways that the calm step does not show. */
+export const showsCrashPoints = (step: ClusterStep): boolean =>
+  step.fault === 'catch-up' ||
+  (step.fault === 'action' && step.variant === 'alone' && step.mayOverlap);
+
+export const needsLeader = (step: ClusterStep): boolean =>
+  'target' in step && (step.target === 'leader' || isForLeader(step.target));
+
+/** The nemeses that the step uses. */
+export function familiesOf(step: ClusterStep): readonly string[] {
+  switch (step.fault) {
+    case 'slow-crash':
+      return ['slow-disk', step.crash];
+    case 'kill-again':
+    case 'kill-successor':
+      return ['kill'];
+    case 'clock-ahead':
+    case 'clock-back':
+      return ['clock'];
+    case 'catch-up':
+      return ['partition'];
+    case 'catch-up+kill':
+      return ['partition', 'kill'];
+    case 'action':
+      return [step.family, ...familiesOfVariant[step.variant]];
+    case 'crash-point':
+      return ['crash-point', ...(step.source ? familiesOf(step.source) : [])];
+    case 'kill':
+    case 'power-loss':
+    case 'pause':
+    case 'restart':
+    case 'upgrade':
+    case 'partition':
+    case 'succession':
+    case 'slow-link':
+    case 'flaky-link':
+      return [step.fault];
+  }
+}
+
+const familiesOfVariant = {
+  alone: [],
+  repeat: [],
+  kill: ['kill'],
+  'catch-up': ['partition', 'kill'],
+} as const;
+
+/** A fault of one nemesis, as a part of a step. */
+export interface BasicFault {
+  readonly family: string;
+  readonly target: string;
+  /** Undefined if it hits every role. */
+  readonly role: RoleNodes | undefined;
+}
+
+/** The crash that the step includes. A system that does not survive it cannot pass the step. */
+export function crashIn(step: ClusterStep): BasicFault | undefined {
+  const { role } = step;
+  const kill = (target: NodeTarget): BasicFault => ({ family: 'kill', target, role });
+  if (step.fault === 'slow-crash') return { family: step.crash, target: step.target, role };
+  if (step.fault === 'kill-again') return kill(step.target);
+  // Two nodes are down at once.
+  if (step.fault === 'kill-successor' && step.role.nodes.length < 5) return kill('majority');
+  // An upgrade kills one node after the other.
+  if (step.fault === 'upgrade') return kill(isReplicated(step.role) ? 'leader' : 'all');
+  if (step.fault === 'action' && step.variant === 'kill') return kill('all');
+  if (step.fault !== 'crash-point') return undefined;
+  const lagging = step.source?.role;
+  return { family: crashKindAt(step.point), target: lagging ? 'follower' : 'all', role: lagging };
+}

@@ -1,0 +1,240 @@
+/**
+ * Takes a cluster through the steps of a sweep (ADR 35), while the workload runs throughout. After
+ * a calm step, each one provokes a situation, observes that it happened, waits until the nodes
+ * agree and the clients work, and audits the data.
+ *
+ * The sweep stops at the first violation that is seen live, and at a step without recovery. The
+ * ordinary phases follow in any case, so they judge liveness and read everything once more.
+ */
+import { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
+import { isResponse, isWorkloadRefusal } from '../../../checkers/availability/error-classes.ts';
+import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
+import { isReplicated } from '../../../nemeses/roles.ts';
+import { present } from '../../core/data/present.ts';
+import { type Entry, isClient } from '../../core/history/entry.ts';
+import type { StepAudit, SweepMarks, SweepStep } from '../../core/model/sweep.ts';
+import { snapshotInstalled } from '../../core/model/system-events.ts';
+import { clientNodes, type RoleNodes } from '../../core/model/topology.ts';
+import { nsPerMs, nsPerSecond } from '../../core/time.ts';
+import type { ActiveRun } from '../phases/active-run.ts';
+import { settle } from '../phases/settle.ts';
+import { untilRestarted } from '../phases/slow-starts.ts';
+import { calmStep } from '../sweep/steps.ts';
+import { type Problem, problemIn } from '../sweep/violations.ts';
+import { Auditor } from './audit/audit.ts';
+import type { StepControls } from './controls.ts';
+import { perform, requireCondition, triggerOf } from './scripts/perform.ts';
+import { runTrigger } from './scripts/triggers.ts';
+import { blindSpots } from './steps/blind-spots.ts';
+import { CrashPointSteps, stepsForCalls } from './steps/crash-point-steps.ts';
+import { nameOf } from './steps/names.ts';
+import { learnsCrashPoints, plannedSteps, type SweptCluster } from './steps/plan-steps.ts';
+import { type ClusterStep, showsCrashPoints } from './steps/step.ts';
+
+/** The calm step has a steady load and then a surge, which may get to a snapshot. */
+const calmSeconds = { steady: 2, surge: 1.5 };
+/** Without an audit, the load gets this long to show a loss, so the next step is not blamed. */
+const afterRecoverySeconds = 0.2;
+/** The calm step may end during an election. */
+const electionSecondsMax = 3;
+const auditReadersPerNode = 4;
+
+export class ClusterSweep {
+  readonly #run: ActiveRun;
+  readonly #controls: StepControls;
+  readonly #auditor: Auditor;
+  readonly #signal: AbortSignal;
+  readonly #baseline = new RecoveryBaseline();
+  /** Present while a step waits for recovery. */
+  #progress: RecoveryProgress | undefined;
+  /** The client threads that have ever had a response. Only these must recover. */
+  readonly #servedThreads = new Set<number>();
+  readonly #problems = new Set<Problem | undefined>();
+  /** Whether a node of the role named a leader in the calm step, by the role's name. */
+  readonly #hasLeader = new Map<string, boolean>();
+  readonly #swept: SweptCluster;
+  /** Absent if crash points cannot be tried, or `sweep.only` has selected the steps. */
+  readonly #crashPoints: CrashPointSteps | undefined;
+  /** The steps after the calm one. It grows when a step shows new crash points. */
+  readonly #steps: ClusterStep[] = [];
+  #hasRecovered = true;
+
+  constructor(run: ActiveRun, controls: StepControls) {
+    const { plan, resolved, cluster } = run;
+    this.#run = run;
+    this.#controls = controls;
+    this.#signal = controls.environment.signal;
+    this.#swept = {
+      plan,
+      resolved,
+      topology: cluster.topology,
+      unavailable: cluster.unavailable ?? {},
+      hasLeader: ({ name }) => this.#hasLeader.get(name) === true,
+    };
+    this.#crashPoints = learnsCrashPoints(this.#swept) ? new CrashPointSteps(cluster) : undefined;
+    this.#auditor = new Auditor(controls, {
+      nodes: clientNodes(cluster.topology),
+      // A burst of reads could break a bound on latency that is meant for the plan's rate.
+      readersPerNode: Object.keys(run.calm).length > 0 ? 1 : auditReadersPerNode,
+      mustConverge: run.checks.some(({ checker }) => checker === 'converged'),
+      awaitRecovery: async () => {
+        this.#hasRecovered = (await this.#awaitRecovery()) !== undefined;
+        return this.#hasRecovered;
+      },
+      onDamage: (damage) => {
+        this.#note('sweep-damage', damage);
+        this.#problems.add('violation');
+      },
+    });
+    run.listeners.add((entry) => this.#observe(entry));
+  }
+
+  async runSteps(): Promise<void> {
+    const { resolved, cluster } = this.#run;
+    const { timeLimitSeconds = Infinity } = resolved.sweep!;
+    const deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
+    await this.#runStep(undefined);
+    for (const [index, step] of this.#steps.entries()) {
+      if (!this.#hasRecovered || this.#mustStop() || cluster.clock.now() >= deadlineNs) return;
+      const position = ` (${index + 2}/${this.#steps.length + 1})`;
+      await this.#runStep(step, position);
+    }
+    const notTried = await this.#crashPoints?.leftOut(this.#controls.environment.faultNodes);
+    if (notTried !== undefined) this.#note('sweep-extended', { steps: [], notTried });
+  }
+
+  /** `step` is undefined for the calm one. */
+  async #runStep(step: ClusterStep | undefined, position = ''): Promise<void> {
+    const controls = this.#controls;
+    const name = step ? this.#nameOf(step) : calmStep;
+    const condition = step?.observes ?? 'write-accepted';
+    this.#note('sweep-step', name);
+    this.#run.interpreter.showStep(`${name.id}${position}`);
+    controls.beginStep(name.id);
+    this.#auditor.beginStep();
+    await (step ? this.#runFaults(step) : this.#runCalm());
+    controls.calmDown();
+    const seconds = await this.#awaitRecovery();
+    this.#hasRecovered = seconds !== undefined;
+    if (this.#hasRecovered) {
+      if (!this.#auditor.canRead) await controls.wait(afterRecoverySeconds);
+      await requireCondition(controls, condition);
+    }
+    // Taken before the audit, whose faults neither prove nor spoil the step.
+    const { missed } = controls.record;
+    const { provesSteps } = controls.environment;
+    const observed = provesSteps ? controls.record.observed.get(condition) : undefined;
+    const audit = await this.#audit(name.id, step);
+    const recoverySeconds = this.#hasRecovered ? seconds : undefined;
+    const results = present({ recoverySeconds, missed, observed, audit });
+    this.#note('sweep-step-ended', { id: name.id, ...results, isInspected: true });
+  }
+
+  async #audit(id: string, step: ClusterStep | undefined): Promise<StepAudit | undefined> {
+    if (!this.#hasRecovered || !this.#auditor.canRead) return undefined;
+    this.#note('sweep-audit', null);
+    return this.#auditor.audit(id, step);
+  }
+
+  #nameOf(step: ClusterStep): SweepStep {
+    return nameOf(step, this.#run.plan);
+  }
+
+  /** Runs the load without a fault, and plans the other steps from what it shows. */
+  async #runCalm(): Promise<void> {
+    const { plan, cluster, events } = this.#run;
+    const controls = this.#controls;
+    const load = async (): Promise<void> => {
+      await controls.wait(calmSeconds.steady);
+      controls.surge();
+      await controls.wait(calmSeconds.surge);
+    };
+    const calls = this.#crashPoints
+      ? await this.#crashPoints.newCallsDuring(controls.environment.faultNodes, load)
+      : await load().then(() => []);
+    for (const role of cluster.topology.roles.filter(isReplicated))
+      this.#hasLeader.set(role.name, await this.#namesLeader(role));
+    const planned = plannedSteps(this.#swept);
+    const ofCalls = stepsForCalls(calls, this.#swept);
+    // Upgrades come last, because the nodes stay at the next version.
+    const rankOf = ({ fault }: ClusterStep): number => Number(fault === 'upgrade');
+    this.#steps.push(...planned.steps, ...ofCalls.steps);
+    if (this.#crashPoints) this.#steps.sort((a, b) => rankOf(a) - rankOf(b));
+    const mayLag = this.#steps.some(({ fault }) => fault === 'catch-up');
+    const spots = blindSpots(this.#swept, {
+      hasDiskCalls: calls.length > 0,
+      mayMissSnapshots: mayLag && events?.isObserved(snapshotInstalled) !== true,
+      canAudit: this.#auditor.canRead,
+    });
+    this.#note('sweep-planned', {
+      clients: plan.concurrency,
+      rateOpsPerSec: plan.rateOpsPerSec,
+      timeoutMs: plan.operationTimeoutMs,
+      steps: this.#steps.map((step) => this.#nameOf(step)),
+      notTried: [...planned.notTried, ...ofCalls.notTried, ...spots],
+    });
+  }
+
+  async #namesLeader(role: RoleNodes): Promise<boolean> {
+    if (this.#run.resolved.system.leaderless === true) return false;
+    const controls = this.#controls;
+    const isKnown = async (): Promise<boolean> =>
+      (await controls.membersOf(role)).leader !== undefined;
+    return controls.waitFor(isKnown, electionSecondsMax);
+  }
+
+  /** Runs the step. If it has a trigger, adds steps for the crash points that this shows. */
+  async #runFaults(step: ClusterStep): Promise<void> {
+    if (this.#crashPoints === undefined || !showsCrashPoints(step))
+      return perform(this.#controls, step);
+    const trigger = await triggerOf(this.#controls, step);
+    const work = (): Promise<void> => runTrigger(trigger);
+    const calls = await this.#crashPoints.newCallsDuring(trigger.nodes, work, trigger.mayRepeat);
+    if (calls.length === 0) return;
+    const { steps, notTried } = stepsForCalls(calls, this.#swept, step);
+    this.#steps.splice(this.#steps.indexOf(step) + 1, 0, ...steps);
+    this.#note('sweep-extended', { steps: steps.map((each) => this.#nameOf(each)), notTried });
+  }
+
+  /** Resolves with the seconds until the nodes agreed and every client worked, if that happened. */
+  async #awaitRecovery(): Promise<number | undefined> {
+    const { plan, resolved, cluster } = this.#run;
+    const { clock } = cluster;
+    const healedNs = clock.now();
+    if (this.#problems.has('crash')) return undefined;
+    await untilRestarted(cluster.nodes, clock, this.#signal);
+    const boundSeconds = plan.recoveryBoundSeconds;
+    if (await settle(cluster, resolved.system, boundSeconds, this.#signal)) return undefined;
+    const progress = new RecoveryProgress(this.#baseline, plan.concurrency);
+    this.#progress = progress;
+    // A lock whose holder has crashed may stay taken. The phase `recover` uses fresh ones.
+    const works = (thread: number): boolean =>
+      progress.gotResponse(thread) && progress.failuresOf(thread).every(isWorkloadRefusal);
+    const doAllWork = (): boolean =>
+      progress.anyGotResponse && this.#servedThreads.values().every(works);
+    const hasRecovered = await this.#controls.waitFor(doAllWork, boundSeconds);
+    this.#progress = undefined;
+    const tookMs = Math.round((clock.now() - healedNs) / nsPerMs);
+    return hasRecovered ? tookMs / 1000 : undefined;
+  }
+
+  #observe(entry: Entry): void {
+    this.#baseline.note(entry);
+    this.#progress?.note(entry);
+    this.#problems.add(problemIn(entry));
+    if (isClient(entry.process) && isResponse(entry))
+      this.#servedThreads.add(entry.process % this.#run.plan.concurrency);
+  }
+
+  /** The user can ask to continue after a violation, but not after a crash. */
+  #mustStop(): boolean {
+    const { keepsGoing } = this.#run.resolved.sweep!;
+    return this.#problems.has('crash') || (this.#problems.has('violation') && !keepsGoing);
+  }
+
+  /** Throws once the load has ended, so that no mark of a step follows it. */
+  #note<Name extends keyof SweepMarks>(name: Name, value: SweepMarks[Name]): void {
+    this.#signal.throwIfAborted();
+    this.#run.interpreter.note(name, value);
+  }
+}

@@ -1,0 +1,50 @@
+/** Derives the waits of a sweep from how long its cluster takes to start and to elect a leader. */
+import type { RoleNodes } from '../../core/model/topology.ts';
+import type { StepEnvironment } from './environment.ts';
+
+/** Longer than common election timeouts. */
+const outageSecondsMin = 2;
+/** Election timeouts are random, commonly up to twice their minimum. */
+const electionMargin = 1.5;
+
+export class Timings {
+  readonly #environment: StepEnvironment;
+  /** By role, the seconds from each loss of a leader until the nodes named another. */
+  readonly #elections = new Map<string, number[]>();
+  readonly #rolesWithoutFailover = new Set<string>();
+
+  constructor(environment: StepEnvironment) {
+    this.#environment = environment;
+  }
+
+  noteElection({ name }: RoleNodes, seconds: number): void {
+    if (this.#environment.provesSteps)
+      this.#elections.set(name, [...(this.#elections.get(name) ?? []), seconds]);
+  }
+
+  noteNoFailover({ name }: RoleNodes): void {
+    this.#rolesWithoutFailover.add(name);
+  }
+
+  /** How long a fault must last for the role's nodes to react to it. */
+  outageSeconds({ name }: RoleNodes): number {
+    const sorted = (this.#elections.get(name) ?? []).toSorted((a, b) => a - b);
+    const median = sorted[sorted.length >> 1] ?? 0;
+    const { recoveryBoundSeconds } = this.#environment;
+    return Math.max(outageSecondsMin, Math.min(electionMargin * median, recoveryBoundSeconds));
+  }
+
+  /** How long to wait for a failover. The whole bound is spent in vain at most once per role. */
+  failoverSecondsMax(role: RoleNodes): number {
+    if (!this.#rolesWithoutFailover.has(role.name)) return this.#environment.recoveryBoundSeconds;
+    const slowest = Math.max(0, ...(this.#elections.get(role.name) ?? []));
+    return Math.max(outageSecondsMin, 2 * slowest);
+  }
+
+  /** How long to wait for clients to be served by nodes that have just been restarted. */
+  restartSecondsMax(): number {
+    const environment = this.#environment;
+    const startSeconds = environment.provesSteps ? environment.startSeconds() : 0;
+    return environment.recoveryBoundSeconds + startSeconds;
+  }
+}

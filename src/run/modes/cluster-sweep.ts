@@ -1,0 +1,37 @@
+/**
+ * The mode of `--nemesis sweep` for a cluster: a list of steps under one unbroken load (ADR 35). It
+ * has the phases and checkers of a random run, and is judged like any sweep.
+ */
+import { clusterSweepLoadOf } from '../cluster-sweep/load.ts';
+import { listClusterSteps } from '../cluster-sweep/steps/listing.ts';
+import { validateClusterSteps } from '../cluster-sweep/steps/plan-steps.ts';
+import { testUnderFaults } from '../phases/under-faults.ts';
+import { validateSweep } from '../plan/sweep-settings.ts';
+import type { Mode } from './mode.ts';
+import { randomMode } from './random.ts';
+import { sweepMode } from './sweep.ts';
+
+/** Enough for requests to be batched, and for readers and writers at each of up to six nodes. */
+const clientsMin = 12;
+
+export const clusterSweepMode: Mode = {
+  ...sweepMode,
+  planning: {
+    ...sweepMode.planning,
+    validate(plan, resolved) {
+      validateSweep(plan);
+      validateClusterSteps(plan, resolved);
+    },
+    checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
+    listSteps: listClusterSteps,
+  },
+  running: {
+    controlsCluster: false,
+    clientSettings: ({ plan, resolved }) => ({
+      concurrency: resolved.sweep!.concurrency ?? Math.max(clientsMin, plan.concurrency),
+      operationTimeoutMs: plan.operationTimeoutMs,
+      keepsHistory: false,
+    }),
+    test: (run) => testUnderFaults(run, clusterSweepLoadOf),
+  },
+};

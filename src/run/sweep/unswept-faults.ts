@@ -1,0 +1,30 @@
+/** Lists the faults that a system declares, and for which its sweep has no step. */
+import type { Plan } from '../../core/model/plan.ts';
+import { rulesOf } from '../../core/model/rules.ts';
+import type { SweepMarks } from '../../core/model/sweep.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import { sweepsCluster } from '../plan/sweep-settings.ts';
+
+type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
+
+export function unsweptFaults(plan: Plan, resolved: ResolvedPlan): UntriedSteps {
+  if (!rulesOf(plan).provesSteps) return [];
+  const { system, workload, runtime, unsweptNemeses = [] } = resolved;
+  const faults: UntriedSteps[number][] = [];
+  const list = (family: string, fault: string, why = 'the sweep has no such step'): void => {
+    faults.push({ id: family, fault, target: '', why, flags: `--nemesis ${family}` });
+  };
+  if (Object.values(system.roles).some(({ next }) => next !== undefined)) {
+    if (sweepsCluster(workload))
+      list('upgrade', 'rolling an upgrade back', 'the old version need not read newer data');
+    else list('upgrade', 'an upgrade');
+  }
+  if (system.failpoints === true) list('failpoint', 'failpoints');
+  if (system.offers.includes('leave-cluster')) list('membership', 'nodes that leave');
+  for (const family of unsweptNemeses) {
+    if (runtime.isVirtual)
+      faults.push({ id: family, fault: family, target: '', why: 'it needs real nodes' });
+    else list(family, family);
+  }
+  return faults;
+}
