@@ -4,6 +4,7 @@ import { type Link, linkName, majorityOf, type NodeId, nodeIds } from '../src/co
 import { seededRandom } from '../src/core/random.ts';
 import {
   type PartitionShapeName,
+  firstCandidates,
   partitionShapeNames,
   partitionShapes,
 } from './partition-shapes.ts';
@@ -109,4 +110,12 @@ describe('partition shapes', () => {
       expect([...cut].some((link) => cut.has(link.split('→').toReversed().join('→')))).toBe(false);
     }
   });
+});
+
+test('the first partition isolates the leader, or at least separates nodes', () => {
+  const first = (shapes: readonly string[], leaderFirst: boolean) =>
+    firstCandidates(shapes, (shape) => shape, { leaderFirst, separatesFirst: true });
+  expect(first(partitionShapeNames, true)).toEqual(['leader-in-minority', 'leader-alone']);
+  expect(first(['bridge', 'halves', 'one-link'], false)).toEqual(['halves']);
+  expect(first(['bridge'], true)).toEqual(['bridge']);
 });

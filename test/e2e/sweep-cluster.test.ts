@@ -31,6 +31,7 @@ test('a correct cluster passes, and the sweep says what it has not tried', async
     'crash-point',
     'snapshot',
     'other-workloads',
+    'failpoint',
     'bad-disks',
   ]);
 });

@@ -192,7 +192,7 @@ export interface Workload<Calls extends object = object> {
   readonly readOf?: (key: Key) => OperationSpec;
   /**
    * A write that replaces the key's value. Around a crash, a sweep may turn any write of the load
-   * into such a write of a fresh key, or into a read.
+   * into such a write of a fresh key, or leave it out.
    */
   readonly overwriteOf?: (key: Key, value: number) => OperationSpec;
   /** `rawSession` is the session as the system opened it, for workloads written for one system. */

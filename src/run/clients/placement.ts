@@ -107,15 +107,19 @@ export class Placement {
     }
     if (this.#activeFaults.size === 0 || isResponse(entry) || entry.error === 'not-leader') return;
     // A reader that was never refused stays, to see what its node serves when it is back.
-    if (!isWrite && !this.#refusedThreads.has(thread)) return;
+    if (!isWrite && !this.#refusedThreads.has(thread) && this.#hasThreadsToSpare()) return;
     this.#refusalsSinceWrite.delete(thread);
     this.move(thread, this.#isAnchored(thread) ? this.#homeOf(thread) : this.#nextOf(thread));
   }
 
-  /** With fewer than two threads for each node, anchors could leave the leader without a writer. */
+  /** With fewer than two threads for each node, the leader may need every one of them. */
+  #hasThreadsToSpare(): boolean {
+    return this.#options.threads >= 2 * this.#options.nodes.length;
+  }
+
   #isAnchored(thread: number): boolean {
     const { nodes, threads, dividing } = this.#options;
-    if (threads < 2 * nodes.length || this.#activeFaults.isDisjointFrom(dividing)) return false;
+    if (!this.#hasThreadsToSpare() || this.#activeFaults.isDisjointFrom(dividing)) return false;
     return thread < nodes.length || thread >= threads - nodes.length;
   }
 

@@ -30,6 +30,9 @@ export interface Request {
   readonly onCompletion: (entry: Entry) => void;
 }
 
+/** Changes an operation of the workload just before it is invoked, or leaves it out. */
+type Replace = (operation: OperationSpec) => OperationSpec | undefined;
+
 export class SweepDriver implements Generator {
   /** Operations per second; 0 is unlimited. */
   rateOpsPerSec = 0;
@@ -37,7 +40,7 @@ export class SweepDriver implements Generator {
   isHeld = false;
   /** While set, it is offered the free client threads before the workload, and is not paced. */
   borrower: ((free: readonly number[]) => Request | undefined) | undefined;
-  readonly #replace: (operation: OperationSpec) => OperationSpec;
+  readonly #replace: Replace;
   readonly #random: Random;
   #load: Generator;
   #dueNs = 0;
@@ -45,12 +48,7 @@ export class SweepDriver implements Generator {
   readonly #invoked = new Map<ThreadId, Request>();
   #hasEnded = false;
 
-  /** `replace` may change each operation of the workload just before it is invoked. */
-  constructor(
-    operations: Generator,
-    random: Random,
-    replace: (operation: OperationSpec) => OperationSpec,
-  ) {
+  constructor(operations: Generator, random: Random, replace: Replace) {
     this.#load = onClients(operations);
     this.#random = random;
     this.#replace = replace;
@@ -107,7 +105,8 @@ export class SweepDriver implements Generator {
     if (timeNs < this.#dueNs && step.operation.atOnce !== true) return pollAt(this.#dueNs);
     this.#load = step.next;
     this.#dueNs = Math.max(this.#dueNs, timeNs - latenessNsMax) + this.#drawIntervalNs();
-    return operationStep(this.#replace(step.operation), this);
+    const operation = this.#replace(step.operation);
+    return operation === undefined ? pollAt(this.#dueNs) : operationStep(operation, this);
   }
 
   /** Exponential intervals, as between the requests of many independent clients. */

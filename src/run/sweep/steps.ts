@@ -97,7 +97,7 @@ export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
   );
 }
 
-/** For `--dry-run`. The steps on links are known only once the calm step has shown their traffic. */
+/** For `--dry-run`. Steps on links are known only once the calm step has shown their traffic. */
 export function listSteps(plan: Plan, resolved: ResolvedPlan): string[] {
   const { steps } = stepsOf(plan, resolved, topologyOf(plan), []);
   return [

@@ -21,6 +21,7 @@ import { type KeyRead, readRound } from './read-round.ts';
 import { WrittenKeys } from './written-keys.ts';
 
 const retrySeconds = 0.25;
+const lateNodeSecondsMax = 2;
 
 export interface AuditOptions {
   /** The nodes that serve clients. */
@@ -39,6 +40,8 @@ export class Auditor {
   readonly #written: WrittenKeys;
   /** Each is reported once, or a sweep that keeps going would wait for it after every step. */
   readonly #reported = new Set<AuditDamage['type']>();
+  /** The nodes that served reads in the calm step, if more than a leader did. */
+  #usualNodes: readonly NodeId[] = [];
 
   constructor(controls: StepControls, options: AuditOptions) {
     this.#controls = controls;
@@ -64,6 +67,7 @@ export class Auditor {
     const { seed } = controls.environment;
     const keys = this.#written.sample(seededRandom(seed).fork(`audit/${id}`));
     const reads = await this.#read(keys);
+    if (step === undefined && nodesOf(reads).length > 1) this.#usualNodes = nodesOf(reads);
     const candidate = step && (await this.#nodeToPromote(step, nodesOf(reads)));
     let promoted: NodeId | undefined;
     if (candidate !== undefined) {
@@ -114,7 +118,7 @@ export class Auditor {
   async #read(keys: readonly Key[]): Promise<KeyRead[]> {
     const controls = this.#controls;
     const boundSeconds = controls.environment.recoveryBoundSeconds;
-    let latest = await this.#round(keys);
+    let latest = await this.#firstRound(keys);
     const reads = [...latest];
     const seconds = controls.stopwatch();
     let suspects = this.#suspectsIn(latest);
@@ -136,8 +140,22 @@ export class Auditor {
     return reads;
   }
 
-  #round(keys: readonly Key[]): Promise<KeyRead[]> {
-    const { nodes, readersPerNode } = this.#options;
+  /** A node that is still catching up may fail its reads, and is the one most worth reading. */
+  async #firstRound(keys: readonly Key[]): Promise<KeyRead[]> {
+    const reads = await this.#round(keys);
+    const seconds = this.#controls.stopwatch();
+    const isLate = (node: NodeId): boolean =>
+      !nodesOf(reads).includes(node) &&
+      reads.some((read) => isFailure(read) && read.completion.node === node);
+    while (this.#usualNodes.some(isLate) && seconds() < lateNodeSecondsMax) {
+      await this.#controls.wait(retrySeconds);
+      reads.push(...(await this.#round(keys, this.#usualNodes.filter(isLate))));
+    }
+    return reads;
+  }
+
+  #round(keys: readonly Key[], nodes = this.#options.nodes): Promise<KeyRead[]> {
+    const { readersPerNode } = this.#options;
     const readOf = this.#controls.environment.workload.readOf!;
     return readRound(this.#controls, { keys, nodes, readersPerNode, readOf });
   }

@@ -1,7 +1,7 @@
 /**
  * Keeps the load from overwriting what a crash has lost. If `x = 1` is lost and `x = 2` follows
  * before any read, no history shows the loss. So just before a crash some writes go to fresh keys,
- * which are never written again, and after it each key is read before it is written.
+ * which are never written again, and after it no key is written until it has been read.
  *
  * Workloads that only add to their keys need neither, and are left as they are.
  */
@@ -15,7 +15,7 @@ const firstFreshKey = 1_000_000;
 /** Every key is read again at the end of the run, so one crash may add only this many. */
 const freshKeysMax = 32;
 
-type Operations = Pick<Workload, 'readOf' | 'overwriteOf'>;
+type Operations = Pick<Workload, 'overwriteOf'>;
 
 type Stage =
   | { readonly name: 'idle' }
@@ -49,15 +49,14 @@ export class CrashWrites {
     this.#stage = { name: 'idle' };
   }
 
-  /** The operation to invoke in place of one of the load. */
-  replace(operation: OperationSpec): OperationSpec {
+  /** The operation to invoke in place of one of the load; undefined to leave it out. */
+  replace(operation: OperationSpec): OperationSpec | undefined {
     const stage = this.#stage;
-    const { readOf, overwriteOf } = this.#workload;
+    const { overwriteOf } = this.#workload;
     const { key } = operation;
-    if (stage.name === 'idle' || !readOf || !overwriteOf) return operation;
+    if (stage.name === 'idle' || !overwriteOf) return operation;
     if (key === undefined || isRead(operationKindOf(operation))) return operation;
-    if (stage.name === 'after')
-      return stage.readKeys.has(key) ? operation : { ...operation, ...readOf(key) };
+    if (stage.name === 'after') return stage.readKeys.has(key) ? operation : undefined;
     stage.writes += 1;
     if (stage.writes % stage.every !== 0 || this.#nextKey - stage.firstKey >= freshKeysMax)
       return operation;
