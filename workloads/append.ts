@@ -47,5 +47,7 @@ export const append = {
       ]),
     ),
 
+  finalWrite: (key, unique) => transaction([['append', String(key), unique]]),
+
   checks: (options) => [{ checker: 'list-append', options: claimedLevel(options) }],
 } satisfies Workload<TransactionCalls>;

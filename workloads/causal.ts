@@ -68,6 +68,8 @@ export const causal = {
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
   overwriteOf,
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'write', key, value }),
 
   client: (session) => ({
     read: ({ key }, signal) => session['get-with-time'](String(key), signal),

@@ -33,6 +33,8 @@ export const convergence = {
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'write', key, value }),
 
   client: (session) => ({
     read: ({ key }, signal) => session.get(String(key), signal),

@@ -103,6 +103,8 @@ export const counter = {
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
+  readsEveryKey: true,
+  finalWrite: (key) => ({ f: 'add', key, value: 1 }),
 
   client: (session) => ({
     read: ({ key }, signal) => session['read-counter'](String(key), signal),

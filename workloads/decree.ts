@@ -81,6 +81,8 @@ export const decree = {
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'propose', key, value }),
 
   client: (session) => ({
     read: ({ key }, signal) => session['read-decree'](String(key), signal),

@@ -57,6 +57,8 @@ export const external = {
   keysOf: transactional.keysOf,
   finalReads: transactional.finalReads,
   readOf: transactional.readOf,
+  readsEveryKey: true,
+  finalWrite: (key, unique) => transaction(readThenWrite(String(key), unique)),
 
   // Of five transactions, two only read, one reads a key and writes it, and two write blindly.
   generator: ({ random }) =>

@@ -76,6 +76,8 @@ export const log = {
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'send', value }), 'poll'),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys, 'poll', () => toEnd),
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'send', key, value }),
 
   client(session) {
     // By log, the offset at which this client continues.

@@ -82,6 +82,8 @@ export const queue = {
         ),
       ),
     ),
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'enqueue', key, value }),
 
   client: (session) => ({
     async enqueue({ key, value }, signal) {

@@ -45,6 +45,8 @@ export const register = {
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
   overwriteOf,
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'write', key, value }),
 
   client: registerClient,
 

@@ -79,6 +79,8 @@ export const scan = {
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys, 'scan', wholeTable),
   readOf: (key) => ({ f: 'scan', key, value: wholeTable(key) }),
+  readsEveryKey: true,
+  finalWrite: (key, unique) => ({ f: 'write', key, value: [rowOf(key, 0), unique] }),
 
   client: (session) => ({
     scan: ({ value }, signal) => session.scan(...(value as [string, string]), signal),

@@ -36,6 +36,8 @@ export const session = {
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
   overwriteOf,
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'write', key, value }),
 
   client: registerClient,
 

@@ -77,6 +77,8 @@ export const set = {
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'add', key, value }),
 
   client: (session) => ({
     read: ({ key }, signal) => session['read-set'](String(key), signal),

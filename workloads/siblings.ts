@@ -78,6 +78,8 @@ export const siblings = {
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
+  // There is no `finalWrite`, because a key may have as many siblings as the store allows.
+  readsEveryKey: true,
 
   client(session) {
     // By key, the context of this client's latest read.

@@ -71,6 +71,8 @@ export const snapshot = {
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
+  readsEveryKey: true,
+  finalWrite: (key, value) => ({ f: 'write', key, value }),
 
   client(session) {
     // By key, the time of this client's first snapshot, which `read-again` repeats.

@@ -54,6 +54,7 @@ export const transactional = {
   keysOf: ({ value }) => (value as readonly Step[]).map(([, key]) => key),
   finalReads: ({ random }, keys) => readKeys(random, keys),
   readOf: (key) => transaction([['r', String(key), null]]),
+  readsEveryKey: true as const,
   client: (session) => ({
     txn: ({ value }, signal) => session.transact(value as readonly Step[], signal),
   }),
@@ -78,6 +79,8 @@ export const writesFollowReads = {
     fromFunction(random, (_, n) =>
       transaction(readThenWrite('register-recovery', uniqueValue(n * concurrency + thread, 0))),
     ),
+
+  finalWrite: (key, unique) => transaction(readThenWrite(String(key), unique)),
 
   checks: (options) => [
     { checker: 'rw-register', options: { keys: 'wfr', ...claimedLevel(options) } },

@@ -9,6 +9,7 @@
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { isRefusal, isUnclassifiedError, isWorkloadRefusal } from './error-classes.ts';
 import { operationKindOf } from './kinds.ts';
+import { LeaderOnlyService } from './leader-only.ts';
 
 interface KindRecord {
   workedInWarmUp: boolean;
@@ -29,6 +30,12 @@ const errorsMax = 1000;
 export class RecoveryBaseline {
   readonly #kinds = new Map<string, KindRecord>();
   #stage: 'warm-up' | 'before-faults' | 'faults' = 'warm-up';
+  readonly #leaderOnly: LeaderOnlyService | undefined;
+
+  /** `followersMayRefuse` is off in the plans of older versions, which must replay unchanged. */
+  constructor({ followersMayRefuse } = { followersMayRefuse: true }) {
+    this.#leaderOnly = followersMayRefuse ? new LeaderOnlyService() : undefined;
+  }
 
   /** Takes the entries before the phase `recover`, in order. */
   note(entry: Entry): void {
@@ -36,6 +43,7 @@ export class RecoveryBaseline {
     if (process === phaseProcess && f === 'load') this.#stage = 'before-faults';
     if (isNemesis(process) && f === 'start') this.#stage = 'faults';
     if (!isClient(process) || type === 'invoke') return;
+    if (this.#stage !== 'warm-up') this.#leaderOnly?.note(entry, this.#stage === 'before-faults');
     const record = this.#recordOf(operationKindOf(entry));
     if (type === 'ok')
       record[this.#stage === 'warm-up' ? 'workedInWarmUp' : 'workedUnderLoad'] = true;
@@ -89,6 +97,11 @@ export class RecoveryBaseline {
     return (
       isRefusal(failure) || (isUnclassifiedError(failure) && !nodes.isSubsetOf(record.servedAt))
     );
+  }
+
+  /** Whether only the leader serves such operations, and this is how a follower refuses them. */
+  isFollowerRefusal(failure: Entry): boolean {
+    return this.#leaderOnly?.isFollowerRefusal(failure) === true;
   }
 
   #recordOf(kind: string): KindRecord {

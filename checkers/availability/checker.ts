@@ -3,9 +3,9 @@
  * and did it work again after healing?
  *
  * It does not check single operations. The verdict is `invalid (liveness)` when clients did not
- * recover or the cluster did not settle in time. It is `unknown (vacuous)` when too little
- * succeeded, or when no fault was active while an operation was open, because any system survives a
- * fault that has no effect.
+ * recover, a key stayed unusable, or the cluster did not settle in time. It is `unknown (vacuous)`
+ * when too little succeeded, or when no fault was active while an operation was open, because any
+ * system survives a fault that has no effect.
  */
 import { actionMarks } from '../../src/core/model/action-marks.ts';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
@@ -28,6 +28,7 @@ import { retryStormNotes, retryStormsIn } from './retry-storms.ts';
 import { settlementOf } from './settlement.ts';
 import { shortTimeoutIn } from './short-timeout.ts';
 import { stallsIn } from './stalls.ts';
+import { keysNotRead, stuckKeysIn } from './stuck-keys.ts';
 import { tooFewSuccesses } from './too-few-successes.ts';
 import { readOnlySinceFaults, vacuityOf } from './vacuity.ts';
 import { stepSpans } from '../../src/core/history/sweep-spans.ts';
@@ -44,7 +45,7 @@ export const availability: NamedChecker = {
     // A sweep injects one fault in each step. The checker `sweep` judges whether these had an
     // effect, so the rules about faults are skipped here.
     const isSweep = stepSpans(marks).length > 0;
-    const recovery = recoveryOf(marks, history);
+    const recovery = recoveryOf(marks, history, nodes);
     const settlement = settlementOf(marks);
     const stalls = stallsIn(marks, history, nodes);
     const keptReadOnly = keptConnection(marks, history);
@@ -65,18 +66,21 @@ export const availability: NamedChecker = {
       isVacuous: vacuousReason !== undefined,
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
+    const keys = stuckKeysIn(marks, history);
     const notes = [...failoverNotes(marks, nodes), ...idleNotes(isSweep ? [] : faults.idle)];
     const requestNotes = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
-    // A note if the clients were refused after healing only because the load used up its data.
-    const soldOut = recovery.kind === 'recovered' && recovery.note ? [recovery.note] : [];
+    // A note if the clients were refused after healing by followers, or for lack of stock.
+    const refused = recovery.kind === 'recovered' && recovery.note ? [recovery.note] : [];
     const isSettled = settlement?.verdict.verdict === 'valid';
     const problems = [
       ...liveness.problems,
+      ...keys.problems,
       isSettled ? undefined : settlement?.summary,
       vacuousReason,
     ].filter((problem) => problem !== undefined);
     const successes = [
       ...notes.map(({ summary }) => summary),
+      keys.findings.find(({ type }) => type === keysNotRead)?.summary,
       stalls?.summary,
       recovery.kind === 'not-recovered' ? undefined : recovery.summary,
       settlement?.summary,
@@ -88,15 +92,17 @@ export const availability: NamedChecker = {
       verdict: combine([
         vacuousReason === undefined ? valid : unknown('vacuous'),
         liveness.verdict,
+        keys.verdict,
         settlement?.verdict ?? valid,
       ]),
       summary: parts.filter((part) => part !== undefined).join('; '),
       findings: [
         ...liveness.findings,
+        ...keys.findings,
         ...(settlement?.findings ?? []),
         ...requestNotes,
         ...retryStormNotes(marks),
-        ...soldOut,
+        ...refused,
         ...notes,
       ],
       figures: figuresOf(counts, faults),

@@ -50,6 +50,10 @@ const workloadRefusals = new Set([
 export const isUnclassifiedError = ({ error = '' }: Outcome): boolean =>
   /^(?:unexpected|read-unanswered): /.test(error) && !connectionError.test(error);
 
+/** The node did not lead, and did not pass the request on. Another node may serve it. */
+export const isMisdirected = ({ error }: Outcome): boolean =>
+  error === 'not-leader' || error === 'no-leader' || error === 'leader-unreachable';
+
 export const isTimeout = ({ error }: Outcome): boolean => error === 'timeout';
 
 /** The client, a gateway or the network gave up on the request, which may still be queued. */

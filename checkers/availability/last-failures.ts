@@ -24,7 +24,7 @@ export function lastFailures(failures: ReadonlyMap<number, Entry>, nodes: unknow
 }
 
 /** Strips the prefix that dsp adds to an error of a custom client or of a failed read. */
-const errorOf = ({ error, type }: Entry): string =>
+export const errorOf = ({ error, type }: Entry): string =>
   (error ?? type).replace(/^(?:unexpected|read-unanswered): /, '');
 
 function describeNodes(nodes: readonly string[]): string {

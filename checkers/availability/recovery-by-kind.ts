@@ -21,7 +21,12 @@ import type { Recovery, RecoveryPhase } from './recovery-phase.ts';
 import { RecoveryProgress } from './recovery-progress.ts';
 import { isSoldOut } from './sold-out.ts';
 
-export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): Recovery {
+/** `clientNodes` are the nodes that serve clients. */
+export function recoveryByKind(
+  phase: RecoveryPhase,
+  history: HistoryEntries,
+  clientNodes: readonly string[],
+): Recovery {
   const { begin, threads, within, tried } = phase;
   const baseline = new RecoveryBaseline();
   for (const entry of eachEntry(history, 0, begin.index)) baseline.note(entry);
@@ -45,6 +50,13 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
       return outage === undefined ? [] : [[thread, outage] as const];
     }),
   );
+  const isAtFollower = (entry: Entry): boolean => baseline.isFollowerRefusal(entry);
+  if (outages.size > 0 && outages.values().every(isAtFollower)) {
+    const unused = clientNodes.filter((node) => !tried.some((entry) => entry.node === node));
+    const summary = `no client tried ${unused.join(' or ')} after healing, and the other nodes did not lead: ${notLeaderHint}`;
+    if (unused.length > 0 && unused.length < clientNodes.length)
+      return { kind: 'unproven', summary };
+  }
   if (outages.size > 0)
     return {
       kind: 'not-recovered',
@@ -63,6 +75,13 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
   // Step 3: all remaining failures are refusals. They leave recovery unproven, unless the load used
   // up the service's data.
   const refusals = failures.flat();
+  const atFollower = tried.find(isAtFollower);
+  if (refusals.length === 0 && atFollower !== undefined)
+    return {
+      kind: 'recovered',
+      summary: `the leader's clients worked again${within} after healing`,
+      note: stayedAtFollowers(atFollower, tried),
+    };
   if (refusals.length === 0)
     return {
       kind: 'recovered',
@@ -85,6 +104,16 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
     summary: `${problem}, so it is unknown whether the system recovered${advice}`,
   };
 }
+
+const notLeaderHint = "throw new SessionError('not-leader'), so that a client tries the next node";
+
+const stayedAtFollowers = (refusal: Entry, tried: readonly Entry[]): Finding => ({
+  type: 'clients-stay-at-followers',
+  kind: 'note',
+  warning: true,
+  summary: `followers refuse clients with ${refusal.error}, even without faults: ${notLeaderHint}`,
+  entries: invocationsOf([refusal], tried),
+});
 
 /**
  * Returns the phase's entries without the first `strayLossesMax` timeouts or lost connections that

@@ -40,7 +40,7 @@ export class RecoveryProgress {
     const kind = operationKindOf(entry);
     if (entry.type === 'ok') this.#succeeded.add(kind);
     if (progress.results.get(kind)?.type !== 'ok') progress.results.set(kind, entry);
-    progress.gotResponse ||= isResponse(entry);
+    progress.gotResponse ||= isResponse(entry) || this.#baseline.isFollowerRefusal(entry);
   }
 
   /** Whether the kind has succeeded for any client. */
@@ -65,7 +65,8 @@ export class RecoveryProgress {
     return results.filter((result) => {
       const kind = operationKindOf(result);
       if (result.type === 'ok' || !this.#baseline.hasWorked(kind)) return false;
-      return !(this.hasSucceeded(kind) && this.#baseline.isNormalFailure(result));
+      if (!this.hasSucceeded(kind)) return true;
+      return !this.#baseline.isNormalFailure(result) && !this.#baseline.isFollowerRefusal(result);
     });
   }
 

@@ -18,13 +18,21 @@ import { lastFailures } from './last-failures.ts';
 import { fieldOf, numberInMark, wholeNumberIn } from './marks.ts';
 import { recoveryByKind } from './recovery-by-kind.ts';
 import { draining, type RecoveryPhase, type Recovery } from './recovery-phase.ts';
+import { rolesIn } from './roles.ts';
 import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 
 /**
  * Judges the run's recovery. A sweep, which injects one fault in each step, also recovers after
  * each step. It is judged by the first recovery that failed.
  */
-export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Recovery {
+export function recoveryOf(
+  marks: readonly Entry[],
+  history: HistoryEntries,
+  nodes: readonly string[],
+): Recovery {
+  const clientNodes = rolesIn(marks, nodes).flatMap((role) =>
+    role.servesClients ? role.nodes : [],
+  );
   const spans = stepSpans(marks);
   // A step that recorded its recovery time has recovered. Judge the last attempt of each other
   // step.
@@ -33,8 +41,10 @@ export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Re
     .map(({ marks: stepMarks }) =>
       stepMarks.slice(stepMarks.findLastIndex(isPhase('sweep-recover'))),
     )
-    .map((stepMarks) => recoveryIn(stepMarks, history, 'sweep-recover', 'sweep-recovered'));
-  const last = recoveryIn(marks, history, 'recover', 'settle', 'final-reads');
+    .map((stepMarks) =>
+      recoveryIn(stepMarks, history, clientNodes, 'sweep-recover', 'sweep-recovered'),
+    );
+  const last = recoveryIn(marks, history, clientNodes, 'recover', 'settle', 'final-reads');
   const first = (kind: Recovery['kind']) => [...ofSteps, last].find((each) => each.kind === kind);
   const judged = first('not-recovered') ?? first('unproven') ?? first('recovered');
   if (judged !== undefined || spans.length === 0 || ofSteps.length > 0) return judged ?? last;
@@ -49,6 +59,7 @@ export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Re
 function recoveryIn(
   marks: readonly Entry[],
   history: HistoryEntries,
+  clientNodes: readonly string[],
   ...names: [begin: string, ...ends: string[]]
 ): Recovery {
   const [begin, preferredEnd, fallbackEnd] = names.map((name) => marks.find(isPhase(name)));
@@ -79,7 +90,7 @@ function recoveryIn(
   const attempts = { begin, threads, within, tried, failedAt: fieldOf(end, 'failedAt') };
   // `trials` means that the clients tried every kind of operation.
   if (fieldOf(begin, 'trials') === true)
-    return recoveryByKind({ ...attempts, ...(drain && { drain }) }, history);
+    return recoveryByKind({ ...attempts, ...(drain && { drain }) }, history, clientNodes);
   const refused = recovered < threads ? refusedThreads(attempts) : 0;
   if (recovered + refused < threads) return notRecovered(attempts, recovered + refused);
   const refusals = countErrors(tried.filter(isRefusal));

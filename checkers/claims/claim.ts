@@ -28,7 +28,8 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
     description: claim.description,
     spec,
     check({ history }, budget, found) {
-      const { operations, problems } = pair(eachEntry(history));
+      const ending = historyEndingOf(history);
+      const { operations, problems } = pair(eachEntry(history, 0, ending.finalWritesFrom));
       const [problem] = problems;
       if (problem !== undefined) throw dataError(`entry ${problem.index}: ${problem.problem}`);
       rejectUnknownFunctions(claim, operations);
@@ -38,7 +39,6 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
           ? splitByObject(operations, {})
           : [{ key: undefined, operations }];
       const meter = meterOf(budget);
-      const ending = historyEndingOf(history);
       const judged: JudgedObject[] = [];
       const resultSoFar = (): CheckResult =>
         claimResultOf(claim, judged, objects.length, {

@@ -7,6 +7,7 @@ import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, entryCount, marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
+import { finalWrites } from '../../src/core/model/key-retries.ts';
 import { numberInMark } from '../availability/marks.ts';
 
 export interface HistoryEnding {
@@ -14,6 +15,8 @@ export interface HistoryEnding {
   readonly hasPhases: boolean;
   /** The index of the mark `final-reads`, if the run got that far. */
   readonly finalReadsFrom: number | undefined;
+  /** The index of the mark `final-writes`. Nothing reads the writes that follow it. */
+  readonly finalWritesFrom?: number | undefined;
   /** The run got as far as recovery, but not to its final reads. */
   readonly lacksFinalReads: boolean;
   /** The run repeated its final reads until the nodes agreed, which `converged` judges. */
@@ -40,6 +43,7 @@ export function historyEndingOf(history: History): HistoryEnding {
   return {
     hasPhases: phases.length > 0,
     finalReadsFrom: mark?.index,
+    finalWritesFrom: phases.find(({ f }) => f === finalWrites)?.index,
     lacksFinalReads: mark === undefined && phases.some(({ f }) => f === 'settle'),
     awaitsAgreement: mark !== undefined && numberInMark(mark, 'agreeWithinSeconds') !== undefined,
     finalReadsIn(operations) {

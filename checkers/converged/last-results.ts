@@ -2,6 +2,7 @@
 import { type Entry, type Key, phaseProcess } from '../../src/core/history/entry.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
+import { finalWrites } from '../../src/core/model/key-retries.ts';
 
 /** The value that a node returned in its last reads of an object, all of which returned it. */
 export interface LastResult {
@@ -34,7 +35,11 @@ export function finalReadsIn(entries: readonly Entry[]): readonly Operation[] {
   const { operations } = pair(entries);
   const lastOther = operations.findLast(({ f }) => f !== 'read');
   const sinceIndex = mark?.index ?? lastOther?.completeIndex ?? lastOther?.invokeIndex ?? -1;
-  return operations.filter(({ invokeIndex }) => invokeIndex > sinceIndex);
+  const end = entries.findLast(({ process, f }) => process === phaseProcess && f === finalWrites);
+  const untilIndex = end?.index ?? Infinity;
+  return operations.filter(
+    ({ invokeIndex }) => invokeIndex > sinceIndex && invokeIndex < untilIndex,
+  );
 }
 
 export function finalResultsIn(entries: readonly Entry[]): readonly ReadObject[] {

@@ -59,6 +59,11 @@ export interface WorkloadDefinition<
   /** The function that reads everything at the end, with the value null [none]. */
   readonly finalRead?: NoInfer<Operation>['f'];
   /**
+   * A write that a healthy system accepts for any key, with `n` as a unique value [none]. It follows
+   * the final reads, to find keys that can no longer be written. Needs keys and `finalRead`.
+   */
+  finalWrite?(n: number): NoInfer<Operation>;
+  /**
    * Performs one operation on a session, as returned by the system's `connect`, and returns the
    * value for the history. It must not retry. It throws `fail(…)` for an operation that definitely
    * did not happen; after any other error the operation may have happened.

@@ -33,6 +33,7 @@ const schema = z.strictObject(
     generator: func('a function that returns a generator').optional(),
     trial: func('a function that returns a list of { f, value }').optional(),
     finalRead: optionalString('the name of a function of the workload'),
+    finalWrite: func('a function that returns { f, value }').optional(),
     perform: func('a function that performs an operation'),
     checks: is(
       "a list of checks, such as [{ checker: 'set-full' }]",

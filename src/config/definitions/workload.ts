@@ -7,7 +7,7 @@
  */
 import { operationsOnKeys, readEveryKey, recoveryKey } from '../../../workloads/objects.ts';
 import { type Described, descriptionOf } from '../../core/model/described.ts';
-import { harnessError } from '../../core/errors.ts';
+import { harnessError, usageError } from '../../core/errors.ts';
 import type { CheckerSpec, OwnChecker } from '../../core/seams/checker.ts';
 import type { Generator } from '../../core/seams/generator.ts';
 import type { Workload } from '../../core/seams/workload.ts';
@@ -28,13 +28,17 @@ export function workloadFrom(
   definition: WorkloadDefinition,
 ): Workload {
   const { keyed = true, finalRead, checks } = definition;
-  const operation: WorkloadDefinition['operation'] = (random, n) => {
-    const result: unknown = definition.operation(random, n);
+  const readsEveryKey = keyed && finalRead !== undefined;
+  if (definition.finalWrite !== undefined && !readsEveryKey)
+    throw usageError(`${configPath}.finalWrite needs a keyed workload with finalRead`);
+  const checked = (field: string, result: unknown) => {
     if (isOperation(result)) return result;
     throw harnessError(
-      `${configPath}.operation must return { f, value }, and returned ${JSON.stringify(result) ?? typeof result}`,
+      `${configPath}.${field} must return { f, value }, and returned ${JSON.stringify(result) ?? typeof result}`,
     );
   };
+  const operation: WorkloadDefinition['operation'] = (random, n) =>
+    checked('operation', definition.operation(random, n));
   return {
     ...commonWorkloadFields(configPath, name, system, definition),
 
@@ -71,6 +75,13 @@ export function workloadFrom(
     },
     ...(keyed &&
       finalRead !== undefined && { readOf: (key) => ({ f: finalRead, key, value: null }) }),
+    ...(readsEveryKey && { readsEveryKey }),
+    ...(definition.finalWrite !== undefined && {
+      finalWrite: (key, unique) => ({
+        ...checked('finalWrite', definition.finalWrite?.(unique)),
+        key,
+      }),
+    }),
 
     client:
       (_, session, context) =>

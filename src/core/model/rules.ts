@@ -50,6 +50,8 @@ const introducedIn = {
   clientsOnBothSides: 14, // Clients that follow the leader spread over the nodes during a fault.
   separatesFirst: 14, // The first partition leaves no path between its sides.
   provesSteps: 14, // A cluster's sweep awaits the condition of each step, and audits the data.
+  retriesKeys: 14, // Keys whose final read or last write failed are retried at every node.
+  followersMayRefuse: 14, // Recovery accepts `no-leader` if healthy followers returned it too.
 };
 
 /**

@@ -195,6 +195,13 @@ export interface Workload<Calls extends object = object> {
    * into such a write of a fresh key, or leave it out.
    */
   readonly overwriteOf?: (key: Key, value: number) => OperationSpec;
+  /** Its final reads cover exactly the given keys, so the run can retry those that failed. */
+  readonly readsEveryKey?: true;
+  /**
+   * A write that a healthy system accepts for any key, whatever that holds. It shows that the key
+   * is not stuck. No other operation writes `unique`. Needs `readsEveryKey`.
+   */
+  readonly finalWrite?: (key: Key, unique: number) => OperationSpec;
   /** `rawSession` is the session as the system opened it, for workloads written for one system. */
   client(session: Session<Calls>, rawSession: Session, context?: ClientContext): Performs;
   /** Only an actions workload has it. */

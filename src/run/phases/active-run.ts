@@ -51,7 +51,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
   const listeners: ActiveRun['listeners'] = new Set();
   if (settings.keepsHistory) listeners.add((entry) => history.push(entry));
   const rules = rulesOf(plan);
-  const observations = trackObservations(resolved.workload);
+  const observations = trackObservations(resolved.workload, rules);
   const actions = actionsRun({ ...context, plan }, (): Interpreter => interpreter);
   const clients = clientsOf(
     cluster,

@@ -13,22 +13,24 @@ import { nsPerSecond, sleep } from '../../core/time.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import { untilCompletion } from '../../core/generator/until.ts';
 import { readAtEveryNode, readUntilConverged, type NodeReadOptions } from './convergence-reads.ts';
+import { checkFinalKeys, renewSessions } from './final-keys.ts';
 import { finalGenerator } from './generators.ts';
+import { readKeysAtEveryNode } from './node-reads.ts';
 import type { ActiveRun } from './active-run.ts';
 
 /**
  * Reads everything on the existing sessions, and then at every node on new ones. If the run is
- * judged by convergence, clients instead read every node until the nodes agree.
+ * judged by convergence, clients instead read every node until the nodes agree. Keys that
+ * failed are then retried.
  */
 export async function runFinalReads(run: ActiveRun, hadRecoverPhase: boolean): Promise<void> {
-  const { plan, resolved, cluster, interpreter, clients, observations, signal } = run;
+  const { plan, rules, resolved, cluster, interpreter, clients, observations, signal } = run;
   const finalReads = (keys: readonly Key[]) => finalGenerator(plan, resolved, keys);
   // `pooled` means that an old session may behave differently from a new one.
   const { pooled } = resolved.system.sessions;
-  const renew = () => {
-    clients.renew();
-    interpreter.renewProcesses();
-  };
+  const retriesKeys = rules.retriesKeys && resolved.workload.readsEveryKey === true;
+  const beganAt = observations.outcomes.position;
+  const hasRecovered = observations.hasRecovered(plan.concurrency);
   const atNodes: NodeReadOptions = {
     nodes: clientNodes(cluster.topology).length,
     threads: plan.concurrency,
@@ -47,14 +49,28 @@ export async function runFinalReads(run: ActiveRun, hadRecoverPhase: boolean): P
   const converged = run.checks.find(({ checker }) => checker === 'converged');
   if (converged !== undefined) {
     const anyOrder = converged.options?.['anyOrder'] as boolean | undefined;
-    return runConvergenceReads(run, atNodes, { mark, anyOrder, renew });
+    const reads = runConvergenceReads(run, atNodes, { mark, anyOrder });
+    if (!retriesKeys) return reads;
+    await reads;
+    const limits = { clock: cluster.clock, boundSeconds: plan.recoveryBoundSeconds };
+    const readAgain = (keys: readonly Key[]) =>
+      readUntilConverged({ ...atNodes, ...limits, anyOrder, keys });
+    return checkFinalKeys(run, { beganAt, hasRecovered, readAgain });
   }
   interpreter.markPhase('final-reads', mark);
   observations.startPhase();
   const keys = observations.keys();
   await interpreter.interpret(finalReads(keys), signal);
+  if (retriesKeys) {
+    const readAgain = async (keysToRead: readonly Key[]): Promise<void> => {
+      if (pooled) await readKeysAtEveryNode(atNodes, keysToRead);
+    };
+    if (pooled) renewSessions(run);
+    await readAgain(keys.toReversed());
+    return checkFinalKeys(run, { beganAt, hasRecovered, readAgain });
+  }
   if (!pooled) return;
-  renew();
+  renewSessions(run);
   // The newest keys come first, because the time is limited. A node that refuses a read is not read
   // again.
   const untilRefused = (keysToRead: readonly Key[]) =>
@@ -73,7 +89,6 @@ interface ConvergenceOptions {
   /** The fields that every mark `final-reads` has. */
   readonly mark: object;
   readonly anyOrder: boolean | undefined;
-  readonly renew: () => void;
 }
 
 /**
@@ -81,10 +96,11 @@ interface ConvergenceOptions {
  * (`calm.agreeWithinSeconds`), the first round starts after that time, and a mark records its end.
  */
 async function runConvergenceReads(
-  { plan, rules, resolved, cluster, calm, interpreter, observations, signal }: ActiveRun,
+  run: ActiveRun,
   atNodes: NodeReadOptions,
-  { mark, anyOrder, renew }: ConvergenceOptions,
+  { mark, anyOrder }: ConvergenceOptions,
 ): Promise<void> {
+  const { plan, rules, resolved, cluster, calm, interpreter, observations, signal } = run;
   const boundSeconds = plan.recoveryBoundSeconds;
   const { withoutClients } = resolved.system;
   const afterSeconds = calm.agreeWithinSeconds;
@@ -98,7 +114,7 @@ async function runConvergenceReads(
     ...(withoutClients === undefined ? {} : { withoutClients }),
     ...mark,
   });
-  if (resolved.system.sessions.pooled) renew();
+  if (resolved.system.sessions.pooled) renewSessions(run);
   const { clock } = cluster;
   const onFirstRound = (): void => {
     if (afterSeconds === undefined || signal.aborted) return;

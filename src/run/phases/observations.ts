@@ -4,13 +4,17 @@
  * the faults. Its size is bounded by the number of keys and threads.
  */
 import { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
+import { KeyOutcomes } from '../../../checkers/availability/key-outcomes.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
-import { type Entry, isClient, type Key } from '../../core/history/entry.ts';
+import { type Entry, isClient, isNemesis, type Key } from '../../core/history/entry.ts';
+import type { Rules } from '../../core/model/rules.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { Backlog } from './backlog.ts';
 
 export interface Observations {
   readonly backlog: Backlog;
+  /** Empty unless the workload reads every key at the end. */
+  readonly outcomes: KeyOutcomes;
   note(entry: Entry): void;
   /** Resets the set of threads that have had an `ok`. */
   startPhase(): void;
@@ -23,22 +27,30 @@ export interface Observations {
   collectInto(entries: Entry[] | undefined): void;
   /** Starts to compare operations with the baseline recorded so far. */
   startRecovery(threads: number): RecoveryProgress;
+  /** Whether all these threads have worked since `startRecovery`. */
+  hasRecovered(threads: number): boolean;
+  hadFaults(): boolean;
 }
 
-export function trackObservations(workload: Workload): Observations {
+export function trackObservations(workload: Workload, rules?: Rules): Observations {
   const keys = new Set<Key>();
   let processesWithOk = new Set<number>();
   let collected: Entry[] | undefined;
-  const baseline = new RecoveryBaseline();
+  const baseline = new RecoveryBaseline(rules);
   let recovery: RecoveryProgress | undefined;
   let invoked = 0;
   let timedOut = 0;
   const backlog = new Backlog();
+  const outcomes = new KeyOutcomes();
+  let hadFaults = false;
   return {
     backlog,
+    outcomes,
     note(entry) {
       (recovery ?? baseline).note(entry);
       const { process, type, key } = entry;
+      if (workload.readsEveryKey) outcomes.note(entry);
+      hadFaults ||= isNemesis(process) && entry.f === 'start';
       if (!isClient(process)) return;
       backlog.note(entry);
       if (key !== undefined) keys.add(key);
@@ -55,5 +67,8 @@ export function trackObservations(workload: Workload): Observations {
     mostTimedOut: () => 2 * timedOut > invoked,
     collectInto: (entries) => void (collected = entries),
     startRecovery: (threads) => (recovery = new RecoveryProgress(baseline, threads)),
+    hasRecovered: (threads) =>
+      Array.from({ length: threads }).every((_, thread) => recovery?.isRecovered(thread) === true),
+    hadFaults: () => hadFaults,
   };
 }

@@ -96,6 +96,7 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
 /** Notes that limit what a valid run has shown, by the type of their finding. */
 const caveats = {
   'no-failover': 'no leader was replaced',
+  'keys-not-read': 'some keys were not read at the end',
   'wide-bounds': "the counter's bounds were too wide to show a duplicate",
 };
 

@@ -79,6 +79,8 @@ const phasesOf: Readonly<Record<string, readonly [begin: string, end: string]>> 
 const typesWithSpan = new Set([
   'stall',
   'retry-storm',
+  'unreadable-key',
+  'unwritable-key',
   'slow-response',
   'too-many-failures',
   'first-reads-differ',

@@ -1,0 +1,198 @@
+/**
+ * Finds keys that can no longer be read or written although the system has recovered. Recovery is
+ * tested on other keys, and no safety check objects to an operation that failed.
+ *
+ * A failure alone proves little: a follower refuses, a lock expires, an election interrupts. So the
+ * run retries such keys (`src/run/phases/key-retries.ts`). A key is stuck if it failed at every
+ * node, round after round until the recovery bound had passed, while another key worked.
+ */
+import { faultTimeline } from '../../src/core/faults/timeline.ts';
+import {
+  combine,
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+  type Verdict,
+} from '../../src/core/findings/verdict.ts';
+import { type Entry, type Key, phaseProcess } from '../../src/core/history/entry.ts';
+import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import {
+  finalWrites,
+  type KeyAccess,
+  keysRetried,
+  retryRoundsMin,
+} from '../../src/core/model/key-retries.ts';
+import { nsPerSecond } from '../../src/core/time.ts';
+import { share, shownList } from '../claims/shown.ts';
+import { isMisdirected, isRefusal } from './error-classes.ts';
+import { type KeyFailure, KeyOutcomes } from './key-outcomes.ts';
+import { errorOf } from './last-failures.ts';
+import type { Liveness } from './liveness.ts';
+import { fieldOf, numberInMark } from './marks.ts';
+import { shortTimeoutIn } from './short-timeout.ts';
+
+/** The type of the note that counts the keys which no final read returned. */
+export const keysNotRead = 'keys-not-read';
+
+/** Keys that still failed when their retries reached the bound. */
+interface FailingKeys {
+  readonly access: KeyAccess;
+  /** The key that has failed for longest comes first. */
+  readonly failures: readonly (KeyFailure & { readonly key: Key })[];
+  readonly keysInAll: number;
+  /** Whether other keys worked meanwhile. */
+  readonly isProven: boolean;
+  readonly boundSeconds: number;
+  readonly toNs: number;
+}
+
+/** Reads the history only if the run had to retry a key. */
+export function stuckKeysIn(marks: readonly Entry[], history: HistoryEntries): Liveness {
+  if (!marks.some(isRound)) return { verdict: valid, problems: [], findings: [] };
+  const outcomes = new KeyOutcomes();
+  const failing: FailingKeys[] = [];
+  let rounds: Entry[] = [];
+  let beganAt = -1;
+  for (const entry of eachEntry(history)) {
+    outcomes.note(entry);
+    if (entry.process === phaseProcess && seriesStarts.has(entry.f)) {
+      rounds = [];
+      beganAt = entry.index;
+    }
+    if (!isRound(entry)) continue;
+    rounds.push(entry);
+    const found = failingAtBound(rounds, beganAt, outcomes);
+    if (found !== undefined) failing.push(found);
+  }
+  const judged = failing.map((each) => judge(each, marks, history));
+  return {
+    verdict: combine(judged.map(({ verdict }) => verdict)),
+    problems: judged
+      .filter(({ verdict }) => verdict !== valid)
+      .map(({ finding }) => finding.summary),
+    findings: [...judged.map(({ finding }) => finding), ...unreadNotes(marks, outcomes)],
+  };
+}
+
+/** Each of these marks may be followed by a series of rounds. */
+const seriesStarts = new Set(['final-reads', finalWrites]);
+
+const isRound = ({ process, f }: Entry): boolean => process === phaseProcess && f === keysRetried;
+
+const keysOf = (round: Entry): readonly unknown[] => [fieldOf(round, 'keys')].flat();
+
+/** Undefined unless the last of these rounds reached the bound with a key that failed. */
+function failingAtBound(
+  rounds: readonly Entry[],
+  beganAt: number,
+  outcomes: KeyOutcomes,
+): FailingKeys | undefined {
+  const last = rounds.at(-1)!;
+  const boundSeconds = numberInMark(last, 'boundSeconds');
+  if (boundSeconds === undefined) return undefined;
+  const access = fieldOf(last, 'access') === 'write' ? 'write' : 'read';
+  const failedEverywhere = new Set(keysOf(last));
+  const all = outcomes.readableKeys();
+  const failures = all
+    .filter((key) => !outcomes.wasServed(key, access, beganAt))
+    .flatMap((key) => {
+      const recent = outcomes
+        .failuresOf(key, access)
+        .filter(({ lastInvoke }) => lastInvoke.index > beganAt);
+      // If a key was tried only at followers, their refusals say nothing about it.
+      const failure =
+        recent.findLast(({ lastCompletion }) => !isMisdirected(lastCompletion)) ??
+        (failedEverywhere.has(key) ? recent.at(-1) : undefined);
+      return failure === undefined ? [] : [{ ...failure, key }];
+    })
+    .toSorted((a, b) => a.firstInvoke.index - b.firstInvoke.index);
+  const suspects = failures.filter(({ key }) => failedEverywhere.has(key));
+  if (suspects.length === 0) return undefined;
+  const proofs = rounds.filter((round) => fieldOf(round, 'othersWorked') === true);
+  const failedOften = ({ key }: { readonly key: Key }): boolean =>
+    proofs.filter((round) => keysOf(round).includes(key)).length >= retryRoundsMin;
+  const isProven = proofs.includes(last) && suspects.some(failedOften);
+  return { access, failures, keysInAll: all.length, isProven, boundSeconds, toNs: last.timeNs };
+}
+
+function judge(
+  failing: FailingKeys,
+  marks: readonly Entry[],
+  history: HistoryEntries,
+): { readonly verdict: Verdict; readonly finding: Finding } {
+  const finding = findingOf(failing);
+  const asNote = (reason: string): Finding => ({
+    ...finding,
+    kind: 'note',
+    summary: `${finding.summary}; ${reason}`,
+  });
+  const completions = failing.failures.map(({ lastCompletion }) => lastCompletion);
+  const excuse = excuseFor(completions, marks);
+  if (excuse !== undefined)
+    return { verdict: valid, finding: { ...asNote(excuse), warning: true } };
+  if (!failing.isProven)
+    return { verdict: unknown('undecided'), finding: asNote('no other key kept working either') };
+  const timeout = shortTimeoutIn(marks, history);
+  if (timeout !== undefined && completions.every((each) => timeout.explains(each)))
+    return { verdict: unknown('undecided'), finding: asNote(timeout.summary) };
+  return { verdict: invalid('liveness'), finding: { ...finding, story: storyOf(failing) } };
+}
+
+/** Why a correct system may fail like this for good, if it may. */
+function excuseFor(completions: readonly Entry[], marks: readonly Entry[]): string | undefined {
+  const wasDamaged = faultTimeline(marks).some(
+    ({ family, outcome, miss }) => family === 'disk-damage' && outcome !== 'skipped' && !miss,
+  );
+  if (wasDamaged) return 'a store may refuse data that disk-damage has destroyed';
+  const recover = marks.find(({ process, f }) => process === phaseProcess && f === 'recover');
+  return recover && fieldOf(recover, 'refusalsMayLast') === true && completions.every(isRefusal)
+    ? "the workload's own rules may allow that"
+    : undefined;
+}
+
+function findingOf({ access, failures, keysInAll, boundSeconds, toNs }: FailingKeys): Finding {
+  const { key, lastCompletion } = failures[0]!;
+  const listed = failures.slice(0, keysListedMax);
+  const subject = share(failures.length, keysInAll, 'key');
+  const example = `${failures.length > 1 ? 'for example' : 'namely'} key ${key}`;
+  return {
+    type: access === 'read' ? 'unreadable-key' : 'unwritable-key',
+    kind: 'liveness',
+    summary: `${subject} could not be ${participles[access]} for ${boundSeconds} s after recovery, ${example}: ${errorOf(lastCompletion)}`,
+    // A sweep blames the step of the first entry.
+    entries: [
+      ...new Set(listed.flatMap((each) => [each.firstInvoke.index, each.lastInvoke.index])),
+    ],
+    details: {
+      count: failures.length,
+      keys: listed.map((each) => each.key),
+      fromNs: toNs - boundSeconds * nsPerSecond,
+      toNs,
+    },
+  };
+}
+
+function storyOf({ access, failures }: FailingKeys): string[] {
+  const { key, firstInvoke } = failures[0]!;
+  const seconds = (firstInvoke.timeNs / nsPerSecond).toFixed(1);
+  return [
+    `Key ${key} first failed like this at ${seconds} s, and no later ${access} of it succeeded.`,
+    `The retries went to every node, and other keys were ${participles[access]} meanwhile.`,
+  ];
+}
+
+/** A write that one of these keys has lost may go unnoticed. */
+function unreadNotes(marks: readonly Entry[], outcomes: KeyOutcomes): Finding[] {
+  const mark = marks.find(({ process, f }) => process === phaseProcess && f === 'final-reads');
+  if (mark === undefined) return [];
+  const all = outcomes.readableKeys();
+  const unread = all.filter((key) => !outcomes.wasServed(key, 'read', mark.index));
+  if (unread.length === 0) return [];
+  const summary = `no final read returned ${share(unread.length, all.length, 'key')} (${shownList(unread)})`;
+  const details = { count: unread.length, keys: unread.slice(0, keysListedMax) };
+  return [{ type: keysNotRead, kind: 'note', summary, entries: [], details }];
+}
+
+const participles = { read: 'read', write: 'written' } as const;
+const keysListedMax = 25;
