@@ -40,3 +40,13 @@ test('a node must list the nodes of its own role, and no others', async () => {
   expect((await check(load, final, ...answer(1, 'n1'))).verdict.verdict).toBe('valid');
   expect((await check(load, final, ...answer(1, 'n2'))).verdict.verdict).toBe('invalid');
 });
+
+test.each([
+  ['read-unanswered', 'unknown'],
+  ['not-leader', 'valid'],
+])('a node whose final read ends in %s leaves the verdict %s', async (error, expected) => {
+  const [invoke, completion] = answer(2);
+  const failure = { ...completion!, type: 'fail', error } as const;
+  const { verdict } = await check(final, ...answer(1, 'n1', 'n2'), invoke!, failure);
+  expect(verdict.verdict).toBe(expected);
+});

@@ -4,7 +4,7 @@
  * It checks the last results of the final reads, and none under load. Nodes that agree may all be
  * wrong, which the checker `converged` does not detect.
  */
-import { phaseProcess } from '../src/core/history/entry.ts';
+import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
 import {
   type Finding,
   invalid,
@@ -12,8 +12,9 @@ import {
   valid,
   type Verdict,
 } from '../src/core/findings/verdict.ts';
+import { isMisdirected, isResponse } from './availability/error-classes.ts';
 import { rolesIn } from './availability/roles.ts';
-import { finalResultsIn, type LastResult } from './converged/last-results.ts';
+import { finalReadsIn, finalResultsIn, type LastResult } from './converged/last-results.ts';
 import type { NamedChecker } from './spec.ts';
 import { nodeExited } from './exit-marks.ts';
 
@@ -43,11 +44,24 @@ export const members: NamedChecker = {
     const findings = results.flatMap((result) =>
       findingsOf(result, roles.find((role) => role.nodes.includes(result.node))?.nodes ?? all),
     );
-    return findings.length === 0
+    if (findings.length > 0) return resultOf(invalid('liveness'), findings[0]!.summary, findings);
+    const silent = failedNodes(entries).filter(
+      (node) => !results.some((each) => each.node === node),
+    );
+    return silent.length === 0
       ? resultOf(valid, `all ${results.length} nodes listed all members`)
-      : resultOf(invalid('liveness'), findings[0]!.summary, findings);
+      : resultOf(unknown('undecided'), `no list of members was read from ${silent.join(', ')}`);
   },
 };
+
+/** The nodes at which a final read failed, other than by a refusal such as a follower's. */
+function failedNodes(entries: readonly Entry[]): string[] {
+  const final = new Set(finalReadsIn(entries).map(({ completeIndex }) => completeIndex));
+  const failures = entries.filter(
+    (entry) => final.has(entry.index) && !isResponse(entry) && !isMisdirected(entry),
+  );
+  return [...new Set(failures.flatMap(({ node }) => node ?? []))];
+}
 
 function findingsOf({ node, value, entry }: LastResult, nodes: readonly string[]): Finding[] {
   const missing = nodes.filter((each) => !(value as readonly string[]).includes(each));

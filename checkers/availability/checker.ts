@@ -17,6 +17,7 @@ import type { NamedChecker } from '../spec.ts';
 import { blockedCallNotes } from './blocked-calls.ts';
 import { brokenRequestNotes } from './broken-requests.ts';
 import { countOutcomes, type OperationCounts, mostOften, type OutcomeCounts } from './counts.ts';
+import { failedFinalReads } from './failed-final-reads.ts';
 import { failoverNotes } from './failover.ts';
 import { faultCoverage, type FaultCoverage } from './fault-coverage.ts';
 import { idleNotes } from './idle-nemeses.ts';
@@ -67,6 +68,7 @@ export const availability: NamedChecker = {
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
     const keys = stuckKeysIn(marks, history);
+    const finalReads = failedFinalReads(marks, history);
     const notes = [...failoverNotes(marks, nodes), ...idleNotes(isSweep ? [] : faults.idle)];
     const requestNotes = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
     // A note if the clients were refused after healing by followers, or for lack of stock.
@@ -75,6 +77,7 @@ export const availability: NamedChecker = {
     const problems = [
       ...liveness.problems,
       ...keys.problems,
+      ...finalReads.problems,
       isSettled ? undefined : settlement?.summary,
       vacuousReason,
     ].filter((problem) => problem !== undefined);
@@ -93,12 +96,14 @@ export const availability: NamedChecker = {
         vacuousReason === undefined ? valid : unknown('vacuous'),
         liveness.verdict,
         keys.verdict,
+        finalReads.verdict,
         settlement?.verdict ?? valid,
       ]),
       summary: parts.filter((part) => part !== undefined).join('; '),
       findings: [
         ...liveness.findings,
         ...keys.findings,
+        ...finalReads.findings,
         ...(settlement?.findings ?? []),
         ...requestNotes,
         ...retryStormNotes(marks),

@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { nodeIds } from '../../src/core/model/ids.ts';
+import { defaultBudget } from '../../src/core/seams/checker.ts';
 import type { RecordedEntry } from '../check-history.ts';
+import { inputOf } from '../input.fixture.ts';
+import { availability } from './checker.ts';
 import { at, check, client, nemesis, phase, times, verdict } from './history.fixture.ts';
 
 type Entries = readonly RecordedEntry[];
@@ -216,4 +220,40 @@ test.each([
   const alone = later === 'served' ? served(1) : timeout;
   const trials = [readsOnly(0, 'info', error), timeout, phase('draining', { threads: [1] }), alone];
   expect(await verdict(run({ trials }))).toBe(expected);
+});
+
+const leads = (node: number): Entries => at(`n${node}`, served(node - 1));
+const refuses = (node: number, error = 'no-leader'): Entries =>
+  at(
+    `n${node}`,
+    ['write', 'read'].flatMap((f) => client(node - 1, f, 'fail', error)),
+  );
+
+describe('a node that returns no-leader after healing', () => {
+  const leaderOnly = { calm: [...leads(1), ...refuses(2)], faulty: leads(1) };
+
+  test('is a follower if healthy followers did so too, whichever node leads', async () => {
+    const result = await check(run({ ...leaderOnly, trials: [refuses(1), leads(2)] }));
+    expect(result.verdict.verdict).toBe('valid');
+    expect(result.findings).toMatchObject([{ type: 'clients-stay-at-followers', warning: true }]);
+  });
+
+  const both = [...leads(1), ...leads(2)];
+  test.each([
+    ['no node leads', { trials: [refuses(1), refuses(2)] }],
+    ['it also stops responding', { trials: [leads(1), refuses(2), refuses(2, 'not-connected')] }],
+    ['healthy followers served clients', { calm: both }],
+    ['it only joined late', { faulty: times(3, both) }],
+    ['two other nodes served clients', { calm: [...leads(3), ...times(9, leaderOnly.calm)] }],
+  ])('has not recovered if %s', async (_, changes) => {
+    const entries = run({ ...leaderOnly, trials: [leads(1), refuses(2)], ...changes });
+    expect(await verdict(entries)).toBe('invalid (liveness)');
+  });
+
+  test('proves nothing if no client was at the node that may lead', async () => {
+    const entries = run({ ...leaderOnly, trials: [refuses(1), refuses(2)] });
+    const result = await availability.check(inputOf(entries, nodeIds(3)), defaultBudget);
+    expect(result.verdict.verdict).toBe('unknown');
+    expect(result.summary).toMatch(/no client tried n3.*not-leader/);
+  });
 });

@@ -28,7 +28,7 @@ import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 export function recoveryOf(
   marks: readonly Entry[],
   history: HistoryEntries,
-  nodes: readonly string[],
+  nodes: readonly string[] = [],
 ): Recovery {
   const clientNodes = rolesIn(marks, nodes).flatMap((role) =>
     role.servesClients ? role.nodes : [],

@@ -31,6 +31,8 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   const differs = (results: Parameters<typeof compareNodeResults>[0]): boolean =>
     !['alike', 'reordered'].includes(compareNodeResults(results, anyOrder));
   const differing = objects.findLast(({ results }) => differs(results));
+  if (objects.every(({ results }) => results.length < 2))
+    return ['the first reads were not compared, because no two nodes served the same one'];
   if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
   // Show the first node's result and one that differs from it.
   const [one] = differing.results as [(typeof differing.results)[number]];

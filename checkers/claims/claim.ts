@@ -43,6 +43,7 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
       const resultSoFar = (): CheckResult =>
         claimResultOf(claim, judged, objects.length, {
           lacksFinalReads: ending.lacksFinalReads,
+          unreadKeys: ending.unreadKeysIn(operations),
           stepStarts: stepSpans(marksIn(history)).map(({ from }) => from),
         });
       let isViolated = false;

@@ -16,7 +16,7 @@ export interface HistoryEnding {
   /** The index of the mark `final-reads`, if the run got that far. */
   readonly finalReadsFrom: number | undefined;
   /** The index of the mark `final-writes`. Nothing reads the writes that follow it. */
-  readonly finalWritesFrom?: number | undefined;
+  readonly finalWritesFrom: number | undefined;
   /** The run got as far as recovery, but not to its final reads. */
   readonly lacksFinalReads: boolean;
   /** The run repeated its final reads until the nodes agreed, which `converged` judges. */
@@ -26,6 +26,8 @@ export interface HistoryEnding {
    * nodes are not recorded. Undefined for a history with neither phases nor `final?` flags.
    */
   finalReadsIn(operations: readonly Operation[]): Operation[] | undefined;
+  /** The number of keys among these operations whose final reads all failed. */
+  unreadKeysIn(operations: readonly Operation[]): number;
 }
 
 export function historyEndingOf(history: History): HistoryEnding {
@@ -46,6 +48,11 @@ export function historyEndingOf(history: History): HistoryEnding {
     finalWritesFrom: phases.find(({ f }) => f === finalWrites)?.index,
     lacksFinalReads: mark === undefined && phases.some(({ f }) => f === 'settle'),
     awaitsAgreement: mark !== undefined && numberInMark(mark, 'agreeWithinSeconds') !== undefined,
+    unreadKeysIn(operations) {
+      const byKey = Map.groupBy(operations.filter(isFinal), ({ key }) => key);
+      return [...byKey.values()].filter((reads) => reads.every(({ outcome }) => outcome !== 'ok'))
+        .length;
+    },
     finalReadsIn(operations) {
       if (phases.length === 0 && flaggedFinal === undefined) return undefined;
       const reads = operations.filter(

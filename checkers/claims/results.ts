@@ -16,7 +16,7 @@ import {
 } from '../../src/core/findings/verdict.ts';
 import type { Claim, Figures, ClaimJudgement } from './definition.ts';
 import { note } from './findings.ts';
-import { share } from './shown.ts';
+import { counted, share } from './shown.ts';
 
 export interface JudgedObject {
   readonly key: Key | undefined;
@@ -26,6 +26,8 @@ export interface JudgedObject {
 /** What the marks of a history say about its run. */
 export interface RunShape {
   readonly lacksFinalReads: boolean;
+  /** The number of keys whose final reads all failed. */
+  readonly unreadKeys: number;
   /** The history index at which each step of a sweep begins. */
   readonly stepStarts: readonly number[];
 }
@@ -38,7 +40,7 @@ export function claimResultOf(
   { name, held, caveats, violated, unread }: Claim,
   judged: readonly JudgedObject[],
   count: number,
-  { lacksFinalReads, stepStarts }: RunShape,
+  { lacksFinalReads, unreadKeys, stepStarts }: RunShape,
 ): CheckResult {
   const findings = earliestFirst(judged.flatMap(keyedFindings));
   const violations = findings.filter(({ kind }) => kind !== 'note');
@@ -76,8 +78,15 @@ export function claimResultOf(
     vacuous.length > 0
       ? `; ${grouped(vacuous.length)} of ${grouped(count)} keys could not be judged`
       : '';
+  const unreadNote =
+    unreadKeys > 0 ? `; the final reads of ${counted(unreadKeys, 'key')} failed` : '';
   const notes = [...result.findings, ...(caveats?.(figures) ?? [])];
-  return { ...result, findings: notes, verdict: valid, summary: `${held(figures)}${unjudgedNote}` };
+  return {
+    ...result,
+    findings: notes,
+    verdict: valid,
+    summary: `${held(figures)}${unjudgedNote}${unreadNote}`,
+  };
 
   /** Returns the count of violations with one example, or the only violation. */
   function headline([first, ...others]: readonly Finding[]): string {

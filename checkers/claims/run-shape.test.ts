@@ -45,3 +45,17 @@ test('each step of a sweep keeps a violation, however many came before', async (
   expect(findings).toHaveLength(6);
   expect(findings.at(-1)!.entries[0]).toBeGreaterThan(first.length);
 });
+
+test('a result says that the final reads of a key failed', async () => {
+  const [invoke] = done('read', null);
+  const ending = [mark('final-reads'), invoke!, { ...invoke!, type: 'fail' } as const];
+  const { summary } = await check('set-full', [...halfRead, ...ending]);
+  expect(summary).toBe('1 element stable, 1 never read; the final reads of 1 key failed');
+});
+
+test('a final write is not an element that was never read', async () => {
+  const reads = [mark('final-reads'), ...done('read', null, [1, 2])];
+  const writes = [mark('final-writes'), ...done('add', 3)];
+  const { summary } = await check('set-full', [...halfRead, ...reads, ...writes]);
+  expect(summary).toBe('2 elements stable, 0 never read');
+});

@@ -160,3 +160,18 @@ describe('a node that serves no final read', () => {
     expect(await verdictWith(true)).toBe('unknown');
   });
 });
+
+describe('after final reads that agree', () => {
+  const agreed = [mark('final-reads'), read(1, 5), read(2, 5), read(3, 5)];
+
+  test('the final writes are not compared', async () => {
+    const { verdict } = await check([...agreed, mark('final-writes'), write(1, 6)]);
+    expect(verdict.verdict).toBe('valid');
+  });
+
+  test('a key that no node returned is counted', async () => {
+    const [invoke] = read(1, null, 9);
+    const { summary } = await check([...agreed, [invoke!, { ...invoke!, type: 'fail' }]]);
+    expect(summary).toContain('no node returned 1 other key');
+  });
+});

@@ -45,11 +45,13 @@ export function convergedFrom(options: RawCheckerOptions): NamedChecker {
         agreement: compareNodeResults(object.results, anyOrder),
       }));
       const responders = new Set(objects.flatMap(({ results }) => results.map(({ node }) => node)));
+      const reads = finalReadsIn(entries);
       const found: FinalReadSummary = {
         objects,
         silent: silentNodes(objects, nodes.length > 0 ? servingAmong(nodes, entries) : responders),
         responders: [...responders],
-        allGotResponses: finalReadsIn(entries).every(gotResponse),
+        allGotResponses: reads.every(gotResponse),
+        unreadKeys: keysOf(reads).difference(keysOf(objects)).size,
         wasCutShort: wasCutShort(entries),
         objectsThatAre: (wanted) =>
           compared.filter(({ agreement }) => agreement === wanted).map(({ object }) => object),
@@ -66,7 +68,11 @@ export function convergedFrom(options: RawCheckerOptions): NamedChecker {
 const gotResponse = ({ outcome: type, error }: Operation): boolean =>
   isResponse({ type, ...(error === undefined ? {} : { error }) }) || error === 'not-leader';
 
+const keysOf = (items: readonly Pick<Operation, 'key'>[]) => new Set(items.map(({ key }) => key));
+
 interface FinalReadSummary {
+  /** The number of keys whose final reads failed at every node. */
+  readonly unreadKeys: number;
   readonly objects: readonly ReadObject[];
   readonly responders: readonly NodeId[];
   /** Nodes that did not respond for every object. */
@@ -122,9 +128,11 @@ function judge(found: FinalReadSummary): Judged {
     );
   if (silent.length > 0)
     return result(unknown('undecided'), `${silent.join(', ')} did not respond to all final reads`);
+  const unread =
+    found.unreadKeys > 0 ? `; no node returned ${counted(found.unreadKeys, 'other key')}` : '';
   return result(
     valid,
-    `at the end all ${responders.length} nodes returned the same results for ${counted(objects.length, 'object')}`,
+    `at the end all ${responders.length} nodes returned the same results for ${counted(objects.length, 'object')}${unread}`,
   );
 }
 

@@ -52,3 +52,17 @@ test('a watch that repeatedly receives events of other revisions has not receive
   expect(await verdict(...atEnd, ...written, ...answers(3))).toBe('invalid (liveness)');
   expect(await verdict(...atEnd, ...written, ...answers(7))).toBe('valid');
 });
+
+const failed = (error: string, ...times: number[]): RecordedEntry[] =>
+  times.flatMap((atSeconds) => {
+    const [invoke] = performed({ process: 1, f: 'watch', value: { from: 7 } }, atSeconds, []);
+    return [invoke!, { ...invoke!, type: 'fail', error }];
+  });
+
+test.each([
+  ['beyond the bound', 'invalid (liveness)', failed('read-unanswered', 2, 4, 7)],
+  ['within the bound', 'valid', failed('read-unanswered', 2, 3, 4)],
+  ['at a follower', 'valid', failed('no-leader', 2, 4, 7)],
+])('a watch that fails %s while another works is %s', async (_, expected, failures) => {
+  expect(await verdict(...atEnd, ...written, ...watched(1, 8), ...failures)).toBe(expected);
+});

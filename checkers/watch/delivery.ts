@@ -3,8 +3,8 @@
  * new event in time.
  *
  * It checks the end of a dsp run, in which clients write and wait for the events. A response
- * without events means that the watch had none. The time limit is the run's recovery bound. Watches
- * that do not respond at all are not detected.
+ * without events means that the watch had none. The time limit is the run's recovery bound. A watch
+ * that only fails for that long is late too.
  */
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess, type ProcessId } from '../../src/core/history/entry.ts';
@@ -14,6 +14,7 @@ import { numberInMark } from '../availability/marks.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compactedIn } from './events.ts';
+import { failingWatches } from './failing-watches.ts';
 
 const checker = 'watch-delivery';
 /** The default if a run does not specify its recovery time. */
@@ -29,10 +30,11 @@ export const watchDelivery: NamedChecker = {
     const recovery = marks.findLast(({ f }) => f === 'recover');
     const boundSeconds =
       (recovery && numberInMark(recovery, 'boundSeconds')) ?? boundSecondsDefault;
-    const { responses, findings } = judge(
-      last === undefined ? [] : eachEntry(history).filter(({ index }) => index > last.index),
-      boundSeconds,
-    );
+    const threads = (recovery && numberInMark(recovery, 'threads')) ?? Infinity;
+    const finalEntries = () =>
+      last === undefined ? [] : eachEntry(history).filter(({ index }) => index > last.index);
+    const { responses, findings: late } = judge(finalEntries(), boundSeconds);
+    const findings = [...late, ...failingWatches(finalEntries(), threads, boundSeconds)];
     const [first] = findings;
     if (first !== undefined)
       return { checker, verdict: invalid('liveness'), summary: first.summary, findings };

@@ -59,8 +59,8 @@ export interface WorkloadDefinition<
   /** The function that reads everything at the end, with the value null [none]. */
   readonly finalRead?: NoInfer<Operation>['f'];
   /**
-   * A write that a healthy system accepts for any key, with `n` as a unique value [none]. It follows
-   * the final reads, to find keys that can no longer be written. Needs keys and `finalRead`.
+   * A write that a healthy system accepts for any key, with `n` as a unique value [none]. It
+   * follows the final reads, to find keys that refuse writes for good. Needs keys and `finalRead`.
    */
   finalWrite?(n: number): NoInfer<Operation>;
   /**

@@ -65,6 +65,12 @@ describe('a custom workload', () => {
     expect(new Set(values).size).toBe(values.length);
   });
 
+  test('writes to a given key with finalWrite, which needs finalRead', () => {
+    const fields = { finalWrite: (value: number) => ({ f: 'add', value }) };
+    expect(made(fields).finalWrite?.(7, 99)).toEqual({ f: 'add', key: 7, value: 99 });
+    expect(() => made({ ...fields, finalRead: undefined })).toThrow('finalWrite needs');
+  });
+
   test('reads every key at the end if it defines finalRead', () => {
     const reads = asked(made().finalReads(context, [7, 8]));
     expect(reads.map(({ f, key }) => [f, key])).toContainEqual(['read', 8]);

@@ -6,6 +6,9 @@ export type KeyAccess = 'read' | 'write';
 /** The `f` of the mark that ends the final reads. Only the final writes follow it. */
 export const finalWrites = 'final-writes';
 
+/** The `f` of the mark for final reads without keys, of which none succeeded within the bound. */
+export const finalReadsFailed = 'final-reads-failed';
+
 /** The `f` of the mark after each round of retries. Its value is a `RetryRound`. */
 export const keysRetried = 'keys-retried';
 

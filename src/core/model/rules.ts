@@ -51,6 +51,7 @@ const introducedIn = {
   separatesFirst: 14, // The first partition leaves no path between its sides.
   provesSteps: 14, // A cluster's sweep awaits the condition of each step, and audits the data.
   retriesKeys: 14, // Keys whose final read or last write failed are retried at every node.
+  repollsHeld: 14, // A node that misses the poll of what it holds is polled again.
   followersMayRefuse: 14, // Recovery accepts `no-leader` if healthy followers returned it too.
 };
 

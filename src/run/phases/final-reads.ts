@@ -7,6 +7,7 @@
  * node. dsp's own nodes forward requests to their leader from any session.
  */
 import { firstReadsDone } from '../../core/model/calm.ts';
+import { finalReadsFailed } from '../../core/model/key-retries.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { present } from '../../core/data/present.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
@@ -69,13 +70,30 @@ export async function runFinalReads(run: ActiveRun, hadRecoverPhase: boolean): P
     await readAgain(keys.toReversed());
     return checkFinalKeys(run, { beganAt, hasRecovered, readAgain });
   }
-  if (!pooled) return;
-  renewSessions(run);
   // The newest keys come first, because the time is limited. A node that refuses a read is not read
   // again.
   const untilRefused = (keysToRead: readonly Key[]) =>
     untilCompletion(({ type }) => type !== 'ok', finalReads(keysToRead));
-  await readAtEveryNode({ ...atNodes, finalReads: untilRefused }, keys.toReversed());
+  const readOnNewSessions = () => {
+    renewSessions(run);
+    return readAtEveryNode({ ...atNodes, finalReads: untilRefused }, keys.toReversed());
+  };
+  if (pooled) await readOnNewSessions();
+  if (rules.retriesKeys && hasRecovered && observations.allFailed())
+    await repeatUntilRead(run, readOnNewSessions);
+}
+
+const repeatPauseSeconds = 0.5;
+
+/** Repeats final reads that cannot be retried key by key, until one succeeds in time. */
+async function repeatUntilRead(run: ActiveRun, read: () => Promise<unknown>): Promise<void> {
+  const { plan, cluster, interpreter, observations, signal } = run;
+  const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
+  while (observations.allFailed() && !signal.aborted) {
+    if (cluster.clock.now() >= deadlineNs) return interpreter.note(finalReadsFailed);
+    await sleep(cluster.clock, repeatPauseSeconds * nsPerSecond);
+    await read();
+  }
 }
 
 /** Deprecated fields of the mark, which users' scripts read. Checkers read them from `settle`. */

@@ -15,17 +15,26 @@ import type { ActiveRun } from './active-run.ts';
 /** Records the final counts as a mark, if there are any. */
 export async function recordHeldResources({
   plan,
+  rules,
   resolved,
   cluster,
   interpreter,
   signal,
 }: ActiveRun): Promise<void> {
   const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
-  const held = await pollHeldResources(cluster, deadlineNs, signal, resolved.system.held);
+  const held = await pollHeldResources(
+    cluster,
+    deadlineNs,
+    signal,
+    resolved.system.held,
+    rules.repollsHeld ? repollsMax : 0,
+  );
   if (Object.keys(held).length > 0 && !signal.aborted) interpreter.note(nodesHold, held);
 }
 
 const pollMs = 250;
+/** A node that misses one poll may be the one that leaks. */
+const repollsMax = 4;
 const countSecondsMax = 10;
 
 /**
@@ -38,8 +47,10 @@ export async function pollHeldResources(
   deadlineNs: number,
   signal: AbortSignal,
   counts: System['held'] = {},
+  repolls = 0,
 ): Promise<HeldByNodes> {
   const { clock, nodes } = cluster;
+  let repollsLeft = repolls;
   for (;;) {
     const statuses = await runningStatuses(nodes);
     const reports = statuses.flatMap(({ node, held }): [string, Record<string, Held>][] =>
@@ -58,7 +69,10 @@ export async function pollHeldResources(
     const allNodesRespond = statuses.length === nodes.ids.length;
     if (failure !== undefined && isPastDeadline && !leaks && allNodesRespond) throw failure;
     const isClean = !leaks && failure === undefined;
-    if (isClean || isPastDeadline || signal.aborted) return Object.fromEntries(reports);
+    const missesNode = isClean && reports.length > 0 && !allNodesRespond && repollsLeft > 0;
+    if (missesNode) repollsLeft -= 1;
+    if ((isClean && !missesNode) || isPastDeadline || signal.aborted)
+      return Object.fromEntries(reports);
     await sleep(clock, pollMs * nsPerMs);
   }
 }

@@ -21,6 +21,8 @@ export interface Observations {
   readonly keys: () => readonly Key[];
   /** The client threads that have had an `ok` in this phase. */
   threadsWithOk(threads: number): ReadonlySet<number>;
+  /** Whether this phase has had operations, and none succeeded. */
+  allFailed(): boolean;
   /** Whether more than half of the operations so far have timed out. */
   mostTimedOut(): boolean;
   /** Appends all later client entries to the list; undefined stops collecting. */
@@ -39,6 +41,7 @@ export function trackObservations(workload: Workload, rules?: Rules): Observatio
   const baseline = new RecoveryBaseline(rules);
   let recovery: RecoveryProgress | undefined;
   let invoked = 0;
+  let invokedBeforePhase = 0;
   let timedOut = 0;
   const backlog = new Backlog();
   const outcomes = new KeyOutcomes();
@@ -60,7 +63,11 @@ export function trackObservations(workload: Workload, rules?: Rules): Observatio
       else if (entry.error === 'timeout') timedOut++;
       collected?.push(entry);
     },
-    startPhase: () => void (processesWithOk = new Set()),
+    startPhase() {
+      processesWithOk = new Set();
+      invokedBeforePhase = invoked;
+    },
+    allFailed: () => invoked > invokedBeforePhase && processesWithOk.size === 0,
     keys: () => [...keys],
     // Thread t runs as process t, then t + n, t + 2n …
     threadsWithOk: (threads) => new Set([...processesWithOk].map((each) => each % threads)),

@@ -81,7 +81,9 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   const sweep = deciding.find(({ checker }) => checker === sweepName);
   if (sweep !== undefined)
-    return [sweep.summary, succeeded, ...unreachedEvents(findings)].join('; ');
+    return [sweep.summary, succeeded, ...unreadData(findings), ...unreachedEvents(findings)].join(
+      '; ',
+    );
   return [
     keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,
     ...faultsOf(plan.nemeses, counts),
@@ -89,6 +91,7 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
     ...Object.entries(caveats)
       .filter(([type]) => findings.some((finding) => finding.type === type))
       .map(([, caveat]) => caveat),
+    ...unreadData(findings),
     ...unreachedEvents(findings),
   ].join(', ');
 }
@@ -96,7 +99,6 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
 /** Notes that limit what a valid run has shown, by the type of their finding. */
 const caveats = {
   'no-failover': 'no leader was replaced',
-  'keys-not-read': 'some keys were not read at the end',
   'wide-bounds': "the counter's bounds were too wide to show a duplicate",
 };
 
@@ -122,6 +124,13 @@ function idleNemeses(findings: readonly Finding[]): readonly string[] {
     .map(({ details }) => String(fields(details)['nemesis']));
   return idle.length === 0 ? [] : [`none from ${idle.join(' or ')}`];
 }
+
+/** The clause that says what the final reads have missed. */
+const unreadData = (findings: readonly Finding[]): readonly string[] =>
+  findings
+    .filter(({ type }) => type === 'keys-not-read' || type === 'replica-not-read')
+    .slice(0, 1)
+    .map(({ summary }) => summary);
 
 /** The clause that names the declared events that never happened: `never reached: snapshot`. */
 const unreachedEvents = (findings: readonly Finding[]): readonly string[] =>

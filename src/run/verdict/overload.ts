@@ -81,6 +81,7 @@ const typesWithSpan = new Set([
   'retry-storm',
   'unreadable-key',
   'unwritable-key',
+  'failing-watch',
   'slow-response',
   'too-many-failures',
   'first-reads-differ',
