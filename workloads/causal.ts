@@ -69,7 +69,7 @@ export const causal = {
   readOf,
   overwriteOf,
   readsEveryKey: true,
-  finalWrite: (key, value) => ({ f: 'write', key, value }),
+  finalWrite: overwriteOf,
 
   client: (session) => ({
     read: ({ key }, signal) => session['get-with-time'](String(key), signal),

@@ -46,7 +46,7 @@ export const register = {
   readOf,
   overwriteOf,
   readsEveryKey: true,
-  finalWrite: (key, value) => ({ f: 'write', key, value }),
+  finalWrite: overwriteOf,
 
   client: registerClient,
 

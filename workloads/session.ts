@@ -37,7 +37,7 @@ export const session = {
   readOf,
   overwriteOf,
   readsEveryKey: true,
-  finalWrite: (key, value) => ({ f: 'write', key, value }),
+  finalWrite: overwriteOf,
 
   client: registerClient,
 

@@ -68,6 +68,8 @@ export const availability: NamedChecker = {
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
     const keys = stuckKeysIn(marks, history);
+    // Keys that fail in a system that hardly works add nothing to that reason.
+    const keysDecide = vacuousReason === undefined || keys.verdict.verdict === 'invalid';
     const finalReads = failedFinalReads(marks, history);
     const notes = [...failoverNotes(marks, nodes), ...idleNotes(isSweep ? [] : faults.idle)];
     const requestNotes = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
@@ -76,7 +78,7 @@ export const availability: NamedChecker = {
     const isSettled = settlement?.verdict.verdict === 'valid';
     const problems = [
       ...liveness.problems,
-      ...keys.problems,
+      ...(keysDecide ? keys.problems : []),
       ...finalReads.problems,
       isSettled ? undefined : settlement?.summary,
       vacuousReason,
@@ -95,7 +97,7 @@ export const availability: NamedChecker = {
       verdict: combine([
         vacuousReason === undefined ? valid : unknown('vacuous'),
         liveness.verdict,
-        keys.verdict,
+        keysDecide ? keys.verdict : valid,
         finalReads.verdict,
         settlement?.verdict ?? valid,
       ]),

@@ -75,6 +75,12 @@ export function stuckKeysIn(marks: readonly Entry[], history: HistoryEntries): L
   };
 }
 
+/**
+ * Other keys must have worked in this share of the rounds. In a system that fails most requests at
+ * random, some key fails every time by chance.
+ */
+const workingShareMin = 2 / 3;
+
 /** Each of these marks may be followed by a series of rounds. */
 const seriesStarts = new Set(['final-reads', finalWrites]);
 
@@ -112,7 +118,10 @@ function failingAtBound(
   const proofs = rounds.filter((round) => fieldOf(round, 'othersWorked') === true);
   const failedOften = ({ key }: { readonly key: Key }): boolean =>
     proofs.filter((round) => keysOf(round).includes(key)).length >= retryRoundsMin;
-  const isProven = proofs.includes(last) && suspects.some(failedOften);
+  const isProven =
+    proofs.includes(last) &&
+    proofs.length >= rounds.length * workingShareMin &&
+    suspects.some(failedOften);
   return { access, failures, keysInAll: all.length, isProven, boundSeconds, toNs: last.timeNs };
 }
 

@@ -102,6 +102,11 @@ test('an outage of all keys does not prove that a key is stuck', async () => {
   expect((await retry(() => fail('no-leader'))).verdict).toBe('unknown (undecided)');
 });
 
+test('nor does a failure in a system in which other keys rarely work', async () => {
+  const store: Store = ({ key, seconds }) => (key === 0 && seconds > 6 ? served : fail('busy'));
+  expect((await retry(store)).verdict).toBe('unknown (undecided)');
+});
+
 test('a refusal is only a warning if the workload may have a rule for it', async () => {
   const { verdict, findings } = await retry(corrupt, { refusalsMayLast: true });
   expect([verdict, findings[0]!.warning]).toEqual(['valid', true]);
