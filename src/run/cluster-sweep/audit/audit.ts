@@ -66,6 +66,7 @@ export class Auditor {
     const controls = this.#controls;
     const { seed } = controls.environment;
     const keys = this.#written.sample(seededRandom(seed).fork(`audit/${id}`));
+    const writtenKeys = this.#written.count;
     const reads = await this.#read(keys);
     if (step === undefined && nodesOf(reads).length > 1) this.#usualNodes = nodesOf(reads);
     const candidate = step && (await this.#nodeToPromote(step, nodesOf(reads)));
@@ -82,7 +83,7 @@ export class Auditor {
     const crashed = this.#options.nodes.filter((node) => controls.record.crashed.has(node));
     return {
       keys: keysOf(served(reads)).length,
-      writtenKeys: this.#written.count,
+      writtenKeys,
       nodes,
       failedReads: reads.filter((read) => isFailure(read) && nodes.includes(read.completion.node!))
         .length,
