@@ -31,6 +31,12 @@ describe('a write is lost', () => {
     ]);
   });
 
+  test('even if its key is written again after the final reads', async () => {
+    expect(
+      await kindsOf(write('x', 1), caughtUp(), endsWith(null), write('x', 2), read('x', 2)),
+    ).toEqual(['lost write']);
+  });
+
   test('behind stale reads of the same key and of many others', async () => {
     const others = Array.from({ length: 300 }, (_, i) => staleRead(`k${i}`));
     expect(await kindsOf(...others, staleRead('x'), fault, caughtUp(), endsWith(null))).toEqual([

@@ -48,7 +48,7 @@ export interface LostWrite {
 }
 
 interface RunEnd {
-  readonly isFinal: (read: RecordedAccess) => boolean;
+  readonly isFinal: (access: RecordedAccess) => boolean;
   readonly leader: unknown;
   /** The nodes that served a final read. */
   readonly nodes: ReadonlySet<string | undefined>;
@@ -78,7 +78,9 @@ export function lostWritesIn(history: HistoryEntries, type: StoredType, meter: M
     progressAt: nodeProgressOf(newestWrites, marks),
   };
   return keys
-    .flatMap(({ key, visibility }) => lostWriteOf(key, visibility, end) ?? [])
+    .flatMap(
+      ({ key, visibility }) => lostWriteOf(beforeFinalWrites(key, end), visibility, end) ?? [],
+    )
     .toSorted((a, b) => invokedAt(a.read) - invokedAt(b.read));
 }
 
@@ -90,6 +92,14 @@ export function firstLossOfEachStep(
   const stepAt = stepLocator(history);
   const byStep = Map.groupBy(losses, ({ read }) => stepAt(invokedAt(read)));
   return Array.from(byStep.values(), ([first]) => first!);
+}
+
+/** After the final reads, a run may write a key to see whether it works. That undoes no loss. */
+function beforeFinalWrites({ reads, writes }: KeyHistory, { isFinal }: RunEnd): KeyHistory {
+  const end = writes
+    .filter(isFinal)
+    .reduce((first, write) => Math.min(first, invokedAt(write)), Infinity);
+  return { reads: reads.filter((read) => completedAt(read) < end), writes };
 }
 
 function lostWriteOf(
