@@ -36,6 +36,36 @@ test('a correct cluster passes, and the sweep says what it has not tried', async
   ]);
 });
 
+test('a step records what it has observed, and what was read after it', async () => {
+  const steps = '--option sweep.only=kill:follower,partition:leader-alone';
+  const verdict = await sweep(`--runtime sim --nodes 3 --rate 30 ${steps}`, 0);
+  expect(verdict.sweep).toMatchObject([
+    { id: 'calm' },
+    { audit: { nodes: ['n1', 'n2', 'n3'], promoted: expect.any(String) } },
+    { observed: expect.stringMatching(/took over from n\d and accepted .* then got/) },
+  ]);
+});
+
+test.each(['clock-bound-wait', 'versioned-value'])(
+  'the audit suits the workload of %s',
+  { tags: 'full' },
+  async (pattern) => {
+    const steps = '--option sweep.only=kill:leader,power-loss:follower,pause:leader';
+    const verdict = await sweep(`--runtime sim --pattern ${pattern} --rate 30 ${steps}`, 0);
+    expect(stepsWith(verdict, 'passed')).toHaveLength(4);
+    expect(verdict.sweep!.at(-1)!.audit!.keys).toBeGreaterThan(0);
+  },
+);
+
+test('--dry-run lists the steps beside the plan', async () => {
+  const { stdout, stderr } = await dsp(
+    'test --nemesis sweep --option sweep.skip=kill:all --dry-run',
+  );
+  expect(JSON.parse(stdout)).toMatchObject({ nemeses: ['sweep'] });
+  expect(stderr).toMatch(/pause:leader +a new leader accepts a write while the old one is still/);
+  expect(stderr).toContain('Not tried: kill:all, slow-kill:all, kill-again:all: sweep.skip');
+});
+
 test('a time limit that cuts off steps makes the verdict unknown', async () => {
   const verdict = await sweep('--runtime sim --nodes 3 --time-limit 8', 2);
   expect(stepsWith(verdict, 'passed')).toContain('calm');

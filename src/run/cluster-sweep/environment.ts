@@ -36,7 +36,9 @@ export interface StepEnvironment {
   readonly stallSecondsMax: number | undefined;
   /** The nodes that faults may target. */
   readonly faultNodes: readonly NodeId[];
-  /** Those of them that the fault would hit, and for which the user has not skipped it. */
+  /** Members of a role with clients that serve none themselves, even as the leader. */
+  readonly withoutClients: readonly NodeId[];
+  /** The nodes that the fault would hit, and for which the user has not skipped it. */
   nodesAllowing(fault: BasicFault): readonly NodeId[];
   canInject(family: string): boolean;
   /** Operations per second; 0 is unlimited. */
@@ -75,6 +77,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     outageSecondsMin: resolved.workload.outageSecondsMin?.(options) ?? 0,
     stallSecondsMax: resolved.system.stallSecondsMax?.(plan.options),
     faultNodes: targets,
+    withoutClients: resolved.system.withoutClients ?? [],
     nodesAllowing: (fault) =>
       rolesAllowing(fault, skip, cluster.topology.roles)
         .flatMap(({ nodes }) => nodes)

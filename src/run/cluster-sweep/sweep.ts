@@ -72,8 +72,9 @@ export class ClusterSweep {
       hasLeader: ({ name }) => this.#hasLeader.get(name) === true,
     };
     this.#crashPoints = learnsCrashPoints(this.#swept) ? new CrashPointSteps(cluster) : undefined;
+    const { withoutClients } = controls.environment;
     this.#auditor = new Auditor(controls, {
-      nodes: clientNodes(cluster.topology),
+      nodes: clientNodes(cluster.topology).filter((node) => !withoutClients.includes(node)),
       // A burst of reads could break a bound on latency that is meant for the plan's rate.
       readersPerNode: Object.keys(run.calm).length > 0 ? 1 : auditReadersPerNode,
       mustConverge: run.checks.some(({ checker }) => checker === 'converged'),
@@ -208,8 +209,12 @@ export class ClusterSweep {
     const progress = new RecoveryProgress(this.#baseline, plan.concurrency);
     this.#progress = progress;
     // A lock whose holder has crashed may stay taken. The phase `recover` uses fresh ones.
+    // A snapshot that a client took before the step may be too old by now.
+    const isHarmless = (failure: Entry): boolean =>
+      isWorkloadRefusal(failure) ||
+      (this.#run.rules.provesSteps && failure.error === 'snapshot-discarded');
     const works = (thread: number): boolean =>
-      progress.gotResponse(thread) && progress.failuresOf(thread).every(isWorkloadRefusal);
+      progress.gotResponse(thread) && progress.failuresOf(thread).every(isHarmless);
     const doAllWork = (): boolean =>
       progress.anyGotResponse && this.#servedThreads.values().every(works);
     const hasRecovered = await this.#controls.waitFor(doAllWork, boundSeconds);

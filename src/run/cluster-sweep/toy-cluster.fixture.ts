@@ -101,6 +101,7 @@ export class ToyCluster {
       outageSecondsMin: 0,
       stallSecondsMax: undefined,
       faultNodes: nodes,
+      withoutClients: [],
       nodesAllowing: () => nodes,
       canInject: () => true,
       rateOf: () => 50,

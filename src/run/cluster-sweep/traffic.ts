@@ -51,8 +51,8 @@ export class Traffic {
     const node = entry.node ?? this.#nodeOf(process);
     const isWrite = !isRead(operationKindOf(entry));
     if (type === 'invoke') return this.#noteRequest(process, node, isWrite);
-    if (type === 'ok' && isWrite) {
-      this.writes += 1;
+    if (type === 'ok' && isWrite) this.writes += 1;
+    if (type === 'ok' && this.#writing.has(process)) {
       for (const window of this.#open.get(process) ?? []) increment(window.acceptedWritesAt, node);
     }
     this.#open.delete(process);

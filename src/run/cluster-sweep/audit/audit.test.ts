@@ -108,7 +108,8 @@ test('nodes that may be stale must converge within the bound', async () => {
 test('a sample is bounded, and has the last keys before the fault as well as old ones', () => {
   const written = new WrittenKeys({});
   for (let key = 0; key < 5000; key++) {
-    written.note({ process: 0, type: 'ok', f: 'write', key } as Entry);
+    for (const type of ['invoke', 'ok'])
+      written.note({ process: 0, type, f: 'write', key } as Entry);
     if (key === 4000)
       written.note({
         process: 'nemesis:kill',

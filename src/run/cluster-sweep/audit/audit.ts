@@ -6,6 +6,7 @@
  * itself only records damage that no single value shows, and that outlasts the recovery bound: keys
  * that cannot be read, and, where reads may be stale, nodes that do not converge.
  */
+import { isMisdirected } from '../../../../checkers/availability/error-classes.ts';
 import { operationKindOf } from '../../../../checkers/availability/kinds.ts';
 import { areAlike } from '../../../../checkers/converged/compare.ts';
 import { present } from '../../../core/data/present.ts';
@@ -104,7 +105,9 @@ export class Auditor {
     const { environment, record } = this.#controls;
     const role = step.fault === 'crash-point' ? step.source?.role : step.role;
     if (role === undefined || !mayPromote(environment, role)) return undefined;
-    const crashed = role.nodes.filter((node) => record.crashed.has(node));
+    const crashed = role.nodes.filter(
+      (node) => record.crashed.has(node) && !environment.withoutClients.includes(node),
+    );
     const isPlainCrash = step.fault === 'kill' || step.fault === 'power-loss';
     const isAlwaysPromoted = isPlainCrash && step.target === 'follower';
     if (crashed.length === 0) return undefined;
@@ -147,7 +150,7 @@ export class Auditor {
     const seconds = this.#controls.stopwatch();
     const isLate = (node: NodeId): boolean =>
       !nodesOf(reads).includes(node) &&
-      reads.some((read) => isFailure(read) && read.completion.node === node);
+      reads.some(({ completion }) => completion.node === node && completion.error !== 'not-leader');
     while (this.#usualNodes.some(isLate) && seconds() < lateNodeSecondsMax) {
       await this.#controls.wait(retrySeconds);
       reads.push(...(await this.#round(keys, this.#usualNodes.filter(isLate))));
@@ -194,7 +197,7 @@ const served = (reads: readonly KeyRead[]): KeyRead[] =>
   reads.filter(({ completion }) => completion.type === 'ok');
 
 const isFailure = ({ completion }: KeyRead): boolean =>
-  completion.type !== 'ok' && completion.error !== 'not-leader';
+  completion.type !== 'ok' && !isMisdirected(completion);
 
 const keysOf = (reads: readonly KeyRead[]): Key[] => [...new Set(reads.map(({ key }) => key))];
 

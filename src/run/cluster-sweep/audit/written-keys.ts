@@ -18,6 +18,7 @@ export class WrittenKeys {
   readonly #changedInStep = new Set<Key>();
   readonly #withUnknownWrite = new Set<Key>();
   readonly #kindsOfReads = new Set<string>();
+  readonly #open = new Map<number, Entry>();
 
   constructor(workload: Pick<Workload, 'keysOf'>) {
     this.#workload = workload;
@@ -32,9 +33,13 @@ export class WrittenKeys {
     if (isNemesis(process) && f === 'start' && type !== 'invoke')
       this.#nearFaultsOfStep.unshift(...this.#latest(keysNearFault));
     if (!isClient(process)) return;
-    const kind = operationKindOf(entry);
+    // A completion's value may have another shape, so the invocation names the kind and the keys.
+    if (type === 'invoke') this.#open.set(process, entry);
+    const invoke = this.#open.get(process)!;
+    if (type !== 'invoke') this.#open.delete(process);
+    const kind = operationKindOf(invoke);
     if (isRead(kind)) return void this.#kindsOfReads.add(kind);
-    const keys = entry.key === undefined ? (this.#workload.keysOf?.(entry) ?? []) : [entry.key];
+    const keys = entry.key === undefined ? (this.#workload.keysOf?.(invoke) ?? []) : [entry.key];
     for (const key of keys) {
       this.#changedInStep.add(key);
       if (type === 'info') this.#withUnknownWrite.add(key);

@@ -36,7 +36,8 @@ export async function outlastLeader(
   if (writes === 0 && controls.traffic.writes > 0)
     return controls.miss(`${successor} took over from ${old}, but accepted no write`);
   const evidence = `${successor} took over from ${old} and accepted ${counted(writes, 'write')}`;
-  if (observes === 'failover') return controls.observe(observes, evidence);
+  if (observes === 'failover' || controls.environment.withoutClients.includes(old))
+    return controls.observe(observes, evidence);
 
   const requests = await awaitRequestsAt(controls, old);
   if (requests === 0) return controls.miss(`${evidence}, but no client asked ${old} after that`);
@@ -92,8 +93,8 @@ export async function awaitRequestsAt(controls: StepControls, node: NodeId): Pro
   const { readsAt, requestsAt } = traffic.fromNow();
   const wanted = traffic.hasReads ? readsAt : requestsAt;
   await controls.wait(overlapSeconds);
-  // The node's clients may all be waiting for an earlier request.
-  await controls.waitFor(() => wanted.has(node), environment.operationTimeoutSeconds);
+  // The node's clients may all be waiting for an earlier request, and draw a write next.
+  await controls.waitFor(() => wanted.has(node), 2 * environment.operationTimeoutSeconds);
   return requestsAt.get(node) ?? 0;
 }
 
