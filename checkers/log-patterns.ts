@@ -31,6 +31,7 @@ import {
   type ProcessId,
 } from '../src/core/history/entry.ts';
 import { entryCount, marksIn } from '../src/core/history/entry-columns.ts';
+import { stepSpans } from '../src/core/history/sweep-spans.ts';
 import { sampleFindings } from '../src/core/findings/finding-title.ts';
 import { announcesCrash, messageTitle } from '../src/core/text/log-message.ts';
 import { stackTraceFilter } from '../src/core/text/stack-trace.ts';
@@ -54,6 +55,7 @@ import {
   isPlainCrash,
   kindOfLine,
 } from './log-patterns-default.ts';
+import { logSteps, type StepOfFinding } from './log-steps.ts';
 import { leakDetectionNotes } from './runtime-reports/leak-detection.ts';
 import { reportFindings } from './runtime-reports/reports.ts';
 import type { NamedChecker } from './spec.ts';
@@ -80,6 +82,7 @@ export function logPatternsFrom(options: RawCheckerOptions): NamedChecker {
       const isForeignHistory = marks.length === 0 && entryCount(history) > 0;
       if (load === undefined && !isForeignHistory) return neverLoaded;
       const result = judgeLogs(logs(), patterns, {
+        stepOf: logSteps(logs(), stepSpans(marks), history.header.originNs),
         isExcusedByDisk: (node) => excused.has(node),
         linesBeforeLoad: (log) => linesBefore(load, log),
         isGivingUpAllowed: (node) => mayGiveUp(marks, node),
@@ -146,6 +149,7 @@ const neverLoaded: CheckResult = {
 
 /** What the history shows about the nodes, as far as it excuses lines of their logs. */
 interface LogContext {
+  readonly stepOf: StepOfFinding;
   readonly isExcusedByDisk: (node: string) => boolean;
   readonly linesBeforeLoad: (log: NodeLog) => number;
   readonly isGivingUpAllowed: (node: string) => boolean;
@@ -172,9 +176,9 @@ function judgeLogs(
     const isStackTrace = stackTraceFilter();
     const mayLogFatal = isGivingUpAllowed(log.node);
     const mayCrash = mayLogFatal && patterns === defaultPatterns && wasRestarted(log.node);
-    const nodeViolations = findingList();
+    const nodeViolations = findingList(context.stepOf);
     // These become warnings or violations once the whole log has been read.
-    const assertions = findingList();
+    const assertions = findingList(context.stepOf);
     let hasMatched = false;
     let hasUncaught = false;
     for (const line of messagesIn(log, linesBeforeLoad(log))) {
@@ -201,6 +205,7 @@ function judgeLogs(
   const findings = sampleFindings(
     violations.kept.toSorted((a, b) => Number(b.kind === 'safety') - Number(a.kind === 'safety')),
     findingsMax,
+    context.stepOf,
   );
   const [first] = findings;
   // With a limit of 0, the sample has one finding for each different message.
@@ -225,9 +230,9 @@ function judgeLogs(
 function judgeReports(
   logs: readonly NodeLog[],
   patterns: readonly RegExp[],
-  { linesBeforeLoad, isExcusedByDisk }: LogContext,
+  { linesBeforeLoad, isExcusedByDisk, stepOf }: LogContext,
 ): Record<'violations' | 'threadExceptions', FindingList> {
-  const violations = findingList();
+  const violations = findingList(stepOf);
   const threadExceptions = findingList();
   for (const log of logs) {
     const isJudged = (line: number) => !isExcusedByDisk(log.node) && line > linesBeforeLoad(log);
@@ -254,17 +259,20 @@ const asRestartedCrash = (finding: Finding): Finding => ({
 
 /**
  * Returns a list of bounded size. It keeps the first `findingsMax` findings, and after those only
- * the first of each new message. Messages beyond `titlesMax` are merged into one finding.
+ * the first of each message in each step. Messages beyond `titlesMax` become one finding.
  */
-function findingList(): FindingList {
+function findingList(stepOf?: StepOfFinding): FindingList {
   const kept: Finding[] = [];
   const seen = new Set<string>();
+  const seenInSteps = new Set<string>();
   return {
     kept,
     add(found) {
       const hasRoom = seen.has(keyOf(found)) || seen.size < titlesMax;
       const finding = hasRoom ? found : tooMany(found.kind as InvalidKind);
-      if (kept.length < findingsMax || !seen.has(keyOf(finding))) kept.push(finding);
+      const inStep = `${stepOf?.(finding)} ${keyOf(finding)}`;
+      if (kept.length < findingsMax || !seenInSteps.has(inStep)) kept.push(finding);
+      seenInSteps.add(inStep);
       seen.add(keyOf(finding));
     },
   };
