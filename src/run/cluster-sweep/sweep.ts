@@ -8,6 +8,7 @@
  */
 import { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
 import { isResponse, isWorkloadRefusal } from '../../../checkers/availability/error-classes.ts';
+import { operationKindOf } from '../../../checkers/availability/kinds.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
 import { present } from '../../core/data/present.ts';
@@ -208,11 +209,7 @@ export class ClusterSweep {
     if (await settle(cluster, resolved.system, boundSeconds, this.#signal)) return undefined;
     const progress = new RecoveryProgress(this.#baseline, plan.concurrency);
     this.#progress = progress;
-    // A lock whose holder has crashed may stay taken. The phase `recover` uses fresh ones.
-    // A snapshot that a client took before the step may be too old by now.
-    const isHarmless = (failure: Entry): boolean =>
-      isWorkloadRefusal(failure) ||
-      (this.#run.rules.provesSteps && failure.error === 'snapshot-discarded');
+    const isHarmless = (failure: Entry): boolean => this.#isHarmless(failure, progress);
     const works = (thread: number): boolean =>
       progress.gotResponse(thread) && progress.failuresOf(thread).every(isHarmless);
     const doAllWork = (): boolean =>
@@ -221,6 +218,20 @@ export class ClusterSweep {
     this.#progress = undefined;
     const tookMs = Math.round((clock.now() - healedNs) / nsPerMs);
     return hasRecovered ? tookMs / 1000 : undefined;
+  }
+
+  /** Whether a client has recovered although this is its latest result of a kind. */
+  #isHarmless(failure: Entry, progress: RecoveryProgress): boolean {
+    const { rules, cluster, originNs, plan } = this.#run;
+    // A lock whose holder has crashed may stay taken. The phase `recover` uses fresh ones.
+    if (isWorkloadRefusal(failure)) return true;
+    if (!rules.provesSteps) return false;
+    // A snapshot that a client took before the step may be too old by now.
+    if (failure.error === 'snapshot-discarded') return true;
+    // The load may never give the client that kind again: if every fourth operation writes and
+    // twelve clients take turns, the same three write.
+    const ageMs = (cluster.clock.now() - originNs - failure.timeNs) / nsPerMs;
+    return ageMs > 3 * plan.operationTimeoutMs && progress.hasSucceeded(operationKindOf(failure));
   }
 
   #observe(entry: Entry): void {
