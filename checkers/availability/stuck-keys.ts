@@ -63,7 +63,9 @@ export function stuckKeysIn(marks: readonly Entry[], history: HistoryEntries): L
     if (!isRound(entry)) continue;
     rounds.push(entry);
     const found = failingAtBound(rounds, beganAt, outcomes);
-    if (found !== undefined) failing.push(found);
+    // Keys that were stuck after a step of a sweep are likely to be so at its end too.
+    const isReported = failing.some((each) => each.isProven && each.access === found?.access);
+    if (found !== undefined && !isReported) failing.push(found);
   }
   const judged = failing.map((each) => judge(each, marks, history));
   return {
@@ -82,7 +84,7 @@ export function stuckKeysIn(marks: readonly Entry[], history: HistoryEntries): L
 const workingShareMin = 2 / 3;
 
 /** Each of these marks may be followed by a series of rounds. */
-const seriesStarts = new Set(['final-reads', finalWrites]);
+const seriesStarts = new Set(['sweep-audit', 'final-reads', finalWrites]);
 
 const isRound = ({ process, f }: Entry): boolean => process === phaseProcess && f === keysRetried;
 

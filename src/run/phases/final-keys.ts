@@ -26,7 +26,7 @@ export interface FinalReadsDone {
   readonly readAgain: (keys: readonly Key[]) => Promise<unknown>;
 }
 
-/** Far above the values of the load and the trials, and within a 32-bit integer. */
+/** Far above the values of the load, trials and audits, and within a 32-bit integer. */
 const firstValue = 100_000_000;
 const finalWritesSecondsMax = 1;
 
