@@ -7,10 +7,9 @@ import { type Pair, repository } from './pair.ts';
 const generated = new Set(['node_modules', 'results', '.venv', 'target']);
 
 /** Paths from the repository's root. */
-export function filesOf({ folder, program, uses, packages }: Pair): string[] {
-  const folders = new Set([folder, program, 'bench/verdicts/programs/shared', ...uses]);
-  const manifests = packages === undefined ? [] : [join(packages, 'package.json')];
-  return [...folders].flatMap(filesBelow).concat(manifests).toSorted();
+export function filesOf({ folder, program, uses }: Pair): string[] {
+  const folders = [folder, program, 'bench/verdicts/programs/shared', ...uses];
+  return [...new Set(folders.flatMap(filesBelow))].toSorted();
 }
 
 export function digestOfPair(pair: Pair): string {
