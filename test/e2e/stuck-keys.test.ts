@@ -35,3 +35,13 @@ test('a lost write is found once its key can be read again', async () => {
   );
   expect(lost, lost.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
 });
+
+test('a sweep stops at the step that locked a key, unless the lock expires', async () => {
+  const sweep =
+    '--runtime sim --option sim.conditions=calm --nemesis sweep --rate 50 --option sweep.only=kill:all,restart:all';
+  const stuck = await run(sweep);
+  expect(stuck.summary).toMatch(/in step kill:all, . of \d+ keys could not be written/);
+  expect(stuck.sweep?.[2]).toMatchObject({ id: 'restart:all', outcome: 'not-run' });
+  const expiring = await run(`${sweep} --option lock-seconds=8`);
+  expect(expiring, expiring.summary).toMatchObject({ verdict: 'valid' });
+});

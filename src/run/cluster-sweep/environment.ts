@@ -25,7 +25,7 @@ export interface StepEnvironment {
   readonly hasRoles: boolean;
   readonly threads: number;
   readonly placement: Placement;
-  readonly workload: Pick<Workload, 'readOf' | 'overwriteOf' | 'keysOf'>;
+  readonly workload: Pick<Workload, 'readOf' | 'overwriteOf' | 'finalWrite' | 'keysOf'>;
   /** Called with every entry of the history. */
   readonly listeners: Set<(entry: Entry) => void>;
   readonly recoveryBoundSeconds: number;

@@ -13,6 +13,7 @@ import { RecoveryProgress } from '../../../checkers/availability/recovery-progre
 import { isReplicated } from '../../../nemeses/roles.ts';
 import { present } from '../../core/data/present.ts';
 import { type Entry, isClient } from '../../core/history/entry.ts';
+import { keysRetried } from '../../core/model/key-retries.ts';
 import type { StepAudit, SweepMarks, SweepStep } from '../../core/model/sweep.ts';
 import { snapshotInstalled } from '../../core/model/system-events.ts';
 import { clientNodes, type RoleNodes } from '../../core/model/topology.ts';
@@ -23,6 +24,7 @@ import { untilRestarted } from '../phases/slow-starts.ts';
 import { calmStep } from '../sweep/steps.ts';
 import { type Problem, problemIn } from '../sweep/violations.ts';
 import { Auditor } from './audit/audit.ts';
+import { WriteProbe } from './audit/write-probe.ts';
 import type { StepControls } from './controls.ts';
 import { perform, requireCondition, triggerOf } from './scripts/perform.ts';
 import { runTrigger } from './scripts/triggers.ts';
@@ -44,8 +46,9 @@ export class ClusterSweep {
   readonly #run: ActiveRun;
   readonly #controls: StepControls;
   readonly #auditor: Auditor;
+  readonly #writeProbe: WriteProbe;
   readonly #signal: AbortSignal;
-  readonly #baseline = new RecoveryBaseline();
+  readonly #baseline: RecoveryBaseline;
   /** Present while a step waits for recovery. */
   #progress: RecoveryProgress | undefined;
   /** The client threads that have ever had a response. Only these must recover. */
@@ -65,6 +68,7 @@ export class ClusterSweep {
     this.#run = run;
     this.#controls = controls;
     this.#signal = controls.environment.signal;
+    this.#baseline = new RecoveryBaseline(run.rules);
     this.#swept = {
       plan,
       resolved,
@@ -87,6 +91,11 @@ export class ClusterSweep {
         this.#note('sweep-damage', damage);
         this.#problems.add('violation');
       },
+    });
+    this.#writeProbe = new WriteProbe(controls, {
+      nodes: clientNodes(cluster.topology),
+      outcomes: run.observations.outcomes,
+      noteRound: (round) => run.interpreter.note(keysRetried, round),
     });
     run.listeners.add((entry) => this.#observe(entry));
   }
@@ -135,7 +144,11 @@ export class ClusterSweep {
   async #audit(id: string, step: ClusterStep | undefined): Promise<StepAudit | undefined> {
     if (!this.#hasRecovered || !this.#auditor.canRead) return undefined;
     this.#note('sweep-audit', null);
-    return this.#auditor.audit(id, step);
+    this.#writeProbe.beforeAudit();
+    const audit = await this.#auditor.audit(id, step);
+    if (this.#hasRecovered && (await this.#writeProbe.findsStuckKey()))
+      this.#problems.add('violation');
+    return audit;
   }
 
   #nameOf(step: ClusterStep): SweepStep {
