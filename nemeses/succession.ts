@@ -7,7 +7,7 @@
  * the Raft paper is such a case, with four leaders.
  */
 import { usageError } from '../src/core/errors.ts';
-import type { Link, NodeId } from '../src/core/model/ids.ts';
+import { type Link, majorityOf, type NodeId } from '../src/core/model/ids.ts';
 import { logUniform } from '../src/core/random.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
@@ -29,6 +29,8 @@ interface SuccessionFault {
   readonly withFollower: readonly boolean[];
   /** How long to wait for each new leader. */
   readonly electionMs?: number;
+  /** Whether a leader also counts as new if a majority names it, and none reports a generation. */
+  readonly mayLackGenerations?: boolean;
   /** Absent in a system without roles. */
   readonly role?: string;
   readonly order: readonly NodeId[];
@@ -72,13 +74,14 @@ export const succession = {
   },
 
   async apply({ value }, whole) {
-    const { termsMs, withFollower, role, order, electionMs } = value as SuccessionFault;
+    const fault = value as SuccessionFault;
+    const { termsMs, withFollower, role, order } = fault;
     const cluster = restrictToRole(whole, role);
     if (whole.topology.roles.some((each) => each.name === role && !isReplicated(each)))
       return { outcome: 'skipped', evidence: { why: `${role} is not a replicated role` } };
     const terms: LeaderTerm[] = [];
     for (const [n, termMs] of termsMs.entries()) {
-      const next = await nextLeader(cluster, terms, electionMs);
+      const next = await nextLeader(cluster, terms, fault);
       if (next === undefined) break;
       await sleep(cluster.clock, termMs * nsPerMs);
       terms.push(await endTerm(cluster, next, withFollower[n]! ? order : [], terms.at(-1)));
@@ -124,14 +127,20 @@ interface LeaderTerm {
 async function nextLeader(
   { clock, nodes }: Cluster,
   terms: readonly LeaderTerm[],
-  waitMs = electionMsMax,
+  { electionMs = electionMsMax, mayLackGenerations = false }: SuccessionFault,
 ): Promise<NodeStatus | undefined> {
   const lastGeneration = terms.at(-1)?.generation ?? -1;
-  const deadline = clock.now() + waitMs * nsPerMs;
+  const deadline = clock.now() + electionMs * nsPerMs;
   while (clock.now() < deadline) {
     const statuses = await runningStatuses(nodes);
+    const isNewByVotes = ({ node, generation }: NodeStatus): boolean =>
+      mayLackGenerations &&
+      generation === lastGeneration &&
+      node !== terms.at(-1)?.leader &&
+      statuses.filter(({ leader }) => leader === node).length >= majorityOf(nodes.ids.length);
     const found = statuses.find(
-      ({ role, generation }) => role === 'leader' && generation > lastGeneration,
+      (status) =>
+        status.role === 'leader' && (status.generation > lastGeneration || isNewByVotes(status)),
     );
     if (found !== undefined) return found;
     await sleep(clock, pollMs * nsPerMs);
