@@ -27,7 +27,7 @@ export function failedFinalReads(marks: readonly Entry[], history: HistoryEntrie
 
 /**
  * Notes each node that served reads, but returned errors for keys that other nodes served. Its copy
- * may be damaged. It is no violation, because a node may own only some of the keys.
+ * may be damaged. It is not a violation, because a node may own only some of the keys.
  */
 function unreadReplicaNotes(completions: Iterable<Entry>): Finding[] {
   const readKeys = new Set<Key>();

@@ -4,8 +4,8 @@
  * outage fills its queue, so that each request times out and is sent three times. It now gets 24,
  * and never catches up. The check of recovery misses this, because it ends the load first.
  *
- * The sweep of a service marks the periods to compare. In any other run, they are the periods
- * without a fault that are long enough.
+ * A sweep marks the periods to compare. In any other run, they are the periods without a fault that
+ * are long enough.
  */
 import { fields } from '../../src/core/data/fields.ts';
 import { notTested } from '../../src/core/findings/effect-notes.ts';
@@ -51,12 +51,10 @@ const withoutRestart = new Set([
 const entriesMax = 50;
 
 export function retryStormsIn(marks: readonly Entry[], history: HistoryEntries): Finding[] {
-  // The load of a service's sweep varies. Only the steps of a cluster's sweep are in groups.
-  const steps = stepSpans(marks);
-  const isServiceSweep = steps.length > 0 && steps.every(({ group }) => group === undefined);
-  const comparisons = isServiceSweep
-    ? marks.filter(isMark(loadCompared)).map(comparisonIn)
-    : aroundFaults(marks);
+  const comparisons =
+    stepSpans(marks).length > 0
+      ? marks.filter(isMark(loadCompared)).map(comparisonIn)
+      : aroundFaults(marks);
   return comparisons.flatMap((comparison) => retryStormOf(comparison, history) ?? []);
 }
 

@@ -24,6 +24,7 @@ import {
   retryRoundsMin,
 } from '../../src/core/model/key-retries.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
+import { auditDamageIn } from '../audit-damage.ts';
 import { share, shownList } from '../claims/shown.ts';
 import { isMisdirected, isRefusal } from './error-classes.ts';
 import { type KeyFailure, KeyOutcomes } from './key-outcomes.ts';
@@ -47,8 +48,19 @@ interface FailingKeys {
   readonly toNs: number;
 }
 
-/** Reads the history only if the run had to retry a key. */
 export function stuckKeysIn(marks: readonly Entry[], history: HistoryEntries): Liveness {
+  const ofRetries = stuckInRetries(marks, history);
+  const ofAudits = auditDamageIn(marks, 'unreadable-key');
+  if (ofAudits.length === 0) return ofRetries;
+  return {
+    verdict: invalid('liveness'),
+    problems: [ofAudits[0]!.summary],
+    findings: [...ofAudits, ...ofRetries.findings],
+  };
+}
+
+/** Reads the history only if the run had to retry a key. */
+function stuckInRetries(marks: readonly Entry[], history: HistoryEntries): Liveness {
   if (!marks.some(isRound)) return { verdict: valid, problems: [], findings: [] };
   const outcomes = new KeyOutcomes();
   const failing: FailingKeys[] = [];

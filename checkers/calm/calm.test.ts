@@ -74,7 +74,7 @@ describe('the first reads', () => {
     expect(await found(begin, at('n1', 1), at('n2', 1), end)).toEqual([]);
   });
 
-  test('are not said to agree if they failed', async () => {
+  test('do not count as agreeing if they failed', async () => {
     const entries = [begin, ...at('n1', 1), ...read(1, 1, { type: 'fail' }), end];
     const { summary } = await calm.check(inputOf(entries), defaultBudget);
     expect(summary).toContain('not compared');

@@ -22,6 +22,7 @@ import {
 import { isResponse } from '../availability/error-classes.ts';
 import { numberInMark } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
+import { auditDamageIn } from '../audit-damage.ts';
 import { type RawCheckerOptions, readCheckerOptions, booleanOption } from '../claims/options.ts';
 import { counted, truncatedJson } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
@@ -57,7 +58,11 @@ export function convergedFrom(options: RawCheckerOptions): NamedChecker {
           compared.filter(({ agreement }) => agreement === wanted).map(({ object }) => object),
       };
       const figures = { objects: objects.length, nodesAnswering: responders.size };
-      return { checker, findings: [], figures, ...judge(found) };
+      const atEnd = { checker, findings: [], figures, ...judge(found) };
+      const [earlier] = auditDamageIn(entries, 'not-converged');
+      if (earlier === undefined) return atEnd;
+      const findings = [earlier, ...atEnd.findings];
+      return { checker, verdict: invalid('liveness'), summary: earlier.summary, findings, figures };
     },
   };
 }

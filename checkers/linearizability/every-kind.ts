@@ -2,7 +2,7 @@
  * Extends the first violations of a history to one of each kind, and in a sweep to one of each kind
  * in each step. A violation that a user has accepted then hides no other.
  */
-import { staleRead } from '../../src/core/findings/finding-title.ts';
+import { staleReadTitle } from '../../src/core/findings/finding-title.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { type HistoryEntries, marksIn } from '../../src/core/history/entry-columns.ts';
 import { phaseProcess } from '../../src/core/history/entry.ts';
@@ -28,9 +28,9 @@ export function findingsOfEveryKind(
   const meter = meterOf({ ...limits, timeMsMax: limits.deadlineMs - performance.now() });
   const losses = registerLosses(history, decided, explain, meter);
   const hasStaleReads =
-    first.some(({ title }) => title === staleRead) ||
+    first.some(({ title }) => title === staleReadTitle) ||
     decided.violations.some(({ problem }) =>
-      anomaliesIn(problem).some(({ title }) => title === staleRead),
+      anomaliesIn(problem).some(({ title }) => title === staleReadTitle),
     );
   const retitle = (finding: Finding): Finding =>
     hasStaleReads ? withStaleTitle(finding, decided.parts, limits) : finding;

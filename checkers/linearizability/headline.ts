@@ -9,7 +9,7 @@
  * value that it `needs` to find and the one that it `leaves`. A `supporting` operation is in the
  * counterexample only as context: its result is not part of the contradiction.
  */
-import { staleRead, unclassified } from '../../src/core/findings/finding-title.ts';
+import { staleReadTitle, unclassified } from '../../src/core/findings/finding-title.ts';
 import { firstHeadline, isHeadline } from '../../src/core/text/sentences.ts';
 import type { CounterexampleOperation } from '../../src/core/findings/counterexample.ts';
 import type { Key } from '../../src/core/history/entry.ts';
@@ -49,7 +49,7 @@ export function violationHeadline(
   if (newer === undefined) return contradiction(key, blocked, others);
   const after = `${hasTime(blocked) ? durationOf(blocked.callNs - newer.returnNs!) : ''}after`;
   const state = model.describeState(stateAfter(newer));
-  const title = isRead ? staleRead : 'lost update';
+  const title = isRead ? staleReadTitle : 'lost update';
   return { title, summary: `${title}${ofKey}: ${found}, ${after} ${state} had replaced it` };
 }
 

@@ -4,7 +4,7 @@
  * stale reads does this in some runs, and must not get a new fingerprint in those.
  */
 import type { LinearizabilityCounterexample } from '../../src/core/findings/counterexample.ts';
-import { staleRead, unclassified } from '../../src/core/findings/finding-title.ts';
+import { staleReadTitle, unclassified } from '../../src/core/findings/finding-title.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { SearchLimits } from './engine.ts';
 import type { HistoryPart } from './parts.ts';
@@ -30,7 +30,7 @@ export function withStaleTitle(
     needed.has(invokeIndex) ? kept : retentionWithoutResult(problem, number),
   );
   const { kind } = wgl(withEarlyReads(relax(problem, retention).problem), { ...limits, stepsMax });
-  return kind === 'linearizable' ? { ...finding, title: staleRead } : finding;
+  return kind === 'linearizable' ? { ...finding, title: staleReadTitle } : finding;
 }
 
 /** Moves the call of each read to the beginning. */

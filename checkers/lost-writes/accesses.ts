@@ -5,26 +5,26 @@ import { entryPairsOf, type Operation, toOperation } from '../../src/core/histor
 import { addTo } from '../claims/groups.ts';
 import type { Meter } from '../meter.ts';
 
-export interface KeyAccess {
+export interface SingleKeyAccess {
   readonly kind: 'read' | 'write';
   readonly key: Key | undefined;
   readonly value: unknown;
 }
 
-export interface RecordedAccess extends KeyAccess {
+export interface RecordedAccess extends SingleKeyAccess {
   readonly operation: Operation;
   /** The node that the client asked. */
   readonly node: string | undefined;
 }
 
 /** The successful reads of a key, and the writes that may have happened, in order of completion. */
-export type KeyHistory = Readonly<Record<'reads' | 'writes', readonly RecordedAccess[]>>;
+export type AccessesOfKey = Readonly<Record<'reads' | 'writes', readonly RecordedAccess[]>>;
 
 export function keyHistoriesOf(
   history: HistoryEntries,
-  accessesOf: (operation: Operation) => readonly KeyAccess[],
+  accessesOf: (operation: Operation) => readonly SingleKeyAccess[],
   meter: Meter,
-): KeyHistory[] {
+): AccessesOfKey[] {
   const byKey = new Map<Key | undefined, RecordedAccess[]>();
   for (const [invoke, completion] of entryPairsOf(eachEntry(history))) {
     const operation = toOperation(invoke, completion);

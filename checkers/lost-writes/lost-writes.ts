@@ -25,9 +25,9 @@ import {
   completedAt,
   hasSucceeded,
   invokedAt,
-  type KeyAccess,
+  type SingleKeyAccess,
   keyHistoriesOf,
-  type KeyHistory,
+  type AccessesOfKey,
   type RecordedAccess,
 } from './accesses.ts';
 import { type NodeProgress, nodeProgressOf } from './node-progress.ts';
@@ -35,8 +35,8 @@ import type { WriteVisibility } from './visibility.ts';
 
 /** How a workload's operations read and write its keys. */
 export interface StoredType {
-  readonly accessesOf: (operation: Operation) => readonly KeyAccess[];
-  readonly visibilityOf: (key: KeyHistory) => WriteVisibility;
+  readonly accessesOf: (operation: Operation) => readonly SingleKeyAccess[];
+  readonly visibilityOf: (key: AccessesOfKey) => WriteVisibility;
 }
 
 export interface LostWrite {
@@ -95,7 +95,7 @@ export function firstLossOfEachStep(
 }
 
 /** After the final reads, a run may write a key to see whether it works. That undoes no loss. */
-function beforeFinalWrites({ reads, writes }: KeyHistory, { isFinal }: RunEnd): KeyHistory {
+function beforeFinalWrites({ reads, writes }: AccessesOfKey, { isFinal }: RunEnd): AccessesOfKey {
   const end = writes
     .filter(isFinal)
     .reduce((first, write) => Math.min(first, invokedAt(write)), Infinity);
@@ -103,7 +103,7 @@ function beforeFinalWrites({ reads, writes }: KeyHistory, { isFinal }: RunEnd): 
 }
 
 function lostWriteOf(
-  { reads, writes }: KeyHistory,
+  { reads, writes }: AccessesOfKey,
   visibility: WriteVisibility,
   { isFinal, leader, nodes, progressAt }: RunEnd,
 ): LostWrite | undefined {

@@ -2,7 +2,7 @@
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { amountOf } from '../counter/bounds.ts';
-import type { KeyAccess } from './accesses.ts';
+import type { SingleKeyAccess } from './accesses.ts';
 import type { StoredType } from './lost-writes.ts';
 import { counterVisibility, listVisibility, registerVisibility } from './visibility.ts';
 
@@ -25,11 +25,11 @@ export const registersInTransactions: StoredType = {
 };
 
 /** Omits reads of the transaction's own writes, which say nothing about what is stored. */
-function transactionAccesses({ outcome, input, output }: Operation): KeyAccess[] {
+function transactionAccesses({ outcome, input, output }: Operation): SingleKeyAccess[] {
   const steps = outcome === 'ok' ? output : input;
   if (!Array.isArray(steps)) return [];
   const written = new Set<Key>();
-  return (steps as [string, Key, unknown][]).flatMap(([f, key, value]): KeyAccess[] => {
+  return (steps as [string, Key, unknown][]).flatMap(([f, key, value]): SingleKeyAccess[] => {
     if (f === 'r') return written.has(key) ? [] : [{ kind: 'read', key, value }];
     written.add(key);
     return [{ kind: 'write', key, value }];

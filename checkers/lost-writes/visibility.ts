@@ -4,7 +4,7 @@ import {
   completedAt,
   hasSucceeded,
   invokedAt,
-  type KeyHistory,
+  type AccessesOfKey,
   type RecordedAccess,
 } from './accesses.ts';
 
@@ -18,7 +18,7 @@ export interface WriteVisibility {
 export const unknownVisibility: WriteVisibility = { lacks: () => false, newestWriteIn: () => -1 };
 
 export function registerVisibility(
-  { reads, writes }: KeyHistory,
+  { reads, writes }: AccessesOfKey,
   initial: unknown = null,
 ): WriteVisibility {
   const firstInvoked = new Map<unknown, number>();
@@ -44,7 +44,7 @@ export function registerVisibility(
 }
 
 /** A read lacks an add if it is below the sum of all adds that were acknowledged up to that one. */
-export function counterVisibility({ writes }: KeyHistory): WriteVisibility {
+export function counterVisibility({ writes }: AccessesOfKey): WriteVisibility {
   // With decrements, a low count may be a recent one.
   if (writes.some(({ value }) => Number(value) < 0)) return unknownVisibility;
   const byInvocation = writes.toSorted((a, b) => invokedAt(a) - invokedAt(b));
@@ -66,7 +66,7 @@ function runningSums(adds: readonly RecordedAccess[]): Map<RecordedAccess, numbe
 }
 
 /** For lists to which each value is appended once. */
-export function listVisibility({ writes }: KeyHistory): WriteVisibility {
+export function listVisibility({ writes }: AccessesOfKey): WriteVisibility {
   const invoked = new Map(writes.map((append) => [append.value, invokedAt(append)]));
   return {
     lacks: (read, { value }) => !elementsIn(read).includes(value),

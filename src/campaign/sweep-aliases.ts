@@ -3,7 +3,7 @@
  * Such a line of `--known` does not say which bug it was written for. It is taken for one kind
  * only: stale reads if the sweep has any, and otherwise its first violation, never a lost write.
  */
-import { lostWrite, staleRead, titleOf } from '../core/findings/finding-title.ts';
+import { lostWrite, staleReadTitle, titleOf } from '../core/findings/finding-title.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 
 type StepFinding = Pick<Finding, 'type' | 'title' | 'summary' | 'step'>;
@@ -13,5 +13,7 @@ export function formerContradiction(findings: readonly StepFinding[]): string | 
   const titles = findings
     .filter(({ type, step }) => type === 'not-linearizable' && step !== undefined)
     .map(titleOf);
-  return titles.includes(staleRead) ? staleRead : titles.find((title) => title !== lostWrite);
+  return titles.includes(staleReadTitle)
+    ? staleReadTitle
+    : titles.find((title) => title !== lostWrite);
 }

@@ -3,7 +3,12 @@
  * same kind, and have a finding of the same type and title. So a crash does not shrink to another
  * crash. The cause is then probably the same, but this is not proved.
  */
-import { lostWrite, staleRead, titleOf, unclassified } from '../../core/findings/finding-title.ts';
+import {
+  lostWrite,
+  staleReadTitle,
+  titleOf,
+  unclassified,
+} from '../../core/findings/finding-title.ts';
 import type { Finding, InvalidKind } from '../../core/findings/verdict.ts';
 import type { BriefVerdict } from '../workers/task.ts';
 
@@ -43,7 +48,7 @@ export const isFindingOf = ({ finding, title }: TargetFailure, found: BriefFindi
   found.type === finding &&
   (title === undefined ||
     titleOf(found) === title ||
-    (title === staleRead && found.title === lostWrite));
+    (title === staleReadTitle && found.title === lostWrite));
 
 /**
  * Whether the run has this failure, possibly among others. The verdict's kind must be the same too,

@@ -73,9 +73,7 @@ export function workloadFrom(
       // Without keys, one operation reads everything. It is performed twice.
       return fromFunction(random, (_, n) => (n < 2 ? { f: finalRead, value: null } : undefined));
     },
-    ...(keyed &&
-      finalRead !== undefined && { readOf: (key) => ({ f: finalRead, key, value: null }) }),
-    ...(readsEveryKey && { readsEveryKey }),
+    ...(readsEveryKey && { readsEveryKey, readOf: (key) => ({ f: finalRead, key, value: null }) }),
     ...(definition.finalWrite !== undefined && {
       finalWrite: (key, unique) => ({
         ...checked('finalWrite', definition.finalWrite?.(unique)),

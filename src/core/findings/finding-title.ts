@@ -35,7 +35,7 @@ export function titleFromSummary(type: string, summary: string): string {
 const anomalies =
   /^(?:in step \S+, |without any fault, )?(stale read|lost update|impossible (read|update))/;
 
-export const staleRead = 'stale read';
+export const staleReadTitle = 'stale read';
 
 /** The title of a read that lacks a write which never comes back. */
 export const lostWrite = 'lost write';

@@ -68,7 +68,7 @@ export interface StepAudit {
   readonly promoted?: string;
 }
 
-export const damageTypes = ['unreadable-after-step', 'diverged-after-step'] as const;
+export const damageTypes = ['unreadable-key', 'not-converged'] as const;
 
 /** What an audit has found wrong with some keys throughout the recovery bound. */
 export interface AuditDamage {

@@ -15,14 +15,14 @@ import { clientNodes } from '../../core/model/topology.ts';
 import type { ErrorSink } from '../../core/host/user-code.ts';
 import { duplicatesOf } from './duplicates.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-import { Placement } from './placement.ts';
+import { ClientPlacement } from './placement.ts';
 import { sessionAges } from './session-ages.ts';
 import { sessionClients } from './session-client.ts';
 
 export interface Clients {
   /** The controls of faults that clients inject themselves: duplicated requests. */
   readonly faults: ClientFaults;
-  readonly placement: Placement;
+  readonly placement: ClientPlacement;
   /** Opens the client of a process that runs on the thread. */
   open(process: ProcessId, thread: number): Promise<Client>;
   /** Makes thread t use node t + `offset`, whichever node leads: for reads that compare nodes. */
@@ -42,7 +42,7 @@ export interface Clients {
   readonly lastNodes: ReadonlyMap<number, NodeId>;
 }
 
-/** `Placement` chooses the node of each thread, unless a phase pins the threads to nodes. */
+/** `ClientPlacement` chooses the node of each thread, unless a phase pins the threads to nodes. */
 export function clientsOf(
   cluster: Cluster,
   { system, workload, nemeses }: ResolvedPlan,
@@ -55,7 +55,7 @@ export function clientsOf(
   const ages = sessionAges(seed);
   // Sessions are replaced after faults only if both the system and the workload allow that.
   const sessionsExpire = system.sessions.pooled && workload.poolsSessions === true;
-  const placement = new Placement({
+  const placement = new ClientPlacement({
     nodes: ids,
     threads: concurrency,
     mayMove: sessionsExpire,

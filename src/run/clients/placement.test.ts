@@ -1,34 +1,38 @@
 import { expect, test } from 'vitest';
 import { type Entry, nemesisProcess } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { Placement } from './placement.ts';
+import { ClientPlacement } from './placement.ts';
 
 const nodes = ['n1', 'n2', 'n3'] as NodeId[];
 
 /** Threads that have all found the leader n1, and then the start of a fault. */
 function underFault(family: string, threads: number, mayMove = true) {
   const dividing = new Set([nemesisProcess('partition')]);
-  const placement = new Placement({ nodes, threads, mayMove, dividing });
+  const placement = new ClientPlacement({ nodes, threads, mayMove, dividing });
   const all = Array.from({ length: threads }, (_, thread) => thread);
   for (const thread of all) while (placement.nodeOf(thread) !== 'n1') placement.refused(thread);
   const note = (entry: Partial<Entry>): void => placement.note(entry as Entry);
   note({ process: nemesisProcess(family), type: 'invoke', f: 'start' });
-  return { placement, note, places: () => all.map((thread) => placement.nodeOf(thread)).join(' ') };
+  return {
+    placement,
+    note,
+    nodesInUse: () => all.map((thread) => placement.nodeOf(thread)).join(' '),
+  };
 }
 
 const timeout = { type: 'info', f: 'write', error: 'timeout' } as const;
 
 test('a partition puts two threads at each node, as new processes', () => {
-  const { placement, places } = underFault('partition', 9);
-  expect(places()).toBe('n1 n2 n3 n1 n1 n1 n1 n2 n3');
+  const { placement, nodesInUse } = underFault('partition', 9);
+  expect(nodesInUse()).toBe('n1 n2 n3 n1 n1 n1 n1 n2 n3');
   expect([0, 1, 1].map((thread) => placement.takeMove(thread))).toEqual([false, true, false]);
 });
 
 test('they stay despite refusals and timeouts, until the fault ends', () => {
-  const { placement, note, places } = underFault('partition', 6);
+  const { placement, note, nodesInUse } = underFault('partition', 6);
   note({ process: 0, ...timeout });
   placement.refused(1);
-  expect(places()).toBe('n1 n2 n3 n1 n2 n3');
+  expect(nodesInUse()).toBe('n1 n2 n3 n1 n2 n3');
   note({ process: nemesisProcess('partition'), type: 'ok', f: 'stop' });
   placement.refused(1);
   expect(placement.nodeOf(1)).toBe('n3');
@@ -46,20 +50,20 @@ test('one leaves if no write succeeds anywhere', () => {
 });
 
 test('a session with state moves only once it has failed', () => {
-  const { note, places } = underFault('partition', 6, false);
+  const { note, nodesInUse } = underFault('partition', 6, false);
   note({ process: 2, ...timeout });
-  expect(places()).toBe('n1 n1 n3 n1 n1 n1');
+  expect(nodesInUse()).toBe('n1 n1 n3 n1 n1 n1');
 });
 
 test('writers leave a dead leader, and its own reader stays', () => {
-  const { note, places } = underFault('kill', 6);
+  const { note, nodesInUse } = underFault('kill', 6);
   note({ process: 0, ...timeout });
   note({ process: 3, ...timeout, f: 'read' });
-  expect(places()).toBe('n2 n1 n1 n1 n1 n1');
+  expect(nodesInUse()).toBe('n2 n1 n1 n1 n1 n1');
 });
 
 test('where no node refuses clients, none moves', () => {
-  const { placement, note, places } = underFault('kill', 1);
+  const { placement, note, nodesInUse } = underFault('kill', 1);
   note({ process: 0, ...timeout });
-  expect([places(), placement.presumedLeader()]).toEqual(['n1', undefined]);
+  expect([nodesInUse(), placement.presumedLeader()]).toEqual(['n1', undefined]);
 });

@@ -31,7 +31,7 @@ export interface PlacementOptions {
   readonly dividing: ReadonlySet<ProcessId>;
 }
 
-export class Placement {
+export class ClientPlacement {
   readonly #options: PlacementOptions;
   /** The threads that have left their home, or have returned to it. */
   readonly #nodes = new Map<number, NodeId>();

@@ -12,10 +12,10 @@ import type { Generator } from '../../core/seams/generator.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import { CrashWrites } from './audit/crash-writes.ts';
 import { SweepDriver } from './driver.ts';
-import type { Pace, StepEnvironment } from './environment.ts';
+import type { LoadPace, StepEnvironment } from './environment.ts';
 import type { Condition } from './steps/step.ts';
 import { Timings } from './timings.ts';
-import { Traffic } from './traffic.ts';
+import { ClientTraffic } from './traffic.ts';
 
 const defaultPollMs = 50;
 
@@ -41,14 +41,14 @@ interface StepRecord {
 export class StepControls {
   readonly environment: StepEnvironment;
   readonly driver: SweepDriver;
-  readonly traffic: Traffic;
+  readonly traffic: ClientTraffic;
   readonly timings: Timings;
   readonly crashWrites: CrashWrites;
   record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set() };
   /** Rejects when the load ends. */
   readonly #interrupted: Promise<never>;
   #random: Random;
-  #pace: Pace = 'usual';
+  #pace: LoadPace = 'usual';
   readonly #activeFamilies = new Set<string>();
   readonly #startSeconds = new Map<string, number>();
   /** The nemeses whose last undisturbed `start` was not confirmed. */
@@ -60,7 +60,7 @@ export class StepControls {
     this.environment = environment;
     this.#random = seededRandom(seed);
     this.timings = new Timings(environment);
-    this.traffic = new Traffic((process) => placement.nodeOf(process % threads));
+    this.traffic = new ClientTraffic((process) => placement.nodeOf(process % threads));
     this.crashWrites = new CrashWrites(provesSteps ? workload : {});
     this.driver = new SweepDriver(operations, seededRandom(seed).fork('pace'), (operation) =>
       this.crashWrites.replace(operation),

@@ -25,7 +25,7 @@ const pollNs = 10 * nsPerMs;
 const latenessNsMax = 100 * nsPerMs;
 
 /** An operation that a step or an audit asks for. */
-export interface Request {
+export interface DriverRequest {
   readonly operation: OperationSpec & Required<Pick<OperationSpec, 'thread'>>;
   readonly onCompletion: (entry: Entry) => void;
 }
@@ -39,13 +39,13 @@ export class SweepDriver implements Generator {
   /** While set, the workload begins no operation. */
   isHeld = false;
   /** While set, it is offered the free client threads before the workload, and is not paced. */
-  borrower: ((free: readonly number[]) => Request | undefined) | undefined;
+  borrower: ((free: readonly number[]) => DriverRequest | undefined) | undefined;
   readonly #replace: Replace;
   readonly #random: Random;
   #load: Generator;
   #dueNs = 0;
-  readonly #waiting: Request[] = [];
-  readonly #invoked = new Map<ThreadId, Request>();
+  readonly #waiting: DriverRequest[] = [];
+  readonly #invoked = new Map<ThreadId, DriverRequest>();
   #hasEnded = false;
 
   constructor(operations: Generator, random: Random, replace: Replace) {

@@ -7,13 +7,13 @@ import { faultNodes, type RoleNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { type Clock, nsPerSecond } from '../../core/time.ts';
-import type { Placement } from '../clients/placement.ts';
+import type { ClientPlacement } from '../clients/placement.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { faultTargets, workloadContext } from '../phases/generators.ts';
 import { rolesAllowing } from './steps/skip.ts';
 import type { BasicFault } from './steps/step.ts';
 
-export type Pace = 'lull' | 'usual' | 'surge';
+export type LoadPace = 'lull' | 'usual' | 'surge';
 
 export interface StepEnvironment {
   readonly clock: Clock;
@@ -24,8 +24,11 @@ export interface StepEnvironment {
   readonly provesSteps: boolean;
   readonly hasRoles: boolean;
   readonly threads: number;
-  readonly placement: Placement;
-  readonly workload: Pick<Workload, 'readOf' | 'overwriteOf' | 'finalWrite' | 'keysOf'>;
+  readonly placement: ClientPlacement;
+  readonly workload: Pick<
+    Workload,
+    'readOf' | 'overwriteOf' | 'finalWrite' | 'keysOf' | 'refusalsMayLast'
+  >;
   /** Called with every entry of the history. */
   readonly listeners: Set<(entry: Entry) => void>;
   readonly recoveryBoundSeconds: number;
@@ -42,7 +45,7 @@ export interface StepEnvironment {
   nodesAllowing(fault: BasicFault): readonly NodeId[];
   canInject(family: string): boolean;
   /** Operations per second; 0 is unlimited. */
-  rateOf(pace: Pace, isFaultActive: boolean): number;
+  rateOf(pace: LoadPace, isFaultActive: boolean): number;
   leaderOf(role: RoleNodes): Promise<NodeId | undefined>;
   /** The longest time that a restarted node has taken to start. */
   startSeconds(): number;
@@ -115,7 +118,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
  * The load never exceeds a rate that the user has set. A system's bounds for calm times are meant
  * for the plan's rate, so with such bounds a surge lasts only while a fault is active.
  */
-function rateOf(run: ActiveRun, pace: Pace, isFaultActive: boolean): number {
+function rateOf(run: ActiveRun, pace: LoadPace, isFaultActive: boolean): number {
   const { plan, resolved, calm, isVirtual } = run;
   const usual = plan.rateOpsPerSec;
   if (pace === 'lull') return Math.min(usual || Infinity, lullRate);

@@ -6,31 +6,25 @@
  * The sweep stops at the first violation that is seen live, and at a step without recovery. The
  * ordinary phases follow in any case, so they judge liveness and read everything once more.
  */
-import { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
-import { isResponse, isWorkloadRefusal } from '../../../checkers/availability/error-classes.ts';
-import { operationKindOf } from '../../../checkers/availability/kinds.ts';
-import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
 import { present } from '../../core/data/present.ts';
-import { type Entry, isClient } from '../../core/history/entry.ts';
 import { keysRetried } from '../../core/model/key-retries.ts';
 import type { StepAudit, SweepMarks, SweepStep } from '../../core/model/sweep.ts';
 import { snapshotInstalled } from '../../core/model/system-events.ts';
 import { clientNodes, type RoleNodes } from '../../core/model/topology.ts';
-import { nsPerMs, nsPerSecond } from '../../core/time.ts';
+import { nsPerSecond } from '../../core/time.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
-import { settle } from '../phases/settle.ts';
-import { untilRestarted } from '../phases/slow-starts.ts';
 import { calmStep } from '../sweep/steps.ts';
 import { type Problem, problemIn } from '../sweep/violations.ts';
 import { Auditor } from './audit/audit.ts';
 import { WriteProbe } from './audit/write-probe.ts';
 import type { StepControls } from './controls.ts';
-import { perform, requireCondition, triggerOf } from './scripts/perform.ts';
+import { RecoveryWatch } from './recovery.ts';
+import { performStep, requireCondition, triggerOf } from './scripts/perform.ts';
 import { runTrigger } from './scripts/triggers.ts';
 import { blindSpots } from './steps/blind-spots.ts';
 import { CrashPointSteps, stepsForCalls } from './steps/crash-point-steps.ts';
-import { nameOf } from './steps/names.ts';
+import { stepNameOf } from './steps/names.ts';
 import { learnsCrashPoints, plannedSteps, type SweptCluster } from './steps/plan-steps.ts';
 import { type ClusterStep, showsCrashPoints } from './steps/step.ts';
 
@@ -40,19 +34,14 @@ const calmSeconds = { steady: 2, surge: 1.5 };
 const afterRecoverySeconds = 0.2;
 /** The calm step may end during an election. */
 const electionSecondsMax = 3;
-const auditReadersPerNode = 4;
+const auditThreadsPerNode = 4;
 
 export class ClusterSweep {
   readonly #run: ActiveRun;
   readonly #controls: StepControls;
   readonly #auditor: Auditor;
   readonly #writeProbe: WriteProbe;
-  readonly #signal: AbortSignal;
-  readonly #baseline: RecoveryBaseline;
-  /** Present while a step waits for recovery. */
-  #progress: RecoveryProgress | undefined;
-  /** The client threads that have ever had a response. Only these must recover. */
-  readonly #servedThreads = new Set<number>();
+  readonly #recovery: RecoveryWatch;
   readonly #problems = new Set<Problem | undefined>();
   /** Whether a node of the role named a leader in the calm step, by the role's name. */
   readonly #hasLeader = new Map<string, boolean>();
@@ -67,8 +56,7 @@ export class ClusterSweep {
     const { plan, resolved, cluster } = run;
     this.#run = run;
     this.#controls = controls;
-    this.#signal = controls.environment.signal;
-    this.#baseline = new RecoveryBaseline(run.rules);
+    this.#recovery = new RecoveryWatch(run, controls);
     this.#swept = {
       plan,
       resolved,
@@ -81,7 +69,7 @@ export class ClusterSweep {
     this.#auditor = new Auditor(controls, {
       nodes: clientNodes(cluster.topology).filter((node) => !withoutClients.includes(node)),
       // A burst of reads could break a bound on latency that is meant for the plan's rate.
-      readersPerNode: Object.keys(run.calm).length > 0 ? 1 : auditReadersPerNode,
+      threadsPerNode: Object.keys(run.calm).length > 0 ? 1 : auditThreadsPerNode,
       mustConverge: run.checks.some(({ checker }) => checker === 'converged'),
       awaitRecovery: async () => {
         this.#hasRecovered = (await this.#awaitRecovery()) !== undefined;
@@ -97,7 +85,7 @@ export class ClusterSweep {
       outcomes: run.observations.outcomes,
       noteRound: (round) => run.interpreter.note(keysRetried, round),
     });
-    run.listeners.add((entry) => this.#observe(entry));
+    run.listeners.add((entry) => this.#problems.add(problemIn(entry)));
   }
 
   async runSteps(): Promise<void> {
@@ -117,7 +105,7 @@ export class ClusterSweep {
   /** `step` is undefined for the calm one. */
   async #runStep(step: ClusterStep | undefined, position = ''): Promise<void> {
     const controls = this.#controls;
-    const name = step ? this.#nameOf(step) : calmStep;
+    const name = step ? this.#stepNameOf(step) : calmStep;
     const condition = step?.observes ?? 'write-accepted';
     this.#note('sweep-step', name);
     this.#run.interpreter.showStep(`${name.id}${position}`);
@@ -151,8 +139,8 @@ export class ClusterSweep {
     return audit;
   }
 
-  #nameOf(step: ClusterStep): SweepStep {
-    return nameOf(step, this.#run.plan);
+  #stepNameOf(step: ClusterStep): SweepStep {
+    return stepNameOf(step, this.#run.plan);
   }
 
   /** Runs the load without a fault, and plans the other steps from what it shows. */
@@ -160,7 +148,7 @@ export class ClusterSweep {
     const { plan, cluster, events } = this.#run;
     const controls = this.#controls;
     const load = async (): Promise<void> => {
-      await controls.wait(calmSeconds.steady);
+      await this.#recovery.watchCalm(calmSeconds.steady);
       controls.surge();
       await controls.wait(calmSeconds.surge);
     };
@@ -185,7 +173,7 @@ export class ClusterSweep {
       clients: plan.concurrency,
       rateOpsPerSec: plan.rateOpsPerSec,
       timeoutMs: plan.operationTimeoutMs,
-      steps: this.#steps.map((step) => this.#nameOf(step)),
+      steps: this.#steps.map((step) => this.#stepNameOf(step)),
       notTried: [...planned.notTried, ...ofCalls.notTried, ...spots],
     });
   }
@@ -201,58 +189,20 @@ export class ClusterSweep {
   /** Runs the step. If it has a trigger, adds steps for the crash points that this shows. */
   async #runFaults(step: ClusterStep): Promise<void> {
     if (this.#crashPoints === undefined || !showsCrashPoints(step))
-      return perform(this.#controls, step);
+      return performStep(this.#controls, step);
     const trigger = await triggerOf(this.#controls, step);
     const work = (): Promise<void> => runTrigger(trigger);
     const calls = await this.#crashPoints.newCallsDuring(trigger.nodes, work, trigger.mayRepeat);
     if (calls.length === 0) return;
     const { steps, notTried } = stepsForCalls(calls, this.#swept, step);
     this.#steps.splice(this.#steps.indexOf(step) + 1, 0, ...steps);
-    this.#note('sweep-extended', { steps: steps.map((each) => this.#nameOf(each)), notTried });
+    this.#note('sweep-extended', { steps: steps.map((each) => this.#stepNameOf(each)), notTried });
   }
 
-  /** Resolves with the seconds until the nodes agreed and every client worked, if that happened. */
-  async #awaitRecovery(): Promise<number | undefined> {
-    const { plan, resolved, cluster } = this.#run;
-    const { clock } = cluster;
-    const healedNs = clock.now();
-    if (this.#problems.has('crash')) return undefined;
-    await untilRestarted(cluster.nodes, clock, this.#signal);
-    const boundSeconds = plan.recoveryBoundSeconds;
-    if (await settle(cluster, resolved.system, boundSeconds, this.#signal)) return undefined;
-    const progress = new RecoveryProgress(this.#baseline, plan.concurrency);
-    this.#progress = progress;
-    const isHarmless = (failure: Entry): boolean => this.#isHarmless(failure, progress);
-    const works = (thread: number): boolean =>
-      progress.gotResponse(thread) && progress.failuresOf(thread).every(isHarmless);
-    const doAllWork = (): boolean =>
-      progress.anyGotResponse && this.#servedThreads.values().every(works);
-    const hasRecovered = await this.#controls.waitFor(doAllWork, boundSeconds);
-    this.#progress = undefined;
-    const tookMs = Math.round((clock.now() - healedNs) / nsPerMs);
-    return hasRecovered ? tookMs / 1000 : undefined;
-  }
-
-  /** Whether a client has recovered although this is its latest result of a kind. */
-  #isHarmless(failure: Entry, progress: RecoveryProgress): boolean {
-    const { rules, cluster, originNs, plan } = this.#run;
-    // A lock whose holder has crashed may stay taken. The phase `recover` uses fresh ones.
-    if (isWorkloadRefusal(failure)) return true;
-    if (!rules.provesSteps) return false;
-    // A snapshot that a client took before the step may be too old by now.
-    if (failure.error === 'snapshot-discarded') return true;
-    // The load may never give the client that kind again: if every fourth operation writes and
-    // twelve clients take turns, the same three write.
-    const ageMs = (cluster.clock.now() - originNs - failure.timeNs) / nsPerMs;
-    return ageMs > 3 * plan.operationTimeoutMs && progress.hasSucceeded(operationKindOf(failure));
-  }
-
-  #observe(entry: Entry): void {
-    this.#baseline.note(entry);
-    this.#progress?.note(entry);
-    this.#problems.add(problemIn(entry));
-    if (isClient(entry.process) && isResponse(entry))
-      this.#servedThreads.add(entry.process % this.#run.plan.concurrency);
+  #awaitRecovery(): Promise<number | undefined> {
+    return this.#problems.has('crash')
+      ? Promise.resolve(undefined)
+      : this.#recovery.untilRecovered();
   }
 
   /** The user can ask to continue after a violation, but not after a crash. */
@@ -263,7 +213,7 @@ export class ClusterSweep {
 
   /** Throws once the load has ended, so that no mark of a step follows it. */
   #note<Name extends keyof SweepMarks>(name: Name, value: SweepMarks[Name]): void {
-    this.#signal.throwIfAborted();
+    this.#controls.environment.signal.throwIfAborted();
     this.#run.interpreter.note(name, value);
   }
 }

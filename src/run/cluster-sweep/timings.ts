@@ -26,6 +26,11 @@ export class Timings {
     this.#rolesWithoutFailover.add(name);
   }
 
+  /** False if the role has lost its leader, and has never replaced one. */
+  mayFailOver({ name }: RoleNodes): boolean {
+    return this.#elections.has(name) || !this.#rolesWithoutFailover.has(name);
+  }
+
   /** How long a fault must last for the role's nodes to react to it. */
   outageSeconds({ name }: RoleNodes): number {
     const sorted = (this.#elections.get(name) ?? []).toSorted((a, b) => a - b);

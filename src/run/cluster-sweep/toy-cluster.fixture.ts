@@ -12,7 +12,7 @@ import { type Client, type Completion, fail, ok } from '../../core/seams/client.
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { FaultReport } from '../../core/seams/nemesis.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
-import { Placement } from '../clients/placement.ts';
+import { ClientPlacement } from '../clients/placement.ts';
 import { openInterpreter } from '../interpreter/interpreter.ts';
 import { VirtualClock } from '../interpreter/virtual-clock.fixture.ts';
 import { StepControls } from './controls.ts';
@@ -93,7 +93,7 @@ export class ToyCluster {
       provesSteps: true,
       hasRoles: false,
       threads,
-      placement: new Placement({ nodes, threads, mayMove: true, dividing }),
+      placement: new ClientPlacement({ nodes, threads, mayMove: true, dividing }),
       workload: register,
       listeners: new Set(),
       recoveryBoundSeconds: 10,

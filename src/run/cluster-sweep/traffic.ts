@@ -16,7 +16,7 @@ export class TrafficWindow {
   }
 }
 
-export class Traffic {
+export class ClientTraffic {
   /** The accepted writes of the whole sweep. */
   writes = 0;
   hasReads = false;

@@ -34,7 +34,7 @@ import { alreadyBroken, stepResults } from './sweep-steps.ts';
 type Gap = [reason: UnknownReason, description: string];
 
 /**
- * Reports the leaks and damage of the steps. It runs before the allowances for an overloaded host
+ * Reports the leaks that the steps recorded. It runs before the allowances for an overloaded host
  * and an interrupted run, which may weaken it; `withSweep` completes it afterwards.
  */
 export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {

@@ -3,7 +3,7 @@ import type { Entry } from '../../../core/history/entry.ts';
 import type { AuditDamage } from '../../../core/model/sweep.ts';
 import { seededRandom } from '../../../core/random.ts';
 import { fail, ok } from '../../../core/seams/client.ts';
-import { perform } from '../scripts/perform.ts';
+import { performStep } from '../scripts/perform.ts';
 import type { ClusterStep } from '../steps/step.ts';
 import { role, ToyCluster, type ToyOptions } from '../toy-cluster.fixture.ts';
 import { Auditor } from './audit.ts';
@@ -33,7 +33,7 @@ async function audited({
   const damage: AuditDamage[] = [];
   const auditor = new Auditor(cluster.controls, {
     nodes: role.nodes,
-    readersPerNode: 2,
+    threadsPerNode: 2,
     mustConverge,
     awaitRecovery: () => cluster.controls.wait(3).then(() => true),
     onDamage: (each) => damage.push(each),
@@ -42,7 +42,7 @@ async function audited({
     await controls.wait(14);
     await auditor.audit('calm', undefined);
     auditor.beginStep();
-    await perform(controls, step);
+    await performStep(controls, step);
     await controls.wait(1);
     secondsOfAudit = controls.stopwatch();
     return auditor.audit('kill:leader', step);
@@ -81,9 +81,7 @@ const failsOneKey: ToyOptions['respond'] = (_, { key }) =>
 
 test('a key is damaged only if it stays unreadable for the whole bound', async () => {
   const lasting = await audited({ respond: failsOneKey });
-  expect(lasting.damage).toMatchObject([
-    { type: 'unreadable-after-step', keys: [2], error: 'corrupt' },
-  ]);
+  expect(lasting.damage).toMatchObject([{ type: 'unreadable-key', keys: [2], error: 'corrupt' }]);
   const brief = await audited({ respond: failsOneKey, damageSeconds: 8 });
   expect(brief).toMatchObject({ damage: [], audit: { unreadKeys: 0 } });
 });
@@ -99,9 +97,7 @@ test('nodes that may be stale must converge within the bound', async () => {
     mustConverge: true,
     respond: (node, { key }) => (node === 'n1' && key === 2 ? ok(null) : undefined),
   };
-  expect((await audited(scenario)).damage).toMatchObject([
-    { type: 'diverged-after-step', keys: [2] },
-  ]);
+  expect((await audited(scenario)).damage).toMatchObject([{ type: 'not-converged', keys: [2] }]);
   expect((await audited({ ...scenario, damageSeconds: 8 })).damage).toEqual([]);
 });
 

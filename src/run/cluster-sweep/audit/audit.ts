@@ -6,7 +6,7 @@
  * itself only records damage that no single value shows, and that outlasts the recovery bound: keys
  * that cannot be read, and, where reads may be stale, nodes that do not converge.
  */
-import { isMisdirected } from '../../../../checkers/availability/error-classes.ts';
+import { isMisdirected, isRefusal } from '../../../../checkers/availability/error-classes.ts';
 import { operationKindOf } from '../../../../checkers/availability/kinds.ts';
 import { areAlike } from '../../../../checkers/converged/compare.ts';
 import { present } from '../../../core/data/present.ts';
@@ -18,7 +18,7 @@ import { seededRandom } from '../../../core/random.ts';
 import type { StepControls } from '../controls.ts';
 import type { ClusterStep } from '../steps/step.ts';
 import { mayPromote, promote } from './promotion.ts';
-import { type KeyRead, readRound } from './read-round.ts';
+import { type KeyResult, runRound } from './round.ts';
 import { WrittenKeys } from './written-keys.ts';
 
 const retrySeconds = 0.25;
@@ -27,7 +27,7 @@ const lateNodeSecondsMax = 2;
 export interface AuditOptions {
   /** The nodes that serve clients. */
   readonly nodes: readonly NodeId[];
-  readonly readersPerNode: number;
+  readonly threadsPerNode: number;
   /** The system promises that its nodes converge, and single reads may be stale. */
   readonly mustConverge: boolean;
   /** Resolves with whether the cluster has recovered from a change of its leader. */
@@ -102,9 +102,10 @@ export class Auditor {
     step: ClusterStep,
     serving: readonly NodeId[],
   ): Promise<{ role: RoleNodes; node: NodeId } | undefined> {
-    const { environment, record } = this.#controls;
+    const { environment, record, timings } = this.#controls;
     const role = step.fault === 'crash-point' ? step.source?.role : step.role;
-    if (role === undefined || !mayPromote(environment, role)) return undefined;
+    if (role === undefined || !timings.mayFailOver(role) || !mayPromote(environment, role))
+      return undefined;
     const crashed = role.nodes.filter(
       (node) => record.crashed.has(node) && !environment.withoutClients.includes(node),
     );
@@ -119,7 +120,7 @@ export class Auditor {
   }
 
   /** Reads the keys, and then the suspect ones until they are in order or the bound has passed. */
-  async #read(keys: readonly Key[]): Promise<KeyRead[]> {
+  async #read(keys: readonly Key[]): Promise<KeyResult[]> {
     const controls = this.#controls;
     const boundSeconds = controls.environment.recoveryBoundSeconds;
     let latest = await this.#firstRound(keys);
@@ -139,13 +140,13 @@ export class Auditor {
     if (served(latest).length === 0) return reads;
     const lasting = latest.filter(({ key }) => suspects.includes(key));
     const neverServed = unreadable(reads).filter((key) => suspects.includes(key));
-    this.#report('unreadable-after-step', neverServed, lasting.filter(isFailure));
-    this.#report('diverged-after-step', this.#diverged(lasting), served(lasting));
+    this.#report('unreadable-key', neverServed, lasting.filter(isFailure));
+    this.#report('not-converged', this.#diverged(lasting), served(lasting));
     return reads;
   }
 
   /** A node that is still catching up may fail its reads, and is the one most worth reading. */
-  async #firstRound(keys: readonly Key[]): Promise<KeyRead[]> {
+  async #firstRound(keys: readonly Key[]): Promise<KeyResult[]> {
     const reads = await this.#round(keys);
     const seconds = this.#controls.stopwatch();
     const isLate = (node: NodeId): boolean =>
@@ -158,20 +159,23 @@ export class Auditor {
     return reads;
   }
 
-  #round(keys: readonly Key[], nodes = this.#options.nodes): Promise<KeyRead[]> {
-    const { readersPerNode } = this.#options;
-    const readOf = this.#controls.environment.workload.readOf!;
-    return readRound(this.#controls, { keys, nodes, readersPerNode, readOf });
+  #round(keys: readonly Key[], nodes = this.#options.nodes): Promise<KeyResult[]> {
+    const { threadsPerNode } = this.#options;
+    const operationOf = this.#controls.environment.workload.readOf!;
+    return runRound(this.#controls, { keys, nodes, threadsPerNode, operationOf });
   }
 
-  #suspectsIn(reads: readonly KeyRead[]): Key[] {
+  #suspectsIn(reads: readonly KeyResult[]): Key[] {
+    // The rules of a custom workload may refuse a read for good, as that of a deleted object.
+    const { refusalsMayLast } = this.#controls.environment.workload;
+    const judged = reads.filter(({ completion }) => !refusalsMayLast || !isRefusal(completion));
     return [
-      ...(this.#reported.has('unreadable-after-step') ? [] : unreadable(reads)),
-      ...(this.#reported.has('diverged-after-step') ? [] : this.#diverged(reads)),
+      ...(this.#reported.has('unreadable-key') ? [] : unreadable(judged)),
+      ...(this.#reported.has('not-converged') ? [] : this.#diverged(reads)),
     ];
   }
 
-  #diverged(reads: readonly KeyRead[]): Key[] {
+  #diverged(reads: readonly KeyResult[]): Key[] {
     if (!this.#options.mustConverge) return [];
     return [...Map.groupBy(served(reads), ({ key }) => key)]
       .filter(([key]) => this.#written.isAtRest(key))
@@ -179,7 +183,7 @@ export class Auditor {
       .map(([key]) => key);
   }
 
-  #report(type: AuditDamage['type'], keys: readonly Key[], reads: readonly KeyRead[]): void {
+  #report(type: AuditDamage['type'], keys: readonly Key[], reads: readonly KeyResult[]): void {
     if (keys.length === 0) return;
     this.#reported.add(type);
     const evidence = reads.filter(({ key }) => key === keys[0]).map(({ completion }) => completion);
@@ -193,19 +197,19 @@ export class Auditor {
   }
 }
 
-const served = (reads: readonly KeyRead[]): KeyRead[] =>
+const served = (reads: readonly KeyResult[]): KeyResult[] =>
   reads.filter(({ completion }) => completion.type === 'ok');
 
-const isFailure = ({ completion }: KeyRead): boolean =>
+const isFailure = ({ completion }: KeyResult): boolean =>
   completion.type !== 'ok' && !isMisdirected(completion);
 
-const keysOf = (reads: readonly KeyRead[]): Key[] => [...new Set(reads.map(({ key }) => key))];
+const keysOf = (reads: readonly KeyResult[]): Key[] => [...new Set(reads.map(({ key }) => key))];
 
-const nodesOf = (reads: readonly KeyRead[]): NodeId[] =>
+const nodesOf = (reads: readonly KeyResult[]): NodeId[] =>
   [...new Set(served(reads).flatMap(({ completion }) => completion.node ?? []))].toSorted();
 
 /** The keys whose reads failed, and that no node has served. */
-function unreadable(reads: readonly KeyRead[]): Key[] {
+function unreadable(reads: readonly KeyResult[]): Key[] {
   const servedKeys = new Set(keysOf(served(reads)));
   return keysOf(reads.filter(isFailure)).filter((key) => !servedKeys.has(key));
 }

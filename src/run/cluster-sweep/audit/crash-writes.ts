@@ -49,7 +49,7 @@ export class CrashWrites {
     this.#stage = { name: 'idle' };
   }
 
-  /** The operation to invoke in place of one of the load; undefined to leave it out. */
+  /** The operation to invoke instead of one of the load; undefined to leave it out. */
   replace(operation: OperationSpec): OperationSpec | undefined {
     const stage = this.#stage;
     const { overwriteOf } = this.#workload;

@@ -11,7 +11,7 @@ import { type Entry, isNemesis, type Key } from '../../../core/history/entry.ts'
 import type { NodeId } from '../../../core/model/ids.ts';
 import { type RetryRound, retryRoundsMin } from '../../../core/model/key-retries.ts';
 import type { StepControls } from '../controls.ts';
-import { readRound } from './read-round.ts';
+import { runRound } from './round.ts';
 
 /** Above the values of the load and the trials, and below those of the final writes. */
 const firstValue = 50_000_000;
@@ -102,11 +102,11 @@ export class WriteProbe {
   async #writeAtEveryNode(key: Key): Promise<boolean> {
     const { nodes } = this.#options;
     const write = () => this.#controls.environment.workload.finalWrite!(key, this.#nextValue++);
-    const sent = await readRound(this.#controls, {
+    const sent = await runRound(this.#controls, {
       keys: [key],
       nodes,
-      readersPerNode: 1,
-      readOf: write,
+      threadsPerNode: 1,
+      operationOf: write,
     });
     return sent.length === nodes.length;
   }

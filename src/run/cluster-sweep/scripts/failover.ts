@@ -44,7 +44,7 @@ export async function outlastLeader(
   controls.observe(observes, `${evidence}; ${old} then got ${counted(requests, 'request')}`);
 }
 
-/** Resolves with the node that the role's members name in place of `old`, if they do in time. */
+/** Resolves with the node that the role's members name instead of `old`, if they do in time. */
 export async function awaitNewLeader(
   controls: StepControls,
   role: RoleNodes,

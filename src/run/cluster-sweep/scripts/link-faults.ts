@@ -53,6 +53,7 @@ export async function cutSuccessiveLeaders(controls: StepControls, role: RoleNod
   const { order, scope } = await controls.membersOf(role);
   const terms = { termsMs: [100, 5, 30], withFollower: [false, false, false] };
   const wait = environment.provesSteps && {
+    mayLackGenerations: true,
     electionMs: Math.ceil(2000 * timings.outageSeconds(role)),
   };
   const { value } = await controls.start('succession', { ...terms, ...scope, order, ...wait });

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { type Entry, isClient, isNemesis } from '../../../core/history/entry.ts';
 import { fail } from '../../../core/seams/client.ts';
-import { type Leadership, stepsOfRole } from '../steps/catalogue.ts';
-import { nameOf } from '../steps/names.ts';
+import { type LeaderKnowledge, stepsOfRole } from '../steps/catalogue.ts';
+import { stepNameOf } from '../steps/names.ts';
 import { role, ToyCluster, type ToyOptions } from '../toy-cluster.fixture.ts';
-import { perform, requireCondition } from './perform.ts';
+import { performStep, requireCondition } from './perform.ts';
 
 /** Runs the steps, and returns what happened in the last one. */
-async function run(ids: string[], options: ToyOptions = {}, leadership: Leadership = 'named') {
+async function run(ids: string[], options: ToyOptions = {}, leadership: LeaderKnowledge = 'named') {
   const cluster = new ToyCluster(options);
   const all = stepsOfRole(role, leadership);
   await cluster.run(async (controls) => {
     for (const id of ids) {
-      const step = all.find((each) => nameOf(each, {}).id === id)!;
+      const step = all.find((each) => stepNameOf(each, {}).id === id)!;
       controls.beginStep(id);
-      await perform(controls, step);
+      await performStep(controls, step);
       await controls.wait(3);
       await requireCondition(controls, step.observes);
     }

@@ -18,7 +18,7 @@ import { crashAtPoint, prepareLoad, runTrigger, type Trigger } from './triggers.
 const lateWriteSeconds = 2;
 
 /** Injects the step's faults and heals them. */
-export async function perform(controls: StepControls, step: ClusterStep): Promise<void> {
+export async function performStep(controls: StepControls, step: ClusterStep): Promise<void> {
   switch (step.fault) {
     case 'kill':
     case 'power-loss':

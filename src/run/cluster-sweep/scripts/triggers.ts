@@ -6,7 +6,7 @@
 import { crashPointName } from '../../../core/faults/crash-point.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { StepControls } from '../controls.ts';
-import { type ClusterStep, crashIn, type CrashPointFault } from '../steps/step.ts';
+import { type ClusterStep, crashIn, type CrashAtPoint } from '../steps/step.ts';
 
 export interface Trigger {
   /** The nodes whose files will change. */
@@ -35,7 +35,7 @@ export async function runTrigger(trigger: Trigger): Promise<void> {
 
 export async function crashAtPoint(
   controls: StepControls,
-  step: ClusterStep & CrashPointFault,
+  step: ClusterStep & CrashAtPoint,
   trigger: Trigger,
 ): Promise<void> {
   const { point, source } = step;

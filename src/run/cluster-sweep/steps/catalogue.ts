@@ -32,9 +32,9 @@ export const clusterFamilies: readonly NemesisName[] = [
 ];
 
 /** `unknown`: the role may have a leader, but no node names one. */
-export type Leadership = 'named' | 'unknown' | 'none';
+export type LeaderKnowledge = 'named' | 'unknown' | 'none';
 
-export function stepsOfRole(role: RoleNodes, leadership: Leadership): ClusterStep[] {
+export function stepsOfRole(role: RoleNodes, leadership: LeaderKnowledge): ClusterStep[] {
   const hasPeerLinks = role.hasPeers && role.nodes.length > 1 && role.external !== true;
   const faults = [
     ...nodeFaults(role),
@@ -130,7 +130,7 @@ const linkFaults = (role: RoleNodes, target: 'peers' | 'clients'): RoleFault[] =
   { fault: 'flaky-link', role, target },
 ];
 
-function conditionOf(step: RoleFault, leadership: Leadership): Condition {
+function conditionOf(step: RoleFault, leadership: LeaderKnowledge): Condition {
   if (!survivesOneLoss(step.role)) return 'write-accepted';
   const { fault, role, target } = step;
   if (fault === 'partition') return ofPartition(role, target, leadership);
@@ -144,10 +144,10 @@ function conditionOf(step: RoleFault, leadership: Leadership): Condition {
 function ofPartition(
   role: RoleNodes,
   shape: PartitionShapeName,
-  leadership: Leadership,
+  leadership: LeaderKnowledge,
 ): Condition {
   if (isolatesLeader(shape)) return ofLivingLeader(role);
-  // Cutting off every node is the only way to hit a leader that nobody names.
+  // Cutting off every node is the only way to hit a leader that no status names.
   return shape === 'one' && leadership === 'unknown' ? 'each-node-cut' : 'write-accepted';
 }
 

@@ -4,7 +4,7 @@ import type { Plan } from '../../../core/model/plan.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
 import { calmStep } from '../../sweep/steps.ts';
 import { declaredButUntried } from './blind-spots.ts';
-import { nameOf } from './names.ts';
+import { stepNameOf } from './names.ts';
 import { assumedCluster, learnsCrashPoints, plannedSteps } from './plan-steps.ts';
 import { conditions } from './step.ts';
 
@@ -13,7 +13,10 @@ export function listClusterSteps(plan: Plan, resolved: ResolvedPlan): string[] {
   const { steps, notTried } = plannedSteps(cluster);
   const rows = [
     { id: calmStep.id, condition: 'clients work without a fault' },
-    ...steps.map((step) => ({ id: nameOf(step, plan).id, condition: conditions[step.observes] })),
+    ...steps.map((step) => ({
+      id: stepNameOf(step, plan).id,
+      condition: conditions[step.observes],
+    })),
   ];
   const width = Math.max(...rows.map(({ id }) => id.length));
   return [

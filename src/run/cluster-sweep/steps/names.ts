@@ -31,7 +31,7 @@ const actionColumns = {
 };
 
 /** The role is named only if the system declares roles. */
-export function nameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepStep {
+export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepStep {
   if (step.fault === 'action') {
     const { family, variant } = step;
     const id = variant === 'alone' ? family : `${family}+${variant}`;
@@ -39,7 +39,7 @@ export function nameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepStep 
   }
   if (step.fault === 'crash-point') {
     const { point } = step;
-    const source = step.source && nameOf(step.source, plan).id;
+    const source = step.source && stepNameOf(step.source, plan).id;
     return {
       id: source === undefined ? crashPointName(point) : `${source}+${crashPointName(point)}`,
       fault: `${point.moment}-${point.call}`,

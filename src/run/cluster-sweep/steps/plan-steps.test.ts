@@ -4,7 +4,7 @@ import { settingsFromConfig } from '../../../config/settings.ts';
 import { topologyOf } from '../../../core/model/topology.ts';
 import { builtIn } from '../../plan/definitions.ts';
 import { makePlan, resolvePlan } from '../../plan/plan.ts';
-import { nameOf } from './names.ts';
+import { stepNameOf } from './names.ts';
 import { plannedSteps, type SweptCluster } from './plan-steps.ts';
 
 /** Plans a sweep of etcd in containers, which can be planned on any host. */
@@ -22,7 +22,7 @@ function planned(settings: object = {}, cluster: Partial<SweptCluster> = {}) {
     hasLeader: () => true,
     ...cluster,
   });
-  return { ids: steps.map((step) => nameOf(step, plan).id), notTried };
+  return { ids: steps.map((step) => stepNameOf(step, plan).id), notTried };
 }
 
 test('a cluster gets crashes, partitions, a catch-up and its maintenance, each once', () => {

@@ -13,14 +13,14 @@ import { calmStep } from '../../sweep/steps.ts';
 import {
   clusterFamilies,
   crashPointStep,
-  type Leadership,
+  type LeaderKnowledge,
   stepsOfNemesis,
   stepsOfRole,
   upgradeStep,
 } from './catalogue.ts';
-import { nameOf } from './names.ts';
+import { stepNameOf } from './names.ts';
 import { isSkipped, wordsFor } from './skip.ts';
-import { type ClusterStep, familiesOf, needsLeader, showsCrashPoints } from './step.ts';
+import { type ClusterStep, familiesUsedBy, needsLeader, showsCrashPoints } from './step.ts';
 
 export type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
 
@@ -54,13 +54,13 @@ export function selectRunnable(
   const byReason = Map.groupBy(steps, (step) => whyNotRunnable(step, cluster));
   const runnable = byReason.get(undefined) ?? [];
   // `kill` stands for its steps only if none of them runs.
-  const triedFaults = new Set(runnable.map((step) => nameOf(step, cluster.plan).fault));
+  const triedFaults = new Set(runnable.map((step) => stepNameOf(step, cluster.plan).fault));
   const { provesSteps } = rulesOf(cluster.plan);
   const labelOf = ({ id, fault, group }: SweepStep): string =>
     group === 'actions' || (provesSteps && triedFaults.has(fault)) ? id : fault;
   const notTried = [...byReason].flatMap(([why, same]) => {
     if (why === undefined) return [];
-    const names = same.map((step) => nameOf(step, cluster.plan));
+    const names = same.map((step) => stepNameOf(step, cluster.plan));
     const labels = new Set(names.map(labelOf));
     return [untriedStep(names[0]!.id, [...labels].join(', '), why)];
   });
@@ -93,7 +93,7 @@ export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
     if (step !== undefined && why === undefined) continue;
     throw usageError(
       `option ${sweepOnly}: "${id}" ${why === undefined ? 'is not a step' : `cannot run: ${why}`}`,
-      stepHint(id, [calmStep.id, ...steps.map((each) => nameOf(each, plan).id)]),
+      stepHint(id, [calmStep.id, ...steps.map((each) => stepNameOf(each, plan).id)]),
     );
   }
 }
@@ -117,7 +117,7 @@ const faultRolesOf = ({ roles }: Topology): RoleNodes[] =>
 function allSteps({ plan, resolved, topology, hasLeader }: SweptCluster): ClusterStep[] {
   const { system, nemeses } = resolved;
   const roles = faultRolesOf(topology);
-  const leadershipOf = (role: RoleNodes): Leadership => {
+  const leadershipOf = (role: RoleNodes): LeaderKnowledge => {
     if (system.leaderless === true) return 'none';
     return hasLeader(role) ? 'named' : 'unknown';
   };
@@ -132,7 +132,7 @@ function allSteps({ plan, resolved, topology, hasLeader }: SweptCluster): Cluste
 }
 
 const stepNamed = (id: string, all: readonly ClusterStep[], plan: Plan): ClusterStep | undefined =>
-  all.find((step) => nameOf(step, plan).id === id) ?? crashStepNamed(id, all, plan);
+  all.find((step) => stepNameOf(step, plan).id === id) ?? crashStepNamed(id, all, plan);
 
 /** A user may name a crash point before the sweep has seen it, as `POINT` or `STEP+POINT`. */
 function crashStepNamed(
@@ -145,7 +145,9 @@ function crashStepNamed(
   if (point === undefined) return undefined;
   if (plusIndex < 0) return crashPointStep(point);
   const sourceId = id.slice(0, plusIndex);
-  const source = all.filter(showsCrashPoints).find((step) => nameOf(step, plan).id === sourceId);
+  const source = all
+    .filter(showsCrashPoints)
+    .find((step) => stepNameOf(step, plan).id === sourceId);
   return source && crashPointStep(point, source);
 }
 
@@ -154,7 +156,7 @@ function whyNotRunnable(step: ClusterStep, cluster: SweptCluster): string | unde
   if (isSkipped(step, resolved.sweep?.skip ?? [], plan, faultRolesOf(topology)))
     return skippedByOption;
   if (needsLeader(step) && !cluster.hasLeader(step.role!)) return 'no node names a leader';
-  return familiesOf(step)
+  return familiesUsedBy(step)
     .map((family) => whyNotInjectable(family, step.role, cluster))
     .find((why) => why !== undefined);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseCrashPoint } from '../../../core/faults/crash-point.ts';
 import { topologyOf } from '../../../core/model/topology.ts';
 import { crashPointStep, stepsOfRole } from './catalogue.ts';
-import { nameOf } from './names.ts';
+import { stepNameOf } from './names.ts';
 import { isSkipped } from './skip.ts';
 
 const single = { ...topologyOf({ nodes: 1 }).roles[0]!, count: 1 };
@@ -18,7 +18,7 @@ const steps = [
 const skippedBy = (...skip: string[]): string[] =>
   steps
     .filter((step) => isSkipped(step, skip, { roles }, roles))
-    .map((step) => nameOf(step, { roles }).id);
+    .map((step) => stepNameOf(step, { roles }).id);
 
 const killsOf = (role: string): string[] =>
   ['kill', 'slow-kill', 'kill-again'].map((fault) => `${fault}:${role}:all`);

@@ -1,16 +1,16 @@
 /** Decides what `sweep.skip` leaves out. Its words are compared with names, and never parsed. */
 import type { Plan } from '../../../core/model/plan.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
-import { nameOf } from './names.ts';
-import { type BasicFault, type ClusterStep, crashIn, familiesOf } from './step.ts';
+import { stepNameOf } from './names.ts';
+import { type BasicFault, type ClusterStep, crashIn, familiesUsedBy } from './step.ts';
 
 /** The words that name the step. Without its role, an id names that step of every role. */
 export function wordsFor(step: ClusterStep, plan: Pick<Plan, 'roles'>): string[] {
-  const { id, fault } = nameOf(step, plan);
-  const faults = [fault, ...familiesOf(step)];
+  const { id, fault } = stepNameOf(step, plan);
+  const faults = [fault, ...familiesUsedBy(step)];
   const role = plan.roles && step.role?.name;
   if (role === undefined) return [id, ...faults];
-  return [id, ...faults, nameOf(step, {}).id, ...faults.map((each) => `${each}:${role}`)];
+  return [id, ...faults, stepNameOf(step, {}).id, ...faults.map((each) => `${each}:${role}`)];
 }
 
 /** `roles` are those that faults may target. */

@@ -21,7 +21,7 @@ export type Condition = keyof typeof conditions;
 
 export type NodeTarget = 'leader' | 'follower' | 'majority' | 'all';
 
-export type ClusterStep = (RoleFault | ActionFault | CrashPointFault) & {
+export type ClusterStep = (RoleFault | ActionFault | CrashAtPoint) & {
   readonly observes: Condition;
 };
 
@@ -48,7 +48,7 @@ export type ActionFault = {
   | { readonly variant: 'catch-up'; readonly role: RoleNodes }
 );
 
-export interface CrashPointFault {
+export interface CrashAtPoint {
   readonly fault: 'crash-point';
   readonly point: CrashPoint;
   /** The step that makes the nodes reach the point; undefined if the load does. */
@@ -65,7 +65,7 @@ export const needsLeader = (step: ClusterStep): boolean =>
   'target' in step && (step.target === 'leader' || isForLeader(step.target));
 
 /** The nemeses that the step uses. */
-export function familiesOf(step: ClusterStep): readonly string[] {
+export function familiesUsedBy(step: ClusterStep): readonly string[] {
   switch (step.fault) {
     case 'slow-crash':
       return ['slow-disk', step.crash];
@@ -82,7 +82,7 @@ export function familiesOf(step: ClusterStep): readonly string[] {
     case 'action':
       return [step.family, ...familiesOfVariant[step.variant]];
     case 'crash-point':
-      return ['crash-point', ...(step.source ? familiesOf(step.source) : [])];
+      return ['crash-point', ...(step.source ? familiesUsedBy(step.source) : [])];
     case 'kill':
     case 'power-loss':
     case 'pause':

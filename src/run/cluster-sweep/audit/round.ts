@@ -1,18 +1,18 @@
-/** Reads a list of keys through each node once, on client threads that it borrows from the load. */
+/** Reads or writes some keys through each node once, on threads that it borrows from the load. */
 import type { Entry, Key } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { OperationSpec } from '../../../core/seams/generator.ts';
 import type { StepControls } from '../controls.ts';
-import type { Request } from '../driver.ts';
+import type { DriverRequest } from '../driver.ts';
 import type { StepEnvironment } from '../environment.ts';
 
-/** A node that fails this many reads and serves none is taken not to serve reads. */
+/** A node that fails this many operations and serves none is given up. */
 const failuresMax = 3;
-/** No read begins later than this, so that a slow store gets a smaller sample. */
+/** No operation begins later than this, so that a slow store gets a smaller sample. */
 const roundSecondsMax = 1;
 const pollMs = 10;
 
-export interface KeyRead {
+export interface KeyResult {
   readonly key: Key;
   readonly completion: Entry;
 }
@@ -20,11 +20,14 @@ export interface KeyRead {
 export interface RoundOptions {
   readonly keys: readonly Key[];
   readonly nodes: readonly NodeId[];
-  readonly readersPerNode: number;
-  readonly readOf: (key: Key) => OperationSpec;
+  readonly threadsPerNode: number;
+  readonly operationOf: (key: Key) => OperationSpec;
 }
 
-export async function readRound(controls: StepControls, options: RoundOptions): Promise<KeyRead[]> {
+export async function runRound(
+  controls: StepControls,
+  options: RoundOptions,
+): Promise<KeyResult[]> {
   const { driver, environment } = controls;
   const round = new Round(environment, options);
   driver.borrower = (free) => round.next(free);
@@ -33,7 +36,7 @@ export async function readRound(controls: StepControls, options: RoundOptions): 
   // The interpreter ends every operation within its timeout.
   await controls.waitFor(() => round.isIdle, Infinity, pollMs);
   round.returnThreads();
-  return round.reads;
+  return round.results;
 }
 
 interface NodeProgress {
@@ -46,7 +49,7 @@ interface NodeProgress {
 const openAt = ({ sent, served, failed }: NodeProgress): number => sent - served - failed;
 
 class Round {
-  readonly reads: KeyRead[] = [];
+  readonly results: KeyResult[] = [];
   readonly #environment: StepEnvironment;
   readonly #options: RoundOptions;
   readonly #nodes: readonly NodeProgress[];
@@ -67,11 +70,11 @@ class Round {
     return this.#nodes.every((progress) => openAt(progress) === 0);
   }
 
-  next(free: readonly number[]): Request | undefined {
+  next(free: readonly number[]): DriverRequest | undefined {
     for (const progress of this.#nodes) {
-      // One reader finds out whether the node serves reads at all.
-      const readers = progress.served > 0 ? this.#options.readersPerNode : 1;
-      if (openAt(progress) >= readers || !this.#hasWork(progress)) continue;
+      // One thread finds out whether the node serves clients at all.
+      const openMax = progress.served > 0 ? this.#options.threadsPerNode : 1;
+      if (openAt(progress) >= openMax || !this.#hasWork(progress)) continue;
       const thread = this.#threadFor(progress.node, free);
       if (thread !== undefined) return this.#request(progress, thread);
     }
@@ -109,14 +112,14 @@ class Round {
     return count;
   }
 
-  #request(progress: NodeProgress, thread: number): Request {
+  #request(progress: NodeProgress, thread: number): DriverRequest {
     const key = this.#options.keys[progress.sent]!;
     progress.sent += 1;
     return {
-      operation: { ...this.#options.readOf(key), thread },
+      operation: { ...this.#options.operationOf(key), thread },
       onCompletion: (completion) => {
         progress[completion.type === 'ok' ? 'served' : 'failed'] += 1;
-        this.reads.push({ key, completion });
+        this.results.push({ key, completion });
       },
     };
   }
