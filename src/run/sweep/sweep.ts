@@ -68,7 +68,7 @@ export class Sweep {
   readonly #keys: SweepKeys | undefined;
   readonly #effects: EffectWatcher | undefined;
   /** What has worked so far, with which recovery is compared. */
-  readonly #baseline = new RecoveryBaseline();
+  readonly #baseline: RecoveryBaseline;
   /** The kinds of problem seen so far. `undefined` stands for entries that show none. */
   readonly #problems = new Set<Problem | undefined>();
   /** The end of the user's time limit, or Infinity. */
@@ -88,6 +88,7 @@ export class Sweep {
   constructor(run: ActiveRun) {
     const { plan, resolved, cluster } = run;
     this.#run = run;
+    this.#baseline = new RecoveryBaseline(run.rules);
     this.#burstSize = run.actions!.workload.clientLimit?.() ?? plan.concurrency;
     this.#userSettings = resolved.sweep!;
     const { timeLimitSeconds = Infinity, rateOpsPerSec } = this.#userSettings;
