@@ -52,23 +52,16 @@ export class StormProbe {
   async measure(): Promise<void> {
     if (this.#isMeasured) return;
     this.#isMeasured = true;
-    const { interpreter, history, signal } = this.#run;
+    const { interpreter, signal } = this.#run;
     const rate = `${this.#opsPerSec} actions a second`;
     const count = Math.max(steadyOperationsMin, Math.ceil(baselineSeconds.min * this.#opsPerSec));
     if (count > baselineSeconds.max * this.#opsPerSec)
       return interpreter.note(loadNotCompared, { why: `${rate} are too few` });
 
-    // The previous step may have left a queue. It is empty once a single client is served.
-    const single = untilCompletion(isResponse, this.#load.even(1, this.#opsPerSec));
-    await interpreter.interpret(timeLimit(baselineSeconds.max, single), signal);
-    // A service that needs twice the time does not keep up.
-    const secondsMax = (2 * count) / this.#opsPerSec;
-    const start = { fromIndex: history.length, fromNs: this.#nowNs() };
-    await interpreter.interpret(timeLimit(secondsMax, limit(count, this.#steadyLoad())), signal);
-    const period = { ...start, toNs: this.#nowNs() };
-    if (steadyRateIn({ entries: history }, period, this.#clients) !== undefined)
-      this.#before = period;
-    else if (!signal.aborted)
+    this.#before = await this.#servedPeriod(count);
+    // In so few actions, noise can look like a queue that fills.
+    if (!signal.aborted) this.#before ??= await this.#servedPeriod(2 * count);
+    if (this.#before === undefined && !signal.aborted)
       interpreter.note(loadNotCompared, {
         why: `${rate} were not served steadily without a fault; try a lower --rate`,
       });
@@ -103,6 +96,21 @@ export class StormProbe {
     const comparison = { before, after, clients: this.#clients };
     interpreter.note(loadCompared, comparison);
     return retryStormOf(comparison, { entries: history }) !== undefined;
+  }
+
+  /** Sends this many actions. Resolves with their period if the service kept up. */
+  async #servedPeriod(count: number): Promise<LoadPeriod | undefined> {
+    const { interpreter, history, signal } = this.#run;
+    // The previous load may have left a queue. It is empty once a single client is served.
+    const single = untilCompletion(isResponse, this.#load.even(1, this.#opsPerSec));
+    await interpreter.interpret(timeLimit(baselineSeconds.max, single), signal);
+    // A service that needs twice the time does not keep up.
+    const secondsMax = (2 * count) / this.#opsPerSec;
+    const start = { fromIndex: history.length, fromNs: this.#nowNs() };
+    await interpreter.interpret(timeLimit(secondsMax, limit(count, this.#steadyLoad())), signal);
+    const period = { ...start, toNs: this.#nowNs() };
+    const rate = steadyRateIn({ entries: history }, period, this.#clients);
+    return rate === undefined ? undefined : period;
   }
 
   #steadyLoad(): Generator {
