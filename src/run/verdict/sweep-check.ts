@@ -80,7 +80,8 @@ export function withSweep(
   const sweep = stepResults(plan, outline, findings);
   const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
   const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
-  const gap = whyIncomplete(steps, isPlanned, isInterrupted(outline.marks));
+  const gap =
+    whyIncomplete(steps, isPlanned, isInterrupted(outline.marks)) ?? whyNoneTried(plan, sweep);
   const notes = traitsOf(plan.runtime).isVirtual && isService(steps) ? [effectsUntested] : [];
   const complete = (check: CheckResult): CheckResult =>
     check.checker === sweepName
@@ -192,6 +193,15 @@ function whyIncomplete(
   // The sweep is vacuous only if every step missed, except the calm one, which has no fault.
   if (missed.length === 0 || missed.length < steps.length - 1) return undefined;
   return ['vacuous', `no fault hit anything: ${shownList(missed.map(({ id }) => id))}`];
+}
+
+/** A sweep has tested no fault if all the steps that the user selected turned out impossible. */
+function whyNoneTried({ options }: Plan, sweep: readonly StepResult[]): Gap | undefined {
+  const selected = options['sweep.only']?.split(',') ?? [];
+  const faults = sweep.filter((step) => !isCalm(step));
+  if (faults.some(({ outcome }) => outcome !== 'not-tried')) return undefined;
+  const untried = faults.find(({ id }) => selected.includes(id));
+  return untried && ['vacuous', `step ${untried.id} was not tried: ${untried.why}`];
 }
 
 /** Counts the steps by outcome: `13 of 14 steps passed (1 with a warning), 1 hit nothing`. */
