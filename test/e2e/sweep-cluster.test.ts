@@ -75,7 +75,7 @@ test('a time limit that cuts off steps makes the verdict unknown', async () => {
 test('a sweep whose only step cannot be tried is unknown', { tags: 'full' }, async () => {
   const config = '--config bench/verdicts/programs/raft/dsp.config.ts';
   const command = `test --nemesis sweep ${config} --option sweep.only=pause:leader --out ${out}`;
-  const { exitCode, stdout } = await dsp(command, { env: { NO_STATUS: '1' } });
+  const { exitCode, stdout } = await dsp(command, { NO_STATUS: '1' });
   expect(stdout).toContain('step pause:leader was not tried: no node names a leader');
   expect(exitCode).toBe(2);
 });
