@@ -11,6 +11,9 @@ import { perKey } from '../src/core/generator/per-key.ts';
 /** Clients use this key to test whether the system works again. */
 export const recoveryKey = 'recovery';
 
+/** Write-once keys are integers like those of the load, since a client may rely on that. */
+export const firstWriteOnceKey = 1_000_000;
+
 const keysAtATime = 5;
 /** By default, a key is replaced by a new one after this many operations. */
 const operationsPerKey = 120;

@@ -49,6 +49,7 @@ const introducedIn = {
   failedStarts: 14, // Each exit of a restarted node before it is ready is recorded.
   clientsOnBothSides: 14, // Clients that follow the leader spread over the nodes during a fault.
   separatesFirst: 14, // The first partition leaves no path between its sides.
+  writesBeforeCrashes: 14, // A random run writes fresh keys just before it crashes a server.
   provesSteps: 14, // A cluster's sweep awaits the condition of each step, and audits the data.
   retriesKeys: 14, // Keys whose final read or last write failed are retried at every node.
   repollsHeld: 14, // A node that misses the poll of what it holds is polled again.

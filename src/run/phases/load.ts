@@ -1,5 +1,6 @@
 /** The load phase, in which clients work under faults, and the heal phase that ends the faults. */
 import { endingFaults } from '../../core/generator/ending-faults.ts';
+import { nemesisProcess } from '../../core/history/entry.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import type { Generator } from '../../core/seams/generator.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
@@ -8,6 +9,7 @@ import { type ActiveRun, runPhase } from './active-run.ts';
 import { calmLoad } from './calm-cluster.ts';
 import { healGenerator, loadGenerator } from './generators.ts';
 import { calmAfter, slowStartEndNs } from './slow-starts.ts';
+import { withWritesBeforeCrashes } from './writes-before-crashes.ts';
 
 /** What a mode does in the load phase. */
 export interface Load {
@@ -73,8 +75,22 @@ function operationsAndFaults(run: ActiveRun): Generator {
   const { plan, rules, resolved, cluster } = run;
   const paceFaults = (faults: Generator): Generator =>
     cluster.nodes.restarts ? calmAfter(() => slowStartEndNs(run), faults) : faults;
-  const generator = loadGenerator(plan, resolved, paceFaults, cluster.topology);
+  const generator = withWriteOnceKeys(
+    run,
+    loadGenerator(plan, resolved, paceFaults, cluster.topology),
+  );
   return rules.endingFaults || !run.isVirtual ? endingFaults(generator) : generator;
+}
+
+/** A schedule has all its operations already, and dsp's own programs are judged by their traces. */
+function withWriteOnceKeys({ plan, rules, resolved }: ActiveRun, load: Generator): Generator {
+  const { system, workload, nemeses } = resolved;
+  if (!rules.writesBeforeCrashes || plan.schedule !== undefined || usesEnv(system)) return load;
+  const crashing = nemeses
+    .filter(({ needs }) => needs.includes('nodes.kill'))
+    .map(({ family }) => nemesisProcess(family));
+  if (crashing.length === 0 || workload.overwriteOf === undefined) return load;
+  return withWritesBeforeCrashes(load, new Set(crashing), workload.overwriteOf);
 }
 
 /** The facts about the load that checkers need, as the value of its mark in the history. */

@@ -6,12 +6,11 @@
  * Workloads that only add to their keys need neither, and are left as they are.
  */
 import { isRead, operationKindOf } from '../../../../checkers/availability/kinds.ts';
+import { firstWriteOnceKey } from '../../../../workloads/objects.ts';
 import type { Entry, Key, ProcessId } from '../../../core/history/entry.ts';
 import type { OperationSpec } from '../../../core/seams/generator.ts';
 import type { Workload } from '../../../core/seams/workload.ts';
 
-/** Integers like the keys of the load, since a client may rely on that, and far above them. */
-const firstFreshKey = 1_000_000;
 /** Every key is read again at the end of the run, so one crash may add only this many. */
 const freshKeysMax = 32;
 
@@ -27,7 +26,7 @@ export class CrashWrites {
   accepted = 0;
   readonly #workload: Operations;
   #stage: Stage = { name: 'idle' };
-  #nextKey = firstFreshKey;
+  #nextKey = firstWriteOnceKey;
 
   constructor(workload: Operations) {
     this.#workload = workload;
