@@ -5,9 +5,11 @@
  * A write repairs a key that has lost its value. So it writes few keys, and only those that the
  * audit has just read: keys whose write failed after healing, and the last one before a crash.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { isMisdirected } from '../../../../checkers/availability/error-classes.ts';
 import type { KeyOutcomes } from '../../../../checkers/availability/key-outcomes.ts';
-import { type Entry, isNemesis, type Key } from '../../../core/history/entry.ts';
+import { isRead } from '../../../../checkers/availability/kinds.ts';
+import { type Entry, isClient, isNemesis, type Key } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import { type RetryRound, retryRoundsMin } from '../../../core/model/key-retries.ts';
 import type { StepControls } from '../controls.ts';
@@ -29,7 +31,9 @@ export class WriteProbe {
   readonly #controls: StepControls;
   readonly #options: WriteProbeOptions;
   #nextValue = firstValue;
-  #lastKeyBeforeCrash: Key | undefined;
+  #lastWrite: Entry | undefined;
+  /** Undefined once a read has lacked it, because the final reads must still show that loss. */
+  #lastWriteBeforeCrash: Entry | undefined;
   #lastFaultAt = Infinity;
   #auditBeganAt = Infinity;
   #candidates: readonly Key[] = [];
@@ -56,7 +60,7 @@ export class WriteProbe {
     // Without write-once keys, the load itself returns to the keys that it wrote before a crash.
     const hasWriteOnceKeys =
       record.crashed.size > 0 && environment.workload.overwriteOf !== undefined;
-    const last = hasWriteOnceKeys ? this.#lastKeyBeforeCrash : undefined;
+    const last = hasWriteOnceKeys ? this.#lastWriteBeforeCrash?.key : undefined;
     const failing = outcomes.readableKeys().filter(failedAfterHealing);
     this.#candidates = [...new Set(last === undefined ? failing : [last, ...failing])];
     this.#auditBeganAt = outcomes.position;
@@ -111,10 +115,21 @@ export class WriteProbe {
     return sent.length === nodes.length;
   }
 
-  #note({ process, f, index }: Entry): void {
+  #note(entry: Entry): void {
+    const { process, type, f, index } = entry;
+    if (isClient(process) && type === 'ok') this.#noteSuccess(entry);
     if (!isNemesis(process)) return;
     this.#lastFaultAt = index;
     if (f === 'start' && this.#controls.record.crashed.size === 0)
-      this.#lastKeyBeforeCrash = this.#options.outcomes.lastServedKey('write');
+      this.#lastWriteBeforeCrash = this.#lastWrite;
+  }
+
+  #noteSuccess(entry: Entry): void {
+    const write = this.#lastWriteBeforeCrash;
+    if (!isRead(entry.f)) this.#lastWrite = entry;
+    else if (write && entry.key === write.key && !isDeepStrictEqual(entry.value, write.value)) {
+      this.#lastWriteBeforeCrash = undefined;
+      this.#candidates = this.#candidates.filter((key) => key !== write.key);
+    }
   }
 }
