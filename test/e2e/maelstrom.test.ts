@@ -18,15 +18,22 @@ const fixtures = join(import.meta.dirname, '../fixtures/maelstrom');
 const node = join(fixtures, 'node.mjs');
 const beginner = join(fixtures, 'beginner.mjs');
 
-const maelstrom = (flags: string, words = '', action = 'test') =>
-  dsp(`maelstrom ${action} --out ${folder} --seed 1 ${flags} -- ${words}`.trim(), {
+const maelstrom = (flags: string, words = '', action = 'test', seed = 1) =>
+  dsp(`maelstrom ${action} --out ${folder} --seed ${seed} ${flags} -- ${words}`.trim(), {
     DSP_SHRINK: 'false',
   });
 
-async function verdictOf(workload: string, flags: string, mode = ''): Promise<VerdictFile> {
+async function verdictOf(
+  workload: string,
+  flags: string,
+  mode = '',
+  seed = 1,
+): Promise<VerdictFile> {
   const { stdout, stderr } = await maelstrom(
     `-w ${workload} --bin ${node} --json ${flags}`,
     `${workload} ${mode}`,
+    'test',
+    seed,
   );
   expect(stdout, stderr).toMatch(/^\{/);
   return JSON.parse(stdout) as VerdictFile;
@@ -87,9 +94,12 @@ describe('in the simulator', () => {
       const paused = await verdictOf('echo', '--runtime sim --nemesis pause --availability total');
       expect(paused.summary).toMatch(/^only \d+ of \d+ operations succeeded, and all must/);
       const levels = '--consistency-models read-committed,serializable';
+      // With some seeds, the reads show too little of the order of writes to prove the anomaly.
       const weak = await verdictOf(
         'txn-rw-register',
         `--runtime sim --time-limit 20 --rate 50 --nemesis partition ${levels}`,
+        '',
+        2,
       );
       expect(weak.summary).toContain('not serializable');
     },

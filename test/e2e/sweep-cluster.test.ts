@@ -1,8 +1,9 @@
 /** `--nemesis sweep` with the workloads of stores: on a simulated cluster, and on real servers. */
 import { rmSync } from 'node:fs';
+import { execa } from 'execa';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
-import { dsp, freshFolder } from '../support/dsp.ts';
+import { dsp, freshFolder, launcher } from '../support/dsp.ts';
 import { hasProgram } from '../support/needs.ts';
 import { canServeDisks } from '../support/served-disk.ts';
 
@@ -73,9 +74,12 @@ test('a time limit that cuts off steps makes the verdict unknown', async () => {
 });
 
 test('a sweep whose only step cannot be tried is unknown', { tags: 'full' }, async () => {
-  const config = '--config bench/verdicts/programs/raft/dsp.config.ts';
-  const command = `test --nemesis sweep ${config} --option sweep.only=pause:leader --out ${out}`;
-  const { exitCode, stdout } = await dsp(command, { NO_STATUS: '1' });
+  const args = `test --nemesis sweep --option sweep.only=pause:leader --out ${out}`.split(' ');
+  const { exitCode, stdout } = await execa(process.execPath, [launcher, ...args], {
+    cwd: 'bench/verdicts/programs/raft',
+    env: { NO_STATUS: '1' },
+    reject: false,
+  });
   expect(stdout).toContain('step pause:leader was not tried: no node names a leader');
   expect(exitCode).toBe(2);
 });
