@@ -319,6 +319,8 @@ describe('coverage', () => {
       { subject: 'deposit', why: 'left out by --only' },
     ]);
     expect(ended.limits).toContain('races between instances, because only one runs');
+    expect(ended.gaps).toContain('races between instances, because only one runs');
+    expect(ended.gaps).not.toContain('three requests at once');
   });
 
   test('an empty shard says that it tried nothing', async () => {

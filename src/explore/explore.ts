@@ -28,7 +28,13 @@ import { Suspicions } from './suspicions.ts';
 import { TimeBudget } from './time-budget.ts';
 import { TimerWatch } from './timers.ts';
 import { TrialQueue } from './trial-queue.ts';
-import { depthLimitsOf, methodLimitsOf, unscheduledWork, untestedSubjects } from './untested.ts';
+import {
+  depthLimitsOf,
+  gapsOf,
+  methodLimitsOf,
+  unscheduledWork,
+  untestedSubjects,
+} from './untested.ts';
 
 /** How often the plan is made again, because slow background work has shown itself. */
 const replansMax = 2;
@@ -124,7 +130,17 @@ class Explorer {
   #summary(): ExploreMarks['explore-ended'] {
     const context = this.#context;
     const { surveyed, selected, keepsWarmUp } = this.#source;
-    const { untested, limits, ...ofSource } = this.#source.summarize(this.#results);
+    const {
+      untested,
+      limits,
+      methodLimits = [],
+      ...ofSource
+    } = this.#source.summarize(this.#results);
+    const gaps = [
+      ...gapsOf(context, surveyed, keepsWarmUp, this.#backgroundWrites),
+      ...limits,
+      ...depthLimitsOf(this.#queues),
+    ];
     return {
       coverage: this.#coverage,
       seconds: Number(this.#elapsedSeconds().toFixed(1)),
@@ -140,11 +156,12 @@ class Explorer {
         ...this.#untestedWork.values(),
       ],
       limits: [
-        ...methodLimitsOf(context, surveyed, keepsWarmUp, this.#backgroundWrites),
-        ...depthLimitsOf(this.#queues),
+        ...methodLimitsOf(context.settings),
         `timers that run less often than every ${this.#timers.knownPeriodSecondsMax} s`,
-        ...limits,
+        ...methodLimits,
+        ...gaps,
       ],
+      gaps,
       ...ofSource,
     };
   }

@@ -52,7 +52,10 @@ export interface TrialResults {
 
 export interface SourceSummary extends Pick<ExploreMarks['explore-ended'], 'traffic'> {
   readonly untested: readonly UntestedSubject[];
+  /** What else this run has not tested. Each phrase gets a line in the results. */
   readonly limits: readonly string[];
+  /** What no run with this kind of source tests. */
+  readonly methodLimits?: readonly string[];
 }
 
 export interface RequestSource {

@@ -1,6 +1,6 @@
 /**
- * Says what an exploration has not tested: the actions and pairs without any trial, and the limits
- * of the method that apply to this service. A subject is one request or a pair.
+ * Says what an exploration has not tested: the actions and pairs without any trial, the other
+ * gaps of this run, and the limits of the method. A subject is one request or a pair.
  */
 import { bareName, isSessionRow } from '../../checkers/explore/names.ts';
 import { plural } from '../core/findings/explore.ts';
@@ -142,35 +142,38 @@ export function depthLimitsOf(queues: readonly TrialQueue[]): string[] {
     .map(([count, noun, which]) => `${plural(count, noun)} ${which}`);
 }
 
-/** Each phrase names something that the run has not tested. */
-export function methodLimitsOf(
-  { settings, instances, requests, state }: ExploreContext,
+/** What no exploration with these settings tests, whatever the service. */
+export const methodLimitsOf = ({ preemptions }: ExploreSettings): string[] => [
+  'bugs that also occur serially, unless a check finds them',
+  'three requests at once',
+  `races that need more than --preemptions ${preemptions}`,
+  'crashes of databases',
+  'stored times that follow the clock',
+];
+
+/** What this run has not tested because of its service or its workload, each as a phrase. */
+export function gapsOf(
+  { instances, requests, state }: ExploreContext,
   surveyed: readonly SurveyedRequest[],
   keepsWarmUp: boolean,
   backgroundWrites: readonly string[],
 ): string[] {
   const statements = surveyed.flatMap(({ observed }) => observed.statements);
-  const limits = [
-    'bugs that also occur serially, unless a check finds them',
-    'three requests at once',
-    `races that need more than --preemptions ${settings.preemptions}`,
-    'crashes of databases',
-    'stored times that follow the clock',
-  ];
-  if (instances.length === 1) limits.push('races between instances, because only one runs');
+  const gaps = [...requests.uncheckedAssertions()];
+  if (instances.length === 1) gaps.push('races between instances, because only one runs');
   if (statements.some(({ actor, protocol }) => actor === undefined && isKeyValue(protocol)))
-    limits.push("failures of workers' Redis commands");
+    gaps.push("failures of workers' Redis commands");
   if (statements.some(({ protocol }) => isKeyValue(protocol)))
-    limits.push('data in Redis that no action reads');
+    gaps.push('data in Redis that no action reads');
   // A SQL server whose data is not restored is a standby, which dsp keeps in step with its primary.
   const standbys = statements
     .filter(({ protocol, to }) => isSql(protocol) && !state.nodes.some((node) => node === to))
     .map(({ to }) => to);
-  if (standbys.length > 0) limits.push(`stale reads from ${[...new Set(standbys)].join(', ')}`);
-  if (keepsWarmUp) limits.push('the first use of each action, because the warm-up had to be kept');
-  if (requests.ignore.length > 0) limits.push(`${requests.ignore.join(', ')} (explore.ignore)`);
+  if (standbys.length > 0) gaps.push(`stale reads from ${[...new Set(standbys)].join(', ')}`);
+  if (keepsWarmUp) gaps.push('the first use of each action, because the warm-up had to be kept');
+  if (requests.ignore.length > 0) gaps.push(`${requests.ignore.join(', ')} (explore.ignore)`);
   const uncompared = [...requests.ignore, ...backgroundWrites];
   if (uncompared.length > 0 && surveyed.some(isReadOnly))
-    limits.push(`fields of responses named ${[...new Set(uncompared.map(bareName))].join(', ')}`);
-  return [...limits, ...requests.uncheckedAssertions()];
+    gaps.push(`fields of responses named ${[...new Set(uncompared.map(bareName))].join(', ')}`);
+  return gaps;
 }

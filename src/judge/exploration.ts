@@ -16,11 +16,17 @@ export function explorationOf(marks: readonly Entry[]): ExplorationSummary {
     seconds,
     untested = [],
     limits = [],
+    gaps,
     traffic,
   } = fields(marks.find(({ f }) => f === 'explore-ended')?.value);
   return (
-    explorationSchema.safeParse({ coverage, seconds, untested, limits, ...present({ traffic }) })
-      .data ?? {
+    explorationSchema.safeParse({
+      coverage,
+      seconds,
+      untested,
+      limits,
+      ...present({ gaps, traffic }),
+    }).data ?? {
       coverage: [],
       seconds: 0,
     }

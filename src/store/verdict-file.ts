@@ -61,6 +61,8 @@ export interface ExplorationSummary {
   readonly untested?: readonly UntestedSubject[];
   /** What the method cannot show for this service. */
   readonly limits?: readonly string[];
+  /** Those of `limits` that come from this run's service, workload or flags. */
+  readonly gaps?: readonly string[];
   /** Present if the requests came from recorded traffic. */
   readonly traffic?: TrafficCoverage;
 }

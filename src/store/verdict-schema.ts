@@ -149,6 +149,7 @@ export const explorationSchema = object({
   seconds: amount,
   untested: z.array(object({ subject: text, why: text }), 'a list of subjects').exactOptional(),
   limits: z.array(text, 'a list').exactOptional(),
+  gaps: z.array(text, 'a list').exactOptional(),
   traffic: trafficCoverage.exactOptional(),
 });
 

@@ -349,6 +349,8 @@ export interface ExploreMarks {
     readonly untested?: readonly UntestedSubject[];
     /** What the method cannot show for this service, each as a phrase. */
     readonly limits?: readonly string[];
+    /** Those of `limits` that come from this run's service, workload or flags. */
+    readonly gaps?: readonly string[];
     /** Present if the requests came from recorded traffic. */
     readonly traffic?: TrafficCoverage;
   };

@@ -130,8 +130,10 @@ export function exploreRedactor(compact: MarkMapper = (_, value) => value): Mark
         };
       },
       'explore-doubt': (doubt) => ({ ...doubt, why: redactText(doubt.why) }),
-      'explore-ended': ({ untested, traffic, ...ended }) => ({
+      'explore-ended': ({ untested, limits, gaps, traffic, ...ended }) => ({
         ...ended,
+        ...(limits && { limits: limits.map((limit) => redactText(limit)) }),
+        ...(gaps && { gaps: gaps.map((gap) => redactText(gap)) }),
         ...(traffic && { traffic: { ...traffic, endpoints: traffic.endpoints.map(redactReason) } }),
         ...(untested && {
           untested: untested.map(({ subject, why }) => ({ subject, why: redactText(why) })),

@@ -251,7 +251,6 @@ export class TrafficSource implements RequestSource {
     const incidental = this.#walk.incidental.names;
     const slow = [...this.#slowWork.uncompared];
     const limits = [
-      'requests that only read, and pairs of endpoints that the recording shows at no common row',
       this.#omittedPairs > 0 &&
         `${plural(this.#omittedPairs, 'more pair')} of endpoints (--depth first)`,
       this.skipsSlowWork &&
@@ -263,6 +262,9 @@ export class TrafficSource implements RequestSource {
     return {
       untested: [],
       limits: limits.filter((limit) => limit !== false),
+      methodLimits: [
+        'requests that only read, and pairs of endpoints that the recording shows at no common row',
+      ],
       traffic: this.#coverage(results),
     };
   }

@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { describeCoverage, describeTrials } from '../../core/findings/explore.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
 import type { Coverage } from '../../core/model/explore.ts';
-import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { ExplorationSummary, VerdictFile } from '../../store/verdict-file.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
 import { isPlainCommand } from '../../core/text/shell-quoting.ts';
@@ -94,7 +94,7 @@ const resultsWorstFirst = [
 
 export function shownExploration(verdict: VerdictFile): ShownExploration | undefined {
   if (verdict.exploration === undefined) return undefined;
-  const { coverage, seconds, untested = [], limits = [], traffic } = verdict.exploration;
+  const { coverage, seconds, untested = [], traffic } = verdict.exploration;
   const check = verdict.checks.find(({ checker }) => checker === 'explore');
   const findings = check?.findings ?? [];
   const notes = findings.filter(
@@ -144,8 +144,6 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
       result: worstResultOf(subject) ?? 'not tested',
     })),
   ];
-  const limitRemarks =
-    limits.length === 0 ? [] : [{ name: 'untested', value: textOfLine(limits.join('; ')) }];
   return {
     tried: coverage.length === 0 ? undefined : describeCoverage(coverage, seconds),
     subjects: subjects.toSorted(
@@ -153,11 +151,24 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
     ),
     remarks: [
       ...notes.map((note) => ({ name: labelOf(note), value: textOfLine(note.summary) })),
-      ...limitRemarks,
+      ...untestedRemarks(verdict.exploration),
       ...(traffic ? [{ name: 'traffic', value: describeTraffic(traffic) }] : []),
     ],
     ...(traffic && { endpoints: shownEndpoints(traffic) }),
   };
+}
+
+/**
+ * A line for each gap of this run, which the user may be able to close, and then one for the limits
+ * of the method. A run without the field `gaps` does not tell the two apart.
+ */
+function untestedRemarks({ limits = [], gaps }: ExplorationSummary): ShownExploration['remarks'] {
+  const own = new Set(gaps);
+  const lines = Array.from(own, (gap) => ({ name: 'untested', value: textOfLine(gap) }));
+  const others = textOfLine(limits.filter((limit) => !own.has(limit)).join('; '));
+  if (others === '') return lines;
+  if (gaps === undefined) return [{ name: 'untested', value: others }];
+  return [...lines, { name: 'limits', value: `the method does not test ${others}` }];
 }
 
 function describeTrialsOf(coverage: Coverage): string {

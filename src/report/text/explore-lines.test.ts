@@ -95,6 +95,19 @@ test('the terminal and the summary list the subjects without a trial, and the li
   for (const text of outputsOf(run).slice(0, 3)) expect(text).toMatch(/untested.* three at once/);
 });
 
+test("each gap of the run has a line above the method's limits", async () => {
+  const marks = race(2);
+  const gaps = ['the assertions of buy', 'stale reads'];
+  const more = { gaps, limits: ['three at once', 'crashes', ...gaps] };
+  const run = await runOf(marks.with(2, ['explore-ended', { ...marks.at(-1)![1], ...more }]));
+  for (const text of outputsOf(run).slice(0, 3))
+    expect(text.replaceAll(/[*: ]+/g, ' ').match(/(untested|limits) .*/g)).toEqual([
+      'untested the assertions of buy',
+      'untested stale reads',
+      'limits the method does not test three at once; crashes',
+    ]);
+});
+
 test('two columns that one trial has lost are shown as one bug', async () => {
   const run = await runOf(depositRace((n) => ({ balance: n, points: n }), 1));
   const text = closingText(run, plain).join('\n');
