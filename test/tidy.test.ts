@@ -152,15 +152,16 @@ const banned: readonly {
     what: 'chance that no seed rules',
     pattern: /\bMath\.random\b/,
     in: /./,
-    // They show that such a call is noticed, or follows the seed.
-    except: /^src\/simulator\/(process\/env-bypass|nodejs\/isolation)\.test\.ts$/,
+    // They show that such a call is noticed, follows the seed, or is replayed.
+    except:
+      /^src\/(simulator\/(process\/env-bypass|nodejs\/isolation)|actions\/requests\/requests)\.test\.ts$/,
   },
   {
     what: 'the wall clock: time is monotonic, or a stamp that only people read',
     pattern: /\bDate\.now\b|\bnew Date\(\)(?!\.toISOString\(\))/,
     in: /./,
     except:
-      /^src\/(cli|core\/time|run|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
+      /^src\/(cli|core\/time|run|actions\/requests\/(ambient-values|timing|requests\.test)|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
   },
   {
     what: 'node code that bypasses Env',

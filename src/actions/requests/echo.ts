@@ -1,6 +1,6 @@
 /**
- * Adapts a response to a replay of its action (see `http-action.ts`). The replay generates new
- * UUIDs and timestamps, while the service echoes those of the captured request. Without a
+ * Adapts a response to a replay of its action (see `http-action.ts`). The replay may get new ids
+ * from a library, or run at another clock, while the service echoes the captured request. Without a
  * translation, `if (order.reference !== uuid) return fail(…)` would look like a refusal.
  */
 import type { EncodedRequest } from '../http-request.ts';

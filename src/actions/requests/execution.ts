@@ -21,7 +21,9 @@ import { buildServiceNodes } from '../nodes.ts';
 import type { RunState } from '../run-state.ts';
 import type { Sql } from '../sql.ts';
 import { StrictCall } from '../strict-call.ts';
+import { AmbientValues, unrecorded } from './ambient-values.ts';
 import type { SystemSessions } from './system-sessions.ts';
+import { type FailurePosition, failurePositionOf } from './timing.ts';
 import { userCodeMsMax, withTimeout } from './with-timeout.ts';
 
 /** Everything that one call of an action needs. */
@@ -74,6 +76,9 @@ export class ActionExecution implements Disposable {
   assertion: string | undefined;
   /** Describes an error in the action's own code. */
   bug: string | undefined;
+  /** Where the action has failed, if it has. */
+  failedAt: FailurePosition | undefined;
+  readonly ambient: AmbientValues;
   readonly #scope: ActionScope;
   readonly #abandoned = new AbortController();
   readonly #performed: PerformedAction;
@@ -81,7 +86,8 @@ export class ActionExecution implements Disposable {
   #onProgress = (): void => {};
 
   /** Starts the action. With `onQuery` it is paused at each request, and otherwise runs freely. */
-  constructor(scope: ActionScope, onQuery?: OnQuery) {
+  constructor(scope: ActionScope, onQuery?: OnQuery, ambient = new AmbientValues()) {
+    this.ambient = ambient;
     this.#scope = scope;
     this.#performed = unfinished(scope);
     void this.#perform(onQuery)
@@ -149,16 +155,22 @@ export class ActionExecution implements Disposable {
       onRequest: () => (state.httpActions.add(action), strict.onRequest()),
       transport: (...request) => (onQuery || signal.aborted ? this.#hold(...request) : undefined),
     });
+    for (const [name, member] of Object.entries(http))
+      if (typeof member === 'function')
+        Reflect.set(http, name, unrecorded(member as () => unknown));
     const sqlAt = (node?: string): Sql => {
       const sql = state.databases.sql(node);
-      return onQuery ? (...query) => onQuery(() => sql(...query)) as Promise<never[]> : sql;
+      return onQuery
+        ? (...query) => onQuery(unrecorded(() => sql(...query))) as Promise<never[]>
+        : sql;
     };
     const nodes = buildServiceNodes(run.nodes, sqlAt, state.surroundings);
     const random = seededRandom(run.plan.seed).fork('actions').fork(String(id));
     const context = { ...state.common, user: web.user, prepared, key, id, random, signal };
-    const result = await strict.run(async () =>
-      actions[action]!({ ...context, http, nodes, sql: sqlAt(), session: await sessions.of(call) }),
-    );
+    const result = await strict.run(async () => {
+      const tools = { http, nodes, sql: sqlAt(), session: await sessions.of(call) };
+      return this.ambient.run(() => actions[action]!({ ...context, ...tools }));
+    });
     const error = isOperationError(result) ? result : reportedError(this.exchanges);
     if (error !== undefined) throw error;
     if (this.exchanges.some(({ reply }) => reply === 'no reply')) throw info('no reply');
@@ -178,6 +190,7 @@ export class ActionExecution implements Disposable {
   }
 
   #outcomeOf(thrown: unknown): OperationError {
+    this.failedAt = failurePositionOf(thrown);
     if (isOperationError(thrown)) return thrown;
     // `outcomeOfThrown` reports bugs and failed assertions as marks for the history. Keep their
     // messages in this object instead.

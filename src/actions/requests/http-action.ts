@@ -4,8 +4,9 @@
  *
  * The original call of the action stays paused, and its request is captured. Only the action's code
  * can say whether a response is a refusal, but a paused function cannot be forked. So `send`
- * replays the action: it calls the function again, serves its earlier requests and queries from
- * memory, and gives it the new response. If the replay takes another path, only the status counts.
+ * replays the action: it calls the function again, serves its earlier requests, queries, times and
+ * random values from memory, and gives it the new response. If the replay takes another path, only
+ * the status counts.
  */
 import { present } from '../../core/data/present.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
@@ -15,6 +16,7 @@ import type { PausedAction } from '../../core/seams/requests.ts';
 import { copyOf } from '../copy.ts';
 import { HttpConnections } from '../http.ts';
 import { hasAssertions } from '../returned.ts';
+import { AmbientValues, realNowMs } from './ambient-values.ts';
 import { isSameRequest, requestAsString, translateEchoes } from './echo.ts';
 import {
   type ActionScope,
@@ -24,6 +26,7 @@ import {
   sourceOf,
 } from './execution.ts';
 import { bodyDigestOf, replyOf, timedOut } from './reply.ts';
+import { hasExpired, otherClocksOf, compareProgress, type SendTimes } from './timing.ts';
 import { withTimeout } from './with-timeout.ts';
 
 /**
@@ -31,11 +34,6 @@ import { withTimeout } from './with-timeout.ts';
  * because a replay would really make those calls again.
  */
 const otherCalls = /\bfetch\(|\bsession(\.\w+)+\(/;
-/**
- * Matches source code that reads the clock. A replay runs at another time than the original, so the
- * assertions of such an action are ignored.
- */
-const clockReads = /\b(Date|performance)\.now\b|\bnew Date\(\)|\bhrtime\b/;
 
 /** What the replays of all actions have shown. */
 export interface Replays {
@@ -65,6 +63,8 @@ export class HttpAction implements PausedAction {
   readonly #queries: Promise<unknown[]>[] = [];
   readonly #performed = new WeakMap<Reply, PerformedAction>();
   #wasSent = false;
+  /** The Unix time at which the original was last paused. */
+  #capturedMs = 0;
 
   constructor(scope: ActionScope, replays: Replays) {
     this.#scope = scope;
@@ -82,6 +82,7 @@ export class HttpAction implements PausedAction {
     const original = this.#original;
     const index = this.#responses.length;
     const next = (await original.reaches(index)) ? original.exchanges[index] : undefined;
+    this.#capturedMs = realNowMs();
     this.line = next?.request;
     this.isRead = next?.isRead ?? false;
     if (next === undefined) original[Symbol.dispose]();
@@ -96,18 +97,25 @@ export class HttpAction implements PausedAction {
    */
   async send(timeoutMs: number, node = this.#scope.call.node): Promise<Reply> {
     const index = this.#responses.length;
-    using replay = await this.#replay(index);
+    using replay = await this.#replay(index, new AmbientValues(this.#original.ambient));
+    const sentMs = realNowMs();
     const received = await this.#transmit(timeoutMs, node);
+    const readingsMs = this.#original.ambient.clockReadingsMs;
+    const times = { readingsMs, capturedMs: this.#capturedMs, sentMs, receivedMs: realNowMs() };
     const fidelity = replay ? await this.#feed(replay, index, received) : 'other-requests';
     const isFaithful = replay !== undefined && fidelity !== 'other-requests';
     if (isFaithful) await this.#testReplay(replay, index, received);
+    const retimed = replay && (await this.#retime(replay, received, times));
     const isTrusted =
-      isFaithful && fidelity === 'exact' && !this.#replays.stateful.has(this.#scope.call.action);
+      isFaithful &&
+      !retimed &&
+      fidelity === 'exact' &&
+      !this.#replays.stateful.has(this.#scope.call.action);
     if (isTrusted) replay.throwIfBuggy();
-    const assertion = this.#usableAssertion(replay, fidelity);
+    const assertion = this.#usableAssertion(replay, fidelity, retimed !== undefined);
     const digest = bodyDigestOf(received);
     const reply = {
-      ...replyOf(this.line!, received, index, replay),
+      ...replyOf(this.line!, received, index, retimed ?? replay),
       ...present({ assertion, digest }),
     };
     // A 401 expires the login only on the first send. Later sends run under injected faults, where
@@ -146,20 +154,60 @@ export class HttpAction implements PausedAction {
     return (reply && this.#performed.get(reply)) ?? this.#original.performed();
   }
 
+  /**
+   * If the exploration's timing may be why the replay has failed (see `timing.ts`), resolves to the
+   * replay that should classify the response instead.
+   */
+  async #retime(
+    failed: ActionExecution,
+    received: ReceivedResponse,
+    times: SendTimes,
+  ): Promise<ActionExecution | undefined> {
+    const { failedAt, assertion, ambient } = failed;
+    const { response } = received;
+    if (failedAt === undefined || response instanceof Error) return undefined;
+    const readsClock = ambient.clockReadingsMs.length > 0;
+    if (assertion === undefined && (!readsClock || response.status >= 400)) return undefined;
+    if (hasExpired(this.#original.requests.map(requestAsString).join(' '), times)) return failed;
+
+    const index = this.#responses.length;
+    // An action may also time its request with a monotonic clock, which is not recorded.
+    const clocks = readsClock
+      ? otherClocksOf(times, JSON.stringify(response.body ?? null))
+      : [{ startMs: times.sentMs, canConfirm: true }];
+    let isConfirmed = false;
+    for (const clock of clocks) {
+      using other = await this.#replay(index, new AmbientValues(ambient, clock));
+      if (other === undefined) continue;
+      await this.#feed(other, index, received);
+      const progress = compareProgress(other.failedAt, failedAt);
+      if (progress === 'further') return other;
+      if (progress === 'same' && clock.canConfirm) isConfirmed = true;
+    }
+    return isConfirmed ? undefined : failed;
+  }
+
   /** The replay's failed assertion, unless the replay itself may have caused it. */
-  #usableAssertion(replay: ActionExecution | undefined, fidelity: Fidelity): string | undefined {
+  #usableAssertion(
+    replay: ActionExecution | undefined,
+    fidelity: Fidelity,
+    dependsOnTiming: boolean,
+  ): string | undefined {
     const { action } = this.#scope.call;
     const { actions } = this.#scope.state.definition;
     const { tested, stateful, unchecked } = this.#replays;
     // An assertion about a hash of a generated id fails in each replay, so one must have passed.
     const isUnproven =
       fidelity === 'other-ids' && !tested.has(`${action}.${this.#responses.length}`);
+    // It has neither ended nor sent its next request. After a read, that is the pause of a poll.
+    const isWaiting = !replay?.ending && replay?.requests.length === this.#responses.length + 1;
     let why: string | undefined;
     if (replay === undefined) why = 'it uses fetch or session, or takes another path each time';
-    else if (clockReads.test(this.#source)) why = 'it reads the clock';
     else if (fidelity === 'other-requests') why = 'it sends other values each time';
     else if (stateful.has(action)) why = 'it keeps state between calls';
     else if (isUnproven && replay.assertion !== undefined) why = 'they fail with its generated ids';
+    else if (dependsOnTiming) why = 'one depends on timing, which an exploration changes';
+    else if (isWaiting && !this.isRead) why = 'it waits for a query or a timer after a response';
     if (why === undefined) return replay!.assertion;
     if (replay?.assertion !== undefined || hasAssertions(actions[action]!))
       unchecked.set(action, why);
@@ -184,11 +232,11 @@ export class HttpAction implements PausedAction {
    * Runs the action again up to this request. Resolves to undefined if it takes another path, or
    * sends a query that the original did not.
    */
-  async #replay(index: number): Promise<ActionExecution | undefined> {
+  async #replay(index: number, ambient: AmbientValues): Promise<ActionExecution | undefined> {
     if (otherCalls.test(this.#source)) return undefined;
     const queries = [...this.#queries];
     const recall = () => queries.shift()?.then(copyOf) ?? new Promise<never>(() => {});
-    const replay = new ActionExecution(isolated(this.#initialScope), recall);
+    const replay = new ActionExecution(isolated(this.#initialScope), recall, ambient);
     for (let position = 0; await replay.reaches(position); position++) {
       if (replay.requests[position]!.method !== this.#original.requests[position]!.method) break;
       if (position === index) return replay;
@@ -227,7 +275,7 @@ export class HttpAction implements PausedAction {
     const name = `${action}.${index}`;
     if (first.ending?.error !== undefined || this.#replays.tested.has(name)) return;
     this.#replays.tested.add(name);
-    using replay = await this.#replay(index);
+    using replay = await this.#replay(index, new AmbientValues(first.ambient));
     if (replay !== undefined) await this.#feed(replay, index, received);
     if (replay === undefined || replay.ending?.error) this.#replays.stateful.add(action);
   }

@@ -25,7 +25,9 @@ describe.runIf(hasDatabases()).each([
     const run = { ...context, nodes, directUrl: () => url };
     const state = new RunState(definition, run, realSurroundings);
     onTestFinished(() => state.close());
-    return { requests: new ActionRequests(state, run, []), sql: state.common.sql, notes };
+    const requests = new ActionRequests(state, run, []);
+    onTestFinished(() => requests.close());
+    return { requests, sql: state.common.sql, notes };
   }
 
   test('share a connection, but not with a transaction or after an error', async () => {

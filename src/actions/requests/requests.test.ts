@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { randomUUID } from 'node:crypto';
+import { getRandomValues, randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -37,8 +37,12 @@ async function open(act: Action, more: Partial<ActionsDefinition> = {}) {
   const { port } = server.address() as AddressInfo;
   const { state, context, notes } = stateOf({ actions: { act }, ...more }, port);
   const requests = new ActionRequests(state, context, inspectionsOf(state));
+  onTestFinished(() => requests.close());
   return { requests, received, script, notes };
 }
+
+/** A replay does not get the same value again. */
+const libraryId = (): string => `id${getRandomValues(Buffer.alloc(16)).toString('hex')}`;
 
 const buy: Action = async ({ http }) => {
   const order = await http.post('/buy', {});
@@ -94,7 +98,7 @@ test('a 5xx is failed, and is not retried', async () => {
 
 test('a random value is sent unchanged, and causes no refusal or failed assertion', async () => {
   const { requests, received, script } = await open(async ({ http }) => {
-    const reference = randomUUID();
+    const reference = libraryId();
     const order = await http.post('/a', { reference, short: reference.split('') });
     if (order.reference !== reference) return fail('taken');
     return assert.equal(order.short.join(''), reference);
@@ -110,9 +114,9 @@ test('a random value is sent unchanged, and causes no refusal or failed assertio
   expect(received[1]).toBe(received[0]);
 });
 
-test('an assertion counts although the action sends a new UUID each time', async () => {
+test('an assertion counts although the action sends a new id each time', async () => {
   const { requests, script } = await open(async ({ http, id }) => {
-    const sent = { reference: randomUUID(), id };
+    const sent = { reference: libraryId(), id };
     assert.deepEqual(await http.post('/a', sent), sent);
   });
   const paused = await requests.begin(call);
@@ -120,6 +124,89 @@ test('an assertion counts although the action sends a new UUID each time', async
   script.push([200, { id: 8 }]);
   expect((await paused.send(ms)).assertion).toBeDefined();
   expect(requests.uncheckedAssertions()).toEqual([]);
+});
+
+test.each<[string, () => unknown]>([
+  ['Date.now', () => Date.now()],
+  ['a part of Date.now', () => Date.now() % 1000],
+  ['new Date', () => new Date().toISOString()],
+  ['a later date', () => new Date(Date.now() + 3_600_000).toISOString()],
+  ['Math.random', () => Math.floor(Math.random() * 1000)],
+  ['randomUUID', () => randomUUID().slice(0, 5)],
+  ['the global randomUUID', () => crypto.randomUUID().slice(0, 5)],
+  ['randomInt', () => randomInt(1000)],
+  ['randomBytes', () => randomBytes(2).toString('hex')],
+])('an assertion counts in an action that sends a value of %s', async (_, generate) => {
+  const { requests, received, script } = await open(async ({ http }) => {
+    await http.post('/first', { value: generate() });
+    const value = generate();
+    const order = await http.post('/a', { value });
+    assert.equal(order.value, value);
+    assert(!order.isWrong, 'wrong order');
+  });
+  const paused = await requests.begin(call);
+  await paused.advance(ms);
+  await sleep(3);
+  const reply = await paused.send(ms);
+  expect([reply.assertion, paused.performed(reply).outcome]).toEqual([undefined, 'ok']);
+  script.push([200, { ...JSON.parse(received[1]!.split(' ').at(-1)!), isWrong: true }]);
+  expect((await paused.send(ms)).assertion).toBe('wrong order');
+  expect(requests.uncheckedAssertions()).toEqual([]);
+});
+
+test('each call of an action gets new random values, and close restores the globals', async () => {
+  const globals = (): unknown[] => [Date, Reflect.get(Date, 'now'), Reflect.get(Math, 'random')];
+  const plain = globals();
+  const { requests, received } = await open(({ http }) => http.post('/a', [Math.random()]));
+  for (let n = 0; n < 2; n++) await (await requests.begin(call)).send(ms);
+  expect(received[1]).not.toBe(received[0]);
+  expect(structuredClone(new Date(0)).constructor).toBe(Date);
+  requests.close();
+  expect(globals()).toEqual(plain);
+});
+
+/** The request is sent later than this after its action has built it. */
+const toleranceMs = 200;
+
+test.each<[string, (startMs: number, order: { at: number; isOpen: boolean }) => void, number?]>([
+  ['the duration', (startMs) => assert(Date.now() - startMs < toleranceMs)],
+  ["the service's time", (startMs, { at }) => assert(at >= startMs && at - startMs < toleranceMs)],
+  ['a deadline that it has sent', (_, { isOpen }) => assert(isOpen), toleranceMs],
+])('a late request does not fail an assertion about %s', async (_, check, lifeMs = 0) => {
+  const { requests, script } = await open(async ({ http }) => {
+    const startMs = Date.now();
+    check(startMs, await http.post('/a', { until: startMs + lifeMs }));
+  });
+  const paused = await requests.begin(call);
+  await sleep(toleranceMs + 10);
+  script.push([200, { at: Date.now(), isOpen: false }]);
+  const { outcome, assertion } = await paused.send(ms);
+  expect([outcome, assertion]).toEqual(['accepted', undefined]);
+  expect(requests.uncheckedAssertions().join()).toContain('one depends on timing');
+});
+
+test('an assertion counts after one about time, and so does a time that is never right', async () => {
+  const { requests, script } = await open(async ({ http }) => {
+    const startMs = Date.now();
+    const { at, stock } = await http.post('/a');
+    assert(startMs <= at && at <= Date.now(), 'wrong time');
+    assert(stock >= 0, 'oversold');
+  });
+  const paused = await requests.begin(call);
+  await sleep(3);
+  script.push([200, { at: Date.now(), stock: -1 }], [200, { at: Date.now() - ms, stock: 1 }]);
+  expect((await paused.send(ms)).assertion).toBe('oversold');
+  expect((await paused.send(ms)).assertion).toBe('wrong time');
+});
+
+test('an assertion that follows a timer is listed as not tested', async () => {
+  const { requests } = await open(async ({ http }) => {
+    const order = await http.post('/a', {});
+    await sleep(ms, undefined, { ref: false });
+    assert.ok(order.id);
+  });
+  await (await requests.begin(call)).send(ms);
+  expect(requests.uncheckedAssertions().join()).toContain('waits for a query or a timer');
 });
 
 test('an assertion about earlier calls is ignored', async () => {

@@ -11,6 +11,7 @@ import { WebSession } from '../cookies.ts';
 import { copyOf } from '../copy.ts';
 import { unusedKey, weightedActions } from '../load.ts';
 import { hasCheckFunctions, internalClient, type RunState } from '../run-state.ts';
+import { interceptAmbientValues } from './ambient-values.ts';
 import { problemsOf, settledCheck } from './checks.ts';
 import { type ActionScope, isolated, sourceOf } from './execution.ts';
 import { HttpAction, type Replays } from './http-action.ts';
@@ -32,6 +33,7 @@ export class ActionRequests implements Requests {
   readonly #inspections: readonly Inspection[];
   readonly #sessions: SystemSessions;
   readonly #replays: Replays = { tested: new Set(), stateful: new Set(), unchecked: new Map() };
+  readonly #interception = interceptAmbientValues();
   #logOuts = 0;
 
   constructor(state: RunState, run: WorkloadRunContext, inspections: readonly Inspection[]) {
@@ -122,6 +124,7 @@ export class ActionRequests implements Requests {
   }
 
   close(): void {
+    this.#interception[Symbol.dispose]();
     this.#sessions.close();
   }
 
