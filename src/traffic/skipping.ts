@@ -14,6 +14,7 @@ export const skipReasons = {
   eventStream: 'event streams',
   longPoll: 'long polls',
   noResponse: 'failed or blocked requests',
+  unsavedResponse: 'requests whose response the file lacks',
   unfinished: 'requests that had not ended',
 } as const;
 

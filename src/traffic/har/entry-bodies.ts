@@ -54,7 +54,7 @@ export function requestBodyOf(
   const sentLength = Number(headerOf(request, 'content-length') ?? Number.NaN);
   const size =
     sentLength >= 0 ? sentLength : Number(stringIn(fields(entry['request'])['bodySize']));
-  const verbatim = verbatimBytesOf(postData, files);
+  const verbatim = verbatimBytesOf(postData, files) ?? unmarkedBase64Of(postData, type, size);
   const text = withoutUploadHeaders(stringIn(postData['text'])) || formOf(postData, type, size);
   const body = verbatim ?? encoded(text, size);
   const result = { body, isVerbatim: verbatim !== undefined };
@@ -98,6 +98,50 @@ function verbatimBytesOf(holder: HarFields, files: Attachments): Buffer | undefi
   }
   const isBase64 = (holder['encoding'] ?? holder['_encoding']) === 'base64';
   return isBase64 ? Buffer.from(stringIn(holder['text']), 'base64') : undefined;
+}
+
+/**
+ * HAR cannot mark a request's bytes as base64, so Charles and others use it without saying so. The
+ * length that was sent separates that from a client that did send base64.
+ */
+function unmarkedBase64Of(postData: HarFields, type: string, size: number): Buffer | undefined {
+  const text = stringIn(postData['text']);
+  if (text !== '') {
+    const bytes = text.length > size ? bytesOfBase64(text) : undefined;
+    return bytes?.length === size ? bytes : undefined;
+  }
+  const boundary = boundaryOf(type);
+  const params = objectsIn(postData['params']);
+  if (boundary === undefined || params.length === 0) return undefined;
+  const literal = multipartOf(params, boundary);
+  const withBinaries = multipartOf(params, boundary, isBinaryFile);
+  const withFiles = multipartOf(params, boundary, ({ fileName }) => typeof fileName === 'string');
+  // The parts may have had further headers. If no length fits, the types of the files decide.
+  const body =
+    [literal, withBinaries, withFiles].find(({ length }) => length === size) ?? withBinaries;
+  return body.length === literal.length ? undefined : body;
+}
+
+const isBinaryFile = ({ fileName, contentType }: HarFields): boolean =>
+  typeof fileName === 'string' && !/^(?:text\/|$)/i.test(stringIn(contentType));
+
+function bytesOfBase64(text: string): Buffer | undefined {
+  const bytes = Buffer.from(text, 'base64');
+  return bytes.toString('base64') === text.replaceAll(/[\r\n]/g, '') ? bytes : undefined;
+}
+
+function multipartOf(
+  params: readonly HarFields[],
+  boundary: string,
+  mayBeBase64?: (param: HarFields) => boolean,
+): Buffer {
+  const parts = params.flatMap((param) => {
+    const value = stringIn(param['value']);
+    const decoded = mayBeBase64?.(param) ? bytesOfBase64(value) : undefined;
+    const head = `--${boundary}\r\n${partOf({ ...param, value: '' })}`;
+    return [Buffer.from(head), decoded ?? Buffer.from(value), Buffer.from('\r\n')];
+  });
+  return Buffer.concat([...parts, Buffer.from(`--${boundary}--\r\n`)]);
 }
 
 /** Older versions of Firefox put two headers in front of a form. */

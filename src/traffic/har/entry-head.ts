@@ -66,6 +66,8 @@ export function whyEntrySkipped(
   // What a service worker passes on to the server has a second entry.
   if (entry['_wasFulfilled'] || fields(entry['response'])['_fetchedViaServiceWorker'])
     return 'responses from a mock or a service worker';
+  // A browser gives a failed request the status 0.
+  if (stringIn(fields(entry['response'])['status']) === '') return skipReasons.unsavedResponse;
   const hasStatus = Number.isInteger(response.status) && response.status >= 200;
   const isSendable = /^[A-Z][A-Z-]*$/.test(request.method) && request.method !== 'CONNECT';
   return hasStatus && response.status < 1000 && isSendable ? undefined : skipReasons.noResponse;

@@ -15,6 +15,8 @@ export class OriginTraffic {
   readonly skipped = new SkipCounts();
   /** All entries, including the skipped ones. */
   total = 0;
+  /** The entries that have a status. */
+  responses = 0;
   kept = 0;
   hasCookies = false;
   omittedResponses = 0;

@@ -36,6 +36,15 @@ describe('the file', () => {
     expect(entries.map(({ request }) => request.body.toString())).toEqual([body, '']);
   });
 
+  test.each([undefined, {}, { status: 0 }])(
+    'is refused if each response is %j',
+    async (response) => {
+      await expect(open([{ ...harEntry('POST /a'), response }])).rejects.toThrow(
+        'has no responses',
+      );
+    },
+  );
+
   const small = harText([harEntry('GET /a'), harEntry('GET /b')]);
 
   test.each([

@@ -8,7 +8,7 @@ import { grouped } from '../../core/text/numbers.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { keptRequestHeaders, keptResponseHeaders, unconditional } from '../kept-headers.ts';
 import { headerOf, type TrafficEntry } from '../messages.ts';
-import { describeSkipped, type Skipped } from '../skipping.ts';
+import { describeSkipped, type Skipped, skipReasons } from '../skipping.ts';
 import {
   attachmentNameOf,
   hasEmptyUpload,
@@ -120,6 +120,7 @@ async function survey(path: string, json: HarJson, source: HarSource): Promise<H
     const traffic = origins.get(head.origin) ?? new OriginTraffic(head.origin);
     origins.set(head.origin, traffic);
     traffic.total++;
+    if (head.response.status > 0) traffic.responses++;
     const cookie = headerOf(head.request, 'cookie') ?? headerOf(head.response, 'set-cookie');
     traffic.hasCookies ||= cookie !== undefined;
     const why = whyEntrySkipped(entry, head);
@@ -155,6 +156,13 @@ function skippedBeside(
 }
 
 function requireUsable(path: string, chosen: OriginTraffic, skipped: readonly Skipped[]): void {
+  if (chosen.responses === 0) {
+    const mayHaveFailed = skipped.some(({ why }) => why === skipReasons.noResponse);
+    throw usageError(
+      `${path} has no responses from ${chosen.origin}, only requests${mayHaveFailed ? ', which may have failed or been blocked' : ''}`,
+      'dsp needs the responses to follow ids and to recognise a success: export them too, or use dsp record',
+    );
+  }
   if (chosen.kept === 0)
     throw usageError(
       `${path} has no request to ${chosen.origin} that can be replayed`,
