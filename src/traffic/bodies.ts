@@ -31,14 +31,18 @@ export class ResponseCollector {
   /** A body that is too large or cannot be decompressed is left out: the status still counts. */
   response(): TrafficResponse {
     const encodings = headerOf({ headers: this.#headers }, 'content-encoding') ?? '';
-    let body: Buffer = Buffer.concat(this.#chunks);
-    try {
-      for (const encoding of encodings.toLowerCase().split(',').toReversed())
-        body = decoded(body, encoding.trim());
-    } catch {
-      body = Buffer.alloc(0);
-    }
+    const body = decompressedBody(Buffer.concat(this.#chunks), encodings) ?? Buffer.alloc(0);
     return { status: this.#status, headers: keptResponseHeaders(this.#headers), body };
+  }
+}
+
+/** `encodings` is a `Content-Encoding`. Undefined if the body is damaged or exceeds the limit. */
+export function decompressedBody(body: Buffer, encodings: string): Buffer | undefined {
+  try {
+    const inOrder = encodings.toLowerCase().split(',');
+    return inOrder.reduceRight((bytes, encoding) => decoded(bytes, encoding.trim()), body);
+  } catch {
+    return undefined;
   }
 }
 

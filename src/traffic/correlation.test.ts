@@ -25,6 +25,62 @@ const created = (path: string, then: unknown, now: unknown): Parameters<typeof a
   httpResponse(201, now),
 ];
 
+describe.each([
+  ['0b8f1c52-77aa-4e0d-9c3b-5d2e6f708192', 'f3d9a6e1-0c44-4b7f-8a15-c6b7d8e9f001'],
+  ['V1StGXR8_Z5jdHi6B-myT', 'qKxWbnZTrYcAeLmPdHuJs'],
+  ['1790000000000000001', '1790000000000000777'],
+])('the long id %s', (then, now) => {
+  const typed = (type: string, text: string, id: string) =>
+    [text.replaceAll('ID', id), { 'content-type': type }] as const;
+
+  test.each([
+    ['application/xml', '<account><id>ID</id></account>'],
+    ['text/event-stream', 'event: made\ndata: {"id":"ID"}\n\n'],
+    ['text/x-component', '0:{"a":"$@1"}\n1:{"id":"ID"}\n'],
+    ['text/html', String.raw`<script>push("{\"id\":\"ID\"}")</script>`],
+    ['text/csv', 'id,name\nID,Ann'],
+    ['text/plain', 'ok=1&account=ID'],
+    ['application/json', '{"message":"Opened ID."}'],
+    ['application/json', '{"ID":{"balance":0}}'],
+  ])('is followed out of %s: %j', (type, text) => {
+    const response = (id: string) => httpResponse(200, ...typed(type, text, id));
+    const apply = after([httpRequest('POST /accounts'), response(then), response(now)]);
+    expect(apply(httpRequest(`PUT /accounts/${then}`)).target).toBe(`/accounts/${now}`);
+  });
+
+  test.each([
+    ['application/xml', '<to a="ID">é ID</to>'],
+    ['application/x-www-form-urlencoded', '<to a="b">ID</to>'],
+    ['application/x-www-form-urlencoded', 'amount%5BID%5D=1&id=eq.ID'],
+    ['application/x-ndjson', '{"id":"ID"}\n{"id":"ID"}\n'],
+    ['application/json', '{"ID":"see accounts/ID"}'],
+    ['application/json', String.raw`{"query":"mutation { a(ids: [\"ID\", \"ID\"]) }"}`],
+    ['multipart/form-data', '--b\r\nContent-Disposition: form-data; name=a\r\n\r\nID\r\n--b--'],
+    [
+      'multipart/form-data',
+      '--b\r\nContent-Disposition: form-data; filename=a\r\n\r\nid\nID\r\n--b--',
+    ],
+  ])('is followed into %s: %j', (type, text) => {
+    const request = (id: string) => httpRequest(`POST /a/${id}:close`, ...typed(type, text, id));
+    const apply = after(created('/accounts', { id: then }, { id: now }));
+    expect(apply(request(then))).toEqual(request(now));
+  });
+
+  test('is left alone inside a longer word, and in a binary body', () => {
+    const apply = after(created('/accounts', { id: then }, { id: now }));
+    for (const body of [`x${then} ${then}0`, `\u0001 ${then}`])
+      expect(bodyText(apply(httpRequest('POST /a', body)))).toBe(body);
+  });
+
+  test('is taken from a field rather than from the text of an earlier page', () => {
+    const apply = after(
+      [httpRequest('GET /'), htmlPage(`<p>${then}</p>`), htmlPage('<p>another1234567</p>')],
+      created('/accounts', { id: then }, { id: now }),
+    );
+    expect(apply(httpRequest(`PUT /${then}`)).target).toBe(`/${now}`);
+  });
+});
+
 describe('correlation', () => {
   test('separates equal ids by their nouns, and leaves other numbers alone', () => {
     const apply = after(

@@ -9,7 +9,7 @@ import type { ResponseValue } from '../core/model/traffic.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isIdName, nounOf } from './nouns.ts';
 import { RecentMap } from './recent-map.ts';
-import { cookiePosition, isNumericId, uniqueLengthMin } from './response-values.ts';
+import { cookiePosition, isFromText, isNumericId, uniqueLengthMin } from './response-values.ts';
 import { mapSlots, type RequestSlot, slotsOf } from './slots.ts';
 
 /** What a recorded value has become, and which response has shown that. */
@@ -39,6 +39,8 @@ const isAmbiguous = (value: string): boolean =>
 export class ValueCorrelation<Source> {
   /** By recorded value. A small number has one binding for each noun, the latest last. */
   readonly #bindings = new RecentMap<readonly ValueBinding<Source>[]>(valuesMax);
+  /** The ids in the text of reads. A page has many, and any other binding takes precedence. */
+  readonly #inPages = new RecentMap<ValueBinding<Source>>(valuesMax);
   /** The long values that a request contained before any response did. */
   readonly #madeByClient = new RecentMap<true>(valuesMax);
 
@@ -66,11 +68,15 @@ export class ValueCorrelation<Source> {
   }
 
   /** The first binding stays, because the response to a creation cannot be in another order. */
-  #bind({ value, noun }: ResponseValue, binding: ValueBinding<Source>): void {
+  #bind(recorded: ResponseValue, binding: ValueBinding<Source>): void {
+    const { value, noun } = recorded;
+    if (isFromText(recorded) && this.#inPages.get(value)) return;
     const known = this.#bindings.get(value) ?? [];
     if (!isAmbiguous(value)) {
       const isNew = known.length === 0 && !this.#madeByClient.get(value);
-      if (isNew) this.#bindings.set(value, [binding]);
+      if (!isNew) return;
+      if (isFromText(recorded) && !binding.isFromWrite) this.#inPages.set(value, binding);
+      else this.#bindings.set(value, [binding]);
     } else if (isNumericId(binding.live.value) && !known.some(({ live }) => live.noun === noun))
       this.#bindings.set(value, [...known, { ...binding, live: { ...binding.live, noun } }]);
   }
@@ -93,7 +99,7 @@ export class ValueCorrelation<Source> {
   }
 
   #bindingOf({ value, name, part }: RequestSlot): ValueBinding<Source> | undefined {
-    if (!isAmbiguous(value)) return this.#bindings.get(value)?.[0];
+    if (!isAmbiguous(value)) return this.#bindings.get(value)?.[0] ?? this.#inPages.get(value);
     if (part === 'cookie') return undefined;
     const known = this.#bindings.get(value) ?? [];
     const noun = nounOf(name);
@@ -105,5 +111,6 @@ export class ValueCorrelation<Source> {
   }
 }
 
-const listAndValueOf = ({ at, value }: ResponseValue): string =>
-  `${at.replace(/ #\d+$/, '')} ${value}`;
+/** All text of a response counts as one list. */
+const listAndValueOf = (each: ResponseValue): string =>
+  `${isFromText(each) ? 'text' : each.at.replace(/ #\d+$/, '')} ${each.value}`;

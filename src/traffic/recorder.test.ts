@@ -1,5 +1,11 @@
 import { once } from 'node:events';
-import type { RequestListener, ServerResponse } from 'node:http';
+import {
+  type IncomingMessage,
+  request as post,
+  type RequestListener,
+  type ServerResponse,
+} from 'node:http';
+import { text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
@@ -97,6 +103,21 @@ test('assets, event streams and WebSockets work, block nothing and are not recor
   expect(targets()).toEqual(['/page']);
   expect(recorder.skipped.map(({ why }) => why)).toEqual(['WebSockets', 'event streams', 'assets']);
 });
+
+test.each(['h2c', 'TLS/1.2'])(
+  'a request that offers an upgrade to %s is recorded',
+  async (upgrade) => {
+    const { recorder, entries } = await recording((request, response) => request.pipe(response));
+    for (const body of ['first', '', 'third']) {
+      const headers = { connection: 'Upgrade', upgrade };
+      const sent = post(recorder.url, { method: 'POST', headers }).end(body);
+      const [response] = (await once(sent, 'response')) as [IncomingMessage];
+      expect(await text(response)).toBe(body);
+    }
+    await recorder.drained();
+    expect(entries.map(({ request }) => String(request.body))).toEqual(['first', '', 'third']);
+  },
+);
 
 test('a request that calls back into the proxy is overtaken, and still recorded', async () => {
   const { recorder, targets } = await recording(

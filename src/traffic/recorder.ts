@@ -22,6 +22,7 @@ import {
   respondWithText,
 } from './proxy/pass-request.ts';
 import { Turns } from './proxy/turns.ts';
+import { RequestWithoutOffers } from './proxy/upgrade-offers.ts';
 import { headerBytesMax } from './send.ts';
 import { isSocketIoPoll, SkipCounts, type Skipped, skipReasons } from './skipping.ts';
 
@@ -128,7 +129,8 @@ class ProxyRecorder implements TrafficRecorder {
   #newServer(): Server {
     // Node would close an idle connection after 5 s, just when a test may be reusing it.
     const limits = { maxHeaderSize: headerBytesMax, requestTimeout: 0, keepAliveTimeout: 0 };
-    return createBrowsableServer(limits, {
+    const options = { ...limits, IncomingMessage: RequestWithoutOffers };
+    return createBrowsableServer(options, {
       onRequest: (incoming, client) => void this.#receive(incoming, client),
       onUpgrade: (incoming, socket, head) => {
         this.#skipped.add(skipReasons.webSocket);

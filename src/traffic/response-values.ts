@@ -4,10 +4,11 @@
  */
 import { unescape } from 'node:querystring';
 import type { ResponseValue } from '../core/model/traffic.ts';
-import { forEachScalar, jsonOfBody, parsedBytesMax } from './json-body.ts';
+import { forEachScalar, isJsonRecord, jsonOfBody, parsedBytesMax } from './json-body.ts';
 import { headerOf, type TrafficResponse } from './messages.ts';
 import { isCredentialName, isIdName, nounOf } from './nouns.ts';
 import { formatSuffix } from './slots.ts';
+import { mapTextIds, textOfBody } from './text-ids.ts';
 
 /** A shorter value may equal another by chance. It is followed only if it is a number. */
 export const uniqueLengthMin = 8;
@@ -22,9 +23,16 @@ const mayBeGenerated = (value: string): boolean =>
   value.length >= uniqueLengthMin &&
   value.length <= valueLengthMax &&
   !/\s/.test(value) &&
-  /\d|[a-z][A-Z]|[A-Z]{2}[a-z]|^[a-z]{20,}$/.test(value);
+  /\d|[a-z][A-Z]|[A-Z]{2}[a-z]|^[a-z]{20,}$|^[a-f]+$/.test(value);
 
 export const cookiePosition = (name: string): string => `cookie ${name}`;
+
+/** Whether only the text around the value identifies it, which is less certain than a field. */
+export const isFromText = ({ at }: ResponseValue): boolean => at.startsWith('text ');
+
+/** These describe the message, and hold no id of the application. */
+const plainHeaders =
+  /^(?:date|expires|last-modified|server.*|set-cookie|content-(?:type|security.*)|x-ratelimit.*)$/;
 
 /** `target` is that of the request. */
 export function valuesInResponse(target: string, response: TrafficResponse): ResponseValue[] {
@@ -42,6 +50,35 @@ export function valuesInResponse(target: string, response: TrafficResponse): Res
     if (/html|javascript|xml/i.test(type)) addMarkup(found, response.body.toString());
     else if (response.body.length <= valueLengthMax) addPlainText(found, response.body, target);
   }
+  return [...found.values, ...valuesInText(response, json)];
+}
+
+/** The long ids that no field holds alone. They have a separate limit, and so displace no other. */
+function valuesInText(
+  { headers, body }: TrafficResponse,
+  json: object | undefined,
+): ResponseValue[] {
+  const found = new FoundValues();
+  const addIds = (text: string, source: string, except?: string): void => {
+    if (found.values.length >= valuesMax) return;
+    mapTextIds(text, (id, position) => {
+      if (id !== except) found.add(`text ${source} ${position}`, id, '');
+      return id;
+    });
+  };
+  const addStrings = (value: unknown, source: string): void => {
+    // Below a key that is an id, the position of a field is different on each day.
+    if (typeof value === 'string') addIds(value, source, source.includes('*') ? undefined : value);
+    else if (Array.isArray(value)) for (const item of value) addStrings(item, source);
+    else if (isJsonRecord(value))
+      for (const [key, item] of Object.entries(value)) {
+        addIds(key, `key in ${source}`);
+        addStrings(item, `${source}.${mapTextIds(key, () => '*')}`);
+      }
+  };
+  for (const [name, value] of headers) if (!plainHeaders.test(name)) addIds(value, name);
+  if (json === undefined) addIds(textOfBody(body) ?? '', 'body');
+  else addStrings(json, 'json');
   return found.values;
 }
 

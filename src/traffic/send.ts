@@ -3,6 +3,7 @@ import type { ClientRequest } from 'node:http';
 import { request as httpRequest } from '../core/host/http.ts';
 import type { Address } from '../core/seams/system.ts';
 import { ResponseCollector } from './bodies.ts';
+import { packedRequest } from './compressed-requests.ts';
 import {
   headerPairsOf,
   isReadMethod,
@@ -33,7 +34,8 @@ export function sendRequest(
 ): Promise<TrafficResponse | NoResponse> {
   if (signal?.aborted) return Promise.resolve('broken');
   return new Promise((resolve) => {
-    const outgoing = openRequest(address, request, request.body.length);
+    const packed = packedRequest(request);
+    const outgoing = openRequest(address, packed, packed.body.length);
     const finish = (result: TrafficResponse | NoResponse): void => {
       clearTimeout(timer);
       signal?.removeEventListener('abort', onBroken);
@@ -59,7 +61,7 @@ export function sendRequest(
         if (collector.isOverLimit) finish(collector.response());
       });
     });
-    outgoing.end(request.body);
+    outgoing.end(packed.body);
   });
 }
 

@@ -5,13 +5,15 @@
 import { unescape } from 'node:querystring';
 import { isJsonRecord, jsonOfBody, parsedBytesMax, scalarLike, scalarText } from './json-body.ts';
 import { type HeaderPair, headerOf, type TrafficRequest } from './messages.ts';
+import { mapTextIds, textOfBody } from './text-ids.ts';
 
 export interface RequestSlot {
   /** Decoded. */
   readonly value: string;
   /** The field, header or cookie. For a segment of a path, the path before it. */
   readonly name: string;
-  readonly part: 'path' | 'field' | 'header' | 'cookie';
+  /** `text` is a long id inside another value, or in a body without fields. It has no name. */
+  readonly part: 'path' | 'field' | 'header' | 'cookie' | 'text';
 }
 
 export type ReplaceSlot = (slot: RequestSlot) => string;
@@ -64,33 +66,56 @@ function mapEncoded(
   replace: ReplaceSlot,
 ): string {
   const replaced = mapText({ ...slot, value }, replace);
-  return replaced === value ? encoded : encodeURIComponent(replaced.toWellFormed());
+  if (replaced === value) return encoded;
+  const escaped = encodeURIComponent(replaced.toWellFormed());
+  if (slot.part !== 'path') return escaped;
+  // To a router, `7:close` is not `7%3Aclose`.
+  return escaped.replaceAll(/%(?:24|2C|3[ABD]|40)/g, (code) =>
+    encoded.includes(unescape(code)) ? unescape(code) : code,
+  );
 }
 
 const decodeFormText = (text: string): string => unescape(text.replaceAll('+', ' '));
 
 const mapForm = (form: string, replace: ReplaceSlot): string =>
-  form.replaceAll(/(?<=^|&)([^&=]+)=([^&]+)/g, (_, name: string, value: string) => {
+  form.replaceAll(/([^&=]+)(?:=([^&]+))?/g, (_, name: string, value: string | undefined) => {
+    if (value === undefined) return mapIds(name, replace);
     const slot = { name: decodeFormText(name), part: 'field' } as const;
-    return `${name}=${mapEncoded(value, decodeFormText(value), slot, replace)}`;
+    return `${mapIds(name, replace)}=${mapEncoded(value, decodeFormText(value), slot, replace)}`;
   });
 
-/** Replaces a whole value, or else the values inside a list of ids, a link or a GraphQL query. */
+/** Replaces a whole value, or else the values inside it: of a list, a link, a query or any text. */
 function mapText(slot: RequestSlot, replace: ReplaceSlot): string {
   const { value, name } = slot;
   const replaced = replace(slot);
-  if (replaced !== value || slot.part !== 'field') return replaced;
+  if (replaced !== value) return replaced;
+  if (slot.part !== 'field') return mapInnerIds(value, replace);
   if (/^\d+(?:,\d+)+$/.test(value))
     return value.replaceAll(/\d+/g, (id) => replace({ ...slot, value: id }));
   if (/^(?:\/|https?:\/\/)\S+$/.test(value)) return mapUrl(value, replace);
-  return name === 'query' && value.includes('{') ? mapGraphQlArguments(value, replace) : value;
+  const isGraphQl = name === 'query' && value.includes('{');
+  return isGraphQl ? mapGraphQlArguments(value, replace) : mapInnerIds(value, replace);
 }
+
+const mapIds = (text: string, replace: ReplaceSlot): string =>
+  mapTextIds(text, (value) => replace({ value, name: '', part: 'text' }));
+
+/** For a value that has been offered as a whole. */
+const mapInnerIds = (whole: string, replace: ReplaceSlot): string =>
+  mapIds(whole, (slot) => (slot.value === whole ? whole : replace(slot)));
 
 const mapGraphQlArguments = (query: string, replace: ReplaceSlot): string =>
   query.replaceAll(
-    /\b(\w+)(\s*:\s*\[?\s*)(?:"([^"\\]*)"|(\d+)\b)/g,
-    (_, name: string, colon: string, quoted: string | undefined, number: string) => {
-      const value = replace({ value: quoted ?? number, name, part: 'field' });
+    /\b(\w+)(\s*:\s*\[?\s*)(?:"([^"\\]*)"|(\d+)\b)|"(?:[^"\\]|\\.)*"/g,
+    (
+      whole,
+      name: string | undefined,
+      colon: string,
+      quoted: string | undefined,
+      number: string,
+    ) => {
+      if (name === undefined) return mapIds(whole, replace);
+      const value = mapText({ value: quoted ?? number, name, part: 'field' }, replace);
       return name + colon + (quoted === undefined ? value : JSON.stringify(value));
     },
   );
@@ -101,13 +126,14 @@ function mapHeader(header: HeaderPair, replace: ReplaceSlot): HeaderPair {
   if (name === 'cookie') return [name, mapCookies(value, replace)];
   const [, scheme = '', rest = ''] = /^([A-Za-z-]+ )?(.*)$/s.exec(value)!;
   if (/^basic $/i.test(scheme)) return [name, scheme + mapBasicLogin(rest, replace)];
-  return [name, scheme + replace({ value: rest, name, part: 'header' })];
+  return [name, scheme + mapText({ value: rest, name, part: 'header' }, replace)];
 }
 
 const mapCookies = (cookies: string, replace: ReplaceSlot): string =>
   cookies.replaceAll(
     /(?<=^|[;\s])([^=;\s]+)=([^;]+)/g,
-    (_, name: string, value: string) => `${name}=${replace({ value, name, part: 'cookie' })}`,
+    (_, name: string, value: string) =>
+      `${name}=${mapText({ value, name, part: 'cookie' }, replace)}`,
   );
 
 export const basicUserSlot = 'basic-auth';
@@ -127,20 +153,21 @@ function mapBasicLogin(encoded: string, replace: ReplaceSlot): string {
 function mapBody(request: TrafficRequest, replace: ReplaceSlot): Buffer {
   const { body } = request;
   if (body.length === 0) return body;
-  if (isMultipartBody(request)) return mapMultipart(body, replace);
+  if (isMultipartBody(request)) return mapMultipart(request, replace);
   let hasChanged = false;
   const noteChange: ReplaceSlot = (slot) => {
     const value = replace(slot);
     hasChanged ||= value !== slot.value;
     return value;
   };
-  // `curl -d` declares a form, even for JSON.
+  // `curl -d` declares a form, even for JSON or XML.
   const json = jsonOfBody(body);
   if (json !== undefined) {
     const mapped = mapJson(json, request.target.split('?')[0]!, noteChange);
     return hasChanged ? Buffer.from(JSON.stringify(mapped)) : body;
   }
-  if (!isFormBody(request) || body.length > parsedBytesMax) return body;
+  const isForm = isFormBody(request) && !/^\s*[<{]/.test(body.toString('latin1', 0, 256));
+  if (!isForm || body.length > parsedBytesMax) return mapFile(body, replace);
   const mapped = mapForm(body.toString(), noteChange);
   return hasChanged ? Buffer.from(mapped) : body;
 }
@@ -151,7 +178,7 @@ function mapJson(value: unknown, name: string, replace: ReplaceSlot): unknown {
   if (isJsonRecord(value))
     return Object.fromEntries(
       Object.entries(value).map(([key, item]) => [
-        key,
+        mapIds(key, replace),
         mapJson(item, key === 'id' ? `${name}_id` : key, replace),
       ]),
     );
@@ -161,16 +188,41 @@ function mapJson(value: unknown, name: string, replace: ReplaceSlot): unknown {
   return replaced === text ? value : scalarLike(value, replaced);
 }
 
-/** Only fields of one line count. Latin-1 keeps the bytes of the files between them. */
-function mapMultipart(body: Buffer, replace: ReplaceSlot): Buffer {
-  const original = body.toString('latin1');
-  const mapped = original.replaceAll(
-    /(form-data; name="([^"\r\n]*)"\r\n(?:Content-Type: [^\r\n]*\r\n)?\r\n)([^\r\n]{1,4096})(?=\r\n--)/gi,
-    (whole, head: string, name: string, bytes: string) => {
-      const value = Buffer.from(bytes, 'latin1').toString();
-      const replaced = mapText({ value, name, part: 'field' }, replace);
-      return replaced === value ? whole : head + Buffer.from(replaced).toString('latin1');
-    },
-  );
-  return mapped === original ? body : Buffer.from(mapped, 'latin1');
+function mapFile(bytes: Buffer, replace: ReplaceSlot): Buffer {
+  const text = textOfBody(bytes);
+  if (text === undefined) return bytes;
+  const mapped = mapIds(text, replace);
+  return mapped === text ? bytes : Buffer.from(mapped, 'latin1');
+}
+
+/** Latin-1 keeps the bytes of the files. */
+function mapMultipart(request: TrafficRequest, replace: ReplaceSlot): Buffer {
+  const original = request.body.toString('latin1');
+  const firstBoundary = /^--.+/m.exec(original)?.[0];
+  if (firstBoundary === undefined) return request.body;
+  const delimiter = `\r\n${firstBoundary}`;
+  const parts = original.split(delimiter).map((part) => mapPart(part, replace));
+  const mapped = parts.join(delimiter);
+  return mapped === original ? request.body : Buffer.from(mapped, 'latin1');
+}
+
+/** Clients order the headers of a part as they like, and .NET puts no quotes around its name. */
+function mapPart(part: string, replace: ReplaceSlot): string {
+  const head = /^.*?\r\n\r\n/s.exec(part)?.[0];
+  if (head === undefined) return part;
+  const content = Buffer.from(part.slice(head.length), 'latin1');
+  const [, quoted, bare] = /;\s*name=(?:"([^"\r\n]*)"|([^;\s]+))/i.exec(head) ?? [];
+  const name = quoted ?? bare;
+  const isOneLine = /^[^\r\n]{1,4096}$/.test(part.slice(head.length));
+  const isField = name !== undefined && isOneLine && !/;\s*filename\*?=/i.test(head);
+  const mapped = isField ? mapField(name, content, replace) : mapFile(content, replace);
+  if (mapped === content) return part;
+  const newHead = head.replace(/(?<=^content-length: *)\d+/im, String(mapped.length));
+  return newHead + mapped.toString('latin1');
+}
+
+function mapField(name: string, bytes: Buffer, replace: ReplaceSlot): Buffer {
+  const value = bytes.toString();
+  const replaced = mapText({ value, name, part: 'field' }, replace);
+  return replaced === value ? bytes : Buffer.from(replaced);
 }
