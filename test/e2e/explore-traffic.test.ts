@@ -99,6 +99,17 @@ describe.runIf(hasDatabases() && hasNetworks)('a test command', full, () => {
     expect(read('results/latest/summary.md')).toContain('tested 3 of 4 writing endpoints');
   });
 
+  test('is explored although it fails, and no gate excuses that failure', async () => {
+    project.write('api-tests.mjs', `${read('api-tests.mjs')}\nprocess.exit(3);`);
+    const flags = ['--depth', 'first', '--only', fields];
+    const found = await verdictOf(1, 'explore', ...flags, ...tests);
+    expect(found.error).toContain('failed with exit status 3');
+    const lenient = ['--option', 'fixed=true', '--fail-on', 'invalid'];
+    const twin = await verdictOf(64, 'explore', ...flags, ...lenient, ...tests);
+    expect(twin.exploration!.coverage[0]!.tried).toBeGreaterThan(0);
+    expect((await project.dsp('check')).exitCode).not.toBe(0);
+  });
+
   test.each([
     ['process.exit(3)', 'failed with exit status 3'],
     ['', 'sent no HTTP request to BASE_URL'],

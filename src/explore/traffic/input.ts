@@ -20,15 +20,22 @@ export interface RecordedStep {
   readonly endpoint?: string;
   /** What the user can do if it does not replay. */
   readonly hint?: string | undefined;
+  /** The same, if the service seems to ask for a login. */
+  readonly loginHint?: string | undefined;
 }
 
 /** Receives the requests, one at a time. */
 export interface TrafficVisitor {
+  /** Aborts when the rest of the time limit is needed to explore the requests so far. */
+  readonly outOfTime: AbortSignal;
   /** Resolves to false if no more are wanted. */
   replay(step: RecordedStep): Promise<boolean>;
   /** For a request that a test is sending now. `forward` passes it on to the service. */
   observe(forward: () => Promise<TrafficEntry | undefined>): Promise<void>;
 }
+
+/** Why traffic has ended before its last request. */
+export type EarlyEnd = 'out-of-time' | 'tests-failed';
 
 export interface TrafficInput {
   /** Unknown for a command. */
@@ -42,7 +49,7 @@ export interface TrafficInput {
   /** What was left out of the recording, each as a phrase. Complete after `play`. */
   skipped(): string[];
   /** Reads the file, or runs the test command. */
-  play(visitor: TrafficVisitor): Promise<void>;
+  play(visitor: TrafficVisitor): Promise<EarlyEnd | void>;
   send(
     node: NodeId,
     request: TrafficRequest,

@@ -4,6 +4,7 @@
 import type { ResponseShape } from '../../core/model/traffic.ts';
 import type { NoResponse } from '../../traffic/messages.ts';
 import { describeShape, isSameShape, maySucceed } from '../../traffic/response-shape.ts';
+import type { RecordedStep } from './input.ts';
 
 export interface EndpointTally {
   /** The requests that succeeded in the recording. */
@@ -15,6 +16,15 @@ export interface EndpointTally {
   hasHint?: boolean;
 }
 
+interface TalliedStep extends Pick<RecordedStep, 'hint' | 'loginHint'> {
+  readonly endpoint: string;
+  readonly isRead: boolean;
+}
+
+/** A page redirects to its login, and Laravel responds to a missing session with 419. */
+const mayAskForLogin = (live: ResponseShape | NoResponse): boolean =>
+  typeof live !== 'string' && (live.status < 400 || [401, 403, 419].includes(live.status));
+
 export class ReplayTally {
   requests = 0;
   /** The requests that got a response like the recorded one. */
@@ -23,7 +33,7 @@ export class ReplayTally {
 
   /** Returns whether the request has succeeded, then and now. */
   add(
-    { endpoint, isRead, hint }: { endpoint: string; isRead: boolean; hint?: string | undefined },
+    { endpoint, isRead, ...hints }: TalliedStep,
     recorded: ResponseShape,
     live: ResponseShape | NoResponse,
   ): boolean {
@@ -39,6 +49,7 @@ export class ReplayTally {
     if (isSame) tally.replayed += 1;
     else {
       const got = typeof live === 'string' ? 'no response' : describeShape(live);
+      const hint = (mayAskForLogin(live) ? hints.loginHint : undefined) ?? hints.hint;
       const advice = hint === undefined ? '' : `: ${hint}`;
       tally.hasHint ??= hint !== undefined;
       tally.mismatch ??= `it gets ${got} instead of ${describeShape(recorded)}${advice}`;

@@ -5,10 +5,17 @@ import { httpRequest, httpResponse } from '../../traffic/requests.fixture.ts';
 import { valuesInResponse } from '../../traffic/response-values.ts';
 import { MemoryCluster, type Query } from '../in-memory/cluster.fixture.ts';
 import { exploreInMemory } from '../in-memory/exploration.fixture.ts';
-import type { TrafficInput } from './input.ts';
+import type { EarlyEnd, TrafficInput } from './input.ts';
 import { TrafficSource } from './traffic-source.ts';
 
 type Route = (query: Query, wallet: number) => Promise<number | void>;
+
+interface TrafficOptions extends Partial<ExploreSettings> {
+  readonly password?: string;
+  /** Before each request. */
+  readonly pauseMs?: number;
+  readonly end?: EarlyEnd;
+}
 
 const readThenAdd =
   (amount: number): Route =>
@@ -40,7 +47,7 @@ function onlyOnce(): Route {
 function exploreTraffic(
   routes: Record<string, Route>,
   paths: readonly string[],
-  { password = 'right', ...settings }: Partial<ExploreSettings> & { password?: string } = {},
+  { password = 'right', pauseMs = 0, end, ...settings }: TrafficOptions = {},
 ) {
   const cluster = new MemoryCluster();
   const sessions = new Set<string>();
@@ -74,8 +81,11 @@ function exploreTraffic(
     async play(visitor) {
       for (const [request, response] of recording) {
         const values = valuesInResponse(request.target, response);
-        await visitor.replay({ request, shape: { status: response.status }, values });
+        if (pauseMs > 0) await cluster.sleep(pauseMs);
+        const step = { request, shape: { status: response.status }, values };
+        if (!(await visitor.replay(step))) return 'out-of-time';
       }
+      return end;
     },
     send,
     journal: { add() {}, setPlan() {} },
@@ -158,5 +168,27 @@ describe('recorded traffic', () => {
     expect(result.verdict).toBe('unknown (undecided)');
     expect(result.summary).toContain('only 0 of 2 recorded writes replay');
     expect(result.summary).toContain('POST /login: it gets 403 instead of 200');
+  });
+});
+
+describe('traffic that ends early', () => {
+  const deposits = (count: number): string[] => Array.from({ length: count }, () => '1/deposit');
+  const slow = { depth: 'first', pauseMs: 1000, timeLimitSeconds: 60 } as const;
+
+  test.each([
+    ['failed tests', 1, { end: 'tests-failed' }, 'explored only the 2 requests that it had sent'],
+    ['the time limit', 100, slow, /stopped the replay after \d+ of 101 requests/],
+  ] as const)('after %s shows a bug, and never passes', async (_, count, options, why) => {
+    const broken = await exploreTraffic({ deposit: readThenAdd(10) }, deposits(count), options);
+    expect(broken.verdict).toBe('invalid (safety)');
+    expect(broken.types).toContain('unfinished-check');
+    const twin = await exploreTraffic({ deposit: addInDatabase(10) }, deposits(count), options);
+    expect(twin.verdict).toMatch(/^unknown/);
+    expect(twin.summary).toMatch(why);
+  });
+
+  test('traffic that takes most of the time limit is not cut if the rest suffices', async () => {
+    const result = await exploreTraffic({ deposit: addInDatabase(10) }, deposits(42), slow);
+    expect(result.verdict).toBe('valid');
   });
 });

@@ -56,6 +56,7 @@ export class TrafficSource implements RequestSource {
   #delayingEndpoints: readonly string[] | undefined;
   #subjects: readonly PlannedSubject[] = [];
   #omittedPairs = 0;
+  #isSurveyOver = (): boolean => false;
 
   constructor(context: ExploreContext, host: SourceHost, input: TrafficInput) {
     this.#context = context;
@@ -78,9 +79,10 @@ export class TrafficSource implements RequestSource {
 
   async plan(idle: IdleService): Promise<SourcePlan> {
     const { settings } = this.#context;
-    const { candidates, incidental, tally, isCutShort } = this.#walk;
+    const { candidates, incidental, tally } = this.#walk;
     if (tally.failure) this.#host.markInconclusive('', 'not-replayed', tally.failure);
-    if (isCutShort) this.#host.markInconclusive('', 'not-begun', 'the time limit ended the replay');
+    this.#walk.markEarlyEnd();
+    this.#isSurveyOver = this.#walk.planningHost().isOutOfTime;
     this.#ignore = [...idle.schema.ignore, ...incidental.names, ...this.#slowWork.uncompared];
     const schema = { tables: idle.schema.tables, ignore: this.#ignore };
 
@@ -102,7 +104,7 @@ export class TrafficSource implements RequestSource {
       candidates,
       finder,
       settings,
-      this.#host,
+      this.#walk.planningHost(),
     );
     this.#subjects = planned.subjects;
     this.#omittedPairs = planned.omittedPairs;
@@ -165,8 +167,7 @@ export class TrafficSource implements RequestSource {
     };
     this.#host.showProgress(id, `planning ${id}`);
     try {
-      if (this.#host.isOutOfTime())
-        throw new Unexplorable('not-begun', 'the time limit came first');
+      if (this.#isSurveyOver()) throw new Unexplorable('not-begun', 'the time limit came first');
       const surveyed = await surveySteps(id, steps, this.preparer, this.#context, basis);
       return this.#slowWork.learn(surveyed, schema);
     } catch (error) {

@@ -5,7 +5,9 @@
  * Nothing is sent twice to get to a request, so state outside the databases cannot derail the rest
  * of the traffic.
  */
+import { plural } from '../../core/findings/explore.ts';
 import type { Reply, RowChange, Statement } from '../../core/model/explore.ts';
+import { unpackedRequest } from '../../traffic/compressed-requests.ts';
 import { ValueCorrelation, type Correlated } from '../../traffic/correlation.ts';
 import { CookieFallback } from '../../traffic/cookie-fallback.ts';
 import { EndpointNames, isReadRequest } from '../../traffic/endpoints.ts';
@@ -24,10 +26,11 @@ import { type Bookmark, Bookmarks } from '../state/bookmarks.ts';
 import { quietMsByTrailing } from '../trailing.ts';
 import { Candidates } from './candidates.ts';
 import { IncidentalChanges } from './incidental.ts';
-import type { RecordedStep, TrafficInput, TrafficVisitor } from './input.ts';
+import type { EarlyEnd, RecordedStep, TrafficInput, TrafficVisitor } from './input.ts';
 import { loginsOf, type ValueOrigin, withLogin } from './logins.ts';
 import { ReplayTally } from './replay-tally.ts';
 import { StepNeeds } from './step-needs.ts';
+import { WalkBudget } from './walk-budget.ts';
 
 /** What the databases saw of one request. */
 interface Passage {
@@ -44,14 +47,13 @@ const trailingMsMax = 500;
 const stepsBetweenCleanUps = 50;
 /** The service's polls must be known, or it would never seem quiet. */
 const pollWatchMs = 1100;
+const planningShare = 1 / 3;
 
 export class TrafficWalk implements TrafficVisitor {
   candidates = new Candidates();
   bookmarks: Bookmarks;
   /** The endpoints that changed the schema. What came before them cannot be explored. */
   readonly schemaChangers = new Set<string>();
-  /** The time limit has ended the replay. */
-  isCutShort = false;
   readonly tally = new ReplayTally();
   readonly names: EndpointNames;
   readonly incidental: IncidentalChanges;
@@ -60,6 +62,8 @@ export class TrafficWalk implements TrafficVisitor {
   readonly #input: TrafficInput;
   readonly #correlation = new ValueCorrelation<ValueOrigin>();
   readonly #cookies: CookieFallback<ValueOrigin> | undefined;
+  readonly #budget: WalkBudget;
+  #earlyEnd: EarlyEnd | undefined;
   readonly #needs = new StepNeeds();
   /** The paths of reads that have timed out. They are long polls, and are not sent again. */
   readonly #longPolls = new Set<string>();
@@ -68,25 +72,59 @@ export class TrafficWalk implements TrafficVisitor {
     this.#context = context;
     this.#host = host;
     this.#input = input;
+    this.#budget = new WalkBudget(context);
     this.bookmarks = new Bookmarks(context.state);
     this.names = new EndpointNames(input.operations);
     this.incidental = new IncidentalChanges(input.ignore);
     this.#cookies = input.lacksCookies ? new CookieFallback() : undefined;
   }
 
+  get outOfTime(): AbortSignal {
+    return this.#budget.spent;
+  }
+
   async run(): Promise<void> {
     const { scheduler } = this.#context;
     await scheduler.learnBackground(pollWatchMs);
-    await scheduler.withoutTimers(() => this.#input.play(this));
+    try {
+      this.#earlyEnd = (await scheduler.withoutTimers(() => this.#input.play(this))) ?? undefined;
+    } finally {
+      this.#budget.reserveFor([]);
+    }
+    this.markEarlyEnd();
     await this.#markCrash();
     this.bookmarks.keepOnly(this.candidates.bases);
   }
 
+  /** A part of the traffic can show a bug, but must not pass for the whole. */
+  markEarlyEnd(): void {
+    if (this.#earlyEnd === undefined) return;
+    const { count } = this.#input;
+    const { requests } = this.tally;
+    const stopped =
+      count === undefined
+        ? `the test command after ${plural(requests, 'request')}`
+        : `the replay after ${requests} of ${count} requests`;
+    const why =
+      this.#earlyEnd === 'tests-failed'
+        ? `the test command failed, so dsp explored only the ${plural(requests, 'request')} that it had sent`
+        : `dsp stopped ${stopped}, to explore those within the time limit`;
+    this.#host.markInconclusive('', this.#earlyEnd, why);
+  }
+
+  /**
+   * The host for a step of planning. If time is short, the step gets only a share of it, because a
+   * complete plan would leave none for trials.
+   */
+  planningHost(): SourceHost {
+    if (this.#earlyEnd !== 'out-of-time') return this.#host;
+    return { ...this.#host, isOutOfTime: this.#budget.limitTo(planningShare) };
+  }
+
   async replay(recorded: RecordedStep): Promise<boolean> {
     const { instances, boundMs } = this.#context;
-    this.isCutShort = this.#host.isOutOfTime();
-    if (this.isCutShort) return false;
-    const applied = this.#correlation.apply(recorded.request);
+    if (this.outOfTime.aborted || this.#host.isOutOfTime()) return false;
+    const applied = this.#correlation.apply(unpackedRequest(recorded.request));
     const correlated = this.#cookies?.addTo(applied) ?? applied;
     const { request } = correlated;
     const path = `${request.method} ${request.target.split('?')[0]}`;
@@ -108,7 +146,8 @@ export class TrafficWalk implements TrafficVisitor {
       (each) => each === undefined || isReadRequest(each.request),
     );
     if (entry === undefined) return;
-    const { request, response } = entry;
+    const { response } = entry;
+    const request = unpackedRequest(entry.request);
     const recorded = {
       request,
       shape: responseShapeOf(request, response),
@@ -202,6 +241,7 @@ export class TrafficWalk implements TrafficVisitor {
     if (!hasSucceeded || !isWrite || base === undefined) return;
     const step = { index, endpoint, isRead, request, shape, shown, rows, base, logins };
     this.candidates.add(step, schema);
+    this.#budget.reserveFor(this.candidates.byEndpoint.keys());
   }
 
   get #schema(): DatabaseSchema {

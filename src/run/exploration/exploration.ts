@@ -4,6 +4,7 @@
  * executions of requests with a race or an injected failure. An `Unexplorable` error becomes an
  * `explore-doubt` entry in the history, which makes the verdict inconclusive.
  */
+import type { DspError } from '../../core/errors.ts';
 import { asUserCode } from '../../core/host/user-code.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import { TimeLimitReached } from '../../core/model/time-limit.ts';
@@ -34,7 +35,17 @@ const settledPollMs = 50;
 /** How long the statements that follow the warm-up's last response may take. */
 const trailingWorkMs = 300;
 
-export async function runExploration(run: ActiveRun): Promise<void> {
+/**
+ * Resolves to the failure of a test command whose requests were explored all the same. It stays an
+ * error, because `--known` or `--fail-on` could excuse a verdict, and the gate would then pass.
+ */
+export async function runExploration(run: ActiveRun): Promise<DspError | undefined> {
+  using traffic = run.resolved.traffic && (await RunTraffic.open(run, run.signal));
+  await setUpAndExplore(run, traffic);
+  return traffic?.testFailure;
+}
+
+async function setUpAndExplore(run: ActiveRun, traffic: RunTraffic | undefined): Promise<void> {
   const { plan, cluster, interpreter, originNs, explorationWatch, signal } = run;
   const { workload, log } = run.actions!;
   const requests = workload.requests();
@@ -57,7 +68,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
   try {
     await setUp(run, beforeWarmUp);
     // With recorded traffic, no request has been sent yet.
-    const hasTraffic = run.resolved.traffic !== undefined;
+    const hasTraffic = traffic !== undefined;
     const mayBegin =
       !hasEndedInSetUp(run) && (hasTraffic || (await usesDatabases(run, interpreter)));
     signal.throwIfAborted();
@@ -98,7 +109,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
       onFinding: (grade, summary) => explorationWatch?.onFinding(grade, redactor().text(summary)),
       signal,
     };
-    await asUserCode(run.userCode!.errors.sink, () => exploreSource(run, context));
+    await asUserCode(run.userCode!.errors.sink, () => exploreSource(context, traffic));
     await noteStrayCrash();
   } catch (thrown) {
     if (signal.reason instanceof TimeLimitReached) {
@@ -119,9 +130,11 @@ export async function runExploration(run: ActiveRun): Promise<void> {
 }
 
 /** Explores the workload's actions, or recorded traffic. */
-async function exploreSource(run: ActiveRun, context: ExploreContext): Promise<void> {
-  if (run.resolved.traffic === undefined) return explore(context);
-  using traffic = await RunTraffic.open(run, context.signal);
+async function exploreSource(
+  context: ExploreContext,
+  traffic: RunTraffic | undefined,
+): Promise<void> {
+  if (traffic === undefined) return explore(context);
   let hasFinding = false;
   const onFinding: ExploreContext['onFinding'] = (grade, summary) => {
     hasFinding = true;

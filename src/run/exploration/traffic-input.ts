@@ -5,16 +5,22 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DspError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { TrafficScript } from '../../core/model/traffic.ts';
 import { Unexplorable } from '../../explore/seams.ts';
-import type { RecordedStep, TrafficInput, TrafficVisitor } from '../../explore/traffic/input.ts';
+import type {
+  EarlyEnd,
+  RecordedStep,
+  TrafficInput,
+  TrafficVisitor,
+} from '../../explore/traffic/input.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import { type HarFile, openHar } from '../../traffic/har/read-har.ts';
 import { isReadMethod } from '../../traffic/kept-headers.ts';
 import { headerOf, type TrafficRequest } from '../../traffic/messages.ts';
-import { openRecorder } from '../../traffic/recorder.ts';
+import { openRecorder, type TrafficRecorder } from '../../traffic/recorder.ts';
 import { responseShapeOf } from '../../traffic/response-shape.ts';
 import { valuesInResponse } from '../../traffic/response-values.ts';
 import { ScriptJournal } from '../../traffic/script-journal.ts';
@@ -30,6 +36,7 @@ import { type ChosenTraffic, chooseTraffic } from './traffic-choice.ts';
 
 /** Leaving these out hides nothing that a request could do. */
 const harmlessSkips = new Set<string>([skipReasons.asset, skipReasons.preflight]);
+const sanitizedHint = 'the file has no cookie or Authorization, as after a sanitized export';
 
 export class RunTraffic implements TrafficInput, Disposable {
   readonly count: number | undefined;
@@ -37,6 +44,8 @@ export class RunTraffic implements TrafficInput, Disposable {
   readonly operations: readonly string[];
   readonly ignore: readonly string[];
   readonly journal: ScriptJournal;
+  /** Set if the test command has failed after it had sent requests. */
+  testFailure: DspError | undefined;
   readonly #run: ActiveRun;
   readonly #signal: AbortSignal;
   readonly #chosen: ChosenTraffic;
@@ -71,12 +80,12 @@ export class RunTraffic implements TrafficInput, Disposable {
     return skipped.length === 0 ? [] : [`of the recording, ${describeSkipped(skipped)}`];
   }
 
-  async play(visitor: TrafficVisitor): Promise<void> {
+  async play(visitor: TrafficVisitor): Promise<EarlyEnd | void> {
     const chosen = this.#chosen;
     if (chosen.kind === 'command') return this.#record(chosen, visitor);
     const steps = chosen.kind === 'script' ? stepsOfScript(chosen.script) : stepsOfHar(this.#har!);
     for await (const step of steps) {
-      if (!(await visitor.replay(step))) return;
+      if (!(await visitor.replay(step))) return 'out-of-time';
       await this.#requireOwnDatabases(step.request);
     }
   }
@@ -84,7 +93,7 @@ export class RunTraffic implements TrafficInput, Disposable {
   async #record(
     { command, folder, port }: ChosenTraffic & { kind: 'command' },
     visitor: TrafficVisitor,
-  ): Promise<void> {
+  ): Promise<EarlyEnd | void> {
     const { cluster, resolved } = this.#run;
     const signal = this.#signal;
     await using recorder = await openRecorder({
@@ -101,10 +110,30 @@ export class RunTraffic implements TrafficInput, Disposable {
     const environment = testEnvironmentOf(cluster, resolved.system);
     using log = openTestsLog(this.#run.runFolder);
     const output = { onOutput: log.add, outputFile: runFiles.testsLog };
-    await runTestCommand(command, { recorder, environment, folder, signal, ...output });
+    const stop = AbortSignal.any([signal, visitor.outOfTime]);
+    const tests = runTestCommand(command, {
+      recorder,
+      environment,
+      folder,
+      signal: stop,
+      ...output,
+    });
+    const earlyEnd = await tests.catch((error: unknown) =>
+      this.#earlyEndOf(error, recorder, visitor),
+    );
     // Their changes were read before their responses, and so belong to no request.
     const overtaken = { why: 'slow requests that others overtook', count: recorder.overtakenCount };
     this.#skipped = overtaken.count > 0 ? [...recorder.skipped, overtaken] : recorder.skipped;
+    return earlyEnd;
+  }
+
+  /** Rethrows the error of a test command, unless the requests so far can be explored. */
+  #earlyEndOf(error: unknown, recorder: TrafficRecorder, { outOfTime }: TrafficVisitor): EarlyEnd {
+    if (this.#signal.aborted || recorder.failed.aborted || recorder.requestCount === 0) throw error;
+    if (error === outOfTime.reason) return 'out-of-time';
+    if (!(error instanceof DspError) || error.code !== 'usage') throw error;
+    this.testFailure = error;
+    return 'tests-failed';
   }
 
   /** Stops after the first write if the service keeps its data elsewhere, perhaps in the user's. */
@@ -135,13 +164,13 @@ async function* stepsOfHar(har: HarFile): AsyncGenerator<RecordedStep> {
     const mayBeSanitized = !har.hasCookies && headerOf(request, 'authorization') === undefined;
     const hint =
       (lacksBody && 'the file lacks its body, which dsp record would keep') ||
-      (mayBeSanitized && 'the file has no cookie or Authorization, as after a sanitized export') ||
       (har.omittedResponseCount > 0 && 'the file lacks some responses, which may have had its ids');
     yield {
       request,
       shape: responseShapeOf(request, response),
       values: valuesInResponse(request.target, response),
       hint: hint || undefined,
+      loginHint: mayBeSanitized && !lacksBody ? sanitizedHint : undefined,
     };
   }
 }

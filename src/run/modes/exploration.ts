@@ -31,7 +31,7 @@ export const explorationMode: Mode = {
     async test(run) {
       // Loaded here, so that other commands start without the explorer.
       const { runExploration } = await import('../exploration/exploration.ts');
-      await runExploration(run);
+      return runExploration(run);
     },
   },
   judging: {

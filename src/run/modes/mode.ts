@@ -6,6 +6,7 @@
  * about a mode is in `src/core/model/mode-traits.ts`, below their layers.
  */
 import type { Settings } from '../../config/settings.ts';
+import type { DspError } from '../../core/errors.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -55,8 +56,11 @@ interface Running {
    */
   explainUnsettled?(cluster: Cluster): Promise<void>;
   clientSettings(context: RunContext): ClientSettings;
-  /** Runs all phases between the start of a settled cluster and its stop. */
-  test(run: ActiveRun): Promise<void>;
+  /**
+   * Runs all phases between the start of a settled cluster and its stop. It may resolve to an error
+   * that did not stop it, which fails the run once the history is complete.
+   */
+  test(run: ActiveRun): Promise<DspError | void>;
 }
 
 interface Judging {

@@ -8,6 +8,7 @@
  */
 import { unlinkedRole } from '../../../checkers/availability/failover.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
+import type { DspError } from '../../core/errors.ts';
 import { callsBlocked } from '../../core/model/blocked-calls.ts';
 import { isInterruption } from '../../core/model/time-limit.ts';
 import { messagesCounted } from '../../core/seams/stdio.ts';
@@ -28,8 +29,9 @@ export async function runPhases(context: RunContext, mode: Mode): Promise<void> 
   beginSetUp(run);
   using assertions = recordAssertions(cluster.assertions, interpreter, run.rules, loadWatch);
 
+  let deferredError: DspError | undefined;
   if (neverSettled === undefined) {
-    await mode.running.test(run);
+    deferredError = (await mode.running.test(run)) ?? undefined;
   } else {
     // Such a cluster gets no load. It is a finding, unless the user's status code is the cause.
     if (userCode !== undefined)
@@ -48,6 +50,7 @@ export async function runPhases(context: RunContext, mode: Mode): Promise<void> 
   }
   if (cluster.assertions?.remote && !cluster.lost.aborted) await cluster.assertions.remote.sync();
   markDone(run, assertions);
+  if (deferredError !== undefined) throw deferredError;
 }
 
 /**
