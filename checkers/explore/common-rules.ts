@@ -171,7 +171,7 @@ export function effectiveCalls({
 }: Pick<Observation, 'statements'>): Map<string, Statement[]> {
   const calls = statements
     .filter(({ isCallback }) => !isCallback)
-    .filter(({ protocol, text }) => isServiceCall(protocol) && /^(POST|PATCH) /.test(text))
+    .filter(({ protocol, text }) => isServiceCall(protocol) && /^(POST|PATCH|SEND) /.test(text))
     .filter(({ replacedStatus, result }) => String(replacedStatus ?? result).startsWith('2'))
     // Key the calls so that the Map below merges those with an idempotency key and equal digests.
     .map((call) => [call.hasIdempotencyKey ? call.digest : call, call] as const);

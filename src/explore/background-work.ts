@@ -15,6 +15,8 @@ import { isTrailing, quietMsByTrailing } from './trailing.ts';
 export interface BackgroundWork {
   /** The statements of each undisturbed execution, including the request's own. */
   readonly statements: readonly Statement[];
+  /** For each request, the calls and mails with which it changes something in another role. */
+  readonly calls: readonly (readonly Statement[])[];
   /** Present if some of the work is slow, so that a short wait after the response would miss it. */
   readonly pace: Pace | undefined;
   readonly tableRoles: TableRoles;
@@ -32,6 +34,9 @@ const stretch = { gap: 1.5, period: 1.25 };
 export const longestPeriodMs = (timers: readonly ServiceTimer[]): number =>
   stretch.period * Math.max(0, ...timers.map(({ periodMs = 0 }) => periodMs));
 
+const isWritingCall = (statement: Statement): boolean =>
+  isServiceCall(statement.protocol) && statementAccess(statement).kind === 'write';
+
 /** The silence after which the survey takes a request as done, given what it has caused so far. */
 export function surveyQuietMs(
   soFar: Pick<Observation, 'statements' | 'rows'>,
@@ -42,8 +47,7 @@ export function surveyQuietMs(
   const footprint = footprintOf(soFar, schema);
   const relevant = timers.filter((timer) => mayFindWorkOf(timer, footprint, schema));
   const leadsToMore = (statement: Statement): boolean =>
-    isTrailing(statement) ||
-    (isServiceCall(statement.protocol) && statementAccess(statement).kind === 'write');
+    isTrailing(statement) || isWritingCall(statement);
   const isHandedOver = mayHaveDeferred || soFar.statements.some(leadsToMore);
   return (isHandedOver ? surveyGapMs : quietMsByTrailing.slow) + longestPeriodMs(relevant);
 }
@@ -73,6 +77,7 @@ export function describeWork(
   );
   return {
     statements,
+    calls: [statements.filter((each) => each.actor !== undefined && isWritingCall(each))],
     pace: awaitedGapMs ? paceOf(runs, longestPeriodMs(finders), awaitedGapMs) : undefined,
     tableRoles: tableRolesOf(statements, polls, idleTimers, footprint.writes),
     idleTimers: idleTimers.filter(({ protocol }) => !isKeyValue(protocol)),
@@ -156,6 +161,7 @@ export function combineWork(all: readonly BackgroundWork[]): BackgroundWork {
   ];
   return {
     statements: all.flatMap(({ statements }) => statements),
+    calls: all.flatMap(({ calls }) => calls),
     pace: paces.length > 0 ? { gapMs: longest('gapMs'), quietMs: longest('quietMs') } : undefined,
     tableRoles: {
       written: tables('written'),

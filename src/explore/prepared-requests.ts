@@ -22,6 +22,7 @@ import type { Pace } from '../core/seams/statement-scheduler.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
 import { type BackgroundWork, withoutTimerRows } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
+import { LateCalls } from './late-calls.ts';
 import { orGiveUp } from './seams.ts';
 import { awaitSettled } from './settle.ts';
 import { quietMsByTrailing } from './trailing.ts';
@@ -83,11 +84,15 @@ export class PreparedRequests {
   /** By actor, how long the request last took undisturbed. */
   readonly #usualMs: number[] = [];
   readonly #watcher: WorkWatcher | undefined;
+  readonly #lateCalls: LateCalls;
+  /** Whether the last execution has killed a process, whose successor is slow at first. */
+  #followsKill = false;
 
   constructor(context: ExploreContext, participants: Participants) {
     this.#context = context;
     this.participants = participants;
     this.#watcher = participants.work && new WorkWatcher(context, participants.work);
+    this.#lateCalls = new LateCalls(context, participants.work?.calls ?? []);
   }
 
   /** Sends these actors' requests: together in a race, and otherwise one after the other. */
@@ -102,6 +107,7 @@ export class PreparedRequests {
     const isSettled = disturbance
       ? await this.#sendDisturbed(order, disturbance, replies)
       : await this.#sendInOrder(order, options, replies);
+    this.#followsKill = disturbance?.kind === 'kill';
     const { isFinished, isWaiting } = await this.#awaitResumption(order, options);
     const { hasFired, unread, ...traffic } = await scheduler.end(transactionTimeoutMs);
     for (const link of unread) this.unreadLinks.add(link);
@@ -138,6 +144,8 @@ export class PreparedRequests {
       const [reply] = (await this.#send([actor], true)) as [Reply];
       replies[actor] = reply;
       const isUsual = this.#watcher !== undefined && !skipsReset && reply.outcome === 'accepted';
+      if (isUsual && index === 0) await this.#lateCalls.awaitUsual(actor);
+      else await this.#awaitCalls(order.slice(0, index + 1), replies);
       if (survey) await survey.awaitWork(reply);
       else if (isUsual) await this.#watcher.awaitUndisturbed(order.slice(0, index + 1), quietMs);
       const leftMs = isUsual ? Math.min(quietMs, quietMsByTrailing.prompt) : quietMs;
@@ -164,7 +172,14 @@ export class PreparedRequests {
       const sent = await this.#send(order, false);
       for (const [index, actor] of order.entries()) replies[actor] = sent[index]!;
     }
+    await this.#awaitCalls(order, replies);
     return awaitSettled(this.#context, quietMs);
+  }
+
+  /** Gives the accepted requests time for the calls that their responses have not waited for. */
+  async #awaitCalls(sent: readonly Actor[], replies: Observation['replies']): Promise<void> {
+    const accepted = sent.filter((actor) => replies[actor]?.outcome === 'accepted');
+    await this.#lateCalls.awaitAll(accepted, this.#followsKill ? 'expected' : 'possible');
   }
 
   async #awaitResumption(

@@ -5,7 +5,7 @@
 import { bareName, isSessionRow } from '../../checkers/explore/names.ts';
 import { plural } from '../core/findings/explore.ts';
 import type { ExploreSettings, UntestedSubject } from '../core/model/explore.ts';
-import { isKeyValue, isSql } from '../core/protocols/registry.ts';
+import { isKeyValue, isMail, isSql } from '../core/protocols/registry.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import { templateOf } from '../network/scheduler/templates.ts';
@@ -165,6 +165,8 @@ export function gapsOf(
     gaps.push("failures of workers' Redis commands");
   if (statements.some(({ protocol }) => isKeyValue(protocol)))
     gaps.push('data in Redis that no action reads');
+  if (statements.some(({ protocol }) => isMail(protocol)))
+    gaps.push('the recipients and the content of mail, which is only counted');
   // A SQL server whose data is not restored is a standby, which dsp keeps in step with its primary.
   const standbys = statements
     .filter(({ protocol, to }) => isSql(protocol) && !state.nodes.some((node) => node === to))

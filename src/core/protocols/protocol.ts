@@ -18,7 +18,7 @@ import type { StateDriver } from './common/store.ts';
  *
  * - `sql`: a request is a statement in the protocol's `dialect`, and a result lists rows.
  * - `key-value`: a request is a command name followed by keys and values, such as `SET n 5`.
- * - `service-call`: a request is `METHOD target`, and a result starts with an HTTP status.
+ * - `service-call`: a request is `METHOD target`, and a result starts with a status like HTTP's.
  */
 export type Family = 'sql' | 'key-value' | 'service-call';
 
@@ -28,6 +28,8 @@ export interface Protocol {
   readonly family: Family;
   /** The schemes, without the colon, that identify the protocol in a role's `url`. */
   readonly urlSchemes: readonly string[];
+  /** Whether each request is a mail, which its receiver delivers as often as it arrives. */
+  readonly carriesMail?: boolean;
 
   /**
    * Whether a connection speaks this protocol, given its first six bytes and the side that sent

@@ -6,6 +6,7 @@ import { mysql } from './mysql/protocol.ts';
 import { postgres } from './postgres/protocol.ts';
 import type { Family, Protocol, ProtocolState } from './protocol.ts';
 import { redis } from './redis/protocol.ts';
+import { smtp } from './smtp/protocol.ts';
 
 /**
  * The order matters twice. Data is restored from first to last, so that a cache or a queue follows
@@ -17,6 +18,7 @@ export const protocols: readonly Protocol[] = [
   mysql,
   redis,
   http,
+  smtp,
 ];
 
 export const protocolNames: readonly ProtocolName[] = protocols.map(({ name }) => name);
@@ -66,6 +68,9 @@ export const isKeyValue = (name: ProtocolName | undefined): boolean =>
 
 export const isServiceCall = (name: ProtocolName | undefined): boolean =>
   familyOf(name) === 'service-call';
+
+export const isMail = (name: ProtocolName | undefined): boolean =>
+  byName.get(name)?.carriesMail === true;
 
 export const dialectOf = (name: ProtocolName | undefined): Dialect | undefined =>
   byName.get(name)?.dialect;

@@ -81,6 +81,8 @@ export interface ClusterSpec {
   readonly readsLinks?: boolean | undefined;
   /** Selects the links to MySQL on which the relay terminates TLS. */
   readonly decrypts?: ((link: Link) => boolean) | undefined;
+  /** Names the protocol of a link on which the relay is not to detect it. */
+  readonly protocolOf?: ((link: Link) => string | undefined) | undefined;
   /** Whether Node.js processes record V8's coverage. */
   readonly coverage?: boolean | undefined;
   /** Keep the nodes' disks in the run's folder after the run. */

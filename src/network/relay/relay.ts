@@ -42,6 +42,8 @@ export interface RelayRoute {
   readonly probe: string;
   /** Whether to terminate the TLS of MySQL's clients. */
   readonly decrypts?: boolean;
+  /** Detected for each connection if absent. */
+  readonly protocol?: string | undefined;
 }
 
 export interface RelayApi
@@ -175,13 +177,13 @@ const listening = { exclusive: true, backlog: 4096 };
 const socketOptions = { allowHalfOpen: true, noDelay: true };
 
 function serverFor(
-  { link, proxy, probe, decrypts }: RelayRoute,
+  { link, proxy, probe, decrypts, protocol }: RelayRoute,
   state: RelayState,
   tls: MysqlTls,
 ): Server {
   const probeBytes = Buffer.from(probe, 'base64');
   const relay = ({ sender, receiver }: Ends): RelayedConnection =>
-    new RelayedConnection(link, sender, receiver, probeBytes, state);
+    new RelayedConnection(link, sender, receiver, probeBytes, state, protocol);
   const server = createServer(socketOptions, (sender) => {
     const ends = { sender, receiver: connect({ ...proxy, ...socketOptions }) };
     if (decrypts) tls.accept(link, ends, (plain, greeting) => relay(plain).readGreeting(greeting));

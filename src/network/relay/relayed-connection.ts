@@ -15,7 +15,7 @@ import type { Socket } from 'node:net';
 import { clientsHost, type HostId, type HostPair, type Link } from '../../core/model/ids.ts';
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import { trueTimeNow } from '../../core/time.ts';
-import type { UnreadLink } from '../../core/wire/exchange.ts';
+import type { ProtocolName, UnreadLink } from '../../core/wire/exchange.ts';
 import { releaseAfterHeld, ScheduledChannel } from '../scheduler/channel.ts';
 import type { RelayScheduler } from '../scheduler/relay-scheduler.ts';
 import { resetSocket } from '../links/reset-socket.ts';
@@ -84,13 +84,20 @@ export class RelayedConnection {
   #chunkTimeNs: number | undefined;
 
   /** A probe sends the bytes of `probe`, once or several times, and nothing else. */
-  constructor(link: Link, sender: Socket, receiver: Socket, probe: Uint8Array, state: RelayState) {
+  constructor(
+    link: Link,
+    sender: Socket,
+    receiver: Socket,
+    probe: Uint8Array,
+    state: RelayState,
+    protocol?: ProtocolName,
+  ) {
     this.#link = link;
     this.#sender = sender;
     this.#receiver = receiver;
     this.#state = state;
     this.#number = ++state.accepted;
-    const tap = (this.#tap = this.#openTap());
+    const tap = (this.#tap = this.#openTap(protocol));
     const forward = this.#lane(sender, receiver, link);
     const backward = this.#lane(receiver, sender, { from: link.to, to: link.from });
     let sentBytes = 0;
@@ -266,11 +273,11 @@ export class RelayedConnection {
     this.#receiver.end().resume();
   }
 
-  #openTap(): Tap {
+  #openTap(protocol: ProtocolName | undefined): Tap {
     return new Tap({
       link: this.#link,
       connection: this.#number,
-      protocol: this.#state.reads ? undefined : 'none',
+      protocol: this.#state.reads ? protocol : 'none',
       policies: this.#policies,
       nowNs: () => this.#chunkTimeNs ?? trueTimeNow(),
       reset: (isOrderly) => this.#cut(isOrderly),

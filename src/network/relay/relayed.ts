@@ -29,6 +29,8 @@ export interface RelayOptions {
   readonly reads: boolean;
   /** Selects the links on which the relay terminates MySQL's TLS. */
   readonly decrypts?: ((link: Link) => boolean) | undefined;
+  /** Names the protocol of a link on which it is not to be detected. */
+  readonly protocolOf?: ((link: Link) => string | undefined) | undefined;
   /** Called if the relay does not start. Absent if the run cannot do without it. */
   readonly onFailure?: ((error: unknown) => undefined) | undefined;
 }
@@ -47,7 +49,7 @@ export interface Relayed {
 
 /** Makes the relay listen at each `listen`, and continue connections to `proxy`. */
 export async function openRoutes(
-  { api, scripts, seed, reads, decrypts }: RelayOptions,
+  { api, scripts, seed, reads, decrypts, protocolOf }: RelayOptions,
   ports: readonly { readonly link: Link; readonly listen: Address; readonly proxy: Address }[],
 ): Promise<Relayed> {
   const probeOf = (link: Link): string => Buffer.from(scripts(link).ask).toString('base64');
@@ -55,6 +57,7 @@ export async function openRoutes(
     ...port,
     probe: probeOf(port.link),
     decrypts: decrypts?.(port.link) ?? false,
+    protocol: protocolOf?.(port.link),
   }));
   await api.open(routes, seed, reads);
   // Adding this offset converts the relay's times to ours. The clocks differ only if it runs in a

@@ -16,6 +16,7 @@ import {
   type Race,
   type Statement,
 } from '../../core/model/explore.ts';
+import { isMail } from '../../core/protocols/registry.ts';
 import type {
   AnnouncedRequest,
   Pace,
@@ -203,6 +204,8 @@ export class ScheduledExecution {
     // connection. The current request is then making progress.
     if (brief && decodedStatements.length === 0 && tap.link.from === recorder.current?.node)
       recorder.current.activeMs = clockMs(this.#clock);
+    // A mail takes several round trips before it is a statement, and is not silent meanwhile.
+    if (isMail(tap.protocol)) recorder.markActive(undefined);
     const statements = recorder.trackedOf(decodedStatements);
     for (const { decoded, facts } of statements) {
       const followsRunningStatement = tap.open.size > 0;

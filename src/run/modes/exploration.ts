@@ -5,6 +5,7 @@
 import { explorationOf, withSubjectCommands } from '../../judge/exploration.ts';
 import { exploreCommand, withOnlySubject } from '../exploration/command.ts';
 import { decryptedLinks } from '../exploration/decrypted-links.ts';
+import { mailLinks } from '../exploration/mail-links.ts';
 import { ownDataGuard } from '../exploration/own-data.ts';
 import { validateExploration } from '../exploration/refusals.ts';
 import type { Mode } from './mode.ts';
@@ -24,6 +25,7 @@ export const explorationMode: Mode = {
     clusterSpec: (deployment) => ({
       guard: ownDataGuard(deployment),
       decrypts: decryptedLinks(deployment),
+      protocolOf: mailLinks(deployment),
     }),
     // The service may be unable to start because it rejects dsp's certificate.
     explainUnsettled: async ({ links }) => links.wire?.requireDecrypted(),

@@ -49,7 +49,7 @@ interface Running {
    */
   readonly controlsCluster: boolean;
   /** What the mode needs from the runtime, besides what the plan says. */
-  clusterSpec?(deployment: Deployment): Pick<ClusterSpec, 'guard' | 'decrypts'>;
+  clusterSpec?(deployment: Deployment): Pick<ClusterSpec, 'guard' | 'decrypts' | 'protocolOf'>;
   /**
    * Present if a cluster that never settles is an error of the environment, not a finding. It may
    * throw a more precise error.

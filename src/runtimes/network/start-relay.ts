@@ -28,7 +28,7 @@ export interface RelayProcess extends AsyncDisposable {
  * traffic (`readsLinks`), the run goes on with a warning.
  */
 export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions | undefined {
-  const { seed, needs, readsLinks, decrypts, warn } = spec;
+  const { seed, needs, readsLinks, decrypts, protocolOf, warn } = spec;
   if (!needsRelay(spec) && readsLinks !== true) return undefined;
   const onFailure = (error: unknown): undefined => {
     warn?.(`the links are not read, and no statement is held back: ${messageOf(error)}`);
@@ -39,7 +39,7 @@ export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions
     (['links.lose-replies', 'links.errors', 'links.stall'] as const).some((need) =>
       needs.includes(need),
     );
-  const options = { api: start(), scripts: probeScripts(spec), seed, reads, decrypts };
+  const options = { api: start(), scripts: probeScripts(spec), seed, reads, decrypts, protocolOf };
   return needsRelay(spec) ? options : { ...options, onFailure };
 }
 

@@ -32,7 +32,7 @@ export interface ReaderListener {
   identified?(session: number): void;
   /** The client has asked to prepare a statement, which does not run it. */
   prepared?(sql: string): void;
-  /** The client has sent a step of a SQL login. */
+  /** The client has sent a step of a login, or of a mail's envelope. */
   login?(): void;
 }
 
