@@ -6,13 +6,12 @@ import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError, usageError } from '../core/errors.ts';
 import { scratchFolder } from '../core/host/scratch-folder.ts';
-import type { Confine } from '../core/seams/role.ts';
 import { cachedTemplate } from '../core/host/template-cache.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
 import { initDigest, initFiles, displayPath, sqlOf, type InitVariables } from './init-files.ts';
 import { toolOf, wrapClients } from './mysql-programs.ts';
 import type { DatabaseSettings, SqlOptions } from './options.ts';
-import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
+import { errorIn, guardInitFiles, type InitGuards, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
 
 export interface Accounts {
   readonly rootPassword: string;
@@ -31,18 +30,18 @@ interface Content extends InitVariables {
 
 /**
  * Returns the template's path, and builds it unless it is cached. `server` is the path of the
- * program. `confine` returns a command prefix that isolates init files from the user's databases.
+ * program. `guards` isolate init files from the user's databases.
  */
 export async function mysqlTemplate(
   server: string,
   content: Content,
   signal: AbortSignal,
-  confine?: Confine,
+  guards: InitGuards = {},
 ): Promise<string> {
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version };
   return cachedTemplate('mysql', inputs, async (dataFolder) => {
-    const prefix = confine?.(initFiles(content.init), content.variables) ?? [];
+    const guarded = guardInitFiles(guards, initFiles(content.init), content.variables);
     using scratch = scratchFolder();
     const command = serverCommand(server, content.settings, dataFolder, scratch.path);
     const inScratch = { signal, workingFolder: scratch.path };
@@ -63,7 +62,7 @@ export async function mysqlTemplate(
       isReady: async () => (await runTool(['mysql', '--user=root'], setup)).ok,
       failure,
     };
-    await withServer(running, inScratch, () => populate(content, { ...setup, prefix }));
+    await withServer(running, inScratch, () => populate(content, { ...setup, ...guarded }));
   });
 }
 

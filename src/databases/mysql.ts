@@ -119,7 +119,7 @@ async function prepareInstalledServer(
   };
   return {
     version,
-    template: await mysqlTemplate(server, content, signal, preparation.confine),
+    template: await mysqlTemplate(server, content, signal, preparation),
     command: ({ listenHost, temporaryFolder }, dataFolder) => [
       ...serverCommand(server, settings, dataFolder, temporaryFolder),
       ...mysqlFlags({ 'bind-address': listenHost, port }),

@@ -8,13 +8,12 @@ import { dirname, join } from 'node:path';
 import { environmentError, usageError } from '../core/errors.ts';
 import { giveToOtherUser, otherUser, takeFromOtherUser } from '../core/host/other-user.ts';
 import { scratchFolder } from '../core/host/scratch-folder.ts';
-import type { Confine } from '../core/seams/role.ts';
 import { cachedTemplate } from '../core/host/template-cache.ts';
 import { steppingTools } from '../simulator/stepping/build.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
 import { initDigest, initFiles, displayPath, sqlOf, type InitVariables } from './init-files.ts';
 import type { DatabaseSettings, SqlOptions } from './options.ts';
-import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
+import { errorIn, guardInitFiles, type InitGuards, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
 
 export interface Account {
   readonly user: string;
@@ -49,19 +48,19 @@ async function localeOfHost(signal: AbortSignal): Promise<string> {
 
 /**
  * Returns the template's path, and builds it unless it is cached. `server` is the path of the
- * program. `confine` returns a command prefix that isolates init files from the user's databases.
+ * program. `guards` isolate init files from the user's databases.
  */
 export async function postgresTemplate(
   server: string,
   content: TemplateContent,
   signal: AbortSignal,
-  confine?: Confine,
+  guards: InitGuards = {},
 ): Promise<string> {
   const locale = (hostLocale ??= await localeOfHost(signal));
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version, locale };
   return cachedTemplate('postgres', inputs, async (dataFolder) => {
-    const prefix = confine?.(initFiles(content.init), content.variables) ?? [];
+    const guarded = guardInitFiles(guards, initFiles(content.init), content.variables);
     using scratch = scratchFolder();
     const { user, database } = content.account;
     const environment = {
@@ -79,7 +78,7 @@ export async function postgresTemplate(
     // PostgreSQL refuses root, so another user may have to own the folder during the setup.
     giveToOtherUser(dataFolder);
     await initdb(content, locale, dataFolder, { ...setup, workingFolder: scratch.path });
-    await populate(content, scratch.path, { ...setup, prefix }, clockVariables);
+    await populate(content, scratch.path, { ...setup, ...guarded }, clockVariables);
     const { accessRules } = content.primary ?? {};
     if (accessRules !== undefined)
       writeFileSync(join(dataFolder, 'pg_hba.conf'), `${accessRules}\n`);

@@ -106,7 +106,8 @@ export function postgresService(
     ports: { client: port },
     standbys: { count: replicas, define: (options) => postgresStandby(primary, options) },
     // Outside Docker, nodes run the installed server on a copy of a template, a cached data folder.
-    ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal, confine, note }) => {
+    ...fromTemplate(given, stepped, async (preparation) => {
+const { settings, isSimulated, signal, note } = preparation;
       const server = await primary.findServer(signal);
       if (isSimulated) refuseUnsteppable(server);
       const version = shortVersion(await versionOf(server, signal), 'PostgreSQL');
@@ -122,7 +123,7 @@ export function postgresService(
       };
       return {
         version,
-        template: await postgresTemplate(server, content, signal, confine),
+        template: await postgresTemplate(server, content, signal, preparation),
         command(node, dataFolder) {
           const overrides = {
             port,

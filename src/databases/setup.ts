@@ -2,11 +2,14 @@
  * Runs the programs that build a template, a database's cached initial data folder: the server's
  * tools, and the server itself for a while.
  */
-import { spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError, usageError } from '../core/errors.ts';
+import { type Confinement, unconfined } from '../core/host/confinement.ts';
+import { type Lifetime, type ProgramSupervisor, startUserProgram } from '../core/host/user-program.ts';
+import type { PrepareContext } from '../core/seams/role.ts';
 import { withoutConnections } from '../core/host/shell-variables.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
@@ -20,6 +23,20 @@ export interface Setup {
   readonly workingFolder?: string;
   /** A command prefix that isolates the program from the user's own databases. */
   readonly prefix?: readonly string[];
+  /** Present while the user's init files run. */
+  readonly supervisor?: ProgramSupervisor | undefined;
+}
+
+export type InitGuards = Pick<PrepareContext, 'confine' | 'supervise'>;
+
+/** The part of a `Setup` under which these init files may run. Throws if one is refused. */
+export function guardInitFiles(
+  { confine, supervise }: InitGuards,
+  paths: readonly string[],
+  variables: Environment | undefined,
+): Pick<Setup, 'prefix' | 'supervisor'> {
+  if (paths.length === 0) return {};
+  return { prefix: confine?.(paths, variables) ?? [], supervisor: supervise?.() };
 }
 
 export interface ProgramResult {
@@ -35,7 +52,9 @@ export async function runTool(
   input: Uint8Array | string = '',
 ): Promise<ProgramResult> {
   setup.signal.throwIfAborted();
-  const { child, ended } = start(command, setup);
+  const { supervisor } = setup;
+  const lifetime: Lifetime = supervisor ? { supervisor, name: 'init file' } : 'short';
+  const { child, ended } = start(command, setup, lifetime);
   const kill = (): void => {
     try {
       if (child.pid !== undefined && child.exitCode === null) process.kill(-child.pid, 'SIGKILL');
@@ -98,7 +117,7 @@ export async function withServer(
   use: () => Promise<void>,
 ): Promise<void> {
   const command = ['sh', '-c', untilStdinCloses, server.stopSignal, ...server.command];
-  const { child, ended } = start(command, setup);
+  const { child, ended } = start(command, setup, 'until-stdin-closes');
   try {
     for (let polls = 0; !(await server.isReady()); polls++) {
       const earlyExit = await Promise.race([ended, sleep(pollMs)]);
@@ -145,15 +164,21 @@ exec "$@" </dev/null 3<&-`;
  * Spawns the command in a process group of its own, without the shell's database connection
  * variables, and collects the end of its output.
  */
-function start(command: readonly string[], setup: Setup) {
-  const { environment, path = [], workingFolder, prefix = [] } = setup;
-  const [file, ...args] = [...prefix, ...command];
+function start(command: readonly string[], setup: Setup, lifetime: Lifetime) {
+  const { environment, path = [], workingFolder, prefix } = setup;
   const PATH = [...path, process.env['PATH']].join(delimiter);
-  const child = spawn(file!, args, {
-    env: { ...withoutConnections(process.env), PATH, ...environment },
-    cwd: workingFolder,
-    detached: true,
-  });
+  // The prefix is one `unshare`, which creates both the network and the mounts.
+  const confinement: Confinement = prefix
+    ? { network: prefix, mounts: [], variables: 'checked-together' }
+    : unconfined.databaseTool;
+  const child = startUserProgram({
+    command,
+    environment: { ...withoutConnections(process.env), PATH, ...environment },
+    workingFolder,
+    confinement,
+    lifetime,
+    stdio: 'pipe',
+  }) as ChildProcessWithoutNullStreams;
   let output = '';
   const keep = (text: string): void => void (output = (output + text).slice(-outputLengthMax));
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', keep);

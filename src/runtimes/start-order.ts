@@ -5,12 +5,14 @@
  * A run may have guarded roles: databases that must pass a check that they are the run's own. The
  * other roles wait for that check, except those of `startedWithGuarded`.
  */
+import { join } from 'node:path';
 import { DspError, environmentError, messageOf } from '../core/errors.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { type Deployment, isDatabase } from '../core/model/roles.ts';
 import { rulesOf } from '../core/model/rules.ts';
 import type { PrepareContext } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
+import { type Supervisor, superviseRun } from './supervisor/supervisor.ts';
 import { confineInitFiles } from './user-databases/init-scripts.ts';
 
 type Ordered = Deployment & Pick<ClusterSpec, 'guard'>;
@@ -68,13 +70,18 @@ export async function prepareRoles(
       if (!notes.has(line)) spec.warn?.(`${name}: ${line}`);
       notes.add(line);
     };
+    // Most runs find their templates in the cache, and need no reaper here.
+    let supervisor: Supervisor | undefined;
+    const supervise = (): Supervisor => (supervisor ??= superviseRun(join(spec.runFolder, 'init')));
     try {
-      await role.prepare?.({ ...common, role: name, note });
+      await role.prepare?.({ ...common, role: name, note, supervise });
     } catch (thrown) {
       context.signal.throwIfAborted();
       throw thrown instanceof DspError
         ? thrown
         : environmentError(`cannot prepare ${name}: ${messageOf(thrown)}`, undefined, thrown);
+    } finally {
+      if (supervisor !== undefined) await supervisor[Symbol.asyncDispose]();
     }
   }
 }

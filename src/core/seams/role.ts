@@ -3,6 +3,7 @@
  * independent of runtimes, which supply the addresses and folders. Square brackets in the comments
  * give defaults.
  */
+import type { ProgramSupervisor } from '../host/user-program.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { ExternalNode } from './external.ts';
 import type {
@@ -222,6 +223,8 @@ export interface PrepareContext<Option extends string = string> {
   readonly options: OptionValues<Option>;
   /** For the ready-made databases. */
   readonly confine?: Confine;
+  /** For the ready-made databases: starts the reaper of their init files. */
+  readonly supervise?: () => ProgramSupervisor;
   /**
    * Whether the ready-made databases apply the settings of their images. False only in the replay
    * of a simulation that an older version recorded [true].

@@ -3,16 +3,17 @@
  * (docs/guides/client-programs.md). Requests go to its stdin, and results come from its stdout in
  * the same order. After a protocol error, further output is ignored.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type DspError, environmentError } from '../../core/errors.ts';
+import { unconfined } from '../../core/host/confinement.ts';
+import { startUserProgram } from '../../core/host/user-program.ts';
 import type { CallReturnType } from '../../core/seams/calls.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { errorLine } from '../../runtimes/error-line.ts';
 import { signalNode } from '../../runtimes/supervisor/group.ts';
 import type { Supervisor } from '../../runtimes/supervisor/supervisor.ts';
-import { tagVariable } from '../../runtimes/supervisor/tags.ts';
 import { readResult, type Request, type Result } from './protocol.ts';
 
 export interface ProcessSpec {
@@ -62,9 +63,8 @@ export class ClientProcess {
     // The exit handler reports a more useful error than a failed write.
     child.stdin?.on('error', () => {});
     if (child.pid === undefined) return;
-    spec.supervisor.started(child.pid, 'client');
     child.stdout!.setEncoding('utf8').on('data', (chunk: string) => this.#read(chunk));
-    this.#watchEnd(child.pid, resolve);
+    this.#watchEnd(resolve);
   }
 
   /** The oldest request without a result, for messages. */
@@ -140,7 +140,7 @@ export class ClientProcess {
    * Calls `onEnd` once the process has exited and its stdout has closed. If only one of the two
    * happens, a timer closes the pipe or reports the error.
    */
-  #watchEnd(pid: number, onEnd: () => void): void {
+  #watchEnd(onEnd: () => void): void {
     const child = this.#child;
     let timer: NodeJS.Timeout | undefined;
     const restartTimer = () => {
@@ -155,7 +155,6 @@ export class ClientProcess {
       // A launcher, such as a shell or `go run`, may leave the client behind.
       this.#kill();
       this.#hasExited = true;
-      this.#spec.supervisor.ended(pid);
       restartTimer();
     });
     child.once('close', (code, signal) => {
@@ -199,18 +198,15 @@ function spawnClient({ command, workingFolder, folder, supervisor }: ProcessSpec
   mkdirSync(folder, { recursive: true });
   const log = openSync(logPath(folder), 'w');
   try {
-    return spawn(command[0]!, command.slice(1), {
-      cwd: workingFolder,
+    return startUserProgram({
+ command,
+ workingFolder,
       // Redirect temporary files to a folder of the run, because a killed `go run` cannot remove
       // its own.
-      env: {
-        ...process.env,
-        TMPDIR: supervisor.temporaryFolder,
-        ...tagVariable(supervisor.tagOf('client')),
-      },
+      environment: { ...process.env, TMPDIR: supervisor.temporaryFolder },
+      confinement: unconfined.clientProgram,
+      lifetime: { supervisor, name: 'client' },
       stdio: ['pipe', 'pipe', log],
-      // Its own group can be killed as a whole, and does not get the terminal's Ctrl-C.
-      detached: true,
     });
   } finally {
     closeSync(log);

@@ -1,8 +1,11 @@
 /** Pulls or builds the image of each role before anything starts. */
+import { addAbortListener, once } from 'node:events';
 import { resolve } from 'node:path';
-import { execa } from 'execa';
+import { text } from 'node:stream/consumers';
 import { present } from '../../core/data/present.ts';
 import { environmentError } from '../../core/errors.ts';
+import { unconfined } from '../../core/host/confinement.ts';
+import { startUserProgram } from '../../core/host/user-program.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { nameOfRole } from '../../core/model/roles.ts';
 import type { ImageBuild } from '../../core/seams/role.ts';
@@ -67,18 +70,26 @@ async function builtImage(
     ...(target === undefined ? [] : [`--target=${target}`]),
     ...(platform === undefined ? [] : [`--platform=${platform}`]),
   ];
-  const built = await execa('docker', ['build', '--quiet', ...flags, resolve(context)], {
-    stdin: 'ignore',
-    reject: false,
-    cancelSignal: signal,
+  const build = startUserProgram({
+    command: ['docker', 'build', '--quiet', ...flags, resolve(context)],
+    environment: process.env,
+    confinement: unconfined.imageBuild,
+    lifetime: 'foreground',
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  using _cancellation = addAbortListener(signal, () => build.kill());
+  const [stdout, stderr] = await Promise.all([
+    text(build.stdout!),
+    text(build.stderr!),
+    once(build, 'close', { signal }),
+  ]).catch(({ code, message }: NodeJS.ErrnoException): [string, string] => [
+    '',
+    code === 'ENOENT' ? 'the docker command is not installed' : message,
+  ]);
   signal.throwIfAborted();
-  if (!built.failed) return built.stdout.trim().split('\n').at(-1)!;
-  const lines = built.stderr.trim().split('\n');
-  const cause =
-    built.code === 'ENOENT'
-      ? 'the docker command is not installed'
-      : (lines.findLast((line) => /^error\b/i.test(line)) ?? lines.at(-1));
+  if (build.exitCode === 0) return stdout.trim().split('\n').at(-1)!;
+  const lines = stderr.trim().split('\n');
+  const cause = lines.findLast((line) => /^error\b/i.test(line)) ?? lines.at(-1);
   throw environmentError(
     `cannot build the image of ${role}: ${cause}`,
     `docker build ${context} shows its output; --image ${role}=IMAGE uses an existing image`,

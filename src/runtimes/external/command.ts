@@ -5,11 +5,12 @@
  * Its output goes to unlinked files rather than pipes: a server that it starts in the background
  * would keep a pipe open, and get SIGPIPE when dsp exits.
  */
-import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError, messageOf } from '../../core/errors.ts';
+import { unconfined } from '../../core/host/confinement.ts';
+import { runUserProgramAtExit, startUserProgram } from '../../core/host/user-program.ts';
 import type { Command, FaultLedger } from '../../core/seams/external.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
 import { shortened } from '../../core/text/visible-text.ts';
@@ -38,14 +39,25 @@ export const commandRunner =
     );
   };
 
+/** Blocks until the command has ended, and ignores its result. */
+export const runCommandAtExit = (command: Command, timeoutMs: number): void =>
+  runUserProgramAtExit({ ...faultProgram(command), stdio: 'ignore' }, timeoutMs);
+
+const faultProgram = (command: Command) => ({
+  command,
+  environment: process.env,
+  confinement: unconfined.faultCommand,
+  lifetime: 'beyond-the-run' as const,
+});
+
 /** Resolves with a description of the failure, or with undefined on success. */
 function execute(
-  [file, ...args]: Command,
+  command: Command,
   outputs: readonly number[],
   timeoutMs: number,
 ): Promise<string | undefined> {
   return new Promise((resolve) => {
-    const child = spawn(file!, args, { detached: true, stdio: ['ignore', ...outputs] });
+    const child = startUserProgram({ ...faultProgram(command), stdio: ['ignore', ...outputs] });
     let hasTimedOut = false;
     const timer = setTimeout(() => {
       hasTimedOut = true;
@@ -61,7 +73,7 @@ function execute(
       resolve(hasTimedOut ? `did not finish within ${timeoutMs / 1000} s` : failure);
     };
     child.on('error', (error: NodeJS.ErrnoException) =>
-      end(`cannot run: ${error.code === 'ENOENT' ? `${file} was not found` : messageOf(error)}`),
+      end(`cannot run: ${error.code === 'ENOENT' ? `${command[0]} was not found` : messageOf(error)}`),
     );
     child.on('exit', (code, signal) =>
       end(code === 0 ? undefined : `failed with ${signal ?? `exit code ${code}`}`),

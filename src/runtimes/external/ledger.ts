@@ -7,14 +7,13 @@
  * effect is tried again after healing: a restarted etcd member, for example, does not respond while
  * another nemesis keeps the quorum paused.
  */
-import { spawnSync } from 'node:child_process';
 import { DspError } from '../../core/errors.ts';
 import type { ExternalFault, FaultLedger } from '../../core/seams/external.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
 import { createMutex, type Mutex } from '../../network/links/mutex.ts';
 import { claimNodes } from '../leftovers/undo-record.ts';
-import { commandRunner } from './command.ts';
+import { commandRunner, runCommandAtExit } from './command.ts';
 
 interface Entry {
   readonly fault: ExternalFault;
@@ -135,9 +134,5 @@ async function allSettled(steps: readonly Promise<void>[], failed: AbortSignal):
 function undoAtExit(entries: readonly Entry[]): void {
   for (const { undoneBy, timeoutMs } of entries.map(({ fault }) => fault))
     if (typeof undoneBy !== 'string')
-      spawnSync(undoneBy[0]!, undoneBy.slice(1), {
-        stdio: 'ignore',
-        timeout: timeoutMs,
-        killSignal: 'SIGKILL',
-      });
+runCommandAtExit(undoneBy, timeoutMs);
 }

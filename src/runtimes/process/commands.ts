@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
+import { unconfined } from '../../core/host/confinement.ts';
 import { present } from '../../core/data/present.ts';
 import { clientPortsOf, hostNamesOf, roleAt } from '../../core/model/roles.ts';
 import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
@@ -70,6 +71,7 @@ function demoCommand(
     addressPlan.link({ from: node, to }),
   ]);
   return {
+    confinement: unconfined.demoNode,
     file: process.execPath,
     arguments: [...nodeFlags, fileURLToPath(module)],
     environment: demoEnvironment(spec, node, {
@@ -128,6 +130,7 @@ function serverCommand(
   if (!hasHostsFiles())
     return {
       ...common,
+      confinement: { network: [], mounts: [], variables: 'checked-together' },
       ...withoutHostsFile(spec, node, command, environment, ipAddressOf),
       ...present({ workingFolder: files?.workingFolders?.get(node) ?? workingFolder }),
     };
@@ -144,18 +147,19 @@ function serverCommand(
   const root = files?.roots.get(node);
   // Inside its mount namespace, the command is wrapped in up to three steps: use dsp's resolver (in
   // a separate network), hide this host's database sockets, and enter the node's private root.
-  const [file, ...args] = underHostsFile(hostsFile, [
+  const mounts = underHostsFile(hostsFile, [
     ...(prefix.length > 0 ? withGuardAsResolver(`${temporaryFolder}+resolv.conf`) : []),
     ...hidingSockets(spec),
     ...(root ?? []),
-    ...command,
   ]);
+  const network = root ? [...prefix, ...files!.namespace] : prefix;
+  const [file, ...args] = command;
   return {
     ...common,
     file: file!,
     arguments: args,
     environment,
-    networkPrefix: root ? [...prefix, ...files!.namespace] : prefix,
+    confinement: { network, mounts, variables: 'checked-together' },
     ...present({ workingFolder }),
   };
 }

@@ -3,20 +3,14 @@
  * Its stdin is a pipe, usually without data. When the pipe closes, the controller has ended, and
  * one of dsp's own nodes then exits by itself.
  */
-import { spawnSync } from 'node:child_process';
-import {
-  closeSync,
-  createReadStream,
-  createWriteStream,
-  mkdirSync,
-  openSync,
-  rmSync,
-} from 'node:fs';
+import { type ChildProcess, spawnSync } from 'node:child_process';
+import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { execa } from 'execa';
+import type { Confinement } from '../../core/host/confinement.ts';
+import { startUserProgram } from '../../core/host/user-program.ts';
 import type { Variables } from '../../core/host/database-addresses.ts';
-import { environmentError } from '../../core/errors.ts';
+import { environmentError, messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
@@ -30,15 +24,11 @@ import {
   unpausedState,
 } from '../supervisor/group.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
-import { signalTagged, tagPrefix, tagVariable } from '../supervisor/tags.ts';
+import { signalTagged } from '../supervisor/tags.ts';
 
 export interface NodeCommand {
   readonly node: NodeId;
-  /**
-   * Enters the node's network. It precedes every other wrapper, because a process that has joined a
-   * nested user namespace may no longer do so.
-   */
-  readonly networkPrefix?: readonly string[];
+  readonly confinement: Confinement;
   readonly file: string;
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
@@ -78,21 +68,20 @@ export function startNodeProcess(
   const { node, address } = command;
   // The tag marks all descendants, so that daemons which leave the process group are found.
   const tag = supervisor.tagOf(node);
-  const subprocess = spawnNode(command, tag, launcher);
+  const subprocess = spawnNode(command, supervisor, launcher).on('error', () => {});
   const { pid } = subprocess;
   if (pid === undefined) throw environmentError(`node ${node} could not be started`);
-  supervisor.started(pid, node);
   subprocess.stdin?.on('error', () => {});
   // The processes that were still running when the main process exited.
   let orphans: readonly number[] = [];
   let isPaused = false;
   /** Once the process has exited, its pid may be reused by another. */
   let hasEnded = false;
-  const ended = subprocess.then((result) => {
+  const ended = new Promise<string>((resolve) => {
+    subprocess.once('close', (code, signal) => resolve(signal ?? `exit code ${code ?? 'unknown'}`));
+  }).finally(() => {
     hasEnded = true;
     orphans = signalNode(pid, 'SIGKILL');
-    supervisor.ended(pid);
-    return result.signal ?? `exit code ${result.exitCode ?? 'unknown'}`;
   });
   const send = (signal: NodeJS.Signals): readonly number[] => [
     ...(hasEnded ? [] : signalNode(pid, signal)),
@@ -135,32 +124,30 @@ export function startNodeProcess(
 
 const lastOutputMsMax = 1000;
 
-function spawnNode(command: NodeCommand, tag: string, launcher: readonly string[]) {
-  const { folder } = command;
+function spawnNode(command: NodeCommand, supervisor: Supervisor, launcher: readonly string[]): ChildProcess {
+  const { node, folder } = command;
   mkdirSync(command.dataFolder, { recursive: true });
   const output = openSync(join(folder, 'stdout.log'), 'a');
   const errors = openSync(join(folder, 'stderr.log'), 'a');
   const input = command.stdinFifo === undefined ? undefined : openFifo(command.stdinFifo);
-  const tagging = command.daemons === undefined ? [] : tagPrefix(tag);
-  const prefix = [...launcher, ...tagging, ...(command.networkPrefix ?? [])];
-  const [file, ...args] = [...prefix, command.file, ...command.arguments];
-  const subprocess = execa(file!, args, {
-    env: { ...(command.inherited ?? process.env), ...command.environment, ...tagVariable(tag) },
-    extendEnv: false,
-    cwd: command.workingFolder ?? process.cwd(),
-    stdin: input === undefined ? 'pipe' : createReadStream('', { fd: input, autoClose: false }),
-    stdout: command.hasStdoutPipe
-      ? 'pipe'
-      : createWriteStream('', { fd: output, autoClose: false }),
-    stderr: createWriteStream('', { fd: errors, autoClose: false }),
-    killDescendants: true,
-    reject: false,
-    buffer: false,
-  });
-  if (input !== undefined) closeSync(input);
-  closeSync(output);
-  closeSync(errors);
-  return subprocess;
+  try {
+    return startUserProgram({
+      command: [command.file, ...command.arguments],
+      environment: { ...(command.inherited ?? process.env), ...command.environment },
+      workingFolder: command.workingFolder,
+      confinement: command.confinement,
+      lifetime: { supervisor, name: node, hasDurableTag: command.daemons !== undefined },
+      stdio: [input ?? 'pipe', command.hasStdoutPipe ? 'pipe' : output, errors],
+      launcher,
+    });
+  } catch (cause) {
+    const why = (cause as NodeJS.ErrnoException).code ?? messageOf(cause);
+    throw environmentError(`node ${node} could not be started: ${why}`, undefined, cause);
+  } finally {
+    if (input !== undefined) closeSync(input);
+    closeSync(output);
+    closeSync(errors);
+  }
 }
 
 /**

@@ -2,6 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
+import { unconfined } from '../../core/host/confinement.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import type { ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
@@ -96,6 +97,7 @@ function launch(
   const started = startNodeProcess(
     {
       node,
+      confinement: unconfined.maelstromNode,
       file: file!,
       arguments: args,
       environment: { [dataVariable]: dataFolder },

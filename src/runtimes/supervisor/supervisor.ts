@@ -4,6 +4,7 @@
  * -9`.
  */
 import { randomUUID } from 'node:crypto';
+import type { ProgramSupervisor } from '../../core/host/user-program.ts';
 import { removeRun } from '../leftovers/leftovers.ts';
 import {
   type RecordedGroup,
@@ -14,17 +15,14 @@ import {
 } from '../leftovers/run-record.ts';
 import { startReaper } from '../reaper.ts';
 import { signalNode, startTimeOf } from './group.ts';
-import { nodeTag } from './tags.ts';
+import { nodeTag, tagPrefix, tagVariable } from './tags.ts';
 
-export interface Supervisor extends AsyncDisposable {
+export interface Supervisor extends ProgramSupervisor, AsyncDisposable {
   /**
    * The run's folder for temporary files. It is not created here, but is removed at the end of the
    * run, by the reaper if necessary.
    */
   readonly temporaryFolder: string;
-  /** Reports that a process that leads its own group has been started. */
-  started(pid: number, what: string): void;
-  ended(pid: number): void;
   /**
    * The tag (`tags.ts`) of a node or client, stable across restarts. Tagged processes end with the
    * run.
@@ -32,13 +30,21 @@ export interface Supervisor extends AsyncDisposable {
   tagOf(what: string): string;
 }
 
-/** Starts a run's supervisor. Disposal kills every remaining group and daemon. */
+/**
+ * Starts a run's supervisor. Disposal kills every remaining group and daemon, and removes the disks
+ * in `folder`, so a supervisor that ends before the nodes needs a subfolder.
+ */
 export function superviseRun(folder: string): Supervisor {
   const record = recordRun('process', randomUUID(), folder);
   const reaper = startReaper(import.meta.url, record);
   const groups = new Map<number, RecordedGroup>();
   const tags = new Map<string, string>();
   const current = () => ({ ...record, groups: [...groups.values()] });
+  const tagOf = (name: string): string => {
+    if (!tags.has(name)) tags.set(name, nodeTag(record.path, tags.size));
+    return tags.get(name)!;
+  };
+  let isDisposed = false;
   return {
     temporaryFolder: temporaryFolderOf(record),
     started(pid, description) {
@@ -47,15 +53,19 @@ export function superviseRun(folder: string): Supervisor {
       updateRecord(current());
     },
     ended(pid) {
+      // The exit of a process that disposal has killed must not bring the record back.
+      if (isDisposed) return;
       reaper.stdin.write(`-${pid}\n`);
       groups.delete(pid);
       updateRecord(current());
     },
-    tagOf(name) {
-      if (!tags.has(name)) tags.set(name, nodeTag(record.path, tags.size));
-      return tags.get(name)!;
-    },
+    tagOf,
+    tagging: (name, isDurable) => ({
+      prefix: isDurable ? tagPrefix(tagOf(name)) : [],
+      variables: tagVariable(tagOf(name)),
+    }),
     async [Symbol.asyncDispose]() {
+      isDisposed = true;
       for (const pid of groups.keys()) signalNode(pid, 'SIGKILL');
       await removeRun(current());
       reaper.stdin.end();

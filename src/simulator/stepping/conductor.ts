@@ -3,11 +3,13 @@
  * binary protocol is defined in `conductor/conductor.h`. A step is synchronous, so it is one event
  * of the simulation, however many of the server's processes and threads run in it.
  */
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
+import { unconfined } from '../../core/host/confinement.ts';
+import { startUserProgram } from '../../core/host/user-program.ts';
 import { type SteppingTools, processRuntimeHint } from './build.ts';
 
 // On the wire, a kind is its index in these lists, so their order must match `conductor.h`.
@@ -96,9 +98,14 @@ export class Conductor implements AsyncDisposable {
   static async open(spec: ConductorSpec): Promise<Conductor> {
     const { tools, folder, command, environment, launcher = [], busySeconds } = spec;
     const conductorCommand = [tools.conductor, folder, tools.library, String(busySeconds)];
-    const [program, ...words] = [...launcher, ...conductorCommand, ...command];
-    // Detached, so that it survives Ctrl-C and a kill of dsp's process group, and can clean up.
-    const child = spawn(program!, words, { env: environment, detached: true });
+    const child = startUserProgram({
+      command: [...conductorCommand, ...command],
+      environment,
+      confinement: unconfined.simulatedDatabase,
+      lifetime: 'until-stdin-closes',
+      stdio: 'pipe',
+      launcher,
+    }) as ChildProcessWithoutNullStreams;
     let errors = '';
     child.stderr.on('data', (text: Buffer) => (errors += text.toString()));
     child.stdin.on('error', () => {});

@@ -55,8 +55,8 @@ export async function disksOfServers(
       const diskProcess = served.of(command.node);
       await diskProcess.disk.open();
       const prefix = diskProcess.prefixIn(command.workingFolder ?? '.');
-      const [file, ...args] = [...prefix, command.file, ...command.arguments];
-      return { ...command, file: file!, arguments: args };
+      const mounts = [...prefix, ...command.confinement.mounts];
+      return { ...command, confinement: { ...command.confinement, mounts } };
     },
   };
 }
