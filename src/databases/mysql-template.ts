@@ -11,7 +11,16 @@ import type { Environment } from '../config/definitions/define-server.ts';
 import { initDigest, initFiles, displayPath, sqlOf, type InitVariables } from './init-files.ts';
 import { toolOf, wrapClients } from './mysql-programs.ts';
 import type { DatabaseSettings, SqlOptions } from './options.ts';
-import { errorIn, guardInitFiles, type InitGuards, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
+import {
+  errorIn,
+  guardInitFiles,
+  type InitGuards,
+  runInitScript,
+  runTool,
+  versionOf,
+  withServer,
+  type Setup,
+} from './setup.ts';
 
 export interface Accounts {
   readonly rootPassword: string;

@@ -13,7 +13,16 @@ import { steppingTools } from '../simulator/stepping/build.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
 import { initDigest, initFiles, displayPath, sqlOf, type InitVariables } from './init-files.ts';
 import type { DatabaseSettings, SqlOptions } from './options.ts';
-import { errorIn, guardInitFiles, type InitGuards, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
+import {
+  errorIn,
+  guardInitFiles,
+  type InitGuards,
+  runInitScript,
+  runTool,
+  versionOf,
+  withServer,
+  type Setup,
+} from './setup.ts';
 
 export interface Account {
   readonly user: string;

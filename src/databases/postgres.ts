@@ -107,7 +107,7 @@ export function postgresService(
     standbys: { count: replicas, define: (options) => postgresStandby(primary, options) },
     // Outside Docker, nodes run the installed server on a copy of a template, a cached data folder.
     ...fromTemplate(given, stepped, async (preparation) => {
-const { settings, isSimulated, signal, note } = preparation;
+      const { settings, isSimulated, signal, note } = preparation;
       const server = await primary.findServer(signal);
       if (isSimulated) refuseUnsteppable(server);
       const version = shortVersion(await versionOf(server, signal), 'PostgreSQL');

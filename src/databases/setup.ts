@@ -8,7 +8,11 @@ import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError, usageError } from '../core/errors.ts';
 import { type Confinement, unconfined } from '../core/host/confinement.ts';
-import { type Lifetime, type ProgramSupervisor, startUserProgram } from '../core/host/user-program.ts';
+import {
+  type Lifetime,
+  type ProgramSupervisor,
+  startUserProgram,
+} from '../core/host/user-program.ts';
 import type { PrepareContext } from '../core/seams/role.ts';
 import { withoutConnections } from '../core/host/shell-variables.ts';
 import { shortened } from '../core/text/visible-text.ts';

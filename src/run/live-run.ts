@@ -163,6 +163,7 @@ async function startAndRun(
     program,
     wire,
     guard: spec.guard,
+    warn: spec.warn,
     explorationWatch: run.explorationWatch,
     deadline: run.deadline,
     portSearch: run.portSearch,

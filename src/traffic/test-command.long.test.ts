@@ -1,6 +1,8 @@
-import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
+import { scratchFolder } from '../core/host/scratch-folder.ts';
 import { groupState } from '../runtimes/supervisor/group.ts';
+import { sandboxSpec } from '../runtimes/test-sandbox/sandbox.fixture.ts';
+import { openTestSandbox } from '../runtimes/test-sandbox/sandbox.ts';
 import { openRecorder, type RecorderOptions } from './recorder.ts';
 import { localService } from './service.fixture.ts';
 import { runTestCommand, type TestCommandOptions } from './test-command.ts';
@@ -17,7 +19,11 @@ async function run(
   using service = await localService((_, response) => void response.end());
   const { signal } = new AbortController();
   await using recorder = await openRecorder({ upstream: service.address, signal, record });
-  await runTestCommand(command, { recorder, folder: tmpdir(), signal, ...options });
+  using folder = scratchFolder();
+  const address = { host: '127.0.0.1', port: Number(new URL(recorder.url).port) };
+  const spec = sandboxSpec({ runFolder: folder.path, recorder: address });
+  await using sandbox = await openTestSandbox(spec, 'auto');
+  await runTestCommand(command, { recorder, sandbox, folder: folder.path, signal, ...options });
   return recorder.requestCount;
 }
 

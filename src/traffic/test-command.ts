@@ -1,12 +1,13 @@
 /** Runs a team's own tests against the recorder, and leaves none of their processes behind. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { extname } from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { type DspError, environmentError, messageOf, usageError } from '../core/errors.ts';
+import { DspError, messageOf, usageError } from '../core/errors.ts';
+import { programState } from '../core/host/program-state.ts';
+import { startUserProgram } from '../core/host/user-program.ts';
+import { type TestSandbox, testCommandName } from '../core/seams/test-sandbox.ts';
 import { commandLine } from '../core/text/shell-quoting.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import type { TrafficRecorder } from './recorder.ts';
@@ -14,6 +15,7 @@ import { describeSkipped } from './skipping.ts';
 
 export interface TestCommandOptions {
   readonly recorder: TrafficRecorder;
+  readonly sandbox: TestSandbox;
   /** Added to dsp's own variables. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly folder: string;
@@ -27,7 +29,7 @@ export interface TestCommandOptions {
 const urlVariables = ['BASE_URL', 'CYPRESS_BASE_URL', 'PLAYWRIGHT_TEST_BASE_URL'];
 const hintLinesMax = 6;
 const lineLengthMax = 2 ** 16;
-/** A daemon that has left the process group may keep the output open. */
+/** A process of another user cannot be ended, and may keep the output open. */
 const outputWaitMs = 500;
 
 /**
@@ -48,6 +50,7 @@ export async function runTestCommand(
     if (plain !== '') lastLines.push(shortened(plain, 160));
     if (lastLines.length > hintLinesMax) lastLines.shift();
   });
+  const blocked = await options.sandbox.reportBlocked();
   await recorder.drained();
   signal.throwIfAborted();
   recorder.failed.throwIfAborted();
@@ -56,7 +59,9 @@ export async function runTestCommand(
   if (failure !== undefined)
     throw usageError(
       `the test command ${name} ${failure}${hasSent ? '' : ' before it sent a request to BASE_URL'}`,
-      lastLines.length > 0 ? outputHintOf(lastLines, options.outputFile) : undefined,
+      [blocked, lastLines.length > 0 && outputHintOf(lastLines, options.outputFile)]
+        .filter(Boolean)
+        .join('; ') || undefined,
     );
   if (!hasSent) throw noHttpError(name);
   if (recorder.requestCount === 0)
@@ -79,35 +84,46 @@ const noHttpError = (name: string): DspError =>
 
 /** Resolves to how the command failed, or to undefined, when its process group has ended. */
 async function runInGroup(
-  [program, ...args]: readonly string[],
+  command: readonly string[],
   options: TestCommandOptions,
   onLine: (line: string) => void,
 ): Promise<string | undefined> {
-  await using reaper = await startTestReaper();
   const stop = AbortSignal.any([options.signal, options.recorder.failed]);
-  let child: ChildProcess;
-  try {
-    child = spawn(program!, args, {
-      cwd: options.folder,
-      env: variablesOf(options),
-      stdio: ['ignore', 'pipe', 'pipe'],
-      detached: true,
-    });
-    if (child.pid !== undefined) reaper.watch(child.pid);
-    await once(child, 'spawn');
-  } catch (cause) {
-    throw notStartedError(program!, cause);
-  }
+  const child = await startTests(command, options);
   const outputs = [child.stdout!, child.stderr!];
   const outputRead = Promise.all(outputs.map((output) => readLines(output, onLine)));
   await once(child, 'exit', { signal: stop }).catch(() => {});
-  await reaper[Symbol.asyncDispose]();
+  await options.sandbox.end(child.pid!);
   await Promise.race([outputRead, wait(outputWaitMs, undefined, { ref: false })]);
   for (const output of outputs) output.destroy();
   if (child.exitCode === 0) return undefined;
   return child.exitCode === null
     ? `was ended by ${child.signalCode}`
     : `failed with exit status ${child.exitCode}`;
+}
+
+async function startTests(
+  command: readonly string[],
+  options: TestCommandOptions,
+): Promise<ChildProcess> {
+  const { confinement, supervisor } = options.sandbox;
+  const environment = variablesOf(options);
+  requireProgram(command[0]!, environment['PATH'] ?? '/usr/bin:/bin', options.folder);
+  try {
+    const child = startUserProgram({
+      command,
+      environment,
+      workingFolder: options.folder,
+      confinement,
+      lifetime: { supervisor, name: testCommandName, hasDurableTag: true },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    await once(child, 'spawn');
+    return child;
+  } catch (cause) {
+    if (cause instanceof DspError) throw cause;
+    throw usageError(`the test command ${command[0]} cannot be started: ${messageOf(cause)}`);
+  }
 }
 
 function variablesOf({ recorder, environment }: TestCommandOptions): NodeJS.ProcessEnv {
@@ -119,39 +135,15 @@ function variablesOf({ recorder, environment }: TestCommandOptions): NodeJS.Proc
   return { ...variables, no_proxy: direct, NO_PROXY: direct };
 }
 
-function notStartedError(program: string, cause: unknown): DspError {
-  const { code } = cause as NodeJS.ErrnoException;
-  if (code === 'EACCES')
-    return usageError(`the test command ${program} is not executable`, undefined, cause);
-  if (code !== 'ENOENT')
-    return usageError(`the test command ${program} cannot be started: ${messageOf(cause)}`);
+function requireProgram(program: string, searched: string, folder: string): void {
+  const state = programState(program, searched, folder);
+  if (state === 'executable') return;
+  if (state === 'not-executable') throw usageError(`the test command ${program} is not executable`);
   const needsShell = /[\s=]/.test(program);
-  return usageError(
+  throw usageError(
     `the test command ${program} was not found`,
     needsShell ? "dsp runs it without a shell; for one, write sh -c 'COMMAND'" : undefined,
-    cause,
   );
-}
-
-/** Disposal ends the watched group, and waits for that. */
-async function startTestReaper(): Promise<AsyncDisposable & { watch(group: number): void }> {
-  const main = new URL(`./test-reaper-main${extname(import.meta.url)}`, import.meta.url);
-  const reaper = spawn(process.execPath, [fileURLToPath(main)], {
-    stdio: ['pipe', 'ignore', 'ignore'],
-    detached: true,
-  });
-  await once(reaper, 'spawn').catch((cause: unknown) => {
-    throw environmentError('the reaper of the test command could not be started', undefined, cause);
-  });
-  const exited = once(reaper, 'exit');
-  reaper.stdin.on('error', () => {});
-  return {
-    watch: (group) => void reaper.stdin.write(String(group)),
-    async [Symbol.asyncDispose]() {
-      reaper.stdin.end();
-      await exited;
-    },
-  };
 }
 
 /** Unlike `readline`, it bounds a line that never ends, such as a progress bar. */

@@ -1,5 +1,5 @@
 /**
- * The only place where a user's program is started on this host: nodes, init scripts, image builds,
+ * The only module that starts a user's program on this host: nodes, init scripts, image builds,
  * client programs, fault commands and the test command (ADR 3). Neither the confinement nor the
  * lifetime has a default, so a new kind of program cannot lack a guard by omission.
  * `test/user-programs.test.ts` lists the other files that may start a process.

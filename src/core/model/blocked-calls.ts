@@ -17,21 +17,30 @@ export const callsBlocked = 'calls-blocked';
 
 export function describeBlocked(calls: readonly BlockedCall[]): string {
   const nodes = listed(calls.map(({ node }) => node));
-  const targets = calls.map(
-    ({ host, port, isUdp }) =>
-      `${host}${port === undefined ? '' : `:${port}`}${isUdp ? ' (UDP)' : ''}`,
-  );
   const names = calls.map(({ host }) => host).filter((host) => !/^(localhost|[\d.]+)$/.test(host));
-  const tcp = calls
-    .filter(({ isUdp }) => !isUdp)
-    .map(({ host, port }) => `${host}:${port ?? 'PORT'}`);
   const mock =
     names.length > 0
       ? `add a mock as a role with aliases: ${literal(names)}`
       : "add a mock as a role and use the role's name";
-  const allow =
-    tcp.length > 0 ? `, or allow real calls with outside: ${literal(tcp)} in defineSystem` : '';
-  return `dsp blocked calls from ${nodes} to ${listed(targets)}, outside the cluster: ${mock}${allow}`;
+  const outside = outsideLineFor(calls);
+  const allow = outside ? `, or allow real calls with ${outside} in defineSystem` : '';
+  return `dsp blocked calls from ${nodes} to ${listTargets(calls)}, outside the cluster: ${mock}${allow}`;
+}
+
+export const listTargets = (targets: readonly BlockedTarget[]): string =>
+  listed(
+    targets.map(
+      ({ host, port, isUdp }) =>
+        `${host}${port === undefined ? '' : `:${port}`}${isUdp ? ' (UDP)' : ''}`,
+    ),
+  );
+
+/** The setting that allows these targets. Undefined if all are UDP, which cannot be allowed. */
+export function outsideLineFor(targets: readonly BlockedTarget[]): string | undefined {
+  const tcp = targets
+    .filter(({ isUdp }) => !isUdp)
+    .map(({ host, port }) => `${host}:${port ?? 'PORT'}`);
+  return tcp.length > 0 ? `outside: ${literal(tcp)}` : undefined;
 }
 
 const shownMax = 8;

@@ -26,7 +26,6 @@ import type { ForeignPath, StartGuard } from './start-guard.ts';
 import type { MessageCounts, MessageFaults } from './stdio.ts';
 import type { Surroundings } from './surroundings.ts';
 import type {
-  Address,
   ClientIdentity,
   NodeAddress,
   NodeAddresses,
@@ -247,7 +246,7 @@ export interface Nodes {
   /** Asks the node directly, without a link; undefined if it does not respond in time. */
   status(node: NodeId): Promise<NodeStatus | undefined>;
   /** Where the controller reaches the node, without a link. */
-  readonly address?: (node: NodeId) => Address;
+  readonly address?: (node: NodeId) => NodeAddress;
   /** Whether every node responds and the system's `settled` accepts their statuses. */
   areSettled(): Promise<boolean>;
   /** The leader of the newest generation that any status has reported; undefined if none has. */

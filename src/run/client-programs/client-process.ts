@@ -199,8 +199,8 @@ function spawnClient({ command, workingFolder, folder, supervisor }: ProcessSpec
   const log = openSync(logPath(folder), 'w');
   try {
     return startUserProgram({
- command,
- workingFolder,
+      command,
+      workingFolder,
       // Redirect temporary files to a folder of the run, because a killed `go run` cannot remove
       // its own.
       environment: { ...process.env, TMPDIR: supervisor.temporaryFolder },

@@ -9,14 +9,14 @@ import { HarWriter } from '../../traffic/har/write-har.ts';
 import { isReadMethod } from '../../traffic/kept-headers.ts';
 import { openRecorder, type TrafficRecorder } from '../../traffic/recorder.ts';
 import type { Skipped } from '../../traffic/skipping.ts';
-import { runTestCommand } from '../../traffic/test-command.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { usesDatabases } from '../phases/unused-databases.ts';
 import { beginRedaction } from '../recording/redaction.ts';
 import { incompleteNameOf, saveRecording } from './recording-file.ts';
 import { isStore } from './refusals.ts';
+import { runTests } from './run-tests.ts';
 import { type SystemOptions, serveSystem } from './serve-system.ts';
-import { recordedServiceOf, testEnvironmentOf } from './test-environment.ts';
+import { recordedServiceOf } from './test-environment.ts';
 
 export interface RecordTrafficOptions extends SystemOptions {
   readonly file: string;
@@ -122,20 +122,13 @@ async function recordAndSave(
 }
 
 function produceTraffic(
-  { cluster, resolved, signal }: ActiveRun,
+  run: ActiveRun,
   recorder: TrafficRecorder,
   { command, onOutput }: RecordTrafficOptions,
 ): Promise<void> {
-  if (command !== undefined) {
-    const environment = testEnvironmentOf(cluster, resolved.system);
-    return runTestCommand(command, {
-      recorder,
-      environment,
-      folder: process.cwd(),
-      signal,
-      onOutput,
-    });
-  }
+  const { signal } = run;
+  if (command !== undefined)
+    return runTests(run, command, { recorder, folder: process.cwd(), signal, onOutput });
   const ended = AbortSignal.any([signal, recorder.failed]);
   return new Promise((resolve) => {
     if (ended.aborted) resolve();

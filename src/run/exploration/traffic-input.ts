@@ -15,7 +15,7 @@ import type {
   TrafficInput,
   TrafficVisitor,
 } from '../../explore/traffic/input.ts';
-import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
+import { reapedFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import { type HarFile, openHar } from '../../traffic/har/read-har.ts';
 import { isReadMethod } from '../../traffic/kept-headers.ts';
@@ -27,10 +27,10 @@ import { ScriptJournal } from '../../traffic/script-journal.ts';
 import { requestWithSecrets, secretVariablesOf } from '../../traffic/script.ts';
 import { sendRequest } from '../../traffic/send.ts';
 import { describeSkipped, type Skipped, skipReasons } from '../../traffic/skipping.ts';
-import { runTestCommand } from '../../traffic/test-command.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { usesDatabases } from '../phases/unused-databases.ts';
-import { recordedServiceOf, testEnvironmentOf } from './test-environment.ts';
+import { runTests } from './run-tests.ts';
+import { recordedServiceOf } from './test-environment.ts';
 import { openTestsLog } from './tests-log.ts';
 import { type ChosenTraffic, chooseTraffic } from './traffic-choice.ts';
 
@@ -50,7 +50,7 @@ export class RunTraffic implements TrafficInput, Disposable {
   readonly #signal: AbortSignal;
   readonly #chosen: ChosenTraffic;
   readonly #har: HarFile | undefined;
-  readonly #folder = temporaryFolder();
+  readonly #folder = reapedFolder();
   #skipped: readonly Skipped[];
   #hasCheckedDatabases = false;
 
@@ -107,13 +107,11 @@ export class RunTraffic implements TrafficInput, Disposable {
         if (entry !== undefined) await this.#requireOwnDatabases(entry.request);
       },
     });
-    const environment = testEnvironmentOf(cluster, resolved.system);
     using log = openTestsLog(this.#run.runFolder);
     const output = { onOutput: log.add, outputFile: runFiles.testsLog };
     const stop = AbortSignal.any([signal, visitor.outOfTime]);
-    const tests = runTestCommand(command, {
+    const tests = runTests(this.#run, command, {
       recorder,
-      environment,
       folder,
       signal: stop,
       ...output,

@@ -34,6 +34,8 @@ export interface RunContext {
   readonly originNs: number;
   /** Appends an entry to the history. */
   readonly record: (entry: Entry) => void;
+  /** Writes a line to the terminal and to the run's log. */
+  readonly warn?: ((line: string) => void) | undefined;
   /** Ends the load; only healing follows. */
   readonly signal: AbortSignal;
   /** Ends everything immediately. */

@@ -180,7 +180,11 @@ describe.runIf(canRun)('a C program with a skewed clock', { timeout: 30_000 }, (
     const places = { dataFolder: folder.path, folder: folder.path };
     const address = { host: '127.0.0.1', port: 1, others: {} };
     const command = { node, file: dates, arguments: [], environment: {}, address, ...places };
-    const started = startNodeProcess({ ...command, confinement: unconfined.demoNode }, supervisor, clocks.launcher);
+    const started = startNodeProcess(
+      { ...command, confinement: unconfined.demoNode },
+      supervisor,
+      clocks.launcher,
+    );
     clocks.started(node, started.pid);
     await clocks.check();
     const tracer = Number(clocks.launcher[1]);

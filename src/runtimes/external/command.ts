@@ -73,7 +73,9 @@ function execute(
       resolve(hasTimedOut ? `did not finish within ${timeoutMs / 1000} s` : failure);
     };
     child.on('error', (error: NodeJS.ErrnoException) =>
-      end(`cannot run: ${error.code === 'ENOENT' ? `${command[0]} was not found` : messageOf(error)}`),
+      end(
+        `cannot run: ${error.code === 'ENOENT' ? `${command[0]} was not found` : messageOf(error)}`,
+      ),
     );
     child.on('exit', (code, signal) =>
       end(code === 0 ? undefined : `failed with ${signal ?? `exit code ${code}`}`),

@@ -133,6 +133,5 @@ async function allSettled(steps: readonly Promise<void>[], failed: AbortSignal):
  */
 function undoAtExit(entries: readonly Entry[]): void {
   for (const { undoneBy, timeoutMs } of entries.map(({ fault }) => fault))
-    if (typeof undoneBy !== 'string')
-runCommandAtExit(undoneBy, timeoutMs);
+    if (typeof undoneBy !== 'string') runCommandAtExit(undoneBy, timeoutMs);
 }

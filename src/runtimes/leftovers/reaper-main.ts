@@ -1,5 +1,5 @@
 /**
- * The entry point of a helper process that removes the folder of database snapshots, its argument,
+ * The entry point of a helper process that removes a temporary folder, its argument,
  * when dsp has died. It detects that by the end of its standard input, and ignores the signals that
  * may kill dsp.
  */

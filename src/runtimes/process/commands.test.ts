@@ -65,10 +65,8 @@ describe('the command of a server', () => {
   withHostsFiles("is its own, with the node's name, under the node's hosts file", () => {
     const started = of();
     const own = [process.execPath, '--name', 'n1', '--listen', '127.128.0.1'];
-    expect(started.arguments.slice(-own.length - 1)).toEqual([
-      join(nodeFolder(folder, n1), 'hosts'),
-      ...own,
-    ]);
+    expect([started.file, ...started.arguments]).toEqual(own);
+    expect(started.confinement.mounts.at(-1)).toBe(join(nodeFolder(folder, n1), 'hosts'));
     expect(started).toMatchObject({
       node: n1,
       folder: nodeFolder(folder, n1),

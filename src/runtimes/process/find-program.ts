@@ -1,7 +1,6 @@
 /** Checks that a server's program exists before starting it. */
-import { accessSync, constants, existsSync, statSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
+import { programState } from '../../core/host/program-state.ts';
 
 /** Throws an environment error if a shell would not find the program. */
 export function refuseMissingProgram(
@@ -9,26 +8,14 @@ export function refuseMissingProgram(
   searched = process.env['PATH'] ?? '',
   workingFolder = '.',
 ): void {
+  const state = programState(program, searched, workingFolder);
+  if (state === 'executable') return;
   if (program.includes('/')) {
-    if (isProgram(resolve(workingFolder, program))) return;
-    const reason = existsSync(resolve(workingFolder, program))
-      ? 'not an executable file'
-      : 'no such program';
+    const reason = state === 'missing' ? 'no such program' : 'not an executable file';
     throw environmentError(`${program}: ${reason}`, 'check `command[0]`');
   }
-  const folders = searched.split(delimiter);
-  if (folders.some((folder) => isProgram(join(folder, program)))) return;
   throw environmentError(
     `${program}: not found: is it installed and on PATH?`,
     `PATH is ${searched || 'empty'}`,
   );
-}
-
-function isProgram(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
 }

@@ -124,7 +124,11 @@ export function startNodeProcess(
 
 const lastOutputMsMax = 1000;
 
-function spawnNode(command: NodeCommand, supervisor: Supervisor, launcher: readonly string[]): ChildProcess {
+function spawnNode(
+  command: NodeCommand,
+  supervisor: Supervisor,
+  launcher: readonly string[],
+): ChildProcess {
   const { node, folder } = command;
   mkdirSync(command.dataFolder, { recursive: true });
   const output = openSync(join(folder, 'stdout.log'), 'a');

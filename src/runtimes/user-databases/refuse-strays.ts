@@ -11,7 +11,7 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Launched } from '../launch-spec.ts';
 import { type RoleStray, straysOf } from './role-settings.ts';
-import { describeStray, howToAllow } from './stray-addresses.ts';
+import { describeStray, howToAllow, type StrayAddress } from './stray-addresses.ts';
 
 /**
  * Whether the system brings its own database. A system that is only a custom database, such as an
@@ -91,17 +91,28 @@ function howToFix(system: System, strays: readonly Found[]): string {
 
 const key = (name: string): string => (/^[a-z_]\w*$/i.test(name) ? name : `'${name}'`);
 
-/** An expression for the matching role's address, without a password; `''` if no role matches. */
-function replacement({ roles }: System, { value, defaultPort, address }: Found): string {
+/** The role that the stray address should probably name. */
+export function databaseRoleFor(
+  { roles }: System,
+  { defaultPort, address }: StrayAddress,
+): string | undefined {
   // Choose the database role with the stray's port. `defaultPort` is the default port of its
   // product, or 0 if that is unknown, in which case PostgreSQL, MySQL or any database is taken.
   const wanted = defaultPort || ('port' in address && address.port);
   const databases = Object.keys(roles).filter((name) => isDatabase(roles[name]!));
   const databaseWithPort = (...ports: readonly unknown[]): string | undefined =>
     databases.find((name) => ports.includes(roles[name]!.ports!.client));
-  const host =
+  return (
     databaseWithPort(wanted) ??
-    (defaultPort === 0 ? (databaseWithPort(5432, 3306) ?? databases[0]) : undefined);
+    (defaultPort === 0 ? (databaseWithPort(5432, 3306) ?? databases[0]) : undefined)
+  );
+}
+
+/** An expression for the matching role's address, without a password; `''` if no role matches. */
+function replacement(system: System, stray: Found): string {
+  const { roles } = system;
+  const { value } = stray;
+  const host = databaseRoleFor(system, stray);
   if (host === undefined) return "''";
   const port = roles[host]!.ports!.client;
   // The suggestion has the form of the value. First, a plain host, with or without a port.

@@ -24,19 +24,26 @@ export interface StrayAddress extends DatabaseAddress {
   readonly source: string;
 }
 
-/** `others` are further variables that may complete an address, such as a separate port. */
+/**
+ * `others` are further variables that may complete an address, such as a separate port. `meansRole`
+ * is false for a role's name that leads to another server.
+ */
 export function strayAddresses(
   spec: Guarded,
   { name: source, variables }: VariableSource,
   others: Variables = {},
+  meansRole: (name: string) => boolean = () => true,
 ): StrayAddress[] {
   const all = { ...variables, ...others };
   const names = new Set(
     spec.topology.nodes.flatMap((node) => hostNamesOf(spec, node)).map((n) => n.toLowerCase()),
   );
+  // A name below `invalid` never resolves (RFC 6761), and so serves to disable a setting.
+  const isSafe = (host: string): boolean =>
+    (names.has(host) && meansRole(host)) || host.endsWith('.invalid');
   return Object.entries(variables).flatMap(([variable, value = '']) =>
     databaseAddresses(variable, value, all)
-      .filter(({ address }) => !('host' in address && names.has(address.host)))
+      .filter(({ address }) => !('host' in address && isSafe(address.host)))
       .filter(({ address }) => !isAllowed(spec, address))
       .map(({ address, defaultPort }) => ({
         address,

@@ -52,11 +52,12 @@ export function attachGuard(
   stdin.on('error', () => {});
   const send = (message: ToGuard): void => void stdin.write(`${JSON.stringify(message)}\n`);
   const tunnel = new Tunnel(send);
-  const open = (id: number, { target }: EgressRoute): void => {
+  const open = (id: number, { target, isInRun }: EgressRoute): void => {
     const onFailure = ({ code }: NodeJS.ErrnoException): void =>
       warn(`${formatOutside(target)} is in outside, but this host cannot connect to it: ${code}`);
     const socket = connect(target, () => socket.off('error', onFailure));
-    tunnel.join(id, socket.once('error', onFailure));
+    if (!isInRun) socket.once('error', onFailure);
+    tunnel.join(id, socket);
   };
   // The callers that wait for a report, in the order of their requests.
   const waiting: ((targets: readonly BlockedTarget[]) => void)[] = [];

@@ -24,14 +24,21 @@ export interface EgressPolicy extends Boundary {
   readonly ownPorts: readonly number[];
 }
 
-/** Connections to `address` at the target's port are forwarded to `target` from this host. */
+/** Connections to `address` and `port` are forwarded to `target` from this host. */
 export interface EgressRoute {
   readonly address: string;
+  /** Defaults to the target's. */
+  readonly port?: number;
   readonly target: Address;
+  /** The target is part of the run, and not an entry of `outside`. */
+  readonly isInRun?: boolean;
 }
 
 const dockerHost = 'host.docker.internal';
 const localhost = new Set(['localhost', '127.0.0.1', '::1']);
+
+/** Whether this host of an entry of `outside` means the developer's machine. */
+export const isThisHost = (host: string): boolean => localhost.has(host) || host === dockerHost;
 
 export const isLoopback = (address: string): boolean =>
   address === '::1' || address.startsWith('127.');

@@ -67,5 +67,5 @@ export function egressRules(
 `;
 }
 
-const redirectRule = ({ address, target, listenPort }: Redirect): string =>
-  `${address.includes(':') ? 'ip6' : 'ip'} daddr ${address} tcp dport ${target.port} redirect to :${listenPort}`;
+const redirectRule = ({ address, port, target, listenPort }: Redirect): string =>
+  `${address.includes(':') ? 'ip6' : 'ip'} daddr ${address} tcp dport ${port ?? target.port} redirect to :${listenPort}`;

@@ -1,0 +1,70 @@
+/**
+ * A user's program is started by `startUserProgram`, which has the guards and the reaper (ADR 3).
+ * Any other file that can start a process must be listed here, with what it starts.
+ */
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+
+const starters: Readonly<Record<string, string>> = {
+  'cli/commands/open': "the desktop's opener",
+  'cli/doctor/programs': 'installed tools, for their versions',
+  'cli/recording-summary': 'git',
+  'core/host/other-user': 'unshare, setpriv',
+  'core/host/user-program': "users' programs",
+  'judge/child': "dsp's judge",
+  'network/links/serve': 'Toxiproxy',
+  'network/links/server-program': 'Toxiproxy',
+  'runtimes/clocks/start-tracer': "dsp's tracer",
+  'runtimes/clocks/try': 'a trial of the tracer',
+  'runtimes/disks/served/disk-process': "dsp's file system",
+  'runtimes/disks/served/disks-of-servers': 'find',
+  'runtimes/disks/served/mount': 'mount',
+  'runtimes/disks/served/no-disks': 'a trial of the file system',
+  'runtimes/disks/served/page-holder': "dsp's holder of cached pages",
+  'runtimes/files/stores': 'the keeper of a mount namespace',
+  'runtimes/leftovers/host-interface': 'ip',
+  'runtimes/leftovers/kernel': 'sysctl',
+  'runtimes/leftovers/lock': 'mkfifo',
+  'runtimes/network/egress/guard-main': 'ip, nft',
+  'runtimes/network/namespaces/available': 'a trial of namespaces',
+  'runtimes/network/namespaces/host-routes': 'ip',
+  'runtimes/network/namespaces/namespaces': 'the keepers of namespaces, ip, nft',
+  'runtimes/network/namespaces/prober': "dsp's prober",
+  'runtimes/network/namespaces/spawn-guard': "dsp's guard",
+  'runtimes/network/rootless/relay': "dsp's gateway",
+  'runtimes/network/start-relay': "dsp's relay",
+  'runtimes/process/hosts-file': 'a trial of namespaces',
+  'runtimes/process/node-process': 'mkfifo',
+  'runtimes/process/snapshots': 'cp',
+  'runtimes/reaper': "dsp's reaper",
+  'runtimes/supervisor/process-table': 'ps',
+  'runtimes/supervisor/tags': 'a trial of prlimit',
+  'runtimes/test-sandbox/available': 'a trial of namespaces',
+  'runtimes/test-sandbox/variables': 'a name look-up',
+  'runtimes/user-databases/init-scripts': 'a trial of namespaces',
+  'simulator/stepping/build': 'the C compiler',
+};
+
+const canStartProcesses = (code: string): boolean =>
+  /(from |\(\s*)'((node:)?child_process|execa)'/.test(code.replaceAll(/^import type [^;]*;/gm, ''));
+
+test('only the listed files can start a process', () => {
+  const found = globSync('{src,nodes,workloads,checkers,nemeses}/**/*.{ts,cjs}', { cwd: root })
+    .filter((path) => !/\.(test|fixture)\.ts$/.test(path))
+    .filter((path) => canStartProcesses(readFileSync(join(root, path), 'utf8')));
+  const listed = Object.keys(starters).map((name) => `src/${name}.ts`);
+  expect(found.toSorted()).toEqual(listed.toSorted());
+});
+
+test.each([
+  ["import { spawn } from 'node:child_process';", true],
+  ["const { execa } = await import('execa');", true],
+  ["process.getBuiltinModule('child_process')", true],
+  ["import type { ChildProcess } from 'node:child_process';", false],
+])('%s can start a process: %s', (code, expected) => {
+  expect(canStartProcesses(code)).toBe(expected);
+});
