@@ -23,7 +23,7 @@ import { ServiceRestarts } from './service-restarts.ts';
 import type { RequestSource, SourceHost, TrialResults } from './request-source.ts';
 import { Rounds } from './rounds.ts';
 import { Unexplorable } from './seams.ts';
-import { type PlannedSubject, selectSubjects } from './subjects.ts';
+import { type PlannedSubject, selectSubjects, withSubstitutes } from './subjects.ts';
 import { Suspicions } from './suspicions.ts';
 import { TimeBudget } from './time-budget.ts';
 import { TimerWatch } from './timers.ts';
@@ -243,11 +243,34 @@ class Explorer {
   /** Stops for a new plan if slow work shows itself, because the trials have not waited for it. */
   async #runSubjects(shared: SharedExploration): Promise<'done' | 'replan'> {
     const needsNewPlan = () => this.#needsNewPlan(shared.schema);
-    this.#rounds = new Rounds(shared, this.#queues);
-    if ((await this.#rounds.run(needsNewPlan)) === 'replan') return 'replan';
+    let queues = this.#queues;
+    do {
+      this.#rounds = new Rounds(shared, queues);
+      if ((await this.#rounds.run(needsNewPlan)) === 'replan') return 'replan';
+      queues = await this.#planSubstitutes(queues, shared.schema);
+    } while (queues.length > 0);
     if (this.#hasWritten && !this.#budget.isSpent)
       await this.#timers.completeLookout(this.#source.surveyed, this.#budget.leftMs);
     return (await needsNewPlan()) ? 'replan' : 'done';
+  }
+
+  /** Returns new queues for the excused ones of `finished`, where the source has a choice. */
+  async #planSubstitutes(
+    finished: readonly TrialQueue[],
+    schema: DatabaseSchema,
+  ): Promise<TrialQueue[]> {
+    const { settings, killable } = this.#context;
+    // The regression test of a finding needs the requests that have shown it.
+    const inconclusive = finished
+      .filter((queue) => this.#excused.has(queue.subject.id) && !this.#suspicions.concerns(queue))
+      .map(({ subject }) => subject.id);
+    const substitutes = (await this.#source.findSubstitutes?.(inconclusive)) ?? [];
+    const ids = new Set(substitutes.map(({ id }) => id));
+    for (const id of ids) this.#excused.delete(id);
+    const queues = substitutes.map((each) => new TrialQueue(each, schema, settings, killable));
+    this.#subjects = withSubstitutes(this.#subjects, substitutes);
+    this.#queues = [...this.#queues.filter(({ subject }) => !ids.has(subject.id)), ...queues];
+    return queues;
   }
 
   /** An `Unexplorable` ends only its subject. Any other error ends the exploration. */

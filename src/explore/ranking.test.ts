@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Disturbance, Observation, RowChange } from '../core/model/explore.ts';
 import type { SurveyedRequest } from './survey.ts';
-import { TrialQueue } from './trial-queue.ts';
+import { leaderOf, TrialQueue } from './trial-queue.ts';
 
 const shape = { key: ['id'], times: [], generated: [], references: {} };
 const schema = {
@@ -94,4 +94,19 @@ test('a request with one commit loses its reply, and not that of its session', (
 test('a request with two commits fails between them, without a kill', () => {
   const request = requestOf([changed('users', 'name'), changed('orders', 'paid')], rename, order);
   expect(firstTrialOf(request)).toEqual({ kind: 'cut', statement: order });
+});
+
+test('a first pass stops each of two handlers that write back, and no other', () => {
+  const save = 'UPDATE users SET name = 1, age = 1';
+  const leadersWith = (update: string): number[] => {
+    const requests = [
+      requestOf([changed('users', 'age')], read, save),
+      { ...requestOf([changed('users', 'name')], read, update), action: 'b' },
+    ];
+    const subject = { id: '', requests, isDuplicate: false };
+    const queue = new TrialQueue(subject, schema, { preemptions: 1, depth: 'first' });
+    return queue.dueIn('rest').map(leaderOf);
+  };
+  expect(leadersWith(save)).toEqual([0, 1]);
+  expect(leadersWith(rename)).toEqual([0]);
 });

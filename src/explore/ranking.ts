@@ -1,6 +1,6 @@
 /**
  * Orders the trials of a subject by how likely they are to find a bug. With `--depth first` only
- * the first one runs, so this looks at what the undisturbed requests read, lock and change. The
+ * the likeliest run, so this looks at what the undisturbed requests read, lock and change. The
  * order has no influence on how a trial is judged.
  */
 import { bareName } from '../../checkers/explore/names.ts';
@@ -8,6 +8,7 @@ import type { Disturbance, Observation, RowChange, Statement } from '../core/mod
 import { isServiceCall, isSql } from '../core/protocols/registry.ts';
 import { mayCommit, type PlannedTrial, trialRanks } from './disturbances.ts';
 import { changedNames, type DatabaseSchema, statementAccess } from './footprint.ts';
+import type { PlannedSubject } from './subjects.ts';
 import { isTrailing } from './trailing.ts';
 
 /** What a request sends and changes when it is alone. */
@@ -46,6 +47,30 @@ export function inOrderOfRank(trials: readonly PlannedTrial[]): PlannedTrial[] {
   const sorted = trials.toSorted((a, b) => a.rank - b.rank || (b.score ?? 0) - (a.score ?? 0));
   const cheap = sorted.find(({ disturbance }) => disturbance.kind !== 'kill');
   return cheap ? [cheap, ...sorted.filter((each) => each !== cheap)] : sorted;
+}
+
+/**
+ * The trials that a first pass runs even if another one ranks higher, because each tests different
+ * code: a write-back by either handler of a pair, and a failure of each shared write.
+ */
+export function requiredTrialsOf(
+  ranked: readonly PlannedTrial[],
+  { requests, sharedWrites = [] }: PlannedSubject,
+): PlannedTrial[] {
+  const hasTwoHandlers = new Set(requests.map(({ action }) => action)).size === 2;
+  const writeBacks = (hasTwoHandlers ? [0, 1] : []).map((actor) =>
+    ranked.find(
+      ({ disturbance, score }) =>
+        disturbance.kind === 'race' &&
+        disturbance.first === actor &&
+        score === raceScores.writeBack,
+    ),
+  );
+  const failureAt = (id: string, kind: Disturbance['kind']): PlannedTrial | undefined =>
+    ranked.find(({ disturbance }) => disturbance.kind === kind && targetIdOf(disturbance) === id);
+  // An error leaves the connection open, so the handler can go on as if nothing had happened.
+  const failures = sharedWrites.map((id) => failureAt(id, 'error') ?? failureAt(id, 'cut'));
+  return [...writeBacks, ...failures].filter((trial) => trial !== undefined);
 }
 
 /** Tables by their bare name, and servers as `@node`. */

@@ -76,6 +76,8 @@ export interface RequestSource {
   traceDelayedWrites(writes: readonly ServiceTimer[]): Promise<boolean>;
   /** Whether a subject with this type of `Unexplorable` is only listed as not tested. */
   excuses(type: Unexplorable['type']): boolean;
+  /** Other requests to try instead of these excused subjects, under the same ids or new ones. */
+  findSubstitutes?(inconclusive: readonly string[]): Promise<PlannedSubject[]>;
   /** Marks what only the end of the trials shows to be inconclusive. */
   conclude(results: TrialResults): void;
   /** Says what the source has not tested. It is also called after an interruption. */

@@ -52,7 +52,9 @@ export class Rounds {
   }
 
   async #runRounds(needsNewPlan: () => Promise<boolean>): Promise<'done' | 'replan'> {
-    const { budget } = this.#shared;
+    const { budget, context } = this.#shared;
+    // A first pass has too few trials to collect a subject's references twice.
+    const isFirstPass = context.settings.depth === 'first';
     // Each round collects the references again. Only a time limit makes a third one worth that.
     const rounds: Round[] =
       budget.leftMs === Infinity ? ['first', 'rest'] : ['first', 'likely', 'rest'];
@@ -63,8 +65,8 @@ export class Rounds {
       for (const queue of queues) {
         if (await needsNewPlan()) return 'replan';
         if (budget.isSpent) return 'done';
-        // No other subject is waiting for its turn.
-        await this.#runSubject(queue, this.#unfinished.size === 1 ? 'rest' : round);
+        const isLastSubject = this.#unfinished.size === 1;
+        await this.#runSubject(queue, isFirstPass || isLastSubject ? 'rest' : round);
       }
       if (this.#trialsLeft > fewTrials) await this.#confirm();
     }

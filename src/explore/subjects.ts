@@ -14,6 +14,8 @@ export interface PlannedSubject {
   readonly requests: readonly SurveyedRequest[];
   /** The second request is a copy of the first, as when a client retries: `buy+duplicate`. */
   readonly isDuplicate: boolean;
+  /** The ids of statements that even a first pass fails here, for all subjects that send them. */
+  readonly sharedWrites?: readonly string[];
 }
 
 const duplicate = 'duplicate';
@@ -93,6 +95,14 @@ export function selectSubjects(
     .filter((subject) => only?.some((pattern) => matches(pattern, subject)) ?? true)
     .filter(({ id }) => shard === undefined || shardOf(id, shard.count) === shard.index);
 }
+
+/** A substitute replaces the subject with its id, or else comes last. */
+export const withSubstitutes = (
+  subjects: readonly PlannedSubject[],
+  substitutes: readonly PlannedSubject[],
+): PlannedSubject[] => [
+  ...new Map([...subjects, ...substitutes].map((each) => [each.id, each])).values(),
+];
 
 /** Whether a pattern of `--only`, such as `checkout.3+buy`, mentions the action. */
 export const namesAction = (pattern: string, action: string): boolean =>

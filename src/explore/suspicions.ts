@@ -31,6 +31,7 @@ export class Suspicions {
   #all: Suspicion[] = [];
   /** By key, how often a confirmation has failed. */
   readonly #failures = new Map<string, number>();
+  readonly #suspectedQueues = new Set<TrialQueue>();
   readonly #onFinding: ExploreContext['onFinding'];
 
   constructor(onFinding: ExploreContext['onFinding']) {
@@ -61,7 +62,13 @@ export class Suspicions {
     return !this.reported.has(key) && (this.#failures.get(key) ?? 0) < failuresMax;
   }
 
+  /** Whether a trial of this queue has ever raised a suspicion. */
+  concerns(queue: TrialQueue): boolean {
+    return this.#suspectedQueues.has(queue);
+  }
+
   add(suspicion: Suspicion): void {
+    if (suspicion.differences.length > 0) this.#suspectedQueues.add(suspicion.queue);
     const differences = suspicion.differences.filter((each) => this.isOpen(each));
     if (differences.length > 0) this.#all.push({ ...suspicion, differences });
   }

@@ -33,7 +33,7 @@ import {
 import { type DatabaseSchema, type Footprint, footprintOf } from './footprint.ts';
 import { interventionsOf, jobRacesOf } from './job-trials.ts';
 import { leaseRacesOf } from './leases.ts';
-import { inOrderOfRank, rankFailures, rankRaces } from './ranking.ts';
+import { inOrderOfRank, rankFailures, rankRaces, requiredTrialsOf } from './ranking.ts';
 import { reduceFailures, reduceRaces, switchesBehindLock } from './reduction.ts';
 import type { PlannedSubject } from './subjects.ts';
 
@@ -75,6 +75,8 @@ export class TrialQueue {
   /** The ids of the statements that finished failure trials have targeted. */
   readonly #failedStatements = new Set<string>();
   #remaining: PlannedTrial[] = [];
+  /** What `--depth first` runs besides the likeliest trial. */
+  #required: ReadonlySet<PlannedTrial> = new Set();
   /** By actor, the tables and servers that the request reads and writes. */
   #footprints: Footprint[] = [];
   /** By actor, what the request sends when it is alone. */
@@ -95,8 +97,13 @@ export class TrialQueue {
 
   /** How many of the remaining trials the depth allows. */
   get dueCount(): number {
-    const allowed = this.#settings.depth === 'first' ? 1 - this.#done.size : Infinity;
-    return Math.min(this.#remaining.length, allowed);
+    return this.#settings.depth === 'first' ? this.#firstPass.length : this.#remaining.length;
+  }
+
+  get #firstPass(): PlannedTrial[] {
+    return this.#remaining.filter(
+      (trial, index) => this.#required.has(trial) || (index === 0 && this.#done.size === 0),
+    );
   }
 
   get isEmpty(): boolean {
@@ -141,6 +148,10 @@ export class TrialQueue {
       },
     );
     this.#remaining = inOrderOfRank(open);
+    if (this.#settings.depth === 'first') {
+      this.#required = new Set(requiredTrialsOf(inOrderOfRank(trials), this.subject));
+      this.#remaining = [...new Set([...this.#firstPass, ...this.#remaining])];
+    }
     this.#removeCovered();
   }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { fieldEditsOf } from './field-edits.ts';
+import { fieldEditsOf, sentNamesOf } from './field-edits.ts';
+import type { JsonObject } from './json-body.ts';
 import { headerOf } from './messages.ts';
 import { movedEditsOf } from './moved-edits.ts';
 import { bodyText, httpRequest } from './requests.fixture.ts';
@@ -18,7 +19,7 @@ describe('edits of one field', () => {
       bodyText(request),
     );
 
-  test('prefer free text, leave names for last, and never touch ids, secrets or times', () => {
+  test('prefer free text, leave names for last, and never touch keys, secrets or times', () => {
     expect(bodiesOf({ title: 'New' })).toEqual([
       '{"bio":"x"}',
       '{"is_public":false}',
@@ -56,6 +57,50 @@ describe('edits of one field', () => {
       '_method=patch&csrf_token=t&user%5Btitle%5D=New',
     ]);
   });
+});
+
+describe('edits of numbers, statuses and ids', () => {
+  const row = { id: 4, price: '10.50', status: 'open', assignee_id: 7, lock_version: 2 };
+  const bodiesOf = (body: unknown, siblings: JsonObject[] = []): string[] =>
+    fieldEditsOf(httpRequest('POST /edit', body), { shown: {}, row, key: ['id'], siblings }).map(
+      ({ request }) => bodyText(request),
+    );
+
+  test('split a request that changes several', () => {
+    expect(bodiesOf({ price: 12, status: 'closed', assigneeId: null })).toEqual([
+      '{"price":12}',
+      '{"status":"closed"}',
+      '{"assigneeId":null}',
+    ]);
+  });
+
+  test('make up a number, but take a status or an id only from another row', () => {
+    const unchanged = { price: 10.5, status: 'open', assigneeId: '7' };
+    expect(bodiesOf(unchanged)).toEqual(['{"price":11.5}']);
+    expect(bodiesOf(unchanged, [row, { status: 'done', assignee_id: 9 }])).toEqual([
+      '{"price":11.5}',
+      '{"status":"done"}',
+      '{"assigneeId":"9"}',
+    ]);
+  });
+
+  test("keep the object's id and its optimistic lock, also in a batch", () => {
+    expect(bodiesOf({ input: [{ ticketId: 4, lockVersion: 2, price: 12 }] })).toEqual([
+      '{"input":[{"ticketId":4,"lockVersion":2,"price":12}]}',
+    ]);
+  });
+
+  test('split a form', () => {
+    const form = new URLSearchParams({ price: '12', assignee_id: '8', lock_version: '2' });
+    expect(bodiesOf(form)).toEqual(['lock_version=2&price=12', 'lock_version=2&assignee_id=8']);
+  });
+});
+
+test.each([
+  [{ note: { isDone: false, title: 'body' } }, ['note', 'isdone', 'title']],
+  [new URLSearchParams({ 'note[is_done]': '', title: 'body' }), ['isdone', 'title']],
+])('the names of sent fields include flags and empty values: %#', (body, names) => {
+  expect([...sentNamesOf(httpRequest('PUT /notes/1', body))]).toEqual(names);
 });
 
 describe('moved edits', () => {

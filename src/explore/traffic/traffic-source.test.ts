@@ -42,7 +42,7 @@ function onlyOnce(): Route {
 
 /**
  * Explores a login, and then `POST /wallets/N/ROUTE` for each `N/ROUTE`. The service keeps its
- * sessions in memory.
+ * sessions in memory. A path that ends with `/409` was refused in the recording.
  */
 function exploreTraffic(
   routes: Record<string, Route>,
@@ -68,8 +68,10 @@ function exploreTraffic(
   const recording: [TrafficRequest, TrafficResponse][] = [
     [httpRequest('POST /login', { password }), loggedIn('oldToken1')],
     ...paths.map((path): [TrafficRequest, TrafficResponse] => [
-      httpRequest(`POST /wallets/${path}`, undefined, { 'x-token': 'oldToken1' }),
-      httpResponse(200),
+      httpRequest(`POST /wallets/${path.replace('/409', '')}`, undefined, {
+        'x-token': 'oldToken1',
+      }),
+      httpResponse(path.endsWith('/409') ? 409 : 200),
     ]),
   ];
   const input: TrafficInput = {
@@ -190,5 +192,76 @@ describe('traffic that ends early', () => {
   test('traffic that takes most of the time limit is not cut if the rest suffices', async () => {
     const result = await exploreTraffic({ deposit: addInDatabase(10) }, deposits(42), slow);
     expect(result.verdict).toBe('valid');
+  });
+});
+
+describe('a first pass over recorded traffic', () => {
+  const first = { depth: 'first' } as const;
+  const deposit = addInDatabase(10);
+  const inTransaction =
+    (route: Route, lockedWallet?: number): Route =>
+    async (query, wallet) => {
+      await query('BEGIN');
+      await query(`SELECT balance FROM wallets WHERE id = ${lockedWallet ?? wallet} FOR UPDATE`);
+      const status = await route(query, wallet);
+      await query('COMMIT');
+      return status;
+    };
+
+  test.each([
+    ['invalid (safety)', readThenAdd(0)],
+    ['valid', inTransaction(readThenAdd(0))],
+  ])('races a handler that saves a row without changing it: %s', async (verdict, sync) => {
+    const result = await exploreTraffic({ sync, deposit }, ['1/sync', '2/deposit'], first);
+    expect(result.verdict).toBe(verdict);
+    expect(statusesOf(result)).toContain('tested POST /wallets/*/sync');
+  });
+
+  /** Only one of the wallets 1 and 2 may be opened. */
+  const openOne: Route = async (query, wallet) => {
+    if ((await query(`SELECT balance FROM wallets WHERE id = ${3 - wallet}`)) > 0) return 409;
+    return void (await query(`UPDATE wallets SET balance = 1 WHERE id = ${wallet}`));
+  };
+
+  test.each([
+    ['invalid (safety)', openOne],
+    ['valid', inTransaction(openOne, 9)],
+  ])('races a refused request with the write before it: %s', async (verdict, open) => {
+    const only = ['POST /wallets/*/open+POST /wallets/*/open [refused]'];
+    for (const settings of [first, { only }]) {
+      const result = await exploreTraffic({ open }, ['1/open', '2/open/409'], settings);
+      expect(result.verdict).toBe(verdict);
+      expect(result.ended.coverage.map(({ subject }) => subject)).toContain(only[0]);
+    }
+  });
+
+  test.each([
+    ['invalid (safety)', readThenAdd(1)],
+    ['valid', inTransaction(readThenAdd(1))],
+  ])('tries another pair after an inconclusive one: %s', async (verdict, route) => {
+    // The first pair moves the bonus to wallet 1, where it works only for its probe.
+    const once = onlyOnce();
+    const bonus: Route = (query, wallet) => (wallet === 1 ? once : route)(query, wallet);
+    const only = ['POST /wallets/*/bonus+POST /wallets/*/deposit'];
+    const result = await exploreTraffic({ deposit, bonus }, ['1/deposit', '2/bonus'], {
+      ...first,
+      only,
+    });
+    expect(result.verdict).toBe(verdict);
+    expect(result.ended.coverage).toMatchObject([{ subject: only[0], tried: 1 }]);
+  });
+
+  test.each([
+    ['invalid (safety)', 200],
+    ['valid', 500],
+  ])('fails a write that many endpoints share, once: %s', async (verdict, statusAfterError) => {
+    const add = inTransaction((query, wallet) =>
+      deposit(query, wallet).catch(() => statusAfterError),
+    );
+    const routes = { tip: add, gift: add, refund: add };
+    const result = await exploreTraffic(routes, ['1/tip', '2/gift', '3/refund'], first);
+    expect(result.verdict).toBe(verdict);
+    const failures = result.ended.coverage.filter(({ kind }) => kind === 'failures');
+    expect(failures.map(({ tried }) => tried)).toEqual([2, 1, 1]);
   });
 });

@@ -20,13 +20,15 @@ import type {
   TrialResults,
 } from '../request-source.ts';
 import { Unexplorable } from '../seams.ts';
-import type { PlannedSubject } from '../subjects.ts';
+import { type PlannedSubject, withSubstitutes } from '../subjects.ts';
 import type { SurveyedRequest } from '../survey.ts';
 import { effectOf, type WalkedStep } from './candidates.ts';
 import { trafficCoverageOf } from './endpoint-coverage.ts';
 import { hasComparedEffect, surveySteps } from './endpoint-survey.ts';
 import type { TrafficInput } from './input.ts';
+import { PairPlan } from './pair-plan.ts';
 import { PairFinder } from './pairs.ts';
+import { isDataColumn } from './row-writes.ts';
 import { SlowWork } from './slow-work.ts';
 import { TrafficPreparer } from './traffic-preparer.ts';
 import { planTrafficSubjects } from './traffic-subjects.ts';
@@ -55,7 +57,7 @@ export class TrafficSource implements RequestSource {
   #ignore: string[] = [];
   #delayingEndpoints: readonly string[] | undefined;
   #subjects: readonly PlannedSubject[] = [];
-  #omittedPairs = 0;
+  #pairs: PairPlan | undefined;
   #isSurveyOver = (): boolean => false;
 
   constructor(context: ExploreContext, host: SourceHost, input: TrafficInput) {
@@ -98,18 +100,24 @@ export class TrafficSource implements RequestSource {
         this.#host.markInconclusive(request.id, type, why);
     }
 
-    const finder = new PairFinder(this.preparer, schema);
-    const planned = await planTrafficSubjects(
+    const finder = new PairFinder(this.preparer, candidates, schema);
+    this.#pairs = new PairPlan(settings, this.#walk.planningHost());
+    this.#subjects = await planTrafficSubjects(
       this.surveyed,
       candidates,
       finder,
-      settings,
-      this.#walk.planningHost(),
+      this.#pairs,
+      settings.only,
     );
-    this.#subjects = planned.subjects;
-    this.#omittedPairs = planned.omittedPairs;
     this.#journalPlan();
-    return { subjects: planned.subjects, readers: [], schema };
+    return { subjects: this.#subjects, readers: [], schema };
+  }
+
+  async findSubstitutes(inconclusive: readonly string[]): Promise<PlannedSubject[]> {
+    const substitutes = (await this.#pairs?.replace(inconclusive)) ?? [];
+    this.#subjects = withSubstitutes(this.#subjects, substitutes);
+    this.#journalPlan();
+    return substitutes;
   }
 
   /** `groups` has the steps of each effect. The first that works gets the endpoint's plain name. */
@@ -132,7 +140,8 @@ export class TrafficSource implements RequestSource {
       const id: string = hasUsual ? `${endpoint} [${effect}]` : endpoint;
       const surveyed = await this.#survey(id, steps, idle);
       // A read may have met the delayed work of an earlier request.
-      if (surveyed === undefined || (steps[0]!.isRead && !surveyed.changesRows)) continue;
+      if (surveyed === undefined || (steps[0]!.isRead && effect !== '' && !surveyed.changesRows))
+        continue;
       this.surveyed.push(surveyed);
       hasUsual = true;
     }
@@ -144,9 +153,14 @@ export class TrafficSource implements RequestSource {
     const byEffect = Map.groupBy(groups.flat(), ({ rows }) =>
       effectOf(incidental.significantIn(rows, schema)),
     );
-    // Saving the values that an object already has changes nothing, but an edit of one field will.
+    byEffect.get('')?.sort((a, b) => b.assigned.length - a.assigned.length);
+    // A regression test must still run if its fix leaves only the timestamp to assign.
+    const isSaved = (name: string): boolean =>
+      this.#context.settings.only !== undefined || isDataColumn(name, schema);
+    // Saving the values that an object already has changes nothing. But it may undo a concurrent
+    // change, and an edit of one field will change something.
     const isWorthSurvey = ([effect, [step]]: [string, WalkedStep[]]): boolean =>
-      effect !== '' || /^(?:PUT|PATCH) /.test(step!.endpoint);
+      effect !== '' || step!.assigned.some(isSaved) || /^(?:PUT|PATCH) /.test(step!.endpoint);
     const sizeOf = ([effect]: [string, unknown]): number => effect.split(' ').length;
     return [...byEffect].filter(isWorthSurvey).toSorted((a, b) => sizeOf(b) - sizeOf(a));
   }
@@ -251,9 +265,9 @@ export class TrafficSource implements RequestSource {
   summarize(results: TrialResults): SourceSummary {
     const incidental = this.#walk.incidental.names;
     const slow = [...this.#slowWork.uncompared];
+    const omittedPairs = this.#pairs?.omittedCount ?? 0;
     const limits = [
-      this.#omittedPairs > 0 &&
-        `${plural(this.#omittedPairs, 'more pair')} of endpoints (--depth first)`,
+      omittedPairs > 0 && `${plural(omittedPairs, 'more pair')} of endpoints (--depth first)`,
       this.skipsSlowWork &&
         'slow background work, and further variants of an endpoint (--depth first)',
       slow.length > 0 && `${slow.join(', ')}, which background work writes`,

@@ -1,90 +1,68 @@
 /** Lists the subjects of recorded traffic, with the likeliest to have a bug first. */
-import type { ExploreSettings } from '../../core/model/explore.ts';
-import type { SourceHost } from '../request-source.ts';
 import { type PlannedSubject, plannedSubjectOf } from '../subjects.ts';
 import type { SurveyedRequest } from '../survey.ts';
-import { type Candidates, pairNameOf } from './candidates.ts';
+import { type Candidates, pairNameOf, type StepPair } from './candidates.ts';
 import { hasComparedEffect } from './endpoint-survey.ts';
-import { overlapRanks, type PairFinder } from './pairs.ts';
+import { type Overlap, overlapRanks } from './overlaps.ts';
+import type { PairPlan, PairProposal } from './pair-plan.ts';
+import type { PairFinder } from './pairs.ts';
+import { failureSubjectsOf } from './shared-writes.ts';
 
-export interface TrafficSubjects {
-  readonly subjects: readonly PlannedSubject[];
-  /** How many pairs of endpoints were left out, to keep a first pass short. */
-  readonly omittedPairs: number;
-}
-
-/** At `--depth first`, a pair is left out if both of its endpoints are in this many already. */
-const firstPassPartnersMax = 2;
-
+/** `only` has the patterns of `--only`. */
 export async function planTrafficSubjects(
   surveyed: readonly SurveyedRequest[],
-  { neighbours }: Candidates,
+  { neighbours, rivals }: Candidates,
   finder: PairFinder,
-  { depth, only = [] }: ExploreSettings,
-  host: SourceHost,
-): Promise<TrafficSubjects> {
-  const found = new Map<string, PlannedSubject>();
-  const partnerCounts = new Map<string, number>();
-  const omitted = new Set<string>();
-  const isNamed = (one: string, other: string): boolean =>
-    only.includes(`${one}+${other}`) || only.includes(`${other}+${one}`);
-
-  async function add(
-    id: string,
-    find: () => Promise<PlannedSubject | undefined>,
-  ): Promise<boolean> {
-    if (found.has(id)) return false;
-    if (host.isOutOfTime()) {
-      host.markInconclusive('', 'not-begun', 'the time limit came before all pairs were planned');
-      return false;
-    }
-    host.showProgress(id, `planning ${id}`);
-    try {
-      const subject = await find();
-      if (subject !== undefined) found.set(id, subject);
-    } catch (error) {
-      host.giveUp(id, error);
-    }
-    return found.has(id);
-  }
-
-  async function addPair(
-    [one, other]: readonly [string, string],
-    find: () => Promise<PlannedSubject | undefined>,
-  ): Promise<void> {
-    const id = pairNameOf(one, other);
-    const hasEnough = (name: string): boolean =>
-      (partnerCounts.get(name) ?? 0) >= firstPassPartnersMax;
-    if (only.length > 0 && !isNamed(one, other)) return;
-    if (depth === 'first' && only.length === 0 && hasEnough(one) && hasEnough(other))
-      return void omitted.add(id);
-    if (!(await add(id, find))) return;
-    for (const name of [one, other]) partnerCounts.set(name, (partnerCounts.get(name) ?? 0) + 1);
-  }
-
+  plan: PairPlan,
+  only: readonly string[] = [],
+): Promise<PlannedSubject[]> {
   // A variant of an endpoint has an id of its own, and gets no pairs.
   const usual = surveyed.filter(({ id, action }) => id === action);
   const writers = surveyed.filter(hasComparedEffect);
-  const usualWriters = usual.filter(hasComparedEffect);
-  for (const own of usual) await add(`${own.id}+fields`, () => finder.fields(own));
-  const edits = [...found.values()];
-  for (const shared of finder.sharedTables(usualWriters)) {
-    const names = [shared.host.id, shared.guest.id] as const;
+  const usualWriters = new Map(usual.filter(hasComparedEffect).map((each) => [each.id, each]));
+  const isNamed = ([one, other]: readonly string[]): boolean =>
+    only.includes(`${one}+${other}`) || only.includes(`${other}+${one}`);
+
+  function proposeMoved([id, overlaps]: [string, Overlap[]]): PairProposal[] {
+    const best = overlaps[0]!;
+    const endpoints = endpointsOf(best);
+    const likely = overlaps.filter(({ rank }) => rank < overlapRanks.apart);
     // A regression test names its pair, and must still run if the fix has removed the overlap.
-    const mayLoseUpdate = shared.rank < overlapRanks.apart || isNamed(...names);
-    if (mayLoseUpdate) await addPair(names, () => finder.moved(shared));
-  }
-  const usualOf = (endpoint: string) => usualWriters.find(({ id }) => id === endpoint);
-  for (const pairs of neighbours.values()) {
-    const names = [pairs[0]![0].endpoint, pairs[0]![1].endpoint] as const;
-    if (names.every(usualOf)) await addPair(names, () => finder.neighbours(pairs, usualOf));
+    if (only.length > 0 ? !isNamed(endpoints) : likely.length === 0) return [];
+    const suspects = best.suspects.map(({ request, write }) => `${request.action} ${write.table}`);
+    return [
+      { id, endpoints, suspects, search: finder.moved(likely.length > 0 ? likely : overlaps) },
+    ];
   }
 
-  const subjects = [
+  function proposeRecorded(id: string, pairs: readonly StepPair[]): PairProposal[] {
+    const endpoints = pairs[0]!.map(({ endpoint }) => endpoint);
+    const isSelected = only.length === 0 || only.includes(id) || isNamed(endpoints);
+    if (!isSelected || !endpoints.every((each) => usualWriters.has(each))) return [];
+    return [{ id, endpoints, search: finder.recorded(pairs, (each) => usualWriters.get(each)!) }];
+  }
+
+  const edits = await plan.add(
+    usual.map((own) => ({ id: `${own.id}+fields`, search: finder.fields(own) })),
+  );
+  const overlaps = Map.groupBy(finder.overlaps(usual), (each) => pairNameOf(...endpointsOf(each)));
+  const pairs = await plan.add([
+    // A refusal shows a rule of the service, so a first pass leaves none of these out.
+    ...[...rivals]
+      .flatMap(([name, steps]) => proposeRecorded(`${name} [refused]`, steps))
+      .map(({ id, search }) => ({ id, search })),
+    ...[...overlaps].flatMap(proposeMoved),
+    ...[...neighbours].flatMap(([name, steps]) => proposeRecorded(name, steps)),
+  ]);
+  return [
     ...edits,
     ...writers.map((each) => plannedSubjectOf([each, each], true)),
-    ...[...found.values()].slice(edits.length),
-    ...writers.map((each) => plannedSubjectOf([each])),
+    ...pairs,
+    ...failureSubjectsOf(writers),
   ];
-  return { subjects, omittedPairs: omitted.difference(found).size };
 }
+
+const endpointsOf = ({ writers: [one, other] }: Overlap): [string, string] => [
+  one.request.action,
+  other.request.action,
+];

@@ -29,6 +29,7 @@ import { IncidentalChanges } from './incidental.ts';
 import type { EarlyEnd, RecordedStep, TrafficInput, TrafficVisitor } from './input.ts';
 import { loginsOf, type ValueOrigin, withLogin } from './logins.ts';
 import { ReplayTally } from './replay-tally.ts';
+import { assignedNamesOf } from './row-writes.ts';
 import { StepNeeds } from './step-needs.ts';
 import { WalkBudget } from './walk-budget.ts';
 
@@ -235,13 +236,14 @@ export class TrafficWalk implements TrafficVisitor {
     const sources = uses.map(({ binding }) => binding.source.index);
     const tablesRead = footprintOf({ statements, rows: [] }, schema).reads;
     const needs = this.#needs.add({ index, request, rows, sources, tablesRead }, schema);
-    const isWrite = rows.length > 0 || (hasSucceeded && !isRead);
+    const assigned = assignedNamesOf({ statements, rows: allRows }, schema);
+    const step = { index, endpoint, isRead, request, shape, shown, rows, assigned, logins };
+    const isCandidate =
+      base !== undefined &&
+      this.candidates.offer({ ...step, base }, hasSucceeded, tablesRead, schema);
+    const isWrite = isCandidate || rows.length > 0 || (hasSucceeded && !isRead);
     this.#input.journal.add({ index, endpoint, request, shape, uses, needs, isWrite });
-
-    if (!hasSucceeded || !isWrite || base === undefined) return;
-    const step = { index, endpoint, isRead, request, shape, shown, rows, base, logins };
-    this.candidates.add(step, schema);
-    this.#budget.reserveFor(this.candidates.byEndpoint.keys());
+    if (isCandidate) this.#budget.reserveFor(this.candidates.byEndpoint.keys());
   }
 
   get #schema(): DatabaseSchema {
