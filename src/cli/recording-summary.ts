@@ -13,6 +13,7 @@ export function recordingSummary(recording: SavedRecording, exploreCommand: stri
   const writes = plural(writeCount, 'write');
   return [
     `${isComplete ? 'recorded' : 'kept the incomplete recording of'} ${requests} with ${writes} in ${file}`,
+    ...(recording.hasReplaced ? [`replaced the earlier ${file}`] : []),
     ...(skipped.length > 0 ? [`left out: ${describeSkipped(skipped)}`] : []),
     ...(writeCount === 0 ? ['without a write there is nothing to explore'] : []),
     `the file holds the passwords and tokens that were sent${gitAdviceFor(file)}`,

@@ -23,6 +23,7 @@ import { failedRun, shrinkRun, type FailedRun } from '../campaign/shrink/shrink-
 import type { Shrunk } from '../campaign/shrink/shrink.ts';
 import { writeShrunk } from '../campaign/shrink/write-shrunk.ts';
 import { announce } from './announce.ts';
+import { wholeRequestWarnings } from '../run/recording/whole-requests.ts';
 import { print, printJson, printMessage, terminalColumns } from './output.ts';
 import { paint } from './paint.ts';
 import { shrinkStatusLine, sizeText } from './progress/shrink-status.ts';
@@ -157,6 +158,7 @@ async function write(
   });
   const status = worstStatus([exitStatusOfVerdict(verdict), await writeRunReports(folder)]);
   updateIndex(out);
+  printMessage(wholeRequestWarnings(folder, smallest).map((line) => `warning: ${line}`));
   if (json) printJson(verdict);
   else {
     const run = readJudgedRun(folder);

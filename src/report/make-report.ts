@@ -199,12 +199,18 @@ const planFacts = ({ schedule, roles, ...plan }: Plan): Fact[] => [
   ...(schedule === undefined ? [] : [fact('schedule', scheduleText(schedule))]),
 ];
 
+/** Whole requests may hold secrets, and a report is made to be shared. */
+const withoutScript = (traffic: unknown): unknown =>
+  typeof traffic === 'object' ? { ...traffic, script: undefined } : traffic;
+
 const settingFacts = (settings: object): Fact[] =>
   Object.entries(settings)
     .filter(([name]) => name !== 'format' && name !== 'version')
     .flatMap(([name, value]: [string, unknown]) =>
       typeof value === 'object' && !Array.isArray(value) && value !== null
-        ? Object.entries(value).map(([inner, each]) => fact(`${name}.${inner}`, each))
+        ? Object.entries(value).map(([inner, each]) =>
+            fact(`${name}.${inner}`, inner === 'traffic' ? withoutScript(each) : each),
+          )
         : [fact(name, value)],
     );
 

@@ -16,6 +16,7 @@ import { dirname, join, relative } from 'node:path';
 import { type DspError, environmentError, messageOf, usageError } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { faultNamesOf } from '../core/model/mode-traits.ts';
+import { withRedactedCommand } from '../core/redaction/command.ts';
 import { planText } from './plan-text.ts';
 import type { VerdictFile } from './verdict-file.ts';
 
@@ -56,7 +57,7 @@ export function createRunFolder(outFolder: string, plan: Plan, startedAt: Date):
   const kind = `${plan.system}-${plan.workload}-${nemesis}`;
   const folder = join(outFolder, kind, folderName(startedAt, plan.seed));
   createIn(outFolder, folder, () => {
-    writeFileSync(join(folder, runFiles.plan), `${planText(plan)}\n`);
+    writePlan(folder, plan);
     pointLatest(outFolder, folder);
   });
   return folder;
@@ -127,9 +128,14 @@ function pointLatest(outFolder: string, folder: string): void {
 /** False if the controller was killed. */
 export const hasVerdict = (folder: string): boolean => existsSync(join(folder, runFiles.verdict));
 
-/** Writes the file atomically, so that a reader never sees a part of it. */
-export function writeVerdict(folder: string, verdict: VerdictFile): void {
-  const path = join(folder, runFiles.verdict);
-  writeFileSync(`${path}.tmp`, `${JSON.stringify(verdict, null, 2)}\n`);
+export const writePlan = (folder: string, plan: Plan): void =>
+  writeAtomically(join(folder, runFiles.plan), planText(withRedactedCommand(plan)));
+
+export const writeVerdict = (folder: string, verdict: VerdictFile): void =>
+  writeAtomically(join(folder, runFiles.verdict), JSON.stringify(verdict, null, 2));
+
+/** A reader never sees a part of the file. */
+function writeAtomically(path: string, text: string): void {
+  writeFileSync(`${path}.tmp`, `${text}\n`);
   renameSync(`${path}.tmp`, path);
 }

@@ -19,8 +19,9 @@ import { redactor } from '../core/redaction/current.ts';
 import type { Correlated } from './correlation.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isNumericId } from './response-values.ts';
-import { isSecretSlot } from './secrets.ts';
-import { mapSlots, type RequestSlot, slotsOf } from './slots.ts';
+import { requestOfStep } from './script.ts';
+import { redactAroundSubstitutes, SecretSubstitutes } from './secret-substitutes.ts';
+import { mapSlots, slotsOf } from './slots.ts';
 
 export interface SentStep extends Correlated<{ readonly index: number }> {
   readonly index: number;
@@ -45,8 +46,7 @@ const decorativeHeaders = /^(?:sec-ch-.*|priority|upgrade-insecure-requests|prag
 
 export class ScriptJournal {
   readonly #path: string;
-  /** By a secret, its variable and its substitute. */
-  readonly #secrets = new Map<string, readonly [variable: string, substitute: string]>();
+  readonly #substitutes = new SecretSubstitutes();
   #subjects: ReadonlyMap<string, readonly number[]> = new Map();
   #ignore: readonly string[] = [];
 
@@ -66,24 +66,15 @@ export class ScriptJournal {
     }
     const cleaned = mapSlots(
       request,
-      (slot) => takes.get(` ${slot.value}`)?.value ?? this.#withoutSecret(slot),
+      (slot) => takes.get(` ${slot.value}`)?.value ?? this.#substitutes.inSlot(slot),
     );
-    const step = { endpoint, ...scriptRequestOf(cleaned), response: shape };
+    const step = { endpoint, ...this.#stored(cleaned), response: shape };
     const line: JournalLine = { index, needs, isWrite, step, takes: [...takes.values()] };
     appendFileSync(this.#path, `${JSON.stringify(line)}\n`);
   }
 
-  #withoutSecret(slot: RequestSlot): string {
-    const { name, value } = slot;
-    const known = this.#secrets.get(value);
-    if (known !== undefined) return known[1];
-    if (!isSecretSlot(slot) && redactor().knownValues(value) === value) return value;
-    const number = this.#secrets.size + 1;
-    const label = (/[a-z][\w-]*(?=\W*$)/i.exec(name)?.[0] ?? 'value').replaceAll('-', '_');
-    // The substitute meets the usual rules for passwords, and is safe in a cookie.
-    const substitute = `Made-up!${number}.xQ7`;
-    this.#secrets.set(value, [`DSP_SECRET_${label.toUpperCase()}_${number}`, substitute]);
-    return substitute;
+  #stored(request: TrafficRequest): ReturnType<typeof scriptRequestOf> {
+    return scriptRequestOf(this.#substitutes.inRequest(request));
   }
 
   setPlan(subjects: ReadonlyMap<string, readonly number[]>, ignore: readonly string[]): void {
@@ -103,13 +94,15 @@ export class ScriptJournal {
       ({ from }) => from,
     );
     const steps = kept.map(({ index, step }): ScriptStep => {
+      // A later request may have revealed that a value of this one is secret.
+      Object.assign(step, this.#stored(requestOfStep(step)));
       const values = (taken.get(index) ?? []).map(({ at, value, noun }) => ({ at, value, noun }));
       const gives = [...new Map(values.map((each) => [each.at, each])).values()];
       return gives.length === 0 ? step : Object.assign(step, { gives });
     });
     return {
       steps,
-      secrets: Object.fromEntries(this.#secrets.values()),
+      secrets: this.#substitutes.byVariable,
       ignore: this.#ignore,
       needs: kept.map(({ needs }) => renumbered(needs)),
       subjects: Object.fromEntries(
@@ -151,7 +144,7 @@ function scriptRequestOf(request: TrafficRequest): Omit<ScriptStep, 'endpoint' |
     method,
     target,
     headers,
-    body: hasFields ? String(body) : redactor().text(String(body)),
+    body: hasFields ? String(body) : redactAroundSubstitutes(String(body)),
   };
 }
 

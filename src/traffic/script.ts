@@ -1,11 +1,12 @@
 /** Reads the requests of a regression test, and selects those that one subject needs. */
 import type { RequestsFile, ScriptStep, TrafficScript } from '../core/model/traffic.ts';
 import type { TrafficRequest } from './messages.ts';
-import { mapSlots, slotsOf } from './slots.ts';
+import { mapContents, substitutePattern } from './secret-substitutes.ts';
+import { mapSlots } from './slots.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const requestIn = ({
+export const requestOfStep = ({
   method,
   target,
   headers,
@@ -20,7 +21,11 @@ const requestIn = ({
 
 /** The variables of the secrets that a step contains. */
 export function secretVariablesOf(step: ScriptStep, secrets: TrafficScript['secrets']): string[] {
-  const values = new Set(slotsOf(requestIn(step)).map(({ value }) => value));
+  const values = new Set<string>();
+  mapContents(requestOfStep(step), (text) => {
+    for (const value of [text, ...(text.match(substitutePattern) ?? [])]) values.add(value);
+    return text;
+  });
   return Object.keys(secrets).filter((variable) => values.has(secrets[variable]!));
 }
 
@@ -36,7 +41,10 @@ export function requestWithSecrets(
   const real = new Map(
     Object.entries(secrets).map(([variable, substitute]) => [substitute, environment[variable]]),
   );
-  return mapSlots(requestIn(step), ({ value }) => real.get(value) || value);
+  const restore = (substitute: string): string => real.get(substitute) || substitute;
+  // Whole values go first, because their slots know how to escape them.
+  const request = mapSlots(requestOfStep(step), ({ value }) => restore(value));
+  return mapContents(request, (text) => text.replaceAll(substitutePattern, restore));
 }
 
 /**

@@ -8,6 +8,7 @@ import { DspError, messageOf, usageError } from '../core/errors.ts';
 import { programState } from '../core/host/program-state.ts';
 import { startUserProgram } from '../core/host/user-program.ts';
 import { type TestSandbox, testCommandName } from '../core/seams/test-sandbox.ts';
+import { redactArguments } from '../core/redaction/command.ts';
 import { commandLine } from '../core/text/shell-quoting.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import type { TrafficRecorder } from './recorder.ts';
@@ -54,7 +55,7 @@ export async function runTestCommand(
   await recorder.drained();
   signal.throwIfAborted();
   recorder.failed.throwIfAborted();
-  const name = shortened(commandLine(command), 80);
+  const name = shortened(commandLine(redactArguments(command)), 80);
   const hasSent = recorder.requestCount > 0 || recorder.skipped.length > 0;
   if (failure !== undefined)
     throw usageError(

@@ -87,6 +87,22 @@ describe.runIf(hasPostgres)('dsp record', () => {
     expect(await linesIn('traffic.har')).toEqual(['GET /login 200', 'POST /1/7 201']);
     expect(statSync(inProject('traffic.har')).mode & 0o777).toBe(0o600);
     expect(existsSync(inProject('results'))).toBe(false);
+    expect(stderr + stdout).not.toContain('replace');
+  });
+
+  test('says before and afterwards that it replaces a file', full, async () => {
+    project.write('traffic.har', 'earlier');
+    const { exitCode, stdout, stderr } = await project.dsp(
+      'record',
+      '--',
+      'node',
+      'api-tests.mjs',
+      '0',
+    );
+    expect(exitCode, stderr).toBe(0);
+    expect(stderr).toMatch(/traffic\.har exists, and this recording will replace it.*starting/s);
+    expect(stdout).toContain('replaced the earlier traffic.har');
+    expect(await linesIn('traffic.har')).toHaveLength(2);
   });
 
   test('keeps the requests of failed tests beside the earlier recording', full, async () => {

@@ -83,6 +83,29 @@ describe.runIf(hasDatabases() && hasNetworks)('a test command', full, () => {
     expect(allResults()).not.toMatch(/opensesame|secret7/);
   });
 
+  test('has its secret arguments hidden, and its run opens without the whole requests', async () => {
+    // Only a request shows that the second one is a secret.
+    const secrets = ['--api-key=madeUpKey7', 'madeUpKey8'];
+    const use = 'await fetch(`${process.env.BASE_URL}/notes?api_key=madeUpKey8`);';
+    project.write('api-tests.mjs', `console.log(process.argv);\n${read('api-tests.mjs')}${use}`);
+    const { exitCode, stdout, stderr } = await project.dsp(
+      'explore',
+      '--depth',
+      'first',
+      ...tests,
+      ...secrets,
+    );
+    expect(exitCode, stderr).toBe(1);
+    expect(stdout + stderr + allResults()).not.toMatch(/madeUpKey|opensesame/);
+    expect(stderr).toContain("the whole requests in this run's requests.json may hold secrets");
+
+    rmSync(join(project.folder, 'results/latest/requests.json'));
+    expect((await project.dsp('check', 'results/latest')).exitCode).toBe(1);
+    expect((await project.dsp('shrink', 'results/latest')).stderr).toContain('do not upload');
+    const pasted = await project.dsp('explore', ...tests, '--api-key=[secret-1]');
+    expect([pasted.exitCode, pasted.stderr]).toEqual([64, expect.stringContaining('secret back')]);
+  });
+
   test('passes the correct twin, and lists what it has not tested', async () => {
     const { exploration } = await verdictOf(0, 'explore', '--option', 'fixed=true', ...tests);
     expect(

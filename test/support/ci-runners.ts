@@ -3,7 +3,7 @@
  * registry is needed: test/fixtures/ci-runners builds stand-ins from Debian's packages.
  */
 import { realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, matchesGlob } from 'node:path';
 import { execa } from 'execa';
 import { parse } from 'yaml';
 import { type Container, type Outcome, startContainer, unconfined } from './ci-container.ts';
@@ -70,8 +70,10 @@ export async function runOnGithub(repository: Repository): Promise<JobRun> {
     output += `${step.output}\n`;
   }
   const uploaded = steps.flatMap((step) => step.with?.path?.trim().split('\n') ?? []);
-  const paths = ['/tmp/summary', ...uploaded];
-  return { exitCode, output, artifacts: await filesAt(runner, paths) };
+  const paths = ['/tmp/summary', ...uploaded.filter((path) => !path.startsWith('!'))];
+  const isKept = (file: string): boolean =>
+    !uploaded.some((path) => path.startsWith('!') && matchesGlob(file, path.slice(1)));
+  return { exitCode, output, artifacts: (await filesAt(runner, paths)).filter(isKept) };
 }
 
 /** Docker's cache makes every build but the first take a moment. */

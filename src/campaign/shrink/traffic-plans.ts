@@ -18,7 +18,7 @@ export function scriptedPlansOf(folder: string, plan: Plan, subject = ''): Plan[
   if (scripts.length === 0)
     throw usageError(
       `${folder} does not have the requests of its finding, so no regression test can be written`,
-      "run the finding's repeat command, and shrink that run",
+      `CI jobs do not upload ${runFiles.requests}: run the finding's repeat command, and shrink that run`,
     );
   // Among so few requests, a variant of an endpoint may be its only form.
   const narrowed = withOnlySubject(plan, withoutVariants(subject));

@@ -131,7 +131,8 @@ export class Explore extends DspCommand {
     const plan = explorationPlan(resolved, explore, definitions);
     if (!flags.quiet) printMessage(systemNotes([plan], definitions));
     if (flags['dry-run']) {
-      printJson(plan);
+      const { withRedactedCommand } = await import('../../core/redaction/command.ts');
+      printJson(withRedactedCommand(plan));
       return exitStatus.valid;
     }
     const { runAll } = await import('../run-all.ts');

@@ -1,10 +1,12 @@
 /** `dsp record`: starts the configured system, and records its HTTP traffic for `dsp explore`. */
+import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { Flags } from '@oclif/core';
 import { flagName, variableName } from '../../config/fields.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { redactor } from '../../core/redaction/current.ts';
 import type { RecordTrafficOptions } from '../../run/exploration/record-traffic.ts';
 import { DspCommand } from '../command.ts';
 import { listenForInterruption } from '../interruption.ts';
@@ -78,13 +80,18 @@ export class RecordCommand extends DspCommand {
     );
     // A recording is of use only for a system that can be explored, so the same rules apply.
     const plan = explorationPlan(resolved, { preemptions: 1, overrides, traffic: {} }, definitions);
+    // Not an error, because scripts record to the same file again and again.
+    if (existsSync(file))
+      printMessage(
+        `warning: ${file} exists, and this recording will replace it; to keep it, press Ctrl-C now and name another file with --traffic`,
+      );
     printMessage([...systemNotes([plan], definitions), `starting ${plan.system}`]);
     return recordUntilEnd(plan, {
       definitions,
       file,
       command,
       port: port ?? configured.port,
-      onOutput: flags.quiet ? () => {} : printMessage,
+      onOutput: flags.quiet ? () => {} : (line) => printMessage(redactor().text(line)),
     });
   }
 }

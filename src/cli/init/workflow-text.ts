@@ -53,6 +53,13 @@ const yamlPattern = (folder: string, files: string): string => scalar(pattern(fo
 const folderOf = ({ name }: CiCommand): string =>
   name === 'campaign' ? 'results/campaigns/*' : 'results/*-*/*';
 
+/**
+ * The files with whole requests, which neither the report nor `dsp check` reads. Every job excludes
+ * them, because its configuration may get traffic later.
+ */
+const excludedFiles = ['results/**/requests.json', 'results/**/*.har'];
+const whyExcluded = 'Whole requests are left out, because they may hold secrets.';
+
 const resultFolders = ({ commands }: Job): readonly string[] => [
   ...new Set(commands.map(folderOf)),
 ];
@@ -165,9 +172,11 @@ function resultSteps(job: Job): readonly string[] {
     '  uses: actions/upload-artifact@v7',
     '  with:',
     '    name: dsp',
-    ...(paths.length === 1
-      ? [`    path: ${scalar(paths[0]!)}`]
-      : ['    path: |', ...paths.map((path) => `      ${path}`)]),
+    `    # ${whyExcluded}`,
+    '    path: |',
+    ...paths.map((path) => `      ${path}`),
+    // The patterns apply in order, so exclusions come last.
+    ...excludedFiles.map((files) => `      !${pattern(job.folder, files)}`),
   ];
 }
 
@@ -229,6 +238,7 @@ function gitlab(job: Job): string {
     : 'A runner that is not privileged limits what can be tested; npx dsp doctor says how.';
   const reports = resultFolders(job).map((each) => yamlPattern(folder, `${each}/junit.xml`));
   const list = reports.map((each) => `\n        - ${each}`).join('');
+  const excluded = excludedFiles.map((files) => `- ${yamlPattern(folder, files)}`);
   return `# ${needs}
 ${jobName(folder)}:
   image: node:24-trixie
@@ -241,6 +251,9 @@ ${script([...changeFolder(packages.folder, folder), ...dspLines(job)])}
     when: always
     paths:
       - ${yamlPattern(folder, 'results/')}
+    # ${whyExcluded}
+    exclude:
+${indented(6, excluded)}
     reports:
       junit:${reports.length === 1 ? ` ${reports[0]}` : list}
 `;

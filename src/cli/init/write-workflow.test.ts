@@ -203,7 +203,11 @@ test('the workflow of a member of a workspace is in the root, and names its fold
     { run: 'pnpm install --frozen-lockfile', 'working-directory': 'js' },
     { run: expect.stringMatching(/^pnpm exec dsp test /), ...inMember },
     { run: expect.stringContaining('summary.md'), if: 'always()', ...inMember },
-    { with: { path: 'js/apps/api/results/*-*/*' } },
+    {
+      with: {
+        path: 'js/apps/api/results/*-*/*\n!js/apps/api/results/**/requests.json\n!js/apps/api/results/**/*.har\n',
+      },
+    },
   ];
   expect(read(file)).toMatchObject({ name: 'dsp js/apps/api', jobs: { dsp: { steps } } });
 });
@@ -221,7 +225,10 @@ test('so is its job for GitLab', () => {
         'cd apps/api',
         expect.stringMatching(/^pnpm exec dsp test /),
       ],
-      artifacts: { reports: { junit: 'js/apps/api/results/*-*/*/junit.xml' } },
+      artifacts: {
+        exclude: ['js/apps/api/results/**/requests.json', 'js/apps/api/results/**/*.har'],
+        reports: { junit: 'js/apps/api/results/*-*/*/junit.xml' },
+      },
     },
   });
 });

@@ -3,7 +3,7 @@
  * may learn a new token with every action, so forms are indexed by a rolling hash of their first
  * characters, and a search takes the same time however many there are.
  */
-import { encodingsOf } from './values.ts';
+import { encodingsOf } from './encodings.ts';
 
 /** The forms whose first characters have the same hash. */
 interface Bucket {

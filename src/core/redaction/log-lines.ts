@@ -16,6 +16,7 @@ export function* redactLines(
   lines: Iterable<string>,
   logRedactor: Redactor,
 ): Generator<string, void> {
+  const redact = (line: string): string => logRedactor.allKnownValues(logRedactor.text(line));
   let block: string[] = [];
   let chars = 0;
   for (const line of lines) {
@@ -26,12 +27,12 @@ export function* redactLines(
       let overlapStart = block.length;
       for (chars = 0; overlapStart > 0 && chars + block[overlapStart - 1]!.length < overlapChars;)
         chars += block[--overlapStart]!.length + 1;
-      for (const done of block.splice(0, overlapStart)) yield logRedactor.text(done);
+      for (const done of block.splice(0, overlapStart)) yield redact(done);
     }
     block.push(line);
     chars += line.length + 1;
   }
-  for (const done of logRedactor.acrossLines(block)) yield logRedactor.text(done);
+  for (const done of logRedactor.acrossLines(block)) yield redact(done);
 }
 
 const quotableLinesMax = 1000;

@@ -4,7 +4,8 @@ import { placeholders } from './placeholder.ts';
 import type { Redactor } from './redactor.ts';
 
 /** The fields that programs compare, which must therefore never change. */
-const identifiers = /^(?:name|action|node|from|to|f|type|checker|verdict|seed|replay|recheck)$/;
+export const identifierFields =
+  /^(?:name|action|node|from|to|f|type|checker|verdict|seed|replay|recheck)$/;
 
 /**
  * Field names do not make a value secret here: in `{ secrets: 'running' }`, `secrets` is a node.
@@ -20,7 +21,7 @@ export function redactStored<T>(record: T): T {
 /** Within a finding's `details`, which may be the user's data, field names do count. */
 function redactField(value: unknown, name: string, isDetail = false): unknown {
   if (typeof value === 'string') {
-    if (identifiers.test(name)) return value;
+    if (identifierFields.test(name)) return value;
     if (isDetail) return redactor().data(value, redactor().names.secrecyOf(name));
     return name === 'title' ? redactTitle(value) : redactor().text(value);
   }

@@ -44,9 +44,9 @@ export class Redactor {
 
   /**
    * Runs `redact` in the mode for wire traffic, the requests that dsp reads on the links between
-   * nodes. Secrets learned in this mode are searched for only in other traffic, so the history is
-   * redacted alike whether or not links are read. To bound memory, secrets beyond a limit share the
-   * placeholder number 0.
+   * nodes. Secrets learned in this mode are searched for only in other traffic and in logs, so the
+   * history is redacted alike whether or not links are read. To bound memory, secrets beyond a
+   * limit share the placeholder number 0.
    */
   onWire<T>(redact: () => T): T {
     this.#isOnWire = true;
@@ -150,6 +150,16 @@ export class Redactor {
     return this.#isOnWire
       ? this.#knownOnWire.replaceIn(partlyHidden, this.#placeholderOf)
       : partlyHidden;
+  }
+
+  /** Also hides the secrets that only the traffic between nodes has revealed. */
+  allKnownValues(text: string): string {
+    return this.#knownOnWire.replaceIn(this.knownValues(text), this.#placeholderOf);
+  }
+
+  /** Replaces known secrets with something other than their placeholders. */
+  replaceKnown(text: string, replace: (form: string, secret: string) => string): string {
+    return this.#known.replaceIn(text, (form) => replace(form, this.#known.secretOf(form) ?? form));
   }
 
   /** False if `text` has no known secret and none of a well-known format. Names are not checked. */

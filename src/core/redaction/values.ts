@@ -1,4 +1,4 @@
-/** Heuristics that distinguish secrets from ordinary values, and the encodings of a secret. */
+/** Heuristics that distinguish secrets from ordinary values. */
 import { unescape } from 'node:querystring';
 import type { Secrecy } from './names.ts';
 import { hasPlaceholder } from './placeholder.ts';
@@ -43,26 +43,6 @@ export const looksGenerated = (value: string): boolean =>
   (value.match(/[a-z\d]{12,}/gi) ?? []).some((run) => looksRandom(run) && !camelCase.test(run));
 
 const camelCase = /^[A-Z]?[a-z]+(?:[A-Z][a-z]+)*\d{0,2}$/;
-
-/** Returns the value itself, and as encoded in a URL, a form, JSON, nested JSON, SQL and base64. */
-export function encodingsOf(value: string): ReadonlySet<string> {
-  const base64 = Buffer.from(value)
-    .toString('base64')
-    .replace(/={1,2}$/, '');
-  if (/^[\w.-]+$/.test(value)) return new Set([value, base64]);
-  const json = JSON.stringify(value).slice(1, -1);
-  return new Set([
-    value,
-    encodeURIComponent(value.toWellFormed()),
-    encodeURI(value.toWellFormed()),
-    String(new URLSearchParams({ v: value })).slice(2),
-    json,
-    json.replaceAll('/', '\\/'),
-    JSON.stringify(json).slice(1, -1),
-    value.replaceAll("'", "''"),
-    base64,
-  ]);
-}
 
 /**
  * Returns the parts of a secret that also occur alone: credentials, cookies, the lines of a key.

@@ -15,7 +15,7 @@ import { jsonOfBody } from '../../traffic/json-body.ts';
 import type { NoResponse, TrafficEntry, TrafficResponse } from '../../traffic/messages.ts';
 import { responseShapeOf } from '../../traffic/response-shape.ts';
 import { valuesInResponse } from '../../traffic/response-values.ts';
-import { learnClientSecrets } from '../../traffic/secrets.ts';
+import { learnTrafficSecrets } from '../../traffic/secrets.ts';
 import { describeStrayCrash } from '../blind-spots.ts';
 import type { ExploreContext } from '../context.ts';
 import { type DatabaseSchema, footprintOf, statementAccess } from '../footprint.ts';
@@ -207,7 +207,7 @@ export class TrafficWalk implements TrafficVisitor {
     const schema = this.#schema;
     const index = this.tally.requests;
     const isRead = isReadRequest(request);
-    learnClientSecrets(request, new Set(uses.map(({ binding }) => binding.live.value)));
+    learnTrafficSecrets(request, response);
     const isSmall = typeof response !== 'string' && response.body.length <= shownBytesMax;
     const shown = isSmall ? jsonOfBody(response.body) : undefined;
     this.names.learnShown(request, shown);

@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { redactArguments } from '../../core/redaction/command.ts';
 import { Unexplorable } from '../../explore/seams.ts';
 import { HarWriter } from '../../traffic/har/write-har.ts';
 import { isReadMethod } from '../../traffic/kept-headers.ts';
 import { openRecorder, type TrafficRecorder } from '../../traffic/recorder.ts';
+import { learnTrafficSecrets } from '../../traffic/secrets.ts';
 import type { Skipped } from '../../traffic/skipping.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { usesDatabases } from '../phases/unused-databases.ts';
@@ -31,6 +33,8 @@ export interface RecordTrafficOptions extends SystemOptions {
 
 export interface SavedRecording {
   readonly file: string;
+  /** Whether a file of that name existed. */
+  readonly hasReplaced: boolean;
   /** False if the command has failed or was interrupted. */
   readonly isComplete: boolean;
   readonly requestCount: number;
@@ -42,6 +46,7 @@ export interface SavedRecording {
 /** Resolves when the cluster has stopped. */
 export async function recordTraffic(plan: Plan, options: RecordTrafficOptions): Promise<void> {
   using _redaction = beginRedaction(plan, options.definitions);
+  redactArguments(options.command ?? []);
   await serveSystem(plan, options, async (run, scratchFolder) => {
     await requireOwnDatabases(run);
     run.cluster.nodes.onUnexpectedExit((node, how, error, outcome) => {
@@ -92,6 +97,7 @@ async function recordAndSave(
     async record(forward) {
       const entry = await forward();
       if (entry === undefined) return;
+      learnTrafficSecrets(entry.request, entry.response);
       await (await writing.promise).add(entry);
       requestCount++;
       if (isReadMethod(entry.request.method)) return;
@@ -115,8 +121,16 @@ async function recordAndSave(
     if (requestCount > 0) {
       const mayReplace = isComplete || !existsSync(options.file);
       const file = mayReplace ? options.file : incompleteNameOf(options.file);
+      const hasReplaced = existsSync(file);
       await saveRecording(file, draft);
-      options.onSaved({ file, isComplete, requestCount, writeCount, skipped: recorder.skipped });
+      options.onSaved({
+        file,
+        hasReplaced,
+        isComplete,
+        requestCount,
+        writeCount,
+        skipped: recorder.skipped,
+      });
     }
   }
 }

@@ -5,6 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { redactor } from '../../core/redaction/current.ts';
+import { redactLines } from '../../core/redaction/log-lines.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { runFiles } from '../../store/run-folder.ts';
 
@@ -18,7 +19,9 @@ export function openTestsLog(runFolder: string): Disposable & { add: (line: stri
       if (lines.push(shortened(line, lineLengthMax)) > linesMax) lines.shift();
     },
     [Symbol.dispose]() {
-      const redacted = lines.map((line) => `${redactor().text(line)}\n`);
+      const redacted = [...redactLines(lines, redactor())]
+        // A later line may have named a secret that an earlier one has without its name.
+        .map((line) => `${redactor().knownValues(line)}\n`);
       writeFileSync(join(runFolder, runFiles.testsLog), redacted.join(''));
     },
   };

@@ -4,6 +4,7 @@
 import type { ConfiguredTraffic } from '../../config/definitions/traffic.ts';
 import { usageError } from '../../core/errors.ts';
 import type { PlannedTraffic, TrafficScript } from '../../core/model/traffic.ts';
+import { hasPlaceholder } from '../../core/redaction/placeholder.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
 
 export type ChosenTraffic =
@@ -26,6 +27,11 @@ export function chooseTraffic(
     throw usageError(
       'the recorded plan starts a test command: dsp does so only if you name it yourself',
       `if you trust it: npx dsp explore -- ${commandLine(planned.command)}`,
+    );
+  if (planned.command?.some(hasPlaceholder))
+    throw usageError(
+      `the test command has a placeholder instead of a secret: ${commandLine(planned.command)}`,
+      'put the secret back; dsp hides it in the commands that it prints',
     );
   const isByFlag = (planned.command ?? planned.file) !== undefined;
   const { command, file } = isByFlag ? planned : configured.settings;

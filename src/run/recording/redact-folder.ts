@@ -8,20 +8,24 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeEntry } from '../../core/history/codec.ts';
 import { type Entry, isClient } from '../../core/history/entry.ts';
+import { trafficOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { redactLogs } from '../../store/redact-logs.ts';
 import { rewriteLines, type Rewritten } from '../../store/rewrite-lines.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import type { Definitions } from '../plan/definitions.ts';
+import { redactHistoryAgain, redactPlanAgain } from './late-secrets.ts';
 import {
   isSameOutcome,
   checkersMayReadUserData,
   mayHaveSecrets,
+  operationsMayHoldUserData,
   quotesLogs,
   redactOperation,
   secretOptionWarnings,
 } from './redaction.ts';
+import { wholeRequestWarnings } from './whole-requests.ts';
 
 export interface FolderRedaction {
   readonly folder: string;
@@ -41,29 +45,40 @@ export async function judgeAndRedact(
 ): Promise<VerdictFile> {
   if (!mayHaveSecrets(plan)) return judge(true);
   secretOptionWarnings(plan.options).forEach((line) => warn(line));
+  wholeRequestWarnings(folder, plan).forEach((line) => warn(line));
+  redactPlanAgain(folder, plan);
   const original = await judge(true).catch((error: unknown) => {
     for (const file of redactLogs(folder)) file.commit();
     throw error;
   });
   const areValuesJudged = checkersMayReadUserData(plan, definitions);
   let verdict = original;
+  const withSecrets = new Set<string>();
   /** Commits the redacted files if they leave the verdict as it is, and restores them otherwise. */
-  const keepIfSame = async (description: string, files: readonly Rewritten[]): Promise<void> => {
-    // The verdict cannot change if no file has, or if it depends on neither the user's values nor
-    // the logs.
-    let isSame = files.length === 0 || !(areValuesJudged || quotesLogs(original));
+  const keepIfSame = async (
+    description: string,
+    files: readonly Rewritten[],
+    areJudged = true,
+  ): Promise<void> => {
+    let isSame = files.length === 0 || !areJudged;
     try {
       if (isSame) return;
       const rejudged = await judge(false);
       isSame = isSameOutcome(original, rejudged);
       if (isSame) verdict = rejudged;
-      else warn(`secrets stay in ${description}, because the verdict depends on them`);
+      else withSecrets.add(description);
     } finally {
       for (const file of files) file[isSame ? 'commit' : 'undo']();
     }
   };
   if (areValuesJudged) await keepIfSame(runFiles.history, redactResults(folder, warn));
-  await keepIfSame("the nodes' logs", [...redactLogs(folder)]);
+  const areLogsJudged = areValuesJudged || quotesLogs(original);
+  await keepIfSame("the nodes' logs", [...redactLogs(folder)], areLogsJudged);
+  const hasUserData = operationsMayHoldUserData(plan, definitions) || trafficOf(plan) !== undefined;
+  if (hasUserData && !withSecrets.has(runFiles.history))
+    await keepIfSame(runFiles.history, redactHistoryAgain(folder));
+  for (const description of withSecrets)
+    warn(`secrets stay in ${description}, because the verdict depends on them`);
   return verdict;
 }
 

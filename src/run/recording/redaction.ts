@@ -9,6 +9,8 @@ import { dirname } from 'node:path';
 import { type Entry, isClient } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { present } from '../../core/data/present.ts';
+import { trafficOf } from '../../core/model/mode-traits.ts';
+import { redactArguments } from '../../core/redaction/command.ts';
 import { addEnvironment, redactionScope, redactor } from '../../core/redaction/current.ts';
 import { redactRecord } from '../../core/redaction/records.ts';
 import { topologyOf } from '../../core/model/topology.ts';
@@ -44,9 +46,11 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
     ...topologyOf(plan).nodes,
   ]);
   const folders = Object.values(roles).flatMap(({ workingFolder }) => workingFolder ?? []);
-  // Secrets come from the shell and `.env` files, from options, and from the roles of databases.
+  // Secrets come from the shell and `.env` files, options, test commands and databases' roles.
   addEnvironment([process.cwd(), dirname(file), ...folders]);
   redactor().learn(options);
+  for (const traffic of [trafficOf(plan), definitions.traffic?.settings])
+    redactArguments(traffic?.command ?? []);
   // A role's `stepped` describes a real database server that the simulator can run.
   for (const { stepped: databaseServer } of Object.values(roles))
     for (const secret of databaseServer?.secrets ?? []) redactor().addSecret(secret);
@@ -69,7 +73,7 @@ export const secretOptionWarnings = (options: Plan['options']): string[] =>
  * Whether operations may contain the user's data. dsp's own workloads only write and read values
  * that dsp has generated.
  */
-function operationsMayHoldUserData(plan: Plan, { workloads }: Definitions): boolean {
+export function operationsMayHoldUserData(plan: Plan, { workloads }: Definitions): boolean {
   // The system and the workload are both dsp's own.
   if (hasBuiltInClients(plan)) return false;
   const isUsersWorkload = workloads[plan.workload] !== builtIn.workloads[plan.workload];
