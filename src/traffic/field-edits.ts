@@ -60,9 +60,9 @@ export function fieldEditsOf(request: TrafficRequest, object: EditedObject): Sin
 }
 
 /** A name before its value: in JSON, GraphQL, a form, or the header of a multipart field. */
-const sentName = /\b\w{1,64}(?="? ?:|\]?=|\]?"\r)/g;
+const sentName = /\b\w{1,64}(?="? ?:(?! ?null\b)|\]?=|\]?"\r)/g;
 
-/** The comparable names of the fields in a body, at any depth, and also of the empty ones. */
+/** The comparable names of the fields in a body, at any depth, except those that are null. */
 export function sentNamesOf({ body }: TrafficRequest): Set<string> {
   const text = body.toString('latin1', 0, parsedBytesMax).replaceAll(/%5[BD]/gi, ']');
   return new Set(text.match(sentName)?.map(comparableName));

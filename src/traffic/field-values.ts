@@ -7,6 +7,8 @@ import { isCredentialName, isIdName } from './nouns.ts';
 export interface StoredObject {
   /** The row that the request has updated, as it was before. Empty if none has changed. */
   readonly row: JsonObject;
+  /** The same row afterwards. */
+  readonly after?: JsonObject;
   /** The columns of its primary key. */
   readonly key?: readonly string[];
   /** Other rows of its table. They show which statuses and ids are valid. */
@@ -54,25 +56,30 @@ const isChoice = (name: string): boolean => enumerated.test(name) || isIdName(na
 const isFormatted = (name: string): boolean => formatted.test(name) || /[a-z](?:At|By)$/.test(name);
 
 /**
- * New values for the fields of the request (`sent`), the response (`visible`) and the row. The
+ * New values for the fields of the request (`body`), the response (`visible`) and the row. The
  * likeliest to work come first, and a field may have two.
  */
 export function fieldValuesOf(
-  sent: JsonObject,
+  body: JsonObject,
   visible: JsonObject,
   object: StoredObject,
 ): FieldValue[] {
-  const { row, key = [] } = object;
-  const known = { ...visible, ...sent };
+  const { row, after = {}, key = [] } = object;
+  // Typed clients send null for each field that they leave alone.
+  const wasCleared = (column = ''): boolean => after[column] === null && row[column] !== null;
+  const sent = Object.fromEntries(
+    Object.entries(body).filter(([name, value]) => value !== null || wasCleared(columnOf(name, row))),
+  );
+  const known = { ...body, ...visible, ...sent };
   const hidden = Object.keys(visible).length < 3 ? Object.keys(row) : [];
   const rankOf = (name: string): number => {
     const kind = freeText.test(name) ? 0 : naming.test(name) ? 2 : 1;
     const isConstrained = isChoice(name) || isFormatted(name);
     if (name in sent) return kind + (isConstrained ? 0.5 : 0);
-    const isStoredAndShown = name in visible && columnOf(name, row) !== undefined;
+    const isKnownField = name in body || (name in visible && columnOf(name, row) !== undefined);
     const isMadeUpNumber = typeof (known[name] ?? row[name]) === 'number';
     // Most numbers that the client has not sent are counts, which it cannot set.
-    return kind + (isStoredAndShown ? 0 : 1.5) + (isConstrained || isMadeUpNumber ? 3 : 0);
+    return kind + (isKnownField ? 0 : 1.5) + (isConstrained || isMadeUpNumber ? 3 : 0);
   };
   return [...Object.keys(known), ...hidden.filter((name) => columnOf(name, known) === undefined)]
     .filter((name) => /^[A-Za-z]\w*$/.test(name) && redactor().names.secrecyOf(name) === undefined)
@@ -94,11 +101,11 @@ function otherValuesOf(
   const stored = column === undefined ? example : row[column];
   // The request's own value is known to be valid. Only a column shows whether it is new.
   const own = sent === undefined || sent === '' ? [] : [sent];
-  if (column !== undefined && own.length > 0 && !isSame(sent, stored)) return own;
   const seen = column === undefined ? [] : siblings.map((each) => each[column]);
   const guess = guessValue(name, typedLike(example, stored), seen);
   const guesses = guess === undefined ? [] : [typedLike(example, guess)];
-  return column === undefined ? [...guesses, ...own] : guesses;
+  if (column === undefined) return [...guesses, ...own];
+  return own.length === 0 || isSame(sent, stored) ? guesses : own;
 }
 
 function guessValue(name: string, stored: unknown, seen: readonly unknown[]): unknown {

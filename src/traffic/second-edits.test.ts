@@ -39,6 +39,10 @@ describe('edits of one field', () => {
     expect(bodiesOf({ title: 'New' }, {})).toContain('{"bio":"x"}');
   });
 
+  test('give values to the fields that a typed client leaves null', () => {
+    expect(bodiesOf({ title: 'New', bio: null, is_public: null })).toEqual(bodiesOf({ title: 'New' }));
+  });
+
   test('work for JSON Patch', () => {
     expect(bodiesOf([{ op: 'replace', path: '/title', value: 'New' }])[0]).toBe(
       '[{"op":"add","path":"/bio","value":"x"}]',
@@ -61,8 +65,9 @@ describe('edits of one field', () => {
 
 describe('edits of numbers, statuses and ids', () => {
   const row = { id: 4, price: '10.50', status: 'open', assignee_id: 7, lock_version: 2 };
+  const after = { ...row, assignee_id: null };
   const bodiesOf = (body: unknown, siblings: JsonObject[] = []): string[] =>
-    fieldEditsOf(httpRequest('POST /edit', body), { shown: {}, row, key: ['id'], siblings }).map(
+    fieldEditsOf(httpRequest('POST /edit', body), { shown: {}, row, after, key: ['id'], siblings }).map(
       ({ request }) => bodyText(request),
     );
 
@@ -97,7 +102,7 @@ describe('edits of numbers, statuses and ids', () => {
 });
 
 test.each([
-  [{ note: { isDone: false, title: 'body' } }, ['note', 'isdone', 'title']],
+  [{ note: { isDone: false, title: 'body', tag: null } }, ['note', 'isdone', 'title']],
   [new URLSearchParams({ 'note[is_done]': '', title: 'body' }), ['isdone', 'title']],
 ])('the names of sent fields include flags and empty values: %#', (body, names) => {
   expect([...sentNamesOf(httpRequest('PUT /notes/1', body))]).toEqual(names);

@@ -73,6 +73,7 @@ export class PairFinder {
     const guesses = fieldEditsOf(call.request, {
       shown: call.step.shown,
       row: main?.write.rows[0]?.before ?? {},
+      after: main?.write.rows[0]?.after ?? {},
       key: main ? this.#schema.tables[main.write.table]!.key : [],
       siblings: main ? this.#candidates.rowsOf(main.write.table) : [],
     });
