@@ -68,7 +68,9 @@ export function fieldValuesOf(
   // Typed clients send null for each field that they leave alone.
   const wasCleared = (column = ''): boolean => after[column] === null && row[column] !== null;
   const sent = Object.fromEntries(
-    Object.entries(body).filter(([name, value]) => value !== null || wasCleared(columnOf(name, row))),
+    Object.entries(body).filter(
+      ([name, value]) => value !== null || wasCleared(columnOf(name, row)),
+    ),
   );
   const known = { ...body, ...visible, ...sent };
   const hidden = Object.keys(visible).length < 3 ? Object.keys(row) : [];

@@ -40,7 +40,9 @@ describe('edits of one field', () => {
   });
 
   test('give values to the fields that a typed client leaves null', () => {
-    expect(bodiesOf({ title: 'New', bio: null, is_public: null })).toEqual(bodiesOf({ title: 'New' }));
+    expect(bodiesOf({ title: 'New', bio: null, is_public: null })).toEqual(
+      bodiesOf({ title: 'New' }),
+    );
   });
 
   test('work for JSON Patch', () => {
@@ -67,9 +69,13 @@ describe('edits of numbers, statuses and ids', () => {
   const row = { id: 4, price: '10.50', status: 'open', assignee_id: 7, lock_version: 2 };
   const after = { ...row, assignee_id: null };
   const bodiesOf = (body: unknown, siblings: JsonObject[] = []): string[] =>
-    fieldEditsOf(httpRequest('POST /edit', body), { shown: {}, row, after, key: ['id'], siblings }).map(
-      ({ request }) => bodyText(request),
-    );
+    fieldEditsOf(httpRequest('POST /edit', body), {
+      shown: {},
+      row,
+      after,
+      key: ['id'],
+      siblings,
+    }).map(({ request }) => bodyText(request));
 
   test('split a request that changes several', () => {
     expect(bodiesOf({ price: 12, status: 'closed', assigneeId: null })).toEqual([

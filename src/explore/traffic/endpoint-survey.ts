@@ -3,6 +3,7 @@
  */
 import { isServiceCall } from '../../core/protocols/registry.ts';
 import type { ExploreContext } from '../context.ts';
+import { changedNames, type DatabaseSchema, isComparedWrite } from '../footprint.ts';
 import { Unexplorable } from '../seams.ts';
 import {
   isAcceptedInSurvey,
@@ -36,11 +37,14 @@ export async function surveySteps(
   try {
     return await preparer.withPreparedRequests(setup, async (prepared) => {
       const surveyed = await surveyRequest(prepared, context, basis);
-      if (isAcceptedInSurvey(surveyed)) return { ...path, ...surveyed, id };
+      const isAccepted = isAcceptedInSurvey(surveyed);
+      if (isAccepted && !hasLostEffect(step!, surveyed, basis.schema))
+        return { ...path, ...surveyed, id };
       const { status } = surveyed.observed.replies[0]!;
       const [crash] = surveyed.crashes;
       if (crash !== undefined) throw new Unexplorable('crash', `outside any trial, ${crash}`);
-      throw new Unexplorable('never-succeeds', `sent again, it gets ${status}: ${outsideState}`);
+      const result = isAccepted ? 'changes nothing' : `gets ${status}`;
+      throw new Unexplorable('never-succeeds', `sent again, it ${result}: ${outsideState}`);
     });
   } catch (error) {
     const isRefused = error instanceof Unexplorable && error.type === 'never-succeeds';
@@ -48,3 +52,14 @@ export async function surveySteps(
     return surveySteps(id, others, preparer, context, basis);
   }
 }
+
+/** A service may refuse with the status of a success, and then only the rows show it. */
+const hasLostEffect = (
+  { isRead, rows }: WalkedStep,
+  { observed, writes }: Pick<SurveyedRequest, 'observed' | 'writes'>,
+  schema: DatabaseSchema,
+): boolean =>
+  !isRead &&
+  !writes &&
+  changedNames(rows, schema).length > 0 &&
+  !observed.statements.some((each) => isComparedWrite(each, schema));

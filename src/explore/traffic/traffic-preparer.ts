@@ -42,6 +42,8 @@ export class TrafficPreparer implements Preparer {
   readonly #calls: TrafficCall[] = [];
   /** A request has succeeded only after a new login, so each preparation makes one. */
   #renewsLogins = false;
+  /** The first request of a session does extra work, which must stay out of the references. */
+  #warmsUpLogins = false;
 
   constructor(context: ExploreContext, input: TrafficInput, walk: TrafficWalk) {
     this.#context = context;
@@ -114,7 +116,23 @@ export class TrafficPreparer implements Preparer {
     if (isDuplicate) actions.push(actions[0]!);
     const actors = actions.map((action, actor) => ({ action, node: nodeOf(actor) }));
     const participants = { actors, earlier: [], readers: [], quietMs, work: backgroundWork };
-    return work(new PreparedRequests(this.#context, participants));
+    return this.#withWarmSessions(new PreparedRequests(this.#context, participants), work);
+  }
+
+  async #withWarmSessions<T>(
+    prepared: PreparedRequests,
+    work: (prepared: PreparedRequests) => Promise<T>,
+  ): Promise<T> {
+    if (!this.#renewsLogins) return work(prepared);
+    if (this.#warmsUpLogins)
+      await prepared.execute([...prepared.participants.actors.keys()], { skipsChecks: true });
+    try {
+      return await work(prepared);
+    } catch (error) {
+      // The pass prepares its requests again after unstable references.
+      this.#warmsUpLogins ||= error instanceof Unexplorable && error.type === 'unstable';
+      throw error;
+    }
   }
 
   async #withLogin({ request, logins }: TrafficCall, node: NodeId): Promise<TrafficRequest> {

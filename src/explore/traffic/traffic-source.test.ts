@@ -8,7 +8,7 @@ import { exploreInMemory } from '../in-memory/exploration.fixture.ts';
 import type { EarlyEnd, TrafficInput } from './input.ts';
 import { TrafficSource } from './traffic-source.ts';
 
-type Route = (query: Query, wallet: number) => Promise<number | void>;
+type Route = (query: Query, wallet: number, session?: string) => Promise<number | void>;
 
 interface TrafficOptions extends Partial<ExploreSettings> {
   readonly password?: string;
@@ -31,10 +31,10 @@ const addInDatabase =
   };
 
 /** It works once for each wallet, like a route that creates a file. */
-function onlyOnce(): Route {
+function onlyOnce(refusal = 409): Route {
   const used = new Set<number>();
   return async (query, wallet) => {
-    if (used.has(wallet)) return 409;
+    if (used.has(wallet)) return refusal;
     used.add(wallet);
     return addInDatabase(1)(query, wallet);
   };
@@ -61,7 +61,8 @@ function exploreTraffic(
     }
     if (!sessions.has(headerOf(request, 'x-token')!)) return httpResponse(401);
     const [, , wallet, route] = request.target.split('/');
-    const handler = (query: Query) => routes[route!]!(query, Number(wallet));
+    const handler = (query: Query) =>
+      routes[route!]!(query, Number(wallet), headerOf(request, 'x-token'));
     const { status } = await cluster.serve(node, handler, timeoutMs);
     return status === 'no reply' ? 'broken' : httpResponse(Number(status));
   };
@@ -114,6 +115,17 @@ describe('recorded traffic', () => {
     expect(result.restarts).toBe(1);
   });
 
+  test('the restart also confirms it if the first request of a session writes more', async () => {
+    const greeted = new Set<string | undefined>();
+    const deposit: Route = async (query, wallet, session) => {
+      if (!greeted.has(session)) await addInDatabase(1)(query, 9);
+      greeted.add(session);
+      return readThenAdd(10)(query, wallet);
+    };
+    const result = await exploreTraffic({ deposit }, ['1/deposit'], { depth: 'first' });
+    expect(result.verdict).toBe('invalid (safety)');
+  });
+
   test('the correct twin passes, and each endpoint is accounted for', async () => {
     const result = await exploreTraffic({ deposit: addInDatabase(10) }, ['1/deposit', '2/deposit']);
     expect(result.verdict).toBe('valid');
@@ -148,6 +160,12 @@ describe('recorded traffic', () => {
     const routes = { open: onlyOnce(), deposit: addInDatabase(10) };
     const result = await exploreTraffic(routes, ['1/open', '1/deposit']);
     expect(result.verdict).toBe('valid');
+    expect(statusesOf(result)).toContain('not-tested POST /wallets/*/open');
+  });
+
+  test('so is one that refuses its repetition with the status of a success', async () => {
+    const routes = { open: onlyOnce(200), deposit: addInDatabase(10) };
+    const result = await exploreTraffic(routes, ['1/open', '1/deposit'], { depth: 'first' });
     expect(statusesOf(result)).toContain('not-tested POST /wallets/*/open');
   });
 
