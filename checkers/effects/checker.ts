@@ -19,6 +19,11 @@ import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { checkedLines, untestedLines } from './coverage.ts';
 import { EffectJudge, type StepFlaw } from './judge.ts';
+import { fields } from '../../src/core/data/fields.ts';
+import type { EffectIntents } from '../../src/core/model/intent.ts';
+import { scopeOf } from '../intent/damage.ts';
+import { notesOnIntent } from '../intent/notes.ts';
+import { dispensableIn, proposedLines } from '../intent/proposals.ts';
 
 const description = 'in a sweep, an action has all of its usual effects or none, and each once';
 
@@ -27,16 +32,21 @@ const nothingChecked =
 
 /** `isOnlyCheck` means that the workload has no check of its own. */
 export function effectsFrom(options: RawCheckerOptions): NamedChecker {
-  const { isOnlyCheck = false, idempotent = [] } = readCheckerOptions(effectsChecker, options, {
+  const {
+    isOnlyCheck = false,
+    idempotent = [],
+    intents = {},
+  } = readCheckerOptions(effectsChecker, options, {
     isOnlyCheck: booleanOption,
     idempotent: (_checker, _name, names) => [names].flat().map(String),
+    intents: (_checker, _name, declared) => fields(declared) as EffectIntents,
   });
   return {
     name: effectsChecker,
     description,
     spec: { checker: effectsChecker, options },
     check({ history }) {
-      const judge = new EffectJudge(idempotent);
+      const judge = new EffectJudge(idempotent, intents);
       for (const entry of eachEntry(history)) judge.note(entry);
       return resultOf(judge, isOnlyCheck);
     },
@@ -50,6 +60,11 @@ function resultOf(judge: EffectJudge, isOnlyCheck: boolean): CheckResult {
     ...violations,
     ...findingsOf([...judge.guesses.values(), ...longOpen(judge)], judge),
     ...checked.map((text) => noteOf(effectNotes.checked, text)),
+    ...notesOnIntent(
+      judge.declared,
+      Array.from(judge.usual.keys(), (action) => judge.intentsOf(action)),
+      judge.lastCensus?.unusedIntents ?? [],
+    ),
     ...untestedLines(judge).map((text) => noteOf(effectNotes.untested, text)),
   ];
   const result = { checker: effectsChecker, findings };
@@ -100,15 +115,23 @@ const leads = {
   'overwritten-under-lease': 'based on an old read',
 } as const;
 
-/** One finding for the flaws that have their step, action and subject in common. */
-function findingsOf(flaws: readonly StepFlaw[], { lastCensus }: EffectJudge): Finding[] {
-  const groups = Map.groupBy(flaws, ({ step, type, subject, actions }) =>
-    [step, type, subject, actions[0].action].join('\n'),
+/** The title of a stale read names both of its actions already. */
+const scopeOfFlaw = ({ actions, damage }: StepFlaw): string | undefined =>
+  damage && !damage.stale ? scopeOf([actions[0].action], damage) : undefined;
+
+/** One finding for the flaws that have their step, action, subject and scope in common. */
+function findingsOf(flaws: readonly StepFlaw[], judge: EffectJudge): Finding[] {
+  const { lastCensus, violations, open } = judge;
+  const dispensable = dispensableIn([...violations.values(), ...open].map(({ damage }) => damage));
+  const groups = Map.groupBy(flaws, (flaw) =>
+    [flaw.step, flaw.type, flaw.subject, flaw.actions[0].action, scopeOfFlaw(flaw)].join('\n'),
   );
   return Array.from(groups.values(), (group) => {
     const flaw = group[0]!;
-    const { type, step, subject, caveat, mayHeal, actions } = flaw;
+    const { type, step, subject, caveat, mayHeal, actions, damage } = flaw;
     const { action, id } = actions[0];
+    const scope = scopeOfFlaw(flaw);
+    const declarations = damage ? proposedLines(damage, judge.intentsOf(action), dispensable) : [];
     const count = `${counted(group.length, `${action} action`)} ${group.length === 1 ? 'is' : 'are'}`;
     const after = mayHeal ? ` after ${lastCensus!.boundSeconds} s` : '';
     const guess = caveat === undefined ? '' : `; this is a guess, because ${caveat}`;
@@ -118,6 +141,8 @@ function findingsOf(flaws: readonly StepFlaw[], { lastCensus }: EffectJudge): Fi
       type,
       title: isSharedType && caveat === undefined ? action : `${action} ${subject}`.trim(),
       ...(caveat === undefined ? { kind: 'safety' } : { kind: 'note', warning: true }),
+      ...(scope !== undefined && { scope }),
+      ...(declarations.length > 0 && { declarations }),
       step,
       summary: `${count} ${leads[type]}${after}: ${sentenceOf(flaw)}${guess}`,
       entries: actions.map(({ index }) => index),

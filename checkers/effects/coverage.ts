@@ -1,15 +1,20 @@
 /** Says what the `effects` checker has checked, and what it could not check. */
 import type { EffectJudge } from './judge.ts';
 import { sampleMin, writingRequests } from './usual.ts';
-import { briefList, effectPhrase } from './words.ts';
+import { briefList, effectAt, effectPhrase } from './words.ts';
 
 const effectsShownMax = 5;
 
-export function checkedLines({ usual, reads }: EffectJudge): string[] {
-  const ofWrites = Array.from(usual, ([action, { effects }]) => {
+export function checkedLines(judge: EffectJudge): string[] {
+  const { usual, reads } = judge;
+  const ofWrites = [...usual].flatMap(([action, { effects }]) => {
+    const intents = judge.intentsOf(action);
     const all = effects
-      .filter(({ location }) => !location.traits.isPartial)
+      .filter(
+        ({ location }) => !location.traits.isPartial && !intents.is(effectAt(location), 'optional'),
+      )
       .map(({ location, count }) => effectPhrase(location, count));
+    if (intents.withoutOptional(intents.usual).length === 0) return [];
     return `${action} ends with all or none of these, once: ${briefList(all, effectsShownMax)}`;
   });
   const ofReads = Array.from(reads.pairs, (pair) => pair.replace(' ', ' shows the last '));

@@ -4,50 +4,66 @@
  * what their consumers do decides.
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
-import type { RecordedEffect } from '../../src/core/model/effects.ts';
+import { gradeRepetition } from '../intent/grades.ts';
+import type { Intents } from '../intent/intents.ts';
 import type { Flaw } from './flaw.ts';
 import type { UsualAction, UsualEffect } from './usual.ts';
-import { effectPhrase } from './words.ts';
+import { effectAt, effectPhrase } from './words.ts';
 
 /** `isCalm` means that no fault has been injected yet. */
 export function doneTwice(
   action: PerformedAction,
   { effects }: UsualAction,
+  intents: Intents,
   isCalm: boolean,
 ): Flaw | undefined {
-  let guess: Flaw | undefined;
-  for (const usual of effects) {
-    const { location } = usual;
-    const effect = location.effects.get(action.id);
-    if (!effect?.hasCopies || location.traits.isQueue || location.kind === 'message') continue;
-    // If every action has its copies, they are a bug only if two nodes each made one, or if they
-    // are mails. An order of two tickets has two equal rows too.
-    const isAlwaysWrong = effect.hasTwoSenders === true || location.kind === 'mail';
-    if (effect.count <= usual.count && !(isCalm && isAlwaysWrong)) continue;
-    const senders = effect.hasTwoSenders ? ', from two instances' : '';
-    const flaw: Flaw = {
+  const flaws = effects.flatMap((usual) => repetitionOf(action, usual, intents, isCalm) ?? []);
+  const certain = flaws.filter(({ caveat }) => caveat === undefined);
+  if (certain.length < 2) return certain[0] ?? flaws[0];
+  // The fingerprint names them all, so that accepting one does not hide another.
+  const repeated = certain.flatMap(({ damage }) => damage!.repeated!);
+  return { ...certain[0]!, damage: { ...certain[0]!.damage!, repeated } };
+}
+
+function repetitionOf(
+  action: PerformedAction,
+  usual: UsualEffect,
+  intents: Intents,
+  isCalm: boolean,
+): Flaw | undefined {
+  const { location } = usual;
+  const effect = location.effects.get(action.id);
+  if (!effect?.hasCopies || location.traits.isQueue || location.kind === 'message')
+    return undefined;
+  // If every action has its copies, they are a bug only if two nodes each made one, or if they
+  // are mails. An order of two tickets has two equal rows too.
+  const isWithoutFault = isCalm && (effect.hasTwoSenders === true || location.kind === 'mail');
+  if (effect.count <= usual.count && !isWithoutFault) return undefined;
+  const repetition = {
+    effect: effectAt(location),
+    isAcknowledged: action.outcome === 'ok',
+    isWithoutFault,
+    hasTwoResults: effect.hasTwoResults === true,
+    uncertainty: uncertaintyOf(usual, isWithoutFault),
+  };
+  const graded = gradeRepetition(repetition, intents);
+  const senders = effect.hasTwoSenders ? ', from two instances' : '';
+  return (
+    graded && {
+      ...graded,
       type: 'took-effect-twice',
       actions: [action],
       text: `has ${effectPhrase(location, effect.count)}${senders}`,
       subject: location.label,
-      caveat: caveatFor(effect, usual, isCalm),
       mayHeal: false,
-    };
-    if (flaw.caveat === undefined) return flaw;
-    guess ??= flaw;
-  }
-  return guess;
+    }
+  );
 }
 
-function caveatFor(
-  effect: RecordedEffect,
+function uncertaintyOf(
   { location, isUniform }: UsualEffect,
-  isCalm: boolean,
+  isWithoutFault: boolean,
 ): string | undefined {
   if (location.traits.isGuess) return 'no foreign key links them to the action';
-  if (location.kind === 'mail') return isCalm ? undefined : 'a fault may rightly repeat a mail';
-  if (isCalm && effect.hasTwoSenders) return undefined;
-  if (!isUniform) return 'their number varies without a fault';
-  if (location.kind !== 'call' || effect.hasTwoResults) return undefined;
-  return 'the receiver may ignore the second';
+  return isUniform || isWithoutFault ? undefined : 'their number varies without a fault';
 }

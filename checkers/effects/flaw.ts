@@ -1,5 +1,6 @@
 /** What the rules of the `effects` checker say about one action. */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import type { RequestDamage } from '../intent/damage.ts';
 
 export interface Flaw {
   readonly type:
@@ -16,6 +17,8 @@ export interface Flaw {
   readonly subject: string;
   /** Why this is a guess, and so only a warning. */
   readonly caveat: string | undefined;
+  /** What is missing, left or repeated, if the rule knows that. */
+  readonly damage?: RequestDamage;
   /** Whether more time may repair it. */
   readonly mayHeal: boolean;
 }

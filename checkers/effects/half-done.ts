@@ -8,11 +8,15 @@
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import type { Flaw } from './flaw.ts';
 import { countIn, type KnownLocation, mostIn } from './ledger.ts';
-import { isAcknowledged, type UsualAction, type UsualEffect } from './usual.ts';
-import { briefList, effectPhrase } from './words.ts';
+import { isAcknowledged, type UsualAction, type UsualEffect, writingRequests } from './usual.ts';
+import { briefList, effectAt, effectPhrase } from './words.ts';
+import type { MissingEffect } from '../intent/damage.ts';
+import { gradeShortfall } from '../intent/grades.ts';
+import type { Intents } from '../intent/intents.ts';
 
 export interface HalfDoneContext {
   readonly usual: UsualAction;
+  readonly intents: Intents;
   /** The locations in which this action has no usual effect. */
   readonly otherLocations: readonly KnownLocation[];
   /** Where a job for the action may still wait. */
@@ -35,6 +39,14 @@ interface Deviation {
   readonly isSought: boolean;
   /** Whether rows of the calm step changed their state only later, too. */
   readonly isLate: boolean;
+  readonly isStamp: boolean;
+  readonly isInQueue: boolean;
+}
+
+/** A missing entry, or a column that has not reached its usual value. */
+interface Lack extends MissingEffect {
+  readonly entry?: UsualEffect;
+  readonly deviation?: Deviation;
 }
 
 /** What an action has of its usual effects. */
@@ -47,7 +59,7 @@ interface Progress {
 
 export function halfDone(action: PerformedAction, context: HalfDoneContext): Flaw | undefined {
   const { id, outcome } = action;
-  const { usual } = context;
+  const { usual, intents } = context;
   if (outcome === 'fail') return undefined;
   const missing = usual.effects.filter((effect) => isMissing(effect, id));
   const present = usual.effects.filter(({ location }) => countIn(location, id) > 0);
@@ -57,17 +69,56 @@ export function halfDone(action: PerformedAction, context: HalfDoneContext): Fla
   const isPromised = isAcknowledged(action, usual);
   const mayBeUntouched = present.length === 0 || !usual.isOneRequest || context.isAmbiguous(id);
   if (!isPromised && mayBeUntouched) return undefined;
-  const progress = { isPromised, present, missing, deviations };
   // A service that records the failure of a request that failed has done nothing wrong.
   if (!isPromised && deviations.some(isFinalMark)) return undefined;
+  const required = present.filter(({ location }) => !intents.is(effectAt(location), 'optional'));
+  const progressWith = (lacks: readonly Lack[]): Progress => ({
+    isPromised,
+    present: required,
+    missing: lacks.flatMap(({ entry }) => entry ?? []),
+    deviations: deviations.filter(({ name }) => !intents.is({ kind: 'column', name }, 'optional')),
+  });
+  const graded = gradeShortfall(
+    {
+      isAcknowledged: isPromised,
+      missing: lacksOf(missing, deviations),
+      left: present.map(({ location }) => effectAt(location)),
+      isDeferred: writingRequests(action).some((request) => request.endsWith(' → 202')),
+      isAbandoned: stuck?.isInQueue === true,
+      isResent: context.isIdempotent,
+      uncertainty: (lacks) =>
+        mayStillFinish(id, progressWith(lacks), context) ??
+        mayBeIntended(id, progressWith(lacks), context),
+      fallback: (lacks) => (isPromised ? rejectionOf(id, progressWith(lacks)) : undefined),
+    },
+    intents,
+  );
+  if (graded === undefined) return undefined;
+  const lacks: readonly Lack[] = graded.damage.missing!;
+  const shownState = lacks.find(({ deviation }) => deviation)?.deviation;
   return {
+    ...graded,
     type: present.length === 0 ? 'acknowledged-but-lost' : 'half-done',
     actions: [action],
-    text: describe(id, progress, stuck),
+    text: describe(id, { ...progressWith(lacks), present }, shownState),
+    // Optional effects count here, so that a declaration changes no title in a `--known` file.
     subject: missing.length > 0 ? missing[0]!.location.label : stuck!.name,
-    caveat: mayStillFinish(id, progress, context) ?? mayBeIntended(id, progress, context),
     mayHeal: true,
   };
+}
+
+function lacksOf(missing: readonly UsualEffect[], deviations: readonly Deviation[]): Lack[] {
+  const ofColumn = (deviation: Deviation): Lack => ({
+    kind: 'column',
+    name: deviation.name,
+    unfinished: deviation.value.startsWith("'") ? 'word' : 'other',
+    isStamp: deviation.isStamp,
+    deviation,
+  });
+  return [
+    ...Array.from(missing, (entry) => ({ ...effectAt(entry.location), entry })),
+    ...deviations.filter(({ isPassing }) => isPassing).map(ofColumn),
+  ];
 }
 
 /** If every action has two entries, as both sides of a transfer, one is too few. */
@@ -87,6 +138,8 @@ function deviationsOf({ location, state: usualState }: UsualEffect, id: number):
       isPassing: passing.includes(column),
       isSought: sought.includes(column),
       isLate: location.isLate,
+      isStamp: location.traits.stamps?.includes(column) === true,
+      isInQueue: location.traits.isQueue === true,
     });
   }
   return deviations;
@@ -98,8 +151,8 @@ const isFinalMark = ({ value, isPassing }: Deviation): boolean =>
 
 function mayStillFinish(
   id: number,
-  { isPromised, deviations }: Progress,
-  { otherLocations, waitingAt, isIdempotent }: HalfDoneContext,
+  { deviations }: Progress,
+  { otherLocations, waitingAt }: HalfDoneContext,
 ): string | undefined {
   const sought = deviations.find(({ isSought }) => isSought);
   if (sought) return `a poll of ${sought.name} may still find it`;
@@ -109,18 +162,20 @@ function mayStillFinish(
   );
   if (other) return `it also has ${effectPhrase(other, 1)}, which may finish or undo it`;
   const where = waitingAt(id);
-  if (where) return `its job may still wait in ${where}`;
-  return isIdempotent && !isPromised ? "the client's retry may finish it" : undefined;
+  return where && `its job may still wait in ${where}`;
 }
 
 function mayBeIntended(
   id: number,
   { isPromised, present, missing, deviations }: Progress,
-  { usual, hasCompleteTwins }: HalfDoneContext,
+  { intents, hasCompleteTwins }: HalfDoneContext,
 ): string | undefined {
   const mark = deviations.find(isFinalMark);
   if (mark) return `the service has set ${mark.name} to ${mark.value}`;
-  const surplus = present.find(({ location, count }) => countIn(location, id) > count);
+  const surplus = present.find(
+    ({ location, count }) =>
+      countIn(location, id) > count && !intents.is(effectAt(location), 'at-least-once'),
+  );
   if (surplus) return `another entry of ${surplus.location.label} may undo the first`;
   // An effect that some calm actions lack may depend on their input, or be replaced by later ones.
   const caveatOf = ({ caveat, isUniversal, location }: UsualEffect): string | undefined => {
@@ -129,22 +184,20 @@ function mayBeIntended(
     return caveat ?? (isUniversal || isUnexplained ? undefined : 'some lack it without a fault');
   };
   if (missing.length > 0 && missing.every(caveatOf)) return caveatOf(missing[0]!);
-  const isRejected = ({ location }: UsualEffect): boolean =>
-    (location.effects.get(id)?.failed ?? 0) > 0;
-  if (isPromised)
-    return missing.length > 0 && missing.every(isRejected)
-      ? 'the call failed, and may be optional'
-      : undefined;
   const certain = present.filter(
     ({ location }) => !location.traits.isGuess && !location.traits.isOptional,
   );
-  if (certain.every(({ location }) => location.kind === 'call'))
-    return 'the call may change nothing';
-  // A row that says "started" has no effect yet, and the client got no promise.
-  const isOnlyStarted = deviations.length > 0 && present.length === 1;
-  if (isOnlyStarted) return 'the row may only record an attempt';
-  return missing.length === 0 && usual.effects.every(({ location }) => location.kind === 'row')
-    ? 'the rows may only record an attempt'
+  const hasCertainRow = certain.some(({ location }) => location.kind !== 'call');
+  return isPromised || hasCertainRow || certain.length === present.length
+    ? undefined
+    : 'what it has left may be temporary, or belong to another action';
+}
+
+function rejectionOf(id: number, { missing }: Progress): string | undefined {
+  const isRejected = ({ location }: UsualEffect): boolean =>
+    (location.effects.get(id)?.failed ?? 0) > 0;
+  return missing.length > 0 && missing.every(isRejected)
+    ? 'the call failed, and may be optional'
     : undefined;
 }
 

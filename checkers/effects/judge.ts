@@ -19,6 +19,10 @@ import { overwriteFlaw } from './overwrites.ts';
 import { ReadJudge } from './read-judge.ts';
 import { notReadBack } from './stale-reads.ts';
 import { learnUsual, type OccasionalEffect, occasionalEffects, type UsualAction } from './usual.ts';
+import type { EffectIntents } from '../../src/core/model/intent.ts';
+import { gradeStaleness } from '../intent/grades.ts';
+import { Intents } from '../intent/intents.ts';
+import { effectAt } from './words.ts';
 
 export interface StepFlaw extends Flaw {
   readonly step: string;
@@ -45,10 +49,12 @@ export class EffectJudge {
   /** The flaws of the last census that may heal and are not violations yet. */
   open: readonly StepFlaw[] = [];
   lastCensus: (Census & Pick<Entry, 'timeNs'>) | undefined;
+  readonly declared: EffectIntents;
   readonly #idempotent: readonly string[];
   readonly #ledger = new EffectLedger();
   readonly #steps: Step[] = [];
   readonly #sources = new Map<number, ServersRead>();
+  readonly #expiryByAction = new Map<string, ServersRead['cacheExpiry']>();
   /** For the actions that have lost an effect in a crash, the step of that crash. */
   readonly #lostIn = new Map<number, Step>();
   /** When each open flaw without a caveat was first seen. */
@@ -56,8 +62,17 @@ export class EffectJudge {
   /** When the number of those last fell. */
   #progressNs = -Infinity;
 
-  constructor(idempotent: readonly string[]) {
+  constructor(idempotent: readonly string[], declared: EffectIntents) {
     this.#idempotent = idempotent;
+    this.declared = declared;
+  }
+
+  intentsOf(action: string): Intents {
+    const effects = this.usual.get(action)?.effects ?? [];
+    return new Intents(
+      this.declared,
+      effects.map(({ location }) => effectAt(location)),
+    );
   }
 
   /** The open flaws that become violations unless they heal. */
@@ -100,10 +115,23 @@ export class EffectJudge {
     }
     const flaws = [
       ...(census.problem === undefined ? this.#flawsOfWrites(actions, census) : []),
-      ...this.reads.update(actions, this.#sources),
+      ...this.reads.update(actions, this.#sources).flatMap((flaw) => this.#gradeStaleRead(flaw)),
       ...(census.overwrites ?? []).flatMap((each) => overwriteFlaw(each, actions) ?? []),
     ];
     this.#rule(flaws, timeNs, census.boundSeconds * nsPerSecond);
+  }
+
+  #gradeStaleRead(flaw: Flaw): Flaw[] {
+    const [read, write = read] = flaw.actions;
+    // dsp follows only some reads to their servers, and the others of that action use the same.
+    const source = this.#sources.get(read.id);
+    if (source) this.#expiryByAction.set(read.action, source.cacheExpiry);
+    const expiry = this.#expiryByAction.get(read.action);
+    const isWithoutFault = write.index < (this.#steps[1]?.from ?? Infinity);
+    const graded = gradeStaleness({ expiry, isWithoutFault }, this.intentsOf(write.action));
+    if (graded === undefined) return [];
+    const caveat = graded.caveat ?? flaw.caveat;
+    return [{ ...flaw, ...(expiry && graded), caveat, mayHeal: caveat === undefined }];
   }
 
   #flawsOfWrites(
@@ -125,10 +153,14 @@ export class EffectJudge {
       }
       const usual = this.usual.get(name);
       if (usual === undefined) continue;
+      const intents = this.intentsOf(name);
       const context = {
         usual,
-        otherLocations: locations.filter((location) =>
-          usual.effects.every((each) => each.location !== location),
+        intents,
+        otherLocations: locations.filter(
+          (location) =>
+            !intents.is(effectAt(location), 'optional') &&
+            usual.effects.every((each) => each.location !== location),
         ),
         waitingAt: (id: number) => waitingById.get(id),
         hasCompleteTwins: (id: number) => twinned.has(id),
@@ -137,7 +169,7 @@ export class EffectJudge {
       };
       for (const action of sameName) {
         flaws.push(halfDone(action, context));
-        if (!keys.has(action.id)) flaws.push(doneTwice(action, usual, isCalm));
+        if (!keys.has(action.id)) flaws.push(doneTwice(action, usual, intents, isCalm));
       }
     }
     return flaws.filter((flaw) => flaw !== undefined);

@@ -1,5 +1,14 @@
-/** Describes effects in the sentences of findings. */
+/** Describes effects in the sentences of findings, and names them as declarations do. */
 import type { Location } from '../../src/core/model/effects.ts';
+import type { NamedEffect } from '../../src/core/model/intent.ts';
+import { callEffect } from '../intent/effect-names.ts';
+
+export function effectAt({ kind, server, label }: Location): NamedEffect {
+  if (kind === 'call') return callEffect(`${server} ${label}`);
+  if (kind === 'mail') return { kind: 'role', name: server };
+  if (kind === 'message') return { kind, name: `${server} ${label}` };
+  return { kind: kind === 'row' ? 'table' : 'column', name: label };
+}
 
 function whereText({ kind, server, label }: Location): string {
   if (kind === 'call') return `of ${label} at ${server}`;

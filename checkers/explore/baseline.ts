@@ -17,6 +17,8 @@ import { essential, type RowFact, FactReader, subtractFacts } from './facts.ts';
 import { anyValue, json, Masks, maskTimes, sortedByJson } from './masks.ts';
 import { isBookkeepingColumn, delimitedWords } from './names.ts';
 import { isDecimal, noisyColumnsOf } from './noise.ts';
+import { Intents } from '../intent/intents.ts';
+import { effectsOfRun } from './effects.ts';
 
 /** An observation whose rows and reads have their varying values masked. */
 export interface MaskedObservation extends Observation {
@@ -45,6 +47,7 @@ export class ReferenceBaseline {
    * that breaks any `once`, the user's check that an action takes effect only once.
    */
   readonly expected: readonly MaskedObservation[];
+  readonly intents: Intents;
   /** Why the references cannot be used, if their repetitions disagree. */
   readonly instability: string | undefined;
   /** The instability is only in updated cells, which more repetitions may show to be noise. */
@@ -75,6 +78,7 @@ export class ReferenceBaseline {
     this.alone = alone.map(firstOf);
     this.serial = serial.map(firstOf);
     this.expected = expected.map(firstOf);
+    this.intents = new Intents(references.intents ?? {}, this.alone.flatMap(effectsOfRun));
 
     const mustBeStable = [nothing, ...expected];
     this.instability = mustBeStable.map((each) => this.#instabilityOf(each)).find(Boolean);

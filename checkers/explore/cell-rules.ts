@@ -21,6 +21,7 @@ import {
   violationIf,
 } from './ruling.ts';
 import { unranked } from './symbols.ts';
+import { effectOfFact } from './effects.ts';
 
 /** The values of one cell in each execution. */
 interface CellValues {
@@ -44,7 +45,7 @@ export function findWrongCells(evidence: TrialEvidence): Ruling[] {
       const damage = damageOf(values, evidence.baseline.isQuantity(cell, values.race));
       // Saving a stale copy of a row is one bug, whichever columns the other request changed.
       const title = damage === 'reverted-update' ? cell.table : cell.name;
-      return damage === undefined ? [] : [{ damage, title, cell }];
+      return damage === undefined ? [] : [{ damage, title, cell, guilty: overwritersOf(values) }];
     }),
   );
   const bugs = Map.groupBy(damaged, ({ damage, title }) => `${damage} ${title}`);
@@ -54,7 +55,11 @@ export function findWrongCells(evidence: TrialEvidence): Ruling[] {
     // The value is conclusive if no background work can still correct it.
     const isConclusive = evidence.isFinal || haveBothWritten(evidence.run, cell.table);
     const summary = `${describeBothSucceeded(evidence)}, but ${descriptions[damage](names)}`;
-    return ruling(violationIf(isConclusive), damage, title, summary);
+    return {
+      ...ruling(violationIf(isConclusive), damage, title, summary),
+      damage: { isAcknowledged: true, missing: bug.map((each) => effectOfFact(each.cell)) },
+      guilty: bug.flatMap(({ guilty }) => guilty),
+    };
   });
 }
 
@@ -65,6 +70,13 @@ const descriptions: Readonly<Record<Damage, (names: string) => string>> = {
 };
 
 const isSame = (a: unknown, b: unknown): boolean => unranked(a) === unranked(b);
+
+/** The actors whose value the cell has, as if the other had not run. Both if that is unclear. */
+function overwritersOf({ alone, race }: CellValues): number[] {
+  const actors = [...alone.keys()];
+  const unaware = actors.filter((actor) => isSame(alone[actor], race));
+  return unaware.length > 0 ? unaware : actors;
+}
 
 function damageOf(
   { before, alone, serial, race }: CellValues,

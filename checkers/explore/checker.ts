@@ -26,6 +26,11 @@ import { json } from './masks.ts';
 import { type TrialDifference, Oracle } from './oracle.ts';
 import { byHarm } from './ruling.ts';
 import { hasPlaceholder } from '../../src/core/redaction/placeholder.ts';
+import { present } from '../../src/core/data/present.ts';
+import type { EffectIntents } from '../../src/core/model/intent.ts';
+import type { Intents } from '../intent/intents.ts';
+import { notesOnIntent } from '../intent/notes.ts';
+import { dispensableIn, proposedLines } from '../intent/proposals.ts';
 
 export const explore: NamedChecker = {
   name: 'explore',
@@ -42,6 +47,7 @@ export const explore: NamedChecker = {
 interface Occurrence {
   readonly difference: TrialDifference;
   readonly subject: Subject;
+  readonly intents: Intents;
   /** The index of its mark in the history. */
   readonly index: number;
   /** Identifies the trial, and is equal for its repetitions. Absent for a serial run. */
@@ -94,6 +100,7 @@ class ExplorationReview {
   /** Notes about reads, checks and tables that were not compared. */
   readonly #omissions = new Map<string, Finding>();
   readonly #varyingColumns = new Set<string>();
+  #declared: EffectIntents = {};
   #end: ExploreMarks['explore-ended'] | undefined;
 
   add(mark: ExploreMark): void {
@@ -138,6 +145,11 @@ class ExplorationReview {
       findings: [
         ...found,
         ...inconclusive.map((each) => each.note),
+        ...notesOnIntent(
+          this.#declared,
+          this.#sections.map(({ oracle }) => oracle.intents),
+          this.#end?.unusedIntents ?? [],
+        ),
         ...this.#omissions.values(),
         ...(violations.length > 0 ? unfinished : []),
       ],
@@ -151,10 +163,11 @@ class ExplorationReview {
     const section: Section = { subject, oracle, isRestarted, occurrences: [] };
     this.#sections.push(section);
     this.#current = section;
-    const { serialViolations, leftOut } = oracle;
+    this.#declared = references.intents ?? {};
+    const { serialViolations, leftOut, intents } = oracle;
     for (const name of leftOut.columns) this.#varyingColumns.add(name);
     for (const difference of serialViolations)
-      section.occurrences.push({ difference, subject, index, isConfirmed: isRestarted });
+      section.occurrences.push({ difference, subject, intents, index, isConfirmed: isRestarted });
     for (const name of leftOut.reads) {
       const summary = `the read ${name} was not compared: it depends on state that is not restored`;
       this.#omissions.set(summary, note('read-left-out', name, summary));
@@ -186,7 +199,15 @@ class ExplorationReview {
     for (const difference of differences) {
       const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
       const isKill = mark.disturbance.kind === 'kill';
-      occurrences.push({ difference, subject, index, trial, isConfirmed, isKill });
+      occurrences.push({
+        difference,
+        subject,
+        intents: oracle.intents,
+        index,
+        trial,
+        isConfirmed,
+        isKill,
+      });
     }
   }
 
@@ -290,17 +311,20 @@ function listTrialsLeft(unfinished: readonly Coverage[]): string {
   return listed.join(', ');
 }
 
-/** Differences with the same type and title are the same bug. */
+/** Differences with the same type, title and scope are the same bug. */
 function groupByBug(occurrences: readonly Occurrence[]): Occurrence[][] {
   const bugs = Map.groupBy(
     occurrences,
-    ({ difference }) => `${difference.type} ${difference.title}`,
+    ({ difference }) => `${difference.type} ${difference.title} ${difference.scope}`,
   );
   return [...bugs.values()];
 }
 
 /** One finding for each confirmed bug, the most harmful first. */
 function confirmedFindings(occurrences: readonly Occurrence[]): Finding[] {
+  const dispensable = dispensableIn(
+    occurrences.flatMap(({ difference }) => difference.dependsOnIntent && difference.damage),
+  );
   return groupByBug(occurrences)
     .flatMap(splitByGrade)
     .flatMap((bug) => {
@@ -308,7 +332,7 @@ function confirmedFindings(occurrences: readonly Occurrence[]): Finding[] {
       return reported ? [{ reported, bug }] : [];
     })
     .toSorted((a, b) => byHarm(a.reported.difference, b.reported.difference))
-    .map(({ reported, bug }) => findingOf(reported, bug));
+    .map(({ reported, bug }) => findingOf(reported, bug, dispensable));
 }
 
 /**
@@ -328,18 +352,41 @@ function note(type: string, title: string, summary: string): Finding {
 
 /** Builds the finding from the occurrence that confirms it, and counts the others. */
 function findingOf(
-  { difference, subject, index, trial }: Occurrence,
+  { difference, subject, intents, index, trial }: Occurrence,
   all: readonly Occurrence[],
+  dispensable: ReadonlySet<string>,
 ): Finding {
-  const { grade, type, title, summary, key: _key, ...shown } = difference;
+  const {
+    grade,
+    type,
+    title,
+    scope,
+    summary,
+    damage,
+    dependsOnIntent,
+    effect,
+    comparison,
+    ignoreLine,
+  } = difference;
+  const declarations = dependsOnIntent ? proposedLines(damage!, intents, dispensable) : [];
   const details: ExploreDetails = {
-    ...shown,
+    effect,
+    comparison,
+    ...present({ ignoreLine }),
     subject,
     alsoIn: [...new Set(all.map((each) => each.subject.id))].filter((id) => id !== subject.id),
     trials: new Set(all.flatMap((each) => each.trial ?? [])).size,
     ...(trial !== undefined && { trialIndex: index }),
   };
-  const finding = { type, title, summary, entries: [index], details };
+  const finding = {
+    type,
+    title,
+    ...present({ scope }),
+    summary,
+    ...(declarations.length > 0 && { declarations }),
+    entries: [index],
+    details,
+  };
   return grade === 'violation'
     ? { ...finding, kind: livenessTypes.includes(type) ? 'liveness' : 'safety' }
     : { ...finding, kind: 'note', warning: true };

@@ -5,8 +5,7 @@
  * it recognises, or nothing. `ruling(grade, type, title, summary)` builds one, and `violationIf`
  * grades it as a violation or else as a warning. `ruling.ts` describes the evidence.
  */
-import { isCoveredCrash, type Observation, type Statement } from '../../src/core/model/explore.ts';
-import { isServiceCall } from '../../src/core/protocols/registry.ts';
+import { isCoveredCrash, type Observation } from '../../src/core/model/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
 import { briefOf } from '../../src/core/wire/brief.ts';
 import {
@@ -18,7 +17,17 @@ import {
 } from './baseline.ts';
 import { essential } from './facts.ts';
 import { json } from './masks.ts';
-import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
+import {
+  type TrialEvidence,
+  gradedRuling,
+  hasRedirect,
+  type Ruling,
+  ruling,
+  violationIf,
+} from './ruling.ts';
+import { gradeRepetition, gradeStaleness } from '../intent/grades.ts';
+import { nameNewObjects } from '../intent/responses.ts';
+import { effectiveCalls, effectOfCall } from './effects.ts';
 
 export const livenessTypes = ['crash', 'open-transaction', 'hang', 'no-recovery'];
 
@@ -106,6 +115,7 @@ export function findIncidentalChange({ changed, when }: TrialEvidence): Ruling |
  */
 export function findWrongReads({
   baseline,
+  disturbance,
   run,
   allowed,
   succeeded,
@@ -130,24 +140,24 @@ export function findWrongReads({
     // The read shows an earlier state. That is a violation only if the change was certainly made. A
     // redirect without changed rows may be a form that was rejected.
     const isStored = run.facts.length > 0 || !hasRedirect(run);
-    const grade = violationIf(isFinal && isStored && !succeeded.includes(false));
-    return [
-      ruling(
-        grade,
-        'stale-read',
-        name,
-        `${name} misses a change of ${baseline.subject.id} ${when}`,
-      ),
-    ];
+    const isWithoutFault = disturbance.kind === 'race';
+    const graded = gradeStaleness({ expiry: run.cacheExpiry, isWithoutFault }, baseline.intents);
+    if (graded === undefined) return [];
+    const summary = `${name} misses a change of ${baseline.subject.id} ${when}`;
+    const found = gradedRuling(graded, 'stale-read', name, summary);
+    const isCertain = isFinal && isStored && !succeeded.includes(false);
+    return [isCertain ? found : Object.assign(found, { grade: 'warning' as const })];
   });
 }
 
 /**
- * Finds an HTTP call to another role that took effect more often than in any reference. After a
- * failure the service cannot know whether its call has arrived, so that is only a warning.
+ * Finds an HTTP call to another role that took effect more often than in any reference.
  */
-export function findRepeatedCalls({ baseline, disturbance, run, when }: TrialEvidence): Ruling[] {
-  const isWithoutFailure = disturbance.kind === 'stall' || disturbance.kind === 'duplicate';
+export function findRepeatedCalls(evidence: TrialEvidence): Ruling[] {
+  const { baseline, disturbance, run, succeeded, when } = evidence;
+  const isWithoutFault = disturbance.kind === 'stall' || disturbance.kind === 'duplicate';
+  // An older recording has not confirmed such a violation after a restart.
+  const mayTrustResults = baseline.references.intents !== undefined;
   // A handler may ask the sender of each callback to verify it.
   const senders = new Set(run.statements.filter((each) => each.isCallback).map(({ from }) => from));
   const referenceCalls = baseline.expected.map(effectiveCalls);
@@ -156,32 +166,14 @@ export function findRepeatedCalls({ baseline, disturbance, run, when }: TrialEvi
     if (calls.length <= countMax) return [];
     const { to, text } = calls[0]!;
     const summary = `${to} accepted ${briefOf('http', text)} twice without the same idempotency key ${when}`;
-    return [
-      ruling(violationIf(isWithoutFailure && !senders.has(to)), 'repeated-call', route, summary),
-    ];
-  });
-}
-
-/**
- * The successful POST and PATCH calls, by their route without ids. PUT and DELETE are idempotent by
- * definition, and calls with the same idempotency key count once. A callback is not the service's.
- */
-export function effectiveCalls({
-  statements,
-}: Pick<Observation, 'statements'>): Map<string, Statement[]> {
-  const calls = statements
-    .filter(({ isCallback }) => !isCallback)
-    .filter(({ protocol, text }) => isServiceCall(protocol) && /^(POST|PATCH|SEND) /.test(text))
-    .filter(({ replacedStatus, result }) => String(replacedStatus ?? result).startsWith('2'))
-    // Key the calls so that the Map below merges those with an idempotency key and equal digests.
-    .map((call) => [call.hasIdempotencyKey ? call.digest : call, call] as const);
-  return Map.groupBy(new Map(calls).values(), ({ to, text }) => {
-    // Replace ids with `_`: path segments that have a digit or are long, except versions like `v2`.
-    const route = briefOf('http', text).replaceAll(
-      /(?<=\/)(?!v\d\b)([^/]*\d[^/]*|[^/]{20,})/g,
-      '_',
-    );
-    // Use the role instead of the node: `payments-2` becomes `payments`.
-    return `${to.replace(/-\d+$/, '')} ${route}`;
+    const repetition = {
+      effect: effectOfCall(route, calls[0]!),
+      isAcknowledged: !succeeded.includes(false),
+      isWithoutFault,
+      hasTwoResults: mayTrustResults && nameNewObjects(calls.map(({ result = '' }) => result)),
+      uncertainty: senders.has(to) ? 'the call may only verify a callback' : undefined,
+    };
+    const graded = gradeRepetition(repetition, baseline.intents);
+    return graded ? [gradedRuling(graded, 'repeated-call', route, summary)] : [];
   });
 }

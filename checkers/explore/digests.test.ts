@@ -6,7 +6,15 @@ import type { Observation, RowChange, Trial } from '../../src/core/model/explore
 import { scaled } from '../../test/support/size.ts';
 import { digestReferences, digestTrial, plainRowsMax } from './digests.ts';
 import { Oracle } from './oracle.ts';
-import { inserted, type Opening, pair, seen, single, trialOf } from './trials.fixture.ts';
+import {
+  briefRuling,
+  inserted,
+  type Opening,
+  pair,
+  seen,
+  single,
+  trialOf,
+} from './trials.fixture.ts';
 
 const size = plainRowsMax + 100;
 const ids = (count = size, first = 1): number[] =>
@@ -44,7 +52,7 @@ function judge({ subject, references }: Opening, observed: Observation) {
   expect(history.length).toBeLessThan(25_000);
   const [recorded, recordedTrial] = JSON.parse(history) as [Opening['references'], Trial];
   expect(new Oracle(subject, recorded).judge(recordedTrial)).toEqual(differences);
-  return { differences, keys: differences.map(({ key }) => key) };
+  return { differences, keys: differences.map(briefRuling) };
 }
 
 const raced = (opened: Opening, rows: RowChange[]) => judge(opened, seen([200, 200], rows));
@@ -173,7 +181,7 @@ describe('updates', () => {
       const [inSmall, inLarge] = [few, ids()].map((users, i) => {
         const rows = credited((id) => damage[id - 2] ?? 3, users);
         return oracles[i]!.judge(trialOf(seen([200, 200], rows)))
-          .map(({ key }) => key)
+          .map(briefRuling)
           .toSorted();
       });
       expect(inLarge).toEqual(inSmall);

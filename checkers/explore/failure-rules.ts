@@ -9,83 +9,167 @@
 import type { Observation } from '../../src/core/model/explore.ts';
 import { isServiceCall } from '../../src/core/protocols/registry.ts';
 import { accessOf } from '../../src/core/wire/access.ts';
+import { isOutsideEffect } from '../intent/damage.ts';
+import { gradeRepetition, gradeShortfall } from '../intent/grades.ts';
 import { onePerLabel, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';
+import { effectOfFact } from './effects.ts';
 import { contentOf, essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
-import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
+import { type TrialEvidence, gradedRuling, type Ruling, ruling } from './ruling.ts';
+import { type LackedEffect, requiredFacts, shortfallOf } from './shortfall.ts';
 import { hasSymbol } from './symbols.ts';
-import { findOverwrittenValues, isIn, judgeKill } from './work-rules.ts';
+import { fallbackOf, findOverwrittenValues, isIn, judgeKill, onePerTitle } from './work-rules.ts';
 
 /** Returns a ruling for each table or column that is doubled or missing, or else one warning. */
 export function judgeFailure(evidence: TrialEvidence): Ruling[] {
-  const { baseline, disturbance, run, retry, changed, succeeded, when } = evidence;
-  // A kill may lose an outside call, which no row shows.
+  const { baseline, disturbance, run, changed, succeeded } = evidence;
   const undone = disturbance.kind === 'kill' ? judgeKill(evidence) : undefined;
-  if (essential(changed).length === 0) return undone ?? [];
-  const once = baseline.alone[0]!;
-  const { id } = baseline.subject.requests[0]!;
-  const response = `${id} got ${statusesOf(run)} ${when}`;
-  const extraFacts = essential(subtractFacts(run.facts, once.facts));
-  const doubled = namesOf(onePerLabel(extraFacts).filter((fact) => isDoubled(evidence, fact)));
-  const otherFacts = extraFacts.filter(({ name }) => !doubled.includes(name));
+  const isUsual = essential(changed).length === 0;
+  const extraFacts = isUsual ? [] : essential(subtractFacts(run.facts, baseline.alone[0]!.facts));
+  const doubledFacts = onePerLabel(extraFacts).filter((fact) => isDoubled(evidence, fact));
+  const doubled = namesOf(doubledFacts);
+  const otherFacts = requiredFacts(baseline, extraFacts).filter(
+    ({ name }) => !doubled.includes(name),
+  );
   const isLateDelivery = disturbance.kind === 'reorder' || disturbance.kind === 'duplicate';
   const found = [
-    ...doubled.map((name) =>
-      ruling('violation', 'applied-twice', name, `${id} took effect twice ${when}`),
-    ),
+    ...findDoubled(evidence, doubledFacts),
     ...(isLateDelivery ? findOverwrittenValues(evidence) : []),
-    ...(succeeded[0] && !undone ? findMissing(evidence, response, doubled, otherFacts) : []),
   ];
-  if (found.length > 0 || undone) return found.length > 0 ? found : undone!;
+  // A doubled cell also lacks its usual value.
+  const missing = undone
+    ? undone.filter(
+        ({ grade, title }) =>
+          !doubled.includes(title) && (grade === 'violation' || found.length === 0),
+      )
+    : findMissing(evidence, doubled, otherFacts);
+  if (found.length > 0 || missing !== undefined) return [...found, ...(missing ?? [])];
+  const unexplained = requiredFacts(baseline, changed).filter(
+    ({ name }) => !doubled.includes(name),
+  );
+  if (isUsual || (succeeded[0] && unexplained.length === 0)) return [];
+  return succeeded[0] ? [judgeOtherSuccess(evidence)] : judgeError(evidence);
+}
+
+const responseOf = ({ baseline, run, when }: TrialEvidence): string =>
+  `${baseline.subject.requests[0]!.id} got ${statusesOf(run)} ${when}`;
+
+function findDoubled(evidence: TrialEvidence, facts: readonly RowFact[]): Ruling[] {
+  const {
+    baseline: { intents, subject },
+    disturbance,
+    succeeded,
+    when,
+  } = evidence;
+  const isWithoutFault = disturbance.kind === 'stall' && !disturbance.redelivers;
+  const summary = `${subject.requests[0]!.id} took effect twice ${when}`;
+  return namesOf(facts).flatMap((name) => {
+    const effect = effectOfFact(facts.find((fact) => fact.name === name)!);
+    const repetition = {
+      effect,
+      isAcknowledged: succeeded[0]!,
+      isWithoutFault,
+      hasTwoResults: false,
+    };
+    const graded = gradeRepetition(repetition, intents);
+    return graded ? [gradedRuling(graded, 'applied-twice', name, summary)] : [];
+  });
+}
+
+/** The request succeeded with rows that are neither missing nor doubled. */
+function judgeOtherSuccess(evidence: TrialEvidence): Ruling {
+  const { baseline, disturbance, changed } = evidence;
+  const { id } = baseline.subject.requests[0]!;
+  const response = responseOf(evidence);
   // A job that has been retried says so in its row, as in a count of attempts.
   const isOnlyQueue = essential(changed).every((fact) => isIn(baseline, 'queues', fact));
-  if (isOnlyQueue && succeeded[0] && disturbance.kind !== 'stall')
-    return [ruling('warning', 'job-differs', id, `${response}, and its job ends differently`)];
-  // The whole change is stored, although the reply was not a success.
-  if (hasSameRows(run, once))
-    return [ruling('warning', 'refused-but-applied', id, `${response}, but took effect`)];
-  if (succeeded[0])
-    return [
-      ruling('warning', 'acknowledged-but-partial', id, `${response}, but made a different change`),
-    ];
-  // The request failed and left part of its change. That is harmless if a retry completes it.
-  const isRetried = retry?.replies[0]?.outcome === 'accepted';
-  if (isRetried && hasSameRows(retry, once)) return [];
-  const retryNote = retry && !isRetried ? `; a retry gets ${statusesOf(retry)}` : '';
-  return [ruling('warning', 'partial', id, `${response}, and left part of its change${retryNote}`)];
+  return isOnlyQueue && disturbance.kind !== 'stall'
+    ? ruling('warning', 'job-differs', id, `${response}, and its job ends differently`)
+    : ruling('warning', 'acknowledged-but-partial', id, `${response}, but made a different change`);
 }
 
 /**
- * Finds what an acknowledged request has not stored. `otherFacts` are its unusual changes, apart
- * from those in the `doubled` tables and columns.
+ * The request failed, and left changes. Only a kill is followed by a wait for their repair, so the
+ * kill at the same statement decides whether they are a violation.
+ */
+function judgeError(evidence: TrialEvidence): Ruling[] {
+  const { baseline, run, retry, changed } = evidence;
+  const { id } = baseline.subject.requests[0]!;
+  const response = responseOf(evidence);
+  if (hasSameRows(run, baseline.alone[0]!))
+    return [ruling('warning', 'refused-but-applied', id, `${response}, but took effect`)];
+  const shortfall = shortfallOf(evidence);
+  const isRetried = retry?.replies[0]?.outcome === 'accepted';
+  if (isRetried && shortfall.retry === 'completes') return [];
+  const retryNote = retry && !isRetried ? `; a retry gets ${statusesOf(retry)}` : '';
+  const partial = ruling(
+    'warning',
+    'partial',
+    id,
+    `${response}, and left part of its change${retryNote}`,
+  );
+  if (shortfall.missing.length === 0)
+    return requiredFacts(baseline, changed).length > 0 ? [partial] : [];
+  const graded = gradeShortfall(shortfall, baseline.intents);
+  return graded ? [{ ...partial, damage: graded.damage, dependsOnIntent: true }] : [];
+}
+
+/**
+ * Finds what an acknowledged request has not done. `otherFacts` are its unusual changes, apart from
+ * those in the `doubled` tables and columns. Undefined if missing effects do not explain the trial.
  */
 function findMissing(
   evidence: TrialEvidence,
-  response: string,
   doubled: readonly string[],
   otherFacts: readonly RowFact[],
-): Ruling[] {
-  const { baseline, disturbance, run, isFinal } = evidence;
-  const { id, line, isRead = line.startsWith('GET ') } = baseline.subject.requests[0]!;
-  const missing = essential(subtractFacts(baseline.alone[0]!.facts, run.facts)).filter(
-    ({ name }) => !doubled.includes(name),
-  );
-  // Any other change may be the service's record of the failure, such as a job for a later retry.
-  const isOnlyMissing = otherFacts.length === 0 || hasStoppedWriting(run);
-  if (missing.length === 0 || !isOnlyMissing) return [];
-  // What a read stores, or what is skipped while another service is down, may be optional.
-  const mayBeFallback =
-    isRead || run.statements.some(({ failure, protocol }) => failure && isServiceCall(protocol));
+): Ruling[] | undefined {
+  const { baseline, disturbance, run, succeeded, isFinal } = evidence;
+  if (!succeeded[0]) return undefined;
+  const shortfall = shortfallOf(evidence);
   // A handler is right to skip an event that is out of date.
   const mayBeSkipped = disturbance.kind === 'reorder';
-  const grade = violationIf(isFinal && !mayBeFallback && !mayBeSkipped && !hasRedirect(run));
-  const names = namesOf(missing);
-  if (essential(run.facts).length === 0)
+  const all = shortfall.missing.filter(({ title, call }) =>
+    call ? !mayBeSkipped : !doubled.includes(title),
+  );
+  if (all.length === 0) return undefined;
+  const hasFailedCall = run.statements.some((each) => each.failure && isServiceCall(each.protocol));
+  const fallback = (missing: readonly LackedEffect[]): string | undefined =>
+    hasFailedCall || missing.every(isOutsideEffect)
+      ? 'the call may be optional'
+      : fallbackOf(evidence);
+  const uncertainty = (): string | undefined => {
+    if (mayBeSkipped) return 'the event may be out of date';
+    return isFinal ? undefined : 'background work may still supply it';
+  };
+  const graded = gradeShortfall(
+    { ...shortfall, missing: all, uncertainty, fallback },
+    baseline.intents,
+  );
+  if (graded === undefined) return [];
+  // Any other change may be the service's record of the failure, such as a job for a later retry.
+  if (otherFacts.length > 0 && !hasStoppedWriting(run)) return undefined;
+
+  const response = responseOf(evidence);
+  const [first] = onePerTitle(all);
+  if (first!.fact && essential(run.facts).length === 0)
     return [
-      ruling(grade, 'acknowledged-but-lost', names[0]!, `${response}, but its change is missing`),
+      gradedRuling(
+        graded,
+        'acknowledged-but-lost',
+        first!.title,
+        `${response}, but its change is missing`,
+      ),
     ];
-  const summary = `${response}, but part of its change is missing`;
-  const titles = grade === 'violation' ? names : [id];
-  return titles.map((title) => ruling(grade, 'acknowledged-but-partial', title, summary));
+  const missing = onePerTitle(all.filter((each) => graded.damage.missing!.includes(each)));
+  const rows = missing.filter(({ fact }) => fact);
+  const lack =
+    rows.length > 0 ? 'part of its change is missing' : `nothing reached ${missing[0]!.name}`;
+  const titles =
+    graded.caveat === undefined
+      ? (rows.length > 0 ? rows : missing).map(({ title }) => title)
+      : [baseline.subject.requests[0]!.id];
+  return titles.map((title) =>
+    gradedRuling(graded, 'acknowledged-but-partial', title, `${response}, but ${lack}`),
+  );
 }
 
 /** Whether a write was failed, and none followed. The rows then show half of the change. */

@@ -8,6 +8,7 @@ import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import type { ExploreMarks } from '../../src/core/model/explore.ts';
 import { protocolNames } from '../../src/core/protocols/registry.ts';
+import { intentNames } from '../../src/core/model/intent.ts';
 
 /** A union with one member for each kind of mark. `index` is its position in the history. */
 export type ExploreMark = { readonly index: number } & (
@@ -86,6 +87,7 @@ function markSchemas(): Record<string, z.ZodType> {
       seconds: count,
       hasWritten: flag,
       restless: strings,
+      unusedIntents: z.object({ name: string, nearest: optionalString }).array().optional(),
     }),
   };
 }
@@ -123,6 +125,7 @@ function executionSchemas() {
       .object({ id: string, text: string, to: string, protocol, result: optionalString })
       .array(),
     crash: optionalString,
+    cacheExpiry: z.object({ role: string, seconds: count }).optional(),
   });
   const repetitions = observed.array().min(1);
   // The undisturbed executions that trials are compared with: of no request, of each request alone,
@@ -139,6 +142,8 @@ function executionSchemas() {
     ignore: strings,
     isOpenEnded: flag,
     isSpaced: flag.optional(),
+    intents: z.record(string, z.enum(intentNames).or(z.enum(intentNames).array())).optional(),
+    stamps: strings.optional(),
     tableRoles: tableRolesSchema().optional(),
     digest: z.object({ varying: strings, changing: strings, pooled: strings }).optional(),
   });

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Observation, RowChange, Statement } from '../../src/core/model/explore.ts';
 import { Oracle } from './oracle.ts';
 import {
+  briefRuling,
   inserted,
   type Opening,
   opening,
@@ -14,9 +15,7 @@ import {
 
 const oracleOf = ({ subject, references }: Opening) => new Oracle(subject, references);
 const keysOf = (opened: Opening, observed: Observation) =>
-  oracleOf(opened)
-    .judge(trialOf(observed))
-    .map(({ key }) => key);
+  oracleOf(opened).judge(trialOf(observed)).map(briefRuling);
 const keyOf = (opened: Opening, observed: Observation) => keysOf(opened, observed)[0];
 const ok = [200, 200];
 const credit = (times: number) => [updated('balance', 0, 5 * times)];
@@ -124,7 +123,9 @@ describe('races', () => {
     const rowsOf = ({ length }: number[]) => [updated(column, 0, length)];
     const trial = { ...trialOf(seen(ok, rowsOf([0]))), again: seen([500, 200]) };
     const found = oracleOf(pair(rowsOf)).judge(trial);
-    expect(found.find(({ type }) => type === 'broken-afterwards')?.key).toBe(expected);
+    expect(found.map(briefRuling).find((each) => each.includes('broken-afterwards'))).toBe(
+      expected,
+    );
   });
 
   test.each(['users', 'shop.users'])('an overwritten update of %s cannot be late', (table) => {

@@ -44,11 +44,15 @@ import { withoutDeferredEffects } from './job-race-rules.ts';
 import { findTornReads, judgeRace } from './race-rules.ts';
 import { byHarm, type TrialEvidence, type Ruling, ruling } from './ruling.ts';
 import { hasUnfinishedRows, isIn, isReadByTimer } from './work-rules.ts';
+import { scopeOf } from '../intent/damage.ts';
+import type { Intents } from '../intent/intents.ts';
 
 export interface TrialDifference
   extends Ruling, Pick<ExploreDetails, 'effect' | 'comparison' | 'ignoreLine'> {
   /** Identifies the bug. It is the same across trials, restarts and runs. */
   readonly key: string;
+  /** See `Finding.scope`. */
+  readonly scope?: string;
 }
 
 export class Oracle {
@@ -86,6 +90,10 @@ export class Oracle {
     this.serialViolations = this.instability
       ? []
       : distinct(this.#brokenSerially).filter(({ grade }) => grade === 'violation');
+  }
+
+  get intents(): Intents {
+    return this.#baseline.intents;
   }
 
   /** The reading actions whose results show the effect of the requests. */
@@ -131,6 +139,14 @@ export class Oracle {
       );
   }
 
+  /** Whether a failed request has left rows. Even optional ones may keep its retry from working. */
+  dependsOnRetry(trial: Trial): boolean {
+    const { disturbance, observed } = trial;
+    if (disturbance.kind === 'race' || observed.replies[0]?.outcome === 'accepted') return false;
+    const [baseline, digest] = this.#digest(trial);
+    return essential(this.#evidenceOf(digest, baseline).changed).length > 0;
+  }
+
   /** Returns all differences, so that a known one cannot hide another. The worst is first. */
   judge(trial: Trial): TrialDifference[] {
     const [baseline, digest] = this.#digest(trial);
@@ -145,7 +161,8 @@ export class Oracle {
       rulings = withoutDeferredEffects({ run, rulings }, deferred);
     }
     const heading = headings[disturbance.kind] ?? 'after the failure';
-    return distinct(rulings.toSorted(byHarm).map(withKey)).map((found) => {
+    const keyed = rulings.toSorted(byHarm).map((each) => withKey(each, scopeIn(evidence, each)));
+    return distinct(keyed).map((found) => {
       const reportedFacts = [...factsNamedBy(found, changed), ...changed];
       return Object.assign(found, {
         effect: describeEffect(run, allowed[0]!, reportedFacts),
@@ -252,6 +269,7 @@ function isFinalIn(
   { kind }: Disturbance,
 ): boolean {
   if (run.isUnsettled) return false;
+  if (run.isAbandoned) return true;
   if (kind === 'kill' && isReadByTimer(baseline, run)) return false;
   // `explore.settled` was written for jobs, and need not cover the recovery from a crash.
   if (kind !== 'kill' && !baseline.references.isOpenEnded) return true;
@@ -298,10 +316,27 @@ const factsNamedBy = ({ title }: Ruling, facts: readonly RowFact[]): RowFact[] =
 const distinct = <T extends { readonly key: string }>(all: readonly T[]): T[] =>
   Array.from(Map.groupBy(all, ({ key }) => key).values(), ([first]) => first!);
 
-const withKey = (found: Ruling): Ruling & { key: string } => ({
+const withKey = (
+  found: Ruling,
+  scope?: string,
+): Ruling & Pick<TrialDifference, 'key' | 'scope'> => ({
   ...found,
-  key: `${found.grade} ${found.type} ${found.title}`,
+  ...(scope !== undefined && { scope }),
+  key: `${found.grade} ${found.type} ${found.title} ${scope ?? ''}`.trimEnd(),
 });
+
+/** Undefined if the title names the request, and there is no damage to add. */
+function scopeIn(
+  { baseline: { subject, references }, succeeded }: TrialEvidence,
+  { title, damage, guilty }: Ruling,
+): string | undefined {
+  // An older recording has confirmed each bug for only one of its subjects.
+  if (references.intents === undefined) return undefined;
+  const ids = subject.requests.map(({ id }) => id);
+  if (damage === undefined && [subject.id, ...ids].includes(title)) return undefined;
+  const isAcknowledged = !succeeded.includes(false);
+  return scopeOf(guilty?.map((actor) => ids[actor]!) ?? ids, { ...damage, isAcknowledged });
+}
 
 /** Orders two lists of differences: fewer essential ones first, and then fewer in total. */
 const byDistance = (a: readonly RowFact[], b: readonly RowFact[]): number =>

@@ -20,7 +20,7 @@ import {
 } from './baseline.ts';
 import { findWrongCells } from './cell-rules.ts';
 import { essential, type RowFact, subtractFacts } from './facts.ts';
-import { findDestroyedRows, findWrongRows, isSetApart } from './row-rules.ts';
+import { findDestroyedRows, findWrongRows, isSetApart, mayBeRepeated } from './row-rules.ts';
 import {
   describeBothSucceeded,
   hasRedirect,
@@ -30,6 +30,8 @@ import {
   violationIf,
 } from './ruling.ts';
 import { hasSymbol } from './symbols.ts';
+import { effectiveCalls, effectOfFact } from './effects.ts';
+import { delimitedWords } from './names.ts';
 
 /**
  * Returns a ruling for each table or column that the race has damaged. If both were accepted
@@ -103,6 +105,7 @@ function judgeMixture(evidence: TrialEvidence): Ruling {
  *     more than a serial order                      two bookings of one seat       violation
  *       but only rows marked as exceptions          a waitlisted second order      warning
  *     a deleted row that the other has updated      a deposit to a closed account  violation
+ *     the rows of a single deletion                 a post that is marked twice    warning
  *     the rows of a single success                  see `isSpentTwice`             either
  */
 function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
@@ -121,12 +124,34 @@ function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   const title = namesOf(sharedFacts)[0] ?? namesOf(differences)[0] ?? namesOf(erased)[0];
   if (title === undefined) return undefined;
   const hasWorkedTwice = (): boolean => {
+    if (isOneDeletion(evidence, differences)) return false;
     if (differences.length > 0) return !differences.every((fact) => isSetApart(evidence, fact));
     return erased.length > 0 || isSpentTwice(evidence, sharedFacts);
   };
   const refusal = refusalIn(baseline.serial[0]!);
   const summary = `${describeBothSucceeded(evidence)}, but one after the other the second gets ${refusal?.status}`;
-  return ruling(violationIf(hasWorkedTwice()), 'both-accepted', title, summary);
+  return {
+    ...ruling(violationIf(hasWorkedTwice()), 'both-accepted', title, summary),
+    damage: { isAcknowledged: true, left: differences.map(effectOfFact) },
+  };
+}
+
+/**
+ * Whether two requests delete the same thing, and leave the rows and make the calls of one. A form
+ * or a GraphQL mutation cannot send DELETE, and has the word in its path or its name.
+ */
+function isOneDeletion(evidence: TrialEvidence, differences: readonly RowFact[]): boolean {
+  const { baseline, run } = evidence;
+  const callCountOf = (each: MaskedObservation): number =>
+    [...effectiveCalls(each).values()].flat().length;
+  const [first, second] = baseline.alone.map(({ facts }) => namesOf(essential(facts)).join());
+  return (
+    baseline.subject.requests.every(({ line }) => delimitedWords(line).includes('_delete_')) &&
+    first === second &&
+    differences.every((fact) => mayBeRepeated(evidence, fact)) &&
+    baseline.serial.some((order) => callCountOf(run) <= callCountOf(order)) &&
+    !hasGrantedTwice(evidence)
+  );
 }
 
 /**
@@ -169,10 +194,13 @@ function updatesDeletedBy({ facts }: MaskedObservation, other: MaskedObservation
  * harmless, and so is removing it twice, unless each client got something for it: both delete a
  * one-time token, and each response has a new session. A digest identifies a response's body.
  */
-function isSpentTwice({ baseline, run }: TrialEvidence, sharedFacts: readonly RowFact[]): boolean {
+function isSpentTwice(evidence: TrialEvidence, sharedFacts: readonly RowFact[]): boolean {
   if (sharedFacts.some(({ kind }) => kind === 'update')) return true;
   // The id of a new row would make the responses differ too.
-  if (sharedFacts.some(({ text }) => hasSymbol(text))) return false;
+  return !sharedFacts.some(({ text }) => hasSymbol(text)) && hasGrantedTwice(evidence);
+}
+
+function hasGrantedTwice({ baseline, run }: TrialEvidence): boolean {
   // In this order, actor 0 succeeds and actor 1 is refused.
   const repetitions = baseline.references.serial[0]!;
   const hasNewBodyEachTime = (actor: number): boolean =>

@@ -19,6 +19,7 @@ import {
   violationIf,
 } from './ruling.ts';
 import { isSymbolOrMask } from './symbols.ts';
+import { effectOfFact } from './effects.ts';
 
 export function findWrongRows(evidence: TrialEvidence): Ruling[] {
   return onePerLabel(essential(evidence.changed))
@@ -78,6 +79,7 @@ function findExtraRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefin
   if (!exceedsSerial(evidence, fact, countOrdinary)) return undefined;
   const summary = `${describeBothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
   if (writerCount === 1) return ruling(violationIf(isFinal), 'leftover-rows', fact.name, summary);
+  if (mayBeRepeated(evidence, fact)) return ruling('warning', 'duplicate-rows', fact.name, summary);
   const hasDeletes = run.facts.some(({ kind, table }) => kind === 'delete' && table === fact.table);
   const isMerge =
     hasDeletes &&
@@ -88,6 +90,11 @@ function findExtraRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefin
     );
   return ruling(violationIf(!isMerge), 'duplicate-rows', fact.name, summary);
 }
+
+/** Only a declaration counts here, because no assumption excuses a race. */
+export const mayBeRepeated = ({ baseline }: TrialEvidence, fact: RowFact): boolean =>
+  fact.kind === 'insert' &&
+  baseline.intents.declaredFor(effectOfFact(fact)).includes('at-least-once');
 
 /** Finds columns such as an invoice number, in which both requests have stored the next value. */
 function findRepeatedValues(evidence: TrialEvidence, fact: RowFact): Ruling[] {

@@ -3,9 +3,11 @@
  * two requests with an injected failure or a race. Its references are undisturbed runs of the same
  * requests, an actor is the index of a request, and a fact is a changed row or cell.
  */
-import type { Disturbance } from '../../src/core/model/explore.ts';
+import type { Actor, Disturbance } from '../../src/core/model/explore.ts';
 import type { ReferenceBaseline, MaskedObservation } from './baseline.ts';
 import type { RowFact } from './facts.ts';
+import type { RequestDamage } from '../intent/damage.ts';
+import type { Graded } from '../intent/grades.ts';
 
 export interface TrialEvidence {
   /** The references, prepared for comparison. */
@@ -43,6 +45,12 @@ export interface Ruling {
    */
   readonly title: string;
   readonly summary: string;
+  /** What is missing, left or repeated, if the rule knows that. */
+  readonly damage?: RequestDamage;
+  /** The actors to blame, if the evidence clears the other one. */
+  readonly guilty?: readonly Actor[];
+  /** A declaration of intent could allow it. */
+  readonly dependsOnIntent?: true;
 }
 
 export const ruling = (
@@ -51,6 +59,21 @@ export const ruling = (
   title: string,
   summary: string,
 ): Ruling => ({ grade, type, title, summary });
+
+/** A ruling with one of the grades that the sweep has too. A warning says why it is one. */
+export const gradedRuling = (
+  { damage, caveat }: Graded,
+  type: string,
+  title: string,
+  summary: string,
+): Ruling => ({
+  grade: violationIf(caveat === undefined),
+  type,
+  title,
+  summary: caveat === undefined ? summary : `${summary}; ${caveat}`,
+  damage,
+  dependsOnIntent: true,
+});
 
 export const violationIf = (isCertain: boolean): Ruling['grade'] =>
   isCertain ? 'violation' : 'warning';

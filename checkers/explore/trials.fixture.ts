@@ -8,6 +8,7 @@ import type {
   RowChange,
   Trial,
 } from '../../src/core/model/explore.ts';
+import type { Ruling } from './ruling.ts';
 
 export type Opening = ExploreMarks['explore-subject'];
 /** Called for each repetition, so that its ids can differ. */
@@ -60,6 +61,7 @@ export function opening(
     ignore: [],
     isOpenEnded: false,
     isSpaced: true,
+    intents: {},
     ...more,
   };
   return { subject: { id: ids.join('+'), requests }, references, isRestarted: false };
@@ -90,3 +92,6 @@ export const trialOf = (observed: Observation, statement = '#1'): Trial => ({
       ? { kind: 'race', first: 0, switches: [statement] }
       : { kind: 'cut', statement },
 });
+
+/** A ruling without its scope: `violation lost-work orders`. */
+export const briefRuling = ({ grade, type, title }: Ruling): string => `${grade} ${type} ${title}`;

@@ -8,7 +8,7 @@ import type {
   Trial,
 } from '../../src/core/model/explore.ts';
 import { Oracle } from './oracle.ts';
-import { inserted, opening, type Opening, seen, updated } from './trials.fixture.ts';
+import { briefRuling, inserted, opening, type Opening, seen, updated } from './trials.fixture.ts';
 
 const order = (state = 'shipped') => inserted('orders', { state });
 const line = () => inserted('lines');
@@ -50,7 +50,7 @@ function withWork(
 }
 
 const judge = ({ subject, references }: Opening, trial: Trial): string[] =>
-  new Oracle(subject, references).judge(trial).map(({ key }) => key);
+  new Oracle(subject, references).judge(trial).map(briefRuling);
 
 const after = (kind: Intervention['kind'], observed: Observation, again?: Observation): Trial => ({
   disturbance: { kind, statement: '#1' },
@@ -112,9 +112,9 @@ describe('a kill', () => {
     ).toEqual(['violation stuck-work orders']);
   });
 
-  test('does no harm if a retry completes the work', () => {
+  test('is a warning if a retry completes the work', () => {
     const trial = after('kill', finished(500, [order()]), finished(200, both()));
-    expect(judge(withWork(both), trial)).toEqual([]);
+    expect(judge(withWork(both), trial)).toEqual(['warning lost-work lines']);
   });
 
   test('that loses an outside call', () => {

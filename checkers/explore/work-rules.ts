@@ -7,22 +7,29 @@
  * the rules here cover the rows.
  */
 import { fields } from '../../src/core/data/fields.ts';
-import type { Statement, TableRoles } from '../../src/core/model/explore.ts';
+import type { TableRoles } from '../../src/core/model/explore.ts';
 import { briefOf } from '../../src/core/wire/brief.ts';
 import {
   factsAt,
-  hasSameRows,
   type MaskedObservation,
-  namesOf,
   onePerLabel,
   type ReferenceBaseline,
 } from './baseline.ts';
-import { effectiveCalls } from './common-rules.ts';
+import { gradeShortfall } from '../intent/grades.ts';
+import { effectiveCalls, effectOfCall } from './effects.ts';
+import { isTurnedAway, type LackedEffect, requiredFacts, shortfallOf } from './shortfall.ts';
 import { essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
 import { json } from './masks.ts';
 import { bareName, isBookkeepingColumn } from './names.ts';
 import { isDecimal } from './noise.ts';
-import { hasRedirect, type Ruling, ruling, type TrialEvidence, violationIf } from './ruling.ts';
+import {
+  gradedRuling,
+  hasRedirect,
+  type Ruling,
+  ruling,
+  type TrialEvidence,
+  violationIf,
+} from './ruling.ts';
 import { isSymbolOrMask } from './symbols.ts';
 
 export const isIn = (
@@ -41,18 +48,6 @@ export function hasUnfinishedRows(baseline: ReferenceBaseline, run: MaskedObserv
 export const isReadByTimer = (baseline: ReferenceBaseline, { facts }: MaskedObservation): boolean =>
   essential(facts).some((fact) => isIn(baseline, 'watched', fact));
 
-/** The outside calls that each undisturbed execution makes, and that none of `runs` has made. */
-function missingCalls(
-  { references }: ReferenceBaseline,
-  runs: readonly Pick<MaskedObservation, 'statements'>[],
-): Map<string, Statement[]> {
-  const [first, ...others] = references.alone[0]!.map(effectiveCalls);
-  const made = runs.map(effectiveCalls);
-  const isMissing = (route: string): boolean =>
-    others.every((calls) => calls.has(route)) && !made.some((calls) => calls.has(route));
-  return new Map([...first!].filter(([route]) => isMissing(route)));
-}
-
 /**
  * Judges what a kill has left undone. Returns undefined if the request's own rows only record an
  * attempt, which the rules for any failure describe.
@@ -60,49 +55,85 @@ function missingCalls(
  *     left behind                                  example                          ruling
  *     only rows that a complete run has too        an order without its shipment    lost-work
  *     a row in a state that no timer looks at      an order that stays `placed`     stuck-work
- *     something from which the work may resume     a claimed job, an outbox row     a warning
+ *     something from which the work may resume     a leased job, an outbox row      a warning
  */
 export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
-  const { baseline, run, retry, succeeded, isFinal, when } = evidence;
-  const once = baseline.alone[0]!;
-  const { id, isRead } = baseline.subject.requests[0]!;
-  const isStored = essential(run.facts).length > 0;
-  if (!isStored && !succeeded[0]) return findUnrecordedCall(evidence);
-  const missing = essential(subtractFacts(once.facts, run.facts));
-  const calls = missingCalls(baseline, [run]);
-  const lacksOwnRows = missing.some((fact) => isIn(baseline, 'own', fact));
-  const extra = essential(subtractFacts(run.facts, once.facts));
-  // A row such as a pending payment says that the request has not finished.
-  // So does a count that has only gone up by one, as a fencing token does.
-  const isOnlyAttempt = extra.length > 0 || essential(run.facts).every(isIncrement);
-  if (lacksOwnRows && isOnlyAttempt) return undefined;
-  if (missing.length === 0 && calls.size === 0) return undefined;
-  // A client that got no response tries again, which may complete the work.
-  const isRetried = !succeeded[0] && retry !== undefined;
-  if (isRetried && hasSameRows(retry, once) && missingCalls(baseline, [run, retry]).size === 0)
-    return [];
-
-  // A job that has ended after a retry differs in its own row, as in a count of attempts.
-  const lost = missing.filter((fact) => !isIn(baseline, 'queues', fact));
-  const outcome = succeeded[0] ? 'succeeded' : 'stored its change';
-  const names = [...namesOf(lost.length > 0 ? lost : missing), ...calls.keys()];
-  const isTransient = (fact: RowFact): boolean => factsAt(once, fact).length === 0;
-  // Without its session, the retry shows nothing.
-  const isLoggedOut = isRetried && /^40[13]/.test(retry.replies[0]?.status ?? '');
-  const mayResume = !isFinal || extra.some((fact) => fact.kind === 'insert' && isTransient(fact));
-  if (mayResume || isLoggedOut || (lost.length === 0 && calls.size === 0)) {
-    const summary = `${id} ${outcome}, but ${names[0]} had not reached its usual state ${when}; the service may still complete that`;
-    return [ruling('warning', 'unfinished-work', id, summary)];
-  }
-  const grade = violationIf(!isRead && !hasRedirect(run));
-  const type = extra.length > 0 ? 'stuck-work' : 'lost-work';
-  const describe = (name: string): string => {
-    const call = calls.get(name)?.[0];
-    return call ? `never calls ${briefOf('http', call.text)}` : `never updates ${name}`;
-  };
-  return names.map((name) =>
-    ruling(grade, type, name, `${id} ${outcome}, but ${describe(name)} ${when}`),
+  const { baseline, run, succeeded, when } = evidence;
+  const { id } = baseline.subject.requests[0]!;
+  if (essential(run.facts).length === 0 && !succeeded[0]) return findUnrecordedCall(evidence);
+  const shortfall = shortfallOf(evidence);
+  if (shortfall.missing.length === 0) return undefined;
+  const extra = requiredFacts(baseline, subtractFacts(run.facts, baseline.alone[0]!.facts));
+  const stored = requiredFacts(baseline, run.facts);
+  const lacksOwnRows = shortfall.missing.some(({ fact }) => fact && isIn(baseline, 'own', fact));
+  // A count that has only gone up by one may be a fencing token.
+  const isOnlyCounted = lacksOwnRows && stored.length > 0 && stored.every(isIncrement);
+  const isUnfinished = isOnlyCounted || (lacksOwnRows && extra.length > 0);
+  // An older recording has not watched whether a timer repairs these.
+  const isUnwatched =
+    baseline.references.intents === undefined && (isUnfinished || shortfall.retry === 'completes');
+  const graded = gradeShortfall(
+    {
+      ...shortfall,
+      uncertainty: (missing) =>
+        isUnwatched || mayResume(evidence, missing, extra) ? stillOpen : undefined,
+      fallback: () =>
+        isOnlyCounted ? 'it may only have counted an attempt' : fallbackOf(evidence),
+    },
+    baseline.intents,
   );
+  if (graded === undefined || (graded.caveat === stillOpen && shortfall.retry === 'completes'))
+    return [];
+  if (graded.caveat !== undefined && isUnfinished) return undefined;
+
+  const missing = shortfall.missing.filter((each) => graded.damage.missing!.includes(each));
+  // The job's own row is the subject only if no other row is missing.
+  const lost = missing.filter(({ fact }) => !fact || !isIn(baseline, 'queues', fact));
+  const named = onePerTitle(lost.some(({ fact }) => fact) ? lost : missing);
+  const opening = `${id} ${succeeded[0] ? 'succeeded' : 'stored its change'}, but`;
+  if (graded.caveat === stillOpen) {
+    const summary = `${opening} ${named[0]!.title} had not reached its usual state ${when}`;
+    return [gradedRuling(graded, 'unfinished-work', id, summary)];
+  }
+  const type = extra.length > 0 ? 'stuck-work' : 'lost-work';
+  return named.map(({ title, call }) => {
+    const lack = call ? `never calls ${briefOf('http', call.text)}` : `never updates ${title}`;
+    return gradedRuling(graded, type, title, `${opening} ${lack} ${when}`);
+  });
+}
+
+const stillOpen = 'the service may still complete that';
+
+/** Rows by name, and then calls. */
+export const onePerTitle = (missing: readonly LackedEffect[]): LackedEffect[] =>
+  [...new Map(missing.map((each) => [each.title, each])).values()].toSorted(
+    (a, b) => Number(!a.fact) - Number(!b.fact) || (a.title < b.title ? -1 : 1),
+  );
+
+/** `extra` are the facts that no undisturbed execution has. */
+function mayResume(
+  { baseline, run, retry, succeeded, isFinal }: TrialEvidence,
+  missing: readonly LackedEffect[],
+  extra: readonly RowFact[],
+): boolean {
+  if (!isFinal || (!succeeded[0] && isTurnedAway(retry))) return true;
+  const isTransient = (fact: RowFact): boolean =>
+    fact.kind === 'insert' &&
+    factsAt(baseline.alone[0]!, fact).length === 0 &&
+    !(run.isAbandoned && isIn(baseline, 'polled', fact));
+  // A job that has ended after a retry differs in its own row, as in a count of attempts.
+  const isOfEndedJob = ({ fact, unfinished }: LackedEffect): boolean =>
+    fact !== undefined &&
+    isIn(baseline, 'queues', fact) &&
+    !(run.isAbandoned && unfinished === 'word');
+  return extra.some(isTransient) || missing.every(isOfEndedJob);
+}
+
+/** Why the reply may not have promised the request's effects. */
+export function fallbackOf({ baseline, run }: TrialEvidence): string | undefined {
+  const { line, isRead = line.startsWith('GET ') } = baseline.subject.requests[0]!;
+  if (isRead) return 'what a read stores may be optional';
+  return hasRedirect(run) ? 'the redirect may lead to an error page' : undefined;
 }
 
 const isIncrement = (fact: RowFact): boolean =>
@@ -111,7 +142,10 @@ const isIncrement = (fact: RowFact): boolean =>
 /** No transaction can include an outside call. With an idempotency key, a retry is safe. */
 function findUnrecordedCall({ baseline, run, when }: TrialEvidence): Ruling[] {
   const { id } = baseline.subject.requests[0]!;
-  const call = [...effectiveCalls(run).values()].flat().find((each) => !each.hasIdempotencyKey);
+  const call = [...effectiveCalls(run)]
+    .filter(([route, [first]]) => !baseline.intents.is(effectOfCall(route, first!), 'optional'))
+    .flatMap(([, calls]) => calls)
+    .find((each) => !each.hasIdempotencyKey);
   if (call === undefined || essential(baseline.alone[0]!.facts).length === 0) return [];
   const summary = `${call.to} accepted ${briefOf('http', call.text)} without an idempotency key, but ${id} stored nothing ${when}`;
   return [ruling('warning', 'unrecorded-call', id, summary)];

@@ -10,6 +10,7 @@ import type { SystemDefinition, RolesDefinition } from '../config/definitions/de
 import type { Http } from './define-http.ts';
 import type { ServiceNodes } from './nodes.ts';
 import type { Sql } from './sql.ts';
+import type { EffectIntents } from '../core/model/intent.ts';
 
 /** What every function of a workload of actions receives. */
 export interface ServiceContext {
@@ -164,6 +165,8 @@ export interface ActionsDefinition<
       ServiceInvariant<NoInfer<Name>, NoInfer<K>, Awaited<Data>, Awaited<User>, Awaited<Prepared>>
     >
   >;
+  /** What may be missing, repeated or late: `{ audit_log: 'optional', mail: 'at-least-once' }`. */
+  readonly effects?: EffectIntents;
   /** Settings of `dsp explore`. */
   readonly explore?: {
     /** Tables and columns that are not compared: `['audit_log', 'users.login_count']`. */

@@ -16,6 +16,7 @@ import {
   refuseUnknownCheckers,
 } from '../config/definitions/workload-schema.ts';
 import type { ActionsDefinition } from './define-actions.ts';
+import { intentsSchema } from '../config/definitions/intent-schema.ts';
 
 const isKeys = (value: unknown): boolean =>
   value === 'fresh' ||
@@ -58,6 +59,7 @@ const schema = z.strictObject({
     '{ order: () => ids }',
   ).optional(),
   invariants: byName(invariant, "{ 'none is negative': () => assert(…) }").optional(),
+  effects: intentsSchema.optional(),
   explore: z
     .strictObject(
       {

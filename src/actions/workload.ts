@@ -51,6 +51,7 @@ export function actionsWorkloadFrom(
     client: (_, session, context) => context!.run!.client(session, context!),
     openRun: (context) => runOf(new RunState(definition, context, surroundings), context),
     idempotent,
+    intents: definition.effects ?? {},
     checks: () => [
       ...inspected,
       { checker: 'actions', ...(checksNothing && { options: { checksNothing } }) },

@@ -5,8 +5,11 @@ import { beforeEach, expect, test } from 'vitest';
 import { depositRace, judgeMarks } from '../../test/support/explored.ts';
 import { judgedRun } from '../../test/support/judged-run.ts';
 import { acceptFindings } from './accept-findings.ts';
-import { aliasesOf } from './fingerprint.ts';
+import { aliasesOf, failureKindsOf } from './fingerprint.ts';
 import { readKnownFile } from './known-file.ts';
+import type { VerdictFile } from '../store/verdict-file.ts';
+import { gateLines, type GateResult, openGate } from './gate.ts';
+import { readPolicy } from './policy.ts';
 
 const lost = 'invalid explore lost-update wallets.balance';
 // Without its last mark, the exploration is also unfinished.
@@ -52,4 +55,44 @@ test('the older line of a reverted column excuses that column, and not two', () 
     });
   expect(aliasesFor('users.credit')).toEqual(['invalid explore lost-update users.credit']);
   expect(aliasesFor('users.credit, users.name')).toEqual([]);
+});
+
+/** A run in which these requests lose an update. */
+function runOf(...requests: string[]) {
+  const findings = Array.from(requests, (id) => ({
+    ...check.findings[0]!,
+    scope: `by ${id}; acknowledged`,
+  }));
+  return judgedRun({ ...check.verdict, checks: [{ ...check, findings }] }).verdict;
+}
+
+function gateOf(run: VerdictFile): GateResult {
+  const gate = openGate(readPolicy(path)!);
+  gate.add({ ...run, cell: '', failureKinds: failureKindsOf(run) });
+  return gate.result([], true);
+}
+
+test('accepting one request hides no other', () => {
+  acceptFindings(runOf('deposit'), path);
+  expect(gateOf(runOf('deposit'))).toMatchObject({ passed: true });
+  expect(gateOf(runOf('deposit', 'refund'))).toMatchObject({ passed: false });
+});
+
+test('a line without a scope passes, is called broad, and is narrowed with its comment', () => {
+  writeFileSync(path, `# wallets\n${lost}  # ticket 7\nwarning explore partial pay\n`);
+  const gate = gateOf(runOf('deposit'));
+  expect(gate).toMatchObject({ passed: true, inexact: [lost] });
+  expect(gateLines(gate).join()).toContain('dsp known narrows');
+  expect(acceptFindings(runOf('deposit'), path).narrowed).toEqual([lost]);
+  expect(readFileSync(path, 'utf8')).toBe(
+    `# wallets\n${lost}: by deposit; acknowledged  # ticket 7\nwarning explore partial pay\n`,
+  );
+  expect(gateOf(runOf('refund')).passed).toBe(false);
+});
+
+test('a broad line is reported and removed also beside the exact one', () => {
+  writeFileSync(path, `${lost}\n${lost}: by deposit; acknowledged\n`);
+  expect(gateOf(runOf('deposit')).inexact).toEqual([lost]);
+  acceptFindings(runOf('deposit'), path);
+  expect(readKnownFile(path)).toHaveLength(1);
 });

@@ -5,43 +5,66 @@ import { decodeText } from '../core/text/decode-text.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import {
+  aliasesOf,
   type FailureKind,
   failureKindsOf,
+  hasScope,
   normalFingerprint,
   verdictIn,
   warningsOf,
 } from './fingerprint.ts';
-import { readKnownFile } from './known-file.ts';
+import { type KnownLine, readKnownFile } from './known-file.ts';
 
 export const defaultKnownFile = 'known.txt';
 
 export const acceptCommand = (folder: string, file = defaultKnownFile): string =>
   `npx dsp known ${quoted(folder)}${file === defaultKnownFile ? '' : ` --file ${quoted(file)}`}`;
 
+export interface Acceptance {
+  readonly added: readonly FailureKind[];
+  /** The run's errors and unknown results. */
+  readonly notAdded: readonly FailureKind[];
+  /** The broad lines that have been replaced by the findings that they excused. */
+  readonly narrowed: readonly string[];
+}
+
 /**
- * Creates or extends the file. `notAdded` are the run's errors and unknown results. Throws a usage
- * error, and changes nothing, if the file exists and is not a `--known` file.
+ * Creates or extends the file. Throws a usage error, and changes nothing, if the file exists and is
+ * not a `--known` file.
  */
-export function acceptFindings(
-  verdict: VerdictFile,
-  path: string,
-): Readonly<Record<'added' | 'notAdded', readonly FailureKind[]>> {
+export function acceptFindings(verdict: VerdictFile, path: string): Acceptance {
   const exists = existsSync(path);
-  const listed = new Set(exists ? readKnownFile(path).flatMap(({ readings }) => readings) : []);
+  const known = exists ? readKnownFile(path) : [];
+  const listed = new Set(known.flatMap(({ readings }) => readings));
+  const kinds = [...failureKindsOf(verdict), ...warningsOf(verdict)];
   const { added = [], notAdded = [] } = Object.groupBy(
-    [...failureKindsOf(verdict), ...warningsOf(verdict)].filter(
-      ({ fingerprint }) => !listed.has(fingerprint),
-    ),
+    kinds.filter(({ fingerprint }) => !listed.has(fingerprint)),
     ({ fingerprint }) =>
       ['invalid', 'warning'].includes(verdictIn(fingerprint)) ? 'added' : 'notAdded',
   );
-  if (exists && added.length === 0) return { added, notAdded };
+  const broad = known.filter(
+    (line) =>
+      kinds.some((kind) => narrows(kind, line)) &&
+      !kinds.some(({ fingerprint }) => line.readings.includes(fingerprint)),
+  );
+  const result = { added, notAdded, narrowed: broad.map(({ fingerprint }) => fingerprint) };
+  if (exists && added.length + broad.length === 0) return result;
 
   // The file is written whole, as UTF-8, because PowerShell may have saved it as UTF-16.
   const bytes = exists ? readFileSync(path) : Buffer.alloc(0);
   const newline = bytes.includes('\r') ? '\r\n' : '\n';
-  const old = decodeText(bytes).replaceAll('\n', newline);
-  const entries = added.map(
+  // A narrower line takes the position and the comment of the broad one.
+  const byBroadLine = Map.groupBy(added, (kind) => broad.find((line) => narrows(kind, line)));
+  const old = decodeText(bytes)
+    .split('\n')
+    .flatMap((text, index) => {
+      const line = broad.find((each) => each.index === index);
+      if (line === undefined) return text;
+      const [comment = ''] = /\s+#.*/.exec(text) ?? [];
+      return (byBroadLine.get(line) ?? []).map(({ fingerprint }) => fingerprint + comment);
+    })
+    .join(newline);
+  const entries = (byBroadLine.get(undefined) ?? []).map(
     ({ summary, fingerprint }) => `# ${normalFingerprint(summary)}${newline}${fingerprint}`,
   );
   const blocks = [old.trimEnd(), ...entries].filter((block) => block !== '');
@@ -50,5 +73,8 @@ export function acceptFindings(
   } catch (thrown) {
     throw usageError(`--file: ${path} cannot be written: ${messageOf(thrown)}`);
   }
-  return { added, notAdded };
+  return result;
 }
+
+const narrows = (kind: FailureKind, { readings }: KnownLine): boolean =>
+  hasScope(kind) && aliasesOf(kind).some((alias) => readings.includes(alias));

@@ -1,7 +1,8 @@
 /**
  * Computes fingerprints. A fingerprint identifies a kind of failure independently of any one run.
  * It consists of the verdict, the checker, the finding's type and its title, for example `invalid
- * linearizable not-linearizable stale read`.
+ * linearizable not-linearizable stale read`. A finding about a service's request adds its scope:
+ * `invalid explore lost-work orders: by order; missing orders; left stock; not acknowledged`.
  *
  * Users keep fingerprints in `--known` files, so a form that was once printed must keep matching.
  */
@@ -22,7 +23,10 @@ export interface FailureKind {
   readonly alias?: string;
 }
 
-type BriefFinding = Pick<Finding, 'type' | 'title' | 'kind' | 'warning' | 'summary' | 'step'>;
+type BriefFinding = Pick<
+  Finding,
+  'type' | 'title' | 'scope' | 'kind' | 'warning' | 'summary' | 'step'
+>;
 type VerdictFields = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
 
 interface BriefCheck extends Pick<
@@ -62,7 +66,9 @@ export const warningsOf = ({ checks }: Pick<JudgedRun, 'checks'>): FailureKind[]
     checks.flatMap(({ checker, findings = [] }) =>
       findings
         .filter(isWarning)
-        .map((each) => failureKind(each.summary, 'warning', checker, each.type, titleOf(each))),
+        .map((each) =>
+          failureKind(each.summary, 'warning', checker, each.type, scopedTitleOf(each)),
+        ),
     ),
   );
 
@@ -101,10 +107,22 @@ export const verdictIn = (fingerprint: string): string => fingerprint.split(' ',
 export const isErrorFingerprint = (fingerprint: string): boolean =>
   /^error |^unknown .* check-failed$/.test(fingerprint);
 
+const scopedTitleOf = (finding: Omit<BriefFinding, 'kind'>): string =>
+  finding.scope === undefined ? titleOf(finding) : `${titleOf(finding)}: ${finding.scope}`;
+
+/** Whether the fingerprint names the guilty request. */
+export const hasScope = ({ fingerprint }: Pick<FailureKind, 'fingerprint'>): boolean =>
+  /^\w+ (explore|effects) .*: by .* acknowledged$/.test(fingerprint);
+
 /**
  * The broader fingerprints that earlier versions gave this failure. `--known` still accepts them.
  */
-export function aliasesOf({ fingerprint, summary, alias }: FailureKind): string[] {
+export function aliasesOf(kind: FailureKind): string[] {
+  const { fingerprint, summary, alias } = kind;
+  if (hasScope(kind)) {
+    const broad = fingerprint.slice(0, fingerprint.lastIndexOf(': by '));
+    return [broad, ...aliasesOf({ fingerprint: broad, summary })];
+  }
   // Earlier versions reported a crash loop only as clients that did not recover.
   if (fingerprint.startsWith('invalid unexpected-exits crash-loop '))
     return ['', afterCrash].map((cause) => `invalid availability not-recovered${cause}`);
@@ -175,7 +193,7 @@ export function kindOfFinding(
   const hasCrash = ({ findings = [] }: BriefCheck) =>
     findings.some(({ type }) => type === 'unexpected-exit' || type === 'restarted-exit');
   const cause = checker === 'availability' && run?.checks.some(hasCrash) ? afterCrash : '';
-  const title = titleOf(finding);
+  const title = scopedTitleOf(finding);
   const kind = failureKind(finding.summary, 'invalid', checker, finding.type, title, cause);
   if (finding.type !== 'not-linearizable' || title === unclassified) return kind;
   const ofCheck = run?.checks.find((check) => check.checker === checker)?.findings ?? [];

@@ -19,6 +19,8 @@ export interface KnownLine {
    * older one for a log line may, so each ` #` is read both as text and as the start of a comment.
    */
   readonly readings: readonly string[];
+  /** Its position in the file, from 0. */
+  readonly index?: number;
   /** A message for the user, if the line excuses more than one kind of failure. */
   readonly warning?: string;
 }
@@ -43,7 +45,7 @@ export function readKnownFile(path: string): KnownLine[] {
       );
     // A line that contains a secret must also match the redacted fingerprint.
     const readings = [...prefixes, text].flatMap((each) => [each, redactTitle(each, secrets)]);
-    const known = { fingerprint, readings: [...new Set(readings)] };
+    const known = { fingerprint, readings: [...new Set(readings)], index };
     const covered = tooBroad.find(([pattern]) => pattern.test(fingerprint))?.[1];
     if (covered === undefined) return [known];
     const hint = 'replace it with the fingerprints that the gate lists as known';

@@ -30,6 +30,7 @@ export interface LoadedConfig {
   readonly nemeses?: unknown;
   readonly traffic?: unknown;
   readonly explore?: unknown;
+  readonly effects?: unknown;
   /** Additional names whose values are secret. */
   readonly redact?: readonly string[];
 }
@@ -119,14 +120,23 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
       `${name} has no configuration object as its default export`,
       'export default defineConfig({ nodes: 5 })',
     );
-  const { systems, workloads, nemeses, traffic, explore, redact = [], ...settings } = values;
+  const {
+    systems,
+    workloads,
+    nemeses,
+    traffic,
+    explore,
+    effects,
+    redact = [],
+    ...settings
+  } = values;
   if (!isNames(redact))
     throw usageError(
       `${name}: redact must be a list of names, each of 2 to 64 letters, digits, - and _`,
       "redact: ['iban', 'x-tenant', 'WEBHOOK_PATH']",
     );
   redactor().names.add(redact);
-  const definitions = { systems, workloads, nemeses, traffic, explore };
+  const definitions = { systems, workloads, nemeses, traffic, explore, effects };
   return { name, path: file, values: settings, ...definitions, redact };
 }
 

@@ -117,8 +117,12 @@ describe('work in the process of the request', () => {
   }
   const credit: Job = (query, id) => query(addTen(id));
 
-  test('is lost in a kill', async () => {
-    expect((await exploreLateWork(credit, 'deposit', { killable: [api1] })).summary).toBe(
+  test('is lost in a kill, which after a 202 is a violation only if it is required', async () => {
+    const killable = [api1];
+    const { verdict, types } = await exploreLateWork(credit, 'deposit', { killable });
+    expect([verdict, types.includes('lost-work')]).toEqual(['valid', true]);
+    const effects = { wallets: 'required' } as const;
+    expect((await exploreLateWork(credit, 'deposit', { killable, effects })).summary).toBe(
       'deposit succeeded, but never updates wallets.balance when api is killed before UPDATE wallets',
     );
   });

@@ -35,6 +35,7 @@ import {
   unscheduledWork,
   untestedSubjects,
 } from './untested.ts';
+import { unusedIntentsOf } from './unused-intents.ts';
 
 /** How often the plan is made again, because slow background work has shown itself. */
 const replansMax = 2;
@@ -146,6 +147,7 @@ class Explorer {
       seconds: Number(this.#elapsedSeconds().toFixed(1)),
       hasWritten: this.#hasWritten,
       restless: this.#backgroundWrites,
+      unusedIntents: unusedIntentsOf(context, surveyed),
       untested: [
         ...untestedSubjects(this.#subjects, this.#queues, context.settings).filter(
           ({ subject }) => !this.#excused.has(subject),

@@ -15,6 +15,7 @@ import {
   isCoveredCrash,
   type Observation,
   type Reply,
+  type Statement,
 } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
@@ -27,6 +28,7 @@ import { orGiveUp } from './seams.ts';
 import { awaitSettled } from './settle.ts';
 import { quietMsByTrailing } from './trailing.ts';
 import { type WorkOutcome, WorkWatcher } from './work-watcher.ts';
+import { cacheExpiryOf, cacheWritesIn } from './harmlessness.ts';
 
 export interface Participants {
   /** By actor: an action, paused before its request. A duplicate is the same action twice. */
@@ -87,6 +89,8 @@ export class PreparedRequests {
   readonly #lateCalls: LateCalls;
   /** Whether the last execution has killed a process, whose successor is slow at first. */
   #followsKill = false;
+  /** What the last undisturbed execution wrote to Redis. */
+  #usualCacheWrites: readonly Statement[] = [];
 
   constructor(context: ExploreContext, participants: Participants) {
     this.#context = context;
@@ -108,9 +112,10 @@ export class PreparedRequests {
       ? await this.#sendDisturbed(order, disturbance, replies)
       : await this.#sendInOrder(order, options, replies);
     this.#followsKill = disturbance?.kind === 'kill';
-    const { isFinished, isWaiting } = await this.#awaitResumption(order, options);
+    const { isFinished, isWaiting, isAbandoned } = await this.#awaitResumption(order, options);
     const { hasFired, unread, ...traffic } = await scheduler.end(transactionTimeoutMs);
     for (const link of unread) this.unreadLinks.add(link);
+    const cacheExpiry = await this.#cacheExpiryAfter(traffic.statements, options);
 
     const effects = await scheduler.withoutTimers(async () => {
       const crash = await this.#takeCrash();
@@ -124,8 +129,22 @@ export class PreparedRequests {
     const flags = {
       ...(!isSettled && { isUnsettled: true as const }),
       ...(isFinished && { isFinished }),
+      ...(isAbandoned && { isAbandoned }),
+      ...present({ cacheExpiry }),
     };
     return { observed: { replies, ...traffic, ...effects, ...flags }, hasFired, isWaiting };
+  }
+
+  /** Must precede the readers, which fill the cache again. */
+  async #cacheExpiryAfter(
+    statements: readonly Statement[],
+    { disturbance, skipsReset }: ExecuteOptions,
+  ): Promise<Observation['cacheExpiry']> {
+    if (this.participants.readers.length === 0) return undefined;
+    if (disturbance) return cacheExpiryOf(this.#context.state, this.#usualCacheWrites, statements);
+    const writes = cacheWritesIn(statements);
+    if (!skipsReset && writes.length > 0) this.#usualCacheWrites = writes;
+    return undefined;
   }
 
   get #pace(): Pace | undefined {

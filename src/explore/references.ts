@@ -18,6 +18,7 @@ import { changedNames, type DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, PreparedRequests } from './prepared-requests.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
+import { stampsIn } from './harmlessness.ts';
 
 export const outsideStateHint =
   'it depends on state that dsp cannot reset, such as a cache in the service';
@@ -72,6 +73,11 @@ export class ReferenceCollector {
       ...schema,
       isOpenEnded: requests.some((request) => request.isOpenEnded),
       isSpaced: true,
+      intents: this.#context.requests.intents ?? {},
+      stamps: stampsIn(
+        orders.map(({ alone }) => alone),
+        this.#context.wallMs(),
+      ),
       ...(tableRoles && { tableRoles }),
     };
     // A repetition may change the plan, and with it the request that goes first.

@@ -40,6 +40,8 @@ export interface State extends AsyncDisposable {
   setPaused?(node: NodeId, session: number, isPaused: boolean): Promise<void>;
   /** What those of these keys of a Redis server hold that exist. */
   kindsOfKeys?(node: NodeId, keys: readonly string[]): Promise<KeyKind[]>;
+  /** In how many milliseconds each of these keys that exists will expire, or `Infinity`. */
+  lifetimesOfKeys?(node: NodeId, keys: readonly string[]): Promise<number[]>;
   /** Removes those of these keys that would expire within `ms`. */
   expireKeys?(node: NodeId, keys: readonly string[], ms: number): Promise<void>;
 }

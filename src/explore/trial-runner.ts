@@ -84,7 +84,9 @@ export class TrialRunner {
   ): Promise<TrialRunner> {
     const requests = prepared.participants.actors.map(({ action: { line }, node }, actor) => {
       const { id, action, isRead } = planned.requests[actor]!;
-      return { id, action, line: line!, node, isRead };
+      const name = { id, action, line: line!, node, isRead };
+      const isIdempotent = context.requests.idempotent.includes(action);
+      return isIdempotent ? Object.assign(name, { isIdempotent }) : name;
     });
     const collector = new ReferenceCollector(context, prepared);
     const references = await collector.collect(planned, schema, leadersIn);
@@ -196,7 +198,7 @@ export class TrialRunner {
     this.#isUsual = false;
     const result = await this.#executeTrial(disturbance, isNew, suspected);
     if (result === undefined) return undefined;
-    let trial = await this.#withEvidence({ disturbance, observed: result.observed }, isNew);
+    let { trial } = result;
     const isKill = disturbance.kind === 'kill';
     const hasLostState = isKill && !needsRestart(trial) && !(await this.endsAsUsual());
     if (disturbance.kind !== 'race' && !isKill && !needsRestart(trial))
@@ -248,23 +250,30 @@ export class TrialRunner {
     disturbance: Disturbance,
     isNew: (found: TrialDifference) => boolean,
     suspected: TrialDifference | undefined,
-  ): Promise<ExecutionResult | undefined> {
-    const result = await this.#executeUntilFired({ disturbance });
-    if (result === undefined || suspected?.type === 'stuck-work') return result;
-    const isStuck = this.oracle
-      .judge({ disturbance, observed: result.observed })
-      .some((each) => each.type === 'stuck-work' && isNew(each));
-    return isStuck ? this.#executeUntilFired({ disturbance, watchesRepair: true }) : result;
+  ): Promise<Pick<TrialOutcome, 'trial' | 'isWaiting'> | undefined> {
+    const execute = async (watchesRepair: boolean) => {
+      const result = await this.#executeUntilFired({ disturbance, watchesRepair });
+      if (result === undefined) return undefined;
+      const trial = await this.#withEvidence({ disturbance, observed: result.observed }, isNew);
+      return { trial, isWaiting: result.isWaiting };
+    };
+    const first = await execute(false);
+    if (first === undefined || suspected?.type === 'stuck-work') return first;
+    const isStuck =
+      disturbance.kind === 'kill' &&
+      this.oracle.judge(first.trial).some((each) => each.type === 'stuck-work' && isNew(each));
+    return isStuck ? execute(true) : first;
   }
 
   /** If the trial differs from the references, adds what time and a client's retry make of that. */
   async #withEvidence(first: Trial, isNew: (found: TrialDifference) => boolean): Promise<Trial> {
     const differences = this.oracle.judge(first);
-    if (differences.length === 0) return first;
+    if (differences.length === 0 && !this.oracle.dependsOnRetry(first)) return first;
     // A new difference may be temporary, so the service gets time to repair it.
     const canRepair = !needsRestart(first) || isCoveredCrash(first.observed.crash);
     const trial = differences.some(isNew) && canRepair ? await this.#afterRepair(first) : first;
-    if (needsRestart(trial) || this.oracle.judge(trial).length === 0) return trial;
+    const isSettled = this.oracle.judge(trial).length === 0 && !this.oracle.dependsOnRetry(trial);
+    if (needsRestart(trial) || isSettled) return trial;
     const retry = await this.#executeUndisturbed({ skipsReset: true });
     const retried = { ...trial, again: withFewStatements(retry) };
     const { disturbance } = trial;

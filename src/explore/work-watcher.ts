@@ -14,12 +14,15 @@ import type { ExploreContext } from './context.ts';
 import { statementAccess } from './footprint.ts';
 import { isTrailing, quietMsByTrailing } from './trailing.ts';
 import { queueWritesIn, UsualEffects, withoutStartup } from './work-progress.ts';
+import { mayFindRows } from './harmlessness.ts';
 
 export interface WorkOutcome {
   /** See `Observation.isFinished`. */
   readonly isFinished: boolean;
   /** The work was interrupted and is still on record, but has not resumed in time. */
   readonly isWaiting: boolean;
+  /** See `Observation.isAbandoned`. */
+  readonly isAbandoned?: boolean;
 }
 
 /** Where the service may have noted that work remains. */
@@ -41,6 +44,8 @@ export class WorkWatcher {
   /** By the actors that have been sent, such as `0,1`. */
   readonly #usual = new Map<string, UsualEffects>();
   readonly #vainWaits = { kill: 0, other: 0 };
+  /** No slow timer uses the subject's tables, so later watches wait only for startup tasks. */
+  #hasWatchedInVain = false;
 
   constructor(context: ExploreContext, work: BackgroundWork) {
     this.#context = context;
@@ -96,7 +101,17 @@ export class WorkWatcher {
     const isFinished = traces.every((trace) => trace === 'rows');
     if (isFinished && watchesRepair && (await this.#isLookedAfter()))
       return { isFinished: await hasEndedNow(), isWaiting: false };
-    return { isFinished, isWaiting: isOnRecord && requests.isSettled === undefined };
+    const isAbandoned = kind === 'kill' && isFinished && isOnRecord && (await this.#isAbandoned());
+    return { isFinished, isAbandoned, isWaiting: isOnRecord && requests.isSettled === undefined };
+  }
+
+  /** Whether no poll can find the changed rows, and nothing has looked for them since the kill. */
+  async #isAbandoned(): Promise<boolean> {
+    const { scheduler, state } = this.#context;
+    const rows = await state.changes();
+    const later = afterKill((await scheduler.peek()).statements);
+    const polls = (await scheduler.timers()).filter(({ isPoll }) => isPoll);
+    return ![...polls, ...later].some((query) => mayFindRows(query, rows));
   }
 
   async #traces(): Promise<Trace[]> {
@@ -135,10 +150,9 @@ export class WorkWatcher {
       const { reads, writes, isOpaque = false } = statementAccess(statement);
       return isOpaque || [...reads, ...writes].some((table) => written.includes(bareName(table)));
     };
-    const isUsed = await this.#until(repairWatchMs, (seen) => {
-      const killed = seen.findIndex(({ handling }) => handling?.startsWith('killed'));
-      return seen.slice(killed + 1).some(usesWrittenTable);
-    });
+    const watchMs = this.#hasWatchedInVain ? retryInMemoryMs : repairWatchMs;
+    const isUsed = await this.#until(watchMs, (seen) => afterKill(seen).some(usesWrittenTable));
+    this.#hasWatchedInVain ||= !isUsed;
     if (isUsed) await scheduler.awaitQuiet(quietMsByTrailing.slow, boundMs);
     return isUsed;
   }
@@ -154,6 +168,9 @@ export class WorkWatcher {
     return true;
   }
 }
+
+const afterKill = (statements: readonly Statement[]): Statement[] =>
+  statements.slice(statements.findIndex(({ handling }) => handling?.startsWith('killed')) + 1);
 
 const isUndeliveredCallback = (statement: Statement): boolean => {
   const { isCallback, handling, result, isError, isReplyLost } = statement;

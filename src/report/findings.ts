@@ -31,6 +31,7 @@ import {
 } from './space-time/make-space-time.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
 import { shownTrial } from './text/exploration.ts';
+import { shownDeclarations } from './text/intent-lines.ts';
 
 export const findingsMax = 200;
 /** Only the most severe findings have a diagram, so that a report stays at a few megabytes. */
@@ -115,6 +116,7 @@ function toReportFinding(
     ...(isWarning(finding) && { warning: true }),
     ...(finding.step !== undefined && { step: textOfLine(finding.step, 2000) }),
     summary: textOfLine(finding.summary, 2000),
+    ...(finding.declarations && { declarations: shownDeclarations(finding) }),
     story: sentencesOf(finding.story ?? [])
       .slice(0, sentencesMax)
       .map((sentence) => textOfLine(sentence)),

@@ -203,6 +203,8 @@ export interface ReportFinding {
   /** The id of its step in `sweep`. */
   readonly step?: string;
   readonly summary: string;
+  /** See `Finding.declarations`. */
+  readonly declarations?: readonly string[];
   /** The sentences under the summary. */
   readonly story: readonly string[];
   /**

@@ -50,6 +50,8 @@ const interleaving = object({
 const finding = object({
   type: findingName,
   title: text.exactOptional(),
+  scope: text.exactOptional(),
+  declarations: stringList.exactOptional(),
   kind: oneOf('safety', 'liveness', 'note'),
   warning: z.literal(true, 'true').exactOptional(),
   summary: text,

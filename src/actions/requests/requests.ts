@@ -18,6 +18,7 @@ import { HttpAction, type Replays } from './http-action.ts';
 import { replyOfWhole } from './reply.ts';
 import { SystemSessions } from './system-sessions.ts';
 import { runWhole, wholeAction } from './whole-action.ts';
+import type { EffectIntents } from '../../core/model/intent.ts';
 
 /** Detects `http` in the source of an action that sent no request during the warm-up. */
 const httpCalls = /\bhttp\.(get|delete|post|put|patch|send|graphql)\b/;
@@ -27,6 +28,7 @@ export class ActionRequests implements Requests {
   readonly idempotent: readonly string[];
   readonly readOnly: readonly string[];
   readonly ignore: readonly string[];
+  readonly intents: EffectIntents;
   readonly isSettled: Requests['isSettled'];
   readonly #state: RunState;
   readonly #run: WorkloadRunContext;
@@ -40,6 +42,7 @@ export class ActionRequests implements Requests {
     this.actions = weightedActions(state.definition);
     this.idempotent = state.definition.idempotent ?? [];
     this.readOnly = state.definition.readOnly ?? [];
+    this.intents = state.definition.effects ?? {};
     this.ignore = state.definition.explore?.ignore ?? [];
     this.isSettled = settledCheck(state, run);
     this.#state = state;

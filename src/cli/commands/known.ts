@@ -14,7 +14,8 @@ import { summaries } from './summaries.ts';
 export class Known extends DspCommand {
   static override summary = summaries.known;
   static override description =
-    'Each new violation and warning gets a line and a comment. The lines that the file has stay. ' +
+    'Each new violation and warning gets a line and a comment. ' +
+    'A line about a service that names no request is replaced by the findings that it excused, and other lines stay. ' +
     'Errors and unknown results are not added, because they would excuse a run that tested nothing.';
   static override examples = ['dsp known', 'dsp known results/latest --file ci/known.txt'];
   static override args = { run: runArgument };
@@ -30,10 +31,11 @@ export class Known extends DspCommand {
     const { args, flags } = await this.parse(Known);
     const { file = defaultKnownFile } = flags;
     const { verdict } = readJudgedRun(await namedRun(args.run, flags));
-    const { added, notAdded } = acceptFindings(verdict, file);
+    const { added, notAdded, narrowed } = acceptFindings(verdict, file);
     print([
       `added ${plural(added.length, 'line')} to ${file}; run with --known ${quoted(file)} to fail only on new findings`,
       ...added.map(({ fingerprint }) => `  ${fingerprint}`),
+      ...narrowed.map((line) => `narrowed to this run's findings: ${line}`),
       ...notAdded.map(({ summary }) => `not added, and still fails the run: ${summary}`),
     ]);
     return exitStatus.valid;

@@ -60,7 +60,10 @@ function toUsageError(
   kind: string,
   issue: z.core.$ZodIssue,
 ): DspError {
-  const field = [configPath, ...issue.path].join('.');
+  // A path that ends with the file's colon is the top of the configuration.
+  const field = configPath.endsWith(':')
+    ? `${configPath} ${issue.path.join('.')}`
+    : [configPath, ...issue.path].join('.');
   if (issue.code !== 'unrecognized_keys')
     return usageError(`${field} must be ${issue.message}`, `it is ${shown(issue.input)}`);
   const unknownKey = issue.keys[0] ?? '';

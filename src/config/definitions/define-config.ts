@@ -8,6 +8,7 @@ import type { NemesisDefinition, OneShotDefinition } from './define-nemesis.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import type { TrafficComparison, TrafficDefinition } from './define-traffic.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
+import type { EffectIntents } from '../../core/model/intent.ts';
 
 /** Every setting is optional. User-defined systems, workloads and nemeses are listed by name. */
 export interface Config extends SettingsInput {
@@ -23,6 +24,8 @@ export interface Config extends SettingsInput {
   readonly traffic?: string | TrafficDefinition;
   /** How `dsp explore` compares the results of recorded traffic [like the workload]. */
   readonly explore?: TrafficComparison;
+  /** What may be missing, repeated or late, for all workloads and for recorded traffic. */
+  readonly effects?: EffectIntents;
   /** Additional names of fields, columns, headers and variables whose values are secret. */
   readonly redact?: readonly string[];
 }

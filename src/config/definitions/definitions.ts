@@ -17,6 +17,7 @@ import { checkedSystem } from './system-schema.ts';
 import { systemFrom } from './system.ts';
 import { checkedWorkload } from './workload-schema.ts';
 import { workloadFrom } from './workload.ts';
+import { sharedIntentsIn } from './intent-schema.ts';
 
 /**
  * The file's systems by name. Throws a usage error that names the file and the field.
@@ -51,7 +52,11 @@ export const workloadsIn = (
       system && nameOfSystem(configPath, file, system);
     if (hasActions(value)) {
       checkActions(configPath, value);
-      return actionsWorkloadFrom(configPath, name, systemOf(value), value, surroundings);
+      const actions = {
+        ...value,
+        effects: { ...(file && sharedIntentsIn(file)), ...value.effects },
+      };
+      return actionsWorkloadFrom(configPath, name, systemOf(value), actions, surroundings);
     }
     const definition = checkedWorkload(configPath, value);
     return workloadFrom(configPath, name, systemOf(definition), definition);

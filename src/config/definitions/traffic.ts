@@ -15,6 +15,7 @@ import {
   optionalString,
 } from './check-definition.ts';
 import type { TrafficComparison, TrafficDefinition } from './define-traffic.ts';
+import { sharedIntentsIn } from './intent-schema.ts';
 
 export interface ConfiguredTraffic {
   /** Its paths are absolute. */
@@ -69,14 +70,20 @@ export function configuredTrafficIn(file: LoadedConfig): ConfiguredTraffic {
   });
   const workload = actionsWorkloadFrom(`${file.name}: explore`, trafficWorkloadName, undefined, {
     actions: {},
+    effects: {
+      ...sharedIntentsIn({ ...file, effects: defaultWorkloadOf(file)['effects'] }),
+      ...sharedIntentsIn(file),
+    },
     explore: comparison as TrafficComparison,
   });
   return { settings, folder, workload };
 }
 
+const defaultWorkloadOf = ({ workloads, values }: LoadedConfig) =>
+  fields(fields(workloads)[String(values['workload'])]);
+
 /** A function for `settled` needs its workload's `setUp` and `login`, so it is left out. */
-function comparisonOfWorkload({ workloads, values }: LoadedConfig): object {
-  const workload = fields(workloads)[String(values['workload'])];
-  const { ignore, settled } = fields(fields(workload)['explore']);
+function comparisonOfWorkload(file: LoadedConfig): object {
+  const { ignore, settled } = fields(defaultWorkloadOf(file)['explore']);
   return present({ ignore, settled: isNonEmptyString(settled) ? settled : undefined });
 }

@@ -6,10 +6,18 @@ export const effectNotes = { checked: 'effects-checked', untested: 'effects-not-
 /** The type of a note about any other blind spot of a run. It is printed with these notes. */
 export const notTested = 'not-tested';
 
+/** What a run has taken as intended, by a conventional name or by a declaration. */
+export const intentNotes = { assumed: 'assumed', declared: 'declared' } as const;
+
+export const isIntentNote = ({ type }: Pick<Finding, 'type'>): boolean =>
+  Object.hasOwn(intentNotes, type);
+
 const labels = new Map<string, string>([
   [effectNotes.checked, 'checked'],
   [effectNotes.untested, 'not tested'],
   [notTested, 'not tested'],
+  [intentNotes.assumed, 'assumed'],
+  [intentNotes.declared, 'declared'],
 ]);
 
 export const isEffectNote = ({ type }: Pick<Finding, 'type'>): boolean => labels.has(type);

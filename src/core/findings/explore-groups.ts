@@ -7,6 +7,8 @@
 interface GroupedFinding {
   readonly type: string;
   readonly summary: string;
+  readonly title?: string;
+  readonly warning?: true;
 }
 
 export interface FindingGroup<T> {
@@ -22,10 +24,16 @@ export function groupFindings<T extends GroupedFinding>(
   findings: readonly T[],
   trialOf: (finding: T) => number | undefined,
 ): FindingGroup<T>[] {
-  const groups = Map.groupBy(findings, (finding) =>
+  const byTrial = Map.groupBy(findings, (finding) =>
     finding.type === 'race-error' ? finding.type : (trialOf(finding) ?? finding),
   );
-  return Array.from(groups.values(), (group) => {
+  // Either request of a pair may be the guilty one, and a request may stop at many statements.
+  const groups = Map.groupBy(byTrial.values(), ([first]) => {
+    const { type, title, warning, summary } = first!;
+    return warning && title !== undefined ? `${type} ${title}` : summary;
+  });
+  return Array.from(groups.values(), (trials) => {
+    const group = trials.flat();
     const first = group[0]!;
     const summaries = [...new Set(group.map(({ summary }) => summary))];
     if (first.type !== 'race-error' || group.length === 1)

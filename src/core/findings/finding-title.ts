@@ -6,7 +6,7 @@
 import { placeholders } from '../redaction/placeholder.ts';
 import type { Finding } from './verdict.ts';
 
-type TitleSource = Pick<Finding, 'type' | 'title' | 'summary'>;
+type TitleSource = Pick<Finding, 'type' | 'title' | 'scope' | 'summary'>;
 
 /** Empty if the type alone identifies the failure. */
 export const titleOf = ({ type, title, summary }: TitleSource): string =>
@@ -47,9 +47,9 @@ export const isLostWrite = ({ type, title }: TitleSource): boolean =>
 /** The title of every other violation of linearizability. */
 export const unclassified = 'contradiction';
 
-/** Equal for findings of the same type and title. */
+/** Equal for findings of the same type, title and scope. */
 export const signatureOf = (finding: TitleSource): string =>
-  `${finding.type} ${titleOf(finding)}`.trimEnd();
+  `${finding.type} ${titleOf(finding)} ${finding.scope ?? ''}`.trimEnd();
 
 /**
  * The first finding of each signature, and the earliest others as long as there are fewer than

@@ -90,6 +90,13 @@ export interface Finding {
    * fingerprint, so it must not contain values that differ from run to run.
    */
   readonly title?: string;
+  /**
+   * Ends the fingerprint of a finding about a service's request: `by order; missing orders; left
+   * users.balance; not acknowledged`.
+   */
+  readonly scope?: string;
+  /** If the finding depends on intent, the alternative lines of `effects` that would allow it. */
+  readonly declarations?: readonly string[];
   readonly kind: InvalidKind | 'note';
   /**
    * Marks a note as a warning: probably a bug, but no stated promise is broken. It is not a

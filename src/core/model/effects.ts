@@ -4,6 +4,7 @@
  * in a queue, or a mail. A census lists the effects that have changed since the previous one, as
  * the mark `sweep-effects`.
  */
+import type { UnusedIntent } from './intent.ts';
 
 export const effectsChecker = 'effects';
 
@@ -35,6 +36,8 @@ export interface LocationTraits {
   readonly hasDeletes?: true;
   /** Some of its requests were too long to read, or were not recorded. */
   readonly isPartial?: true;
+  /** The columns to which the service writes the current time. */
+  readonly stamps?: readonly string[];
 }
 
 /** What one action has in one location. */
@@ -70,6 +73,8 @@ export interface ServersRead {
   readonly servers: readonly string[];
   /** Whether the request named the action's id, or the key of a row that has it. */
   readonly namesOwnRow?: true;
+  /** Present if it read a cache whose entries expire by themselves. */
+  readonly cacheExpiry?: { readonly role: string; readonly seconds: number };
 }
 
 /** A write that was based on a read under a lease, and replaced the write of another holder. */
@@ -93,6 +98,7 @@ export interface Census {
   readonly withTwins?: readonly number[];
   readonly reads?: readonly ServersRead[];
   readonly overwrites?: readonly Overwrite[];
+  readonly unusedIntents?: readonly UnusedIntent[];
   /** What dsp could not see, each as a clause with its reason. */
   readonly blindSpots?: readonly string[];
   /** Why a database could not be read. Its locations are then not current. */

@@ -8,6 +8,7 @@
  * undisturbed executions.
  */
 import type { Exchange } from '../wire/exchange.ts';
+import type { EffectIntents, UnusedIntent } from './intent.ts';
 
 /**
  * How many trials each subject gets: only its `first`, one of each class of equivalent trials
@@ -38,6 +39,8 @@ export interface RequestName {
   readonly node: string;
   /** It is a GET, a GraphQL query, or part of a `readOnly` action. */
   readonly isRead?: boolean;
+  /** Its action is declared `idempotent`, so clients send it again after an error. */
+  readonly isIdempotent?: true;
 }
 
 /** The failures of one request (`buy`), or the races of two (`buy+restock`, `buy+duplicate`). */
@@ -213,6 +216,10 @@ export interface Observation {
    * Redis, no undelivered callback and no retry in a process.
    */
   readonly isFinished?: true;
+  /** A kill has left rows in a polled table, in a state in which no poll can find them. */
+  readonly isAbandoned?: true;
+  /** Present if all cache entries that the disturbance may have left stale expire by themselves. */
+  readonly cacheExpiry?: { readonly role: string; readonly seconds: number };
 }
 
 /** The parts that tables play in a subject's undisturbed executions. Names are bare. */
@@ -251,6 +258,10 @@ export interface References {
   readonly isSpaced?: boolean;
   /** Absent in older recordings. */
   readonly tableRoles?: TableRoles;
+  /** The declared `effects`. Absent in older recordings, which lack the evidence for some rules. */
+  readonly intents?: EffectIntents;
+  /** The columns to which the requests write the current time. */
+  readonly stamps?: readonly string[];
   /** Present if the rows of large tables are reduced to samples. */
   readonly digest?: DigestMasks;
 }
@@ -351,6 +362,7 @@ export interface ExploreMarks {
     readonly limits?: readonly string[];
     /** Those of `limits` that come from this run's service, workload or flags. */
     readonly gaps?: readonly string[];
+    readonly unusedIntents?: readonly UnusedIntent[];
     /** Present if the requests came from recorded traffic. */
     readonly traffic?: TrafficCoverage;
   };

@@ -23,7 +23,7 @@ function redactField(value: unknown, name: string, isDetail = false): unknown {
   if (typeof value === 'string') {
     if (identifierFields.test(name)) return value;
     if (isDetail) return redactor().data(value, redactor().names.secrecyOf(name));
-    return name === 'title' ? redactTitle(value) : redactor().text(value);
+    return name === 'title' || name === 'scope' ? redactTitle(value) : redactor().text(value);
   }
   if (typeof value !== 'object' || value === null || 'toJSON' in value) return value;
   if (Array.isArray(value)) return value.map((item) => redactField(item, name, isDetail));

@@ -6,6 +6,7 @@ import type { Key } from '../history/entry.ts';
 import type { PerformedAction } from '../history/performed-actions.ts';
 import type { Reply } from '../model/explore.ts';
 import type { NodeId } from '../model/ids.ts';
+import type { EffectIntents } from '../model/intent.ts';
 
 /** One execution of an action: an operation in the user's terms, such as `deposit`. */
 export interface ActionCall {
@@ -45,6 +46,8 @@ export interface Requests {
   uncheckedAssertions(): string[];
   /** The tables and `table.column` names that are not compared. */
   readonly ignore: readonly string[];
+  /** What the user has declared about the effects of requests. */
+  readonly intents?: EffectIntents;
   /** The nth key to use, if possible none of `used`. If keys work only once, it is a new one. */
   key(n: number, used: readonly Key[]): Key;
   /** Logs in and prepares the key where needed. */

@@ -20,7 +20,10 @@ export interface Pace {
 }
 
 /** A statement that no request has caused, and that may come again. */
-export interface ServiceTimer extends Pick<Exchange, 'protocol' | 'text' | 'from' | 'to'> {
+export interface ServiceTimer extends Pick<
+  Exchange,
+  'protocol' | 'text' | 'parameters' | 'from' | 'to'
+> {
   /** Identifies it by its sender's role and its text without values. */
   readonly key: string;
   /** It has found nothing at least once, so it may look for work. */

@@ -19,6 +19,7 @@ import type { Generator, OperationSpec } from './generator.ts';
 import type { Inspection } from './inspection.ts';
 import type { Requests } from './requests.ts';
 import type { NodeAddresses, Session } from './system.ts';
+import type { EffectIntents } from '../model/intent.ts';
 
 /** What a workload receives to build its generator. */
 export interface WorkloadContext {
@@ -212,6 +213,8 @@ export interface Workload<Calls extends object = object> {
   readonly readOnly?: readonly string[];
   /** The functions whose operations may be sent twice. */
   readonly idempotent?: readonly string[];
+  /** What the user has declared about the effects of actions. */
+  readonly intents?: EffectIntents;
   /** The checks that judge it, as data: registered names of checkers, and options. */
   checks(options: Readonly<Record<string, string>>): readonly CheckerSpec[];
   /** User-defined checkers, by their position in `checks`. */

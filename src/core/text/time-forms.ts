@@ -32,3 +32,23 @@ export function isCurrentTime(timestamp: string, wallMs: number): boolean {
   const ms = Date.parse(`${timestamp.slice(0, 10)}T${timestamp.slice(11, 16)}Z`);
   return Math.abs(ms - wallMs) <= zoneOffsetMsMax;
 }
+
+const halfHourMs = 30 * 60 * 1000;
+/** How long before it is looked at a stamp may have been written. */
+const stampAgeMsMax = 4 * 60 * 1000;
+
+/**
+ * Whether a value is a recent reading of the clock. This is stricter than `isCurrentTime`, so that
+ * an expiry such as `now() + 10 minutes` is not taken for one.
+ */
+export function isStampOf(value: unknown, wallMs: number): boolean {
+  const text = typeof value === 'string' || typeof value === 'number' ? String(value) : '';
+  // A database may round its times up.
+  const isRecent = (ms: number): boolean => ms <= wallMs + 1000 && ms >= wallMs - stampAgeMsMax;
+  if (/^\d{10}(\d{3}){0,3}(\.\d+)?$/.test(text)) return isRecent(Number(text.slice(0, 10)) * 1000);
+  const [, date, time, zone] = /^([\d-]{10})[T ]([\d:.]{8,})(Z|[+-][\d:]+)?$/.exec(text) ?? [];
+  if (date === undefined) return false;
+  const ms = Date.parse(`${date}T${time}${zone?.length === 3 ? `${zone}:00` : (zone ?? 'Z')}`);
+  const offsetMs = zone === undefined ? Math.round((ms - wallMs) / halfHourMs) * halfHourMs : 0;
+  return Math.abs(offsetMs) <= zoneOffsetMsMax && isRecent(ms - offsetMs);
+}

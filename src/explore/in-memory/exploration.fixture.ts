@@ -8,11 +8,12 @@ import type { NodeId } from '../../core/model/ids.ts';
 import { TimeLimitReached } from '../../core/model/time-limit.ts';
 import { defaultBudget } from '../../core/seams/checker.ts';
 import type { ActionCall, PausedAction, Requests } from '../../core/seams/requests.ts';
-import { clockMs, nsPerSecond } from '../../core/time.ts';
+import { clockMs, nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import { markCompactor } from '../compact-marks.ts';
 import type { ExploreContext, ExploreProgress } from '../context.ts';
 import { explore, type OpenSource } from '../explore.ts';
 import { api1, MemoryCluster, type Query } from './cluster.fixture.ts';
+import type { EffectIntents } from '../../core/model/intent.ts';
 
 export interface MemoryService {
   /** Each action is one request. `key` is the id of a wallet. */
@@ -23,6 +24,7 @@ export interface MemoryService {
   readonly readOnly?: readonly string[];
   readonly killable?: readonly NodeId[];
   readonly isSettled?: () => Promise<boolean>;
+  readonly effects?: EffectIntents;
   readonly restartMs?: number;
   readonly onRestart?: () => void;
   /** Describes the exit of a node since the last call, if there was one. */
@@ -62,7 +64,8 @@ export async function exploreInMemory(
     deadlineMs: startTimeLimit(cluster, settings),
     async restart() {
       restarts += 1;
-      if (service.restartMs) await cluster.sleep(service.restartMs);
+      if (service.restartMs)
+        await sleep(cluster.clock, service.restartMs * nsPerMs, context.signal);
       service.onRestart?.();
     },
     takeCrash: async () => service.takeCrash?.(),
@@ -111,7 +114,15 @@ function startTimeLimit(
 }
 
 function requestsOf(
-  { actions, prepare, idempotent = [], readOnly = [], inspect, isSettled }: MemoryService,
+  {
+    actions,
+    prepare,
+    idempotent = [],
+    readOnly = [],
+    effects = {},
+    inspect,
+    isSettled,
+  }: MemoryService,
   cluster: MemoryCluster,
   onRequest: () => void,
 ): Requests {
@@ -143,6 +154,7 @@ function requestsOf(
     readOnly,
     uncheckedAssertions: () => [],
     ignore: [],
+    intents: effects,
     key: (n) => n + 1,
     async ready({ node, key }) {
       if (prepare === undefined || preparedKeys.has(key)) return;

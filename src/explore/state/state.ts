@@ -82,6 +82,10 @@ export async function openState(servers: readonly Server[]): Promise<State> {
       // The keys of a server that is not tracked may hold anything.
       return await orUnexplorable(node, async () => store?.kindsOfKeys?.(keys) ?? ['collection']);
     },
+    async lifetimesOfKeys(node, keys) {
+      const store = stores.find((each) => each.node === node)?.store;
+      return await orUnexplorable(node, async () => store?.lifetimesOfKeys?.(keys) ?? [Infinity]);
+    },
     async expireKeys(node, keys, ms) {
       const store = stores.find((each) => each.node === node)?.store;
       await orUnexplorable(node, async () => store?.expireKeys?.(keys, ms));

@@ -212,8 +212,16 @@ export const keyOf = (exchange: Exchange): string =>
 export const roleNameOf = (node: string): string => node.replace(/-?\d+$/, '');
 
 function timerOf(exchange: Exchange, isPoll: boolean, periodMs?: number): ServiceTimer {
-  const { protocol, text, from, to } = exchange;
-  return { key: keyOf(exchange), text, from, to, isPoll, ...present({ protocol, periodMs }) };
+  const { protocol, text, parameters, from, to } = exchange;
+  return {
+    key: keyOf(exchange),
+    text,
+    parameters,
+    from,
+    to,
+    isPoll,
+    ...present({ protocol, periodMs }),
+  };
 }
 
 /**

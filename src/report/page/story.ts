@@ -10,6 +10,7 @@ import { interleavingTable } from './interleaving.ts';
 import { scene } from './scene.ts';
 import { sequenceFigure } from './sequence.ts';
 import { trialParts } from './exploration.ts';
+import { commandRow } from './copy.ts';
 
 /** The finding of the headline, whose story is at the top of the page. */
 export const leadingFinding = ({ verdict, findings }: Report): ReportFinding | undefined =>
@@ -32,7 +33,15 @@ export function story(
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
     ...(finding.interleaving === undefined ? [aside, ...pictures] : [...pictures, aside]),
     ...trialParts(finding),
+    ...intentParts(finding),
   ];
+}
+
+function intentParts({ declarations = [] }: ReportFinding): HTMLElement[] {
+  if (declarations.length === 0) return [];
+  const rows = declarations.map((line, index) => commandRow(index === 0 ? 'Declare' : 'Or', line));
+  const hint = 'This depends on your intent. If it is by design, say so in defineConfig.';
+  return [el('p', { class: 'hint' }, hint), el('div', { class: 'commands' }, ...rows)];
 }
 
 /** If there is a table of statements, it is the main picture and the overview is collapsed. */

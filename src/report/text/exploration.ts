@@ -14,6 +14,7 @@ import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
 import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 import { describeTraffic, type ShownEndpoint, shownEndpoints } from './endpoints.ts';
+import { isIntentNote } from '../../core/findings/effect-notes.ts';
 
 /** The details of a finding of `dsp explore`. */
 export interface ShownTrial {
@@ -177,8 +178,11 @@ function describeTrialsOf(coverage: Coverage): string {
 }
 
 /**
- * A note's label: `left` for trials that did not run, `note` for something that was left out, and
- * `unknown` for any other, which is the cause of an unknown result.
+ * A note's label: `assumed` or `declared` for an intent, `left` for trials that did not run, `note`
+ * for something that was left out, and `unknown` for any other, which causes an unknown result.
  */
-const labelOf = ({ type }: Finding): string =>
-  type === 'trials-left' ? 'left' : type.endsWith('-left-out') ? 'note' : 'unknown';
+function labelOf({ type }: Finding): string {
+  if (isIntentNote({ type })) return type;
+  if (type === 'trials-left') return 'left';
+  return type.endsWith('-left-out') ? 'note' : 'unknown';
+}

@@ -13,6 +13,7 @@ import { gradeOf, shownExploration, shownTrial } from './exploration.ts';
 import { statementLines } from './interleaving-lines.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { cutToWidth, widthOf, wrapAtWords } from './wrap.ts';
+import { intentLines, withoutRepeatedIntent } from './intent-lines.ts';
 
 const statementsMax = 14;
 const rowsMax = 8;
@@ -71,10 +72,14 @@ function cellLines(text: string, width: number): string[] {
   return lines.concat(last || []).map((line) => cutToWidth(line, width));
 }
 
-/** The replay command and the ignore line. They are never wrapped, so that they can be copied. */
+/** The replay command and the lines to paste. They are never wrapped, so they can be copied. */
 export function adviceLines(finding: Finding): string[] {
   const { replay, ignoreLine } = shownTrial(finding) ?? {};
-  return [replay ?? [], ignoreLine === undefined ? [] : `if harmless: ${ignoreLine}`].flat();
+  return [
+    replay ?? [],
+    ignoreLine === undefined ? [] : `if harmless: ${ignoreLine}`,
+    intentLines(finding),
+  ].flat();
 }
 
 const reported = ({ findings }: VerdictFile): FindingGroup<Finding>[] =>
@@ -101,18 +106,24 @@ export function explorationLines(
   const indented = (text: string): string[] => wrapAtWords(`    ${text}`, columns);
   const alsoLines = ({ also }: FindingGroup<Finding>): string[] =>
     also.flatMap((text) => indented(`also: ${text}`));
+  const groups = reported(verdict);
+  const shown = groups.map(({ first }) => first);
   const entryLines = (group: FindingGroup<Finding>): string[] => [
     ...labelled(gradeOf(group.first), group.summary),
     ...(group.first.story ?? []).slice(0, 1).flatMap(indented),
     ...alsoLines(group),
-    ...adviceLines(group.first).map((text) => `    ${paint('dim', text)}`),
+    ...adviceLines(withoutRepeatedIntent(group.first, shown)).map(
+      (text) => `    ${paint('dim', text)}`,
+    ),
   ];
-  const [worst, ...others] = reported(verdict);
+  const [worst, ...others] = groups;
   const more = others.splice(findingsMax).length;
   // The worst finding of an invalid run is the headline already.
   const introduce = verdict.verdict === 'invalid' ? alsoLines : entryLines;
+  const intent = verdict.verdict === 'invalid' ? intentLines(worst?.first) : [];
   return [
     ...(worst ? [...introduce(worst), ...trialLines(worst.first, columns)] : []),
+    ...(intent.length > 0 ? ['', ...intent.map((text) => `  ${text}`)] : []),
     ...(endpoints ? endpointLines(endpoints, columns) : subjectLines(verdict, columns)),
     '',
     ...others.flatMap(entryLines),

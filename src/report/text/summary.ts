@@ -15,6 +15,7 @@ import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { sweepMarkdown } from './sweep-lines.ts';
 import { explorationMarkdown } from './explore-lines.ts';
+import { intentLines } from './intent-lines.ts';
 
 const findingsMax = 10;
 export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠️' } as const;
@@ -37,8 +38,10 @@ export function summaryMarkdown(run: JudgedRun): string {
 
 function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
   const statements = interleavingLines(verdict, Infinity);
+  const intent = intentLines(verdict.findings[0]);
   return [
     ...(statements.length === 0 ? [] : [codeBlock(statements.join('\n'), 'text')]),
+    ...(intent.length === 0 ? [] : [codeBlock(intent.join('\n'), 'text')]),
     ...findings(verdict),
     ...sweepMarkdown(verdict.sweep ?? []),
     markdownTable(

@@ -29,6 +29,7 @@ import { isEffectNote, labelledEffectNotes } from '../../core/findings/effect-no
 import { sweepLines } from './sweep-lines.ts';
 import { shownTrial } from './exploration.ts';
 import { coverageRows, explorationLines, tableLines } from './explore-lines.ts';
+import { intentLines, withoutRepeatedIntent } from './intent-lines.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
@@ -184,9 +185,11 @@ function openingLines(
     ...sentences.flatMap(linesOf).flatMap(indented),
   ];
   if (verdict.exploration) return [...head, ...explorationLines(verdict, paint, columns)];
+  const intent = verdict.verdict === 'invalid' ? intentLines(verdict.findings[0]) : [];
   return [
     ...head,
     ...interleavingLines(verdict, columns),
+    ...(intent.length > 0 ? ['', ...intent.map((text) => `  ${text}`)] : []),
     ...sweepLines(verdict.sweep ?? [], plan.options, paint, columns),
     ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
       ? [
@@ -204,16 +207,20 @@ function openingLines(
 
 function warningLines({ findings, sweep }: VerdictFile, paint: Paint, columns: number): string[] {
   // With a limit of 0, `sampleFindings` picks a representative of each kind of warning.
-  const all = sampleFindings(findings.filter(isWarning), 0);
+  const kinds = sampleFindings(findings.filter(isWarning), 0);
+  const all = kinds.map((each) => withoutRepeatedIntent(each, [findings[0]!, ...kinds]));
   const more =
     all.length > notesMax ? [{ summary: `and ${all.length - notesMax} more in the report` }] : [];
-  return [...all.slice(0, notesMax), ...more].flatMap((each: Pick<Finding, 'summary' | 'step'>) => {
-    const [first = '', ...rest] = wrapAtWords(field('warning', each.summary, plain), columns);
-    return [first.replace('warning', paint('yellow', 'warning'))].concat(
-      rest,
-      commandLines(stepCommand(sweep, each), paint),
-    );
-  });
+  return [...all.slice(0, notesMax), ...more].flatMap(
+    (each: Pick<Finding, 'summary' | 'step' | 'declarations'>) => {
+      const [first = '', ...rest] = wrapAtWords(field('warning', each.summary, plain), columns);
+      return [first.replace('warning', paint('yellow', 'warning'))].concat(
+        rest,
+        commandLines(stepCommand(sweep, each), paint),
+        intentLines(each).flatMap((line) => commandLines(line, paint)),
+      );
+    },
+  );
 }
 
 /**

@@ -50,7 +50,12 @@ function sweepChecks(plan: Plan, resolved: ResolvedPlan): readonly CheckerSpec[]
   const { workload } = resolved;
   if (traitsOf(plan.runtime).isVirtual) return checks;
   const complaint = checks.find(({ options }) => options?.['checksNothing'] === true);
-  const options = { isOnlyCheck: complaint !== undefined, idempotent: workload.idempotent ?? [] };
+  const { idempotent = [], intents = {} } = workload;
+  const options = {
+    isOnlyCheck: complaint !== undefined,
+    idempotent,
+    ...(Object.keys(intents).length > 0 && { intents }),
+  };
   return [
     ...checks.map((check) => (check === complaint ? { checker: check.checker } : check)),
     { checker: effectsChecker, options },

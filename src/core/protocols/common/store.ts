@@ -33,6 +33,8 @@ export interface Store {
   setPaused?(session: number, isPaused: boolean): Promise<void>;
   /** What those of these keys hold that exist. */
   kindsOfKeys?(keys: readonly string[]): Promise<KeyKind[]>;
+  /** In how many milliseconds each of these keys that exists will expire, or `Infinity`. */
+  lifetimesOfKeys?(keys: readonly string[]): Promise<number[]>;
   /** Removes those of these keys that would expire within `ms`. */
   expireKeys?(keys: readonly string[], ms: number): Promise<void>;
 }

@@ -213,15 +213,26 @@ class RedisStore implements Store {
   }
 
   async kindsOfKeys(keys: readonly string[]): Promise<KeyKind[]> {
+    const types = (await this.#askOfKeys('type', keys)).filter((reply) => reply !== 'none');
+    return types.map((type) => (type === 'string' ? 'value' : 'collection'));
+  }
+
+  async lifetimesOfKeys(keys: readonly string[]): Promise<number[]> {
+    // PTTL returns -2 for a missing key, and -1 for one without an expiry.
+    const replies = (await this.#askOfKeys('pttl', keys)).filter((reply) => reply !== -2);
+    return replies.map((ms) => (ms === -1 ? Infinity : Number(ms)));
+  }
+
+  /** The replies to a command for each key in each database. */
+  async #askOfKeys(command: 'type' | 'pttl', keys: readonly string[]): Promise<unknown[]> {
     await this.sync();
     const reads = this.#client.multi();
     for (const database of this.#databases) {
       reads.select(database);
-      for (const key of keys) reads.type(key);
+      for (const key of keys) reads[command](key);
     }
     // SELECT replies with OK.
-    const types = (await execAll(reads)).filter((reply) => reply !== 'OK' && reply !== 'none');
-    return types.map((type) => (type === 'string' ? 'value' : 'collection'));
+    return (await execAll(reads)).filter((reply) => reply !== 'OK');
   }
 
   async expireKeys(keys: readonly string[], ms: number): Promise<void> {

@@ -15,6 +15,11 @@ import type { ItemList } from './items.ts';
 import type { EffectStores } from './stores.ts';
 import type { EffectTraffic } from './traffic.ts';
 import { waitingJobs } from './waiting-jobs.ts';
+import type { EffectIntents, NamedEffect } from '../../../core/model/intent.ts';
+import { isStampOf } from '../../../core/text/time-forms.ts';
+import { hostDate } from '../../../core/time.ts';
+import { effectAt } from '../../../../checkers/effects/words.ts';
+import { unusedIntents } from '../../../../checkers/intent/intents.ts';
 
 export interface CensusRequest {
   readonly actions: readonly PerformedAction[];
@@ -32,8 +37,12 @@ export class CensusTaker {
   readonly #traffic: EffectTraffic;
   /** What has been reported: for each location, each action's effect as JSON. */
   readonly #reported = new Map<string, Map<number, string>>();
+  /** By location. They are found in its first rows, while those are recent. */
+  readonly #stamps = new Map<string, Map<string, boolean>>();
+  readonly #intents: EffectIntents;
 
-  constructor(stores: EffectStores, traffic: EffectTraffic) {
+  constructor(stores: EffectStores, traffic: EffectTraffic, intents: EffectIntents) {
+    this.#intents = intents;
     this.#stores = stores;
     this.#traffic = traffic;
   }
@@ -71,6 +80,7 @@ export class CensusTaker {
       waiting: incomplete.size > 0 ? waitingJobs(incomplete, queues, owners, issued) : [],
       withTwins: incomplete.size > 0 ? this.#traffic.inputs.withTwins(incomplete, actions) : [],
       reads: this.#readSources(owners),
+      unusedIntents: unusedIntents(this.#intents, this.#effectsIn(collections)),
       overwrites: this.#traffic.leases.take(),
       blindSpots: this.#blindSpots(),
     };
@@ -94,23 +104,47 @@ export class CensusTaker {
       ...(JSON.parse(json) as RecordedEffect),
       ids,
     }));
+    const stamps = table ? this.#stampsOf(collection) : [];
     return [
       {
         ...location,
         ...traits,
         ...(ownership?.isGuess && { isGuess: true }),
         ...(table && uses.traitsOf(table)),
+        ...(stamps.length > 0 && { stamps }),
         changes,
       },
     ];
   }
 
+  #stampsOf({ location, items }: ItemList): string[] {
+    const isStamp = this.#stamps.get(locationId(location)) ?? new Map<string, boolean>();
+    this.#stamps.set(locationId(location), isStamp);
+    for (const [column, value] of Object.entries(items[0]?.cells ?? {}))
+      if (value !== null && !isStamp.has(column))
+        isStamp.set(column, isStampOf(value, hostDate().getTime()));
+    return [...isStamp.keys()].filter((column) => isStamp.get(column));
+  }
+
+  /** All that a declaration may name, including what carries no action's id. */
+  #effectsIn(collections: readonly ItemList[]): NamedEffect[] {
+    const columns = collections.flatMap(({ location, table, items }) =>
+      Object.keys((table && items[0]?.cells) ?? {}).map((column) => `${location.label}.${column}`),
+    );
+    return [
+      ...collections.map(({ location }) => effectAt(location)),
+      ...columns.map((name): NamedEffect => ({ kind: 'column', name })),
+      ...this.#stores.keyValueRoles.map((name): NamedEffect => ({ kind: 'role', name })),
+    ];
+  }
+
   #readSources({ byKey, byWord }: Owners): ServersRead[] {
-    return this.#traffic.reads.take().map(({ id, servers, values }) => {
+    return this.#traffic.reads.take().map(({ values, ...read }) => {
+      const { id } = read;
       const isOwn = (value: string): boolean =>
         value === String(id) ||
         [byWord, ...byKey.values()].some((owners) => owners.get(value) === id);
-      return values.some(isOwn) ? { id, servers, namesOwnRow: true } : { id, servers };
+      return values.some(isOwn) ? Object.assign(read, { namesOwnRow: true as const }) : read;
     });
   }
 

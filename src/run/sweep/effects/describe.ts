@@ -5,6 +5,8 @@ import { redactor } from '../../../core/redaction/current.ts';
 import type { Ownership } from './owners.ts';
 import { type ItemList, type Item, withoutGenerated, withoutNumbers } from './items.ts';
 import type { TableUses } from './table-use.ts';
+import { isStateWord } from '../../../../checkers/intent/polls.ts';
+import { nameNewObjects } from '../../../../checkers/intent/responses.ts';
 
 type Owned = NonNullable<ReturnType<Ownership['byId']['get']>>;
 type RowState = Pick<RecordedEffect, 'state' | 'passing' | 'sought'>;
@@ -18,7 +20,7 @@ const generatedShareMin = 0.9;
 export function stateOfValue(value: string | null): string {
   if (value === null) return 'NULL';
   if (/^(true|false|\d)$/.test(value)) return value;
-  return /^[a-z][a-z _-]{0,29}$/i.test(value) ? `'${value}'` : 'a value';
+  return isStateWord(value) ? `'${value}'` : 'a value';
 }
 
 export class EffectDescriber {
@@ -87,10 +89,7 @@ export class EffectDescriber {
     const hasTwoSenders = table
       ? this.#uses.hasTwoSenders(table, copies[0]!.via)
       : new Set(requests.map(({ from }) => from)).size > 1;
-    const results = requests.map(({ result }) => result);
-    // The same response but for a number is that of a new object. Another one may say "duplicate".
-    const hasTwoResults =
-      new Set(results.map(idsOf)).size > 1 && new Set(results.map(withoutNumbers)).size === 1;
+    const hasTwoResults = nameNewObjects(requests.map(({ result }) => result));
     return {
       hasCopies: true,
       ...(hasTwoSenders && { hasTwoSenders }),
@@ -113,9 +112,6 @@ export class EffectDescriber {
 /** Calls with one idempotency key are one call to their receiver. */
 const areRepeated = (alike: Owned): boolean =>
   new Set(alike.map(({ item }, index) => item.request?.idempotency ?? index)).size > 1;
-
-/** The values of a response's fields that are called `id`, or end with it. */
-const idsOf = (result: string): string => String(result.match(/id"\s*:\s*"?[\w-]+/gi));
 
 function stateColumnsOf({ items, location }: ItemList): string[] {
   return Object.keys(items[0]?.cells ?? {}).filter((column) => {

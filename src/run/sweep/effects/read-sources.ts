@@ -2,10 +2,12 @@
 import { accessOf } from '../../../core/wire/access.ts';
 import type { Exchange } from '../../../core/wire/exchange.ts';
 import { tokensOf } from './items.ts';
+import type { ServersRead } from '../../../core/model/effects.ts';
+import { isKeyValue } from '../../../core/protocols/registry.ts';
+import { CacheLifetimes } from './cache-lifetimes.ts';
+import { roleOfNode } from '../../../../checkers/intent/effect-names.ts';
 
-export interface SourcedRead {
-  readonly id: number;
-  readonly servers: readonly string[];
+export interface SourcedRead extends ServersRead {
   /** The integers and random words in the request's target. */
   readonly values: readonly string[];
 }
@@ -19,11 +21,13 @@ export class ReadSources {
   /** Whether every GET is followed, and not only those that found nothing. */
   followsAll = false;
   readonly #recentByNode = new Map<string, Exchange[]>();
+  readonly #lifetimes = new CacheLifetimes();
   #found: SourcedRead[] = [];
 
   /** Takes a request of a node to a database. */
   noteStatement(exchange: Exchange): void {
     const { from, protocol, text } = exchange;
+    if (isKeyValue(protocol)) this.#lifetimes.noteCommand(exchange);
     if (accessOf(protocol, text).kind !== 'read') return;
     const recent = this.#recentByNode.get(from) ?? [];
     recent.push(exchange);
@@ -35,14 +39,20 @@ export class ReadSources {
     if (action === undefined || !text.startsWith('GET ')) return;
     if (!this.followsAll && !/^(404|410)/.test(result)) return;
     const values = valuesIn(text);
-    const servers = (this.#recentByNode.get(to) ?? [])
+    const reads = (this.#recentByNode.get(to) ?? [])
       .filter((read) => read.arrivedNs >= arrivedNs)
       .filter((read) => {
         const sent = [read.text.replaceAll(/\$\d+/g, ''), ...read.parameters].join(' ');
         return valuesIn(sent).some((value) => values.includes(value));
-      })
-      .map((read) => read.to);
-    this.#found.push({ id: action, servers: [...new Set(servers)], values });
+      });
+    const servers = [...new Set(reads.map((read) => read.to))];
+    const cacheExpiry = this.#expiryOf(reads.filter(({ protocol }) => isKeyValue(protocol)));
+    this.#found.push({ id: action, servers, values, ...(cacheExpiry && { cacheExpiry }) });
+  }
+
+  #expiryOf(commands: readonly Exchange[]): ServersRead['cacheExpiry'] {
+    const seconds = Math.max(...commands.map((command) => this.#lifetimes.secondsOf(command)));
+    return Number.isFinite(seconds) ? { role: roleOfNode(commands[0]!.to), seconds } : undefined;
   }
 
   /** The reads since the last call. */

@@ -44,6 +44,10 @@ export class EffectStores {
     }
   }
 
+  get keyValueRoles(): string[] {
+    return [...this.#keyValue.keys()];
+  }
+
   get blindSpots(): string[] {
     const large = this.#tables.flatMap(({ tooLarge }) => Array.from(tooLarge));
     return [

@@ -8,6 +8,7 @@ import type { Exchange } from '../../../core/wire/exchange.ts';
 import { protocolNamed } from '../../../core/protocols/registry.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
 import { type TableSchema, tokensOf, withoutNumbers } from './items.ts';
+import { conditionOf, mentionsColumn, rulesOutWord } from '../../../../checkers/intent/polls.ts';
 
 interface TableUse {
   /** The values that the calm step sent, and the columns that it updated. */
@@ -36,14 +37,13 @@ export class TableUses {
 
   /** `isBackground` says whether the statement's sender was serving no request. */
   note(exchange: Exchange, isBackground: () => boolean): void {
-    const { protocol, text, parameters, from, isError } = exchange;
+    const { protocol, text, from, isError } = exchange;
     const access = accessOf(protocol, text);
     if (isError || (access.kind !== 'read' && access.kind !== 'write')) return;
     const isClaim = protocolNamed(protocol!).isClaim?.(text) === true;
     if (isClaim || (hasFoundNothing(exchange) && !namesRow(exchange) && isBackground())) {
       this.#hasOpaquePoll ||= access.isOpaque === true && access.writes.length === 0;
-      const condition = text.slice(Math.max(0, text.search(/\bWHERE\b/i)));
-      const poll = withoutNumbers(`${condition} ${parameters.join(' ')}`).toLowerCase();
+      const poll = withoutNumbers(conditionOf(exchange));
       for (const { polls } of [...access.reads, ...access.writes].map((name) => this.#useOf(name)))
         if (polls.size < pollsMax) polls.add(poll);
     }
@@ -88,17 +88,10 @@ export class TableUses {
   /** Whether a poll may find a row in this state. If that is unclear, it may. */
   isSought(table: TableSchema, column: string, state: string): boolean {
     if (this.#hasOpaquePoll) return true;
-    const name = column.toLowerCase().replaceAll(/\W/g, '.');
-    const mention = new RegExp(String.raw`\b${name}\b`);
-    // Only an equality with another word rules this state out.
-    const otherTest = new RegExp(String.raw`\b${name}\b["\x60]?\s*(<|>|!|not\b|is\b|::)`);
-    return this.#usesOf(table).some(({ polls }) =>
-      polls.values().some((poll) => {
-        if (!mention.test(poll)) return false;
-        const word = state.slice(1, -1).toLowerCase();
-        return !state.startsWith("'") || poll.includes(word) || otherTest.test(poll);
-      }),
-    );
+    const mayFind = (poll: string): boolean =>
+      mentionsColumn(poll, column) &&
+      !(state.startsWith("'") && rulesOutWord(poll, column, state.slice(1, -1)));
+    return this.#usesOf(table).some(({ polls }) => polls.values().some(mayFind));
   }
 
   #usesOf({ names }: TableSchema): TableUse[] {

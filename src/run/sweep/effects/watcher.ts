@@ -52,7 +52,8 @@ export class EffectWatcher {
     const { topology, clientAddresses: addresses = {} } = cluster;
     this.#run = run;
     this.#reader = reader;
-    this.#judge = new EffectJudge(resolved.workload.idempotent ?? []);
+    const { idempotent = [], intents = {} } = resolved.workload;
+    this.#judge = new EffectJudge(idempotent, intents);
     for (const entry of history) this.#judge.note(entry);
     listeners.add((entry) => this.#note(entry));
     this.traffic = new EffectTraffic(topology, actions!.log);
@@ -63,7 +64,7 @@ export class EffectWatcher {
       directUrl: (node) => directUrl(cluster, resolved.system, node),
       workload: actions!.workload,
     });
-    this.#taker = new CensusTaker(this.#stores, this.traffic);
+    this.#taker = new CensusTaker(this.#stores, this.traffic, intents);
   }
 
   get hasViolation(): boolean {

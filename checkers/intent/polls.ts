@@ -1,0 +1,26 @@
+/** Says whether a poll for work may find a row that was left in some state. */
+import type { Exchange } from '../../src/core/wire/exchange.ts';
+
+/** A statement from its first WHERE on, and its parameters, in lower case. */
+export const conditionOf = ({ text, parameters }: Pick<Exchange, 'text' | 'parameters'>): string =>
+  `${text.slice(Math.max(0, text.search(/\bWHERE\b/i)))} ${parameters.join(' ')}`.toLowerCase();
+
+const patternOf = (column: string): string =>
+  String.raw`\b${column.toLowerCase().replaceAll(/\W/g, '.')}\b`;
+
+export const mentionsColumn = (condition: string, column: string): boolean =>
+  new RegExp(patternOf(column)).test(condition);
+
+/** Whether the condition tests the column only for equality with other words. */
+export function rulesOutWord(condition: string, column: string, word: string): boolean {
+  const otherTest = new RegExp(String.raw`${patternOf(column)}["\x60]?\s*(<|>|!|not\b|is\b|::)`);
+  return (
+    mentionsColumn(condition, column) &&
+    !condition.includes(word.toLowerCase()) &&
+    !otherTest.test(condition)
+  );
+}
+
+/** Whether a value is a short word, as states are. */
+export const isStateWord = (value: unknown): value is string =>
+  typeof value === 'string' && /^[a-z][a-z _-]{0,29}$/i.test(value);

@@ -1,0 +1,77 @@
+/** Writes the declarations that would make a finding intended, as lines to paste. */
+import type { EffectIntent, NamedEffect } from '../../src/core/model/intent.ts';
+import { isOutsideEffect, type RequestDamage } from './damage.ts';
+import type { Intents } from './intents.ts';
+
+type Proposal = readonly [effects: readonly NamedEffect[], intent: EffectIntent, condition: string];
+
+/**
+ * Returns alternatives, the likeliest first. `dispensable` names what the service has been seen to
+ * succeed without. If that is all that is missing, the rest is the request's purpose.
+ */
+export function proposedLines(
+  damage: RequestDamage,
+  intents: Intents,
+  dispensable: ReadonlySet<string>,
+): string[] {
+  const isOpen = (effect: NamedEffect, intent: EffectIntent): boolean =>
+    !intents.is(effect, 'required') && !intents.declaredFor(effect).includes(intent);
+  return proposalsFor(damage, intents, dispensable)
+    .filter(([all, intent]) => all.length > 0 && all.every((effect) => isOpen(effect, intent)))
+    .map(([effects, intent, condition]) => {
+      const entries = effects.map(
+        (each) => [each.name, [...intents.declaredFor(each), intent]] as const,
+      );
+      return `${declarationOf(new Map(entries))}, // if ${condition}`;
+    });
+}
+
+function proposalsFor(
+  damage: RequestDamage,
+  { usual }: Intents,
+  dispensable: ReadonlySet<string>,
+): Proposal[] {
+  const { isAcknowledged, missing = [], left = [], repeated = [], stale = [] } = damage;
+  // The only row that a request writes is its purpose.
+  if (repeated.length > 0 && (usual.length > repeated.length || repeated.every(isOutsideEffect)))
+    return [[repeated, 'at-least-once', 'a repetition does no harm']];
+  if (stale.length > 0) return [[stale, 'repaired-later', 'it may be stale until it expires']];
+  // A success that has had no effect at all is nothing that a team intends.
+  if (left.length === 0 || missing.length === 0) return [];
+  const state = missing.find(({ unfinished }) => unfinished === 'word');
+  if (state) return [[[state], 'repaired-later', 'a job finds and finishes such rows']];
+  const ofMissing: Proposal[] = [
+    [missing, 'optional', 'the request may do without it'],
+    [missing, 'repaired-later', 'a job supplies it later'],
+  ];
+  const isSideEffectMissing =
+    isAcknowledged ||
+    missing.every((each) => isOutsideEffect(each) || each.unfinished || dispensable.has(each.name));
+  if (isSideEffectMissing) return ofMissing;
+  return [[left, 'optional', 'it may stay although the request fails'], ...ofMissing];
+}
+
+/** `effects: { audit: 'optional' }`. */
+export function declarationOf(intents: ReadonlyMap<string, readonly EffectIntent[]>): string {
+  const entries = Array.from(intents, ([name, all]) => {
+    const key = /^[a-z]\w*$/i.test(name) ? name : stringLiteral(name);
+    const values = all.map(stringLiteral).join(', ');
+    return `${key}: ${all.length > 1 ? `[${values}]` : values}`;
+  });
+  return `effects: { ${entries.toSorted().join(', ')} }`;
+}
+
+const stringLiteral = (text: string): string =>
+  `'${JSON.stringify(text)
+    .slice(1, -1)
+    .replaceAll("'", String.raw`\'`)}'`;
+
+/** The names of what acknowledged requests have lacked, although they had other effects. */
+export const dispensableIn = (all: readonly (RequestDamage | undefined)[]): Set<string> =>
+  new Set(
+    all
+      .flatMap(
+        (damage) => (damage?.isAcknowledged && damage.left?.length ? damage.missing : []) ?? [],
+      )
+      .map(({ name }) => name),
+  );
