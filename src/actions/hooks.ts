@@ -32,6 +32,8 @@ export class HookError extends Error {
 const timeoutMsMax = 60_000;
 
 export class Hooks {
+  /** While this is set, no failure of a hook is the user's error. */
+  isTentative = false;
   readonly #definition: ActionsDefinition;
   readonly #run: WorkloadRunContext;
   readonly #surroundings: Surroundings;
@@ -121,7 +123,8 @@ export class Hooks {
     );
     const problem = failedAssertionOf(thrown)?.message ?? oneLine(rootCauseOf(thrown));
     const message = `${hook} failed: ${problem}${origin === undefined ? '' : ` (${origin})`}`;
-    if (bugOf(thrown) !== undefined) this.#run.note('workload-error', { message });
+    if (bugOf(thrown) !== undefined && !this.isTentative)
+      this.#run.note('workload-error', { message });
     return Object.assign(new HookError(message), {
       hook,
       code: isTimeout ? 'timeout' : codeOf(thrown),

@@ -138,6 +138,16 @@ export class RunState {
     await this.#runOnce('prepare', JSON.stringify(key), isFirst, () => attempt(mayRepeat));
   }
 
+  /** Runs hooks for clients or keys that the user may not have provided for. */
+  async tentatively(work: () => Promise<void>): Promise<void> {
+    this.#hooks.isTentative = true;
+    try {
+      await work();
+    } finally {
+      this.#hooks.isTentative = false;
+    }
+  }
+
   /** Prepares a key that the user has not asked for, so a refusal is not their error. */
   tryPrepare(key: Key): Promise<boolean> {
     this.#triedKeys.add(key);
@@ -186,7 +196,8 @@ export class RunState {
         this.#refusals.delete(hook);
       } catch (thrown) {
         const { code, message, hook: failed } = thrown as HookError;
-        if (code === 'refused' && mustWork) this.#refusals.set(failed, message);
+        if (code === 'refused' && mustWork && !this.#hooks.isTentative)
+          this.#refusals.set(failed, message);
         throw thrown;
       } finally {
         this.#pending.delete(id);

@@ -3,6 +3,8 @@ import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { blindSpotsOf, isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import { findDelayingActions } from './delayed-work.ts';
+import { seriesOfAction } from './quotas/action-series.ts';
+import type { SeriesChoice } from './quotas/series.ts';
 import { RequestPreparer } from './request-preparer.ts';
 import type {
   IdleService,
@@ -64,6 +66,10 @@ export class ActionSource implements RequestSource {
     const { idempotent } = requests;
     this.#subjects = planSubjects(this.surveyed, { idempotent, readers }, schema, settings.only);
     return { subjects: this.#subjects, readers, schema };
+  }
+
+  seriesOf(request: SurveyedRequest): SeriesChoice {
+    return seriesOfAction(request, this.#context, this.preparer);
   }
 
   async traceDelayedWrites(writes: readonly ServiceTimer[]): Promise<boolean> {

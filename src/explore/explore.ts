@@ -9,7 +9,12 @@
  * `checkers/explore` judges afterwards.
  */
 import { present } from '../core/data/present.ts';
-import type { Coverage, ExploreMarks, UntestedSubject } from '../core/model/explore.ts';
+import {
+  type Coverage,
+  type ExploreMarks,
+  isQuotaSubject,
+  type UntestedSubject,
+} from '../core/model/explore.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { TimeLimitReached } from '../core/model/time-limit.ts';
 import { clockMs } from '../core/time.ts';
@@ -19,6 +24,7 @@ import type { ExploreContext } from './context.ts';
 import { untracedWritesIn } from './delayed-work.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import type { SharedExploration } from './pass.ts';
+import { isQuotaGap, quotaMaxOf, QuotaSearch } from './quotas/quota-search.ts';
 import { ServiceRestarts } from './service-restarts.ts';
 import type { RequestSource, SourceHost, TrialResults } from './request-source.ts';
 import { Rounds } from './rounds.ts';
@@ -65,6 +71,7 @@ class Explorer {
   readonly #budget: TimeBudget;
   /** The rounds of the present plan. */
   #rounds: Rounds | undefined;
+  #quotas: QuotaSearch | undefined;
   /** The background work that trials could not test, by subject and reason. */
   readonly #untestedWork = new Map<string, UntestedSubject>();
   /** The subjects' runners add each action whose result has shown another action's change. */
@@ -140,6 +147,7 @@ class Explorer {
     const gaps = [
       ...gapsOf(context, surveyed, keepsWarmUp, this.#backgroundWrites),
       ...limits,
+      ...(this.#quotas?.gaps ?? []),
       ...depthLimitsOf(this.#queues),
     ];
     return {
@@ -159,6 +167,7 @@ class Explorer {
       ],
       limits: [
         ...methodLimitsOf(context.settings),
+        `quotas above ${quotaMaxOf(context.settings)}`,
         `timers that run less often than every ${this.#timers.knownPeriodSecondsMax} s`,
         ...methodLimits,
         ...gaps,
@@ -189,6 +198,7 @@ class Explorer {
   #discardPlan(): void {
     this.#replans += 1;
     this.#rounds = undefined;
+    this.#quotas = undefined;
     this.#untestedWork.clear();
     this.#excused.clear();
     for (const [key, { type }] of this.#inconclusive)
@@ -242,6 +252,18 @@ class Explorer {
     };
   }
 
+  async #raceAtQuotas(shared: SharedExploration): Promise<'done' | 'replan'> {
+    const { settings, killable } = this.#context;
+    this.#quotas = new QuotaSearch(shared, this.#source);
+    const subjects = await this.#quotas.plan();
+    const queues = subjects.map((each) => new TrialQueue(each, shared.schema, settings, killable));
+    this.#source.addSubjects?.(subjects);
+    this.#subjects = [...this.#subjects, ...subjects];
+    this.#queues = [...this.#queues, ...queues];
+    this.#rounds = new Rounds(shared, queues);
+    return this.#rounds.run(() => this.#needsNewPlan(shared.schema));
+  }
+
   /** Stops for a new plan if slow work shows itself, because the trials have not waited for it. */
   async #runSubjects(shared: SharedExploration): Promise<'done' | 'replan'> {
     const needsNewPlan = () => this.#needsNewPlan(shared.schema);
@@ -251,6 +273,7 @@ class Explorer {
       if ((await this.#rounds.run(needsNewPlan)) === 'replan') return 'replan';
       queues = await this.#planSubstitutes(queues, shared.schema);
     } while (queues.length > 0);
+    if ((await this.#raceAtQuotas(shared)) === 'replan') return 'replan';
     if (this.#hasWritten && !this.#budget.isSpent)
       await this.#timers.completeLookout(this.#source.surveyed, this.#budget.leftMs);
     return (await needsNewPlan()) ? 'replan' : 'done';
@@ -283,7 +306,10 @@ class Explorer {
 
   /** Records why a subject cannot pass, once for each type of cause. */
   #markInconclusive(subject: string, type: string, why: string): void {
-    if (this.#source.excuses(type)) this.#excused.set(subject, this.#excused.get(subject) ?? why);
+    const isGap = isQuotaSubject(subject) && isQuotaGap(type) && !this.#context.settings.only;
+    if (isGap) this.#quotas?.addGap(subject.slice(0, subject.lastIndexOf('+')), why);
+    if (isGap || this.#source.excuses(type))
+      this.#excused.set(subject, this.#excused.get(subject) ?? why);
     else this.#markUnexcused(subject, type, why);
   }
 

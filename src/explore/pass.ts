@@ -7,6 +7,7 @@ import { combineWork } from './background-work.ts';
 import { describeStrayCrash, describeUnreadLink } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
+import { requireQuota } from './quotas/refusal.ts';
 import type { Preparer, RequestSetup } from './request-preparer.ts';
 import { Unexplorable } from './seams.ts';
 import type { ServiceRestarts } from './service-restarts.ts';
@@ -77,8 +78,9 @@ export async function runPass<T>(shared: SharedExploration, pass: Pass<T>): Prom
 }
 
 async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise<Attempt<T>> {
-  const { context, preparer, schema, readers, restarts, markInconclusive } = shared;
+  const { context, schema, readers, restarts, markInconclusive } = shared;
   const { subject, leadersIn } = pass;
+  const preparer = subject.quotaPreparer ?? shared.preparer;
   let isSetUp = false;
   let hasCrashed = false;
   try {
@@ -86,12 +88,14 @@ async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise
       try {
         const runner = await TrialRunner.open(context, prepared, subject, schema, leadersIn);
         // One client that has lost its session is enough to make every race pass.
-        const isChecked = restarts.mayHaveEndedSessions || preparer.isExact;
+        const isChecked =
+          !subject.quotaPreparer && (restarts.mayHaveEndedSessions || preparer.isExact);
         if (isChecked && !hasSurveyedStatuses(subject, runner.references))
           throw new Unexplorable(
             'never-succeeds',
             'it no longer gets the status that it first had',
           );
+        if (subject.quotaPreparer) requireQuota(runner.references);
         isSetUp = true;
         return { result: await pass.runTrials(runner) };
       } finally {

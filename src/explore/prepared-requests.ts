@@ -42,6 +42,8 @@ export interface Participants {
   readonly readers: readonly ActionCall[];
   /** The service counts as done with a request after this long without a statement. */
   readonly quietMs: number;
+  /** Omits the user's checks, which may assume that a client sends one request at a time. */
+  readonly skipsChecks?: true;
   /** Unknown during the survey. */
   readonly work?: BackgroundWork | undefined;
 }
@@ -258,7 +260,8 @@ export class PreparedRequests {
     // A crash that no restart policy covers is a violation by itself. After any other, the checks
     // must still hold.
     const isFatal = crash !== undefined && !isCoveredCrash(crash);
-    if (skipsChecks || isFatal) return { rows, reads: {}, broken: {} };
+    if (skipsChecks || this.participants.skipsChecks || isFatal)
+      return { rows, reads: {}, broken: {} };
     // A crash or a kill may have ended the readers' sessions, which would change their results.
     const wasKilled = statements.some(({ handling }) => handling?.startsWith('killed'));
     const readers = crash === undefined && !wasKilled ? this.participants.readers : [];

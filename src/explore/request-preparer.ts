@@ -5,6 +5,7 @@
  * first two requests of `checkout`. All of that runs once. The databases are then checkpointed, so
  * that the request can be sent many times from the same state.
  */
+import type { Key } from '../core/history/entry.ts';
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { Actor, Statement } from '../core/model/explore.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
@@ -97,6 +98,31 @@ export class RequestPreparer implements Preparer {
       this.#paces.set(action, pace);
   }
 
+  paceOf(action: string): Pace | undefined {
+    return this.#paces.get(action);
+  }
+
+  /** The silence after which all work of the action counts as done. */
+  quietMsAfter(action: string): number {
+    return this.paceOf(action)?.quietMs ?? this.#quietMs;
+  }
+
+  /** Sets aside consecutive ids, and as many different keys as the workload has. */
+  reserve(idCount: number, keyCount: number): { firstId: number; keys: Key[] } {
+    const { requests, usedKeys } = this.#context;
+    const ordinal = this.#preparations;
+    this.#preparations += Math.max(keyCount, Math.ceil(idCount / idStep));
+    const unused = Array.from({ length: keyCount }, (_, n) => requests.key(ordinal + n, usedKeys));
+    const keys = [...new Set([...unused, ...usedKeys])].slice(0, keyCount);
+    return { firstId: ordinal * idStep + 1, keys };
+  }
+
+  /** Runs `work`, which logs in or prepares keys, and waits for the jobs that it leaves. */
+  async runHooks(work: () => Promise<void>): Promise<void> {
+    const statements = await this.#runAndSettle(work);
+    await this.#hookJobs?.awaitAfter(statements);
+  }
+
   /** Runs each action once on a restarted service, and keeps the effects. */
   async warmUpAgain(): Promise<void> {
     const { requests, instances, usedKeys, scheduler, restart } = this.#context;
@@ -134,12 +160,11 @@ export class RequestPreparer implements Preparer {
     };
     // Logins and prepared keys are not undone, because a service may keep a part of them outside
     // its databases.
-    const hookStatements = await this.#runAndSettle(async () => {
+    await this.runHooks(async () => {
       for (const [actor, { action }] of paths.entries())
         await orGiveUp(requests.ready(callOf(action, actor)));
     });
-    await this.#hookJobs?.awaitAfter(hookStatements);
-    return this.#withRollback(async () => {
+    return withRollback(this.#context, async () => {
       // Run the prerequisite actions to their end, and then each action up to its request.
       const earlier: PerformedAction[] = [...this.#warmUp];
       for (const [actor, { after }] of paths.entries())
@@ -163,7 +188,7 @@ export class RequestPreparer implements Preparer {
       const participants = { actors, earlier, readers, quietMs, work: setup.work };
       const prepared = new PreparedRequests(this.#context, participants);
       // Each execution resets the databases to this inner checkpoint.
-      return this.#withRollback(() => work(prepared));
+      return withRollback(this.#context, () => work(prepared));
     });
   }
 
@@ -188,17 +213,19 @@ export class RequestPreparer implements Preparer {
     await awaitSettled(this.#context, pace?.quietMs ?? this.#quietMs);
     return (await scheduler.end(boundMs)).statements;
   }
+}
 
-  /** Undoes what `work` changes in the databases and in the clients' sessions. */
-  async #withRollback<T>(work: () => Promise<T>): Promise<T> {
-    const { state, requests, signal } = this.#context;
-    await state.checkpoint();
-    const restoreClients = requests.checkpoint();
-    try {
-      return await work();
-    } finally {
-      restoreClients();
-      if (!signal.aborted) await state.rollBack();
-    }
+/** Undoes what `work` changes in the databases and in the clients' sessions. */
+export async function withRollback<T>(
+  { state, requests, signal }: ExploreContext,
+  work: () => Promise<T>,
+): Promise<T> {
+  await state.checkpoint();
+  const restoreClients = requests.checkpoint();
+  try {
+    return await work();
+  } finally {
+    restoreClients();
+    if (!signal.aborted) await state.rollBack();
   }
 }

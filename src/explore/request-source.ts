@@ -6,6 +6,7 @@
 import type { ExploreMarks, UntestedSubject } from '../core/model/explore.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import type { DatabaseSchema } from './footprint.ts';
+import type { SeriesChoice } from './quotas/series.ts';
 import type { Preparer } from './request-preparer.ts';
 import type { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
@@ -72,6 +73,10 @@ export interface RequestSource {
   open?(): Promise<void>;
   /** Surveys the requests afresh, and lists their subjects. */
   plan(idle: IdleService): Promise<SourcePlan>;
+  /** How a surveyed request can be repeated, to find its quotas. */
+  seriesOf(request: SurveyedRequest): SeriesChoice;
+  /** Takes the subjects that were planned at those quotas. */
+  addSubjects?(subjects: readonly PlannedSubject[]): void;
   /** Looks for the requests that cause these late writes. If it finds one, a new plan is due. */
   traceDelayedWrites(writes: readonly ServiceTimer[]): Promise<boolean>;
   /** Whether a subject with this type of `Unexplorable` is only listed as not tested. */

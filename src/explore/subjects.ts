@@ -4,12 +4,15 @@
  */
 import { createHash } from 'node:crypto';
 import { usageError } from '../core/errors.ts';
-import type { ExploreSettings } from '../core/model/explore.ts';
+import { type ExploreSettings, isQuotaSubject } from '../core/model/explore.ts';
 import { canConflict, type DatabaseSchema, footprintOf } from './footprint.ts';
+import type { Preparer } from './request-preparer.ts';
 import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
 
 export interface PlannedSubject {
   readonly id: string;
+  /** Present for a race at a quota, which the source's preparer cannot set up. */
+  readonly quotaPreparer?: Preparer;
   /** One or two requests. An index into this list is called an actor. */
   readonly requests: readonly SurveyedRequest[];
   /** The second request is a copy of the first, as when a client retries: `buy+duplicate`. */
@@ -82,10 +85,14 @@ export function planSubjects(
  */
 export function selectSubjects(
   all: readonly PlannedSubject[],
-  { only, shard }: ExploreSettings,
+  settings: ExploreSettings,
   isSurveyInconclusive: boolean,
 ): PlannedSubject[] {
-  const unmatched = only?.find((pattern) => !all.some((subject) => matches(pattern, subject)));
+  const { only } = settings;
+  // Quotas are found later, by `quotas/quota-search.ts`.
+  const unmatched = only?.find(
+    (pattern) => !isQuotaSubject(pattern) && !all.some((subject) => matches(pattern, subject)),
+  );
   if (unmatched !== undefined && !isSurveyInconclusive)
     throw usageError(
       `--only: "${unmatched}" is neither a request that writes or reads nor a pair that can conflict`,
@@ -93,7 +100,7 @@ export function selectSubjects(
     );
   return all
     .filter((subject) => only?.some((pattern) => matches(pattern, subject)) ?? true)
-    .filter(({ id }) => shard === undefined || shardOf(id, shard.count) === shard.index);
+    .filter(({ id }) => isInShard(id, settings));
 }
 
 /** A substitute replaces the subject with its id, or else comes last. */
@@ -107,6 +114,9 @@ export const withSubstitutes = (
 /** Whether a pattern of `--only`, such as `checkout.3+buy`, mentions the action. */
 export const namesAction = (pattern: string, action: string): boolean =>
   pattern.split('+').some((name) => name === action || name.replace(/\.\d+$/, '') === action);
+
+export const isInShard = (id: string, { shard }: ExploreSettings): boolean =>
+  shard === undefined || shardOf(id, shard.count) === shard.index;
 
 /**
  * Returns a subject's shard, counted from 1. It hashes the id and does not use the position,

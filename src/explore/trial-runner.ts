@@ -12,6 +12,7 @@ import {
   type Actor,
   type Disturbance,
   isCoveredCrash,
+  isQuotaSubject,
   type Observation,
   type References,
   type Subject,
@@ -212,6 +213,9 @@ export class TrialRunner {
 
     const mustRestart = hasLostState || needsRestart(trial);
     let differences = this.oracle.judge(trial);
+    // The window of a rate limiter may have ended during the race, and let both requests pass.
+    if (isQuotaSubject(this.#subject.id) && differences.length > 0 && !mustRestart)
+      await this.checkDrift();
     // A difference in the rows may come from a value that the first references shared by chance.
     // Repetitions that each wait for a worker are too slow to be made just in case.
     const isSlow = this.#prepared.participants.work?.pace !== undefined;

@@ -128,7 +128,7 @@ export class ActionExecution implements Disposable {
 
   /** Records a bug in the action as a workload error, and throws it. */
   throwIfBuggy(): void {
-    if (this.bug === undefined) return;
+    if (this.bug === undefined || this.#scope.call.isTentative) return;
     this.#scope.run.note('workload-error', { message: this.bug });
     throw new Error(this.bug);
   }

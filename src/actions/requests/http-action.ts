@@ -193,7 +193,8 @@ export class HttpAction implements PausedAction {
     fidelity: Fidelity,
     dependsOnTiming: boolean,
   ): string | undefined {
-    const { action } = this.#scope.call;
+    const { action, isTentative } = this.#scope.call;
+    if (isTentative) return undefined;
     const { actions } = this.#scope.state.definition;
     const { tested, stateful, unchecked } = this.#replays;
     // An assertion about a hash of a generated id fails in each replay, so one must have passed.

@@ -277,6 +277,19 @@ test('a bug in an action is a workload error', async () => {
   expect(notes).toEqual([{ message: expect.stringMatching(/^the action act threw TypeError/) }]);
 });
 
+test('a tentative call reports neither an assertion nor an error in the workload', async () => {
+  const users = [{ name: 'ann' }];
+  const { requests, script, notes } = await open(buy, {
+    login: ({ client }) => users[client - 1]!.name,
+  });
+  const tentative = { ...call, isTentative: true } as const;
+  await expect(requests.ready({ ...tentative, client: 2 })).rejects.toThrow('login failed');
+  const paused = await requests.begin(tentative);
+  script.push([200, { isWrong: true }], [200, null]);
+  for (let n = 0; n < 2; n++) expect((await paused.send(ms)).assertion).toBeUndefined();
+  expect(notes).toEqual([]);
+});
+
 test('inspect names what fails, and throws for what cannot be read', async () => {
   const { requests, script } = await open(buy, { once: { act: ({ http }) => http.get('/ids') } });
   const paused = await requests.begin(call);

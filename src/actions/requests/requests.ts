@@ -23,6 +23,8 @@ import type { EffectIntents } from '../../core/model/intent.ts';
 /** Detects `http` in the source of an action that sent no request during the warm-up. */
 const httpCalls = /\bhttp\.(get|delete|post|put|patch|send|graphql)\b/;
 
+const noReplays = (): Replays => ({ tested: new Set(), stateful: new Set(), unchecked: new Map() });
+
 export class ActionRequests implements Requests {
   readonly actions: readonly string[];
   readonly idempotent: readonly string[];
@@ -34,7 +36,9 @@ export class ActionRequests implements Requests {
   readonly #run: WorkloadRunContext;
   readonly #inspections: readonly Inspection[];
   readonly #sessions: SystemSessions;
-  readonly #replays: Replays = { tested: new Set(), stateful: new Set(), unchecked: new Map() };
+  readonly #replays = noReplays();
+  /** What tentative calls show says nothing about the assertions of the others. */
+  readonly #tentativeReplays = noReplays();
   readonly #interception = interceptAmbientValues();
   #logOuts = 0;
 
@@ -63,7 +67,11 @@ export class ActionRequests implements Requests {
     return unusedKey(this.#state.definition, n, used);
   }
 
-  async ready(call: ActionCall): Promise<void> {
+  ready(call: ActionCall): Promise<void> {
+    return call.isTentative ? this.#state.tentatively(() => this.#ready(call)) : this.#ready(call);
+  }
+
+  async #ready(call: ActionCall): Promise<void> {
     const { definition } = this.#state;
     const { clientNodes } = this.#run;
     // Log in the internal client, which runs the checks and `prepare`. The checks cannot do that
@@ -80,7 +88,7 @@ export class ActionRequests implements Requests {
     await this.ready(call);
     const scope = await this.#scopeOf(call);
     return this.#state.httpActions.has(call.action) || httpCalls.test(sourceOf(scope))
-      ? new HttpAction(scope, this.#replays).pause()
+      ? new HttpAction(scope, call.isTentative ? this.#tentativeReplays : this.#replays).pause()
       : wholeAction(scope);
   }
 

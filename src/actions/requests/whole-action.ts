@@ -24,7 +24,8 @@ export function wholeAction(scope: ActionScope): PausedAction {
   let finalReply: Reply | undefined;
   const perform = async (actionScope: ActionScope, timeoutMs: number): Promise<Reply> => {
     const execution = await runWhole(actionScope, timeoutMs);
-    const reply = replyOfWhole(execution);
+    const full = replyOfWhole(execution);
+    const reply = call.isTentative ? { outcome: full.outcome, status: full.status } : full;
     performed.set(reply, execution.performed());
     return reply;
   };

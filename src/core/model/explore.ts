@@ -49,6 +49,13 @@ export interface Subject {
   readonly requests: readonly RequestName[];
 }
 
+/** They name the races at a quota, as in `buy+key-quota`. */
+const quotaSuffixes = ['at-quota', 'key-quota', 'user-quota'] as const;
+export type QuotaSuffix = (typeof quotaSuffixes)[number];
+
+export const isQuotaSubject = (id: string): boolean =>
+  quotaSuffixes.some((suffix) => id.endsWith(`+${suffix}`));
+
 /** An index into a subject's requests. */
 export type Actor = number;
 

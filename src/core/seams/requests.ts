@@ -16,6 +16,11 @@ export interface ActionCall {
   readonly node: NodeId;
   readonly key: Key;
   readonly id: number;
+  /**
+   * The workload may not be written for this call, as with a sixth client or a refusal that it has
+   * never met. An error in its code is then no workload error, and its assertions do not count.
+   */
+  readonly isTentative?: true;
 }
 
 /** An action that has been stopped before one of its requests. */

@@ -17,7 +17,10 @@ import type { EffectIntents } from '../../core/model/intent.ts';
 
 export interface MemoryService {
   /** Each action is one request. `key` is the id of a wallet. */
-  readonly actions: Record<string, (query: Query, key: number) => Promise<number | void>>;
+  readonly actions: Record<
+    string,
+    (query: Query, key: number, client: number) => Promise<number | void>
+  >;
   /** Runs once for each key. */
   readonly prepare?: (query: Query, key: number) => Promise<void>;
   readonly idempotent?: readonly string[];
@@ -127,11 +130,11 @@ function requestsOf(
   onRequest: () => void,
 ): Requests {
   const preparedKeys = new Set<ActionCall['key']>();
-  function begin({ action, node, key, id }: ActionCall): PausedAction {
+  function begin({ action, client, node, key, id }: ActionCall): PausedAction {
     let hasEnded = false;
     const send = (timeoutMs: number, to = node) => {
       onRequest();
-      return cluster.serve(to, (query) => actions[action]!(query, Number(key)), timeoutMs);
+      return cluster.serve(to, (query) => actions[action]!(query, Number(key), client), timeoutMs);
     };
     const times = { index: id, callNs: 0, returnNs: 0 };
     const ending = { outcome: 'ok', result: undefined, error: undefined } as const;

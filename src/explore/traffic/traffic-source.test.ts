@@ -145,6 +145,19 @@ describe('recorded traffic', () => {
     expect(result.summary).toMatch(/^POST \/wallets\/\*\/bonus and POST \/wallets\/\*\/deposit /);
   });
 
+  test('a request that was recorded once is raced at its quota', async () => {
+    const ask: Route = async (query, wallet) => {
+      const balance = await query(`SELECT balance FROM wallets WHERE id = ${wallet}`);
+      return balance >= 3 ? 409 : addInDatabase(1)(query, wallet);
+    };
+    const only = ['POST /wallets/*/ask+at-quota'];
+    for (const settings of [{ depth: 'first' } as const, { only }]) {
+      const result = await exploreTraffic({ ask }, ['1/ask'], settings);
+      expect([result.verdict, result.types]).toEqual(['invalid (safety)', ['both-accepted']]);
+      expect(statusesOf(result)).toContain('tested POST /wallets/*/ask');
+    }
+  });
+
   test('each request is explored from the rows that it met', async () => {
     const withdrawAll: Route = async (query, wallet) => {
       const balance = await query(`SELECT balance FROM wallets WHERE id = ${wallet}`);

@@ -11,6 +11,8 @@ import { blindSpotsOf, isLinkToBroker } from '../blind-spots.ts';
 import type { ExploreContext } from '../context.ts';
 import { findDelayingActions } from '../delayed-work.ts';
 import type { DatabaseSchema } from '../footprint.ts';
+import type { SeriesChoice } from '../quotas/series.ts';
+import { seriesOfTraffic } from '../quotas/traffic-series.ts';
 import type {
   IdleService,
   RequestSource,
@@ -203,6 +205,15 @@ export class TrafficSource implements RequestSource {
       requests.map((request) => this.preparer.callAt(request).step.index);
     const steps = new Map(this.#subjects.map((subject) => [subject.id, stepsOf(subject)]));
     this.#input.journal.setPlan(steps, this.#walk.incidental.names);
+  }
+
+  seriesOf(request: SurveyedRequest): SeriesChoice {
+    return seriesOfTraffic(request, this.#context, this.preparer);
+  }
+
+  addSubjects(subjects: readonly PlannedSubject[]): void {
+    this.#subjects = [...this.#subjects, ...subjects];
+    this.#journalPlan();
   }
 
   async traceDelayedWrites(writes: readonly ServiceTimer[]): Promise<boolean> {

@@ -7,11 +7,12 @@ import { type ExploreDetails, exploreDetailsOf } from '../../core/findings/explo
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
-import type {
-  Failure,
-  RequestName,
-  Statement as Recorded,
-  Trial,
+import {
+  type Failure,
+  isQuotaSubject,
+  type RequestName,
+  type Statement as Recorded,
+  type Trial,
 } from '../../core/model/explore.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
@@ -40,7 +41,10 @@ export function withTrialPictures(result: CheckResult, { history }: CheckInput):
   const findings = result.findings.map((finding, position) => {
     const details = exploreDetailsOf(finding);
     if (details === undefined) return finding;
-    const explained = details.effect === '' ? finding : { ...finding, story: [details.effect] };
+    const story = details.effect === '' ? [] : [details.effect];
+    if (isQuotaSubject(details.subject.id))
+      story.push('dsp first repeated the request until only one more was allowed');
+    const explained = story.length === 0 ? finding : { ...finding, story };
     if (details.trialIndex === undefined) return explained;
     const trial = eachEntry(history, details.trialIndex).next().value?.value as Trial;
     return { ...explained, interleaving: trialPicture(trial, details, rowsMaxAt(position)) };

@@ -129,7 +129,7 @@ function validateSubject(id: string, actions: readonly string[]): void {
   const isKnown = (part: string): boolean =>
     actions.includes(part) || actions.includes(part.replace(/\.\d+$/, ''));
   const unknown = id
-    .replace(/\+duplicate$/, '')
+    .replace(/\+(?:duplicate|(?:at|key|user)-quota)$/, '')
     .split('+')
     .find((part) => !isKnown(part));
   if (unknown !== undefined && !actions.some((name) => name.includes('+')))
