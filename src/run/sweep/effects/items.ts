@@ -79,6 +79,16 @@ export function tokensOf(column: string, text: string): ValueToken[] {
   return tokens;
 }
 
+/**
+ * Writes binary data so that it is one token. Sixteen bytes become a UUID, the form in which jobs
+ * and calls name such a key. A small value becomes an integer, as other tables may have it too.
+ */
+export function binaryText(hex: string): string {
+  const integer = BigInt(`0x${hex}`);
+  if (integer < 10n ** 15n) return String(integer);
+  return hex.length === 32 ? hex.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-') : `0x${hex}`;
+}
+
 /** `isNew` selects the cells that are searched for tokens. */
 export function itemFrom(cells: Cells, isNew = (_column: string): boolean => true): Item {
   const tokens: ValueToken[] = [];

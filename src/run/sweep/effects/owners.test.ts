@@ -4,7 +4,7 @@ import { seededRandom } from '../../../core/random.ts';
 import type { GeneratorContext } from '../../../core/seams/generator.ts';
 import { EffectDescriber } from './describe.ts';
 import { ownersOf } from './owners.ts';
-import { type Cells, type ItemList, itemFrom, tokensOf } from './items.ts';
+import { binaryText, type Cells, type ItemList, itemFrom, tokensOf } from './items.ts';
 import { TableUses } from './table-use.ts';
 import { waitingJobs } from './waiting-jobs.ts';
 
@@ -82,6 +82,30 @@ test('follows a foreign key and a UUID exactly, and a name as a guess', () => {
     rowsOf((_, n) => ({ data: `{"for":"${uuid(n)}"}` })),
   );
   expect(ownersIn(events, users)).toMatchObject({ isGuess: false, byId: { size: ids.length } });
+});
+
+test.each([
+  ['deliveries', 'delivery_id', true],
+  ['movies', 'movieId', true],
+  ['addresses', 'address_id', true],
+  ['address', 'address_id', true],
+  ['order_batches', 'order_batch_ids', true],
+  ['shelves', 'shelf_id', true],
+  ['people', 'person_id', true],
+  ['states', 'stat_id', undefined],
+  ['deliveries', 'driver_id', undefined],
+])('guesses that the keys of %s are in %s: %s', (table, column, isGuess) => {
+  const parents = rowsOf((id, n) => ({ id: String(n), ref: String(id) }));
+  const labels = rowsOf((_, n) => ({ [column]: String(n) }));
+  expect(ownersIn(tableOf('labels', labels), tableOf(table, parents))?.isGuess).toBe(isGuess);
+});
+
+test.each([
+  [uuid(1).replaceAll('-', ''), uuid(1), true],
+  ['abcdefabcdef123456789012', '0xabcdefabcdef123456789012', true],
+  ['0000000000000011', '17', false],
+])('the binary key %s is the one token %s', (hex, value, isRandom) => {
+  expect(tokensOf('id', binaryText(hex))).toMatchObject([{ value, isRandom }]);
 });
 
 test.each<[string, Cells, boolean]>([

@@ -1,6 +1,14 @@
 /** Reads the tables of one SQL database again and again, past all faults, and only what changed. */
-import type { TableQueries } from '../../../core/protocols/common/contents.ts';
-import { type Cells, type ItemList, type Item, itemFrom, type TableSchema } from './items.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { TableColumn, TableQueries } from '../../../core/protocols/common/contents.ts';
+import {
+  binaryText,
+  type Cells,
+  type ItemList,
+  type Item,
+  itemFrom,
+  type TableSchema,
+} from './items.ts';
 
 /** Resolves to the rows of the query's last result. */
 export type QueryRows = (text: string) => Promise<readonly (readonly unknown[])[]>;
@@ -10,7 +18,7 @@ interface KnownTable {
   readonly path: string;
   readonly label: string;
   readonly schema: TableSchema;
-  readonly columns: readonly string[];
+  readonly columns: readonly TableColumn[];
   digest: string | undefined;
   /** The rows from before the load, by key. Their values are not those of any judged action. */
   readonly initial: Map<string, Cells>;
@@ -87,7 +95,7 @@ export class TableReader {
     for (const [path, columns] of Map.groupBy(wanted, (row) => row.path)) {
       const table = tableOf(this.#server, columns);
       const known = this.#tables.get(path);
-      tables.set(path, known?.columns.join() === table.columns.join() ? known : table);
+      tables.set(path, known && isDeepStrictEqual(known.columns, table.columns) ? known : table);
     }
     this.#tables = tables;
   }
@@ -121,9 +129,12 @@ export class TableReader {
   }
 }
 
-function cellsOf(columns: readonly string[], row: readonly unknown[]): Cells {
+function cellsOf(columns: readonly TableColumn[], row: readonly unknown[]): Cells {
   const cells: Record<string, string | null> = {};
-  for (const [index, column] of columns.entries()) cells[column] = stringOf(row[index]);
+  for (const [index, { name, isBinary }] of columns.entries()) {
+    const text = stringOf(row[index]);
+    cells[name] = isBinary && text ? binaryText(text) : text;
+  }
   return cells;
 }
 
@@ -137,8 +148,17 @@ const keyOf = (cells: Cells, { schema: { key } }: KnownTable): string =>
 
 /** See `TableQueries.columns`. */
 function catalogRowOf(row: readonly unknown[]) {
-  const [path, label, partitions, column, byDefault, isKey, target] = row.map(stringOf);
-  return { path: path!, label: label!, partitions, column: column!, byDefault, isKey, target };
+  const [path, label, partitions, column, byDefault, isKey, target, isBinary] = row.map(stringOf);
+  return {
+    path: path!,
+    label: label!,
+    partitions,
+    column: column!,
+    byDefault,
+    isKey,
+    target,
+    isBinary,
+  };
 }
 
 function tableOf(server: string, rows: readonly ReturnType<typeof catalogRowOf>[]): KnownTable {
@@ -160,7 +180,7 @@ function tableOf(server: string, rows: readonly ReturnType<typeof catalogRowOf>[
     path,
     label,
     schema,
-    columns: rows.map(({ column }) => column),
+    columns: rows.map(({ column, isBinary }) => ({ name: column, isBinary: isBinary === '1' })),
     digest: undefined,
     initial: new Map(),
     parsed: new Map(),
