@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
 import { messageOf } from '../core/errors.ts';
+import { exactInteger } from '../core/text/numbers.ts';
 import { redactor } from '../core/redaction/current.ts';
 
 export const bodyBytesMax = 2 ** 27;
@@ -73,10 +74,6 @@ export function decompressed(bytes: Buffer, encoding = ''): Buffer | Error {
     return new Error(`cannot decode ${encoding}: ${messageOf(thrown)}`);
   }
 }
-
-/** Returns a number, or the digits themselves if a number would round them. */
-export const exactInteger = (digits: string): number | string =>
-  Number.isSafeInteger(Number(digits)) ? Number(digits) : digits;
 
 const keepIntegers = (_: string, value: unknown, { source = '' } = {}): unknown =>
   /^-?\d{16,}$/.test(source) ? exactInteger(source) : value;

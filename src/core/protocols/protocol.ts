@@ -11,6 +11,7 @@ import type { Dialect } from '../wire/tokens.ts';
 import type { StoredEntry, TableQueries } from './common/contents.ts';
 import type { ReaderListener, ProtocolReader } from './common/reader.ts';
 import type { Redactable, Redacted } from './common/redaction.ts';
+import type { ReplayControl } from './common/replay.ts';
 import type { StateDriver } from './common/store.ts';
 
 /**
@@ -73,6 +74,9 @@ export interface Protocol {
   readonly tableQueries?: TableQueries;
   /** How a sweep reads the data of a `key-value` server. */
   readonly readEntries?: (url: string) => Promise<StoredEntry[]>;
+
+  /** Absent if a replica applies each change before it acknowledges that change. */
+  readonly replay?: ReplayControl;
 
   /** Absent if dsp injects no errors into the protocol. */
   readonly errors?: ProtocolErrors;

@@ -12,6 +12,7 @@ import type { Topology } from '../model/topology.ts';
 import type { Generator, OperationSpec } from './generator.ts';
 import type { Capability, Cluster } from './runtime.ts';
 import type { Stability } from './stability.ts';
+import type { ReplayPauses } from './stalls.ts';
 import type { Address } from './system.ts';
 
 /** The outcome of injecting or healing a fault. The history records `ok`, `fail` or `info`. */
@@ -73,6 +74,7 @@ export interface ClientFaults {
   requestsDuplicated(): number;
   /** The only node that accepts writes, as far as clients can tell. It stands in for `status`. */
   presumedLeader?(): NodeId | undefined;
+  readonly replay?: ReplayPauses;
 }
 
 /** The extra fields of a nemesis defined in a configuration file. */

@@ -2,7 +2,7 @@
  * The runtime's interface for stalls: data that waits on its connection, chosen by what it means.
  * Nothing is lost or reordered, so to both ends a stall is only a slow network.
  */
-import type { Link } from '../model/ids.ts';
+import type { Link, NodeId } from '../model/ids.ts';
 
 export interface LinkStalls {
   /** Holds back what the receivers of these links stream to their replicas. */
@@ -19,6 +19,19 @@ export interface LinkStalls {
   /** What has happened since the last `stallOwners`. */
   stalledOwners(): Promise<StalledOwners>;
   resumeOwners(): Promise<void>;
+}
+
+/** Stalls inside SQL replicas, which keep acknowledging changes, but do not apply them. */
+export interface ReplayPauses {
+  /**
+   * Pauses the replica at the start of this link if its primary waits for replicas, and resolves to
+   * whether it did. Rejects if that is needed, and fails.
+   */
+  pause(stream: Link): Promise<boolean>;
+  /** Asks the replicas, because a restart ends a pause. */
+  isAnyPaused(): Promise<boolean>;
+  /** Resolves to the replicas that may still be paused. */
+  resume(): Promise<NodeId[]>;
 }
 
 export interface StalledOwners {

@@ -6,3 +6,7 @@ export function grouped(count: number): string {
   if (Number.isSafeInteger(count)) return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',');
   return count.toLocaleString('en');
 }
+
+/** Returns a number, or the digits themselves if a number would round them. */
+export const exactInteger = (digits: string): number | string =>
+  Number.isSafeInteger(Number(digits)) ? Number(digits) : digits;

@@ -16,6 +16,7 @@ import type { ErrorSink } from '../../core/host/user-code.ts';
 import { duplicatesOf } from './duplicates.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { ClientPlacement } from './placement.ts';
+import { replayPausesOf } from './replay-pauses.ts';
 import { sessionAges } from './session-ages.ts';
 import { sessionClients } from './session-client.ts';
 
@@ -86,7 +87,11 @@ export function clientsOf(
     return true;
   };
   return {
-    faults: { ...duplicates, presumedLeader: () => placement.presumedLeader() },
+    faults: {
+      ...duplicates,
+      presumedLeader: () => placement.presumedLeader(),
+      replay: replayPausesOf(cluster, system),
+    },
     placement,
     failures,
     lastNodes,

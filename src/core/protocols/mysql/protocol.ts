@@ -5,6 +5,7 @@ import { mysqlDialect } from './dialect.ts';
 import { mysqlTables } from './contents.ts';
 import { mysqlErrors } from './errors.ts';
 import { MysqlReader } from './reader.ts';
+import { mysqlReplay } from './replay.ts';
 
 /** The first byte of the server's greeting: protocol version 10, or an error. */
 const greetingTypes = new Set([10, 0xff]);
@@ -25,6 +26,7 @@ export const mysql: Protocol = {
   // MySQL's drivers accept any certificate by default.
   isTlsTerminated: true,
   errors: mysqlErrors,
+  replay: mysqlReplay,
   tableQueries: mysqlTables,
   state: {
     defaultPort: 3306,

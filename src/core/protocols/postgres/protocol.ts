@@ -5,6 +5,7 @@ import { postgresDialect } from './dialect.ts';
 import { postgresTables } from './contents.ts';
 import { postgresErrors } from './errors.ts';
 import { PostgresReader } from './reader.ts';
+import { postgresReplay } from './replay.ts';
 
 /** The major version of the protocol, and the code of a request for encryption or cancellation. */
 const startupCodes = new Set([3, 1234]);
@@ -24,6 +25,7 @@ export const postgres: Protocol = {
   resembles: () => true,
   driverPackage: 'pg',
   errors: postgresErrors,
+  replay: postgresReplay,
   tableQueries: postgresTables,
   state: {
     defaultPort: 5432,

@@ -1,12 +1,12 @@
 /**
- * Puts the drivers `pg` and `mysql2` behind one interface, for the `sql` of actions. Integers are
- * returned as numbers, or as strings beyond 2^53.
+ * Puts the drivers `pg` and `mysql2` behind one interface, for the `sql` of actions and for
+ * faults. Integers are returned as numbers, or as strings beyond 2^53.
  */
 import type { Socket } from 'node:net';
 import type * as Mysql from 'mysql2';
 import type * as Pg from 'pg';
-import { protocolOfUrl } from '../core/protocols/registry.ts';
-import { exactInteger } from './http-body.ts';
+import { protocolOfUrl } from './registry.ts';
+import { exactInteger } from '../text/numbers.ts';
 
 export interface ResultTable {
   readonly columns: readonly string[];
