@@ -1,34 +1,3 @@
-import assert from 'node:assert/strict';
-import { defineConfig, defineSystem, defineWorkload } from 'dsp-harness';
+import { configureQuotes } from './configure.ts';
 
-const shop = defineSystem({
-  options: { bug: { description: 'the planted bug [none]', values: ['serves-abandoned'] } },
-  roles: {
-    rates: {
-      command: ['node', 'rates.ts'],
-      environment: ({ listenHost, options }) => ({ HOST: listenHost, BUG: options['bug'] ?? '' }),
-      ports: { client: 8080 },
-    },
-    api: {
-      command: ['node', 'api.ts'],
-      environment: ({ listenHost }) => ({ HOST: listenHost }),
-      ports: { client: 8080 },
-      dependsOn: ['rates'],
-    },
-  },
-});
-
-const quotes = defineWorkload({
-  system: shop,
-  actions: {
-    quote: async ({ http, id }) =>
-      assert.deepEqual(await http.post('/quotes', { id }), { price: 7 }),
-  },
-});
-
-export default defineConfig({
-  systems: { shop },
-  workloads: { quotes },
-  system: 'shop',
-  workload: 'quotes',
-});
+export default configureQuotes({ planted: 'serves-abandoned' });
