@@ -64,6 +64,13 @@ describe('pairs', () => {
     expect(invocationOf(pair, 'twin', 'whole')).toEqual({ env: { A: 'b=c' }, args: ['test'] });
   });
 
+  test('flags go before a test command', () => {
+    const pair = pairWith('a', { command: 'dsp explore -- npm test -- a', deciding: '--only b' });
+    expect(invocationOf(pair, 'twin', 'deciding').args.join(' ')).toBe(
+      'explore --only b -- npm test -- a',
+    );
+  });
+
   test.each([{ expected: { step: 'calm' } }, { expected: { text: '(' } }, { broken: '' }])(
     '%j is rejected with the name of its file',
     (fields) => {
@@ -148,6 +155,17 @@ describe('scoring', () => {
     expect(score(pair, 'twin', { ...observed(2), output })).toBe('passed');
     expect(score(pair, 'twin', observed(2))).toBe('unknown');
     expect(score(pair, 'twin', { ...observed(1), output })).toBe('accused');
+  });
+
+  test.each([
+    [{ warning: 'half done' }, 'half done', 'found', 'accused'],
+    [{ warning: 'half done' }, '', 'missed', 'passed'],
+    [{ twinText: '60 s' }, '60 s', 'missed', 'passed'],
+    [{ twinText: '60 s' }, '', 'missed', 'misreported'],
+  ])('with %j, a pass that prints %j is %s or %s', (expected, output, broken, twin) => {
+    const pair = pairWith('a', { expected });
+    expect(score(pair, 'broken', { ...observed(0), output })).toBe(broken);
+    expect(score(pair, 'twin', { ...observed(0), output })).toBe(twin);
   });
 
   test('one run in ten may miss the bug', () => {

@@ -48,6 +48,7 @@ async function run(selection: Selection): Promise<void> {
 function list({ pairs, sides, form }: Selection): void {
   for (const pair of pairs) {
     console.log(`${pair.name} [${pair.groups.join(', ')}]: ${pair.bug}\n  in ${pair.program}`);
+    for (const command of pair.prepare) console.log(`  first: ${command}`);
     for (const side of sides) {
       const { env, args } = invocationOf(pair, side, form);
       const variables = Object.entries(env).map((variable) => variable.join('='));

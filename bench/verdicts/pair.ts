@@ -13,6 +13,7 @@ export type Side = (typeof sides)[number];
 export type Form = 'whole' | 'deciding';
 
 const pattern = z.string().transform((source) => new RegExp(source, 'i'));
+const dspCommand = z.string().regex(/^(\w+=\S* )*dsp /);
 
 const pairFile = z.strictObject({
   /** What the broken program does wrong. */
@@ -28,8 +29,13 @@ const pairFile = z.strictObject({
   build: z.string().optional(),
   /** Programs that must be installed. `a|b` accepts either. */
   needs: z.array(z.string()).default([]),
+  /**
+   * Commands that make an input of `command`, such as a `--known` file, before each run of either
+   * side. In all of them, `{inputs}` stands for an empty folder that belongs to this run.
+   */
+  prepare: z.array(dspCommand).default([]),
   /** It must not hint at the bug. Like the next three, it may begin with `NAME=value` words. */
-  command: z.string().regex(/^(\w+=\S* )*dsp /),
+  command: dspCommand,
   /** Added to the command to run only its deciding step. */
   deciding: z.string().default(''),
   /** Added to the command to select each side. */
@@ -46,6 +52,10 @@ const pairFile = z.strictObject({
     steps: z.array(z.string()).min(1).optional(),
     /** For a twin whose client is misconfigured: `unknown` is right if dsp prints this hint. */
     twinHint: pattern.optional(),
+    /** What dsp must print about the twin, such as a warning or an assumption. */
+    twinText: pattern.optional(),
+    /** For a bug that dsp can only suspect: both sides pass, and the broken one prints this. */
+    warning: pattern.optional(),
   }),
   /** Why dsp does not find the bug reliably. The miss is shown, but does not fail the board. */
   knownMiss: z.string().optional(),
@@ -83,17 +93,24 @@ export function parsePair(name: string, json: string): Pair {
   }
 }
 
+export const invocationOf = (pair: Pair, side: Side, form: Form): Invocation =>
+  parseCommand(pair.command, pair[side], form === 'deciding' ? pair.deciding : '');
+
 /** No shell is involved: words are separated by spaces, and cannot be quoted. */
-export function invocationOf(pair: Pair, side: Side, form: Form): Invocation {
+export function parseCommand(...parts: readonly string[]): Invocation {
   const env: Record<string, string> = {};
-  const command: string[] = [];
-  for (const part of [pair.command, pair[side], form === 'deciding' ? pair.deciding : '']) {
+  let command: string[] = [];
+  for (const part of parts) {
     const words = part.split(' ').filter((word) => word !== '');
     while (/^\w+=/.test(words[0] ?? '')) {
       const [name, ...value] = words.shift()!.split('=');
       env[name!] = value.join('=');
     }
-    command.push(...words);
+    command = withFlags(command, words);
   }
   return { env, args: command.slice(1) };
 }
+
+/** The words after `--` are a test command, so dsp's flags go before them. */
+export const withFlags = (args: readonly string[], flags: readonly string[]): string[] =>
+  args.toSpliced(args.includes('--') ? args.indexOf('--') : args.length, 0, ...flags);

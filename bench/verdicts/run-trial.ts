@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
-import { invocationOf, type Pair } from './pair.ts';
+import { type Invocation, invocationOf, type Pair, parseCommand, withFlags } from './pair.ts';
 import type { Result } from './results.ts';
 import { isRight, score } from './score.ts';
 import { type Trial, trialName } from './selection.ts';
@@ -16,6 +16,14 @@ export interface TrialContext {
 }
 
 export type Measurement = Pick<Result, 'outcome' | 'seconds' | 'summary'>;
+
+interface DspRun {
+  readonly exitCode?: number;
+  /** Its stdout and stderr together. */
+  readonly all: string;
+  readonly timedOut: boolean;
+  readonly durationMs: number;
+}
 
 const runMsMax = 45 * 60_000;
 const cleanUpMsMax = 60_000;
@@ -31,20 +39,28 @@ export async function runTrial(
 ): Promise<Measurement | undefined> {
   const folder = evidenceFolder(out, trial);
   rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
+  const inputs = join(folder, 'inputs');
+  mkdirSync(inputs, { recursive: true });
+  const runDsp = ({ env, args }: Invocation): Promise<DspRun> =>
+    execa(
+      process.execPath,
+      [workspace.launcher, ...args.map((arg) => arg.replace('{inputs}', () => inputs))],
+      {
+        cwd: workspace.pathOf(pair, pair.program),
+        env: { ...withoutDspSettings(process.env), NO_COLOR: '1', FORCE_COLOR: undefined, ...env },
+        extendEnv: false,
+        stdin: 'ignore',
+        all: true,
+        reject: false,
+        timeout: runMsMax,
+        cancelSignal: signal,
+        forceKillAfterDelay: cleanUpMsMax,
+      },
+    );
   const { env, args } = invocationOf(pair, trial.side, trial.form);
   const flags = ['--seed', String(trial.seed), '--out', folder];
-  const run = await execa(process.execPath, [workspace.launcher, ...args, ...flags], {
-    cwd: workspace.pathOf(pair, pair.program),
-    env: { ...withoutDspSettings(process.env), NO_COLOR: '1', FORCE_COLOR: undefined, ...env },
-    extendEnv: false,
-    stdin: 'ignore',
-    all: true,
-    reject: false,
-    timeout: runMsMax,
-    cancelSignal: signal,
-    forceKillAfterDelay: cleanUpMsMax,
-  });
+  const failedPreparation = await prepare(pair, runDsp);
+  const run = failedPreparation ?? (await runDsp({ env, args: withFlags(args, flags) }));
   const verdict = run.timedOut ? undefined : readVerdict(folder);
   if (signal.aborted || verdict?.interrupted) {
     rmSync(folder, { recursive: true, force: true });
@@ -58,6 +74,18 @@ export async function runTrial(
   else writeFileSync(join(folder, 'output.txt'), `${run.all}\nexit status ${run.exitCode}\n`);
   const summary = verdict?.summary ?? (run.timedOut ? 'timed out' : run.all.slice(-300));
   return { outcome, seconds: run.durationMs / 1000, summary };
+}
+
+/** Resolves to the first command that fails. Exit status 1 is no failure: `dsp known` needs one. */
+async function prepare(
+  pair: Pair,
+  runDsp: (invocation: Invocation) => Promise<DspRun>,
+): Promise<DspRun | undefined> {
+  for (const command of pair.prepare) {
+    const run = await runDsp(parseCommand(command));
+    if (run.exitCode !== 0 && run.exitCode !== 1) return run;
+  }
+  return undefined;
 }
 
 /** Variables such as `DSP_QUIET_SECONDS` act as flags, and would change the pair's command. */

@@ -4,7 +4,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import type { Pair, Side } from './pair.ts';
 
-/** `misreported` is a broken program that failed, but not with the expected finding or text. */
+/** `misreported` is a run with the right exit status, but without the expected finding or text. */
 export type Outcome =
   | 'found'
   | 'wrong-step'
@@ -33,7 +33,7 @@ export const isRight = ({ outcome }: Pick<Scored, 'outcome'>): boolean =>
 export function score({ expected }: Pair, side: Side, observation: Observation): Outcome {
   const { exitCode, output, verdict } = observation;
   if (verdict === undefined) return 'error';
-  if (exitCode === 0) return side === 'twin' ? 'passed' : 'missed';
+  if (exitCode === 0) return scorePass(expected, side, output);
   if (exitCode === 2)
     return side === 'twin' && expected.twinHint?.test(output) ? 'passed' : 'unknown';
   if (exitCode !== 1) return 'error';
@@ -44,6 +44,13 @@ export function score({ expected }: Pair, side: Side, observation: Observation):
   const isRightStep =
     expected.steps?.some((glob) => matchesGlob(violation.step ?? '', glob)) ?? true;
   return isRightStep ? 'found' : 'wrong-step';
+}
+
+function scorePass({ warning, twinText }: Pair['expected'], side: Side, output: string): Outcome {
+  const isWarned = warning?.test(output) === true;
+  if (side === 'broken') return isWarned ? 'found' : 'missed';
+  if (isWarned) return 'accused';
+  return twinText?.test(output) === false ? 'misreported' : 'passed';
 }
 
 /**

@@ -69,7 +69,7 @@ function rowsOf(pair: Pair, results: readonly Result[]): Row[] {
       count(broken, 'unknown', 'error'),
       pair.expected.steps === undefined ? '-' : share(found, 'found'),
       share(twin, 'accused'),
-      count(twin, 'unknown', 'error'),
+      count(twin, 'unknown', 'error', 'misreported'),
       `${meanSeconds(broken)} / ${meanSeconds(twin)}`,
       ofRun[0]!.dspDigest.slice(0, 6),
     ];

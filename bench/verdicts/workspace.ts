@@ -11,6 +11,9 @@ import { installLocked } from '../../test/support/locked-packages.ts';
 import { filesOf } from './pair-files.ts';
 import { type Pair, repository } from './pair.ts';
 
+/** What a program may import without `packages`. They are dependencies of this repository. */
+const drivers = ['pg', 'mysql2', 'ioredis', 'nodemailer'];
+
 export class Workspace implements Disposable {
   readonly #path = fs.mkdtempSync(join(tmpdir(), 'verdicts-'));
   readonly #dsp = join(this.#path, 'dsp');
@@ -24,6 +27,11 @@ export class Workspace implements Disposable {
       fs.symlinkSync(join(checkout, name), join(this.#dsp, name));
     fs.mkdirSync(join(this.#path, 'node_modules'));
     fs.symlinkSync(this.#dsp, join(this.#path, 'node_modules/dsp-harness'));
+    for (const name of drivers)
+      fs.symlinkSync(
+        join(repository, 'node_modules', name),
+        join(this.#path, 'node_modules', name),
+      );
     fs.writeFileSync(join(this.#path, 'package.json'), JSON.stringify({ type: 'module' }));
     // Databases run as other users.
     fs.chmodSync(this.#path, 0o755);

@@ -1,0 +1,1 @@
+export { trafficConfig as default } from '../service-kit/traffic-config.ts';
