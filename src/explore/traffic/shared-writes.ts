@@ -8,9 +8,14 @@ import { statementAccess } from '../footprint.ts';
 import { type PlannedSubject, plannedSubjectOf } from '../subjects.ts';
 import type { SurveyedRequest } from '../survey.ts';
 
+interface SentWrite {
+  readonly request: SurveyedRequest;
+  readonly statement: Statement;
+}
+
 const sharersMin = 3;
 
-/** One subject for each request. Each shared write goes to the first one that sends it. */
+/** One subject for each request. Each shared write goes to one of those that send it. */
 export function failureSubjectsOf(writers: readonly SurveyedRequest[]): PlannedSubject[] {
   const writes = writers.flatMap((request) =>
     request.observed.statements.filter(isOwnWrite).map((statement) => ({ request, statement })),
@@ -20,13 +25,30 @@ export function failureSubjectsOf(writers: readonly SurveyedRequest[]): PlannedS
     .flatMap((same) => {
       // Swallowing an error is harmless outside a transaction, but loses all of it inside one.
       const byContext = Map.groupBy(same, ({ statement }) => statement.isInTransaction);
-      return Array.from(byContext.values(), ([first]) => first!);
+      return Array.from(
+        byContext.values(),
+        (each) => each.toSorted((a, b) => distanceToCommit(a) - distanceToCommit(b))[0]!,
+      );
     });
   const byRequest = Map.groupBy(chosen, ({ request }) => request);
   return Array.from(writers, (request) => ({
     ...plannedSubjectOf([request]),
     sharedWrites: (byRequest.get(request) ?? []).map(({ statement }) => statement.id),
   }));
+}
+
+/**
+ * How many statements of its transaction follow. After a swallowed error, PostgreSQL fails each of
+ * them, which hides the bug. Only the COMMIT rolls back without an error.
+ */
+function distanceToCommit({ request, statement }: SentWrite): number {
+  if (!statement.isInTransaction) return 0;
+  const own = request.observed.statements.filter(
+    (each) => each.connection === statement.connection,
+  );
+  const later = own.slice(own.indexOf(statement) + 1);
+  const end = later.findIndex((each) => statementAccess(each).kind === 'commit');
+  return end === -1 ? later.length : end;
 }
 
 const isOwnWrite = (statement: Statement): boolean =>

@@ -289,10 +289,15 @@ describe('a first pass over recorded traffic', () => {
     const add = inTransaction((query, wallet) =>
       deposit(query, wallet).catch(() => statusAfterError),
     );
-    const routes = { tip: add, gift: add, refund: add };
+    // The read after the swallowed error fails too, so this endpoint would not show the bug.
+    const tip = inTransaction(async (query, wallet) => {
+      await deposit(query, wallet).catch(() => {});
+      await query(`SELECT balance FROM wallets WHERE id = ${wallet}`);
+    });
+    const routes = { tip, gift: add, refund: add };
     const result = await exploreTraffic(routes, ['1/tip', '2/gift', '3/refund'], first);
     expect(result.verdict).toBe(verdict);
     const failures = result.ended.coverage.filter(({ kind }) => kind === 'failures');
-    expect(failures.map(({ tried }) => tried)).toEqual([2, 1, 1]);
+    expect(failures.map(({ tried }) => tried)).toEqual([1, 2, 1]);
   });
 });

@@ -137,10 +137,13 @@ export class TrafficSource implements RequestSource {
       return;
     }
     let hasUsual = false;
-    for (const [effect, steps] of variants) {
+    for (const [index, [effect, steps]] of variants.entries()) {
       if (hasUsual && (depth === 'first' || effect === '')) return;
-      const id: string = hasUsual ? `${endpoint} [${effect}]` : endpoint;
-      const surveyed = await this.#survey(id, steps, idle);
+      const variantId = `${endpoint} [${effect}]`;
+      const id: string = hasUsual ? variantId : endpoint;
+      // The next variant would inherit the plain name, and must not count as untested.
+      const failedId = index < variants.length - 1 ? variantId : id;
+      const surveyed = await this.#survey({ id, failedId }, steps, idle);
       // A read may have met the delayed work of an earlier request.
       if (surveyed === undefined || (steps[0]!.isRead && effect !== '' && !surveyed.changesRows))
         continue;
@@ -168,7 +171,7 @@ export class TrafficSource implements RequestSource {
   }
 
   async #survey(
-    id: string,
+    { id, failedId }: { readonly id: string; readonly failedId: string },
     steps: readonly WalkedStep[],
     idle: IdleService,
   ): Promise<SurveyedRequest | undefined> {
@@ -189,7 +192,7 @@ export class TrafficSource implements RequestSource {
     } catch (error) {
       const isOfEndpoint = error instanceof Unexplorable && id === endpoint;
       if (isOfEndpoint) this.#unsurveyed.set(endpoint, error.message);
-      this.#host.giveUp(isOfEndpoint && error.type === 'not-begun' ? '' : id, error);
+      this.#host.giveUp(isOfEndpoint && error.type === 'not-begun' ? '' : failedId, error);
       return undefined;
     } finally {
       this.#ignoreSlowWork();
