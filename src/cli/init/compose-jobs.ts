@@ -1,7 +1,8 @@
 /**
  * Generates the migration and seed jobs that a Compose file expects the developer to run by hand.
  * They go into a second Compose file that extends the service, so they inherit its image and
- * variables and no secret is copied. A database that the Compose file lacks goes there too.
+ * variables and no secret is copied. A database that the Compose file lacks goes there too, as do
+ * the builds that replace published images.
  */
 import { globSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -9,6 +10,7 @@ import type { DockerfileStage } from '../../compose/project/dockerfile.ts';
 import type { Project } from '../../compose/project/project.ts';
 import type { Service } from '../../compose/project/service.ts';
 import { applicationIn, type SetUpJob } from './application.ts';
+import { buildEntry, type CheckoutBuilds } from './checkout/builds.ts';
 import type { DatabaseConnection } from './database.ts';
 import { scriptsIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
@@ -91,13 +93,18 @@ const environmentEntry = (variables: AddedDatabase['variables']): string =>
   `    environment: # FILL IN: the names that it reads.
 ${Array.from(variables, ([name, value]) => `      ${json(name)}: ${json(value)}\n`).join('')}`;
 
+interface OverriddenProject {
+  /** The project's Compose file, and its override file if it has one. */
+  readonly files: readonly string[];
+  readonly builds: CheckoutBuilds;
+}
+
 /**
  * Generates the second Compose file. `services` wait for the jobs, which run in order after
- * `databases`. The first argument is the project's Compose file, and its override file if it has
- * one.
+ * `databases`.
  */
-export function jobsText(
-  [file = '', override]: readonly string[],
+export function overrideText(
+  { files: [file = '', override], builds }: OverriddenProject,
   services: readonly string[],
   jobs: readonly SetUpJob[],
   databases: readonly string[],
@@ -116,16 +123,22 @@ export function jobsText(
     ${dependsOnLine(index)}
 ${environment}${notInherited.map((key) => `    ${key}: !reset null\n`).join('')}`,
   );
-  const waiting = [...new Set([...services, ...(added?.users ?? [])])].map(
-    (name) => `  ${json(name)}:\n    ${dependsOnLine(jobs.length)}\n${environment}`,
-  );
+  const waiting = new Set([...services, ...(added?.users ?? [])]);
+  const changed = Array.from(waiting.union(builds), (name) => {
+    const build = builds.has(name) ? buildEntry(builds.get(name)!, file) : '';
+    const setUp = waiting.has(name) ? `    ${dependsOnLine(jobs.length)}\n${environment}` : '';
+    return `  ${json(name)}:\n${build}${setUp}`;
+  });
+  const purposes = [
+    builds.size > 0 ? '# Builds this checkout, so that dsp does not test a published image.\n' : '',
+    waiting.size > 0 ? '# Sets up the database, which is empty in each run of dsp.\n' : '',
+  ];
   const note =
     override && jobs.length > 0
       ? `# FILL IN: what the jobs need from ${basename(override)}, which they do not inherit.\n`
       : '';
-  return `# Sets up the database, which is empty in each run of dsp.
-${note}services:
-${[added ? databaseEntry(added.database) : '', ...entries, ...waiting].join('')}`;
+  return `${purposes.join('')}${note}services:
+${[added ? databaseEntry(added.database) : '', ...entries, ...changed].join('')}`;
 }
 
 /** The keys of the extended service that a job resets, because they suit only a server. */

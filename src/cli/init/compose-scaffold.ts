@@ -3,6 +3,7 @@
  * a comment that asks the user for a value, and `printed` turns a value into source code.
  */
 import { appLines, databaseLines, roleLines } from './added-role.ts';
+import { unbuiltImageOf } from './checkout/rows.ts';
 import { jobsFileBeside } from './compose-jobs.ts';
 import { candidateText, type ComposeSystem, needsSecondFile } from './compose-system.ts';
 import { clientLines, exportLines, fillIn, sourceComment } from './scaffold.ts';
@@ -34,7 +35,7 @@ export function composeScaffold(surveyed: ProjectSurvey, system: ComposeSystem):
   const roles = added
     ? `  roles: {\n${databaseLines(readyMade, jobs)}${roleLines(surveyed, added)}  },\n`
     : roleOverrideLines(surveyed, system);
-  const fields = `${profileFillIn}  compose: ${selection.length === 0 ? files : `{ files: ${files}, ${selection.join(', ')} }`},
+  const fields = `${buildFillIn(surveyed, clients)}${profileFillIn}  compose: ${selection.length === 0 ? files : `{ files: ${files}, ${selection.join(', ')} }`},
 ${roles}${clientsFillIn(system)}  clients: ${quotedSource(clients)},`;
   const settings = system.runtime.usesDocker ? ["runtime: 'docker'"] : [];
   if (isService)
@@ -80,6 +81,11 @@ function roleOverrideLines(
   roles: { ${fieldName(clients)}: { ports: { client: 8080 } } },\n`
     : `  // To change single fields: roles: { ${fieldName(clients)}: { environment: { LOG: 'debug' } } },\n`;
 }
+
+const buildFillIn = (surveyed: ProjectSurvey, clients: string): string =>
+  unbuiltImageOf(surveyed, clients) === undefined
+    ? ''
+    : `  ${fillIn(`a build for ${commentText(clients)}, which runs an image and not this checkout`)}\n`;
 
 const clientsFillIn = ({ candidates }: ComposeSystem): string =>
   candidates.length < 2

@@ -117,8 +117,11 @@ function missingDatabase(
 }
 
 /** Whether a Compose service gets jobs or a database, which are in a second Compose file. */
-export const needsSecondFile = ({ added, jobs, addedDatabase }: ComposeSystem): boolean =>
+export const needsSetUpServices = ({ added, jobs, addedDatabase }: ComposeSystem): boolean =>
   added === undefined && (jobs.length > 0 || addedDatabase !== undefined);
+
+export const needsSecondFile = (system: ComposeSystem): boolean =>
+  needsSetUpServices(system) || system.compose.builds.size > 0;
 
 /**
  * The roles that clients might use, likeliest first. It considers the project's own code, or else

@@ -12,12 +12,14 @@ import { pathsOf, type Project } from '../../compose/project/project.ts';
 import { type Service, searchableSettings } from '../../compose/project/service.ts';
 import { DspError } from '../../core/errors.ts';
 import { applicationIn, type SetUpJob } from './application.ts';
+import { type CheckoutBuilds, checkoutBuildsOf, withCheckoutBuilds } from './checkout/builds.ts';
 import { findComposeFile, type MissingFiles } from './compose-files.ts';
 import { missingJobs } from './compose-jobs.ts';
 import { readWithProfile } from './compose-profiles.ts';
 import { type DatabaseConnection, databaseOf } from './database.ts';
 import type { Sourced } from './detected-facts.ts';
 import { readProjectFile } from './project-files.ts';
+import type { ProjectTree } from './project-tree.ts';
 import type { Need } from './runtime.ts';
 import { isInfrastructure, isTool, serverOfImage, type StockServer } from './stock-servers.ts';
 import { httpPortOf, isWebPort, scoreOf } from './target.ts';
@@ -30,6 +32,8 @@ export interface ComposeSurvey {
   readonly missing: MissingFiles;
   /** Empty unless every service needs a profile. The first is enabled. */
   readonly profiles: readonly string[];
+  /** The services that are built from the checkout instead of their published image. */
+  readonly builds: CheckoutBuilds;
   readonly roles: readonly ComposeRole[];
   /** Admin consoles and similar services that nothing depends on. They are left out of the run. */
   readonly tools: readonly string[];
@@ -67,21 +71,24 @@ export interface ComposeRole {
 
 /** `name` is the project's name. The result is empty if the folder has no Compose file. */
 export function surveyCompose(
-  folder: string,
+  tree: ProjectTree,
   name: string,
 ): { readonly compose?: ComposeSurvey; readonly problem?: Sourced<string> } {
-  const file = findComposeFile(folder);
+  const file = findComposeFile(tree.root);
   if (file === undefined) return {};
   try {
-    return { compose: surveyOf(file, folder, name) };
+    return { compose: surveyOf(file, tree, name) };
   } catch (thrown) {
     if (!(thrown instanceof DspError)) throw thrown;
     return { problem: { from: file, value: thrown.message.replace(`${file}: `, '') } };
   }
 }
 
-function surveyOf(file: string, root: string, projectName: string): ComposeSurvey {
-  const { project: fullProject, missing, profiles } = readWithProfile(file, root);
+function surveyOf(file: string, tree: ProjectTree, projectName: string): ComposeSurvey {
+  const { root } = tree;
+  const { project: original, missing, profiles } = readWithProfile(file, root);
+  const builds = checkoutBuildsOf(original, tree, projectName);
+  const fullProject = withCheckoutBuilds(original, builds, root);
   const { services } = fullProject;
   // A service's image, or the base image of the Dockerfile stage that it is built from.
   const baseOf = (service: Service): string =>
@@ -105,7 +112,10 @@ function surveyOf(file: string, root: string, projectName: string): ComposeSurve
     files: pathsOf(file, root).map((path) => relative(root, path)),
     missing,
     profiles,
-    roles: groupServices(project.services).map((group) => roleOf(group, context)),
+    builds,
+    roles: groupServices(project.services).map((group) =>
+      asRebuilt(roleOf(group, context), builds),
+    ),
     tools: services.filter((service) => !needed.has(service)).map(({ name }) => name),
     stock,
   };
@@ -170,6 +180,18 @@ function roleOf(
     jobs: source && isInMainFile ? missingJobs(service, stage, source, project) : [],
     score: scoreOf({ service, source, port, nodes, hasProjectName, usesDatabase }),
   };
+}
+
+/**
+ * A service that was written for a published image expects that image's paths and tools, and sets
+ * up its own database. So it stays in a container, and gets no jobs.
+ */
+function asRebuilt(role: ComposeRole, builds: CheckoutBuilds): ComposeRole {
+  const build = builds.get(role.services[0]!);
+  if (build === undefined) return role;
+  const origin = `built from ${build.path}, instead of ${build.image}`;
+  const kind = role.kind === 'job' ? 'job' : 'own';
+  return { ...role, kind, origin, source: build.context, need: 'image', jobs: [] };
 }
 
 /** `base` is the service's image, or the image that it is built from. */

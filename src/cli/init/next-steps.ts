@@ -6,6 +6,7 @@
 import { fileURLToPath } from 'node:url';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import type { SetUpJob } from './application.ts';
+import { checkoutRows } from './checkout/rows.ts';
 import type { ComposeSystem } from './compose-system.ts';
 import { exampleCommand } from './examples.ts';
 import { missingPrograms } from './programs.ts';
@@ -119,6 +120,7 @@ export function composeRows(
       others.length === 0 ? 'the role that clients connect to' : `FILL IN: or ${others.join(', ')}`,
     ],
     ...(system.isService ? workloadRows(surveyed) : []),
+    ...checkoutRows(surveyed, compose, clients),
     ...(added ? withBuildCommand(system.runtime.rows, surveyed) : system.runtime.rows),
     ...Array.from(compose.missing, ([path, samples]) => [
       'next',

@@ -76,8 +76,8 @@ export function surveyProject(
   const manifest = readProjectFile(join(root, 'package.json')) ?? '';
   const fromPackage = packageFindings(manifest, (file) => existsSync(join(root, file)));
   const name = systemName(fromPackage.name?.value ?? basename(root), reservedNames);
-  const { compose, problem } = surveyCompose(root, name);
   const tree = new ProjectTree(root);
+  const { compose, problem } = surveyCompose(tree, name);
   const { application, storage, isWeb } = surveyApplication(tree, compose);
   const applicationFolder = join(root, application?.folder ?? '.');
   const { port: envPort, problem: envProblem } = portInEnvFiles(applicationFolder);

@@ -4,9 +4,14 @@ import { join } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { connectionVariables } from './added-role.ts';
-import { jobsFileBeside, jobsText } from './compose-jobs.ts';
+import { jobsFileBeside, overrideText } from './compose-jobs.ts';
 import { composeScaffold } from './compose-scaffold.ts';
-import { composeSystemOf, needsSecondFile } from './compose-system.ts';
+import {
+  type ComposeSystem,
+  composeSystemOf,
+  needsSecondFile,
+  needsSetUpServices,
+} from './compose-system.ts';
 import { clusterScaffold } from './scaffold.ts';
 import { isService, serviceScaffold } from './service-scaffold.ts';
 import type { ProjectSurvey } from './survey.ts';
@@ -18,11 +23,17 @@ export function writeConfig(folder: string, surveyed: ProjectSurvey): readonly s
   const withoutCompose = isService(surveyed) ? serviceScaffold : clusterScaffold;
   const text = system ? composeScaffold(surveyed, system) : withoutCompose(surveyed);
   if (system === undefined || !needsSecondFile(system)) return [writeNew(path, text)];
+  const secondPath = join(folder, jobsFileBeside(system.compose.file));
+  if (existsSync(secondPath)) throw alreadyExists(secondPath, 'remove it to have it written again');
+  const secondText = secondFileText(surveyed, system);
+  return [writeNew(path, text), writeNew(secondPath, secondText)];
+}
+
+function secondFileText(surveyed: ProjectSurvey, system: ComposeSystem): string {
   const { compose, clients, jobs, databases, addedDatabase } = system;
+  if (!needsSetUpServices(system)) return overrideText(compose, [], [], []);
   const { services, source } = compose.roles.find(({ name }) => name === clients)!;
   const hosts = databases.filter(({ kind }) => kind !== 'redis').map(({ host }) => host);
-  const jobsPath = join(folder, jobsFileBeside(compose.file));
-  if (existsSync(jobsPath)) throw alreadyExists(jobsPath, 'remove it to have it written again');
   // Workers that are built from the same code need the database too.
   const sameCode = compose.roles.filter((role) => source !== undefined && role.source === source);
   const added = addedDatabase && {
@@ -30,8 +41,7 @@ export function writeConfig(folder: string, surveyed: ProjectSurvey): readonly s
     variables: connectionVariables(surveyed, addedDatabase),
     users: sameCode.flatMap((role) => role.services),
   };
-  const secondText = jobsText(compose.files, services, jobs, hosts, added);
-  return [writeNew(path, text), writeNew(jobsPath, secondText)];
+  return overrideText(compose, services, jobs, hosts, added);
 }
 
 function writeNew(path: string, text: string): string {
