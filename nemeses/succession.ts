@@ -31,6 +31,8 @@ interface SuccessionFault {
   readonly electionMs?: number;
   /** Whether a leader also counts as new if a majority names it, and none reports a generation. */
   readonly mayLackGenerations?: boolean;
+  /** Whether `credibleLeader` decides in such a system, also on the first leader. */
+  readonly comparesClaims?: boolean;
   /** Absent in a system without roles. */
   readonly role?: string;
   readonly order: readonly NodeId[];
@@ -127,25 +129,64 @@ interface LeaderTerm {
 async function nextLeader(
   { clock, nodes }: Cluster,
   terms: readonly LeaderTerm[],
-  { electionMs = electionMsMax, mayLackGenerations = false }: SuccessionFault,
+  {
+    electionMs = electionMsMax,
+    mayLackGenerations = false,
+    comparesClaims = false,
+  }: SuccessionFault,
 ): Promise<NodeStatus | undefined> {
   const lastGeneration = terms.at(-1)?.generation ?? -1;
   const deadline = clock.now() + electionMs * nsPerMs;
+  const unresigned = new Set(terms.map(({ leader }) => leader));
+  // This is remembered, because during an election no follower names a leader.
+  let followersVote = false;
   while (clock.now() < deadline) {
     const statuses = await runningStatuses(nodes);
+    for (const { node, role } of statuses) if (role !== 'leader') unresigned.delete(node);
+    followersVote ||= statuses.some(({ node, leader }) => leader !== undefined && leader !== node);
+    const lacksGenerations =
+      mayLackGenerations && statuses.every(({ generation }) => generation === 0);
+    const connected = statuses.filter(({ node }) => node !== terms.at(-1)?.leader);
     const isNewByVotes = ({ node, generation }: NodeStatus): boolean =>
       mayLackGenerations &&
       generation === lastGeneration &&
       node !== terms.at(-1)?.leader &&
       statuses.filter(({ leader }) => leader === node).length >= majorityOf(nodes.ids.length);
-    const found = statuses.find(
-      (status) =>
-        status.role === 'leader' && (status.generation > lastGeneration || isNewByVotes(status)),
-    );
+    const found =
+      comparesClaims && lacksGenerations
+        ? credibleLeader(
+            connected,
+            followersVote ? majorityOf(nodes.ids.length) : undefined,
+            unresigned,
+          )
+        : statuses.find(
+            (status) =>
+              status.role === 'leader' &&
+              (status.generation > lastGeneration || isNewByVotes(status)),
+          );
     if (found !== undefined) return found;
     await sleep(clock, pollMs * nsPerMs);
   }
   return undefined;
+}
+
+/**
+ * Without generations, a node's claim to lead may be stale, so a majority must name it. Where
+ * followers name none, as in ZooKeeper, it must be the only claim. That of an earlier leader does
+ * not count there while it is `unresigned`: it may not have noticed yet that it was replaced.
+ */
+function credibleLeader(
+  statuses: readonly NodeStatus[],
+  votesMin: number | undefined,
+  unresigned: ReadonlySet<NodeId>,
+): NodeStatus | undefined {
+  const claims = statuses.filter(({ role }) => role === 'leader');
+  if (votesMin !== undefined)
+    return claims.find(
+      ({ node }) => statuses.filter(({ leader }) => leader === node).length >= votesMin,
+    );
+  const fresh = claims.filter(({ node }) => !unresigned.has(node));
+  return fresh.length === 1 ? fresh[0] : undefined;
 }
 
 /**

@@ -42,7 +42,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const failed = (error: unknown): void => exitAfterError(env, error);
   const storage = await openStorage(env, options, parts, failed);
   const others = dataNodes.filter((id) => id !== env.node);
-  const storeClock = await openStoreClock(env, { members: settings.members, options, parts });
+  const storeClock = await openStoreClock(env, { ...settings, options, parts });
   const { clock, waits } = storeClock;
   const { send, receiver } = timedPeers<PeerMessage>(env, {
     others,

@@ -6,10 +6,11 @@ import type { NodeId } from '../../src/core/model/ids.ts';
 import type { ClockBoundWait } from '../patterns/clock-bound-wait/clock-bound-wait.ts';
 import { tracedWaits } from '../patterns/clock-bound-wait/traced-waits.ts';
 import { rateErrorMax } from '../patterns/clock-bound-wait/uncertain-clock.ts';
-import type { HybridClock } from '../patterns/hybrid-clock/hybrid-clock.ts';
+import { hasStoredLimit, type HybridClock } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import { tracedDates } from '../patterns/hybrid-clock/traced-dates.ts';
 import { tracedClock } from '../patterns/lamport-clock/traced-clock.ts';
 import type { Env } from '../sdk/env.ts';
+import type { NodeSettings } from '../sdk/program.ts';
 import { askClocks } from './ask-clocks.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
@@ -19,7 +20,7 @@ export interface StoreClock {
   readonly waits: ClockBoundWait;
 }
 
-export interface StoreClockOptions {
+export interface StoreClockOptions extends Pick<NodeSettings, 'rules'> {
   /** The nodes whose clocks are compared, including those of the core. */
   readonly members: readonly NodeId[];
   readonly options: Options;
@@ -29,14 +30,14 @@ export interface StoreClockOptions {
 /** Throws `DiskDamaged` if the clock's limit cannot be read. */
 export async function openStoreClock(
   env: Env,
-  { members, options, parts }: StoreClockOptions,
+  { members, options, parts, rules }: StoreClockOptions,
 ): Promise<StoreClock> {
   if (options.clock === 'hybrid')
     return {
       clock: tracedClock(env, tracedDates(env, await parts.openHybridClock(env))),
       waits: noWaits,
     };
-  const clock = tracedClock(env, await openWithoutDate(env, parts));
+  const clock = tracedClock(env, await openWithoutDate(env, parts, rules?.waitsBeforeReserving));
   const uncertain = parts.uncertainClock(env, {
     others: members.filter((id) => id !== env.node),
     statedErrorMs: options['clock-error-ms'],
@@ -65,11 +66,21 @@ const reservedMs = 500;
  * Opens a hybrid clock that ignores the host's date, which may be wrong; only transactions advance
  * it. After a restart it begins at its stored limit, which may be `reservedMs` ahead of the true
  * time. The node then waits that long, plus the possible drift of its timer.
+ *
+ * It must wait first, because opening the clock raises the limit again. Otherwise:
+ *   n5 restarts, stores a limit that is 1 s ahead, and is killed while it waits; then 1.5 s;
+ *   at last it waits 0.6 s, and gives times that are further ahead than any clock's error.
  */
-async function openWithoutDate(env: Env, { openHybridClock }: Parts): Promise<HybridClock> {
+async function openWithoutDate(
+  env: Env,
+  { openHybridClock }: Parts,
+  waitsFirst = true,
+): Promise<HybridClock> {
   const dateless = { files: env.files, wallNow: () => 0 as ReturnType<Env['wallNow']> };
+  const waitOutReserve = (): Promise<void> =>
+    new Promise((resolve) => env.after(reservedMs * (1 + rateErrorMax), resolve));
+  if (waitsFirst && (await hasStoredLimit(env))) await waitOutReserve();
   const clock = await openHybridClock(dateless, reservedMs);
-  const waitMs = reservedMs * (1 + rateErrorMax);
-  if (clock.now > 0) await new Promise<void>((resolve) => env.after(waitMs, resolve));
+  if (!waitsFirst && clock.now > 0) await waitOutReserve();
   return clock;
 }

@@ -151,7 +151,12 @@ function openBackend(
   const simulation = new Simulation({
     seed: `${spec.seed}/world`,
     program: programs.program,
-    settings: { members: spec.topology.nodes, bugs: spec.bugs, options: spec.options },
+    settings: {
+      members: spec.topology.nodes,
+      bugs: spec.bugs,
+      options: spec.options,
+      rules: rulesOf(spec),
+    },
     conditions,
     time,
     output: withLastLines(output, logs),

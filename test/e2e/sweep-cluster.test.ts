@@ -58,6 +58,15 @@ test.each(['clock-bound-wait', 'versioned-value'])(
   },
 );
 
+test(
+  'a bounded clock that is killed again while it restarts passes',
+  { tags: 'full', timeout: 300_000 },
+  async () => {
+    const verdict = await sweep('--runtime sim --pattern clock-bound-wait --rate 30', 0);
+    expect(stepsWith(verdict, 'passed')).toContain('kill-again:follower');
+  },
+);
+
 test('--dry-run lists the steps beside the plan', async () => {
   const { stdout, stderr } = await dsp(
     'test --nemesis sweep --option sweep.skip=kill:all --dry-run',

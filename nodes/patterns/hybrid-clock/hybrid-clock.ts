@@ -47,6 +47,10 @@ export type ReceiveClientTime = (clock: HybridClock, time: number) => Promise<bo
 export const receiveClientTime: ReceiveClientTime = (clock, time) =>
   Promise.resolve(time <= clock.tick());
 
+/** Whether a clock has been opened on this disk. */
+export const hasStoredLimit = async ({ files }: Pick<Env, 'files'>): Promise<boolean> =>
+  (await files.read(fileName)) !== undefined;
+
 /** Throws `DiskDamaged` for a limit that cannot be read. */
 export async function openHybridClock(
   env: Pick<Env, 'files' | 'wallNow'>,

@@ -54,6 +54,8 @@ const introducedIn = {
   retriesKeys: 14, // Keys whose final read or last write failed are retried at every node.
   repollsHeld: 14, // A node that misses the poll of what it holds is polled again.
   followersMayRefuse: 14, // Recovery accepts `no-leader` if healthy followers returned it too.
+  comparesClaims: 15, // A sweep's `succession` also finds a leader that no follower names.
+  waitsBeforeReserving: 15, // A restarted bounded clock waits before it raises its limit on disk.
 };
 
 /**

@@ -22,6 +22,7 @@ export interface StepEnvironment {
   readonly seed: string;
   /** Off for plans of older versions, whose steps wait for fixed times and audit nothing. */
   readonly provesSteps: boolean;
+  readonly comparesClaims: boolean;
   readonly hasRoles: boolean;
   readonly threads: number;
   readonly placement: ClientPlacement;
@@ -70,6 +71,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     signal,
     seed: plan.seed,
     provesSteps: run.rules.provesSteps,
+    comparesClaims: run.rules.comparesClaims,
     hasRoles: plan.roles !== undefined,
     threads: plan.concurrency,
     placement: run.clients.placement,

@@ -91,6 +91,7 @@ export class ToyCluster {
       signal: new AbortController().signal,
       seed: '1',
       provesSteps: true,
+      comparesClaims: true,
       hasRoles: false,
       threads,
       placement: new ClientPlacement({ nodes, threads, mayMove: true, dividing }),

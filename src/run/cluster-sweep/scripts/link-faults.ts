@@ -54,6 +54,7 @@ export async function cutSuccessiveLeaders(controls: StepControls, role: RoleNod
   const terms = { termsMs: [100, 5, 30], withFollower: [false, false, false] };
   const wait = environment.provesSteps && {
     mayLackGenerations: true,
+    ...(environment.comparesClaims && { comparesClaims: true }),
     electionMs: Math.ceil(2000 * timings.outageSeconds(role)),
   };
   const { value } = await controls.start('succession', { ...terms, ...scope, order, ...wait });
