@@ -50,7 +50,8 @@ export class ValueCorrelation<Source> {
       const binding = this.#bindingOf(slot);
       if (binding !== undefined) uses.push({ slot, binding });
       else if (!isAmbiguous(slot.value) && slot.value.length < 200)
-        this.#madeByClient.set(slot.value, true);
+        // A slice would keep the whole body in memory.
+        this.#madeByClient.set(Buffer.from(slot.value).toString(), true);
       return binding?.live.value ?? slot.value;
     });
     return { request, uses };

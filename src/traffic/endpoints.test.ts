@@ -2,7 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { EndpointNames, isReadRequest } from './endpoints.ts';
 import { httpRequest } from './requests.fixture.ts';
 
-const never = { isLookedUp: (): boolean => false, rows: [] };
+const never = { status: 200, shown: undefined, rows: [], values: [], behaviour: '' };
+const searching = (value: string) => ({
+  ...never,
+  values: [{ value, tables: [], column: '', isSearched: true }],
+});
 
 describe('endpoint names', () => {
   test.each([
@@ -12,6 +16,13 @@ describe('endpoint names', () => {
     ['PUT /users/a%2Bb@shop.test/tags/x,y', undefined, 'PUT /users/*/tags/*'],
     ['POST /issues/3', new URLSearchParams({ _method: 'patch' }), 'PATCH /issues/*'],
     ['POST /?controller=Task&action=save&id=4', undefined, 'POST /?controller=Task&action=save'],
+    ['POST /orders/17:cancel', undefined, 'POST /orders/*:cancel'],
+    ['PATCH /odata/Orders(7)', undefined, 'PATCH /odata/Orders(*)'],
+    ['POST /odata/$batch', undefined, 'POST /odata/$batch'],
+    ['POST /shop.v1.Orders/Create', undefined, 'POST /shop.v1.Orders/Create'],
+    ['POST /users/7/disable_2fa', undefined, 'POST /users/*/disable_2fa'],
+    ['PUT /blobs/deadbeefcafe', undefined, 'PUT /blobs/*'],
+    ['PUT /files/report.pdf', undefined, 'PUT /files/*'],
     ['POST /jobs', { action: 'stop' }, 'POST /jobs'],
     ['POST /rpc', { jsonrpc: '2.0', method: 'createTask' }, 'POST /rpc createTask'],
     [
@@ -38,15 +49,15 @@ describe('endpoint names', () => {
     const names = new EndpointNames();
     const request = httpRequest('POST /projects/default/flags/beta/archive');
     names.learnGiven(httpRequest('POST /flags', { name: 'beta' }), [{ name: 'beta' }]);
-    names.learnShown(request, { project: 'default', event: { type: 'archive' } });
-    expect(names.nameOf(request, { isLookedUp: (value) => value === 'default', rows: [] })).toBe(
+    const shown = { project: 'default', event: { type: 'archive' } };
+    expect(names.nameOf(request, { ...searching('default'), shown })).toBe(
       'POST /projects/*/flags/*/archive',
     );
   });
 
   test('a name in a changed row makes a parameter of its position, and not of the word', () => {
     const names = new EndpointNames();
-    const use = { isLookedUp: (value: string) => value === 'news', rows: [{ name: 'news' }] };
+    const use = { ...searching('news'), rows: [{ name: 'news' }] };
     expect(names.nameOf(httpRequest('PUT /topics/news'), use)).toBe('PUT /topics/*');
     expect(names.nameOf(httpRequest('DELETE /topics/news'), { ...use, rows: [] })).toBe(
       'DELETE /topics/*',
@@ -57,13 +68,34 @@ describe('endpoint names', () => {
   test('a user called admin does not turn /api/admin into a parameter', () => {
     const names = new EndpointNames();
     const request = httpRequest('PUT /api/admin/users/admin');
-    names.learnShown(request, { username: 'admin' });
-    const use = { isLookedUp: (value: string) => value === 'admin', rows: [] };
+    const use = { ...searching('admin'), shown: { username: 'admin' } };
     expect(names.nameOf(request, use)).toBe('PUT /api/admin/users/*');
   });
 
+  test('a refused request gets the name that a successful one would have', () => {
+    const names = new EndpointNames();
+    const shown = [{ type: 'api' }, { type: 'policy' }];
+    const nameOf = (line: string, status: number): string =>
+      names.nameOf(httpRequest(line), { ...never, shown, status });
+    nameOf('PUT /api/monitors/7', 200);
+    nameOf('PUT /api/monitors/policy', 200);
+    expect(nameOf('PUT /api/monitors/policy', 400)).toBe('PUT /api/monitors/policy');
+    expect(nameOf('PUT /api/monitors/missing', 404)).toBe('PUT /api/monitors/*');
+  });
+
+  test('an object that is named after a word of the API does not hide that word', () => {
+    const names = new EndpointNames();
+    names.nameOf(httpRequest('DELETE /lists/7/records'), never);
+    const use = { ...searching('records'), rows: [{ name: 'records' }] };
+    expect(names.nameOf(httpRequest('DELETE /lists/records/records'), use)).toBe(
+      'DELETE /lists/*/records',
+    );
+  });
+
   test('an OpenAPI file names the parameters, and lists what no request has used', () => {
-    const names = new EndpointNames(['PUT /users/{name}', 'PUT /users/me', 'DELETE /users/{name}']);
+    const names = new EndpointNames({
+      operations: ['PUT /users/{name}', 'PUT /users/me', 'DELETE /users/{name}'],
+    });
     expect(names.nameOf(httpRequest('PUT /api/v1/users/ann'), never)).toBe('PUT /api/v1/users/*');
     expect(names.operations.unvisited).toEqual(['DELETE /users/*', 'PUT /users/me']);
     expect(names.nameOf(httpRequest('PUT /users/me'), never)).toBe('PUT /users/me');

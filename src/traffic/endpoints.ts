@@ -2,27 +2,20 @@
  * Names the endpoint of a request, such as `PUT /orders/*` or `mutation addItem`. The name has none
  * of the request's values, so it is the same in the next recording.
  */
-import { unescape } from 'node:querystring';
+import { hash } from 'node:crypto';
 import { fields } from '../core/data/fields.ts';
 import { isGraphQlQuery } from '../core/data/rpc-bodies.ts';
-import { forEachScalar, jsonOfBody } from './json-body.ts';
+import { jsonOfBody } from './json-body.ts';
 import { headerOf, type TrafficRequest } from './messages.ts';
 import { OperationIndex } from './operations.ts';
-import { RecentMap } from './recent-map.ts';
-import { basicUserSlot, formatSuffix, type RequestSlot, slotsOf } from './slots.ts';
+import type { ServiceUse } from './paths/evidence.ts';
+import { PathParameters, pathTemplateOf } from './paths/parameters.ts';
+import { pathSegmentsOf } from './paths/segments.ts';
+import { SiblingPaths } from './paths/siblings.ts';
+import { type RequestSlot, slotsOf } from './slots.ts';
 
-/** The fields whose values applications put into paths. */
-const namingField =
-  /(?:name|slug|login|key|identifier|handle|title|code|id|type|value|project|owner|environment)$/i;
-const givingField = /(?:name|slug|login|identifier)\]?$/i;
 /** The parameters with which a single script selects its handler. */
 const selectingField = /^(?:controller|action|module|cmd|do|op|task|act|route|_action|_task)$/;
-const plainWord = /^[A-Za-z_.][A-Za-z_.:-]{0,39}$/;
-const domainName = /\w\.(?:com|org|net|io|test|example)\.?$/;
-/** The words of a prefix such as `/api/v1`, which the name of a resource follows. */
-const mountWord = /^(?:|api|rest|v\d+)$/;
-/** Words with a digit that are no values. */
-const versionWord = /^(?:v\d+(?:\.\d+)?(?:(?:alpha|beta)\d*)?|r0|oauth2|2fa|s3|i18n)$/i;
 
 export function isReadRequest({ method, target, body }: TrafficRequest): boolean {
   // A link needs a token against forgery only if it changes something.
@@ -32,81 +25,94 @@ export function isReadRequest({ method, target, body }: TrafficRequest): boolean
   return json !== undefined && [json].flat().every((each) => isGraphQlQuery(each));
 }
 
-/** What the service did in its database for one request. */
-export interface DatabaseUse {
-  /** Whether it searched for the value. */
-  readonly isLookedUp: (value: string) => boolean;
-  readonly rows: unknown;
-}
-
-function namesIn(data: unknown): string[] {
-  const names: string[] = [];
-  forEachScalar(data, (text, path) => {
-    const key = path.findLast((each) => typeof each === 'string') ?? '';
-    if (namingField.test(key) && plainWord.test(text)) names.push(text);
-  });
-  return names;
+export interface NamingOptions {
+  /** Those of an OpenAPI file, such as `PUT /orders/{id}`. */
+  readonly operations?: readonly string[];
+  /** The subjects of `--only`. One that spells out a value keeps it in its name. */
+  readonly only?: readonly string[] | undefined;
+  /** Called when a later request shows that an earlier name has a value in it. */
+  readonly onRename?: (from: string, to: string) => void;
 }
 
 export class EndpointNames {
   readonly operations: OperationIndex;
-  /** The names that clients have given to objects. */
-  readonly #given = new RecentMap<true>(5000);
-  /** The names that responses have shown. Many are words of the API too. */
-  readonly #shown = new RecentMap<true>(5000);
-  /** The beginnings of paths that a parameter has followed. */
-  readonly #parameters = new RecentMap<true>(5000);
+  readonly #selected: OperationIndex;
+  readonly #onRename: NamingOptions['onRename'];
+  readonly #parameters = new PathParameters();
+  readonly #siblings = new SiblingPaths();
+  readonly #renamed = new Map<string, string>();
 
-  /** `operations` are those of an OpenAPI file, such as `PUT /orders/{id}`. */
-  constructor(operations: readonly string[] = []) {
+  constructor({ operations = [], only = [], onRename }: NamingOptions = {}) {
     this.operations = new OperationIndex(operations);
+    this.#selected = new OperationIndex(
+      endpointsIn(only).map((name) => name.replaceAll('*', '{}')),
+    );
+    this.#onRename = onRename;
   }
 
-  nameOf(request: TrafficRequest, { isLookedUp, rows }: DatabaseUse): string {
-    const stored = new Set(namesIn(rows));
+  nameOf(request: TrafficRequest, use: ServiceUse): string {
     const slots = slotsOf(request).filter(({ part }) => part === 'field');
     const method = overriddenMethod(request, slots);
     const path = request.target.split('?')[0]!;
     const documented = this.operations.visit(method, path);
+    this.#parameters.names.learnUse(request, use);
     const operation = graphQlOperation(request);
     if (operation !== undefined) return operation;
 
-    const isValue = (word: string, before: readonly string[]): boolean => {
-      const isVersion = versionWord.test(word) || (before.length === 1 && /^\d\.\d+$/.test(word));
-      if (word === '' || isVersion) return false;
-      if (!plainWord.test(word) || domainName.test(word)) return true;
-      // Such a word may also be the name of the user, which each request looks up.
-      if (before.length > 1 && before.every((each) => mountWord.test(each))) return false;
-      // A name at the start, like that of a repository's owner, needs the database as evidence.
-      if (this.#given.get(word) && before.length > 1) return true;
-      const isData = this.#given.get(word) ?? this.#shown.get(word) ?? stored.has(word);
-      const hadValue = before.length > 1 && this.#parameters.get(before.join('/'));
-      return Boolean(isData || hadValue) && isLookedUp(word);
-    };
-    const segments: string[] = [];
-    for (const segment of path.split('/')) {
-      const stem = segment.replace(formatSuffix, '');
-      const isParameter = isValue(unescape(stem), segments);
-      if (isParameter) this.#parameters.set(segments.join('/'), true);
-      segments.push(isParameter ? `*${segment.slice(stem.length)}` : segment);
+    const selectors = selectorsIn(request, slots);
+    const nameWith = (template: string): string => `${method} ${template}${selectors}`;
+    const segments = this.#parameters.judge(
+      pathSegmentsOf(method, path),
+      jsonOfBody(request.body),
+      use,
+    );
+    const template = pathTemplateOf(segments);
+    if (documented !== undefined) return nameWith(documented);
+    const selected = this.#selected.visit(method, path);
+    if (
+      selected !== undefined &&
+      (selected === template || wordCountOf(selected) > wordCountOf(template))
+    )
+      return nameWith(selected);
+    // Different handlers refuse a request in the same way.
+    if (use.status >= 400) return this.currentName(nameWith(template));
+
+    const behaviour = behaviourOf(nameWith(''), slots, use);
+    const match = this.#siblings.add(segments, behaviour, use.rows.length > 0);
+    const name = this.currentName(nameWith(match.path));
+    for (const former of match.replaced.map(nameWith)) {
+      if (former === name || this.#renamed.has(former)) continue;
+      this.#renamed.set(former, name);
+      this.#onRename?.(former, name);
     }
-    return `${method} ${documented ?? segments.join('/')}${selectorsIn(request, slots)}`;
+    return name;
   }
 
-  /** Call this before `nameOf`. `shown` is the JSON of the response. */
-  learnShown(request: TrafficRequest, shown: unknown): void {
-    const user = slotsOf(request).find(({ name }) => name === basicUserSlot)?.value;
-    if (user !== undefined && plainWord.test(user)) this.#shown.set(user, true);
-    for (const name of namesIn(shown)) this.#shown.set(name, true);
+  /** What has become of a name that `nameOf` returned earlier. */
+  currentName(name: string): string {
+    const renamed = this.#renamed.get(name);
+    return renamed === undefined ? name : this.currentName(renamed);
+  }
+
+  /** By each endpoint that was inferred from similar paths, the first of those. */
+  get merged(): Map<string, string[]> {
+    return Map.groupBy(this.#renamed.keys(), (name) => this.currentName(name));
   }
 
   /** Call this after `nameOf`, with the rows that a request has inserted. */
   learnGiven(request: TrafficRequest, inserted: unknown): void {
-    const stored = new Set(namesIn(inserted));
-    for (const { name, value, part } of slotsOf(request))
-      if (part === 'field' && givingField.test(name) && stored.has(value))
-        this.#given.set(value, true);
+    this.#parameters.names.learnGiven(request, inserted);
   }
+}
+
+const wordCountOf = (template: string): number =>
+  template.split('/').filter((segment) => !segment.includes('*')).length;
+
+function behaviourOf(method: string, slots: readonly RequestSlot[], use: ServiceUse): string {
+  // The name of an outermost `id` begins with the request's path.
+  const sent = new Set(slots.map(({ name }) => name).filter((name) => !name.startsWith('/')));
+  const shown = Object.keys(fields([use.shown].flat()[0]));
+  return hash('sha1', JSON.stringify([method, use.behaviour, [...sent].toSorted(), shown]));
 }
 
 /** A form cannot send PATCH or DELETE, so frameworks read the method from a field. */
@@ -151,3 +157,7 @@ function selectorsIn(request: TrafficRequest, slots: readonly RequestSlot[]): st
 /** A variant of an endpoint has its effect in brackets, and an edit its field in braces. */
 export const withoutVariants = (subject: string): string =>
   subject.replaceAll(/ \[[^\]]*\]| \{\w+\}/g, '');
+
+/** The endpoints that the subjects of `--only` mention. */
+export const endpointsIn = (subjects: readonly string[]): string[] =>
+  subjects.flatMap((subject) => withoutVariants(subject).split('+'));

@@ -48,6 +48,7 @@ export class ScriptJournal {
   readonly #path: string;
   readonly #substitutes = new SecretSubstitutes();
   #subjects: ReadonlyMap<string, readonly number[]> = new Map();
+  readonly #renamed = new Map<string, string>();
   #ignore: readonly string[] = [];
 
   /** `path` is a temporary file. */
@@ -77,6 +78,11 @@ export class ScriptJournal {
     return scriptRequestOf(this.#substitutes.inRequest(request));
   }
 
+  rename(from: string, to: string): void {
+    for (const [first, latest] of this.#renamed) if (latest === from) this.#renamed.set(first, to);
+    this.#renamed.set(from, to);
+  }
+
   setPlan(subjects: ReadonlyMap<string, readonly number[]>, ignore: readonly string[]): void {
     this.#subjects = subjects;
     this.#ignore = ignore;
@@ -98,7 +104,8 @@ export class ScriptJournal {
       Object.assign(step, this.#stored(requestOfStep(step)));
       const values = (taken.get(index) ?? []).map(({ at, value, noun }) => ({ at, value, noun }));
       const gives = [...new Map(values.map((each) => [each.at, each])).values()];
-      return gives.length === 0 ? step : Object.assign(step, { gives });
+      const endpoint = this.#renamed.get(step.endpoint) ?? step.endpoint;
+      return Object.assign(step, { endpoint }, gives.length > 0 && { gives });
     });
     return {
       steps,

@@ -143,6 +143,19 @@ export class Candidates {
     return [...this.byEndpoint.values()].flatMap((byEffect) => [...byEffect.values()].flat());
   }
 
+  /** Makes the requests of one endpoint those of another. */
+  rename(from: string, to: string): void {
+    const renamed = (step: WalkedStep): WalkedStep =>
+      step.endpoint === from ? { ...step, endpoint: to } : step;
+    const byEffect = this.byEndpoint.get(to) ?? new Map<string, WalkedStep[]>();
+    for (const [effect, steps] of this.byEndpoint.get(from) ?? [])
+      if (!byEffect.has(effect)) byEffect.set(effect, steps.map(renamed));
+    if (this.byEndpoint.delete(from)) this.byEndpoint.set(to, byEffect);
+    this.#window.splice(0, windowLength, ...this.#window.map(renamed));
+    renamePairs(this.neighbours, renamed);
+    renamePairs(this.rivals, renamed);
+  }
+
   /** The bookmarks from which a kept request may still be explored. */
   get bases(): Set<Bookmark> {
     const steps = [
@@ -157,6 +170,19 @@ export class Candidates {
 export function isRefusedWrite({ isRead, shape: { status, problem } }: WalkedStep): boolean {
   const isRefusal = status >= 400 && status < 500 && !plainRefusals.has(status);
   return !isRead && (isRefusal || problem !== undefined);
+}
+
+function renamePairs(
+  byName: Map<string, StepPair[]>,
+  renamed: (step: WalkedStep) => WalkedStep,
+): void {
+  for (const [name, pairs] of byName) {
+    const moved = pairs.map(([earlier, later]): StepPair => [renamed(earlier), renamed(later)]);
+    const newName = pairNameOf(moved[0]![0].endpoint, moved[0]![1].endpoint);
+    if (newName === name) continue;
+    byName.delete(name);
+    if (!byName.has(newName)) byName.set(newName, moved);
+  }
 }
 
 /** One changes an existing row that the other changes or points to. */

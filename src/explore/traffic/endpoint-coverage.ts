@@ -38,3 +38,12 @@ export function trafficCoverageOf(
     ],
   };
 }
+
+/** Paths that only behave alike may have different handlers, of which just one was tested. */
+export const describeMerges = ({ names, candidates }: TrafficWalk): string[] =>
+  [...names.merged]
+    .filter(([endpoint]) => candidates.byEndpoint.has(endpoint))
+    .map(
+      ([endpoint, [example]]) =>
+        `each path of ${endpoint} separately, such as ${example}: they ran the same statements (--openapi names the endpoints)`,
+    );

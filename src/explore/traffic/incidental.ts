@@ -32,6 +32,11 @@ export class IncidentalChanges {
       this.#readers.set(name, (this.#readers.get(name) ?? new Set<string>()).add(endpoint));
   }
 
+  rename(from: string, to: string): void {
+    for (const readers of [this.#allReaders, ...this.#readers.values()])
+      if (readers.delete(from)) readers.add(to);
+  }
+
   /** The tables and columns. */
   get names(): string[] {
     const learned = [...this.#readers].filter(([name, { size }]) => {

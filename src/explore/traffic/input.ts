@@ -58,6 +58,8 @@ export interface TrafficInput {
   /** Keeps what a regression test would need. */
   readonly journal: {
     add(step: SentStep): void;
+    /** Gives the steps so far of one endpoint the name of another. */
+    rename?(from: string, to: string): void;
     /** `steps` has the indexes of the steps that each subject's requests come from. */
     setPlan(steps: ReadonlyMap<string, readonly number[]>, ignore: readonly string[]): void;
   };

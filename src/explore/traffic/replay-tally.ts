@@ -57,6 +57,15 @@ export class ReplayTally {
     return isSame;
   }
 
+  rename(from: string, to: string): void {
+    const moved = this.writes.get(from);
+    if (moved === undefined) return;
+    const kept = this.writes.get(to) ?? { successes: 0, replayed: 0 };
+    const successes = kept.successes + moved.successes;
+    this.writes.delete(from);
+    this.writes.set(to, { ...moved, ...kept, successes, replayed: kept.replayed + moved.replayed });
+  }
+
   /** Describes the replay if most of the recorded writes have failed in it. */
   get failure(): string | undefined {
     const all = [...this.writes];

@@ -137,6 +137,19 @@ describe('recorded traffic', () => {
     ]);
   });
 
+  test('many paths with the same statements are one endpoint, which hides no other', async () => {
+    const words = Array.from('abcdefghijklmnopqrst', (letter) => `gift-${letter}`);
+    const gifts = Object.fromEntries(words.map((word) => [word, addInDatabase(1)]));
+    const paths = [...words, 'bonus'].map((word) => `1/${word}`);
+    const result = await exploreTraffic({ ...gifts, bonus: readThenAdd(1) }, paths);
+    expect(result.verdict).toBe('invalid (safety)');
+    expect(statusesOf(result).filter((status) => status.includes('tested'))).toEqual([
+      'tested POST /wallets/*/*',
+      'tested POST /wallets/*/bonus',
+    ]);
+    expect(result.ended.limits!.join()).toContain('such as POST /wallets/*/gift-a');
+  });
+
   test('a request is moved to the row of another endpoint', async () => {
     const routes = { deposit: addInDatabase(10), bonus: readThenAdd(1) };
     const only = ['POST /wallets/*/deposit+POST /wallets/*/bonus'];

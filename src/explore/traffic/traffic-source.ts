@@ -25,7 +25,7 @@ import { Unexplorable } from '../seams.ts';
 import { type PlannedSubject, withSubstitutes } from '../subjects.ts';
 import type { SurveyedRequest } from '../survey.ts';
 import { effectOf, type WalkedStep } from './candidates.ts';
-import { trafficCoverageOf } from './endpoint-coverage.ts';
+import { describeMerges, trafficCoverageOf } from './endpoint-coverage.ts';
 import { hasComparedEffect, surveySteps } from './endpoint-survey.ts';
 import type { TrafficInput } from './input.ts';
 import { PairPlan } from './pair-plan.ts';
@@ -286,6 +286,7 @@ export class TrafficSource implements RequestSource {
         'slow background work, and further variants of an endpoint (--depth first)',
       slow.length > 0 && `${slow.join(', ')}, which background work writes`,
       incidental.length > 0 && `${incidental.join(', ')}, which reads change too`,
+      ...describeMerges(this.#walk),
       ...this.#input.skipped(),
     ];
     return {

@@ -6,7 +6,7 @@
  * gets half of the time, and all of it while there is nothing to explore.
  */
 import { nsPerMs } from '../../core/time.ts';
-import { withoutVariants } from '../../traffic/endpoints.ts';
+import { endpointsIn } from '../../traffic/endpoints.ts';
 import type { ExploreContext } from '../context.ts';
 import { TimeBudget } from '../time-budget.ts';
 
@@ -38,7 +38,7 @@ export class WalkBudget {
     const { clock, settings, startupMs } = this.#context;
     this.#cancelTimer?.();
     if (this.#total.leftMs > timerMsMax) return;
-    const selected = settings.only?.flatMap((subject) => withoutVariants(subject).split('+'));
+    const selected = settings.only && endpointsIn(settings.only);
     const { length } = [...endpoints].filter((endpoint) => selected?.includes(endpoint) ?? true);
     if (length === 0) return;
     // A violation counts only after a restart.

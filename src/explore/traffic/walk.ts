@@ -18,13 +18,14 @@ import { valuesInResponse } from '../../traffic/response-values.ts';
 import { learnTrafficSecrets } from '../../traffic/secrets.ts';
 import { describeStrayCrash } from '../blind-spots.ts';
 import type { ExploreContext } from '../context.ts';
-import { type DatabaseSchema, footprintOf, statementAccess } from '../footprint.ts';
+import { type DatabaseSchema, footprintOf } from '../footprint.ts';
 import type { SourceHost } from '../request-source.ts';
 import { Unexplorable } from '../seams.ts';
 import { awaitSettled } from '../settle.ts';
 import { type Bookmark, Bookmarks } from '../state/bookmarks.ts';
 import { quietMsByTrailing } from '../trailing.ts';
 import { Candidates } from './candidates.ts';
+import { databaseUseOf } from './database-use.ts';
 import { IncidentalChanges } from './incidental.ts';
 import type { EarlyEnd, RecordedStep, TrafficInput, TrafficVisitor } from './input.ts';
 import { loginsOf, type ValueOrigin, withLogin } from './logins.ts';
@@ -75,7 +76,11 @@ export class TrafficWalk implements TrafficVisitor {
     this.#input = input;
     this.#budget = new WalkBudget(context);
     this.bookmarks = new Bookmarks(context.state);
-    this.names = new EndpointNames(input.operations);
+    this.names = new EndpointNames({
+      operations: input.operations,
+      only: context.settings.only,
+      onRename: (from, to) => this.#rename(from, to),
+    });
     this.incidental = new IncidentalChanges(input.ignore);
     this.#cookies = input.lacksCookies ? new CookieFallback() : undefined;
   }
@@ -210,11 +215,10 @@ export class TrafficWalk implements TrafficVisitor {
     learnTrafficSecrets(request, response);
     const isSmall = typeof response !== 'string' && response.body.length <= shownBytesMax;
     const shown = isSmall ? jsonOfBody(response.body) : undefined;
-    this.names.learnShown(request, shown);
     const named = this.names.nameOf(request, {
-      // A refusal may come before any search.
-      isLookedUp: (value) => recorded.shape.status >= 400 || isLookedUp(value, statements),
-      rows: allRows.slice(0, rowsKeptMax),
+      ...databaseUseOf(statements, allRows.slice(0, rowsKeptMax), schema),
+      status: recorded.shape.status,
+      shown,
     });
     const endpoint = recorded.endpoint ?? named;
     const shape = typeof response === 'string' ? response : responseShapeOf(request, response);
@@ -246,6 +250,14 @@ export class TrafficWalk implements TrafficVisitor {
     if (isCandidate) this.#budget.reserveFor(this.candidates.byEndpoint.keys());
   }
 
+  #rename(from: string, to: string): void {
+    this.tally.rename(from, to);
+    this.candidates.rename(from, to);
+    this.incidental.rename(from, to);
+    this.#input.journal.rename?.(from, to);
+    if (this.schemaChangers.delete(from)) this.schemaChangers.add(to);
+  }
+
   get #schema(): DatabaseSchema {
     return { tables: this.#context.state.tables, ignore: this.#context.requests.ignore };
   }
@@ -265,13 +277,3 @@ export class TrafficWalk implements TrafficVisitor {
     if (crash) this.#host.markInconclusive('', 'crash', describeStrayCrash(crash));
   }
 }
-
-/** Whether a statement searched for the value. An insert may store any word of the API. */
-const isLookedUp = (value: string, statements: readonly Statement[]): boolean =>
-  statements.some(
-    (each) =>
-      statementAccess(each).kind === 'read' &&
-      [each.text, ...each.parameters].some((text) =>
-        text.toLowerCase().includes(`'${value.toLowerCase()}'`),
-      ),
-  );

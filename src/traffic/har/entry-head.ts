@@ -70,7 +70,8 @@ export function whyEntrySkipped(
   if (stringIn(fields(entry['response'])['status']) === '') return skipReasons.unsavedResponse;
   const hasStatus = Number.isInteger(response.status) && response.status >= 200;
   const isSendable = /^[A-Z][A-Z-]*$/.test(request.method) && request.method !== 'CONNECT';
-  return hasStatus && response.status < 1000 && isSendable ? undefined : skipReasons.noResponse;
+  if (!isSendable) return 'requests whose method is CONNECT or not valid';
+  return hasStatus && response.status < 1000 ? undefined : skipReasons.noResponse;
 }
 
 const pairsIn = (headers: unknown): HeaderPair[] =>

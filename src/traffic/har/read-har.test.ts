@@ -45,6 +45,11 @@ describe('the file', () => {
     },
   );
 
+  test('names a damaged method as the reason for leaving a request out', async () => {
+    const { skipped } = await open([harEntry('POST. /a'), harEntry('POST /b')]);
+    expect(skipped).toEqual([{ why: expect.stringContaining('method'), count: 1 }]);
+  });
+
   const small = harText([harEntry('GET /a'), harEntry('GET /b')]);
 
   test.each([
