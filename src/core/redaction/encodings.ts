@@ -2,12 +2,20 @@
 
 /** The value itself comes first. */
 export function encodingsOf(value: string): ReadonlySet<string> {
-  const bytes = Buffer.from(value);
-  const hex = bytes.toString('hex');
+  const base64 = Buffer.from(value)
+    .toString('base64')
+    .replace(/={1,2}$/, '');
   const escaped = /^[\w.-]+$/.test(value)
     ? []
     : [...urlForms(value), ...jsonForms(value), ...markupForms(value), ...quotedForms(value)];
-  return new Set([value, ...escaped, ...base64Forms(bytes), hex, hex.toUpperCase()]);
+  return new Set([value, ...escaped, base64]);
+}
+
+/** The forms of the value inside binary data. Together they are about ten times as long as it. */
+export function binaryEncodingsOf(value: string): string[] {
+  const bytes = Buffer.from(value);
+  const hex = bytes.toString('hex');
+  return [...base64Forms(bytes), hex, hex.toUpperCase()];
 }
 
 function urlForms(value: string): string[] {

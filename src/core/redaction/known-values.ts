@@ -3,7 +3,7 @@
  * may learn a new token with every action, so forms are indexed by a rolling hash of their first
  * characters, and a search takes the same time however many there are.
  */
-import { encodingsOf } from './encodings.ts';
+import { binaryEncodingsOf, encodingsOf } from './encodings.ts';
 
 /** The forms whose first characters have the same hash. */
 interface Bucket {
@@ -15,6 +15,8 @@ interface Bucket {
 
 const prefixLength = 6;
 const samplesMax = 128;
+/** Later secrets are tokens that the run has produced, whose binary forms would fill the memory. */
+const binarySecretsMax = 5000;
 
 /** Shifts by five bits for each character, so the seventh pushes the first out of the 30 bits. */
 const roll = (hash: number, code: number): number => ((hash << 5) ^ code) & 0x3f_ff_ff_ff;
@@ -22,10 +24,12 @@ const roll = (hash: number, code: number): number => ((hash << 5) ^ code) & 0x3f
 export class KnownValues {
   readonly #secretsByForm = new Map<string, string>();
   readonly #buckets = new Map<number, Bucket>();
+  #secretCount = 0;
 
   add(secret: string): void {
     if (this.#secretsByForm.has(secret)) return;
-    for (const form of encodingsOf(secret)) {
+    const binary = this.#secretCount++ < binarySecretsMax ? binaryEncodingsOf(secret) : [];
+    for (const form of [...encodingsOf(secret), ...binary]) {
       if (this.#secretsByForm.has(form)) continue;
       this.#secretsByForm.set(form, secret);
       let hash = 0;
