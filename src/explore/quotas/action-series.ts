@@ -67,7 +67,7 @@ class ActionSeries implements RequestSeries {
           calls.push(call);
         } catch (error) {
           // A workload needs accounts for only two clients.
-          shortage = messageOf(error);
+          shortage = `client ${call.client} could not start: ${messageOf(error)}`;
           if (calls.length === 0) throw new Unexplorable('workload-failed', shortage);
           return;
         }

@@ -85,7 +85,10 @@ test('one shard races a quota, and --only for another subject does not', async (
   const raced = [];
   for (const index of [1, 2]) raced.push(...(await run(ask, { shard: { index, count: 2 } })).raced);
   expect(raced).toEqual(['ask+key-quota']);
-  expect((await run(ask, { only: ['ask+ask'] })).raced).toEqual([]);
+  expect(await run(ask, { only: ['ask+ask'] })).toMatchObject({
+    raced: [],
+    gaps: 'quotas of ask: left out by --only',
+  });
 });
 
 test('a 429 is raced only with the flag that the run prints', async () => {

@@ -59,12 +59,15 @@ export class QuotaSearch {
     // One shard has all quotas of a request, so that no other repeats the search.
     const isOwn = ({ id }: SurveyedRequest) => isInShard(`${id}+at-quota`, context.settings);
     const subjects: PlannedSubject[] = [];
-    for (const request of writers.filter(isOwn)) {
-      if (context.settings.only?.some((pattern) => namesQuota(pattern, request)) === false)
-        continue;
-      showProgress(request.id, `looking for a quota of ${request.id}`);
-      if (budget.isSpent) this.addGap(request.id, 'the time limit came first');
-      else subjects.push(...(await this.#subjectsOf(request)));
+    for (const request of writers) {
+      const isNamed = context.settings.only?.some((pattern) => namesQuota(pattern, request));
+      if (isNamed === false) this.addGap(request.id, 'left out by --only');
+      else if (!isOwn(request)) this.addGap(request.id, 'in another shard');
+      else if (budget.isSpent) this.addGap(request.id, 'the time limit came first');
+      else {
+        showProgress(request.id, `looking for a quota of ${request.id}`);
+        subjects.push(...(await this.#subjectsOf(request)));
+      }
     }
     this.#requireNamed(
       subjects,
