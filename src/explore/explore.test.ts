@@ -139,9 +139,9 @@ describe('failures', () => {
     expect(verdict).toBe('valid');
     expect(trials.map(({ disturbance }) => disturbance.kind)).toEqual([
       'lost-reply',
+      'lost-reply',
       'error',
       'cut',
-      'lost-reply',
     ]);
   });
 

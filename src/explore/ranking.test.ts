@@ -110,3 +110,16 @@ test('a first pass stops each of two handlers that write back, and no other', ()
   expect(leadersWith(save)).toEqual([0, 1]);
   expect(leadersWith(rename)).toEqual([0]);
 });
+
+test.each([
+  [1, ['UPDATE orders SET paid = NOT paid WHERE id = 1']],
+  [1, ['UPDATE orders SET paid = paid + 1']],
+  [0, [order]],
+  [0, ['BEGIN', 'UPDATE orders SET paid = paid + 1', 'COMMIT']],
+])('a first pass adds %i orderly closes for %j', (count, statements) => {
+  const requests = [requestOf([changed('orders', 'paid')], ...statements)];
+  const subject = { id: '', requests, isDuplicate: false };
+  const due = new TrialQueue(subject, schema, { preemptions: 1, depth: 'first' }).dueIn('rest');
+  expect(due).toHaveLength(1 + count);
+  expect(due.filter((each) => 'isOrderly' in each)).toHaveLength(count);
+});

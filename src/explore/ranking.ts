@@ -37,6 +37,8 @@ const failureScores = {
   betweenCommits: 3,
   /** Up to 1 is added for the number of tables that the commit changes. */
   lostCommit: 1,
+  /** An orderly close, after which a driver may resend a write that is not idempotent. */
+  resentWrite: 0.5,
   /** The trial may wait for a worker's retry. */
   interruptedWork: -1,
   kill: -2,
@@ -51,7 +53,8 @@ export function inOrderOfRank(trials: readonly PlannedTrial[]): PlannedTrial[] {
 
 /**
  * The trials that a first pass runs even if another one ranks higher, because each tests different
- * code: a write-back by either handler of a pair, and a failure of each shared write.
+ * code: a write-back by either handler of a pair, a failure of each shared write, and a resend by
+ * the driver.
  */
 export function requiredTrialsOf(
   ranked: readonly PlannedTrial[],
@@ -70,7 +73,8 @@ export function requiredTrialsOf(
     ranked.find(({ disturbance }) => disturbance.kind === kind && targetIdOf(disturbance) === id);
   // An error leaves the connection open, so the handler can go on as if nothing had happened.
   const failures = sharedWrites.map((id) => failureAt(id, 'error') ?? failureAt(id, 'cut'));
-  return [...writeBacks, ...failures].filter((trial) => trial !== undefined);
+  const resend = ranked.find(({ score }) => score === failureScores.resentWrite);
+  return [...writeBacks, resend, ...failures].filter((trial) => trial !== undefined);
 }
 
 /** Tables by their bare name, and servers as `@node`. */
@@ -181,8 +185,16 @@ const isRecount = (statement: Statement, changed: ReadonlySet<string>): boolean 
 /** Whether the database computes the column, as in `SET n = n + 1` or by a subquery. */
 function isComputed(text: string, column: string): boolean {
   const name = column.replaceAll(/\W/g, '.');
-  const computation = String.raw`\s*\(\s*SELECT\b|[^,=]*\b${name}\W?\s*[,)+|-]`;
+  const computation = String.raw`\s*\(\s*SELECT\b|\s*NOT\b|[^,=]*\b${name}\W?\s*[,)+|-]`;
   return new RegExp(String.raw`\b${name}\W?\s*=(${computation})`, 'i').test(text);
+}
+
+/** A driver resends only outside a transaction, and assigning a constant twice does no harm. */
+function isUnsafeToResend(statement: Statement): boolean {
+  const { protocol, text, isInTransaction } = statement;
+  if (!isSql(protocol) || isInTransaction) return false;
+  const { assigns = [], isOpaque = false } = statementAccess(statement);
+  return isOpaque || /\bINSERT\b/i.test(text) || assigns.some((column) => isComputed(text, column));
 }
 
 function writesOnlySessions(statement: Statement): boolean {
@@ -245,7 +257,8 @@ export function rankFailures(
     if (kind === 'cut' && !isCall && commits[1]?.firstWrite === target)
       return failureScores.betweenCommits;
     const commit = commits.find(({ end }) => end === target);
-    if (disturbance.kind !== 'lost-reply' || disturbance.isOrderly || !commit) return 0;
+    if (disturbance.kind !== 'lost-reply' || !commit) return 0;
+    if (disturbance.isOrderly) return isUnsafeToResend(target) ? failureScores.resentWrite : 0;
     if (isCall) return failureScores.lostCall;
     return (
       failureScores.lostCommit + (isSql(target.protocol) ? 1 - 1 / (commit.changed.size + 1) : 0)
