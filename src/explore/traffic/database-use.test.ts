@@ -104,6 +104,12 @@ describe('endpoints stay apart', () => {
       routes,
       { sql: count, row: (word) => adds('log', 'path')(`/${word}`) },
     ],
+    [
+      'count their calls',
+      'PUT /orders/7/WORD',
+      verbs,
+      { sql: 'UPDATE calls SET n = 1 WHERE name = $1', row: adds('calls', 'name') },
+    ],
     ['are numbered', 'POST /checkout/WORD', ['step1', 'step2'], { sql: count, row: counts }],
     ['run different statements', 'PUT /settings/WORD', many, { sql: 'UPDATE "WORD" SET n = 1' }],
     ['refuse alike', 'PUT /settings/WORD', many, { sql: count, status: 404 }],

@@ -139,7 +139,8 @@ export class PathParameters {
     // A refusal may come before any search.
     if (use.status >= 400 && (isMember || (hadValue && !mayBeVerb && !isRoute))) return true;
     // A rate limiter may update the row of `login`.
-    const isLookedUp = searches.some(({ isInWrite }) => !isInWrite || isMember || !mayBeVerb);
+    const isExpected = isMember || (hadValue && !mayBeVerb);
+    const isLookedUp = searches.some(({ isInWrite }) => !isInWrite || isExpected);
     return (isData || isMember || hadValue) && isLookedUp;
   }
 }
