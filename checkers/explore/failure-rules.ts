@@ -6,13 +6,13 @@
  * facts: inserted rows, deleted rows and updated cells. `essential` drops the facts that are mere
  * bookkeeping. `ruling.ts` describes the evidence and the rulings.
  */
-import type { Observation } from '../../src/core/model/explore.ts';
+import type { Observation, Statement } from '../../src/core/model/explore.ts';
 import { isServiceCall } from '../../src/core/protocols/registry.ts';
 import { accessOf } from '../../src/core/wire/access.ts';
 import { isOutsideEffect } from '../intent/damage.ts';
 import { gradeRepetition, gradeShortfall } from '../intent/grades.ts';
 import { onePerLabel, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';
-import { effectOfFact } from './effects.ts';
+import { effectOfCall, effectOfFact, routeOfCall } from './effects.ts';
 import { contentOf, essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
 import { type TrialEvidence, gradedRuling, type Ruling, ruling } from './ruling.ts';
 import { type LackedEffect, requiredFacts, shortfallOf } from './shortfall.ts';
@@ -33,6 +33,7 @@ export function judgeFailure(evidence: TrialEvidence): Ruling[] {
   const isLateDelivery = disturbance.kind === 'reorder' || disturbance.kind === 'duplicate';
   const found = [
     ...findDoubled(evidence, doubledFacts),
+    ...findUndoneCalls(evidence),
     ...(isLateDelivery ? findOverwrittenValues(evidence) : []),
   ];
   // A doubled cell also lacks its usual value.
@@ -73,6 +74,45 @@ function findDoubled(evidence: TrialEvidence, facts: readonly RowFact[]): Ruling
     const graded = gradeRepetition(repetition, intents);
     return graded ? [gradedRuling(graded, 'applied-twice', name, summary)] : [];
   });
+}
+
+/**
+ * Finds a cleanup that has deleted an outside object, although the rows that refer to it are
+ * complete. The service has then taken a lost reply for a failure.
+ */
+function findUndoneCalls(evidence: TrialEvidence): Ruling[] {
+  const { baseline, run, isFinal } = evidence;
+  const once = baseline.alone[0]!;
+  if (essential(once.facts).length === 0 || !hasSameRows(run, once)) return [];
+  if (undoneCallsIn(once).length > 0) return [];
+  return undoneCallsIn(run).flatMap((call) => {
+    const route = routeOfCall(call);
+    const graded = gradeShortfall(
+      {
+        ...shortfallOf(evidence),
+        missing: [effectOfCall(route, call)],
+        // A retry may store a second object, but the first rows still lack theirs.
+        retry: undefined,
+        isResent: false,
+        uncertainty: () => (isFinal ? undefined : 'background work may still restore it'),
+      },
+      baseline.intents,
+    );
+    const summary = `${responseOf(evidence)}, and deleted the object of ${route} but kept its rows`;
+    return graded ? [gradedRuling(graded, 'undone-call', route, summary)] : [];
+  });
+}
+
+/** The PUT calls whose target was last deleted. */
+function undoneCallsIn({ statements }: Observation): Statement[] {
+  const calls = statements.filter(
+    ({ protocol, text, isError }) =>
+      isServiceCall(protocol) && !isError && /^(PUT|DELETE) /.test(text),
+  );
+  const byTarget = Map.groupBy(calls, ({ to, text }) => `${to} ${text.split(/[ ?]/, 2)[1]}`);
+  return [...byTarget.values()]
+    .filter((all) => all[0]!.text.startsWith('PUT') && all.at(-1)!.text.startsWith('DELETE'))
+    .map(([first]) => first!);
 }
 
 /** The request succeeded with rows that are neither missing nor doubled. */
@@ -138,6 +178,8 @@ function findMissing(
       : fallbackOf(evidence);
   const uncertainty = (): string | undefined => {
     if (mayBeSkipped) return 'the event may be out of date';
+    const sought = all.find(({ name, unfinished }) => unfinished && baseline.references.sought?.includes(name));
+    if (sought) return `a poll of ${sought.name} may still find it`;
     return isFinal ? undefined : 'background work may still supply it';
   };
   const graded = gradeShortfall(

@@ -1,6 +1,12 @@
 /** Declarations, assumptions and evidence of harmlessness in the rules of `dsp explore`. */
 import { describe, expect, test } from 'vitest';
-import type { Observation, References, RowChange, Trial } from '../../src/core/model/explore.ts';
+import type {
+  Observation,
+  References,
+  RowChange,
+  Statement,
+  Trial,
+} from '../../src/core/model/explore.ts';
 import { digestOfBody } from './body-digest.ts';
 import { Oracle } from './oracle.ts';
 import {
@@ -176,4 +182,40 @@ test('a write-back names the request that made it, and the column', () => {
 test('bodies that differ only in a request id are the same', () => {
   expect(digestOfBody({ requestId: 'a' })).toBe(digestOfBody({ requestId: 'b' }));
   expect(digestOfBody({ sessionId: 'a' })).not.toBe(digestOfBody({ sessionId: 'b' }));
+});
+
+test('an invoice must sum the records that it marks', () => {
+  const billed = (total: number, isMarked: boolean): RowChange[] => {
+    const invoice = inserted('orders', { total });
+    return [invoice, inserted('lines', { parent: isMarked ? invoice.after.id : null })];
+  };
+  const start = pair(([first, second]) => {
+    if (second === undefined) return [billed(0, false)[1 - first!]!];
+    return first === 0 ? billed(40, true) : billed(0, false);
+  });
+  expect(rulings(start, trialOf(seen([200, 200], billed(0, false))))).toEqual([]);
+  expect(rulings(start, trialOf(seen([200, 200], billed(0, true))))).toEqual([
+    'violation wrong-value orders.total',
+  ]);
+});
+
+test('a cleanup may delete an object only if its row is gone too', () => {
+  const calls = ['PUT', 'DELETE'].map(
+    (method) =>
+      ({ protocol: 'http', to: 'store', text: `${method} /objects/7`, result: '200' }) as Statement,
+  );
+  const cleaned = (rows: RowChange[]) => trialOf(seen([500], rows, { statements: calls }));
+  const start = writing(() => [order()]);
+  expect(rulings(start, cleaned([]))).toEqual([]);
+  expect(rulings(start, cleaned([order()]))).toEqual([
+    'violation undone-call store PUT /objects/_',
+  ]);
+});
+
+test('an event that is left unprocessed is a warning if a poll looks for those', () => {
+  const event = (isDone: boolean) => inserted('orders', { isDone });
+  const cut = { protocol: 'postgresql', text: 'UPDATE users SET balance = 50', failure: 'cut' };
+  const trial = trialOf(seen([200], [event(false)], { statements: [cut as Statement] }));
+  const gradeWith = (sought: string[]) => judge(writing(() => [event(true), debit()], { sought }), trial)[0]!.grade;
+  expect([gradeWith([]), gradeWith(['orders.isDone'])]).toEqual(['violation', 'warning']);
 });

@@ -144,6 +144,7 @@ function executionSchemas() {
     isSpaced: flag.optional(),
     intents: z.record(string, z.enum(intentNames).or(z.enum(intentNames).array())).optional(),
     stamps: strings.optional(),
+    sought: strings.optional(),
     tableRoles: tableRolesSchema().optional(),
     digest: z.object({ varying: strings, changing: strings, pooled: strings }).optional(),
   });

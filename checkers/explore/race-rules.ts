@@ -20,7 +20,13 @@ import {
 } from './baseline.ts';
 import { findWrongCells } from './cell-rules.ts';
 import { essential, type RowFact, subtractFacts } from './facts.ts';
-import { findDestroyedRows, findWrongRows, isSetApart, mayBeRepeated } from './row-rules.ts';
+import {
+  findDestroyedRows,
+  findWrongRows,
+  findWrongTotal,
+  isSetApart,
+  mayBeRepeated,
+} from './row-rules.ts';
 import {
   describeBothSucceeded,
   hasRedirect,
@@ -50,7 +56,9 @@ export function judgeRace(evidence: TrialEvidence): Ruling[] {
   }
   if (succeeded.includes(false)) return [judgeLoser(evidence)];
   const found = [...destroyed, ...findWrongRows(evidence), ...findWrongCells(evidence)];
-  return found.length > 0 ? found : [bothAccepted ?? judgeMixture(evidence)];
+  return found.length > 0
+    ? found
+    : [bothAccepted ?? findWrongTotal(evidence) ?? judgeMixture(evidence)];
 }
 
 /** A request did not succeed. Either the winner's change is missing, or the loser left changes. */

@@ -18,7 +18,7 @@ import {
   type TrialEvidence,
   violationIf,
 } from './ruling.ts';
-import { isSymbolOrMask } from './symbols.ts';
+import { isSymbolOrMask, symbolOf } from './symbols.ts';
 import { effectOfFact } from './effects.ts';
 
 export function findWrongRows(evidence: TrialEvidence): Ruling[] {
@@ -52,6 +52,38 @@ export function findDestroyedRows({ baseline, run, when }: TrialEvidence): Rulin
       `rows that both serial orders keep are deleted ${when}`,
     ),
   );
+}
+
+/**
+ * Finds a total that disagrees with its parts. A new invoice has the lines of one serial order, but
+ * the sum of the other, so a line is marked as billed and never charged.
+ */
+export function findWrongTotal(evidence: TrialEvidence): Ruling | undefined {
+  const { baseline, run, acceptingOrders: orders } = evidence;
+  for (const parent of onePerLabel(essential(run.facts))) {
+    const hasOneRow = (each: MaskedObservation): boolean => factsAt(each, parent).length === 1;
+    if (parent.kind !== 'insert' || ![run, ...orders].every(hasOneRow)) continue;
+    const symbol = symbolOf(parent.table);
+    const partsIn = ({ facts }: MaskedObservation): number =>
+      facts.filter(({ table, text }) => table !== parent.table && text.includes(symbol)).length;
+    const withSameParts = orders.find((order) => partsIn(order) === partsIn(run));
+    const other = orders.find((order) => partsIn(order) !== partsIn(run));
+    if (withSameParts === undefined || other === undefined) continue;
+    const [found, right, outdated] = [run, withSameParts, other].map((each) =>
+      fields(factsAt(each, parent)[0]!.value),
+    );
+    const column = Object.keys(found!).find(
+      (name) =>
+        baseline.isQuantity({ ...parent, column: name }, found![name]) &&
+        found![name] === outdated![name] &&
+        found![name] !== right![name],
+    );
+    if (column === undefined) continue;
+    const name = `${parent.table}.${column}`;
+    const summary = `${describeBothSucceeded(evidence)}, but ${name} disagrees with the rows that refer to it`;
+    return ruling(violationIf(evidence.isFinal), 'wrong-value', name, summary);
+  }
+  return undefined;
 }
 
 function findMissingRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefined {

@@ -100,6 +100,7 @@ const typesByHarm = [
   'acknowledged-but-lost',
   'lost-work',
   'stuck-work',
+  'undone-call',
   'applied-twice',
   'stale-callback',
   'write-skew',

@@ -96,10 +96,14 @@ export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
     return [gradedRuling(graded, 'unfinished-work', id, summary)];
   }
   const type = extra.length > 0 ? 'stuck-work' : 'lost-work';
-  return named.map(({ title, call }) => {
-    const lack = call ? `never calls ${briefOf('http', call.text)}` : `never updates ${title}`;
-    return gradedRuling(graded, type, title, `${opening} ${lack} ${when}`);
-  });
+  return named.map((each) =>
+    gradedRuling(graded, type, each.title, `${opening} ${describeLack(each)} ${when}`),
+  );
+}
+
+function describeLack({ kind, title, call }: LackedEffect): string {
+  if (call === undefined) return `never updates ${title}`;
+  return kind === 'role' ? 'never sends its mail' : `never calls ${briefOf('http', call.text)}`;
 }
 
 const stillOpen = 'the service may still complete that';

@@ -21,6 +21,21 @@ export function rulesOutWord(condition: string, column: string, word: string): b
   );
 }
 
+/**
+ * Whether the condition cannot hold for the row: it asks for another word, or for NULL in a column
+ * that has a value. A column that it only returns, joins or sorts by rules nothing out.
+ */
+export function rulesOutRow(condition: string, row: Readonly<Record<string, unknown>>): boolean {
+  if (/\b(or|union|not)\b(?! null)/.test(condition)) return false;
+  return Object.entries(row).some(([column, value]) => {
+    const hasTest = (test: string): boolean =>
+      new RegExp(String.raw`${patternOf(column)}["\x60]?\s*${test}`).test(condition);
+    if (value !== null && hasTest('is null')) return true;
+    const isCompared = hasTest(String.raw`(=|in\s*\()\s*['$?]`);
+    return isStateWord(value) && isCompared && rulesOutWord(condition, column, value);
+  });
+}
+
 /** Whether a value is a short word, as states are. */
 export const isStateWord = (value: unknown): value is string =>
   typeof value === 'string' && /^[a-z][a-z _-]{0,29}$/i.test(value);

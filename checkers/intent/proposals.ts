@@ -40,10 +40,12 @@ function proposalsFor(
   if (left.length === 0 || missing.length === 0) return [];
   const state = missing.find(({ unfinished }) => unfinished === 'word');
   if (state) return [[[state], 'repaired-later', 'a job finds and finishes such rows']];
-  const ofMissing: Proposal[] = [
-    [missing, 'optional', 'the request may do without it'],
-    [missing, 'repaired-later', 'a job supplies it later'],
-  ];
+  const repair: Proposal = [missing, 'repaired-later', 'a job supplies it later'];
+  // A row that says "not processed yet" is a promise to write the others.
+  const isPromised =
+    missing.some(({ unfinished }) => unfinished) &&
+    missing.some((each) => !each.unfinished && !isOutsideEffect(each));
+  const ofMissing: Proposal[] = isPromised ? [repair] : [[missing, 'optional', 'the request may do without it'], repair];
   const isSideEffectMissing =
     isAcknowledged ||
     missing.every((each) => isOutsideEffect(each) || each.unfinished || dispensable.has(each.name));

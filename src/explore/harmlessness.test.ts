@@ -27,6 +27,8 @@ test.each([
   ['state = $1', ['running'], true],
   ["state <> 'done'", [], true],
   ["state = 'waiting' OR locked_until < now()", [], true],
+  ['locked_at IS NULL', [], false],
+  ['done_at IS NULL', [], true],
   ['locked_until < now() ORDER BY state', [], true],
 ])('a poll for %s %j may find a running job: %s', (condition, parameters, mayFind) => {
   const poll = {
@@ -34,5 +36,9 @@ test.each([
     text: `SELECT id FROM jobs WHERE ${condition}`,
     parameters,
   } as const;
-  expect(mayFindRows(poll, [{ table: 'jobs', after: { id: 1, state: 'running' } }])).toBe(mayFind);
+  expect(
+    mayFindRows(poll, [
+      { table: 'jobs', after: { id: 1, state: 'running', locked_at: nowMs, done_at: null } },
+    ]),
+  ).toBe(mayFind);
 });

@@ -3,7 +3,7 @@
  * columns are stamps, when a cache entry expires, and whether a poll can still find a job.
  */
 import { bareName } from '../../checkers/explore/names.ts';
-import { conditionOf, isStateWord, rulesOutWord } from '../../checkers/intent/polls.ts';
+import { conditionOf, mentionsColumn, rulesOutRow } from '../../checkers/intent/polls.ts';
 import type { Observation, RowChange, Statement } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { isKeyValue, isSql } from '../core/protocols/registry.ts';
@@ -58,26 +58,30 @@ export async function cacheExpiryOf(
 
 type Query = Pick<Statement, 'protocol' | 'text' | 'parameters'>;
 
+/** The columns of these rows that the timers have in their conditions. */
+export function soughtColumnsIn(rows: readonly RowChange[], timers: readonly Query[]): string[] {
+  const samples = new Map(rows.map(({ table, after = {} }) => [table, Object.keys(after)]));
+  return [...samples].flatMap(([table, columns]) => {
+    const conditions = timers.filter((timer) => tablesOf(timer).has(bareName(table))).map(conditionOf);
+    return columns
+      .filter((column) => conditions.some((condition) => mentionsColumn(condition, column)))
+      .map((column) => `${table}.${column}`);
+  });
+}
+
+function tablesOf(query: Query): Set<string> {
+  const { reads, writes } = statementAccess(query);
+  return new Set([...reads, ...writes].map(bareName));
+}
+
 /** Whether the query may select one of the rows. If that is unclear, it may. */
 export function mayFindRows(query: Query, rows: readonly RowChange[]): boolean {
   if (!isSql(query.protocol)) return false;
-  const { reads, writes, isOpaque = false } = statementAccess(query);
-  const tables = new Set([...reads, ...writes].map(bareName));
-  const condition = conditionOf(query);
-  const hasAlternative = /\b(or|union|not)\b(?! null)/.test(condition);
-  const isRuledOut = ({ after = {} }: RowChange): boolean =>
-    !hasAlternative &&
-    Object.entries(after).some(
-      ([column, value]) =>
-        isStateWord(value) &&
-        isComparedWithValue(condition, column) &&
-        rulesOutWord(condition, column, value),
-    );
-  return isOpaque || rows.some((row) => tables.has(bareName(row.table)) && !isRuledOut(row));
+  const { isOpaque = false } = statementAccess(query);
+  const tables = tablesOf(query);
+  // A column in the condition may then be another table's.
+  const isJoin = /\bJOIN\b/i.test(query.text);
+  const isSought = ({ table, after = {} }: RowChange): boolean =>
+    tables.has(bareName(table)) && (isJoin || !rulesOutRow(conditionOf(query), after));
+  return isOpaque || rows.some(isSought);
 }
-
-/** A column that a poll only returns, joins or sorts by rules nothing out. */
-const isComparedWithValue = (condition: string, column: string): boolean =>
-  new RegExp(
-    String.raw`\b${column.toLowerCase().replaceAll(/\W/g, '.')}["\x60]?\s*(=|in\s*\()\s*['$?]`,
-  ).test(condition);

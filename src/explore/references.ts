@@ -18,7 +18,7 @@ import { changedNames, type DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, PreparedRequests } from './prepared-requests.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
-import { stampsIn } from './harmlessness.ts';
+import { soughtColumnsIn, stampsIn } from './harmlessness.ts';
 
 export const outsideStateHint =
   'it depends on state that dsp cannot reset, such as a cache in the service';
@@ -64,7 +64,7 @@ export class ReferenceCollector {
       orders.push(await this.#runOrder(first));
       this.#endedMs[first] = this.#context.wallMs();
     }
-    const tableRoles = this.#prepared.participants.work?.tableRoles;
+    const { tableRoles, idleTimers = [] } = this.#prepared.participants.work ?? {};
     let references: References = {
       nothing: [nothing],
       alone: orders.map(({ alone }) => [alone]),
@@ -78,6 +78,7 @@ export class ReferenceCollector {
         orders.map(({ alone }) => alone),
         this.#context.wallMs(),
       ),
+      sought: soughtColumnsIn(orders[0]!.alone.rows, idleTimers),
       ...(tableRoles && { tableRoles }),
     };
     // A repetition may change the plan, and with it the request that goes first.

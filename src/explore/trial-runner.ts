@@ -197,7 +197,7 @@ export class TrialRunner {
   ): Promise<TrialOutcome | undefined> {
     const isNew = ({ key }: TrialDifference): boolean => !known.has(key);
     this.#isUsual = false;
-    const result = await this.#executeTrial(disturbance, isNew, suspected);
+    const result = await this.#executeTrial(disturbance, known, suspected);
     if (result === undefined) return undefined;
     let { trial } = result;
     const isKill = disturbance.kind === 'kill';
@@ -252,9 +252,10 @@ export class TrialRunner {
   /** A slow timer may repair a row that a kill has left, so a second execution waits for one. */
   async #executeTrial(
     disturbance: Disturbance,
-    isNew: (found: TrialDifference) => boolean,
+    known: ReadonlySet<string>,
     suspected: TrialDifference | undefined,
   ): Promise<Pick<TrialOutcome, 'trial' | 'isWaiting'> | undefined> {
+    const isNew = ({ key }: TrialDifference): boolean => !known.has(key);
     const execute = async (watchesRepair: boolean) => {
       const result = await this.#executeUntilFired({ disturbance, watchesRepair });
       if (result === undefined) return undefined;
@@ -263,9 +264,12 @@ export class TrialRunner {
     };
     const first = await execute(false);
     if (first === undefined || suspected?.type === 'stuck-work') return first;
-    const isStuck =
-      disturbance.kind === 'kill' &&
-      this.oracle.judge(first.trial).some((each) => each.type === 'stuck-work' && isNew(each));
+    // One watch of a table serves all requests that leave something in it.
+    const needsWatch = ({ grade, type, title }: TrialDifference): boolean =>
+      grade === 'violation' &&
+      type === 'stuck-work' &&
+      !known.values().some((key) => key.startsWith(`${grade} ${type} ${title} `));
+    const isStuck = disturbance.kind === 'kill' && this.oracle.judge(first.trial).some(needsWatch);
     return isStuck ? execute(true) : first;
   }
 

@@ -81,19 +81,30 @@ export class UsualEffects {
   readonly #effects: ReadonlyMap<string, readonly Statement[]>;
   /** The templates of those that acknowledge the job. */
   readonly #closing: readonly string[];
+  /** The templates of those that are not worth waiting for after a failure. */
+  readonly #optional: ReadonlySet<string>;
 
   /** An effect of the execution that the survey has not seen may have come from a timer. */
-  constructor(execution: readonly Statement[], surveyed: readonly Statement[]) {
+  constructor(
+    execution: readonly Statement[],
+    surveyed: readonly Statement[],
+    isOptional = (_effect: Statement): boolean => false,
+  ) {
     const known = new Set(surveyed.map(templateOf));
     const all = effectsIn(execution);
     const usual = all.filter((each) => known.has(templateOf(each)));
     this.isExhaustive = usual.length === all.length;
     this.#effects = Map.groupBy(usual, templateOf);
     this.#closing = closingTemplatesOf(usual);
+    this.#optional = new Set(usual.filter(isOptional).map(templateOf));
   }
 
   areAllIn(statements: readonly Statement[]): boolean {
-    return this.#missingFrom(statements).length === 0;
+    return this.countMissingFrom(statements) === 0;
+  }
+
+  countMissingFrom(statements: readonly Statement[]): number {
+    return this.#missingFrom(statements).length;
   }
 
   /**
@@ -102,7 +113,7 @@ export class UsualEffects {
    */
   haveEndedIn(statements: readonly Statement[]): boolean {
     const missing = this.#missingFrom(statements);
-    if (missing.length === 0) return true;
+    if (missing.every((template) => this.#optional.has(template))) return true;
     const isUnusual = (each: Statement): boolean =>
       isKeyValue(each.protocol) && !this.#effects.has(templateOf(each));
     const isClosed = !this.#closing.some((template) => missing.includes(template));

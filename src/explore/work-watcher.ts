@@ -15,6 +15,9 @@ import { statementAccess } from './footprint.ts';
 import { isTrailing, quietMsByTrailing } from './trailing.ts';
 import { queueWritesIn, UsualEffects, withoutStartup } from './work-progress.ts';
 import { mayFindRows } from './harmlessness.ts';
+import { effectOfCall, routeOfCall } from '../../checkers/explore/effects.ts';
+import { Intents } from '../../checkers/intent/intents.ts';
+import { isServiceCall } from '../core/protocols/registry.ts';
 
 export interface WorkOutcome {
   /** See `Observation.isFinished`. */
@@ -44,8 +47,6 @@ export class WorkWatcher {
   /** By the actors that have been sent, such as `0,1`. */
   readonly #usual = new Map<string, UsualEffects>();
   readonly #vainWaits = { kill: 0, other: 0 };
-  /** No slow timer uses the subject's tables, so later watches wait only for startup tasks. */
-  #hasWatchedInVain = false;
 
   constructor(context: ExploreContext, work: BackgroundWork) {
     this.#context = context;
@@ -67,7 +68,11 @@ export class WorkWatcher {
       await this.#until(quietMs + overdueMs, (seen) => seen.some(isTrailing));
     await scheduler.awaitQuiet(quietMs, boundMs + quietMs);
     if (usual) return;
-    this.#usual.set(sent.join(), new UsualEffects((await scheduler.peek()).statements, surveyed));
+    const { statements } = await scheduler.peek();
+    const intents = new Intents(this.#context.requests.intents ?? {}, []);
+    const isOptional = (each: Statement): boolean =>
+      isServiceCall(each.protocol) && intents.is(effectOfCall(routeOfCall(each), each), 'optional');
+    this.#usual.set(sent.join(), new UsualEffects(statements, surveyed, isOptional));
   }
 
   /** Takes over once a disturbed execution is quiet, and waits for interrupted work to resume. */
@@ -91,11 +96,14 @@ export class WorkWatcher {
     // `explore.settled` has waited already, but cannot know what the sender of a callback will do.
     const isWorthWaiting = requests.isSettled ? traces.includes('callback') : traces.length > 0;
     if (isWorthWaiting && this.#vainWaits[kind] < vainWaitsMax) {
+      const countMissing = async () => usual?.countMissingFrom((await scheduler.peek()).statements);
+      const missingBefore = await countMissing();
       const hasResumed = await this.#until(isOnRecord ? boundMs : retryInMemoryMs, hasEnded);
       const quietMs = this.#work.pace?.quietMs ?? quietMsByTrailing.slow;
       await scheduler.awaitQuiet(quietMs, boundMs + quietMs);
       if (hasResumed) return ended;
-      if (isOnRecord) this.#vainWaits[kind] += 1;
+      // A repair that leaves out an optional step has still come in time.
+      if (isOnRecord && (await countMissing()) === missingBefore) this.#vainWaits[kind] += 1;
     }
     // The checker judges the rows, because it knows those of the references.
     const isFinished = traces.every((trace) => trace === 'rows');
@@ -150,9 +158,9 @@ export class WorkWatcher {
       const { reads, writes, isOpaque = false } = statementAccess(statement);
       return isOpaque || [...reads, ...writes].some((table) => written.includes(bareName(table)));
     };
-    const watchMs = this.#hasWatchedInVain ? retryInMemoryMs : repairWatchMs;
-    const isUsed = await this.#until(watchMs, (seen) => afterKill(seen).some(usesWrittenTable));
-    this.#hasWatchedInVain ||= !isUsed;
+    const isUsed = await this.#until(repairWatchMs, (seen) =>
+      afterKill(seen).some(usesWrittenTable),
+    );
     if (isUsed) await scheduler.awaitQuiet(quietMsByTrailing.slow, boundMs);
     return isUsed;
   }

@@ -9,6 +9,7 @@ interface GroupedFinding {
   readonly summary: string;
   readonly title?: string;
   readonly warning?: true;
+  readonly declarations?: readonly string[];
 }
 
 export interface FindingGroup<T> {
@@ -29,11 +30,12 @@ export function groupFindings<T extends GroupedFinding>(
   );
   // Either request of a pair may be the guilty one, and a request may stop at many statements.
   const groups = Map.groupBy(byTrial.values(), ([first]) => {
-    const { type, title, warning, summary } = first!;
-    return warning && title !== undefined ? `${type} ${title}` : summary;
+    const { type, title, warning, summary, declarations = [] } = first!;
+    return warning && title !== undefined ? `${type} ${title}` : [summary, ...declarations].join();
   });
   return Array.from(groups.values(), (trials) => {
-    const group = trials.flat();
+    // The first finding of each further trial only repeats that of the first.
+    const group = trials.flatMap((all, index) => (index > 0 ? all.slice(1) : all));
     const first = group[0]!;
     const summaries = [...new Set(group.map(({ summary }) => summary))];
     if (first.type !== 'race-error' || group.length === 1)

@@ -269,6 +269,8 @@ export interface References {
   readonly intents?: EffectIntents;
   /** The columns to which the requests write the current time. */
   readonly stamps?: readonly string[];
+  /** The written columns by which a timer looks for work, such as `events.processed_at`. */
+  readonly sought?: readonly string[];
   /** Present if the rows of large tables are reduced to samples. */
   readonly digest?: DigestMasks;
 }
