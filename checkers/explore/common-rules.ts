@@ -28,6 +28,7 @@ import {
 import { gradeRepetition, gradeStaleness } from '../intent/grades.ts';
 import { nameNewObjects } from '../intent/responses.ts';
 import { effectiveCalls, effectOfCall } from './effects.ts';
+import { isMail } from '../../src/core/protocols/registry.ts';
 
 export const livenessTypes = ['crash', 'open-transaction', 'hang', 'no-recovery'];
 
@@ -164,8 +165,11 @@ export function findRepeatedCalls(evidence: TrialEvidence): Ruling[] {
   return [...effectiveCalls(run)].flatMap(([route, calls]) => {
     const countMax = Math.max(1, ...referenceCalls.map((each) => each.get(route)?.length ?? 0));
     if (calls.length <= countMax) return [];
-    const { to, text } = calls[0]!;
-    const summary = `${to} accepted ${briefOf('http', text)} twice without the same idempotency key ${when}`;
+    const { to, text, protocol } = calls[0]!;
+    const repeated = isMail(protocol)
+      ? 'a mail twice'
+      : `${briefOf('http', text)} twice without the same idempotency key`;
+    const summary = `${to} accepted ${repeated} ${when}`;
     const repetition = {
       effect: effectOfCall(route, calls[0]!),
       isAcknowledged: !succeeded.includes(false),

@@ -178,7 +178,9 @@ function findMissing(
       : fallbackOf(evidence);
   const uncertainty = (): string | undefined => {
     if (mayBeSkipped) return 'the event may be out of date';
-    const sought = all.find(({ name, unfinished }) => unfinished && baseline.references.sought?.includes(name));
+    const sought = all.find(
+      ({ name, unfinished }) => unfinished && baseline.references.sought?.includes(name),
+    );
     if (sought) return `a poll of ${sought.name} may still find it`;
     return isFinal ? undefined : 'background work may still supply it';
   };

@@ -216,6 +216,10 @@ test('an event that is left unprocessed is a warning if a poll looks for those',
   const event = (isDone: boolean) => inserted('orders', { isDone });
   const cut = { protocol: 'postgresql', text: 'UPDATE users SET balance = 50', failure: 'cut' };
   const trial = trialOf(seen([200], [event(false)], { statements: [cut as Statement] }));
-  const gradeWith = (sought: string[]) => judge(writing(() => [event(true), debit()], { sought }), trial)[0]!.grade;
+  const gradeWith = (sought: string[]) =>
+    judge(
+      writing(() => [event(true), debit()], { sought }),
+      trial,
+    )[0]!.grade;
   expect([gradeWith([]), gradeWith(['orders.isDone'])]).toEqual(['violation', 'warning']);
 });

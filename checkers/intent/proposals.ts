@@ -45,12 +45,17 @@ function proposalsFor(
   const isPromised =
     missing.some(({ unfinished }) => unfinished) &&
     missing.some((each) => !each.unfinished && !isOutsideEffect(each));
-  const ofMissing: Proposal[] = isPromised ? [repair] : [[missing, 'optional', 'the request may do without it'], repair];
+  const ofMissing: Proposal[] = isPromised
+    ? [repair]
+    : [[missing, 'optional', 'the request may do without it'], repair];
   const isSideEffectMissing =
     isAcknowledged ||
     missing.every((each) => isOutsideEffect(each) || each.unfinished || dispensable.has(each.name));
   if (isSideEffectMissing) return ofMissing;
-  return [[left, 'optional', 'it may stay although the request fails'], ...ofMissing];
+  const ofLeft: Proposal = [left, 'optional', 'it may stay although the request fails'];
+  if (left.every(({ name }) => dispensable.has(name))) return [ofLeft];
+  // To make most of a request optional would leave little to test.
+  return missing.length > left.length ? [ofLeft, repair] : [ofLeft, ...ofMissing];
 }
 
 /** `effects: { audit: 'optional' }`. */

@@ -62,7 +62,9 @@ type Query = Pick<Statement, 'protocol' | 'text' | 'parameters'>;
 export function soughtColumnsIn(rows: readonly RowChange[], timers: readonly Query[]): string[] {
   const samples = new Map(rows.map(({ table, after = {} }) => [table, Object.keys(after)]));
   return [...samples].flatMap(([table, columns]) => {
-    const conditions = timers.filter((timer) => tablesOf(timer).has(bareName(table))).map(conditionOf);
+    const conditions = timers
+      .filter((timer) => tablesOf(timer).has(bareName(table)))
+      .map(conditionOf);
     return columns
       .filter((column) => conditions.some((condition) => mentionsColumn(condition, column)))
       .map((column) => `${table}.${column}`);

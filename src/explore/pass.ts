@@ -2,7 +2,7 @@
  * A pass prepares the requests of a subject (one request or a pair) with a new key and new ids,
  * collects their references (the undisturbed runs), and then runs trials against those.
  */
-import type { Actor, References } from '../core/model/explore.ts';
+import { afterFirst, type Actor, type References } from '../core/model/explore.ts';
 import { combineWork } from './background-work.ts';
 import { describeStrayCrash, describeUnreadLink } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
@@ -95,7 +95,8 @@ async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise
             'never-succeeds',
             'it no longer gets the status that it first had',
           );
-        if (subject.quotaPreparer) requireQuota(runner.references);
+        if (subject.quotaPreparer && !subject.id.endsWith(afterFirst))
+          requireQuota(runner.references);
         isSetUp = true;
         return { result: await pass.runTrials(runner) };
       } finally {

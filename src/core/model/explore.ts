@@ -49,8 +49,11 @@ export interface Subject {
   readonly requests: readonly RequestName[];
 }
 
-/** They name the races at a quota, as in `buy+key-quota`. */
-const quotaSuffixes = ['at-quota', 'key-quota', 'user-quota'] as const;
+/** Names the race of two requests on a row that an earlier one has created. */
+export const afterFirst = 'after-first';
+
+/** They name the races that follow repetitions of their request, as in `buy+key-quota`. */
+const quotaSuffixes = ['at-quota', 'key-quota', 'user-quota', afterFirst] as const;
 export type QuotaSuffix = (typeof quotaSuffixes)[number];
 
 export const isQuotaSubject = (id: string): boolean =>

@@ -14,7 +14,7 @@ import { Unexplorable } from '../seams.ts';
 import { awaitSettled } from '../settle.ts';
 import type { SurveyedRequest } from '../survey.ts';
 import { quietMsByTrailing } from '../trailing.ts';
-import { isStopped, unsteadyQuota } from './refusal.ts';
+import { hasReusedRow, isStopped, unsteadyQuota } from './refusal.ts';
 import type { Repetitions, RequestSeries } from './series.ts';
 
 export interface QuotaCount {
@@ -24,6 +24,8 @@ export interface QuotaCount {
   readonly stop?: Reply | 'unreached';
   /** Why no more could be sent, although none was stopped. */
   readonly shortage?: string | undefined;
+  /** None was stopped, and the second has updated a row that the first created. */
+  readonly reusesRow?: boolean;
 }
 
 export interface QuotaBasis {
@@ -31,6 +33,8 @@ export interface QuotaBasis {
   readonly schema: DatabaseSchema;
   readonly request: SurveyedRequest;
   readonly quotaMax: number;
+  /** The race follows a single repetition, and needs no quota. */
+  readonly isAfterFirst?: true;
 }
 
 export class QuotaPreparer implements Preparer {
@@ -55,10 +59,9 @@ export class QuotaPreparer implements Preparer {
     { quietMs, work: backgroundWork }: Pick<RequestSetup, 'quietMs' | 'work'>,
     work: (prepared: PreparedRequests) => Promise<T>,
   ): Promise<T | undefined> {
-    const { context, quotaMax } = this.#basis;
+    const { context, quotaMax, isAfterFirst } = this.#basis;
     return this.series.open(quotaMax + 1, async (repetitions) => {
-      const { allowed, stop } = await this.#count(repetitions);
-      if (stop === undefined) throw new Unexplorable('unstable', unsteadyQuota);
+      const allowed = isAfterFirst ? 2 : await this.#recount(repetitions);
       return withRollback(context, async () => {
         const actions = await this.#recorded(() => this.#fill(repetitions, allowed - 1));
         if (actions.some(({ line }) => line === undefined)) return undefined;
@@ -73,6 +76,12 @@ export class QuotaPreparer implements Preparer {
         return withRollback(context, () => work(prepared));
       });
     });
+  }
+
+  async #recount(repetitions: Repetitions): Promise<number> {
+    const { allowed, stop } = await this.#count(repetitions);
+    if (stop === undefined) throw new Unexplorable('unstable', unsteadyQuota);
+    return allowed;
   }
 
   /** Sends `count` repetitions, and returns the next two. */
@@ -93,15 +102,17 @@ export class QuotaPreparer implements Preparer {
   async #sendUntilStopped(repetitions: Repetitions): Promise<QuotaCount> {
     const { context, schema, request } = this.#basis;
     let previousRows: readonly RowChange[] = [];
+    let reusesRow = false;
     for (let allowed = 0; allowed < repetitions.length; allowed++) {
       const reply = await this.#send(repetitions, allowed);
       if (reply === undefined) return { allowed, stop: 'unreached' };
       // No repetition waits for its job, so rows may be missing for that reason.
       const result = { reply, rows: request.work?.pace ? [] : await context.state.changes() };
       if (isStopped(previousRows, result, schema)) return { allowed, stop: reply };
+      if (allowed === 1) reusesRow = hasReusedRow(previousRows, result.rows, schema);
       previousRows = result.rows;
     }
-    return { allowed: repetitions.length, shortage: repetitions.shortage };
+    return { allowed: repetitions.length, shortage: repetitions.shortage, reusesRow };
   }
 
   async #send(repetitions: Repetitions, position: number): Promise<Reply | undefined> {

@@ -8,9 +8,11 @@
  * the run, and makes the verdict `unknown` only if `--only` names the subject.
  */
 import {
+  afterFirst,
   type ExploreSettings,
   isQuotaSubject,
   type QuotaSuffix,
+  type Statement,
 } from '../../core/model/explore.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
 import { nsPerMs, sleep } from '../../core/time.ts';
@@ -22,8 +24,10 @@ import type { RequestSource } from '../request-source.ts';
 import { Unexplorable } from '../seams.ts';
 import { isInShard, type PlannedSubject } from '../subjects.ts';
 import { isAcceptedInSurvey, type SurveyedRequest } from '../survey.ts';
-import { type QuotaCount, QuotaPreparer } from './quota-preparer.ts';
+import { type QuotaBasis, type QuotaCount, QuotaPreparer } from './quota-preparer.ts';
 import { isAtQuota, unsteadyQuota } from './refusal.ts';
+import type { RequestSeries } from './series.ts';
+import { statementAccess } from '../footprint.ts';
 
 /** The largest quota that is found. */
 export const quotaMaxOf = ({ depth }: ExploreSettings): number => (depth === 'all' ? 20 : 5);
@@ -96,6 +100,7 @@ export class QuotaSearch {
     const { plain, varied } = this.#source.seriesOf(request);
     const basis = { context, schema, request, quotaMax: quotaMaxOf(context.settings) };
     const first = await this.#attempt(request, () => new QuotaPreparer(plain, basis).count());
+    if (first?.reusesRow) return this.#raceAfterFirst(plain, basis);
     if (first?.stop === undefined || this.#isRateLimited(request, first, plain.suffix)) return [];
 
     const subjects = new Map<QuotaSuffix, PlannedSubject>();
@@ -132,6 +137,25 @@ export class QuotaSearch {
     if (!hasRepeated && subjects.size === 0 && request.observed.rows.some(({ before }) => !before))
       this.addGap(request.id, 'dsp found no way to make it succeed twice');
     return [...subjects.values()];
+  }
+
+  /**
+   * From an empty state, both requests insert the row, and its unique index makes one wait for the
+   * other. That hides a lost update, which needs the row to exist and the request to read it.
+   */
+  async #raceAfterFirst(series: RequestSeries, basis: QuotaBasis): Promise<PlannedSubject[]> {
+    const { request } = basis;
+    const isRead = (each: Statement): boolean => statementAccess(each).kind === 'read';
+    if (!request.observed.statements.some(isRead)) return [];
+    const quotaPreparer = new QuotaPreparer(series, { ...basis, isAfterFirst: true });
+    const knowsSession = async (prepared: PreparedRequests): Promise<boolean> =>
+      (await prepared.execute([1])).observed.replies[1]!.outcome === 'accepted';
+    if (basis.context.instances.length > 1)
+      quotaPreparer.isSticky = !(await this.#attempt(request, () =>
+        quotaPreparer.withPreparedRequests(request, knowsSession),
+      ));
+    const id = `${request.id}+${afterFirst}`;
+    return [{ id, requests: [request, request], isDuplicate: false, quotaPreparer }];
   }
 
   /** Many rate limiters are approximate by design, so only the user can ask for such a race. */

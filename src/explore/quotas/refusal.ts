@@ -25,6 +25,27 @@ export function isStopped(
   return addsRows && summaryOf(before, schema) === summaryOf(dataRowsOf(rows, schema), schema);
 }
 
+/** Whether a repetition has updated a row that an earlier one inserted, instead of adding one. */
+export function hasReusedRow(
+  previousRows: readonly RowChange[],
+  rows: readonly RowChange[],
+  schema: DatabaseSchema,
+): boolean {
+  const [earlier, now] = [previousRows, rows].map((all) =>
+    Map.groupBy(
+      dataRowsOf(all, schema).filter(({ before }) => !before),
+      ({ table }) => table,
+    ),
+  );
+  return earlier!.entries().some(([table, inserted]) => {
+    const current = now!.get(table) ?? [];
+    return (
+      current.length === inserted.length &&
+      summaryOf(current, schema) !== summaryOf(inserted, schema)
+    );
+  });
+}
+
 /** Whether actor 0 succeeds when `alone`, and actor 1 is stopped when it follows in `serial`. */
 export function isAtQuota(
   alone: Observation,

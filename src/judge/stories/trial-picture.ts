@@ -9,6 +9,7 @@ import type { CheckResult } from '../../core/findings/verdict.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
 import {
   type Failure,
+  afterFirst,
   isQuotaSubject,
   type RequestName,
   type Statement as Recorded,
@@ -42,7 +43,9 @@ export function withTrialPictures(result: CheckResult, { history }: CheckInput):
     const details = exploreDetailsOf(finding);
     if (details === undefined) return finding;
     const story = details.effect === '' ? [] : [details.effect];
-    if (isQuotaSubject(details.subject.id))
+    if (details.subject.id.endsWith(`+${afterFirst}`))
+      story.push('dsp first sent the request once, which created the row');
+    else if (isQuotaSubject(details.subject.id))
       story.push('dsp first repeated the request until only one more was allowed');
     const explained = story.length === 0 ? finding : { ...finding, story };
     if (details.trialIndex === undefined) return explained;
