@@ -156,7 +156,7 @@ export function findWrongReads({
  */
 export function findRepeatedCalls(evidence: TrialEvidence): Ruling[] {
   const { baseline, disturbance, run, succeeded, when } = evidence;
-  const isWithoutFault = disturbance.kind === 'stall' || disturbance.kind === 'duplicate';
+  const isRedelivery = disturbance.kind === 'stall' || disturbance.kind === 'duplicate';
   // An older recording has not confirmed such a violation after a restart.
   const mayTrustResults = baseline.references.intents !== undefined;
   // A handler may ask the sender of each callback to verify it.
@@ -170,11 +170,15 @@ export function findRepeatedCalls(evidence: TrialEvidence): Ruling[] {
       ? 'a mail twice'
       : `${briefOf('http', text)} twice without the same idempotency key`;
     const summary = `${to} accepted ${repeated} ${when}`;
+    const results = calls.map(({ result = '' }) => result);
+    const hasTwoResults = mayTrustResults && nameNewObjects(results, countMax);
+    // The loser of a race may repeat a harmless call when it tries again.
+    const isDoubledByRace = disturbance.kind === 'race' && (hasTwoResults || isMail(protocol));
     const repetition = {
       effect: effectOfCall(route, calls[0]!),
       isAcknowledged: !succeeded.includes(false),
-      isWithoutFault,
-      hasTwoResults: mayTrustResults && nameNewObjects(calls.map(({ result = '' }) => result)),
+      isWithoutFault: isRedelivery || isDoubledByRace,
+      hasTwoResults,
       uncertainty: senders.has(to) ? 'the call may only verify a callback' : undefined,
     };
     const graded = gradeRepetition(repetition, baseline.intents);

@@ -19,8 +19,8 @@ const wordingOf = (result: string): string =>
     .replaceAll(/[\w.:+-]+/g, (word) => (/\d/.test(word) ? '_' : word));
 
 /**
- * Whether the responses to a repeated call each name a new object. They then differ in an id and in
- * no word. One with other words may say "duplicate".
+ * Whether the responses to a repeated call name more objects than usual. They then differ in an id
+ * and in no word. One with other words may say "duplicate".
  */
-export const nameNewObjects = (results: readonly string[]): boolean =>
-  new Set(results.map(objectIdsIn)).size > 1 && new Set(results.map(wordingOf)).size === 1;
+export const nameNewObjects = (results: readonly string[], usualCount = 1): boolean =>
+  new Set(results.map(objectIdsIn)).size > usualCount && new Set(results.map(wordingOf)).size === 1;

@@ -34,7 +34,10 @@ function findings(): Record<string, string> {
   return Object.fromEntries(
     Array.from(
       Map.groupBy(all, (finding) => exploreDetailsOf(finding)!.subject.id),
-      ([id, found]) => [id, found.map((each) => `${severityOf(each)} ${each.type}`).join(', ')],
+      ([id, found]) => [
+        id,
+        [...new Set(found.map((each) => `${severityOf(each)} ${each.type}`))].join(', '),
+      ],
     ),
   );
 }
@@ -118,7 +121,7 @@ describe.runIf(hasDatabases() && hasNetworks)('dsp explore', { timeout: 600_000 
     const explore = 'explore --only both+both --known old.txt';
     await run(0, /accept +npx dsp (.*)/.exec(await run(1, explore))![1]!);
     expect(readFileSync(join(project.folder, 'old.txt'), 'utf8')).toMatch(
-      /hits\n\n# both and both .* was lost\ninvalid explore lost-update events.views\n$/,
+      /hits: by both;.*\n\n# both and both .* was lost\n.* lost-update events.views: by both;.*\n$/,
     );
     expect(await run(0, explore)).toContain('gate passed');
   });

@@ -2,6 +2,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { severityOf } from '../../src/core/findings/verdict.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { hasDatabases } from '../support/database-project.ts';
 import { hasNetworks } from '../support/networks.ts';
@@ -14,12 +15,14 @@ beforeEach(async () => {
   return () => project[Symbol.dispose]();
 });
 
-/** Resolves to the types of the findings. The run must reach a verdict. */
+/** Resolves to the severities and types of the findings. The run must reach a verdict. */
 async function explore(variant: string, subject: string): Promise<string[]> {
   const flags = ['--quiet', '--json', '--only', subject, '--option', `variant=${variant}`];
   const { exitCode, stdout, stderr } = await project.dsp('explore', ...flags);
   expect([0, 1], stderr + stdout.slice(0, 3000)).toContain(exitCode);
-  return (JSON.parse(stdout) as VerdictFile).findings.map(({ type }) => type);
+  return (JSON.parse(stdout) as VerdictFile).findings.map(
+    (each) => `${severityOf(each)} ${each.type}`,
+  );
 }
 
 describe.runIf(hasDatabases() && hasNetworks)(
@@ -27,7 +30,9 @@ describe.runIf(hasDatabases() && hasNetworks)(
   { tags: 'full', timeout: 600_000 },
   () => {
     test('sees a mail that a race sends twice, and keeps no subject', async () => {
-      expect(await explore('checks-then-mails', 'confirm+confirm')).toEqual(['repeated-call']);
+      expect(await explore('checks-then-mails', 'confirm+confirm')).toEqual([
+        'safety repeated-call',
+      ]);
       const history = readFileSync(join(project.folder, 'results/latest/history.jsonl'), 'utf8');
       expect(history).toContain('the content of mail, which is only counted');
       expect(history).not.toContain('tangerine');
@@ -38,15 +43,15 @@ describe.runIf(hasDatabases() && hasNetworks)(
     });
 
     test('sees a mail for a change that was not stored', async () => {
-      expect(await explore('mails-first', 'confirm')).toContain('unrecorded-call');
+      expect(await explore('mails-first', 'confirm')).toContain('warning unrecorded-call');
     });
 
     test('confirms a lost call on a restarted process, whose first call is late', async () => {
-      expect(await explore('calls-if-stored', 'confirm')).toContain('lost-work');
+      expect(await explore('calls-if-stored', 'confirm')).toContain('safety lost-work');
     });
 
     test("does not take the late call of a client's retry for a lost one", async () => {
-      expect(await explore('always-calls', 'confirm')).not.toContain('lost-work');
+      expect(await explore('always-calls', 'confirm')).not.toContain('safety lost-work');
     });
   },
 );

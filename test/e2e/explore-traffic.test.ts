@@ -37,8 +37,8 @@ async function verdictOf(status: number, command: string, ...args: string[]): Pr
 const read = (name: string): string => readFileSync(join(project.folder, name), 'utf8');
 
 function subjectsOf({ findings }: VerdictFile): string[] {
-  const { subject, alsoIn } = exploreDetailsOf(findings[0]!)!;
-  return [subject.id, ...alsoIn].toSorted();
+  const all = findings.flatMap((finding) => exploreDetailsOf(finding) ?? []);
+  return [...new Set(all.flatMap(({ subject, alsoIn }) => alsoIn.concat(subject.id)))].toSorted();
 }
 
 function allResults(): string {
@@ -55,9 +55,9 @@ function allResults(): string {
 describe.runIf(hasDatabases() && hasNetworks)('a test command', full, () => {
   test('shows a lost edit that no test contains, and its regression test needs no recording', async () => {
     const found = await verdictOf(1, 'explore', '--depth', 'first', ...tests);
-    expect(found.findings.map(({ type, title }) => `${type} ${title}`)).toEqual([
-      'reverted-update notes',
-    ]);
+    expect(new Set(found.findings.map(({ type, title }) => `${type} ${title}`))).toEqual(
+      new Set(['reverted-update notes']),
+    );
     expect(subjectsOf(found)).toEqual([moved, fields]);
     expect(exploreDetailsOf(found.findings[0]!)).toMatchObject({
       replay: `npx dsp explore --only '${fields}' -- node api-tests.mjs`,

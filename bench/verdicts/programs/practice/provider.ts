@@ -9,7 +9,7 @@ const collections = new Map<string, Map<string, object>>();
 serve(4000, {
   'POST /v1/:collection': async ({ param, headers, body }) => {
     const resources = collection(param('collection'));
-    const key = String(headers['idempotency-key'] ?? body.event_id ?? randomUUID());
+    const key = JSON.stringify(headers['idempotency-key'] ?? body.event_id ?? randomUUID());
     if (!resources.has(key)) resources.set(key, { id: randomUUID(), ...body });
     return resources.get(key);
   },

@@ -1,6 +1,11 @@
 // A minimal JSON router. An unexpected error becomes a 500, which promises nothing to the client.
 
-import { createServer, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
+import {
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type ServerResponse,
+} from 'node:http';
 import { text } from 'node:stream/consumers';
 
 export interface RouteContext {
@@ -33,11 +38,12 @@ export class HttpError extends Error {
 }
 
 export function serve(port: number, routes: Routes): void {
-  createServer(async (request, response) => {
+  const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const { status, body } = await dispatch(routes, request).catch(errorReply);
     response.writeHead(status, { 'content-type': 'application/json' });
     response.end(JSON.stringify(body));
-  }).listen(port);
+  };
+  createServer((request, response) => void respond(request, response)).listen(port);
 }
 
 async function dispatch(routes: Routes, request: IncomingMessage): Promise<Reply> {
