@@ -325,7 +325,7 @@ function confirmedFindings(occurrences: readonly Occurrence[]): Finding[] {
   const dispensable = dispensableIn(
     occurrences.flatMap(({ difference }) => difference.dependsOnIntent && difference.damage),
   );
-  return groupByBug(occurrences)
+  return groupByBug(withoutEchoes(occurrences))
     .flatMap(splitByGrade)
     .flatMap((bug) => {
       const reported = bug.find(isConfirmedViolation) ?? bug.find(({ isConfirmed }) => isConfirmed);
@@ -333,6 +333,17 @@ function confirmedFindings(occurrences: readonly Occurrence[]): Finding[] {
     })
     .toSorted((a, b) => byHarm(a.reported.difference, b.reported.difference))
     .map(({ reported, bug }) => findingOf(reported, bug, dispensable));
+}
+
+/** Drops a subject's warnings that only repeat its violation, with another scope. */
+function withoutEchoes(occurrences: readonly Occurrence[]): Occurrence[] {
+  const keyOf = ({ difference: { type, title }, subject }: Occurrence): string =>
+    `${type} ${title} ${subject.id}`;
+  const violated = new Set(occurrences.filter(isConfirmedViolation).map(keyOf));
+  return occurrences.filter(
+    (each) =>
+      isViolation(each) || each.difference.scope === undefined || !violated.has(keyOf(each)),
+  );
 }
 
 /**

@@ -60,10 +60,9 @@ function missingRows(baseline: ReferenceBaseline, run: MaskedObservation): Lacke
       const unfinished = found[0] && kindOfValue(found[0].value, fact.value);
       return [{ ...whole, unfinished, isStamp: stamps.includes(fact.name) }];
     }
-    const hasEachRow = fact.kind === 'insert' && found.length >= facts.length;
-    const columns = hasEachRow ? differingColumns(facts, found) : [];
-    if (columns.length === 0) return [whole];
-    return Array.from(columns, (column) => {
+    if (fact.kind !== 'insert' || found.length < facts.length) return [whole];
+    // Rows that differ only in the numbers of their symbols lack nothing.
+    return Array.from(differingColumns(facts, found), (column) => {
       const name = `${fact.table}.${column}`;
       const unfinished = kindOfValue(fields(found[0]!.value)[column], fields(fact.value)[column]);
       return { ...whole, kind: 'column', name, unfinished, isStamp: stamps.includes(name) };

@@ -39,7 +39,7 @@ describe.runIf(hasDatabases() && hasNetworks)('effects', { timeout: 300_000 }, (
     expect(passed).toMatch(/declares ordres, .* did you mean orders\?/);
     await run(0, 'check results/latest');
     vi.stubEnv('BUG', '1');
-    expect(await run(1, command)).toMatch(/invalid \(safety\).*invoices/);
+    expect(await run(1, command)).toMatch(/(never updates|no row in) invoices/);
   });
 
   test.each(["'optinal'", "['required', 'optional']", '[]'])('%s is refused', async (intent) => {

@@ -100,6 +100,7 @@ export class QuotaSearch {
     const { plain, varied } = this.#source.seriesOf(request);
     const basis = { context, schema, request, quotaMax: quotaMaxOf(context.settings) };
     const first = await this.#attempt(request, () => new QuotaPreparer(plain, basis).count());
+    if (request.work?.pace) this.addGap(request.id, 'those that only its background work enforces');
     if (first?.reusesRow) return this.#raceAfterFirst(plain, basis);
     if (first?.stop === undefined || this.#isRateLimited(request, first, plain.suffix)) return [];
 
