@@ -153,6 +153,8 @@ describe('scoring', () => {
     const pair = pairWith('a', { expected: { twinHint: 'not-leader' } });
     const output = 'throw not-leader';
     expect(score(pair, 'twin', { ...observed(2), output })).toBe('passed');
+    expect(score(pair, 'twin', { ...observed(64), output })).toBe('passed');
+    expect(score(pair, 'twin', { ...observed(70), output })).toBe('error');
     expect(score(pair, 'twin', observed(2))).toBe('unknown');
     expect(score(pair, 'twin', { ...observed(1), output })).toBe('accused');
   });

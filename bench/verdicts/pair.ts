@@ -50,7 +50,7 @@ const pairFile = z.strictObject({
     text: pattern.optional(),
     /** The steps of a sweep that the violation may name, as globs. */
     steps: z.array(z.string()).min(1).optional(),
-    /** For a twin whose client is misconfigured: `unknown` is right if dsp prints this hint. */
+    /** For a twin whose client or tests are at fault: it may exit 2 or 64 with this hint. */
     twinHint: pattern.optional(),
     /** What dsp must print about the twin, such as a warning or an assumption. */
     twinText: pattern.optional(),

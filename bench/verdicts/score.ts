@@ -34,8 +34,9 @@ export function score({ expected }: Pair, side: Side, observation: Observation):
   const { exitCode, output, verdict } = observation;
   if (verdict === undefined) return 'error';
   if (exitCode === 0) return scorePass(expected, side, output);
-  if (exitCode === 2)
-    return side === 'twin' && expected.twinHint?.test(output) ? 'passed' : 'unknown';
+  const isUndecided = exitCode === 2 || exitCode === 64;
+  if (isUndecided && side === 'twin' && expected.twinHint?.test(output)) return 'passed';
+  if (exitCode === 2) return 'unknown';
   if (exitCode !== 1) return 'error';
   if (side === 'twin') return 'accused';
 
