@@ -15,14 +15,17 @@ beforeEach(async () => {
   return () => project[Symbol.dispose]();
 });
 
-/** Resolves to the severities and types of the findings. The run must reach a verdict. */
-async function explore(variant: string, subject: string): Promise<string[]> {
+/**
+ * Resolves to the severities and types of the findings whose summaries have this `circumstance`.
+ * The run must reach a verdict.
+ */
+async function explore(variant: string, subject: string, circumstance = ''): Promise<string[]> {
   const flags = ['--quiet', '--json', '--only', subject, '--option', `variant=${variant}`];
   const { exitCode, stdout, stderr } = await project.dsp('explore', ...flags);
   expect([0, 1], stderr + stdout.slice(0, 3000)).toContain(exitCode);
-  return (JSON.parse(stdout) as VerdictFile).findings.map(
-    (each) => `${severityOf(each)} ${each.type}`,
-  );
+  return (JSON.parse(stdout) as VerdictFile).findings
+    .filter(({ summary }) => summary.includes(circumstance))
+    .map((each) => `${severityOf(each)} ${each.type}`);
 }
 
 describe.runIf(hasDatabases() && hasNetworks)(
@@ -51,7 +54,9 @@ describe.runIf(hasDatabases() && hasNetworks)(
     });
 
     test("does not take the late call of a client's retry for a lost one", async () => {
-      expect(await explore('always-calls', 'confirm')).not.toContain('safety lost-work');
+      // A kill after the response does lose the call, because then no client retries.
+      const findings = await explore('always-calls', 'confirm', 'killed after INSERT');
+      expect(findings).not.toContain('safety lost-work');
     });
   },
 );
