@@ -223,3 +223,19 @@ test('an event that is left unprocessed is a warning if a poll looks for those',
     )[0]!.grade;
   expect([gradeWith([]), gradeWith(['orders.isDone'])]).toEqual(['violation', 'warning']);
 });
+
+test('whether two deletions may each add an event depends on intent', () => {
+  const rows = () => [updated('is_deleted', false, true), inserted('audit_log')];
+  const judgeWith = (more: Partial<References>) => {
+    const alone = [() => seen([204, 0], rows()), () => seen([0, 204], rows())];
+    const serial = [() => seen([204, 404], rows()), () => seen([404, 204], rows())];
+    return judge(
+      opening(alone, serial, more, 'DELETE'),
+      trialOf(seen([204, 204], [...rows(), inserted('audit_log')])),
+    );
+  };
+  expect(judgeWith({})).toMatchObject([{ grade: 'violation', dependsOnIntent: true }]);
+  expect(judgeWith({ intents: { audit_log: 'at-least-once' } })).toMatchObject([
+    { grade: 'warning' },
+  ]);
+});

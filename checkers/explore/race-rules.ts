@@ -26,6 +26,7 @@ import {
   findWrongTotal,
   isSetApart,
   mayBeRepeated,
+  repeatedRecordsIn,
 } from './row-rules.ts';
 import {
   describeBothSucceeded,
@@ -131,8 +132,9 @@ function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   // The finding is named after what both requests write, or else after the damage.
   const title = namesOf(sharedFacts)[0] ?? namesOf(differences)[0] ?? namesOf(erased)[0];
   if (title === undefined) return undefined;
+  const isDeletion = isOneDeletion(evidence);
   const hasWorkedTwice = (): boolean => {
-    if (isOneDeletion(evidence, differences)) return false;
+    if (isDeletion && differences.every((fact) => mayBeRepeated(evidence, fact))) return false;
     if (differences.length > 0) return !differences.every((fact) => isSetApart(evidence, fact));
     return erased.length > 0 || isSpentTwice(evidence, sharedFacts);
   };
@@ -141,14 +143,15 @@ function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   return {
     ...ruling(violationIf(hasWorkedTwice()), 'both-accepted', title, summary),
     damage: { isAcknowledged: true, left: differences.map(effectOfFact) },
+    ...(isDeletion && repeatedRecordsIn(evidence)),
   };
 }
 
 /**
- * Whether two requests delete the same thing, and leave the rows and make the calls of one. A form
- * or a GraphQL mutation cannot send DELETE, and has the word in its path or its name.
+ * Whether two requests delete the same thing, and make only the calls of one. A form or a GraphQL
+ * mutation cannot send DELETE, and has the word in its path or its name.
  */
-function isOneDeletion(evidence: TrialEvidence, differences: readonly RowFact[]): boolean {
+function isOneDeletion(evidence: TrialEvidence): boolean {
   const { baseline, run } = evidence;
   const callCountOf = (each: MaskedObservation): number =>
     [...effectiveCalls(each).values()].flat().length;
@@ -156,7 +159,6 @@ function isOneDeletion(evidence: TrialEvidence, differences: readonly RowFact[])
   return (
     baseline.subject.requests.every(({ line }) => delimitedWords(line).includes('_delete_')) &&
     first === second &&
-    differences.every((fact) => mayBeRepeated(evidence, fact)) &&
     baseline.serial.some((order) => callCountOf(run) <= callCountOf(order)) &&
     !hasGrantedTwice(evidence)
   );

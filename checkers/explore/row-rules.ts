@@ -120,7 +120,28 @@ function findExtraRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefin
       fact,
       (rows, ofDigest) => ofDigest?.rows ?? repeatsIn(rows.map(contentOf)),
     );
-  return ruling(violationIf(!isMerge), 'duplicate-rows', fact.name, summary);
+  return {
+    ...ruling(violationIf(!isMerge), 'duplicate-rows', fact.name, summary),
+    ...repeatedRecordsIn(evidence),
+  };
+}
+
+/**
+ * If the race has changed its object correctly, and has only more new rows beside it, those may be
+ * a harmless history of that change. Only the team knows.
+ */
+export function repeatedRecordsIn({
+  run,
+  changed,
+}: TrialEvidence): Pick<Ruling, 'damage' | 'dependsOnIntent'> {
+  const surplus = essential(changed);
+  const isBesideChange =
+    surplus.length > 0 &&
+    surplus.every(({ kind }) => kind === 'insert') &&
+    essential(run.facts).some(({ kind }) => kind !== 'insert');
+  if (!isBesideChange) return {};
+  const repeated = onePerLabel(surplus).map(effectOfFact);
+  return { damage: { isAcknowledged: true, repeated }, dependsOnIntent: true };
 }
 
 /** Only a declaration counts here, because no assumption excuses a race. */
