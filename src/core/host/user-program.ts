@@ -4,7 +4,8 @@
  * lifetime has a default, so a new kind of program cannot lack a guard by omission.
  * `test/user-programs.test.ts` lists the other files that may start a process.
  */
-import { type ChildProcess, spawn, spawnSync, type StdioOptions } from 'node:child_process';
+import { type ChildProcess, spawnSync, type StdioOptions } from 'node:child_process';
+import { execa, type Options } from 'execa';
 import type { Confinement, Invocation } from './confinement.ts';
 
 export interface UserProgram extends Invocation {
@@ -59,7 +60,22 @@ interface Tagging {
 export function startUserProgram(program: UserProgram): ChildProcess {
   const { lifetime } = program;
   const { file, args, options } = guardedCall(program);
-  const child = spawn(file, args, { ...options, detached: lifetime !== 'foreground' });
+  // execa passes any file descriptor on, although its types allow only the standard ones.
+  const subprocess = execa(file, args, {
+    ...(options as Options),
+    cwd: options.cwd ?? process.cwd(),
+    detached: lifetime !== 'foreground',
+    extendEnv: false,
+    reject: false,
+    buffer: false,
+  });
+  const child = subprocess.nodeChildProcess;
+  // After an error such as EMFILE, the child is a placeholder without events of its own.
+  if (!child.spawnfile)
+    void subprocess.then(({ cause }) => {
+      child.emit('error', cause);
+      child.emit('close', null, null);
+    });
   const { pid } = child;
   if (pid !== undefined && typeof lifetime === 'object') {
     lifetime.supervisor.started(pid, lifetime.name);
