@@ -147,7 +147,9 @@ export class QuotaSearch {
   async #raceAfterFirst(series: RequestSeries, basis: QuotaBasis): Promise<PlannedSubject[]> {
     const { request } = basis;
     const isRead = (each: Statement): boolean => statementAccess(each).kind === 'read';
-    if (!request.observed.statements.some(isRead)) return [];
+    // A regression test names this subject, and must still run if the fix has removed the read.
+    const isNamed = basis.context.settings.only !== undefined;
+    if (!isNamed && !request.observed.statements.some(isRead)) return [];
     const quotaPreparer = new QuotaPreparer(series, { ...basis, isAfterFirst: true });
     const knowsSession = async (prepared: PreparedRequests): Promise<boolean> =>
       (await prepared.execute([1])).observed.replies[1]!.outcome === 'accepted';

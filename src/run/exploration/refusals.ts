@@ -20,6 +20,7 @@ import type { System } from '../../core/seams/system.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { readsLinks } from '../plan/wire-options.ts';
+import { isQuotaSubject } from '../../core/model/explore.ts';
 
 /** A made-up address to pass to a role's `url` function, to see what kind of URL it builds. */
 const sampleAddress = { host: 'node.invalid', port: 1 };
@@ -128,9 +129,10 @@ function hasOwnUrl(role: Role): boolean {
 function validateSubject(id: string, actions: readonly string[]): void {
   const isKnown = (part: string): boolean =>
     actions.includes(part) || actions.includes(part.replace(/\.\d+$/, ''));
+  const hasSuffix = id.endsWith('+duplicate') || isQuotaSubject(id);
   const unknown = id
-    .replace(/\+(?:duplicate|(?:at|key|user)-quota)$/, '')
     .split('+')
+    .slice(0, hasSuffix ? -1 : undefined)
     .find((part) => !isKnown(part));
   if (unknown !== undefined && !actions.some((name) => name.includes('+')))
     throw usageError(`--only: "${unknown}" is not an action`, nearestHint(unknown, actions));
