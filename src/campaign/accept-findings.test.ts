@@ -96,3 +96,8 @@ test('a broad line is reported and removed also beside the exact one', () => {
   acceptFindings(runOf('deposit'), path);
   expect(readKnownFile(path)).toHaveLength(1);
 });
+
+test('a broad line is called so also when its finding is gone', () => {
+  writeFileSync(path, lost);
+  expect(gateLines(gateOf(judgedRun({ verdict: 'valid', checks: [] }).verdict)).join()).toContain('they are broad');
+});
