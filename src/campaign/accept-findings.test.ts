@@ -99,5 +99,7 @@ test('a broad line is reported and removed also beside the exact one', () => {
 
 test('a broad line is called so also when its finding is gone', () => {
   writeFileSync(path, lost);
-  expect(gateLines(gateOf(judgedRun({ verdict: 'valid', checks: [] }).verdict)).join()).toContain('they are broad');
+  expect(gateLines(gateOf(judgedRun({ verdict: 'valid', checks: [] }).verdict)).join()).toContain(
+    'they are broad',
+  );
 });

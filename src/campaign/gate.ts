@@ -134,11 +134,14 @@ export function gateLines(gate: GateResult): string[] {
       : []),
     ...part('allowed by --fail-on', gate.allowed),
     ...part('known, but gone from these runs', gate.gone),
-    ...(gate.gone.some(namesNoRequest) ? ['  remove those that name no request: they are broad, and would excuse a new bug'] : []),
+    ...(gate.gone.some(namesNoRequest)
+      ? ['  remove those that name no request: they are broad, and would excuse a new bug']
+      : []),
   ];
 }
 
 /** The titles of these types are tables or columns, which many requests may damage. */
 const namesNoRequest = (fingerprint: string): boolean =>
-  /^invalid explore (lost|stuck|reverted|wrong|duplicate|applied|acknowledged|both)-/.test(fingerprint) &&
-  !hasScope({ fingerprint });
+  /^invalid explore (lost|stuck|reverted|wrong|duplicate|applied|acknowledged|both)-/.test(
+    fingerprint,
+  ) && !hasScope({ fingerprint });

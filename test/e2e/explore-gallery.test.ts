@@ -29,20 +29,20 @@ describe.runIf(hasDatabases())('dsp explore', { tags: 'full', timeout: 600_000 }
   });
 
   test.each([
-    ['lost-update', 'lost-update', 'invalid'],
-    ['check-then-insert', 'both-accepted', 'invalid'],
-    ['write-skew', 'both-accepted', 'invalid'],
-    ['retried-commit', 'applied-twice', 'invalid'],
-    ['job-not-idempotent', 'applied-twice', 'invalid'],
-    ['expiring-lock', 'lost-update', 'invalid'],
-    ['stale-cache', 'stale-read', 'invalid'],
-    ['no-idempotency-key', 'repeated-call', 'valid'],
-    ['no-outbox', 'lost-work', 'invalid'],
-  ])('reports %s as %s, as the full plan does, and passes its fix', async (name, type, verdict) => {
+    ['lost-update', 'lost-update'],
+    ['check-then-insert', 'both-accepted'],
+    ['write-skew', 'both-accepted'],
+    ['retried-commit', 'applied-twice'],
+    ['job-not-idempotent', 'applied-twice'],
+    ['expiring-lock', 'lost-update'],
+    ['stale-cache', 'stale-read'],
+    ['no-idempotency-key', 'repeated-call'],
+    ['no-outbox', 'lost-work'],
+  ])('reports %s as %s, as the full plan does, and passes its fix', async (name, type) => {
     const folder = join(gallery, name);
     writeFileSync(join(folder, 'bare.config.ts'), withoutChecks);
     const bug = await verdictOf(folder, '--config bare.config.ts', 'explore');
-    expect([bug.verdict, bug.findings[0]?.type], bug.summary).toEqual([verdict, type]);
+    expect([bug.verdict, bug.findings[0]?.type], bug.summary).toEqual(['invalid', type]);
     const fix = await verdictOf(folder, '--config bare.config.ts --option fixed=true', 'explore');
     expect(fix.verdict, fix.summary).toBe('valid');
     expect(fix.findings.map((each) => each.type)).not.toContain(type);
