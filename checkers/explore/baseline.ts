@@ -48,6 +48,11 @@ export class ReferenceBaseline {
    */
   readonly expected: readonly MaskedObservation[];
   readonly intents: Intents;
+  /**
+   * The exploration was recorded without intents. It has confirmed only what its own grades
+   * suspected, so other grades would leave it undecided.
+   */
+  readonly predatesIntents: boolean;
   /** Why the references cannot be used, if their repetitions disagree. */
   readonly instability: string | undefined;
   /** The instability is only in updated cells, which more repetitions may show to be noise. */
@@ -78,7 +83,10 @@ export class ReferenceBaseline {
     this.alone = alone.map(firstOf);
     this.serial = serial.map(firstOf);
     this.expected = expected.map(firstOf);
-    this.intents = new Intents(references.intents ?? {}, this.alone.flatMap(effectsOfRun));
+    this.predatesIntents = references.intents === undefined;
+    // Nothing is assumed without the usual effects.
+    const usual = this.predatesIntents ? [] : this.alone.flatMap(effectsOfRun);
+    this.intents = new Intents(references.intents ?? {}, usual);
 
     const mustBeStable = [nothing, ...expected];
     this.instability = mustBeStable.map((each) => this.#instabilityOf(each)).find(Boolean);

@@ -157,8 +157,6 @@ export function findWrongReads({
 export function findRepeatedCalls(evidence: TrialEvidence): Ruling[] {
   const { baseline, disturbance, run, succeeded, when } = evidence;
   const isRedelivery = disturbance.kind === 'stall' || disturbance.kind === 'duplicate';
-  // An older recording has not confirmed such a violation after a restart.
-  const mayTrustResults = baseline.references.intents !== undefined;
   // A handler may ask the sender of each callback to verify it.
   const senders = new Set(run.statements.filter((each) => each.isCallback).map(({ from }) => from));
   const referenceCalls = baseline.expected.map(effectiveCalls);
@@ -171,7 +169,7 @@ export function findRepeatedCalls(evidence: TrialEvidence): Ruling[] {
       : `${briefOf('http', text)} twice without the same idempotency key`;
     const summary = `${to} accepted ${repeated} ${when}`;
     const results = calls.map(({ result = '' }) => result);
-    const hasTwoResults = mayTrustResults && nameNewObjects(results, countMax);
+    const hasTwoResults = !baseline.predatesIntents && nameNewObjects(results, countMax);
     // The loser of a race may repeat a harmless call when it tries again.
     const isDoubledByRace = disturbance.kind === 'race' && (hasTwoResults || isMail(protocol));
     const repetition = {

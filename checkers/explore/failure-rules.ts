@@ -84,7 +84,7 @@ function findUndoneCalls(evidence: TrialEvidence): Ruling[] {
   const { baseline, run, isFinal } = evidence;
   const once = baseline.alone[0]!;
   if (essential(once.facts).length === 0 || !hasSameRows(run, once)) return [];
-  if (undoneCallsIn(once).length > 0) return [];
+  if (baseline.predatesIntents || undoneCallsIn(once).length > 0) return [];
   return undoneCallsIn(run).flatMap((call) => {
     const route = routeOfCall(call);
     const graded = gradeShortfall(

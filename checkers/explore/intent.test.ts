@@ -239,3 +239,18 @@ test('whether two deletions may each add an event depends on intent', () => {
     { grade: 'warning' },
   ]);
 });
+
+test('an order that never reaches its worker is more than an attempt', () => {
+  const inState = (state: string) => [inserted('orders', { state })];
+  const withOwn = (own: string[]) =>
+    writing(() => inState('shipped'), { tableRoles: { ...tableRoles, own } });
+  expect(rulings(withOwn([]), killed(inState('placed')))).toEqual(['violation stuck-work orders']);
+  expect(rulings(withOwn(['orders']), killed(inState('placed')))).toEqual(['warning partial a']);
+});
+
+test('an exploration that was recorded without intents keeps its grades', () => {
+  const start = writing(() => [logged(), order()]);
+  const { intents: _, ...references } = start.references;
+  const found = judge({ ...start, references }, killed([logged()]));
+  expect(found.map(({ key }) => key)).toEqual(['violation lost-work orders']);
+});

@@ -327,11 +327,11 @@ const withKey = (
 
 /** Undefined if the title names the request, and there is no damage to add. */
 function scopeIn(
-  { baseline: { subject, references }, succeeded }: TrialEvidence,
+  { baseline: { subject, predatesIntents }, succeeded }: TrialEvidence,
   { title, damage, guilty }: Ruling,
 ): string | undefined {
   // An older recording has confirmed each bug for only one of its subjects.
-  if (references.intents === undefined) return undefined;
+  if (predatesIntents) return undefined;
   const ids = subject.requests.map(({ id }) => id);
   if (damage === undefined && [subject.id, ...ids].includes(title)) return undefined;
   const isAcknowledged = !succeeded.includes(false);

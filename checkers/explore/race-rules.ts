@@ -132,7 +132,7 @@ function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   // The finding is named after what both requests write, or else after the damage.
   const title = namesOf(sharedFacts)[0] ?? namesOf(differences)[0] ?? namesOf(erased)[0];
   if (title === undefined) return undefined;
-  const isDeletion = isOneDeletion(evidence);
+  const isDeletion = !baseline.predatesIntents && isOneDeletion(evidence);
   const hasWorkedTwice = (): boolean => {
     if (isDeletion && differences.every((fact) => mayBeRepeated(evidence, fact))) return false;
     if (differences.length > 0) return !differences.every((fact) => isSetApart(evidence, fact));

@@ -60,6 +60,7 @@ export function findDestroyedRows({ baseline, run, when }: TrialEvidence): Rulin
  */
 export function findWrongTotal(evidence: TrialEvidence): Ruling | undefined {
   const { baseline, run, acceptingOrders: orders } = evidence;
+  if (baseline.predatesIntents) return undefined;
   for (const parent of onePerLabel(essential(run.facts))) {
     const hasOneRow = (each: MaskedObservation): boolean => factsAt(each, parent).length === 1;
     if (parent.kind !== 'insert' || ![run, ...orders].every(hasOneRow)) continue;

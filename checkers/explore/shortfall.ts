@@ -33,7 +33,7 @@ export function shortfallOf(evidence: TrialEvidence): TrialShortfall {
     missing,
     // A retry that completes the request has set its stamps again.
     left: effectsOfRun(run).filter(({ name }) => retry !== 'completes' || !stamps.includes(name)),
-    isDeferred: run.replies[0]?.status === '202',
+    isDeferred: run.replies[0]?.status === '202' && !baseline.predatesIntents,
     isAbandoned: run.isAbandoned === true,
     isResent: baseline.subject.requests[0]!.isIdempotent === true && retry === 'completes',
     retry,

@@ -70,11 +70,11 @@ export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
   const isOnlyCounted = lacksOwnRows && stored.length > 0 && stored.every(isIncrement);
   const isUnfinished = isOnlyCounted || (lacksOwnRows && extra.length > 0);
   // An older recording has not watched whether a timer repairs these.
-  const isUnwatched =
-    baseline.references.intents === undefined && (isUnfinished || shortfall.retry === 'completes');
+  const isUnwatched = baseline.predatesIntents && (isUnfinished || shortfall.retry === 'completes');
   const graded = gradeShortfall(
     {
       ...shortfall,
+      isCommitted: !lacksOwnRows,
       uncertainty: (missing) =>
         isUnwatched || mayResume(evidence, missing, extra) ? stillOpen : undefined,
       fallback: () =>

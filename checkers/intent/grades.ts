@@ -22,6 +22,8 @@ export interface Shortfall<Missing extends MissingEffect> {
   readonly isDeferred: boolean;
   /** A worker has taken the job, and no poll can find it again. */
   readonly isAbandoned: boolean;
+  /** The request's own writes are complete, and only its background work is missing. */
+  readonly isCommitted?: boolean;
   /** The action is declared idempotent, so its clients send it again after an error. */
   readonly isResent: boolean;
   /** What sending it again did to the missing effects. Absent if that is unknown. */
@@ -93,6 +95,7 @@ function excuseOf(shortfall: Observed): string | undefined {
   // Another system has acted, and the service does not know. No client is bound to try again.
   if (left.some(isOutsideEffect)) return undefined;
   if (retry === 'completes') return 'a retry by the client completes it';
+  if (shortfall.isCommitted) return undefined;
   // A row that says "started" has no effect yet, and the client got no promise.
   const unfinished = missing.filter((effect) => effect.unfinished !== undefined);
   const isOnlyStarted = unfinished.length > 0 && left.length === 1;
