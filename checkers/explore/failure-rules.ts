@@ -15,9 +15,15 @@ import { onePerLabel, factsAt, hasSameRows, namesOf, statusesOf } from './baseli
 import { effectOfCall, effectOfFact, routeOfCall } from './effects.ts';
 import { contentOf, essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
 import { type TrialEvidence, gradedRuling, type Ruling, ruling } from './ruling.ts';
-import { type LackedEffect, requiredFacts, shortfallOf } from './shortfall.ts';
+import {
+  fallbackOf,
+  type LackedEffect,
+  onePerTitle,
+  requiredFacts,
+  shortfallOf,
+} from './shortfall.ts';
 import { hasSymbol } from './symbols.ts';
-import { fallbackOf, findOverwrittenValues, isIn, judgeKill, onePerTitle } from './work-rules.ts';
+import { findOverwrittenValues, isIn, judgeKill } from './work-rules.ts';
 
 /** Returns a ruling for each table or column that is doubled or missing, or else one warning. */
 export function judgeFailure(evidence: TrialEvidence): Ruling[] {

@@ -11,7 +11,7 @@ import { factsAt, type MaskedObservation, type ReferenceBaseline } from './basel
 import { effectOfCall, effectOfFact, effectiveCalls, effectsOfRun } from './effects.ts';
 import { essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
 import { isBookkeepingColumn } from './names.ts';
-import type { TrialEvidence } from './ruling.ts';
+import { hasRedirect, type TrialEvidence } from './ruling.ts';
 import { unranked } from './symbols.ts';
 
 export interface LackedEffect extends MissingEffect {
@@ -125,4 +125,17 @@ function retryOutcomeOf(
   if (hasStoredMore) return surplusOver(alone[0]!).length > 0 ? 'repeats' : undefined;
   // The first request after a failure may still meet a broken connection.
   return isUnchanged && retry.replies[0]?.outcome !== 'failed' ? 'changes-nothing' : undefined;
+}
+
+/** One effect for each title: first the rows, sorted by name, and then the calls. */
+export const onePerTitle = (missing: readonly LackedEffect[]): LackedEffect[] =>
+  [...new Map(missing.map((each) => [each.title, each])).values()].toSorted(
+    (a, b) => Number(!a.fact) - Number(!b.fact) || (a.title < b.title ? -1 : 1),
+  );
+
+/** Why the reply may not have promised the request's effects. */
+export function fallbackOf({ baseline, run }: TrialEvidence): string | undefined {
+  const { line, isRead = line.startsWith('GET ') } = baseline.subject.requests[0]!;
+  if (isRead) return 'what a read stores may be optional';
+  return hasRedirect(run) ? 'the redirect may lead to an error page' : undefined;
 }

@@ -17,19 +17,19 @@ import {
 } from './baseline.ts';
 import { gradeShortfall } from '../intent/grades.ts';
 import { effectiveCalls, effectOfCall } from './effects.ts';
-import { isTurnedAway, type LackedEffect, requiredFacts, shortfallOf } from './shortfall.ts';
+import {
+  fallbackOf,
+  isTurnedAway,
+  type LackedEffect,
+  onePerTitle,
+  requiredFacts,
+  shortfallOf,
+} from './shortfall.ts';
 import { essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
 import { json } from './masks.ts';
 import { bareName, isBookkeepingColumn } from './names.ts';
 import { isDecimal } from './noise.ts';
-import {
-  gradedRuling,
-  hasRedirect,
-  type Ruling,
-  ruling,
-  type TrialEvidence,
-  violationIf,
-} from './ruling.ts';
+import { gradedRuling, type Ruling, ruling, type TrialEvidence, violationIf } from './ruling.ts';
 import { isSymbolOrMask } from './symbols.ts';
 
 export const isIn = (
@@ -108,12 +108,6 @@ function describeLack({ kind, title, call }: LackedEffect): string {
 
 const stillOpen = 'the service may still complete that';
 
-/** Rows by name, and then calls. */
-export const onePerTitle = (missing: readonly LackedEffect[]): LackedEffect[] =>
-  [...new Map(missing.map((each) => [each.title, each])).values()].toSorted(
-    (a, b) => Number(!a.fact) - Number(!b.fact) || (a.title < b.title ? -1 : 1),
-  );
-
 /** `extra` are the facts that no undisturbed execution has. */
 function mayResume(
   { baseline, run, retry, succeeded, isFinal }: TrialEvidence,
@@ -131,13 +125,6 @@ function mayResume(
     isIn(baseline, 'queues', fact) &&
     !(run.isAbandoned && unfinished === 'word');
   return extra.some(isTransient) || missing.every(isOfEndedJob);
-}
-
-/** Why the reply may not have promised the request's effects. */
-export function fallbackOf({ baseline, run }: TrialEvidence): string | undefined {
-  const { line, isRead = line.startsWith('GET ') } = baseline.subject.requests[0]!;
-  if (isRead) return 'what a read stores may be optional';
-  return hasRedirect(run) ? 'the redirect may lead to an error page' : undefined;
 }
 
 const isIncrement = (fact: RowFact): boolean =>
