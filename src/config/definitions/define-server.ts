@@ -11,6 +11,8 @@ export interface Ports<Port extends string = string> {
   readonly client: number;
   /** The ports that members use to reach each other [the client port]. */
   readonly peers?: readonly number[];
+  /** The UDP ports at which it receives datagrams from other nodes [none]. */
+  readonly udp?: readonly number[];
   /** Other ports that clients use, by name: `{ sentinel: 26379 }`. */
   readonly others?: Readonly<Record<Port, number>>;
 }

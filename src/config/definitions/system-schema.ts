@@ -78,13 +78,16 @@ const versionFields = {
   ).optional(),
 };
 
+const portList = is(
+  'a list of port numbers',
+  (value) => Array.isArray(value) && value.every(isPort),
+);
+
 const ports = z.strictObject(
   {
     client: is('a port number', isPort),
-    peers: is(
-      'a list of port numbers',
-      (value) => Array.isArray(value) && value.every(isPort),
-    ).optional(),
+    peers: portList.optional(),
+    udp: portList.optional(),
     others: z
       .record(z.string(), is('a port number', isPort), {
         error: 'an object of port numbers by name: { sentinel: 26379 }',

@@ -243,6 +243,8 @@ export interface ServerPorts {
   readonly others?: Readonly<Record<string, number>>;
   /** Where its peers connect; the client port is listed here too if they use it. */
   readonly peers: readonly number[];
+  /** Where it receives datagrams from other nodes. */
+  readonly udp?: readonly number[];
 }
 
 /** The inputs for a server's command and environment. */

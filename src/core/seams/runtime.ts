@@ -33,6 +33,7 @@ import type {
   Session,
   System,
 } from './system.ts';
+import type { SeenTraffic } from './traffic.ts';
 import type { Wire } from './wire.ts';
 import type { WithDatabases } from './with-databases.ts';
 
@@ -168,6 +169,12 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
    * cannot happen or cannot be observed.
    */
   undeclaredPorts?(): Promise<readonly UndeclaredPort[]>;
+  /**
+   * Which nodes have opened connections or sent datagrams to which others since the cluster
+   * started, or have tried to. Jobs are included; dsp's probes and nodes that already run are not.
+   * A shared network shows declared ports only. Absent where nothing can be known.
+   */
+  seenTraffic?(): Promise<readonly SeenTraffic[]>;
   /** The TCP ports at which other nodes could connect to this one. */
   readonly listeningPorts?: (node: NodeId) => Promise<readonly number[]>;
   /** Switches the random connection resets of a simulation that has them in every phase. */
