@@ -39,6 +39,11 @@ export interface RoleDefinition<
    * are `api-1`, `api-2`. A list gives each node a name.
    */
   readonly count?: number | 'nodes' | readonly string[];
+  /**
+   * What differs between its nodes, by their names: `{ kv2: { ports: { client: 8002 } } }`. For
+   * arguments and variables that differ, make `command` and `environment` functions of the node.
+   */
+  readonly members?: Readonly<Record<string, MemberDefinition<Port>>>;
   /** Roles that must be ready, or for jobs finished, before this one first starts. */
   readonly dependsOn?: readonly string[];
   /** The role runs once before the load, like a migration, and must exit with 0 [false]. */
@@ -89,6 +94,18 @@ export interface RoleDefinition<
   url?(address: Address): string;
   /** A superuser's URL, if `url` is not one. `dsp explore` restores the database through it. */
   adminUrl?(address: Address): string;
+}
+
+/** The settings of one node that the other nodes of its role do not share. */
+export interface MemberDefinition<Port extends string = string> {
+  /** Each field replaces that of the role's `ports`. */
+  readonly ports?: Partial<Ports<Port>>;
+  /** Additional host names for this node. */
+  readonly aliases?: readonly string[];
+  /** The name that it has for itself, which resolves to it on every node [the node's name]. */
+  readonly hostname?: string;
+  /** The IPv4 address at which it and all other nodes expect it [one that dsp chooses]. */
+  readonly ipAddress?: string;
 }
 
 export interface StandbyOptions {

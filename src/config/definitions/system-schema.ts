@@ -5,6 +5,7 @@
  * Each schema's message completes the sentence "… must be". `is(message, test)` makes a schema from
  * a predicate, `text` one for an optional string, and `func` one for a function.
  */
+import { isIPv4 } from 'node:net';
 import { types } from 'node:util';
 import { z } from 'zod';
 import { callNames } from '../../../workloads/registry.ts';
@@ -239,6 +240,19 @@ const rolesSchema = z.strictObject(
   notASystem,
 );
 
+const member = z.strictObject(
+  {
+    ports: ports.partial().optional(),
+    aliases: is('a list of host names', isNames).optional(),
+    hostname: optionalString('a host name'),
+    ipAddress: is(
+      'an IPv4 address',
+      (value) => isNonEmptyString(value) && isIPv4(value),
+    ).optional(),
+  },
+  { error: 'an object such as { ports: { client: 8002 } }' },
+);
+
 const roleSchema = z.strictObject(
   {
     ...serverFields,
@@ -260,6 +274,9 @@ const roleSchema = z.strictObject(
       "a whole number from 1 to 100, 'nodes', or a list of names",
       (value) => value === 'nodes' || isNonEmptyNames(value) || isNodeCount(value),
     ).optional(),
+    members: z
+      .record(z.string(), member, { error: "an object of settings by the nodes' names" })
+      .optional(),
     dependsOn: is('a list of roles', isNames).optional(),
     job: flag,
     faults: is(

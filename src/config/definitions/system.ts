@@ -22,6 +22,7 @@ import type { RoleDefinition } from './define-role.ts';
 import type { Probe, NextVersion } from './define-server.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import { externalNodes } from './external-role.ts';
+import { membersFrom, withDefaultPeers } from './members.ts';
 import { plannedRoles, rolesOf } from './roles.ts';
 import { settledOf, statusCallOf } from './status.ts';
 import { hasRoles } from './system-schema.ts';
@@ -156,6 +157,7 @@ function roleFrom(
     workingFolder,
     dependsOn,
     aliases,
+    members: membersFrom(definition),
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,
     startPeriodSeconds: definition.startPeriodSeconds,
@@ -172,7 +174,7 @@ function roleFrom(
   });
   const readinessProbe = ports && (clientProbe ?? probe);
   return {
-    ...(ports && { ports: { ...ports, peers: ports.peers ?? [ports.client] } }),
+    ...(ports && { ports: withDefaultPeers(ports) }),
     ...copiedFields,
     ...(container && { container: typeof container === 'function' ? container : () => container }),
     ...(definition.prepare && {

@@ -4,7 +4,7 @@
  */
 import { isDatabasePort } from '../host/database-addresses.ts';
 import { clientsHost, type Link, type NodeId } from './ids.ts';
-import type { Role, ServerPorts } from '../seams/role.ts';
+import type { Role, RoleMember, ServerPorts } from '../seams/role.ts';
 import type { NodeAddress, NodeStatus, ProbeScript, System } from '../seams/system.ts';
 import { roleOf, type Topology } from './topology.ts';
 
@@ -21,8 +21,16 @@ export interface Deployment {
 export const usesEnv = ({ roles }: Pick<System, 'roles'>): boolean =>
   Object.values(roles).some(({ module }) => module !== undefined);
 
-export const roleAt = ({ system, topology }: Deployment, node: NodeId): Role =>
-  system.roles[roleOf(topology, node)!.name]!;
+/** The node's role, with the ports of this node. */
+export function roleAt({ system, topology }: Deployment, node: NodeId): Role {
+  const role = system.roles[roleOf(topology, node)!.name]!;
+  const ports = role.members?.[node]?.ports;
+  return ports === undefined ? role : { ...role, ports };
+}
+
+/** The settings that the node does not share with the others of its role. */
+export const memberAt = (deployment: Deployment, node: NodeId): RoleMember =>
+  roleAt(deployment, node).members?.[node] ?? {};
 
 /** Whether some of its nodes already run, so that dsp does not start them. */
 export const hasExternalRoles = ({ roles }: Pick<System, 'roles'>): boolean =>
@@ -43,11 +51,13 @@ export const hasSteppedRoles = ({ roles }: Pick<System, 'roles'>): boolean =>
 export const nameOfRole = ({ name, plannedRoles }: System, role: string): string =>
   plannedRoles === undefined ? name : role;
 
-/** The names that resolve to the node: its id, its role's name, and the role's aliases. */
+/** The names that resolve to the node: its id, its role's name and aliases, and its own. */
 export function hostNamesOf(deployment: Deployment, node: NodeId): readonly string[] {
   if (deployment.system.plannedRoles === undefined) return [node];
   const { aliases = [] } = roleAt(deployment, node);
-  return [...new Set([node, roleOf(deployment.topology, node)!.name, ...aliases])];
+  const { hostname = node, aliases: ownAliases = [] } = memberAt(deployment, node);
+  const role = roleOf(deployment.topology, node)!.name;
+  return [...new Set([node, role, ...aliases, hostname, ...ownAliases])];
 }
 
 /** The ports that clients use, the main one first. */

@@ -45,6 +45,8 @@ export interface Role extends Program {
   readonly dataFolder?: string;
   /** Absent for a role that nothing connects to. */
   readonly ports?: ServerPorts;
+  /** What differs between its nodes, by their names. `roleAt` applies a node's ports. */
+  readonly members?: Readonly<Record<string, RoleMember>>;
   /** For a Compose service without ports: returns the role with the detected ports added. */
   readonly withPorts?: (ports: readonly number[]) => Role;
   /** Roles that must be ready, or finished, before its first start. */
@@ -90,6 +92,18 @@ export interface Role extends Program {
    * example, whether all know a leader.
    */
   readonly settled: (statuses: readonly NodeStatus[], nodes: number) => boolean;
+}
+
+/** The settings of one node that the other nodes of its role do not share. */
+export interface RoleMember {
+  /** Instead of the role's. */
+  readonly ports?: ServerPorts;
+  /** More host names, besides those of its role. */
+  readonly aliases?: readonly string[];
+  /** The name that it has for itself, which resolves to it on every node [its id]. */
+  readonly hostname?: string;
+  /** The IPv4 address at which it and all other nodes expect it. */
+  readonly ipAddress?: string;
 }
 
 /** When a node that has exited without a fault is started again. */
