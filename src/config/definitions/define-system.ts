@@ -5,6 +5,7 @@
  */
 import type { ComposeSource } from '../../compose/project/project.ts';
 import type { Described } from '../../core/model/described.ts';
+import type { StockClientChoice } from '../../core/model/stock-clients.ts';
 import type { SystemEvent } from '../../core/model/system-events.ts';
 import type {
   ConnectContext,
@@ -30,6 +31,11 @@ export interface SystemDefinition<
 >
   extends Described, ServerDefinition<Option, Port> {
   readonly ports: Ports<Port>;
+  /**
+   * A ready-made client for these nodes: `'etcd'`, or `{ name: 'redis', password }`. It supplies
+   * `connect`, `offers`, `setUp`, `status` and the default workload [none].
+   */
+  readonly stockClient?: StockClientChoice;
   /**
    * The options that `--option NAME=VALUE` accepts, with a description; with `values`, only these
    * are valid.
@@ -118,7 +124,7 @@ export function defineSystem(definition: object): object {
 /** Selects the first overload, before the types of any function's parameters are inferred. */
 type HasRoles = { readonly roles: unknown } | { readonly compose: unknown };
 
-/** Actions use `http`, so their system needs no session. */
+/** Actions use `http`, so their system needs no session. A stock client brings its own. */
 interface ForActions {
   readonly connect?: undefined;
   readonly offers?: undefined;

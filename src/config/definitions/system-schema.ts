@@ -29,6 +29,7 @@ import {
 import type { RoleDefinition } from './define-role.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import { checkExternalRole } from './external-role.ts';
+import { checkStockClient } from './stock-client-schema.ts';
 
 const isPort = (value: unknown): boolean =>
   Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536;
@@ -197,6 +198,8 @@ const systemFields = {
     (value) => Array.isArray(value) && value.every((each) => callNames.includes(each as string)),
   ).optional(),
   setUp: func('a function').optional(),
+  // `checkStockClient` checks its value.
+  stockClient: z.unknown().optional(),
 };
 
 const connect = func('a function that returns a session');
@@ -333,14 +336,16 @@ export function checkedSystem(
   configPath: string,
   value: unknown,
 ): SystemDefinition | RolesDefinition {
+  const stockClient: unknown = isObject(value) ? Reflect.get(value, 'stockClient') : undefined;
+  if (stockClient !== undefined) checkStockClient(`${configPath}.stockClient`, stockClient);
   if (!hasRoles(value)) {
     if (isObject(value) && 'addresses' in value)
       throw usageError(
         `${configPath}.addresses belongs to a role`,
         'roles: { db: { addresses, … } }',
       );
-    const offersCalls = !isObject(value) || 'offers' in value;
-    checkDefinition(offersCalls ? schema : schemaForActions, configPath, 'system', value);
+    const needsConnect = !isObject(value) || ('offers' in value && stockClient === undefined);
+    checkDefinition(needsConnect ? schema : schemaForActions, configPath, 'system', value);
     checkServer(configPath, value as SystemDefinition);
     return value as SystemDefinition;
   }
