@@ -9,6 +9,7 @@ export type Handler<Request> = (request: Request, reply: Reply) => void;
 export function serve<Request>(
   handle: Handler<Request>,
   status: () => object = () => ({}),
+  port = 8080,
 ): Server {
   return createServer((request, response) => {
     const reply: Reply = (code, body) => void response.writeHead(code).end(JSON.stringify(body));
@@ -17,5 +18,5 @@ export function serve<Request>(
       (body) => handle(body as Request, reply),
       () => response.destroy(),
     );
-  }).listen(8080, process.env['HOST']);
+  }).listen(port, process.env['HOST']);
 }

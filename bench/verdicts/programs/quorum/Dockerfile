@@ -1,0 +1,7 @@
+ARG BASE=node:24-slim
+FROM $BASE
+WORKDIR /app
+COPY shared shared
+COPY quorum quorum
+ENV DATA=/data
+CMD ["node", "quorum/server.ts"]

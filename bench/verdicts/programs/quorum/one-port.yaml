@@ -1,0 +1,29 @@
+x-build: &build
+  context: ..
+  dockerfile: quorum/Dockerfile
+  args: { BASE: '${BASE:-node:24-slim}' }
+
+services:
+  node1:
+    build: *build
+    ports: ['8001:8080']
+    volumes: ['data1:/data']
+    environment:
+      BUG: ${BUG:-}
+      PEERS: node2:8080,node3:8080
+  node2:
+    build: *build
+    ports: ['8002:8080']
+    volumes: ['data2:/data']
+    environment:
+      BUG: ${BUG:-}
+      PEERS: node1:8080,node3:8080
+  node3:
+    build: *build
+    ports: ['8003:8080']
+    volumes: ['data3:/data']
+    environment:
+      BUG: ${BUG:-}
+      PEERS: node1:8080,node2:8080
+
+volumes: { data1: {}, data2: {}, data3: {} }
