@@ -68,7 +68,7 @@ export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clie
   readonly links?: Partial<Links>;
   /** Further members for the `Cluster` object. */
   readonly members?: Partial<
-    Pick<Cluster, 'explain' | 'messageCounts' | 'toxiproxy' | 'listeningPorts'>
+    Pick<Cluster, 'explain' | 'messageCounts' | 'seenTraffic' | 'toxiproxy' | 'listeningPorts'>
   >;
   readonly databases?: SteppedDatabases;
   /** Called once, before any node starts. */
@@ -193,6 +193,7 @@ function openBackend(
       connect: programs.connect,
       ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
       lost: programs.lost,
+      seenTraffic: async () => simulation.network.traffic.between(spec.topology.nodes),
       ...programs.members,
       ...(databases?.byNode.size
         ? withDatabases(databases, simulation.network)

@@ -82,11 +82,18 @@ describe.each([
     await Promise.all(links.all.map((link) => links.probe(link, 400)));
     await cluster.nodes.areSettled();
     await expectUsed();
+    expect(await cluster.seenTraffic!()).toEqual([]);
 
     await Promise.all([request(n1, '/tcp/n2'), request(n1, '/tcp/n3'), request(n2, '/udp/n3')]);
     // Only separate networks carry UDP.
     const udp = network === 'own' ? ['n2→n3'] : [];
     await expectUsed('clients→n1', 'clients→n2', 'n1→n2', 'n1→n3', ...udp);
+    const port = ids.ports.client;
+    expect(await cluster.seenTraffic!()).toEqual([
+      { from: n1, to: n2, protocol: 'tcp', port },
+      { from: n1, to: n3, protocol: 'tcp', port },
+      ...udp.map(() => ({ from: n2, to: n3, protocol: 'udp', port })),
+    ]);
     await links.healAll();
     await verifyLinks(cluster, 10_000, never);
 

@@ -9,9 +9,10 @@
  * nothing. Changes of one link are serialised; different links change concurrently.
  */
 import { environmentError, harnessError, messageOf } from '../../core/errors.ts';
-import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
+import { clientsHost, type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LinkFaultKind, Links } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
+import type { SeenTraffic } from '../../core/seams/traffic.ts';
 import { hostPairsOf } from '../../core/model/topology.ts';
 import { formatAddress, parseAddress } from './addresses.ts';
 import { type Lane, lanesOf, ownProxies } from './faults.ts';
@@ -59,6 +60,8 @@ export interface ProxyAddresses {
 export interface OpenLinks extends Links, AsyncDisposable {
   /** The address at which the link's sender reaches its receiver. */
   address(link: Link): Address;
+  /** See `Cluster.seenTraffic`. */
+  readonly seenTraffic: () => Promise<readonly SeenTraffic[]>;
 }
 
 /** Creates all proxies in one call. Disposal removes them, if the server still responds. */
@@ -135,6 +138,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     probe: async (link, timeoutMs, bytesMin) =>
       traffic.discount(link, () => prober.probe(link, linkOf(link).address, timeoutMs, bytesMin)),
     wasUsed: (link) => traffic.wasUsed(link),
+    seenTraffic: async () => trafficThrough(traffic.usedProxies(), options),
     async closedPorts(link, timeoutMs) {
       const upstreams = proxyAddresses(link).map(({ upstream }) => upstream);
       const isAccepting = await Promise.all(
@@ -149,6 +153,19 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     },
   };
 }
+
+/** The traffic between nodes that the use of these proxies shows. */
+const trafficThrough = (
+  used: ReadonlySet<string>,
+  { links, proxyAddresses }: LinksOptions,
+): readonly SeenTraffic[] =>
+  links.flatMap((link) => {
+    const { from, to } = link;
+    if (from === clientsHost) return [];
+    return proxiesFor(link, proxyAddresses(link))
+      .filter(({ name }) => used.has(name))
+      .map(({ upstream }) => ({ from, to, protocol: 'tcp', port: parseAddress(upstream).port }));
+  });
 
 interface OpenLink {
   readonly link: HostPair;

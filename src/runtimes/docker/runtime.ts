@@ -155,6 +155,7 @@ async function openBackend(
     cluster: {
       clock: hostClock,
       links,
+      seenTraffic: links.seenTraffic,
       versions,
       unavailable,
       assertions: files.assertions,

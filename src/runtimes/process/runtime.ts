@@ -175,6 +175,7 @@ async function openBackend(
     cluster: {
       clock: hostClock,
       links,
+      ...(!startsNoNode(system) && { seenTraffic: links.seenTraffic }),
       versions,
       assertions,
       hasOtherStorage: !usesEnv(system),

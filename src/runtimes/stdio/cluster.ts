@@ -29,7 +29,10 @@ export interface StdioCluster extends Disposable {
   /** Succeeds if the node runs and has completed its handshake. */
   readonly status: HealthChecks['status'];
   readonly members: Required<
-    Pick<Cluster, 'links' | 'connect' | 'lost' | 'explain' | 'messageCounts' | 'toxiproxy'>
+    Pick<
+      Cluster,
+      'links' | 'connect' | 'lost' | 'explain' | 'messageCounts' | 'seenTraffic' | 'toxiproxy'
+    >
   >;
 }
 
@@ -109,6 +112,7 @@ export function stdioCluster(
       toxiproxy: 'none: dsp passes the messages itself',
       lost: lost.signal,
       messageCounts: () => network.counts,
+      seenTraffic: async () => network.traffic.between(spec.topology.nodes),
       connect: async ({ node }) => messageClient(network, node, fail),
       explain: async (error) =>
         (lost.signal.reason as unknown) ?? explainStartError(error, starts, spec, exitHint),

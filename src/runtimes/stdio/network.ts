@@ -3,6 +3,7 @@
  * latency and faults. It runs on the host's clock or the simulator's.
  */
 import { clientsHost, type HostId, type NodeId } from '../../core/model/ids.ts';
+import { TrafficLog } from '../../core/model/traffic-log.ts';
 import { type Random, seededRandom } from '../../core/random.ts';
 import type { ClusterSpec, Links } from '../../core/seams/runtime.ts';
 import type { MessageBody, MessageCounts, StdioSettings } from '../../core/seams/stdio.ts';
@@ -33,6 +34,8 @@ export interface NetworkOptions {
 export type MessageReceiver = (message: Message, sender: HostId) => boolean;
 
 export class MessageNetwork {
+  /** Messages are recorded as datagrams, since they need no connection. */
+  readonly traffic = new TrafficLog();
   readonly #settings: StdioSettings;
   readonly #options: NetworkOptions;
   readonly #nodes: ReadonlySet<string>;
@@ -94,6 +97,7 @@ export class MessageNetwork {
     const to = this.#hostOf(message.dest)!;
     const involvesClient = from === clientsHost || to === clientsHost;
     this.#counts[involvesClient ? 'clients' : 'servers']++;
+    if (!involvesClient) this.traffic.add(from, to, 'udp', 0);
     if (this.#settings.echoed.has('send')) this.#options.echo(`send ${message.line}`);
     const sentMs = this.#options.clock.now() / nsPerMs;
     const involvesService = this.#services.has(from) || this.#services.has(to);

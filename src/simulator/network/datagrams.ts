@@ -2,6 +2,7 @@
  * UDP on the simulated network. Each datagram has its own latency, so datagrams may be reordered,
  * and link faults drop them silently.
  */
+import { ephemeralPortFirst } from '../../core/model/traffic-log.ts';
 import type { LinkFault } from '../../core/seams/runtime.ts';
 import type { SimulatedHostId, SimulatedLink } from './link.ts';
 import type { NetworkProcess, Medium } from './medium.ts';
@@ -55,10 +56,15 @@ export class Datagrams {
 
   /** The sender does not learn whether it arrives. */
   send(datagram: Datagram, to: UdpAddress): void {
-    const { time } = this.#network;
+    const { time, traffic } = this.#network;
     const { from, bytes, group } = datagram;
     const link = this.#network.link(from.host, to.host);
     link.wasUsed = true;
+    const isReply =
+      from.port < ephemeralPortFirst &&
+      to.port >= ephemeralPortFirst &&
+      traffic.has(to.host, from.host, 'udp');
+    if (!isReply) traffic.add(from.host, to.host, 'udp', to.port);
     if (from.host !== to.host) this.#network.messages += 1;
     const size = bytes.length;
     const sentMs = time.nowMs;

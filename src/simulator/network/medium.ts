@@ -4,6 +4,7 @@
  */
 import type { Connection, ConnectionEvents } from '../../../nodes/sdk/network.ts';
 import type { Link } from '../../core/model/ids.ts';
+import type { TrafficLog } from '../../core/model/traffic-log.ts';
 import type { Chunk, Tap, TapObserver } from '../../network/wire/tap.ts';
 import type { LateMessages } from '../../network/relay/late-messages.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
@@ -47,6 +48,7 @@ export type ConnectionTap = Pick<Tap, 'isBroken' | 'fromSender' | 'deliver' | 'f
 /** The part of `SimulatedNetwork` that carries frames, which are JSON messages or writes. */
 export interface Medium {
   readonly time: VirtualTime;
+  readonly traffic: TrafficLog;
   /** Called once for each frame, when it arrives or is lost. */
   readonly onDelivery: ((delivery: Delivery) => void) | undefined;
   /** Whether a node's frame is delivered as the object that was sent, instead of a copy. */

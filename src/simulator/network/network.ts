@@ -10,6 +10,7 @@
  * connection at the frame that exceeds its bytes. A host without a listener refuses.
  */
 import type { Link } from '../../core/model/ids.ts';
+import { TrafficLog } from '../../core/model/traffic-log.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { ProtocolName } from '../../core/wire/exchange.ts';
 import type { Random } from '../../core/random.ts';
@@ -33,6 +34,7 @@ import type { Delivery } from '../../runtimes/delivery.ts';
 
 export class SimulatedNetwork {
   readonly time: VirtualTime;
+  readonly traffic = new TrafficLog();
   readonly datagrams = new Datagrams(this);
   /** Called once for each frame, when it arrives or is lost. */
   onDelivery: ((delivery: Delivery) => void) | undefined;
@@ -156,7 +158,10 @@ export class SimulatedNetwork {
     const connection = new SimulatedConnection(this, process, to, events, diallerPort);
     this.#connections.add(connection);
     const { forward } = connection;
-    if (process.isProbe !== true) forward.wasUsed = true;
+    if (process.isProbe !== true) {
+      forward.wasUsed = true;
+      this.traffic.add(process.host, to, 'tcp', port);
+    }
     this.time.soon(forward.transitMs(this.time.nowMs, 0), () => {
       const listener = this.#listeners.get(to)?.get(port);
       const isRefused =

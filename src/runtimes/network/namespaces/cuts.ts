@@ -6,13 +6,13 @@
  * A blackhole uses only the firewall. A disconnect uses the firewall and the proxies. All other
  * faults are left to the proxies.
  */
-import { clientsHost, type HostPair, type NodeId } from '../../../core/model/ids.ts';
+import { clientsHost, type HostPair } from '../../../core/model/ids.ts';
 import type { LinkFaultKind } from '../../../core/seams/runtime.ts';
 import type { OpenLinks } from '../../../network/links/links.ts';
 import { createMutex } from '../../../network/links/mutex.ts';
 import { inNetwork } from './namespaces.ts';
 import type { Network } from './network.ts';
-import { readFirewallSet } from './set-elements.ts';
+import { nodeTrafficIn } from './node-traffic.ts';
 import { addPair, type FirewallSet, removeAll, removePair } from './rules.ts';
 
 /** The set of the firewall that a fault of this kind belongs to. */
@@ -21,7 +21,8 @@ const setFor: Partial<Record<LinkFaultKind, FirewallSet>> = {
   disconnect: 'refused',
 };
 
-export function withCuts(links: OpenLinks, { namespaces, addresses, gateway }: Network): OpenLinks {
+export function withCuts(links: OpenLinks, network: Network): OpenLinks {
+  const { namespaces, addresses, gateway } = network;
   const exclusively = createMutex();
   const change = (rules: string): Promise<unknown> =>
     exclusively(() => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
@@ -36,22 +37,16 @@ export function withCuts(links: OpenLinks, { namespaces, addresses, gateway }: N
     if (from === clientsHost && to !== clientsHost && setsOf(kinds).includes('refused'))
       await gateway?.setRefused(isRefused, to);
   };
-  // The addresses that each node has contacted, as last read from its firewall.
-  const contacted = new Map<NodeId, readonly unknown[]>();
+  const traffic = nodeTrafficIn(network);
   return {
     ...links,
+    seenTraffic: () => traffic.all(),
     // A cut also affects UDP and undeclared ports, which no proxy sees. So for a cut, the sender's
     // firewall decides whether the link was used.
     async wasUsed(link, kind) {
       const { from, to } = link;
       if (from === clientsHost || setFor[kind] === undefined) return links.wasUsed(link, kind);
-      const isListed = () => contacted.get(from)?.includes(addresses.of(to)) === true;
-      if (!isListed())
-        contacted.set(
-          from,
-          await readFirewallSet(namespaces.nodes.get(from)!, 'inet', 'contacted'),
-        );
-      return isListed();
+      return traffic.hasContacted(from, to, ['tcp', 'udp']);
     },
     async install(pair, fault) {
       const set = setFor[fault.kind];

@@ -64,7 +64,8 @@ describe("the hub's rules", () => {
   test('reject refused pairs, accept the rest of the subnet, and reject what would leave it', () => {
     expect(chainOf(rules, 'filter', 'forward')).toEqual([
       expect.stringMatching(/l4proto tcp .*@refused reject with tcp reset$/),
-      expect.stringMatching(/@refused reject$/),
+      expect.stringMatching(/^ct direction original .*@refused reject$/),
+      expect.stringMatching(/^ct direction reply meta l4proto udp .*@refused reject$/),
       'ip daddr 198.18.7.0/24 accept',
       expect.stringMatching(/^reject/),
     ]);
@@ -88,7 +89,7 @@ describe("a node's rules", () => {
   });
 
   test("do not record a probe as the node's contact, and give it the node's address", () => {
-    expect(rulesOf(false)).toContain(`ip saddr != ${probeSource} add @contacted`);
+    expect(chainOf(rulesOf(false), 'filter', 'output')[0]).toBe(`ip saddr ${probeSource} accept`);
     expect(chainOf(rulesOf(false), 'nat', 'postrouting')).toEqual([
       `ip saddr ${probeSource} snat ip to 198.18.7.2`,
     ]);

@@ -12,6 +12,7 @@
  * acknowledges anything. Both ends experience it like a pulled cable.
  */
 import { type HostPair, type Link, type NodeId } from '../../../core/model/ids.ts';
+import { ephemeralPortFirst } from '../../../core/model/traffic-log.ts';
 import type { ProxyAddresses } from '../../../network/links/links.ts';
 import { type NetworkAddresses, probeSource } from './addresses.ts';
 
@@ -27,6 +28,10 @@ export interface ProxiedLink {
  * The hub's table. The sets `cut` and `refused` hold the pairs of sender and receiver whose packets
  * are dropped or rejected. Of the NAT chains, `lead` sends connections to their proxy, `reach`
  * sends the proxies' connections to the receiver, and `pose` restores the sender's address.
+ *
+ * A refused pair loses the connections that its sender opened, but all of its sender's datagrams.
+ * If two nodes send heartbeats between the same ports, the kernel tracks them as one flow, in which
+ * the heartbeats of the node that started later count as replies.
  */
 export function hubRules(
   addresses: NetworkAddresses,
@@ -66,6 +71,7 @@ export function hubRules(
     type filter hook forward priority filter;
     ct direction original meta l4proto tcp ip saddr . ct original ip daddr @refused reject with tcp reset
     ct direction original ip saddr . ct original ip daddr @refused reject
+    ct direction reply meta l4proto udp ct original ip daddr . ct original ip saddr @refused reject
     ip daddr ${subnet} accept
     reject with icmp type net-unreachable
   }
@@ -87,8 +93,10 @@ export function hubRules(
 }
 
 /**
- * The rules inside a node's namespace. They record the hosts that the node contacts, excluding
- * probes. With `asLocalhost`, the node sees all connections as coming from localhost, as in the
+ * The rules inside a node's namespace. They record the hosts and ports that the node contacts,
+ * excluding probes and replies. `contacted` stays complete when `contacted_ports` is full.
+ *
+ * With `asLocalhost`, the node sees all connections as coming from localhost, as in the
  * host's network: many servers accept clients without a password only from there.
  */
 export const nodeRules = (
@@ -96,10 +104,18 @@ export const nodeRules = (
   address: string,
   asLocalhost: boolean,
 ): string => `table inet ${firewallTable} {
-  set contacted { type ipv4_addr; flags dynamic; size 256; }
+  set contacted { type ipv4_addr . inet_proto; flags dynamic; size 1024; }
+  set contacted_ports { type ipv4_addr . inet_proto . inet_service; flags dynamic; size 1024; }
+  chain recording {
+    add @contacted_ports { ip daddr . meta l4proto . th dport }
+    add @contacted { ip daddr . meta l4proto }
+  }
   chain leaving {
     type filter hook output priority filter;
-    ct state new ip daddr ${subnet} ip saddr != ${probeSource} add @contacted { ip daddr }
+    ip saddr ${probeSource} accept
+    ct direction reply udp sport < ${ephemeralPortFirst} udp dport >= ${ephemeralPortFirst} accept
+    ip daddr ${subnet} meta l4proto udp goto recording
+    ip daddr ${subnet} tcp flags & (syn | ack) == syn goto recording
   }
   chain probing {
     type nat hook postrouting priority srcnat;

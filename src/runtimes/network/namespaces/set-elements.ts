@@ -1,19 +1,34 @@
-/** Reads a set of a namespace's firewall. */
+/** Reads the sets of a namespace's firewall. */
 import { environmentError } from '../../../core/errors.ts';
 import { inNetwork } from './namespaces.ts';
 import { firewallTable } from './rules.ts';
 
-/** The elements of a set of addresses or ports, as `nft --json` prints them. */
-export async function readFirewallSet(
+export interface SetElement {
+  /** The concatenated addresses and numbers. */
+  readonly key: readonly (string | number)[];
+}
+
+/** An element as `nft --json` prints it; see libnftables-json(5). */
+interface ListedElement {
+  readonly concat: SetElement['key'];
+}
+
+interface Listing {
+  readonly nftables: readonly {
+    readonly set?: { readonly name: string; readonly elem?: readonly ListedElement[] };
+  }[];
+}
+
+/** Lists the table once, and returns the look-up of a set whose type is a concatenation. */
+export async function readFirewallSets(
   pid: number,
   family: 'ip' | 'inet',
-  set: string,
-): Promise<readonly unknown[]> {
-  const command = ['nft', '--json', '--numeric', 'list', 'set', family, firewallTable, set];
-  const { nftables } = JSON.parse(await inNetwork(pid, command)) as {
-    readonly nftables: readonly { readonly set?: { readonly elem?: readonly unknown[] } }[];
+): Promise<(name: string) => readonly SetElement[]> {
+  const command = ['nft', '--json', '--numeric', 'list', 'table', family, firewallTable];
+  const { nftables } = JSON.parse(await inNetwork(pid, command)) as Listing;
+  return (name) => {
+    const listed = nftables.find(({ set }) => set?.name === name)?.set;
+    if (listed === undefined) throw environmentError(`nft lists no set ${name}`);
+    return (listed.elem ?? []).map(({ concat }) => ({ key: concat }));
   };
-  const listed = nftables.find(({ set: found }) => found !== undefined)?.set;
-  if (listed === undefined) throw environmentError(`nft lists no set ${set}`);
-  return listed.elem ?? [];
 }
