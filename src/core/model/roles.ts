@@ -67,7 +67,7 @@ export const clientPortsOf = (ports: ServerPorts | undefined): readonly number[]
 export const isBetweenPeers = (topology: Topology, { from, to }: Link): boolean =>
   roleOf(topology, from) === roleOf(topology, to);
 
-/** The ports that a link leads to; the first is probed. Another role may use all of them. */
+/** The ports that a link leads to. Another role may use all of them. */
 export function portsOfLink(deployment: Deployment, link: Link): readonly number[] {
   const ports = roleAt(deployment, link.to).ports!;
   if (link.from === clientsHost) return clientPortsOf(ports);

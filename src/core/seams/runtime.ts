@@ -369,8 +369,8 @@ export interface Links {
   heal(pair: HostPair, kinds?: readonly LinkFaultKind[]): Promise<void>;
   healAll(kinds?: readonly LinkFaultKind[]): Promise<void>;
   /**
-   * Probes the first port of a link that has several. The probe's request is repeated until it has
-   * `bytesMin` bytes.
+   * Sends a request of at least `bytesMin` bytes over the link. On the links of real servers dsp
+   * itself responds, whether or not the server runs.
    */
   probe(link: Link, timeoutMs: number, bytesMin?: number): Promise<LinkProbe>;
   /**

@@ -27,6 +27,7 @@ import {
 import { createMutex, type Mutex } from './mutex.ts';
 import type { Prober } from './probe.ts';
 import { openRoutes, type Relayed, type RelayOptions } from '../relay/relayed.ts';
+import { probeProxyName } from './responder.ts';
 import type { RunningToxiproxy } from './serve.ts';
 import { type Toxiproxy, toxiproxyAt } from './toxiproxy.ts';
 import type { ProxySpec } from './toxics.ts';
@@ -36,9 +37,14 @@ import { ToxiproxyRefusal } from './transport.ts';
 export interface LinksOptions {
   readonly server: Pick<RunningToxiproxy, 'apiUrl' | 'logFile'>;
   readonly links: readonly Link[];
-  /** The proxies of each link; at least one, and the first is probed. */
+  /** The proxies of each link; at least one. */
   readonly proxyAddresses: (link: Link) => readonly ProxyAddresses[];
   readonly prober: Prober;
+  /**
+   * The link's proxy to the responder (`responder.ts`). Without it, probes take the link's first
+   * proxy, and the node must respond to them.
+   */
+  readonly probeProxy?: ((link: Link) => ProxyAddresses) | undefined;
   /** Whether `wasUsed` must also see a sender that connects only while it is disconnected. */
   readonly countsRefusals?: boolean;
   /**
@@ -135,8 +141,11 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
       const why = messageOf(failures[0]!.reason);
       throw harnessError(`${failures.length} of ${links.length} links were not healed: ${why}`);
     },
-    probe: async (link, timeoutMs, bytesMin) =>
-      traffic.discount(link, () => prober.probe(link, linkOf(link).address, timeoutMs, bytesMin)),
+    async probe(link, timeoutMs, bytesMin) {
+      const { address, probeAddress } = linkOf(link);
+      const probe = () => prober.probe(link, probeAddress ?? address, timeoutMs, bytesMin);
+      return probeAddress ? probe() : traffic.discount(link, probe);
+    },
     wasUsed: (link) => traffic.wasUsed(link),
     seenTraffic: async () => trafficThrough(traffic.usedProxies(), options),
     async closedPorts(link, timeoutMs) {
@@ -170,6 +179,8 @@ const trafficThrough = (
 interface OpenLink {
   readonly link: HostPair;
   readonly address: Address;
+  /** Where the link's proxy to the responder listens, if it has one. */
+  readonly probeAddress: Address | undefined;
   /** The proxy streams that carry the link's messages, and so get its faults. */
   readonly lanes: readonly Lane[];
   readonly mutex: Mutex;
@@ -178,13 +189,17 @@ interface OpenLink {
 /** Creates the proxies and starts the relay, if any. `byName` has each link's state by its name. */
 async function openProxies(
   toxiproxy: Toxiproxy,
-  { links, proxyAddresses, relay }: Pick<LinksOptions, 'links' | 'proxyAddresses' | 'relay'>,
+  options: LinksOptions,
 ): Promise<{ byName: ReadonlyMap<string, OpenLink>; relayed: Relayed | undefined }> {
+  const { links, proxyAddresses, probeProxy, relay } = options;
   const addressesOf = (link: Link) =>
     proxyAddresses(link).map(relay ? atFreePort : (addresses) => addresses);
   const proxies = new Map(
     links.map((link) => [linkName(link), proxiesFor(link, addressesOf(link))]),
   );
+  if (probeProxy)
+    for (const link of links)
+      proxies.get(linkName(link))!.push(proxySpec(probeProxyName(link), probeProxy(link)));
   const states = await toxiproxy.populate([...proxies.values()].flat());
   const proxiesOf = (link: HostPair) => (proxies.get(linkName(link)) ?? []).map(({ name }) => name);
   const listenOf = (proxy: string): Address => parseAddress(states.get(proxy)!.listen);
@@ -198,7 +213,7 @@ async function openProxies(
   );
   const relayed = relay && (await openRoutes(relay, routes).catch(relay.onFailure));
   // The relay failed to start, so the proxies are moved to the addresses that it would have had.
-  if (relay && !relayed) return openProxies(toxiproxy, { links, proxyAddresses });
+  if (relay && !relayed) return openProxies(toxiproxy, { ...options, relay: undefined });
   const byName = new Map(
     hostPairsOf(links).map((pair) => {
       const name = linkName(pair);
@@ -208,11 +223,19 @@ async function openProxies(
       const { listen, proxy } = (routeOf(name) ?? routeOf(back))!;
       const address = relay ? listen : proxy;
       const lanes = lanesOf(pair, proxiesOf);
-      return [name, { link: pair, address, lanes, mutex: createMutex() }];
+      const probed = probeProxyName(pair);
+      const probeAddress = proxiesOf(pair).includes(probed) ? listenOf(probed) : undefined;
+      return [name, { link: pair, address, probeAddress, lanes, mutex: createMutex() }];
     }),
   );
   return { byName, relayed };
 }
+
+/** A `probeProxy` at a free port of each link's own address. */
+export const besideProxies =
+  (plan: Pick<LinksOptions, 'proxyAddresses'>, responder: Address) =>
+  (link: Link): ProxyAddresses =>
+    atFreePort({ listen: plan.proxyAddresses(link)[0]!.listen, upstream: responder });
 
 const atFreePort = ({ listen, upstream }: ProxyAddresses): ProxyAddresses => ({
   listen: { host: listen.host, port: 0 },
@@ -221,12 +244,16 @@ const atFreePort = ({ listen, upstream }: ProxyAddresses): ProxyAddresses => ({
 
 /** The first proxy is named after the link, and the others after the link and their port. */
 const proxiesFor = (link: Link, proxyAddresses: readonly ProxyAddresses[]): ProxySpec[] =>
-  proxyAddresses.map(({ listen, upstream }, i) => ({
-    name: i === 0 ? linkName(link) : `${linkName(link)}:${upstream.port}`,
-    listen: formatAddress(listen),
-    upstream: formatAddress(upstream),
-    enabled: true,
-  }));
+  proxyAddresses.map((each, i) =>
+    proxySpec(i === 0 ? linkName(link) : `${linkName(link)}:${each.upstream.port}`, each),
+  );
+
+const proxySpec = (name: string, { listen, upstream }: ProxyAddresses): ProxySpec => ({
+  name,
+  listen: formatAddress(listen),
+  upstream: formatAddress(upstream),
+  enabled: true,
+});
 
 /** The time limit for removing the proxies, which end with the server in any case. */
 const closeMsMax = 2000;

@@ -1,6 +1,7 @@
 /**
  * Probes a link (the proxy through which one host reaches another): opens a connection through it
- * to find out what gets through in each direction.
+ * to find out what gets through in each direction. The node in what follows is a demo program, or
+ * the responder that stands in for a server (`responder.ts`).
  *
  * The backward direction, from the node to the prober, is proved by the greeting that the node
  * sends on accepting. The forward direction is proved by the response to a request. A response

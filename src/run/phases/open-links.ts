@@ -3,8 +3,8 @@
  * have an effect that can be proved.
  *
  * A fault is proved by probes that fail to get through. That is evidence only on links where probes
- * succeeded before the fault: a server that does not understand the probe, or listens on other
- * ports, never responds, and a fault without any effect would seem to be active.
+ * succeeded before the fault, and that lead to the ports at which the nodes listen. Otherwise a
+ * fault without any effect would seem to be active.
  */
 import { environmentError } from '../../core/errors.ts';
 import { clientsHost, linkName, type Link, type HostId } from '../../core/model/ids.ts';
@@ -56,7 +56,7 @@ function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | und
     const more = silent.length > listedMax ? ` and ${silent.length - listedMax} more` : '';
     return environmentError(
       `no probe of ${silent.slice(0, listedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
-      'set probe to the protocol of the peers, or list the client port first in ports.peers: docs/reference/networks.md',
+      "a firewall of this host may drop the run's packets; see also toxiproxy.log in the run's folder",
     );
   };
 }

@@ -10,6 +10,7 @@ import { messageOf } from '../../core/errors.ts';
 import { createLocalServer } from '../../core/host/http.ts';
 import { invoke, type RpcRequest } from '../../core/host/rpc.ts';
 import { acceptsConnection, probeLink } from '../../network/links/probe.ts';
+import { startResponder } from '../../network/links/responder.ts';
 import { createRelay } from '../../network/relay/relay.ts';
 import { injectHostFaults } from '../host-faults.ts';
 import type { AgentConfig, AgentServices } from './agent.ts';
@@ -20,11 +21,15 @@ const { host, port, faulty } = JSON.parse(process.argv[2]!) as AgentConfig;
 process.umask(0);
 const injector = faulty && injectHostFaults(faulty, (node) => join(faulty.disksIn, node));
 
+// Toxiproxy shares this loopback.
+const responder = await startResponder({ host: '127.0.0.1', port: 0 });
+
 const services: Partial<AgentServices> = {
   prober: {
     probe: (link, address, { greets, askBase64 }, timeoutMs) =>
       probeLink(link, address, { greets, ask: Buffer.from(askBase64, 'base64') }, timeoutMs),
     accepts: acceptsConnection,
+    responderAddress: async () => responder.address,
   },
   relay: createRelay(),
   ...(injector && {

@@ -28,6 +28,8 @@ export interface AgentServices {
   readonly prober: {
     probe(link: Link, address: Address, script: JsonScript, timeoutMs: number): Promise<LinkProbe>;
     accepts(address: Address, timeoutMs: number): Promise<boolean>;
+    /** Where the agent responds to the probes of servers' links. */
+    responderAddress(): Promise<Address>;
   };
   readonly relay: RelayApi;
   readonly clocks: Clocks;

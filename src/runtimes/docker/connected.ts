@@ -5,7 +5,8 @@
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { serviceNodes } from '../../core/model/topology.ts';
-import { openLinks, type OpenLinks } from '../../network/links/links.ts';
+import { besideProxies, openLinks, type OpenLinks } from '../../network/links/links.ts';
+import { needsResponder } from '../../network/links/responder.ts';
 import { directlyConnected } from '../direct-connections.ts';
 import { relayFor } from '../network/start-relay.ts';
 import type { Agent } from './agent.ts';
@@ -65,6 +66,9 @@ export async function connectByProxyContainer(
       links: spec.topology.links,
       proxyAddresses: (link) => proxy.proxyAddresses(link),
       prober: proxy.prober,
+      probeProxy: needsResponder(spec)
+        ? besideProxies(proxy, await proxy.agent.prober.responderAddress())
+        : undefined,
       countsRefusals: true,
       relay: relayFor(spec, () => proxy.agent.relay),
     }),

@@ -1,7 +1,6 @@
 /**
  * Probes links (the proxies between two hosts) from inside a run's Docker network. The agent, a
- * helper container there, sends a request in the protocol of the system under test and reports what
- * got through.
+ * helper container there, sends the request and reports what got through.
  */
 import { type Prober, scriptFor, type ProbeScripts } from '../../network/links/probe.ts';
 import type { Agent } from './agent.ts';

@@ -12,17 +12,12 @@
 import { readFileSync } from 'node:fs';
 import { clientsHost, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
 import { environmentError } from '../../core/errors.ts';
-import {
-  clientPortsOf,
-  portsOfLink,
-  probeScripts,
-  roleAt,
-  usesEnv,
-} from '../../core/model/roles.ts';
+import { clientPortsOf, portsOfLink, roleAt, usesEnv } from '../../core/model/roles.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
 import type { ProxyAddresses } from '../../network/links/links.ts';
 import type { Prober } from '../../network/links/probe.ts';
+import { linkProbeScripts } from '../../network/links/responder.ts';
 import { toxiproxyAt } from '../../network/links/toxiproxy.ts';
 import { hasHostFaults } from '../capabilities.ts';
 import { type Agent, agentAt, type AgentConfig } from './agent.ts';
@@ -123,7 +118,7 @@ export async function startProxyContainer(
     apiUrl: urlOf(apiPort),
     logFile: log,
     version,
-    prober: agentProber(agent, probeScripts(spec)),
+    prober: agentProber(agent, linkProbeScripts(spec)),
     agent,
     linkHost: (link) => addresses.get(linkName(link))!,
     proxyAddresses: (link) =>

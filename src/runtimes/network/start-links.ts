@@ -3,10 +3,15 @@
  * the clients, reach a node.
  */
 import { join } from 'node:path';
-import { probeScripts } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import { openLinks, type OpenLinks } from '../../network/links/links.ts';
+import {
+  besideProxies,
+  type LinksOptions,
+  openLinks,
+  type OpenLinks,
+} from '../../network/links/links.ts';
 import { proberFor } from '../../network/links/probe.ts';
+import { linkProbeScripts, needsResponder, startResponder } from '../../network/links/responder.ts';
 import { startToxiproxy } from '../../network/links/serve.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';
@@ -35,7 +40,6 @@ export async function startLinks(
   signal: AbortSignal,
 ): Promise<StartedLinks> {
   const { topology, seed, runFolder } = spec;
-  const scripts = probeScripts(spec);
   await using starting = new AsyncDisposableStack();
   // The relay sits in front of the proxies to read connections. It starts only if the run needs it.
   const relay = relayFor(
@@ -61,7 +65,9 @@ export async function startLinks(
     server,
     links: topology.links,
     proxyAddresses: (link) => addressPlan.proxyAddresses(link),
-    prober: network ? proberIn(network, scripts, onSpawn) : proberFor(scripts),
+    ...(network
+      ? { prober: proberIn(network, onSpawn), probeProxy: network.probeProxy }
+      : await probingOnHost(spec, addressPlan, starting)),
     // In separate networks, refused connections are counted by the firewall instead.
     countsRefusals: network === undefined,
     relay,
@@ -73,4 +79,16 @@ export async function startLinks(
     links,
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
+}
+
+async function probingOnHost(
+  spec: ClusterSpec,
+  addressPlan: AddressPlan,
+  resources: AsyncDisposableStack,
+): Promise<Pick<LinksOptions, 'prober' | 'probeProxy'>> {
+  const prober = proberFor(linkProbeScripts(spec));
+  if (!needsResponder(spec)) return { prober };
+  const { host } = addressPlan.toxiproxy;
+  const responder = resources.use(await startResponder({ host, port: 0 }));
+  return { prober, probeProxy: besideProxies(addressPlan, responder.address) };
 }

@@ -42,6 +42,12 @@ export const hubOf = (prefix: string): string => `${prefix}.254`;
  */
 export const probeSource = '192.0.0.8';
 
+/**
+ * The port of every node at which dsp responds to probes. It is above Linux's range for outgoing
+ * connections, and in the range that IANA assigns to no service.
+ */
+export const probePort = 61_947;
+
 /** The addresses of the network whose first three bytes are `prefix`. */
 export function addressesOf(prefix: string, nodes: readonly NodeId[]): NetworkAddresses {
   const numbers = new Map<HostId, number>(nodes.map((node, i) => [node, i + 1]));

@@ -13,7 +13,7 @@ import { closeEgress, type Egress, type EgressSpec } from '../egress/egress.ts';
 import { type AddressPlan, toxiproxyPort } from '../address-plan.ts';
 import type { Gateway } from '../rootless/gateway.ts';
 import { exposeNodes } from '../rootless/expose.ts';
-import type { NetworkAddresses } from './addresses.ts';
+import { type NetworkAddresses, probePort } from './addresses.ts';
 import { openHostEnd } from './host-end.ts';
 import {
   configure,
@@ -29,6 +29,8 @@ export interface Network extends AsyncDisposable {
   readonly addresses: NetworkAddresses;
   readonly addressPlan: AddressPlan;
   readonly namespaces: Namespaces;
+  /** The link's proxy for `probePort`. The address plan lists only those of the node's ports. */
+  readonly probeProxy: (link: Link) => ProxyAddresses;
   /** Without root: how this host reaches the network. */
   readonly gateway: Gateway | undefined;
   /** Blocks and records the nodes' connections to the outside. */
@@ -85,7 +87,7 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     }),
     client: (node) => addressAt(addresses.of(node), roleAt(spec, node).ports),
     link: (link) => ({ host: addresses.of(link.to), port: portsOfLink(spec, link)[0]! }),
-    proxyAddresses: proxies,
+    proxyAddresses: (link) => proxies(link).slice(0, -1),
   };
   const addressPlan = gateway ? await exposeNodes(gateway, inside, topology, namespaces) : inside;
   const started = starting.move();
@@ -94,6 +96,7 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     namespaces,
     gateway,
     addressPlan,
+    probeProxy: (link) => proxies(link).at(-1)!,
     egress,
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
@@ -104,6 +107,7 @@ const proxyPortFirst = 10_000;
 
 /**
  * Assigns a port of the hub to each proxy, and returns a function that gives the proxies of a link.
+ * The last is that of its probes.
  */
 function proxiesIn(
   addresses: NetworkAddresses,
@@ -113,7 +117,7 @@ function proxiesIn(
   const proxies = new Map(
     deployment.topology.links.map((link) => {
       const behind = (port: number): Address => ({ host: addresses.behind(link), port });
-      const ofLink = portsOfLink(deployment, link).map((port) => ({
+      const ofLink = [...portsOfLink(deployment, link), probePort].map((port) => ({
         listen: { host: addresses.hub, port: next++ },
         upstream: behind(port),
       }));

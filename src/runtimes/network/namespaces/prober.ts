@@ -1,6 +1,7 @@
 /**
  * Probes each link (the proxy through which one host reaches another) from its sender's position. A
  * link between nodes is probed by a program in the sender's network, which is started on first use.
+ * The same program responds in the receiver's network, so a probe takes the link's whole path.
  *
  * Without root, this host reaches the network only through a gateway that relays connections. A
  * probe through it would appear connected even if its packets are dropped, so the clients' links
@@ -14,29 +15,27 @@ import { connectChild } from '../../../core/host/rpc.ts';
 import { clientsHost, type HostId, type Link } from '../../../core/model/ids.ts';
 import type { LinkProbe } from '../../../core/seams/runtime.ts';
 import type { Address, ProbeScript } from '../../../core/seams/system.ts';
-import {
-  acceptsConnection,
-  type Prober,
-  probeLink,
-  scriptFor,
-  type ProbeScripts,
-} from '../../../network/links/probe.ts';
+import { type Prober, probeLink, scriptFor } from '../../../network/links/probe.ts';
+import { responderScript } from '../../../network/links/responder.ts';
 import { nodeFlags } from '../../node-flags.ts';
+import { ListeningPorts } from '../rootless/listening-ports.ts';
+import { probePort } from './addresses.ts';
 import { inNetworkOf } from './namespaces.ts';
 import type { Network } from './network.ts';
 
 export interface ProberApi {
+  /** Resolves when the responder listens. */
+  respond(): Promise<void>;
   probe(link: Link, address: Address, script: ProbeScript, timeoutMs: number): Promise<LinkProbe>;
 }
 
 /** `onSpawn` is called for each probe program that is started. */
 export function proberIn(
-  { addressPlan, namespaces, addresses, gateway }: Network,
-  scripts: ProbeScripts,
+  { namespaces, addresses, gateway }: Network,
   onSpawn: (pid: number, what: string) => void,
 ): Prober {
   const started = new Map<HostId, ProberApi>();
-  const probesFrom = (node: HostId): ProberApi => {
+  const programIn = (node: HostId): ProberApi => {
     const pidInNamespace = node === clientsHost ? gateway!.pid : namespaces.nodes.get(node)!;
     const probes =
       started.get(node) ??
@@ -52,21 +51,24 @@ export function proberIn(
   );
   return {
     async probe(link, _, timeoutMs, bytesMin) {
-      const script = scriptFor(scripts, link, bytesMin);
-      const address = addressPlan.link(link);
+      const script = scriptFor(() => responderScript, link, bytesMin);
+      const address = { host: addresses.of(link.to), port: probePort };
+      await programIn(link.to).respond();
       if (link.from === clientsHost && gateway === undefined)
         return probeLink(link, address, script, timeoutMs);
-      return probesFrom(link.from).probe(link, address, script, timeoutMs);
+      return programIn(link.from).probe(link, address, script, timeoutMs);
     },
     /**
      * The address is a proxy's upstream, which works only in the hub, where the proxies run. So the
-     * node behind it is checked directly.
+     * kernel is asked about the node behind it, which then sees no connection.
      */
-    async accepts({ host, port }, timeoutMs) {
+    async accepts({ host, port }) {
       const node = nodeBehind.get(host)!;
-      return gateway === undefined
-        ? acceptsConnection({ host: addresses.direct(node), port }, timeoutMs)
-        : gateway.isListening(node, port);
+      if (gateway !== undefined) return gateway.isListening(node, port);
+      const address = { host: addresses.of(node), port };
+      const listening = new ListeningPorts(namespaces.nodes.get(node)!, address);
+      await listening.read();
+      return listening.ports.has(port);
     },
   };
 }

@@ -14,7 +14,7 @@
 import { type HostPair, type Link, type NodeId } from '../../../core/model/ids.ts';
 import { ephemeralPortFirst } from '../../../core/model/traffic-log.ts';
 import type { ProxyAddresses } from '../../../network/links/links.ts';
-import { type NetworkAddresses, probeSource } from './addresses.ts';
+import { type NetworkAddresses, probePort, probeSource } from './addresses.ts';
 
 export const firewallTable = 'dsp';
 
@@ -116,6 +116,10 @@ export const nodeRules = (
     ct direction reply udp sport < ${ephemeralPortFirst} udp dport >= ${ephemeralPortFirst} accept
     ip daddr ${subnet} meta l4proto udp goto recording
     ip daddr ${subnet} tcp flags & (syn | ack) == syn goto recording
+  }
+  chain responding {
+    type nat hook prerouting priority dstnat;
+    meta nfproto ipv4 tcp dport ${probePort} dnat ip to ${probeSource}
   }
   chain probing {
     type nat hook postrouting priority srcnat;
