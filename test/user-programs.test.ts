@@ -35,6 +35,8 @@ const starters: Readonly<Record<string, string>> = {
   'runtimes/network/namespaces/namespaces': 'the keepers of namespaces, ip, nft',
   'runtimes/network/namespaces/prober': "dsp's prober",
   'runtimes/network/namespaces/spawn-guard': "dsp's guard",
+  'runtimes/network/views/ipv6-localhost': "dsp's forwarder",
+  'runtimes/process/hostname': 'unshare, hostname',
   'runtimes/network/rootless/relay': "dsp's gateway",
   'runtimes/network/start-relay': "dsp's relay",
   'runtimes/process/hosts-file': 'a trial of namespaces',

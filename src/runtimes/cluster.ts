@@ -15,6 +15,9 @@ import type { HealthChecks } from './health.ts';
 import { type FoldersOf, watchNodeStorage } from './node-storage.ts';
 import { launchedNodes, nodeFolder, type DiskInjector } from './nodes.ts';
 import type { Launch } from './running-node.ts';
+import { directoryOf, type KnownAddresses } from './network/advertised/directory.ts';
+import { redirectUserCode } from './network/advertised/redirect.ts';
+import { usesEnv } from '../core/model/roles.ts';
 
 /** The members of a cluster that `startCluster` builds the same way for every runtime. */
 type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof Symbol.asyncDispose;
@@ -22,6 +25,8 @@ type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof 
 export interface Backend<Started extends Cluster = Cluster> {
   readonly launch: Launch;
   readonly health: HealthChecks;
+  /** Present if clients use this host's sockets, which are then led to what nodes advertise. */
+  readonly addresses?: KnownAddresses;
   /** A node's folders on this host, which must not vanish. */
   readonly foldersOf?: FoldersOf;
   /** Whether TCP connections of nodes reach only the cluster and `System.outside`. */
@@ -48,6 +53,8 @@ export async function startCluster<Started extends Cluster>(
 ): Promise<Started> {
   await using starting = new AsyncDisposableStack();
   const backend = await open(starting);
+  if (backend.addresses && !usesEnv(spec.system))
+    starting.use(redirectUserCode(directoryOf(spec, backend.addresses)));
   const { launch, health, emptyDisk, clocks, disks, cluster } = backend;
   const { explain, lost: backendLost, links, foreignPathOf } = cluster as Omit<Cluster, Common>;
   const losses = [clocks?.lost, spec.storage?.lost].filter((each) => each !== undefined);

@@ -34,13 +34,19 @@ export const readTcpListeners = (text: string): readonly TcpListener[] =>
     .filter(({ state }) => state === listening)
     .map(({ local, inode }) => ({ port: Number.parseInt(local.split(':')[1]!, 16), inode }));
 
-/** The ports at which a connection to this IPv4 address finds a listener. */
-export const listenersAt = (text: string, host: string): readonly number[] =>
+/** The ports at which a connection to one of these IPv4 addresses finds a listener. */
+export const listenersAt = (text: string, ...hosts: readonly string[]): readonly number[] =>
   rowsOf(text).flatMap(({ local, state }) => {
     const [address = '', port = ''] = local.split(':');
-    const isReached = /^0+$/.test(address) || ipv4Of(address) === host;
+    const isReached = /^0+$/.test(address) || hosts.includes(ipv4Of(address) ?? '');
     return state === listening && isReached ? [Number.parseInt(port, 16)] : [];
   });
+
+/** The ports that are bound to `::1` itself, not to the wildcard. */
+export const listenersAtIpv6Localhost = (text: string): readonly number[] =>
+  rowsOf(text)
+    .filter(({ local, state }) => state === listening && /^0{24}01000000:/.test(local))
+    .map(({ local }) => Number.parseInt(local.split(':')[1]!, 16));
 
 const rowsOf = (text: string) =>
   text.split('\n').map((line) => {

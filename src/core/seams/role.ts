@@ -160,6 +160,8 @@ export interface ComposeService {
    * signal. Otherwise it dies, and the container ends with it.
    */
   readonly shell?: 'ignores' | 'dies' | undefined;
+  /** It has `network_mode: host`, and so expects other such services at `localhost`. */
+  readonly usesHostNetwork?: boolean;
   readonly environment: Readonly<Record<string, string>>;
 }
 

@@ -20,6 +20,7 @@ import {
   type NodeContainers,
   addressingBehindProxy,
 } from './node-containers.ts';
+import { installBridgeViews, needsViews } from './bridge-views.ts';
 
 export interface ContainerNetworking extends AsyncDisposable {
   readonly links: OpenLinks;
@@ -58,13 +59,16 @@ export async function connectByProxyContainer(
   // addresses too, because it resolves the names of containers only with an optional plugin.
   if (isClosed || (await isPodman(docker)))
     keepers = await startKeepers(run, addressing, isClosed ? ['NET_ADMIN'] : []);
+  const views =
+    isClosed && needsViews(run) ? await installBridgeViews(run, keepers!, proxy) : undefined;
+  keepers = views?.keepers ?? keepers;
   // `installEgressFirewall` installs the firewall that blocks connections to the outside.
   const egress = isClosed ? starting.use(await installEgressFirewall(run, keepers!)) : undefined;
   const links = starting.use(
     await openLinks({
       server: proxy,
       links: spec.topology.links,
-      proxyAddresses: (link) => proxy.proxyAddresses(link),
+      proxyAddresses: (link) => (views ?? proxy).proxyAddresses(link),
       prober: proxy.prober,
       probeProxy: needsResponder(spec)
         ? besideProxies(proxy, await proxy.agent.prober.responderAddress())
@@ -82,9 +86,12 @@ export async function connectByProxyContainer(
     lost: proxy.lost,
     members: ({ all }) => ({
       ...egress?.members,
-      listeningPorts: (node) => listeningPortsOf((keepers?.all ?? all).get(node)!, network),
+      listeningPorts: (node) =>
+        listeningPortsOf((keepers?.all ?? all).get(node)!, network, views?.listenHostsOf(node)),
       // Finds the nodes that have connected to each other directly, bypassing the proxies.
       async directlyConnected() {
+        // With views, a peer's own address leads through the link.
+        if (views !== undefined) return [];
         const networkOwners = keepers?.all ?? all;
         const running = serviceNodes(spec.topology).map(
           (node) => [node, networkOwners.get(node)!] as const,

@@ -41,9 +41,10 @@ async function hostedContainer(
 export async function listeningPortsOf(
   running: RunningContainer,
   { name }: RunNetwork,
+  otherHosts: readonly string[] = [],
 ): Promise<readonly number[]> {
   const { host } = await hostedContainer(running, name);
-  return listenersAt(await tablesIn(running.container), host);
+  return listenersAt(await tablesIn(running.container), host, ...otherHosts);
 }
 
 /**

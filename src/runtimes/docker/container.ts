@@ -43,6 +43,8 @@ export interface ContainerSpec {
   /** Names are resolved by Docker's own table only, never by an outside DNS server. */
   readonly noExternalDns?: boolean;
   readonly capabilities?: readonly string[];
+  /** Kernel settings of its own network namespace. */
+  readonly sysctls?: Readonly<Record<string, string>>;
   /** Called before each start, after the container has been created. */
   readonly beforeStart?: () => Promise<void>;
   /** Files to which its output is appended. */

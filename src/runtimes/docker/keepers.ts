@@ -15,6 +15,7 @@ import { daemonMessage, isPodman } from './daemon.ts';
 import { type DockerRun, dockerName, type NetworkedRun, sidecarSpec } from './docker-run.ts';
 import { execProgram } from './exec.ts';
 import type { ContainerAddressing } from './node-containers.ts';
+import { hostnameOf, nodesOnOneHost } from '../../core/model/node-addresses.ts';
 
 export const keeperName = ({ runId }: DockerRun, node: NodeId): string =>
   dockerName(runId, `${node}-network`);
@@ -26,14 +27,14 @@ export const keeperName = ({ runId }: DockerRun, node: NodeId): string =>
 export const startKeeper = (
   run: DockerRun,
   node: NodeId,
-  settings: Pick<ContainerSpec, 'network' | 'hosts' | 'ports' | 'capabilities'>,
+  settings: Pick<ContainerSpec, 'network' | 'hosts' | 'ports' | 'capabilities' | 'sysctls'>,
 ): Promise<RunningContainer> =>
   startContainer(run.docker, {
     ...sidecarSpec(run, `network of ${node}`),
     name: keeperName(run, node),
     image: run.images.node,
     command: ['sleep', 'infinity'],
-    hostname: node,
+    hostname: hostnameOf(run.spec, node),
     noExternalDns: true,
     ...settings,
   });
@@ -49,7 +50,7 @@ export interface Keepers {
 
 /** Returns a function that gives the settings with which a node's container joins its keeper. */
 export async function joiningKeepers(
-  { docker }: DockerRun,
+  { docker, spec }: DockerRun,
   keepers: ReadonlyMap<NodeId, RunningContainer>,
 ): Promise<ContainerAddressing['networkSettings']> {
   // Under Docker, a container that joins a network gets its host name too, and may not set another.
@@ -57,7 +58,7 @@ export async function joiningKeepers(
   const needsHostname = await isPodman(docker);
   return (node) => ({
     network: `container:${keepers.get(node)!.container.id}`,
-    ...(needsHostname && { hostname: node }),
+    ...(needsHostname && { hostname: hostnameOf(spec, node) }),
   });
 }
 
@@ -71,6 +72,10 @@ export async function startKeepers(
     const keeper = await startKeeper(run, node, {
       ...addressing.networkSettings(node),
       capabilities,
+      // For `bridge-views.ts`. A container cannot change the setting once it runs.
+      ...(nodesOnOneHost(run.spec).includes(node) && {
+        sysctls: { 'net.ipv4.conf.all.route_localnet': '1' },
+      }),
     });
     const { NetworkSettings } = await keeper.container.inspect();
     return { node, keeper, endpoint: NetworkSettings.Networks[run.network.name]! };

@@ -6,6 +6,7 @@ import { type Link, linkName } from '../../core/model/ids.ts';
 import { environmentError } from '../../core/errors.ts';
 import { daemonMessage, type Docker } from './daemon.ts';
 import type { Labels } from './labels.ts';
+import { isInSubnet } from '../network/views/refusals.ts';
 
 export interface RunNetwork {
   readonly name: string;
@@ -13,8 +14,30 @@ export interface RunNetwork {
   readonly subnet: string;
 }
 
-/** Creates a network. Docker chooses its address range, so that networks do not overlap. */
+/**
+ * Creates a network whose range has none of the nodes' fixed addresses, which would collide with
+ * those of the proxy or the gateway. A range that has one is held until Docker has chosen the next.
+ */
 export async function createNetwork(
+  docker: Docker,
+  name: string,
+  labels: Labels,
+  fixedAddresses: readonly string[] = [],
+): Promise<RunNetwork> {
+  await using held = new AsyncDisposableStack();
+  for (let attempt = 1; ; attempt++) {
+    const network = await createInFreeRange(
+      docker,
+      attempt > 1 ? `${name}-${attempt}` : name,
+      labels,
+    );
+    if (!fixedAddresses.some((address) => isInSubnet(address, network.subnet))) return network;
+    held.defer(() => docker.getNetwork(network.name).remove());
+  }
+}
+
+/** Docker chooses the address range, so that networks do not overlap. */
+async function createInFreeRange(
   docker: Docker,
   name: string,
   labels: Labels,
@@ -52,22 +75,31 @@ const reservedAddressCount = 8;
 
 /**
  * An address for every link, by link name. They are taken from the top of the range, because Docker
- * assigns its own from the bottom.
+ * assigns its own from the bottom. `taken` addresses at the top are skipped.
  */
-export function linkAddresses(subnet: string, links: readonly Link[]): ReadonlyMap<string, string> {
-  const [base = '', bits = ''] = subnet.split('/');
+export function linkAddresses(
+  subnet: string,
+  links: readonly Link[],
+  taken = 0,
+): ReadonlyMap<string, string> {
+  const [base = ''] = subnet.split('/');
   const first = base.split('.').reduce((number, part) => number * 256 + Number(part), 0);
-  const size = 2 ** (32 - Number(bits));
-  const nodeCount = new Set(links.map(({ to }) => to)).size;
-  if (links.length + nodeCount + reservedAddressCount > size) {
+  if (!hasRoomFor(subnet, links, taken)) {
     throw environmentError(
       `the range ${subnet} that Docker gave the run is too small for ${links.length} links`,
       "use fewer nodes, or widen the daemon's default-address-pools",
     );
   }
-  const broadcast = first + size - 1;
-  return new Map(links.map((link, i) => [linkName(link), dotted(broadcast - 1 - i)]));
+  const broadcast = first + sizeOf(subnet) - 1;
+  return new Map(links.map((link, i) => [linkName(link), dotted(broadcast - 1 - taken - i)]));
 }
+
+export function hasRoomFor(subnet: string, links: readonly Link[], taken: number): boolean {
+  const nodeCount = new Set(links.flatMap(({ from, to }) => [from, to])).size;
+  return taken + links.length + nodeCount + reservedAddressCount <= sizeOf(subnet);
+}
+
+const sizeOf = (subnet: string): number => 2 ** (32 - Number(subnet.split('/')[1]));
 
 /** Formats a 32-bit number as an IPv4 address. */
 const dotted = (number: number): string =>

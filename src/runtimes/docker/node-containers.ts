@@ -51,6 +51,7 @@ import { pathInImage } from './node-image.ts';
 import { publishedPorts } from './port-access.ts';
 import type { DisksOfContainers } from './served-disks.ts';
 import { sharedVolumesFor } from './shared-volumes.ts';
+import { hostnameOf } from '../../core/model/node-addresses.ts';
 
 export interface NodeContainers {
   readonly launch: Launch;
@@ -66,6 +67,8 @@ export interface ContainerAddressing {
   networkSettings(node: NodeId): Pick<ContainerSpec, 'network' | 'hostname' | 'hosts' | 'ports'>;
   /** The address at which a link's sender reaches its receiver, which may be itself. */
   ipAddress(link: Link): string;
+  /** The address by which all nodes know the node. Absent if each has another. */
+  readonly advertised?: (node: NodeId) => string;
   /** The address at which the controller reaches the running node, without a link. */
   address(node: NodeId, running: RunningContainer): NodeAddress;
   /** The address of the clients' link to the node. */
@@ -82,11 +85,11 @@ export function addressingBehindProxy(
   return {
     networkSettings: (node) => ({
       network: network.name,
-      hostname: node,
+      hostname: hostnameOf(spec, node),
       // Docker adds the container's own name.
       hosts: hostEntries(spec, [node, ...receiversOf(spec.topology, node)], (to) =>
         ipAddress({ from: node, to }),
-      ).filter(({ host }) => host !== node),
+      ).filter(({ host }) => host !== hostnameOf(spec, node)),
       ports: publishedPorts(run, clientPortsOf(roleAt(spec, node).ports)),
     }),
     ipAddress,

@@ -15,6 +15,8 @@ import type { RunningContainer } from './container.ts';
 import type { DockerRun } from './docker-run.ts';
 import { joiningKeepers, startKeeper } from './keepers.ts';
 import { pidOf } from './pid.ts';
+import { fixedAddressOf } from '../../core/model/node-addresses.ts';
+import { forwardIpv6Localhost } from '../network/views/ipv6-localhost.ts';
 
 /** Starts the keepers, builds the network between them, and starts Toxiproxy on this host. */
 export async function connectDirectly(
@@ -28,7 +30,11 @@ export async function connectDirectly(
   const keepers = new Map<NodeId, RunningContainer>();
   // Called by `openNetwork`. Returns a pid in each node's namespace.
   const openNodes = async (addresses: NetworkAddresses): Promise<ReadonlyMap<NodeId, number>> => {
-    const hosts = hostEntries(spec, spec.topology.nodes, (each) => addresses.of(each));
+    const hosts = hostEntries(
+      spec,
+      spec.topology.nodes,
+      (each) => fixedAddressOf(spec, each) ?? addresses.of(each),
+    );
     const opened = spec.topology.nodes.map(async (node) => {
       const keeper = await startKeeper(run, node, { network: 'none', hosts });
       keepers.set(node, keeper);
@@ -39,6 +45,7 @@ export async function connectDirectly(
   const network = starting.use(
     await openNetwork({ ...spec, asLocalhost: false, onSpawn, openNodes }),
   );
+  await forwardIpv6Localhost(spec, 'docker', network, onSpawn);
   const { addressPlan } = network;
   const { links, toxiproxy } = starting.use(
     await startLinks(spec, { toxiproxy: 'auto', addressPlan, network, onSpawn }, signal),
@@ -49,7 +56,8 @@ export async function connectDirectly(
     links,
     addressing: {
       networkSettings: joinKeeper,
-      ipAddress: ({ to }) => network.addresses.of(to),
+      ipAddress: ({ to }) => network.advertised(to),
+      advertised: network.advertised,
       address: (node) => addressPlan.node(node),
       client: (node) => addressPlan.client(node),
     },

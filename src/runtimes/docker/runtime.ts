@@ -57,6 +57,8 @@ import { nodeImage } from './node-image.ts';
 import { namedImageOf, roleImages } from './role-images.ts';
 import { disksOfContainers } from './served-disks.ts';
 import { refuseUnavailable, unavailableFaults } from './unavailable-faults.ts';
+import { fixedAddressOf } from '../../core/model/node-addresses.ts';
+import { refuseWithoutViews } from '../network/views/refusals.ts';
 
 /** Why this system's nodes cannot run in containers; undefined if they can. */
 export function notAContainer(system: System, plan: Plan): string | undefined {
@@ -105,6 +107,7 @@ async function openBackend(
   signal: AbortSignal,
 ): Promise<Backend<AddressedCluster>> {
   refuseStrays(spec, 'docker', choice !== 'host');
+  if (choice === 'host') refuseWithoutViews(spec, 'docker');
   for (const node of spec.topology.nodes)
     mkdirSync(nodeFolder(spec.runFolder, node), { recursive: true });
   const { newRun, daemonLost } = await beginRun(spec, resources, signal);
@@ -147,6 +150,7 @@ async function openBackend(
       clocks?.started(node, await pidOf(containers.all.get(node)!));
       return started;
     },
+    addresses: addressing,
     isolated: choice !== 'host',
     health: directHealthChecks(spec),
     emptyDisk: (node, readyAt) => emptyDiskOf(run, node, dataSince(spec, readyAt)),
@@ -233,10 +237,11 @@ interface Prepared {
 async function prepare(run: NewRun, choice: ChosenNetwork, signal: AbortSignal): Promise<Prepared> {
   const { docker, runId, labels, spec: wanted } = run;
   const networkLabels = { ...labels, [label.role]: 'network' };
+  const fixed = wanted.topology.nodes.flatMap((node) => fixedAddressOf(wanted, node) ?? []);
   const network =
     choice === 'own'
       ? undefined
-      : await createNetwork(docker, dockerName(runId, 'network'), networkLabels);
+      : await createNetwork(docker, dockerName(runId, 'network'), networkLabels, fixed);
   const base = baseImageOf(wanted);
   const triesPause = wanted.needs.includes('nodes.pause');
   const daemon = await probeDaemon(run, { image: base, network: network?.name, triesPause });

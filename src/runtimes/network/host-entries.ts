@@ -1,11 +1,18 @@
 /** The names of a cluster's nodes, for hosts files and DNS. */
 import type { NodeId } from '../../core/model/ids.ts';
 import { type Deployment, hostNamesOf } from '../../core/model/roles.ts';
+import { hostnameOf } from '../../core/model/node-addresses.ts';
 
 export interface HostEntry {
   readonly host: string;
   readonly ipAddress: string;
 }
+
+/** The node's own host name is first, which makes it the result of a reverse look-up. */
+export const orderedNamesOf = (deployment: Deployment, node: NodeId): readonly string[] =>
+  [...new Set([hostnameOf(deployment, node), ...hostNamesOf(deployment, node)])].filter(
+    (name) => name !== 'localhost',
+  );
 
 /** Returns an entry for each host name of each node. A node without an address has none. */
 export const hostEntries = (
@@ -15,5 +22,5 @@ export const hostEntries = (
 ): readonly HostEntry[] =>
   nodes.flatMap((node) => {
     const ipAddress = ipAddressOf(node);
-    return ipAddress ? hostNamesOf(deployment, node).map((host) => ({ host, ipAddress })) : [];
+    return ipAddress ? orderedNamesOf(deployment, node).map((host) => ({ host, ipAddress })) : [];
   });

@@ -66,7 +66,7 @@ describe('the command of a server', () => {
     const started = of();
     const own = [process.execPath, '--name', 'n1', '--listen', '127.128.0.1'];
     expect([started.file, ...started.arguments]).toEqual(own);
-    expect(started.confinement.mounts.at(-1)).toBe(join(nodeFolder(folder, n1), 'hosts'));
+    expect(started.confinement.mounts).toContain(join(nodeFolder(folder, n1), 'hosts'));
     expect(started).toMatchObject({
       node: n1,
       folder: nodeFolder(folder, n1),

@@ -20,6 +20,8 @@ import { hasHostsFiles, underHostsFile, withGuardAsResolver } from './hosts-file
 import { commandWithAddresses, environmentWithAddresses } from './names-as-addresses.ts';
 import type { NodeCommand } from './node-process.ts';
 import type { AddressPlan } from '../network/address-plan.ts';
+import { hostnameOf, nodesOnOneHost } from '../../core/model/node-addresses.ts';
+import { namesInHostsFile, settableHostname, withHostname } from './hostname.ts';
 
 /** The folder that serves as the node's disk. */
 export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node: NodeId): string =>
@@ -118,6 +120,7 @@ function serverCommand(
   // Each server gets its own TMPDIR, because MariaDB deletes other servers' temporary files.
   const environment: Command['environment'] = {
     TMPDIR: temporaryFolder,
+    ...(hasHostsFiles() && { HOSTNAME: hostnameOf(spec, node) }),
     ...launched.environment,
     ...variables,
   };
@@ -135,19 +138,21 @@ function serverCommand(
       ...present({ workingFolder: files?.workingFolders?.get(node) ?? workingFolder }),
     };
   const hostsFile = resolve(folder, 'hosts');
-  const names = spec.topology.nodes.flatMap((each) => hostNamesOf(spec, each));
-  const hostLines = withoutNames(readFileSync('/etc/hosts', 'utf8'), names);
+  const hostLines = inheritedHostLines(spec, node);
   // Clients get entries too, because MySQL and others look up the name of each client, and would
   // wait for a name server.
   const clientLines = clientHosts.map((host) => `${host} ${clientsHost}`);
   const nodeLines = [node, ...receiversOf(spec.topology, node)].map((to) =>
-    [ipAddressOf(to), ...hostNamesOf(spec, to)].join(' '),
+    [ipAddressOf(to), ...namesInHostsFile(spec, to)].join(' '),
   );
   writeFileSync(hostsFile, `${[...hostLines, ...clientLines, ...nodeLines].join('\n')}\n`);
   const root = files?.roots.get(node);
-  // Inside its mount namespace, the command is wrapped in up to three steps: use dsp's resolver (in
-  // a separate network), hide this host's database sockets, and enter the node's private root.
+  const hostname = settableHostname(hostnameOf(spec, node));
+  // Inside its mount namespace, the command is wrapped in up to four steps: take the node's host
+  // name, use dsp's resolver (in a separate network), hide this host's database sockets, and enter
+  // the node's private root.
   const mounts = underHostsFile(hostsFile, [
+    ...(hostname === undefined ? [] : withHostname(hostname, `${temporaryFolder}+hostname`)),
     ...(prefix.length > 0 ? withGuardAsResolver(`${temporaryFolder}+resolv.conf`) : []),
     ...hidingSockets(spec),
     ...(root ?? []),
@@ -162,6 +167,16 @@ function serverCommand(
     confinement: { network, mounts, variables: 'checked-together' },
     ...present({ workingFolder }),
   };
+}
+
+/** The lines of this host's hosts file that the node keeps. */
+function inheritedHostLines(spec: ClusterSpec, node: NodeId): readonly string[] {
+  const names = spec.topology.nodes.flatMap((each) => namesInHostsFile(spec, each));
+  const text = readFileSync('/etc/hosts', 'utf8');
+  // Node.js and others would listen on `::1` for `localhost`, where no link leads.
+  return nodesOnOneHost(spec).includes(node)
+    ? ['127.0.0.1 localhost', ...withoutNames(text, [...names, 'localhost'])]
+    : withoutNames(text, names);
 }
 
 /**

@@ -50,10 +50,12 @@ import { forbidsNetworks, addressPlanForServices } from './service-ports.ts';
 import { withSnapshots } from './snapshots.ts';
 import { clusterRoleOf, namesWarning, refuseHostServers } from './without-namespaces.ts';
 import { type ChosenNetwork, inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
-import { openNetwork } from '../network/namespaces/network.ts';
+import { type Network, openNetwork } from '../network/namespaces/network.ts';
 import { loopbackPerNode, type AddressPlan, portsOfOneHost } from '../network/address-plan.ts';
 import { startLinks } from '../network/start-links.ts';
 import { type Supervisor, superviseRun } from '../supervisor/supervisor.ts';
+import { refuseWithoutViews } from '../network/views/refusals.ts';
+import { forwardIpv6Localhost } from '../network/views/ipv6-localhost.ts';
 
 /** Why this system's nodes cannot run as processes on this host; undefined if they can. */
 export function notAProcess(
@@ -112,6 +114,7 @@ async function openBackend(
 ): Promise<Backend<AddressedCluster>> {
   const { system, topology, runFolder } = spec;
   refuseStrays(spec, 'process', choice === 'own');
+  if (choice !== 'own') refuseWithoutViews(spec, 'process');
   const whyNoMounts = whyNoMountsFor(spec);
   if (whyNoMounts !== undefined) {
     await refuseHostServers(spec, whyNoMounts);
@@ -121,12 +124,8 @@ async function openBackend(
   if (!spec.keepDisks) markDisks(runFolder);
   const supervisor = resources.use(superviseRun(runFolder));
   const onSpawn = (pid: number, what: string) => supervisor.started(pid, what);
-  // Unless `--network own` is explicit, configurations for the host's network must keep working.
-  const asLocalhost = requested !== 'own';
   const network =
-    choice === 'own'
-      ? resources.use(await openNetwork({ ...spec, asLocalhost, onSpawn }))
-      : undefined;
+    choice === 'own' ? await openOwnNetwork(spec, requested, onSpawn, resources) : undefined;
   const addressPlan = network?.addressPlan ?? (await addressPlanOnHost(spec, resources, signal));
   const { links, toxiproxy: proxy } = resources.use(
     await startLinks(spec, { toxiproxy, addressPlan, network, onSpawn }, signal),
@@ -168,6 +167,7 @@ async function openBackend(
     }),
     foldersOf: (node) => foldersOf(spec, supervisor, node),
     isolated,
+    addresses: { client: (node) => addressPlan.client(node), advertised: network?.advertised },
     health: directHealthChecks(spec),
     emptyDisk: async (node, readyAt) => emptyDataFolder(spec, node, readyAt),
     clocks: clocks ?? programFaults?.clocks,
@@ -192,6 +192,19 @@ async function openBackend(
       lost: neverLost,
     },
   };
+}
+
+async function openOwnNetwork(
+  spec: ClusterSpec,
+  requested: Planned['network'],
+  onSpawn: (pid: number, what: string) => void,
+  resources: AsyncDisposableStack,
+): Promise<Network> {
+  // Unless `--network own` is explicit, configurations for the host's network must keep working.
+  const asLocalhost = requested !== 'own';
+  const network = resources.use(await openNetwork({ ...spec, asLocalhost, onSpawn }));
+  await forwardIpv6Localhost(spec, 'process', network, onSpawn);
+  return network;
 }
 
 /**

@@ -13,6 +13,7 @@ import { exposure } from '../exposure.ts';
 import { noNetworks, requirements } from './available.ts';
 import type { Network } from './network.ts';
 import { NoSeparateNetworks } from './no-separate-networks.ts';
+import { refuseReservedAddresses } from '../views/refusals.ts';
 
 /**
  * `own`: a separate network for each node. `shared`: the fallback of `auto`, one network that the
@@ -45,6 +46,7 @@ export function inBestNetwork(
   },
 ): (resources: AsyncDisposableStack) => Promise<Opened> {
   return async (resources) => {
+    refuseReservedAddresses(spec);
     // Opens a network that all nodes share, and warns if it is not isolated. `why` is the reason.
     const openShared = async (network: ChosenNetwork, why: string): Promise<Opened> => {
       const backend = await open(network, resources);
@@ -89,13 +91,13 @@ function withRemedy(error: unknown, cause: string): unknown {
 /** The properties of the `Cluster` object for a run in which each node has a separate network. */
 export const inOwnNetwork = ({
   egress,
-  addresses,
+  listenHostsOf,
   namespaces,
 }: Network): Required<
   Pick<Cluster, 'network' | 'explain' | 'blockedCalls' | 'listeningPorts'>
 > => ({
   network: 'each node has a separate network',
   listeningPorts: async (node) =>
-    listenersAt(tcpTablesOf(namespaces.nodes.get(node)!), addresses.of(node)),
+    listenersAt(tcpTablesOf(namespaces.nodes.get(node)!), ...listenHostsOf(node)),
   ...egress.members,
 });

@@ -134,6 +134,7 @@ export async function connectClients(
 export async function configure(
   { hub, nodes }: Namespaces,
   addresses: NetworkAddresses,
+  fixedAddressOf: (node: NodeId) => string | undefined = () => undefined,
 ): Promise<void> {
   const nodeLinks = Array.from(nodes, ([node, pid], i) => [
     `link add node${i} type veth peer name eth0 netns ${pid}`,
@@ -155,19 +156,30 @@ export async function configure(
     ]),
   );
   await Promise.all(
-    Array.from(nodes, ([node, pid]) => configureEnd(pid, addresses.of(node), addresses)),
+    Array.from(nodes, ([node, pid]) =>
+      configureEnd(pid, addresses.of(node), addresses, fixedAddressOf(node)),
+    ),
   );
 }
 
-/** Configures `eth0` in the namespace of a node or of the clients, with the hub as its router. */
-const configureEnd = (pid: number, address: string, { hub }: NetworkAddresses): Promise<string> =>
+/**
+ * Configures `eth0` in the namespace of a node or of the clients, with the hub as its router.
+ * A fixed address is the only one on `eth0`; a local route receives the packets for the other.
+ */
+const configureEnd = (
+  pid: number,
+  address: string,
+  { hub }: NetworkAddresses,
+  fixedAddress?: string,
+): Promise<string> =>
   inNetwork(
     pid,
     ['sh', '-c', [...rootlessSettings, 'exec ip -batch -'].join(' && ')],
     lines([
       ...loopback,
       'link set eth0 up',
-      `address add ${address}/32 dev eth0 scope global`,
+      `address add ${fixedAddress ?? address}/32 dev eth0 scope global`,
+      ...(fixedAddress === undefined ? [] : [`route add local ${address} dev lo`]),
       `route add ${hub} dev eth0`,
       `route add default via ${hub} dev eth0`,
       `route add local ${probeSource} dev lo`,
@@ -199,6 +211,8 @@ const rootlessSettings: readonly string[] = isRootless
 export const hubSettings = [
   'echo 1 >/proc/sys/net/ipv4/ip_forward',
   'echo 1 >/proc/sys/net/netfilter/nf_conntrack_tcp_be_liberal',
+  // Loose mode, because the ARP requests of a node may carry its fixed address.
+  'echo 2 >/proc/sys/net/ipv4/conf/all/rp_filter',
   ...rootlessSettings,
 ].join(' && ');
 

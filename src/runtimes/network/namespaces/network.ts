@@ -4,7 +4,7 @@
  * links: the proxies, one for each sender and receiver, on which dsp injects faults. dsp reaches
  * the nodes from this host.
  */
-import { type Link, linkName, type NodeId } from '../../../core/model/ids.ts';
+import { clientsHost, type Link, linkName, type NodeId } from '../../../core/model/ids.ts';
 import { addressAt, type Deployment, portsOfLink, roleAt } from '../../../core/model/roles.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import type { ProxyAddresses } from '../../../network/links/links.ts';
@@ -24,6 +24,9 @@ import {
 } from './namespaces.ts';
 import { hubRules, nodeRules } from './rules.ts';
 import { spawnGuard } from './spawn-guard.ts';
+import { fixedAddressOf, nodesOnOneHost } from '../../../core/model/node-addresses.ts';
+import { installViews, seesOnlyLocalhost } from '../views/separate-networks.ts';
+import { localhostAddress } from '../views/view.ts';
 
 export interface Network extends AsyncDisposable {
   readonly addresses: NetworkAddresses;
@@ -31,6 +34,10 @@ export interface Network extends AsyncDisposable {
   readonly namespaces: Namespaces;
   /** The link's proxy for `probePort`. The address plan lists only those of the node's ports. */
   readonly probeProxy: (link: Link) => ProxyAddresses;
+  /** The address by which the nodes know this one: its fixed address, or that in `addresses`. */
+  readonly advertised: (node: NodeId) => string;
+  /** The addresses, besides the wildcard, at which a listener of the node is reached. */
+  readonly listenHostsOf: (node: NodeId) => readonly string[];
   /** Without root: how this host reaches the network. */
   readonly gateway: Gateway | undefined;
   /** Blocks and records the nodes' connections to the outside. */
@@ -38,7 +45,7 @@ export interface Network extends AsyncDisposable {
 }
 
 export interface NetworkSpec extends EgressSpec {
-  /** Whether nodes see all connections as coming from localhost. */
+  /** Whether nodes see connections as coming from localhost; see `../views/local-senders.ts`. */
   readonly asLocalhost: boolean;
   readonly onSpawn: (pid: number, what: string) => void;
   /**
@@ -49,7 +56,7 @@ export interface NetworkSpec extends EgressSpec {
 
 /** Disposal removes this host's interface; the rest ends with the process given to `onSpawn`. */
 export async function openNetwork(spec: NetworkSpec): Promise<Network> {
-  const { topology, asLocalhost, onSpawn, openNodes } = spec;
+  const { topology, onSpawn, openNodes } = spec;
   const { nodes } = topology;
   // Create the namespaces, and connect the hub with this host.
   const nodesWithKeepers = openNodes === undefined ? nodes : [];
@@ -61,15 +68,24 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
   const proxies = proxiesIn(addresses, spec);
   const links = topology.links.map((link) => ({ link, proxies: proxies(link) }));
   await inNetwork(namespaces.hub, ['nft', '-f', '-'], hubRules(addresses, nodes, links));
-  await configure(namespaces, addresses);
+  await configure(namespaces, addresses, (node) => fixedAddressOf(spec, node));
   await Promise.all(
     Array.from(namespaces.nodes, ([node, pid]) =>
-      inNetwork(pid, ['nft', '-f', '-'], nodeRules(addresses, addresses.of(node), asLocalhost)),
+      inNetwork(
+        pid,
+        ['nft', '-f', '-'],
+        nodeRules(addresses, addresses.of(node), seesOnlyLocalhost(spec, node)),
+      ),
     ),
   );
+  await installViews(spec, namespaces, addresses);
+  const advertised = (node: NodeId): string => fixedAddressOf(spec, node) ?? addresses.of(node);
+  const onOneHost = nodesOnOneHost(spec);
+  const listenHostsOf = (node: NodeId): readonly string[] =>
+    onOneHost.includes(node) ? [advertised(node), localhostAddress] : [advertised(node)];
   // Close each node's network to the outside.
   const boundary = { subnet: addresses.subnet, hostAddress: addresses.clients };
-  const ipAddressOf = ({ to }: Link): string => addresses.of(to);
+  const ipAddressOf = ({ to }: Link): string => advertised(to);
   const egress = starting.use(
     await closeEgress(spec, boundary, ipAddressOf, (node, argument) =>
       spawnGuard(namespaces.nodes.get(node)!, argument, (pid) => onSpawn(pid, `guard of ${node}`)),
@@ -81,19 +97,26 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     toxiproxyIn: inNetworkOf(namespaces.hub),
     node: (node) => addressAt(addresses.direct(node), roleAt(spec, node).ports),
     nodeIn: (node) => ({
-      listenHost: addresses.of(node),
+      listenHost: advertised(node),
       prefix: inNetworkOf(namespaces.nodes.get(node)!),
       clientHosts: [addresses.clients, addresses.hub],
     }),
     client: (node) => addressAt(addresses.of(node), roleAt(spec, node).ports),
-    link: (link) => ({ host: addresses.of(link.to), port: portsOfLink(spec, link)[0]! }),
     proxyAddresses: (link) => proxies(link).slice(0, -1),
+    link: (link) => ({
+      host: link.from === clientsHost ? addresses.of(link.to) : advertised(link.to),
+      port: portsOfLink(spec, link)[0]!,
+    }),
   };
-  const addressPlan = gateway ? await exposeNodes(gateway, inside, topology, namespaces) : inside;
+  const addressPlan = gateway
+    ? await exposeNodes(gateway, inside, topology, namespaces, listenHostsOf)
+    : inside;
   const started = starting.move();
   return {
     addresses,
     namespaces,
+    advertised,
+    listenHostsOf,
     gateway,
     addressPlan,
     probeProxy: (link) => proxies(link).at(-1)!,

@@ -31,7 +31,7 @@ export interface ProberApi {
 
 /** `onSpawn` is called for each probe program that is started. */
 export function proberIn(
-  { namespaces, addresses, gateway }: Network,
+  { namespaces, addresses, gateway, listenHostsOf }: Network,
   onSpawn: (pid: number, what: string) => void,
 ): Prober {
   const started = new Map<HostId, ProberApi>();
@@ -65,8 +65,9 @@ export function proberIn(
     async accepts({ host, port }) {
       const node = nodeBehind.get(host)!;
       if (gateway !== undefined) return gateway.isListening(node, port);
-      const address = { host: addresses.of(node), port };
-      const listening = new ListeningPorts(namespaces.nodes.get(node)!, address);
+      const listening = new ListeningPorts(namespaces.nodes.get(node)!, port, () =>
+        listenHostsOf(node),
+      );
       await listening.read();
       return listening.ports.has(port);
     },

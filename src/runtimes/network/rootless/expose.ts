@@ -2,7 +2,7 @@
  * Makes all nodes of a run's network reachable from this host without root, through the gateway
  * that relays TCP connections into it (`gateway.ts`).
  */
-import { clientsHost } from '../../../core/model/ids.ts';
+import { clientsHost, type NodeId } from '../../../core/model/ids.ts';
 import type { NodeAddress } from '../../../core/seams/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import type { Namespaces } from '../namespaces/namespaces.ts';
@@ -18,6 +18,7 @@ export async function exposeNodes(
   inside: AddressPlan,
   { links }: Topology,
   { nodes }: Namespaces,
+  listenHostsOf: (node: NodeId) => readonly string[],
 ): Promise<AddressPlan> {
   for (const [node, pid] of nodes) {
     // The node's ports that clients reach through a proxy.
@@ -26,7 +27,13 @@ export async function exposeNodes(
       .flatMap((link) => inside.proxyAddresses(link))
       .map(({ upstream }) => upstream.port);
     const directHost = inside.node(node).host;
-    await gateway.expose(node, { pid, address: inside.client(node), directHost, proxied });
+    await gateway.expose(node, {
+      pid,
+      address: inside.client(node),
+      listenHosts: () => listenHostsOf(node),
+      directHost,
+      proxied,
+    });
   }
   const onHost = (address: NodeAddress): NodeAddress => ({
     ...gateway.onHost(address),

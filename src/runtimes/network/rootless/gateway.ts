@@ -42,6 +42,8 @@ export interface ExposedNode {
   /** A process in the node's namespace. */
   readonly pid: number;
   readonly address: NodeAddress;
+  /** The addresses inside at which the node may listen. */
+  readonly listenHosts: () => readonly string[];
   /** The node's IP address that bypasses the clients' link. */
   readonly directHost: string;
   /** The ports of `address` that lead to a proxy of the clients' link. */
@@ -98,8 +100,11 @@ interface Mirror {
   setRefused(isRefused: boolean): Promise<void>;
 }
 
-function mirrorOf({ pid, address, directHost, proxied }: ExposedNode, ports: HostPorts): Mirror {
-  const listening = new ListeningPorts(pid, address);
+function mirrorOf(
+  { pid, address, listenHosts, directHost, proxied }: ExposedNode,
+  ports: HostPorts,
+): Mirror {
+  const listening = new ListeningPorts(pid, address.port, listenHosts);
   const exclusively = createMutex();
   let isRefused = false;
   let isPolling = false;

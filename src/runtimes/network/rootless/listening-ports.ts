@@ -7,7 +7,6 @@
 import { readFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { listenersAt } from '../../tcp-table.ts';
-import type { Address } from '../../../core/seams/system.ts';
 
 /** A server opens its ports one after another, so they are tracked closely for this long. */
 const startupMs = 2000;
@@ -22,17 +21,19 @@ const ageMsMax = {
 export class ListeningPorts {
   ports: ReadonlySet<number> = new Set();
   readonly #folder: string;
-  readonly #main: Address;
+  readonly #mainPort: number;
+  readonly #hosts: () => readonly string[];
   /** The numbers of IPv4 and IPv6 TCP sockets at the last read. */
   #counts: readonly number[] = [0, 0];
   #readAtMs = 0;
   /** When `ports` last changed. */
   #changedAtMs = 0;
 
-  /** `main` is the node's address; the node counts as starting until it listens at that port. */
-  constructor(pid: number, main: Address) {
+  /** The node counts as starting until it listens at `mainPort`. `hosts` gives its addresses. */
+  constructor(pid: number, mainPort: number, hosts: () => readonly string[]) {
     this.#folder = `/proc/${pid}/net`;
-    this.#main = main;
+    this.#mainPort = mainPort;
+    this.#hosts = hosts;
   }
 
   /** Whether `read` is due. */
@@ -41,7 +42,7 @@ export class ListeningPorts {
     // With fewer sockets than known ports, a listener must have closed.
     if (counts[0]! + counts[1]! < this.ports.size) return true;
     const nowMs = performance.now();
-    const isRunning = this.ports.has(this.#main.port) && nowMs - this.#changedAtMs > startupMs;
+    const isRunning = this.ports.has(this.#mainPort) && nowMs - this.#changedAtMs > startupMs;
     const { changed, unchanged } = ageMsMax[isRunning ? 'running' : 'starting'];
     const hasChanged = counts.some((count, i) => count !== this.#counts[i]);
     return nowMs - this.#readAtMs >= (hasChanged ? changed : unchanged);
@@ -51,7 +52,7 @@ export class ListeningPorts {
     this.#counts = this.#countSockets();
     const names = ['tcp', 'tcp6'].filter((_, i) => this.#counts[i]! > 0);
     const tables = await Promise.all(names.map((name) => headOf(`${this.#folder}/${name}`)));
-    const ports = new Set(listenersAt(tables.join('\n'), this.#main.host));
+    const ports = new Set(listenersAt(tables.join('\n'), ...this.#hosts()));
     this.#readAtMs = performance.now();
     if (ports.symmetricDifference(this.ports).size > 0) this.#changedAtMs = this.#readAtMs;
     this.ports = ports;

@@ -1,0 +1,92 @@
+/**
+ * Maps what a node may advertise to clients, in a redirect, a leader hint or a list of members, to
+ * the clients' link to that node: its names, its address among the nodes, and its localhost port.
+ */
+import type { NodeId } from '../../../core/model/ids.ts';
+import { nodesOnOneHost, ownedPorts } from '../../../core/model/node-addresses.ts';
+import {
+  clientPortsOf,
+  type Deployment,
+  hostNamesOf,
+  memberAt,
+  roleAt,
+} from '../../../core/model/roles.ts';
+import type { Address, NodeAddress } from '../../../core/seams/system.ts';
+import { type Guarded, isAllowed, isLocalhost } from '../../user-databases/stray-addresses.ts';
+import { localhostAddress } from '../views/view.ts';
+
+export interface Directory {
+  /** An IP address for a node's name, which `route` accepts. Undefined for other names. */
+  resolve(name: string): string | undefined;
+  /** Undefined if no node has the address, and an error if clients cannot reach that port. */
+  route(address: Address): Address | Error | undefined;
+}
+
+export interface KnownAddresses {
+  /** The address of the clients' link to the node. */
+  client(node: NodeId): NodeAddress;
+  /** The IP address at which all nodes know the node. Undefined if each has another. */
+  readonly advertised?: ((node: NodeId) => string) | undefined;
+}
+
+export function directoryOf(spec: Guarded, addresses: KnownAddresses): Directory {
+  const nodes = spec.topology.roles
+    .filter(({ listens, external }) => listens && !external)
+    .flatMap((role) => role.nodes);
+  const names = new Map(
+    nodes.map((node) => [node, hostNamesOf(spec, node).map((name) => name.toLowerCase())]),
+  );
+  const named = (name: string): readonly NodeId[] =>
+    nodes.filter((node) => names.get(node)!.includes(name.toLowerCase().replace(/\.$/, '')));
+  // The links to containers on a bridge are ports of 127.0.0.1, so their host identifies no node.
+  const hasOwnHost = (node: NodeId): boolean => addresses.client(node).host !== localhostAddress;
+  const ipAddressOf = (node: NodeId): string =>
+    hasOwnHost(node) ? addresses.client(node).host : `127.0.255.${nodes.indexOf(node) + 1}`;
+  const linksOf = (node: NodeId): readonly Address[] => {
+    const { host, port, others } = addresses.client(node);
+    const otherNames = Object.keys(roleAt(spec, node).ports?.others ?? {});
+    return [{ host, port }, ...otherNames.map((name) => others[name]!)];
+  };
+  const linkTo = (node: NodeId, port: number): Address | undefined =>
+    linksOf(node)[clientPortsOf(roleAt(spec, node).ports).indexOf(port)];
+  const atLocalhost = localhostOwners(spec);
+  const ownersOf = (address: Address): readonly NodeId[] => {
+    const { host, port } = address;
+    if (isLocalhost(address)) return atLocalhost.has(port) ? [atLocalhost.get(port)!] : [];
+    const has = (node: NodeId) =>
+      host === ipAddressOf(node) || host === addresses.advertised?.(node);
+    return [...named(host), ...nodes.filter(has)];
+  };
+  const isLink = ({ host, port }: Address): boolean =>
+    nodes.some((node) => linksOf(node).some((link) => link.host === host && link.port === port));
+  return {
+    resolve(name) {
+      const [node] = named(name);
+      const address = { host: name, port: 0 };
+      if (node === undefined || isLocalhost(address) || isAllowed(spec, address)) return undefined;
+      return ipAddressOf(node);
+    },
+    route(address) {
+      if (isLink(address) || isAllowed(spec, address)) return undefined;
+      const { host, port } = address;
+      const owners = ownersOf(address);
+      const node = owners.find((each) => linkTo(each, port) !== undefined) ?? owners[0];
+      if (node === undefined) return undefined;
+      const link = linkTo(node, port);
+      if (link !== undefined) return link;
+      if (hasOwnHost(node)) return { host: ipAddressOf(node), port };
+      const message = `connect ECONNREFUSED ${host}:${port}: clients reach only the client ports of ${node}; add ${port} to ports.others`;
+      return Object.assign(new Error(message), { code: 'ECONNREFUSED', syscall: 'connect' });
+    },
+  };
+}
+
+/** Containers whose ports differ are included: they publish them, and advertise localhost. */
+function localhostOwners(deployment: Deployment): ReadonlyMap<number, NodeId> {
+  const withOwnPorts = deployment.topology.roles
+    .filter(({ nodes }) => nodes.some((node) => memberAt(deployment, node).ports))
+    .flatMap(({ nodes }) => nodes);
+  const nodes = [...new Set([...nodesOnOneHost(deployment), ...withOwnPorts])];
+  const owned = ownedPorts(deployment, nodes).filter(({ protocol }) => protocol === 'tcp');
+  return new Map(owned.map(({ port, node }) => [port, node]));
+}
