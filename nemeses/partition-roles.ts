@@ -1,6 +1,6 @@
 /**
  * Partitions of a system with roles. The shapes of partition-shapes.ts divide the nodes of one
- * replicated role, and do not cut their links to other roles or to clients. This file adds shapes
+ * replicated role, and only `leader-alone` also cuts links to other roles. This file adds shapes
  * that cut links between roles, and chooses the role to partition.
  */
 import { usageError } from '../src/core/errors.ts';
@@ -26,6 +26,7 @@ import {
   faultableNodes,
 } from './roles.ts';
 import { faultRoles, type TargetScope, scopesOf } from './scopes.ts';
+import { backingOf, hasSilentPeers } from '../src/core/model/seen-traffic.ts';
 
 /**
  * `role-alone`: all nodes of a role are cut from all other roles. `node-from-role`: one node is cut
@@ -44,6 +45,8 @@ export interface Split {
   readonly shape: ShapeName;
   readonly role?: string;
   readonly order: readonly NodeId[];
+  /** Nodes of other roles, from which a shape that isolates a node or a role cuts it too. */
+  readonly alsoFrom?: readonly NodeId[];
 }
 
 /** `others` ranks the roles that `node-from-role` may cut a node from. */
@@ -73,16 +76,18 @@ export function drawSplits(
       context.topology === undefined ? 'one' : `one, ${roleShapeNames.join(', ')}`,
     );
   const first = firstCandidates(candidates, ({ target }) => target, context);
-  const roles = faultRoles(context).map(({ name }) => name);
+  const roles = new Map(faultRoles(context).map((role) => [role.name, role]));
   return (random, isFirst) => {
     const aims = rankAims(isFirst ? first : candidates, random);
     const splits = aims.map(({ target: shape, role, order }): Split =>
-      role === undefined ? { shape, order } : { shape, role, order },
+      role === undefined
+        ? { shape, order }
+        : Object.assign({ shape, role, order }, backingOf(roles.get(role))),
     );
     const needsOthers = splits.some(({ shape }) => shape === 'node-from-role');
     return {
       ...withFallbacks(splits),
-      ...(needsOthers && { others: random.fork('others').shuffle(roles) }),
+      ...(needsOthers && { others: random.fork('others').shuffle([...roles.keys()]) }),
     };
   };
 }
@@ -96,9 +101,14 @@ function suits(shape: ShapeName, { role, nodes, isNode }: TargetScope, isNamed: 
   if (shape === 'node-from-role') return role !== undefined;
   if (role === undefined || isNode) return false;
   if (shape === 'role-alone') return true;
+  if (hasSilentPeers(role) && !isNamed && shape !== 'leader-alone') return false;
   const links = partitionShapes[shape].links({ order: nodes, leader: undefined });
   return role.hasPeers && (isNamed || isReplicated(role)) && links.length > 0;
 }
+
+/** The nodes of other roles that a shape within one role cuts off too. */
+export const backingCutBy = ({ shape, alsoFrom = [] }: Split): readonly NodeId[] =>
+  shape === 'leader-alone' ? alsoFrom : [];
 
 /**
  * Decides what to cut when the fault is applied. The seed ranked one split for each role; this
@@ -120,10 +130,12 @@ export async function resolveSplit(
   // Two external nodes, which dsp did not start, are never cut from each other.
   const mayCut = (a: NodeId, b: NodeId): boolean =>
     !(roleOf(cluster.topology, a)?.external && roleOf(cluster.topology, b)?.external);
-  const sidesOf = async ({ shape, role, order }: Split): Promise<Sides | undefined> => {
+  const sidesOf = async (split: Split): Promise<Sides | undefined> => {
+    const { shape, role, order, alsoFrom = [] } = split;
+    const candidates = [...new Set([...faultableNodes(cluster), ...alsoFrom])];
     const isolate = (side: readonly NodeId[]): Sides => [
       side.toSorted(),
-      faultableNodes(cluster).filter((node) => !side.includes(node) && mayCut(side[0]!, node)),
+      candidates.filter((node) => !side.includes(node) && mayCut(side[0]!, node)),
     ];
     if (shape === 'one') return isolate(order.slice(0, 1));
     if (shape === 'role-alone') return isolate(order);
@@ -139,7 +151,7 @@ export async function resolveSplit(
   };
   // A shape without sides divides one role, so any traffic within that role counts.
   const split = await firstThatHits<Split>(drawn, async (each) =>
-    cutsTraffic((await sidesOf(each)) ?? [each.order, each.order]),
+    cutsTraffic((await sidesOf(each)) ?? [each.order, [...each.order, ...backingCutBy(each)]]),
   );
   const sides = await sidesOf(split);
   return { ...split, ...(sides && { sides }) };

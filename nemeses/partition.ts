@@ -23,11 +23,13 @@ import { findLeader, leaderEvidence } from './leader.ts';
 import { choice, effectiveChoice } from './options.ts';
 import { type PartitionGroups, linksBetween, readGroups } from './partition-groups.ts';
 import {
+  backingCutBy,
   type DrawnSplit,
   drawSplits,
   resolveSplit,
   roleShapeNames,
   shapeNames,
+  type Split,
 } from './partition-roles.ts';
 import {
   bothWays,
@@ -86,7 +88,7 @@ export const partition = {
       fault.role === undefined && fault.order.length === cluster.nodes.ids.length;
     const presumed = clients?.presumedLeader?.();
     return dividesWholeCluster
-      ? cutShape(cluster, fault.shape as PartitionShapeName, fault.order, fault.mode, presumed)
+      ? cutShape(cluster, fault, fault.mode, presumed)
       : cutPart(cluster, fault, fault.mode, presumed);
   },
 
@@ -99,15 +101,18 @@ export const partition = {
  */
 async function cutShape(
   cluster: Cluster,
-  shape: PartitionShapeName,
-  order: readonly NodeId[],
+  split: Split,
   kind: Mode,
   presumed: NodeId | undefined,
-  role?: string,
 ): Promise<FaultReport<FaultEvidence>> {
+  const { role, order } = split;
+  const shape = split.shape as PartitionShapeName;
   const found = await findLeader(restrictToRole(cluster, role).nodes);
   const leadership = { ...found, leader: found.leader ?? order.find((node) => node === presumed) };
-  const links = partitionShapes[shape].links({ order, leader: leadership.leader });
+  const links = partitionShapes[shape].links({
+    order: [...order, ...backingCutBy(split)],
+    leader: leadership.leader,
+  });
   if (links.length === 0) {
     const why =
       order.length === 1
@@ -127,12 +132,13 @@ async function cutPart(
   kind: Mode,
   presumed: NodeId | undefined,
 ): Promise<FaultReport> {
-  const { shape, role, order, sides } = await resolveSplit(drawn, cluster, kind);
+  const split = await resolveSplit(drawn, cluster, kind);
+  const { shape, role, order, sides } = split;
   if (sides?.some((side) => side.length === 0))
     return { outcome: 'skipped', evidence: { why: 'no other node allows faults' } };
   const report =
     sides === undefined
-      ? await cutShape(cluster, shape as PartitionShapeName, order, kind, presumed, role)
+      ? await cutShape(cluster, split, kind, presumed)
       : await cutLinks(cluster, bothWays(...sides), { kind });
   const aim = { shape, ...(role !== undefined && { role }), ...(sides ? { sides } : { order }) };
   return { ...report, evidence: { ...aim, ...report.evidence } };

@@ -5,11 +5,13 @@
 import { clientsHost, type HostId, type Link, type NodeId } from '../src/core/model/ids.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
 import { faultNodes, roleOf, type RoleNodes } from '../src/core/model/topology.ts';
+import { declaredRolesIn } from '../src/core/model/seen-traffic.ts';
 
 /** The cluster with only the nodes of this role, or the whole cluster if `role` is undefined. */
 export function restrictToRole(cluster: Cluster, role: string | undefined): Cluster {
   if (role === undefined) return cluster;
-  const ids = cluster.nodes.ids.filter((node) => roleOf(cluster.topology, node)?.name === role);
+  const names = new Set<string | undefined>(declaredRolesIn(role));
+  const ids = cluster.nodes.ids.filter((node) => names.has(roleOf(cluster.topology, node)?.name));
   return { ...cluster, nodes: { ...cluster.nodes, ids } };
 }
 

@@ -36,6 +36,8 @@ interface SuccessionFault {
   /** Absent in a system without roles. */
   readonly role?: string;
   readonly order: readonly NodeId[];
+  /** Nodes of other roles, from which each leader is cut too. */
+  readonly alsoFrom?: readonly NodeId[];
 }
 
 /** The range of how many leaders one fault cuts off. */
@@ -77,7 +79,7 @@ export const succession = {
 
   async apply({ value }, whole) {
     const fault = value as SuccessionFault;
-    const { termsMs, withFollower, role, order } = fault;
+    const { termsMs, withFollower, role, order, alsoFrom = [] } = fault;
     const cluster = restrictToRole(whole, role);
     if (whole.topology.roles.some((each) => each.name === role && !isReplicated(each)))
       return { outcome: 'skipped', evidence: { why: `${role} is not a replicated role` } };
@@ -86,7 +88,8 @@ export const succession = {
       const next = await nextLeader(cluster, terms, fault);
       if (next === undefined) break;
       await sleep(cluster.clock, termMs * nsPerMs);
-      terms.push(await endTerm(cluster, next, withFollower[n]! ? order : [], terms.at(-1)));
+      const followers = withFollower[n]! ? order : [];
+      terms.push(await endTerm(cluster, next, followers, terms.at(-1), alsoFrom));
     }
     if (terms.length === 0) return { outcome: 'skipped', evidence: { why: 'no node leads' } };
     const cut = terms.flatMap(({ links }) => links);
@@ -198,8 +201,9 @@ async function endTerm(
   { node: leader, generation }: NodeStatus,
   followerCandidates: readonly NodeId[],
   previous: LeaderTerm | undefined,
+  alsoFrom: readonly NodeId[],
 ): Promise<LeaderTerm> {
-  const { ids } = cluster.nodes;
+  const ids = [...cluster.nodes.ids, ...alsoFrom];
   const follower = followerCandidates
     .filter((node) => node !== leader && node !== previous?.leader)
     .slice(0, 1);

@@ -96,10 +96,12 @@ export interface SweepMarks {
     readonly steps: readonly SweepStep[];
     /** The actions that need not write. Only real runs record it, and check the others. */
     readonly readOnly?: readonly string[];
+    /** Present if the sweep cannot pass without a partition: the likely cause of that. */
+    readonly withoutPartition?: string;
     /** With the flags of `dsp test` that try it, if there are any. */
     readonly notTried: readonly (SweepStep & { readonly why: string; readonly flags?: string })[];
   };
-  /** Further steps, for crash points that a step has shown. */
+  /** Further steps, for crash points or traffic that a step has shown. */
   'sweep-extended': Pick<SweepMarks['sweep-planned'], 'steps' | 'notTried'>;
   'sweep-leftover': Leftover;
   /** The step's own faults have ended. Any that follow change the leader for its audit. */

@@ -46,6 +46,19 @@ export interface RoleNodes extends Omit<PlannedRole, 'count'> {
   readonly nodes: readonly NodeId[];
   /** In the view of one nemesis: why it cannot target this role, which allows other faults. */
   readonly why?: string;
+  /** Present once a run has looked at the links that its nodes use. */
+  readonly traffic?: RoleTraffic;
+}
+
+export interface RoleTraffic {
+  readonly amongPeers: boolean;
+  /** The other roles that it talks to, over links that allow faults. */
+  readonly partners: readonly string[];
+  /**
+   * The nodes of those partners that may keep its leader in office, such as a coordinator. That
+   * excludes partners that bring it the clients' requests, which must still reach a cut-off node.
+   */
+  readonly backing: readonly NodeId[];
 }
 
 /** The fields of a plan that decide its topology. Without roles, the nodes are n1 … nN. */

@@ -27,6 +27,9 @@ import { CrashPointSteps, stepsForCalls } from './steps/crash-point-steps.ts';
 import { stepNameOf } from './steps/names.ts';
 import { learnsCrashPoints, plannedSteps, type SweptCluster } from './steps/plan-steps.ts';
 import { type ClusterStep, showsCrashPoints } from './steps/step.ts';
+import { adviceWithoutPartition } from './steps/needed-partition.ts';
+import { followsTraffic, noteUsedLinks, usedLinksOf } from '../phases/used-links.ts';
+import { jointRoleOf } from '../../core/model/seen-traffic.ts';
 
 /** The calm step has a steady load and then a surge, which may get to a snapshot. */
 const calmSeconds = { steady: 2, surge: 1.5 };
@@ -45,10 +48,10 @@ export class ClusterSweep {
   readonly #problems = new Set<Problem | undefined>();
   /** Whether a node of the role named a leader in the calm step, by the role's name. */
   readonly #hasLeader = new Map<string, boolean>();
-  readonly #swept: SweptCluster;
+  #swept: SweptCluster;
   /** Absent if crash points cannot be tried, or `sweep.only` has selected the steps. */
   readonly #crashPoints: CrashPointSteps | undefined;
-  /** The steps after the calm one. It grows when a step shows new crash points. */
+  /** The steps after the calm one. It grows when a step shows new crash points or traffic. */
   readonly #steps: ClusterStep[] = [];
   #hasRecovered = true;
 
@@ -97,7 +100,11 @@ export class ClusterSweep {
       if (!this.#hasRecovered || this.#mustStop() || cluster.clock.now() >= deadlineNs) return;
       const position = ` (${index + 2}/${this.#steps.length + 1})`;
       await this.#runStep(step, position);
+      const next = this.#steps[index + 1];
+      const isLastFault = step.fault !== 'upgrade' && (next?.fault ?? 'upgrade') === 'upgrade';
+      if (isLastFault && this.#swept.used) await this.#addStepsForNewTraffic(index + 1);
     }
+    if (this.#swept.used) await noteUsedLinks(this.#run);
     const notTried = await this.#crashPoints?.leftOut(this.#controls.environment.faultNodes);
     if (notTried !== undefined) this.#note('sweep-extended', { steps: [], notTried });
   }
@@ -155,6 +162,7 @@ export class ClusterSweep {
     const calls = this.#crashPoints
       ? await this.#crashPoints.newCallsDuring(controls.environment.faultNodes, load)
       : await load().then(() => []);
+    if (followsTraffic(this.#run)) await this.#lookAtTraffic();
     for (const role of cluster.topology.roles.filter(isReplicated))
       this.#hasLeader.set(role.name, await this.#namesLeader(role));
     const planned = plannedSteps(this.#swept);
@@ -175,7 +183,31 @@ export class ClusterSweep {
       timeoutMs: plan.operationTimeoutMs,
       steps: this.#steps.map((step) => this.#stepNameOf(step)),
       notTried: [...planned.notTried, ...ofCalls.notTried, ...spots],
+      ...present({ withoutPartition: adviceWithoutPartition(this.#swept) }),
     });
+  }
+
+  async #lookAtTraffic(): Promise<void> {
+    const { cluster } = this.#run;
+    const used = await usedLinksOf(cluster);
+    this.#swept = { ...this.#swept, used };
+    const joint = jointRoleOf(cluster.topology, used);
+    if (joint && !this.#hasLeader.has(joint.name))
+      this.#hasLeader.set(joint.name, await this.#namesLeader(joint));
+  }
+
+  /** Some nodes talk only after a failure, such as a witness that is asked before a failover. */
+  async #addStepsForNewTraffic(position: number): Promise<void> {
+    const idOf = (step: ClusterStep): string => this.#stepNameOf(step).id;
+    const known = new Set(this.#steps.map(idOf));
+    const listed = new Set(plannedSteps(this.#swept).notTried.map(({ why }) => why));
+    await this.#lookAtTraffic();
+    const planned = plannedSteps(this.#swept);
+    const steps = planned.steps.filter((step) => !known.has(idOf(step)));
+    const notTried = planned.notTried.filter(({ why }) => !listed.has(why));
+    if (steps.length + notTried.length === 0) return;
+    this.#steps.splice(position, 0, ...steps);
+    this.#note('sweep-extended', { steps: steps.map((each) => this.#stepNameOf(each)), notTried });
   }
 
   async #namesLeader(role: RoleNodes): Promise<boolean> {

@@ -46,6 +46,14 @@ export class Timings {
     return Math.max(outageSecondsMin, 2 * slowest);
   }
 
+  /** How long to wait for a failover that a fault may or may not cause. */
+  electionSecondsMax(role: RoleNodes): number {
+    const elections = this.#elections.get(role.name);
+    const boundSeconds = this.failoverSecondsMax(role);
+    if (elections === undefined) return boundSeconds;
+    return Math.min(boundSeconds, Math.max(outageSecondsMin, 2 * Math.max(...elections)));
+  }
+
   /** How long to wait for clients to be served by nodes that have just been restarted. */
   restartSecondsMax(): number {
     const environment = this.#environment;

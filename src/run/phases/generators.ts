@@ -25,6 +25,8 @@ import { timeLimit } from '../../core/generator/time-limit.ts';
 import { untilOk } from '../../core/generator/until.ts';
 import { readOnlyPhases } from '../plan/load-options.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import type { Link } from '../../core/model/ids.ts';
+import { withTraffic } from '../../core/model/seen-traffic.ts';
 
 /** Pause between a client's attempts while it waits for the system to recover. */
 const recoveryIntervalSeconds = 0.1;
@@ -36,17 +38,19 @@ const firstThread = 1_005_000;
 
 /**
  * The plan's schedule, or clients at the plan's rate and each nemesis at its own intervals. Ends at
- * the time limit. `paceFaults` wraps the generator of each nemesis.
+ * the time limit. `paceFaults` wraps the generator of each nemesis. Partitions follow the `used`
+ * links, if those are known.
  */
 export function loadGenerator(
   plan: Plan,
   resolved: ResolvedPlan,
   paceFaults: Pace = (faults) => faults,
   topology = topologyOf(plan),
+  used?: readonly Link[],
 ): Generator {
   const load =
     plan.schedule === undefined
-      ? randomLoad(plan, resolved, paceFaults, topology)
+      ? randomLoad(plan, resolved, paceFaults, topology, used)
       : scheduled(plan.schedule.operations);
   return timeLimit(plan.timeLimitSeconds, load);
 }
@@ -58,6 +62,7 @@ function randomLoad(
   resolved: ResolvedPlan,
   paceFaults: Pace,
   topology: Topology,
+  used: readonly Link[] | undefined,
 ): Generator {
   const random = seededRandom(plan.seed);
   const all = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
@@ -69,12 +74,13 @@ function randomLoad(
     plan.rateOpsPerSec === 0
       ? operations
       : stagger(random.fork('pace'), plan.rateOpsPerSec, operations);
+  const seen = used ? { ...topology, roles: withTraffic(topology.roles, used) } : topology;
   const faults = resolved.nemeses.map((nemesis) =>
     onNemesis(
       nemesis.family,
       paceFaults(
         nemesis.generator({
-          ...faultTargets(plan, topology),
+          ...faultTargets(plan, nemesis.family === 'partition' ? seen : topology),
           readyMade: readyMadeRoles(resolved.system),
           random: random.fork(`nemesis/${nemesis.family}`),
           stability: plan.stability,

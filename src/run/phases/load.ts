@@ -10,6 +10,8 @@ import { calmLoad } from './calm-cluster.ts';
 import { healGenerator, loadGenerator } from './generators.ts';
 import { calmAfter, slowStartEndNs } from './slow-starts.ts';
 import { withWritesBeforeCrashes } from './writes-before-crashes.ts';
+import type { Link } from '../../core/model/ids.ts';
+import { followsTraffic, noteUsedLinks, usedLinksOf } from './used-links.ts';
 
 /** What a mode does in the load phase. */
 export interface Load {
@@ -32,10 +34,14 @@ export const randomLoadOf = (run: ActiveRun): Load => ({
   includesRecovery: false,
   hasStopped: () => false,
   async run() {
+    const cutsLinks =
+      followsTraffic(run) && run.resolved.nemeses.some(({ family }) => family === 'partition');
+    const used = cutsLinks && run.plan.roles ? await usedLinksOf(run.cluster) : undefined;
     const { until, mark } = beginLoad(run, { holdsStatements: true });
-    const loading = runPhase(run, 'load', operationsAndFaults(run), until, mark);
+    const loading = runPhase(run, 'load', operationsAndFaults(run, used), until, mark);
     await (run.actions?.during(loading) ?? loading);
     await run.loadWatch?.end();
+    if (cutsLinks && !until.aborted) await noteUsedLinks(run);
   },
 });
 
@@ -71,13 +77,13 @@ export function heal(run: ActiveRun): Promise<Interpretation> {
  * those that are active when time is up. Each `rules.x` is off for plans of older versions, so that
  * they replay unchanged.
  */
-function operationsAndFaults(run: ActiveRun): Generator {
+function operationsAndFaults(run: ActiveRun, used: readonly Link[] | undefined): Generator {
   const { plan, rules, resolved, cluster } = run;
   const paceFaults = (faults: Generator): Generator =>
     cluster.nodes.restarts ? calmAfter(() => slowStartEndNs(run), faults) : faults;
   const generator = withWriteOnceKeys(
     run,
-    loadGenerator(plan, resolved, paceFaults, cluster.topology),
+    loadGenerator(plan, resolved, paceFaults, cluster.topology, used),
   );
   return rules.endingFaults || !run.isVirtual ? endingFaults(generator) : generator;
 }

@@ -29,6 +29,7 @@ import type { Outline } from '../../judge/outline.ts';
 import { auditFindings } from './audit-findings.ts';
 import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
+import { cutLinksIn } from './uncut-links.ts';
 
 /** Why a sweep is incomplete: the reason of its unknown verdict, and a description. */
 type Gap = [reason: UnknownReason, description: string];
@@ -81,7 +82,9 @@ export function withSweep(
   const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
   const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
   const gap =
-    whyIncomplete(steps, isPlanned, isInterrupted(outline.marks)) ?? whyNoneTried(plan, sweep);
+    whyIncomplete(steps, isPlanned, isInterrupted(outline.marks)) ??
+    whyNoneTried(plan, sweep) ??
+    whyNoPartition(outline.marks);
   const notes = traitsOf(plan.runtime).isVirtual && isService(steps) ? [effectsUntested] : [];
   const complete = (check: CheckResult): CheckResult =>
     check.checker === sweepName
@@ -202,6 +205,13 @@ function whyNoneTried({ options }: Plan, sweep: readonly StepResult[]): Gap | un
   if (faults.some(({ outcome }) => outcome !== 'not-tried')) return undefined;
   const untried = faults.find(({ id }) => selected.includes(id));
   return untried && ['vacuous', `step ${untried.id} was not tried: ${untried.why}`];
+}
+
+/** Several nodes have not been tested as a cluster until a link between them was cut. */
+function whyNoPartition(marks: readonly Entry[]): Gap | undefined {
+  const advice: unknown = sweepMarks(marks, 'sweep-planned')[0]?.withoutPartition;
+  if (typeof advice !== 'string' || cutLinksIn(marks).size > 0) return undefined;
+  return ['vacuous', `no partition was tested: ${advice}`];
 }
 
 /** Counts the steps by outcome: `13 of 14 steps passed (1 with a warning), 1 hit nothing`. */

@@ -37,6 +37,7 @@ import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts'
 import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
 import { decidingChecks } from './deciding-checks.ts';
 import { modeOfRun } from '../modes/registry.ts';
+import { uncutLinkNotes } from './uncut-links.ts';
 
 /** The content of a verdict file, except for the run's location. */
 export type RunVerdict = Omit<VerdictFile, 'recheck'>;
@@ -59,6 +60,7 @@ export function verdictFrom(
   const notes = [
     ...marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote),
     ...eventNotes(marks),
+    ...uncutLinkNotes(outline.marks),
   ];
   const clientWaits = marks.filter(({ f }) => f === clientsWaited);
 

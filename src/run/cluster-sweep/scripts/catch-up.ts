@@ -6,6 +6,7 @@ import type { StepControls } from '../controls.ts';
 import { awaitWritesElsewhere } from './failover.ts';
 import { restartNodes } from './node-faults.ts';
 import type { Trigger } from './triggers.ts';
+import { backingOf } from '../../../core/model/seen-traffic.ts';
 
 /** Without declared events, a follower misses this many writes, or those of this many seconds. */
 const lag = { writes: 1000, secondsMax: 4 };
@@ -22,8 +23,9 @@ export async function lagFollower(controls: StepControls, role: RoleNodes): Prom
   const others = order.slice(1);
   const countAt = (name: string, nodes: typeof order) => environment.countEvent(name, nodes);
   const boundSeconds = environment.recoveryBoundSeconds;
+  const aim = { shape: 'one', ...scope, ...backingOf(role) };
   // After a black hole, TCP would deliver what was sent meanwhile, and no snapshot would be needed.
-  await controls.start('partition', { shape: 'one', ...scope, mode: 'disconnect', order });
+  await controls.start('partition', { ...aim, mode: 'disconnect', order });
   const window = traffic.fromNow();
   controls.surge();
   const takenBefore = countAt(snapshotTaken, others);

@@ -29,6 +29,7 @@ export async function outlastLeader(
   if (observes === 'write-accepted') return controls.wait(overlapSeconds);
   const old = role.nodes.find((node) => node === evidenceOf(fault.value).leader);
   if (old === undefined) return controls.miss('no node was the leader when the fault began');
+  if (observes === 'leader-cut') return outlastElection(controls, role, old);
   const successor = await awaitNewLeader(controls, role, old);
   if (successor === undefined) return controls.miss(`no other node took over from ${old}`);
 
@@ -44,11 +45,34 @@ export async function outlastLeader(
   controls.observe(observes, `${evidence}; ${old} then got ${counted(requests, 'request')}`);
 }
 
-/** Resolves with the node that the role's members name instead of `old`, if they do in time. */
+/** For a cut after which a leader may rightly stay, such as one from a role that monitors it. */
+export async function outlastElection(
+  controls: StepControls,
+  role: RoleNodes,
+  old: NodeId,
+): Promise<void> {
+  const { environment, timings } = controls;
+  const secondsMax = timings.electionSecondsMax(role);
+  const successor = await awaitNewLeader(controls, role, old, secondsMax);
+  let evidence = `${old} kept the lead for ${secondsMax.toFixed(1)} s`;
+  if (successor !== undefined) {
+    const writes = await awaitWritesElsewhere(controls, role, old);
+    evidence = `${successor} took over from ${old} and accepted ${counted(writes, 'write')}`;
+  }
+  if (role.servesClients && !environment.withoutClients.includes(old))
+    evidence += `; ${old} then got ${counted(await awaitRequestsAt(controls, old), 'request')}`;
+  controls.observe('leader-cut', evidence);
+}
+
+/**
+ * Resolves with the node that the role's members name instead of `old`, if they do in time.
+ * `mayStaySeconds` limits the wait for a failover that need not happen.
+ */
 export async function awaitNewLeader(
   controls: StepControls,
   role: RoleNodes,
   old: NodeId,
+  mayStaySeconds?: number,
 ): Promise<NodeId | undefined> {
   const { environment, timings } = controls;
   const seconds = controls.stopwatch();
@@ -57,11 +81,11 @@ export async function awaitNewLeader(
     leader = (await environment.leaderOf(role)) ?? old;
     return leader !== old;
   };
-  if (await controls.waitFor(isReplaced, timings.failoverSecondsMax(role))) {
+  if (await controls.waitFor(isReplaced, mayStaySeconds ?? timings.failoverSecondsMax(role))) {
     timings.noteElection(role, seconds());
     return leader;
   }
-  timings.noteNoFailover(role);
+  if (mayStaySeconds === undefined) timings.noteNoFailover(role);
   return undefined;
 }
 

@@ -6,6 +6,7 @@ import type { NodeId } from '../../../core/model/ids.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { StepControls } from '../controls.ts';
 import { awaitRequestsAt, awaitWritesElsewhere, outlastLeader, type RoleStep } from './failover.ts';
+import { backingOf } from '../../../core/model/seen-traffic.ts';
 
 const degradedSeconds = 2;
 
@@ -19,7 +20,8 @@ export async function cutShape(
     return cutEachNode(controls, role);
   const members = await controls.membersOf(role);
   const { order, scope } = members;
-  const fault = await controls.start('partition', { shape, ...scope, mode: 'blackhole', order });
+  const aim = { shape, ...scope, ...backingOf(role) };
+  const fault = await controls.start('partition', { ...aim, mode: 'blackhole', order });
   // A leader that cannot commit and does not step down shows only after the declared bound.
   const stallSeconds = shape === 'deaf-leader' ? (environment.stallSecondsMax ?? 0) : 0;
   if (isolatesLeader(shape)) await outlastLeader(controls, step, members, fault);
@@ -37,7 +39,7 @@ async function cutEachNode(controls: StepControls, role: RoleNodes): Promise<voi
   const turns = leaderFirst({ order, leader: order.find((node) => node === presumed) });
   const replaced: NodeId[] = [];
   for (const node of turns) {
-    const aim = { ...scope, order: leaderFirst({ order, leader: node }) };
+    const aim = { ...scope, ...backingOf(role), order: leaderFirst({ order, leader: node }) };
     await controls.start('partition', { shape: 'one', mode: 'blackhole', ...aim });
     if ((await awaitWritesElsewhere(controls, role, node)) > 0) replaced.push(node);
     if (role.servesClients) await awaitRequestsAt(controls, node);
@@ -57,7 +59,8 @@ export async function cutSuccessiveLeaders(controls: StepControls, role: RoleNod
     ...(environment.comparesClaims && { comparesClaims: true }),
     electionMs: Math.ceil(2000 * timings.outageSeconds(role)),
   };
-  const { value } = await controls.start('succession', { ...terms, ...scope, order, ...wait });
+  const aim = { ...scope, ...backingOf(role), order };
+  const { value } = await controls.start('succession', { ...terms, ...aim, ...wait });
   // The evidence has an item for each leader that was cut off.
   const leaders = [fields(value)['evidence']].flat().map((term) => String(fields(term)['leader']));
   if (leaders.length > 1)

@@ -14,6 +14,7 @@ import {
   upgradeNodes,
 } from './node-faults.ts';
 import { crashAtPoint, prepareLoad, runTrigger, type Trigger } from './triggers.ts';
+import { cutRoles } from './role-cuts.ts';
 
 const lateWriteSeconds = 2;
 
@@ -38,6 +39,8 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
       return upgradeNodes(controls, step.role);
     case 'partition':
       return cutShape(controls, step);
+    case 'role-cut':
+      return cutRoles(controls, step);
     case 'kill-successor':
       return killNewLeader(controls, step.role);
     case 'succession':

@@ -14,6 +14,7 @@ import { crashKinds, type CrashPoint } from '../../../core/faults/crash-point.ts
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { Nemesis } from '../../../core/seams/nemesis.ts';
 import type { ClusterStep, Condition, NodeTarget, RoleFault } from './step.ts';
+import { backingOf, hasSilentPeers } from '../../../core/model/seen-traffic.ts';
 
 /** The nemeses that these steps use. */
 export const clusterFamilies: readonly NemesisName[] = [
@@ -40,7 +41,7 @@ export function stepsOfRole(role: RoleNodes, leadership: LeaderKnowledge): Clust
     ...nodeFaults(role),
     ...(hasPeerLinks ? partitions(role) : []),
     ...(hasPeerLinks && survivesOneLoss(role) ? replicationFaults(role) : []),
-    ...(hasPeerLinks ? linkFaults(role, 'peers') : []),
+    ...(hasPeerLinks && !hasSilentPeers(role) ? linkFaults(role, 'peers') : []),
     ...(role.servesClients ? linkFaults(role, 'clients') : []),
   ];
   return faults.map((fault) => Object.assign(fault, { observes: conditionOf(fault, leadership) }));
@@ -114,6 +115,7 @@ function partitions(role: RoleNodes): RoleFault[] {
   const candidates = { order: role.nodes, leader: undefined };
   return partitionShapeNames
     .filter((shape) => shape === 'one' || isReplicated(role))
+    .filter((shape) => shape === 'one' || shape === 'leader-alone' || !hasSilentPeers(role))
     .filter((shape) => partitionShapes[shape].links(candidates).length > 0)
     .map((target) => ({ fault: 'partition', role, target }));
 }
@@ -146,6 +148,8 @@ function ofPartition(
   shape: PartitionShapeName,
   leadership: LeaderKnowledge,
 ): Condition {
+  // A leader that still reaches its coordinator may rightly stay in office.
+  if (shape === 'leader-in-minority' && backingOf(role).alsoFrom) return 'leader-cut';
   if (isolatesLeader(shape)) return ofLivingLeader(role);
   // Cutting off every node is the only way to hit a leader that no status names.
   return shape === 'one' && leadership === 'unknown' ? 'each-node-cut' : 'write-accepted';

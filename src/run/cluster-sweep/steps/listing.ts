@@ -28,6 +28,9 @@ export function listClusterSteps(plan: Plan, resolved: ResolvedPlan): string[] {
     ...(learnsCrashPoints(cluster)
       ? ['The run adds a step for each crash point that it sees.']
       : []),
+    ...(plan.roles
+      ? ['The run adds steps for the traffic that it sees within and between roles.']
+      : []),
     'It leaves out steps that lack a privilege, or a leader that the nodes name.',
   ];
 }

@@ -23,6 +23,8 @@ const groups: Readonly<Record<RoleFault['fault'], string>> = {
   upgrade: 'versions',
 };
 
+export const roleCutGroup = 'cuts between roles';
+
 const actionColumns = {
   alone: 'alone',
   repeat: 'repeated',
@@ -48,6 +50,17 @@ export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepS
     };
   }
   const role = plan.roles === undefined ? [] : [step.role.name];
+  if (step.fault === 'role-cut') {
+    const { target, from } = step;
+    const other = from.length === 1 ? from[0]!.name : undefined;
+    const shape = other === undefined ? 'role-alone' : `${target}-from-${other}`;
+    return {
+      id: ['partition', ...role, shape].join(':'),
+      fault: target === 'one' ? 'one node' : 'all nodes',
+      target: `${step.role.name} from ${other ?? 'all roles'}`,
+      group: roleCutGroup,
+    };
+  }
   const fault = step.fault === 'slow-crash' ? `slow-${step.crash}` : step.fault;
   // The shapes of partitions are the columns of one row.
   const [column, row] = fault === 'partition' ? [step.target, fault] : [fault, step.target];

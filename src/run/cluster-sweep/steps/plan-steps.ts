@@ -18,9 +18,12 @@ import {
   stepsOfRole,
   upgradeStep,
 } from './catalogue.ts';
-import { stepNameOf } from './names.ts';
+import { roleCutGroup, stepNameOf } from './names.ts';
 import { isSkipped, wordsFor } from './skip.ts';
 import { type ClusterStep, familiesUsedBy, needsLeader, showsCrashPoints } from './step.ts';
+import { cutsBetween, stepsOfTraffic } from './traffic-steps.ts';
+import type { Link } from '../../../core/model/ids.ts';
+import { withTraffic } from '../../../core/model/seen-traffic.ts';
 
 export type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
 
@@ -29,6 +32,8 @@ export interface SweptCluster {
   readonly plan: Plan;
   readonly resolved: ResolvedPlan;
   readonly topology: Topology;
+  /** The links between nodes that have carried traffic; absent if the run does not look. */
+  readonly used?: readonly Link[] | undefined;
   readonly unavailable: Unavailable;
   readonly hasLeader: (role: RoleNodes) => boolean;
 }
@@ -40,8 +45,8 @@ export interface SelectedSteps {
 
 /** The steps that are known before any crash point is: all, or those of `sweep.only`. */
 export function plannedSteps(cluster: SweptCluster): SelectedSteps {
-  const all = allSteps(cluster);
   const only = cluster.resolved.sweep?.only;
+  const all = only === undefined ? allSteps(cluster) : nameableSteps(cluster);
   const named = only?.flatMap((id) => stepNamed(id, all, cluster.plan) ?? []);
   return selectRunnable(named === undefined ? all : named, cluster);
 }
@@ -57,7 +62,9 @@ export function selectRunnable(
   const triedFaults = new Set(runnable.map((step) => stepNameOf(step, cluster.plan).fault));
   const { provesSteps } = rulesOf(cluster.plan);
   const labelOf = ({ id, fault, group }: SweepStep): string =>
-    group === 'actions' || (provesSteps && triedFaults.has(fault)) ? id : fault;
+    group === 'actions' || group === roleCutGroup || (provesSteps && triedFaults.has(fault))
+      ? id
+      : fault;
   const notTried = [...byReason].flatMap(([why, same]) => {
     if (why === undefined) return [];
     const names = same.map((step) => stepNameOf(step, cluster.plan));
@@ -77,7 +84,7 @@ export const untriedStep = (id: string, fault: string, why: string): UntriedStep
 /** Rejects a sweep without steps, and words in its options that are not steps. */
 export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
   const cluster = assumedCluster(plan, resolved);
-  const all = allSteps(cluster);
+  const all = nameableSteps(cluster);
   const { only = [], skip = [] } = resolved.sweep ?? {};
   const skipped = skip.filter((word) => crashStepNamed(word, all, plan) === undefined);
   validateSkip(skipped, [...clusterFamilies, ...all.flatMap((step) => wordsFor(step, plan))]);
@@ -107,23 +114,48 @@ export const assumedCluster = (plan: Plan, resolved: ResolvedPlan): SweptCluster
   hasLeader: () => resolved.system.leaderless !== true,
 });
 
+/** Whether the user has skipped every partition that the sweep would make. */
+export function skipsPartitions(cluster: SweptCluster): boolean {
+  const cuts = allSteps(cluster).filter(
+    ({ fault }) => fault === 'partition' || fault === 'role-cut',
+  );
+  return cuts.length > 0 && cuts.every((step) => whyNotRunnable(step, cluster) === skippedByOption);
+}
+
 export const learnsCrashPoints = (cluster: SweptCluster): boolean =>
   cluster.resolved.sweep?.only === undefined &&
   whyNotInjectable('crash-point', undefined, cluster) === undefined;
 
-const faultRolesOf = ({ roles }: Topology): RoleNodes[] =>
+const faultRolesOf = ({ roles }: Pick<Topology, 'roles'>): RoleNodes[] =>
   roles.filter(({ job, faults }) => !job && faults);
 
-function allSteps({ plan, resolved, topology, hasLeader }: SweptCluster): ClusterStep[] {
+function leadershipIn({ resolved, hasLeader }: SweptCluster, role: RoleNodes): LeaderKnowledge {
+  if (resolved.system.leaderless === true) return 'none';
+  return hasLeader(role) ? 'named' : 'unknown';
+}
+
+/** The steps of this cluster, and then those that other traffic would give it. */
+function nameableSteps(cluster: SweptCluster): ClusterStep[] {
+  const { plan, topology } = cluster;
+  if (!rulesOf(plan).followsTraffic) return allSteps(cluster);
+  const talkingRoles = withTraffic(topology.roles, topology.links);
+  const steps = [
+    ...[cluster.used, undefined, topology.links].flatMap((used) => allSteps({ ...cluster, used })),
+    ...cutsBetween(talkingRoles, (role) => leadershipIn(cluster, role)),
+  ];
+  const byId = Map.groupBy(steps, (step) => stepNameOf(step, plan).id);
+  return Array.from(byId.values(), ([first]) => first!);
+}
+
+function allSteps(cluster: SweptCluster): ClusterStep[] {
+  const { plan, resolved, topology, used } = cluster;
   const { system, nemeses } = resolved;
-  const roles = faultRolesOf(topology);
-  const leadershipOf = (role: RoleNodes): LeaderKnowledge => {
-    if (system.leaderless === true) return 'none';
-    return hasLeader(role) ? 'named' : 'unknown';
-  };
+  const roles = faultRolesOf(used ? { roles: withTraffic(topology.roles, used) } : topology);
+  const leadershipOf = (role: RoleNodes): LeaderKnowledge => leadershipIn(cluster, role);
   const upgradable = roles.filter(({ name }) => system.roles[name]?.next !== undefined);
   return [
     ...roles.flatMap((role) => stepsOfRole(role, leadershipOf(role))),
+    ...(used ? stepsOfTraffic(topology, used, leadershipOf) : []),
     ...nemeses
       .filter((each) => each.drawFault !== undefined)
       .flatMap((nemesis) => stepsOfNemesis(nemesis, roles)),

@@ -3,15 +3,24 @@ import type { Plan } from '../../../core/model/plan.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { stepNameOf } from './names.ts';
 import { type BasicFault, type ClusterStep, crashIn, familiesUsedBy } from './step.ts';
+import { declaredRolesIn } from '../../../core/model/seen-traffic.ts';
 
 /** The words that name the step. Without its role, an id names that step of every role. */
 export function wordsFor(step: ClusterStep, plan: Pick<Plan, 'roles'>): string[] {
   const { id, fault } = stepNameOf(step, plan);
-  const faults = [fault, ...familiesUsedBy(step)];
-  const role = plan.roles && step.role?.name;
-  if (role === undefined) return [id, ...faults];
-  return [id, ...faults, stepNameOf(step, {}).id, ...faults.map((each) => `${each}:${role}`)];
+  const faults = step.fault === 'role-cut' ? ['partition'] : [fault, ...familiesUsedBy(step)];
+  if (plan.roles === undefined || step.role === undefined) return [id, ...faults];
+  const { role } = step;
+  const roles = step.fault === 'role-cut' ? [role, ...step.from] : [role];
+  const ofRoles = roles.flatMap(namesOf).flatMap((name) => faults.map((each) => `${each}:${name}`));
+  // What a part of a joint role need not survive, the whole need not either.
+  const idIn = (name: string): string => stepNameOf({ ...step, role: { ...role, name } }, plan).id;
+  const ofParts = namesOf(role).slice(1).map(idIn);
+  return [id, ...faults, stepNameOf(step, {}).id, ...ofRoles, ...ofParts];
 }
+
+/** Its own name, and then those of its parts if it is a joint role. */
+const namesOf = ({ name }: RoleNodes): string[] => [...new Set([name, ...declaredRolesIn(name)])];
 
 /** `roles` are those that faults may target. */
 export function isSkipped(
@@ -21,8 +30,26 @@ export function isSkipped(
   roles: readonly RoleNodes[],
 ): boolean {
   if (wordsFor(step, plan).some((word) => skip.includes(word))) return true;
+  if (isSkippedAsUnreplicated(step, skip, plan)) return true;
   const crash = crashIn(step);
   return crash !== undefined && rolesAllowing(crash, skip, roles).length === 0;
+}
+
+/**
+ * A role that is not declared as replicated lists its faults with the target `all`. Skipping one of
+ * them also skips its other targets, which the role gets only because of its traffic.
+ */
+function isSkippedAsUnreplicated(
+  step: ClusterStep,
+  skip: readonly string[],
+  plan: Pick<Plan, 'roles'>,
+): boolean {
+  const { role } = step;
+  if (plan.roles === undefined || role === undefined) return false;
+  if (plan.roles.some(({ name, replicated }) => name === role.name && replicated)) return false;
+  return [stepNameOf(step, plan).fault, ...familiesUsedBy(step)]
+    .flatMap((fault) => [fault, ...namesOf(role).map((name) => `${fault}:${name}`)])
+    .some((word) => skip.includes(`${word}:all`));
 }
 
 /** Of the roles that the fault would hit, those for which the user has not skipped it. */
@@ -31,8 +58,9 @@ export function rolesAllowing(
   skip: readonly string[],
   roles: readonly RoleNodes[],
 ): RoleNodes[] {
-  return (role ? [role] : roles).filter(({ name }) => {
-    const words = [family, `${family}:${name}`].flatMap((word) => [word, `${word}:${target}`]);
+  return (role ? [role] : roles).filter((each) => {
+    const scoped = namesOf(each).map((name) => `${family}:${name}`);
+    const words = [family, ...scoped].flatMap((word) => [word, `${word}:${target}`]);
     return !words.some((word) => skip.includes(word));
   });
 }

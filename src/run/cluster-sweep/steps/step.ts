@@ -13,6 +13,7 @@ export const conditions = {
   failover: 'a new leader accepts a write while the old one is down',
   'two-leaders': 'a new leader accepts a write while the old one is still asked',
   'second-leader-hit': "the fault hits the leader's successor too",
+  'leader-cut': 'the leader is cut off until it is replaced, or for longer than an election',
   'each-node-cut': 'each node is cut off in turn',
   'follower-behind': 'a write is accepted while the follower is cut off',
   upgraded: 'a write is accepted when every node runs the next version',
@@ -21,7 +22,7 @@ export type Condition = keyof typeof conditions;
 
 export type NodeTarget = 'leader' | 'follower' | 'majority' | 'all';
 
-export type ClusterStep = (RoleFault | ActionFault | CrashAtPoint) & {
+export type ClusterStep = (RoleFault | RoleCut | ActionFault | CrashAtPoint) & {
   readonly observes: Condition;
 };
 
@@ -35,6 +36,14 @@ export type RoleFault = { readonly role: RoleNodes } & (
   | { readonly fault: 'catch-up' | 'catch-up+kill'; readonly target: 'follower' }
   | { readonly fault: 'slow-link' | 'flaky-link'; readonly target: 'peers' | 'clients' }
 );
+
+/** Cuts one node of a role, or all of them, from other roles. */
+export interface RoleCut {
+  readonly fault: 'role-cut';
+  readonly role: RoleNodes;
+  readonly target: 'one' | 'all';
+  readonly from: readonly RoleNodes[];
+}
 
 /** A maintenance task or a custom nemesis, which chooses its own nodes. */
 export type ActionFault = {
@@ -76,6 +85,7 @@ export function familiesUsedBy(step: ClusterStep): readonly string[] {
     case 'clock-back':
       return ['clock'];
     case 'catch-up':
+    case 'role-cut':
       return ['partition'];
     case 'catch-up+kill':
       return ['partition', 'kill'];

@@ -1,0 +1,43 @@
+import { defineConfig, defineSystem, SessionError, type Value } from 'dsp-harness';
+import { post } from '../shared/client.ts';
+
+const store = defineSystem({
+  options: { bug: { description: 'the planted bug [none]', values: ['reads-without-lease'] } },
+  roles: {
+    coordinator: {
+      command: ['node', 'coordinator.ts'],
+      environment: ({ listenHost }) => ({ HOST: listenHost }),
+      ports: { client: 8080 },
+      faults: 'links',
+    },
+    node: {
+      count: 3,
+      command: ['node', 'node.ts'],
+      environment: ({ id, listenHost, options }) => ({
+        NAME: id,
+        HOST: listenHost,
+        BUG: options['bug'] ?? '',
+      }),
+      dependsOn: ['coordinator'],
+      ports: { client: 8080 },
+      async status({ host, port }, { signal }) {
+        const response = await fetch(`http://${host}:${port}/`, { signal });
+        return (await response.json()) as { leader?: string };
+      },
+    },
+  },
+  offers: ['get', 'put'],
+  connect(address) {
+    const ask = async (request: object, signal: AbortSignal): Promise<Value> => {
+      const { status, body } = await post(address, request, signal);
+      if (status !== 200) throw new SessionError(status === 421 ? 'not-leader' : 'timeout');
+      return body as Value;
+    };
+    return {
+      get: (key, signal) => ask({ key }, signal),
+      put: async (key, value, signal) => void (await ask({ key, value }, signal)),
+    };
+  },
+});
+
+export default defineConfig({ systems: { store }, system: 'store' });

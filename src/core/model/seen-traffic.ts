@@ -1,0 +1,97 @@
+/**
+ * Derives the structure of a system from the links that carried traffic. Names and declared ports
+ * do not show it: peers may share the clients' port, or agree only through a coordinator.
+ */
+import type { Link, NodeId } from './ids.ts';
+import type { RoleNodes, RoleTraffic, Topology } from './topology.ts';
+
+/** The `f` of the mark that lists the links between nodes that were used, as `{ links }`. */
+export const linksUsed = 'links-used';
+
+/** No role's name has this character. */
+const nameSeparator = '+';
+
+/** The declared roles that a name stands for: one, or those of a joint role. */
+export const declaredRolesIn = (name: string): string[] => name.split(nameSeparator);
+
+/** The roles with what `used` shows. One whose nodes talk to each other counts as replicated. */
+export function withTraffic(roles: readonly RoleNodes[], used: readonly Link[]): RoleNodes[] {
+  const services = roles.filter(({ job }) => !job);
+  const callees = calleesOf(services, used);
+  const calls = (from: RoleNodes, to: RoleNodes): boolean => callees.get(from)?.has(to) === true;
+  const mayCut = (from: RoleNodes, to: RoleNodes): boolean =>
+    calls(from, to) && from.faults && (to.faults || to.linkFaults === true);
+  return roles.map((role) => {
+    const partners = services.filter(
+      (other) => other !== role && (mayCut(role, other) || mayCut(other, role)),
+    );
+    const upstream = upstreamOf(role, callees);
+    const traffic: RoleTraffic = {
+      amongPeers: calls(role, role),
+      partners: partners.map(({ name }) => name),
+      backing: partners
+        .filter((other) => !(upstream.has(other) && calls(other, role)))
+        .flatMap(({ nodes }) => nodes),
+    };
+    return { ...role, ...(traffic.amongPeers && { replicated: true }), traffic };
+  });
+}
+
+/**
+ * Roles that all serve clients and talk to each other are one cluster, such as `primary` and
+ * `replica`. Returns them as one joint role, or undefined if the system has no such roles.
+ */
+export function jointRoleOf({ roles }: Topology, used: readonly Link[]): RoleNodes | undefined {
+  const serving = roles.filter((role) => role.servesClients && role.faults && !role.job);
+  if (serving.length < 2 || serving.some(({ external }) => external)) return undefined;
+  const callees = calleesOf(serving, used);
+  const connected = new Set(serving.slice(0, 1));
+  for (const role of connected)
+    for (const other of serving)
+      if (callees.get(role)!.has(other) || callees.get(other)!.has(role)) connected.add(other);
+  if (connected.size < serving.length) return undefined;
+  return {
+    name: serving.map(({ name }) => name).join(nameSeparator),
+    nodes: serving.flatMap(({ nodes }) => nodes),
+    listens: true,
+    hasPeers: true,
+    replicated: true,
+    servesClients: true,
+    faults: true,
+    job: false,
+  };
+}
+
+/** Whether the role talks only to other roles, so that a fault between its nodes hits nothing. */
+export const hasSilentPeers = ({ traffic }: RoleNodes): boolean =>
+  traffic !== undefined && !traffic.amongPeers && traffic.partners.length > 0;
+
+/** The field of a partition that also cuts its isolated nodes from the role's backing. */
+export const backingOf = (role?: RoleNodes): { readonly alsoFrom?: readonly NodeId[] } =>
+  role?.traffic?.backing.length ? { alsoFrom: role.traffic.backing } : {};
+
+/** For each role, those to which it has sent traffic first. */
+type Callees = ReadonlyMap<RoleNodes, ReadonlySet<RoleNodes>>;
+
+function calleesOf(roles: readonly RoleNodes[], used: readonly Link[]): Callees {
+  const roleByNode = new Map<string, RoleNodes>(
+    roles.flatMap((role) => role.nodes.map((node) => [node, role] as const)),
+  );
+  const callees = new Map(roles.map((role) => [role, new Set<RoleNodes>()]));
+  for (const link of used) {
+    const from = roleByNode.get(link.from);
+    const to = roleByNode.get(link.to);
+    if (from && to) callees.get(from)!.add(to);
+  }
+  return callees;
+}
+
+/** The roles through which a client's request may pass before it reaches this one. */
+function upstreamOf(role: RoleNodes, callees: Callees): ReadonlySet<RoleNodes> {
+  if (role.servesClients) return new Set();
+  const upstream = new Set(callees.keys().filter(({ servesClients }) => servesClients));
+  // The loop also visits the roles that it adds.
+  for (const caller of upstream)
+    for (const callee of callees.get(caller)!) if (callee !== role) upstream.add(callee);
+  return upstream;
+}

@@ -1,0 +1,34 @@
+/** The scripts of the steps that cut one role from others, while its nodes keep their peers. */
+import type { NodeId } from '../../../core/model/ids.ts';
+import type { StepControls } from '../controls.ts';
+import type { RoleCut } from '../steps/step.ts';
+import { awaitRequestsAt, outlastElection, type RoleStep } from './failover.ts';
+
+export async function cutRoles(controls: StepControls, step: RoleCut & RoleStep): Promise<void> {
+  const { role, from, observes } = step;
+  const { timings } = controls;
+  const others = from.flatMap(({ nodes }) => nodes);
+  const cutDuring = async (side: readonly NodeId[], hold: () => Promise<void>): Promise<void> => {
+    const groups = [side, others];
+    await controls.start('partition', { groups, mode: 'blackhole', order: groups.flat() });
+    await hold();
+    await controls.stop('partition');
+  };
+  const outageSeconds = Math.max(...[role, ...from].map((each) => timings.outageSeconds(each)));
+  const holdForOutage = async (node: NodeId): Promise<void> => {
+    await controls.wait(outageSeconds);
+    if (role.servesClients) await awaitRequestsAt(controls, node);
+  };
+  if (step.target === 'all') return cutDuring(role.nodes, () => holdForOutage(role.nodes[0]!));
+
+  const { leader, order } = await controls.membersOf(role);
+  if (observes === 'leader-cut') {
+    if (leader === undefined) return controls.miss('no node was the leader when the step began');
+    return cutDuring([leader], () => outlastElection(controls, role, leader));
+  }
+  for (const node of order) {
+    await cutDuring([node], () => holdForOutage(node));
+    await controls.waitForWrites(5, outageSeconds);
+  }
+  controls.observe(observes, `each node was cut off for ${outageSeconds.toFixed(1)} s`);
+}
