@@ -47,9 +47,10 @@ function isSkippedAsUnreplicated(
   const { role } = step;
   if (plan.roles === undefined || role === undefined) return false;
   if (plan.roles.some(({ name, replicated }) => name === role.name && replicated)) return false;
-  return [stepNameOf(step, plan).fault, ...familiesUsedBy(step)]
-    .flatMap((fault) => [fault, ...namesOf(role).map((name) => `${fault}:${name}`)])
-    .some((word) => skip.includes(`${word}:all`));
+  const scopes = ['', ...namesOf(role).map((name) => `:${name}`)];
+  return [stepNameOf(step, plan).fault, ...familiesUsedBy(step)].some((fault) =>
+    scopes.some((scope) => skip.includes(`${fault}${scope}:all`)),
+  );
 }
 
 /** Of the roles that the fault would hit, those for which the user has not skipped it. */
