@@ -22,7 +22,11 @@ export type {
   NemesisDefinition,
   OneShotDefinition,
 } from './config/definitions/define-nemesis.ts';
-export type { RoleDefinition, TargetNode } from './config/definitions/define-role.ts';
+export type {
+  MemberDefinition,
+  RoleDefinition,
+  TargetNode,
+} from './config/definitions/define-role.ts';
 export type { EffectIntent, EffectIntents } from './core/model/intent.ts';
 export type { TrafficComparison, TrafficDefinition } from './config/definitions/define-traffic.ts';
 export type { RolesDefinition } from './config/definitions/define-system.ts';

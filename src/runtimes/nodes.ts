@@ -32,6 +32,7 @@ import {
 } from './readiness.ts';
 import { type HealthChecks, type NodeHealth, nodeHealth } from './health.ts';
 import type { RunningNode, Launch } from './running-node.ts';
+import { followsMember, memberOrderOf } from './member-order.ts';
 import { startInOrder } from './start-order.ts';
 import { startupTimesOf } from './startup-times.ts';
 import { terminate } from './terminate.ts';
@@ -139,10 +140,11 @@ export function launchedNodes(
   const restart = async (node: NodeId, crashed?: RunningNode): Promise<void> => {
     const { clock } = checks;
     const { dependsOn = [], readyMade } = roleAt(spec, node);
-    // A node that exits while it starts is launched again if it depends on other roles, or if it
+    // A node that exits while it starts is launched again if it depends on other nodes, or if it
     // has a restart policy. For a ready-made server, the policy applies only after a crash.
     const relaunchesOnExit =
       dependsOn.length > 0 ||
+      followsMember(spec, node) ||
       (exits.policyOf(node) !== undefined && (!readyMade || crashed !== undefined));
     const isStartingUp = (started: RunningNode) => startingUp.has(started);
     const onExit = (failed: RunningNode, status: string): void => {
@@ -250,13 +252,17 @@ export function launchedNodes(
     supervision: exits.supervision((node) => running.get(node)!.state(), restart),
     onUnexpectedExit: exits.listen,
     startAll(signal, checkGuarded) {
+      const order = memberOrderOf(spec, checks.clock);
       const startOnce = async (node: NodeId, isJob: boolean): Promise<void> => {
+        if (order) await order.turnOf(node);
         signal.throwIfAborted();
         const started = await withLock(node, () => start(node));
         const startup = allowingSlowStart(startupOf(node, started), spec, running);
-        if (isJob) return untilFinished(startup, signal);
-        const starting = waitUntilReady(startup, health.firstRequest, signal);
-        times?.measureFirst(node, starting);
+        const starting = isJob
+          ? untilFinished(startup, signal)
+          : waitUntilReady(startup, health.firstRequest, signal);
+        order?.onLaunch(node, starting);
+        if (!isJob) times?.measureFirst(node, starting);
         return starting;
       };
       if (!exits.isSupervised) return startInOrder(spec, startOnce, checkGuarded);

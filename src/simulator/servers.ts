@@ -151,7 +151,9 @@ function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
 async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeJsCommand>> {
   // Older plans replay with the roles that were derived from a Compose file without its images.
   const { followsImages } = rulesOf(plannedSpec);
-  const roles = followsImages ? undefined : plannedSpec.system.legacyRoles?.();
+  const roles = followsImages
+    ? undefined
+    : plannedSpec.system.compose?.read({ followsImages, readsMembers: false }).roles;
   const spec = roles ? { ...plannedSpec, system: { ...plannedSpec.system, roles } } : plannedSpec;
   const { nodes } = spec.topology;
   const mountsOf = (id: NodeId) => (rulesOf(spec).mounts && roleAt(spec, id).mounts?.(id)) || [];

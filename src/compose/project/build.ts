@@ -13,7 +13,10 @@ import type { Build, Service } from './service.ts';
 import { withLocation } from './values.ts';
 
 /** The service's `build`, or that of another service which builds the image that this one names. */
-export const buildOf = ({ build, image }: Service, { services }: Project): Build | undefined =>
+export const buildOf = (
+  { build, image }: Service,
+  { services }: Pick<Project, 'services'>,
+): Build | undefined =>
   build ?? services.find((other) => other.build && other.image === image)?.build;
 
 /**

@@ -3,6 +3,7 @@
  * definitions from several files can be merged. Other keys are kept unchanged, to be reported as
  * ignored.
  */
+import { isIPv4 } from 'node:net';
 import { present } from '../../core/data/present.ts';
 import { hostPath, parseMount, type Mount } from './mounts.ts';
 import { parsePorts } from './ports.ts';
@@ -73,7 +74,12 @@ const readers = {
   secrets: (value: unknown) => readGrants(value, '/run/secrets/'),
   configs: (value: unknown) => readGrants(value, '/'),
   networks: (value: unknown) => mapValues(byName(value), readNetwork),
+  network_mode: asString,
+  extra_hosts: readExtraHosts,
+  external_links: asStrings,
+  dns: (value: unknown) => asStrings([value].flat()),
   hostname: asString,
+  domainname: asString,
   container_name: asString,
   profiles: asStrings,
   restart: (value: unknown) => value,
@@ -144,7 +150,26 @@ function readDeploy(value: unknown) {
 }
 
 function readNetwork(network: Mapping) {
-  return withOthers(network, { aliases: optional(network['aliases'], asStrings) });
+  return withOthers(network, {
+    aliases: optional(network['aliases'], asStrings),
+    ipv4_address: optional(network['ipv4_address'], readIpAddress),
+    ipv6_address: optional(network['ipv6_address'], asString),
+  });
+}
+
+/** An unset variable leaves it empty, which lets Docker choose. */
+function readIpAddress(value: unknown): string {
+  const address = asString(value);
+  if (address !== '' && !isIPv4(address)) throw expected('an IPv4 address', address);
+  return address;
+}
+
+/** Returns the addresses by name, from `name:address`, `name=address` or a mapping. */
+function readExtraHosts(value: unknown): Readonly<Record<string, string>> {
+  if (!Array.isArray(value))
+    return mapValues(asMapping(value), (addresses) => asString([addresses].flat()[0] ?? ''));
+  const pairs = asStrings(value).map((entry) => entry.split(/[:=](.*)/s));
+  return Object.fromEntries(pairs.map(([name = '', address = '']) => [name, address.trim()]));
 }
 
 /**

@@ -1,69 +1,102 @@
 /**
  * Groups Compose services that form a cluster into one role, which is dsp's term for a set of nodes
- * of the same kind. `etcd1`, `etcd2` and `etcd3` form one: they run the same image, and their names
- * differ only in a number or a last letter. `api` and `worker` from the same image do not.
+ * of the same kind. Numbered services that are alike always are one (`uniform-groups.ts`). This
+ * module merges those whose ports, host names or names differ, where `kinship.ts` finds evidence.
  */
-import { readyMadeFor } from './images.ts';
-import { searchableSettings, type Service } from './service.ts';
+import { buildOf } from './build.ts';
+import { areMembers, isPeerOf } from './kinship.ts';
+import type { Service } from './service.ts';
+import { freeName, type Group, mayBeMember, stemOf, uniformGroups } from './uniform-groups.ts';
 
-/** The services of one role: a cluster, or one service. */
-export interface Group {
-  readonly name: string;
-  readonly members: readonly [Service, ...Service[]];
-}
-
-/** Returns the groups in the order of the file. Services with zero replicas are left out. */
-export function groupServices(all: readonly Service[]): Group[] {
-  const services = all.filter(({ replicas }) => replicas > 0);
-  const takenNames = new Set(services.flatMap(({ name, aliases }) => [name, ...aliases]));
-  // Services with the same stem, image and platform may be a cluster. Any other is its own key.
-  const candidates = Map.groupBy(services, (service) =>
-    mayBeMember(service)
-      ? JSON.stringify([stemOf(service.name), service.build ?? service.image, service.platform])
-      : service,
-  );
-  return [...candidates.values()].flatMap(([first, ...others]): Group[] => {
-    const members = [first!, ...others] as const;
-    if (!isCluster(members, services))
-      return members.map((member) => ({ name: member.name, members: [member] }));
-    // A cluster is named after its stem. That name must be free, or an alias of all its members.
-    const isShared = (alias: string) => members.every(({ aliases }) => aliases.includes(alias));
-    let name = stemOf(first!.name);
-    while (takenNames.has(name) && !isShared(name)) name += '-cluster';
-    takenNames.add(name);
-    return [{ name, members }];
-  });
-}
+export type { Group };
 
 /**
- * Whether a service can be a member of a cluster. Jobs and services with replicas cannot. Nor can
- * the official PostgreSQL and MySQL images, which do not replicate: `db1` and `db2` are two
- * databases. Redis is the only ready-made database that can.
+ * Returns the groups in the order of the file. Services with zero replicas are left out. `separate`
+ * are names that the user has for roles: a group with such a name does not lose it to a cluster.
  */
-const mayBeMember = ({ image, isJob, replicas }: Service): boolean =>
-  !isJob && replicas === 1 && (readyMadeFor(image) ?? 'redis') === 'redis';
+export function groupServices(
+  services: readonly Service[],
+  separate: readonly string[] = [],
+): Group[] {
+  let groups = uniformGroups(services);
+  const byImage = Map.groupBy(
+    groups.filter(({ members }) => members.every(mayBeMember)),
+    ({ members: [first] }) =>
+      JSON.stringify([buildOf(first, { services }) ?? first.image, first.platform]),
+  );
+  const clusters = [...byImage.values()].flatMap((each) => withPeers(byNumbering(each)));
+  for (const parts of clusters.filter(({ length }) => length > 1)) {
+    const others = groups.filter((group) => !parts.includes(group));
+    const cluster = merged(parts, others, services);
+    const losesName = parts.some(({ name }) => name !== cluster.name && separate.includes(name));
+    if (losesName || dependsOnItself(cluster, others)) continue;
+    const index = groups.findIndex((group) => parts.includes(group));
+    groups = others.toSpliced(index, 0, cluster);
+  }
+  return groups;
+}
 
-/** The name without its final number or letter: `etcd` for `etcd1`, and `node` for `node-a`. */
-const stemOf = (name: string): string => name.replace(/(?<=.)([-_.]?\d+|[-_.][a-z])$/, '');
+/** The groups that are to become one. */
+type Parts = readonly Group[];
 
-/** Whether these candidates can run as one role. `services` are all services of the project. */
-function isCluster(members: readonly Service[], services: readonly Service[]): boolean {
-  // The nodes of a role listen on the same ports, though often only one member publishes them.
-  const firstPorts = new Set(members.flatMap(({ ports }) => ports.slice(0, 1)));
-  if (members.length < 2 || firstPorts.size > 1) return false;
-  // An alias belongs to a whole role, so members that are addressed individually stay separate.
-  const words = new Set(searchableSettings(services).split(/[^\w.-]+/));
-  const usedAliases = members
-    .flatMap((member) => member.aliases)
-    .filter((alias) => words.has(alias));
-  if (usedAliases.some((alias) => members.some((each) => !each.aliases.includes(alias))))
-    return false;
-  // A role starts as a whole, so no other service can start between two of its members. The loop
-  // collects the members' outside dependencies transitively; they must not lead back to a member.
-  const names = members.map(({ name }) => name);
-  const needed = new Set(members.flatMap(({ dependsOn }) => dependsOn)).difference(new Set(names));
-  for (const name of needed)
-    for (const next of services.find((each) => each.name === name)?.dependsOn ?? [])
-      needed.add(next);
-  return !names.some((name) => needed.has(name));
+const servicesIn = (parts: Parts): Service[] => parts.flatMap(({ members }) => members);
+
+const byNumbering = (groups: readonly Group[]): Parts[] =>
+  [...Map.groupBy(groups, ({ members }) => withoutNumber(members[0].name)).values()].flatMap(
+    (parts) =>
+      parts.length === 1 || areMembers(servicesIn(parts)) ? [parts] : parts.map((part) => [part]),
+  );
+
+/** Also for `nodeA`, `node-two` and `kv1.example.com`. */
+const withoutNumber = (name: string): string =>
+  stemOf(name) === name
+    ? name.replace(/(?<=[a-z])([A-Z]$|[-_.](one|two|three|four|five)$|[-_]?\d+(?=[-_.]\D*$))/, '')
+    : stemOf(name);
+
+/**
+ * Merges `leader` with `follower1` and `follower2`, and `alice` with `bob`. Two numbered sets, such
+ * as the shards of a store, stay apart. So does a service that only names a set, like its client.
+ */
+function withPeers(sets: readonly Parts[]): Parts[] {
+  const isNumbered = (set: Parts): boolean => servicesIn(set).length > 1;
+  const clusterOf = new Map(sets.map((set) => [set, [set]]));
+  for (const single of sets.filter((set) => !isNumbered(set)))
+    for (const set of sets) {
+      if (clusterOf.get(set) === clusterOf.get(single)) continue;
+      if (!servicesIn(set).some((service) => isPeerOf(service, single[0]!.members[0]))) continue;
+      const cluster = [...clusterOf.get(set)!, ...clusterOf.get(single)!];
+      if (cluster.filter(isNumbered).length > 1) continue;
+      for (const each of cluster) clusterOf.set(each, cluster);
+    }
+  return [...new Set(clusterOf.values())].map((cluster) => cluster.flat());
+}
+
+function merged(parts: Parts, others: readonly Group[], services: readonly Service[]): Group {
+  const included = new Set(servicesIn(parts));
+  const [first, ...rest] = services.filter((service) => included.has(service));
+  const members = [first!, ...rest] as const;
+  const taken = new Set([
+    ...services.flatMap(({ name, aliases }) => [name, ...aliases]),
+    ...others.map(({ name }) => name),
+  ]);
+  return { name: freeName(commonName(members), members, taken), members };
+}
+
+/** `kv` for `kv-seed` and `kv-peer1`. */
+function commonName(members: readonly Service[]): string {
+  const [first = '', ...others] = members.map(({ name }) => withoutNumber(name));
+  if (others.every((stem) => stem === first)) return first;
+  const isCommon = (word: string) => others.every((stem) => stem.split(/[-_.]/).includes(word));
+  return first.split(/[-_.]/).filter(isCommon).join('-') || 'cluster';
+}
+
+/** Roles wait for each other as a whole, so no other role can start between two members. */
+function dependsOnItself(cluster: Group, others: readonly Group[]): boolean {
+  const dependsOn = (group: Group, other: Group): boolean =>
+    group.members.some((each) => other.members.some(({ name }) => each.dependsOn.includes(name)));
+  // The loop also visits the groups that it adds.
+  const needed = new Set(others.filter((other) => dependsOn(cluster, other)));
+  for (const group of needed)
+    for (const other of others) if (dependsOn(group, other)) needed.add(other);
+  return [...needed].some((group) => dependsOn(group, cluster));
 }

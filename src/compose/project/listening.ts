@@ -1,108 +1,59 @@
 /**
  * Infers the ports of a role, which is one Compose service or a cluster of them. In Compose every
- * port of a service is reachable, declared or not, but dsp needs a proxy for each. So this also
- * considers the image, and the addresses in other services' settings, such as `http://etcd1:2380`.
+ * port of a service is reachable, declared or not, but dsp needs a proxy for each.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { present } from '../../core/data/present.ts';
+import { commonPortsOf, type Listening, type InferredPorts } from './common-ports.ts';
 import type { DockerfileStage } from './dockerfile.ts';
 import type { Group } from './groups.ts';
-import { knownImage, type KnownImage } from './images.ts';
-import { searchableSettings, type Service } from './service.ts';
-import { unique } from './values.ts';
+import { knownImage } from './images.ts';
+import { hasClusterSettings } from './kinship.ts';
+import { portsOfMembers } from './member-ports.ts';
+import { usualPortsOf } from './server-ports.ts';
+import type { Service } from './service.ts';
 
-/** The fields of a role definition that describe its ports. */
-export interface Listening {
-  readonly ports?: {
-    readonly client: number;
-    /** The ports at which the members of a cluster address each other. */
-    readonly peers?: readonly number[];
-    readonly others?: Readonly<Record<string, number>>;
-  };
-  /**
-   * The protocol in which dsp probes the node. A role with peer ports gets `clientProbe` instead.
-   */
-  readonly probe?: NonNullable<KnownImage['probe']>;
-  readonly clientProbe?: NonNullable<KnownImage['probe']>;
+export interface RoleListening extends Listening {
+  /** Present if the members' ports differ. `ports` are then those of the first. */
+  readonly memberPorts?: ReadonlyMap<string, InferredPorts>;
 }
 
 /**
  * Returns the ports and the probe, or nothing for a job or a worker. `stage` is the role's
- * Dockerfile stage, if it is built here. `readyMadePort` is the client port of the ready-made
- * database role that stands in for the service, if there is one.
+ * Dockerfile stage, if it is built here. `readyMadePorts` has, for each member, the client port of
+ * the ready-made database that stands in for it.
  */
 export function listeningOf(
-  { members }: Group,
+  group: Group,
   services: readonly Service[],
   stage: DockerfileStage | undefined,
-  readyMadePort?: number,
-): Listening {
+  readyMadePorts: readonly (number | undefined)[] = [],
+): RoleListening {
+  const { members } = group;
   const [first] = members;
-  if (first.isJob) return {};
-  // Collect what the project and the image reveal about ports.
-  const hosts = members.flatMap(({ name, aliases }) => [name, ...aliases]);
-  const declared = members.flatMap(({ ports }) => ports);
-  const addressed = portsAddressed(hosts, services);
-  const knownServer = knownImage(first.image ?? stage?.base);
-  const configured = configuredPort({
-    ...first,
-    environment: { ...stage?.environment, ...first.environment },
-  });
-  // Decide whether the service runs its image's server. With another command, that image is often a
-  // worker or a client: `psql -f seed.sql`. It still is a server if another service depends on it,
-  // or if the command begins with an option or with a name like `redis-server` or `mysqld`.
-  const isServer =
-    (first.command === undefined && first.entrypoint === undefined) ||
-    services.some(({ dependsOn }) => dependsOn.includes(first.name)) ||
-    (knownServer !== undefined && /^-|server|d$|^(postgres|redis)$/.test(first.command?.[0] ?? ''));
-  // `defaults` has at most one port. `implied` are the ports that follow from the image and its
-  // settings, and `explicit` those that the Compose file mentions.
-  const defaults = [configured ?? readyMadePort ?? knownServer?.port ?? []].flat();
-  const implied = isServer ? [...defaults, ...(stage?.ports ?? [])] : [];
-  const explicit = unique([...declared, ...addressed]);
-  // A known image serves its default port besides declared ones, such as a web console's.
-  const explicitOrImplied = explicit.length > 0 ? explicit : implied;
-  const allPorts = knownServer && isServer ? [...defaults, ...explicit] : explicitOrImplied;
-  // Divide the ports into the client port, the peer ports and the others.
-  const betweenMembers = members.length > 1 ? portsAddressed(hosts, members) : [];
-  const preferred = [...defaults, ...declared, ...implied].find((port) => allPorts.includes(port));
-  const client = preferred ?? allPorts[0];
-  if (client === undefined) return {};
-  const peers = betweenMembers.filter((port) => port !== client);
-  const others = unique(allPorts).filter((port) => port !== client && !peers.includes(port));
-  return present({
-    ports: {
-      client,
-      ...(peers.length > 0 && { peers: unique([...peers, ...betweenMembers]) }),
-      ...(others.length > 0 && { others: Object.fromEntries(others.map((p) => [`port${p}`, p])) }),
-    },
-    probe: peers.length > 0 ? undefined : knownServer?.probe,
-    clientProbe: peers.length > 0 ? knownServer?.probe : undefined,
-  });
+  const common = commonPortsOf(group, services, stage, readyMadePorts[0]);
+  if (members.length === 1) return common.ports ? asSingle(common, common.ports, first) : common;
+  const { probe } = knownImage(first.image ?? stage?.base) ?? {};
+  // Workers often share the variables of a server, and tools the image of a known one.
+  const isOtherServer = probe === undefined && usualPortsOf(first, stage) !== undefined;
+  const listens = common.ports ?? (isOtherServer || members.some(hasClusterSettings));
+  const all = listens ? portsOfMembers(members, services, stage, readyMadePorts) : undefined;
+  if (all === undefined) return common;
+  const ports = all.get(first.name)!;
+  const areAlike = [...all.values()].every((each) => isDeepStrictEqual(each, ports));
+  return {
+    ports,
+    ...present(ports.peers ? { clientProbe: probe } : { probe }),
+    ...(!areAlike && { memberPorts: all }),
+  };
 }
 
-/** The ports at which the settings of `senders` address any of these hosts. */
-function portsAddressed(hosts: readonly string[], senders: readonly Service[]): number[] {
-  // Finds `host:port`, unless an `@` follows: in `postgres://db:1234@db/shop`, 1234 is a password.
-  const addresses = searchableSettings(senders).matchAll(
-    /(?<![\w.-])([\w.-]+):(\d{1,5})(?![\w@.])/g,
-  );
-  const found = [...addresses]
-    .filter(([, host]) => hosts.includes(host!))
-    .map(([, , port]) => port);
-  // Finds pairs of variables, such as DB_HOST=db with DB_PORT=5433.
-  const paired = senders.flatMap(({ environment }) =>
-    Object.entries(environment)
-      .filter(([name, value]) => name.endsWith('_HOST') && hosts.includes(value))
-      .map(([name]) => environment[name.replace(/HOST$/, 'PORT')]),
-  );
-  return unique([...found, ...paired].map(Number).filter(isPort));
+function asSingle(common: Listening, ports: InferredPorts, { network }: Service): Listening {
+  // Compose does not require that a declared port is open.
+  const optional = Object.values(ports.others ?? {});
+  const udp = network.udpPorts;
+  return {
+    ...common,
+    ports: { ...ports, ...(optional.length > 0 && { optional }), ...(udp.length > 0 && { udp }) },
+  };
 }
-
-/** The port that the service's own command (`--port`, `-c port=`) or environment sets. */
-function configuredPort({ command = [], environment, image }: Service): number | undefined {
-  const inCommand = /(?:^| )(?:--port[= ]|-c port=)(\d+)/.exec(command.join(' '))?.[1];
-  const variable = knownImage(image)?.probe === 'postgresql' ? 'PGPORT' : 'PORT';
-  return [inCommand, environment[variable]].map(Number).find(isPort);
-}
-
-const isPort = (port: number): boolean => Number.isInteger(port) && port > 0 && port < 65_536;

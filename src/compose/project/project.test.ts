@@ -36,7 +36,7 @@ test('the override file applies to a single file, and not to a list', () => {
 
 test('keys that are not read are listed, and extensions are not', () => {
   const [api] = readProject('compose.yaml', fixture('forms'), {}).services;
-  expect(api!.ignored).toEqual(['healthcheck.interval', 'udp ports']);
+  expect(api!.ignored).toEqual(['healthcheck.interval']);
 });
 
 test('profiles and `exclude` select services, and an excluded one is not waited for', () => {

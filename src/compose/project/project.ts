@@ -7,6 +7,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { usageError } from '../../core/errors.ts';
 import { fields } from '../../core/data/fields.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
+import { withImpliedNames } from './implied-names.ts';
 import { checkLimit, counterFor } from './limits.ts';
 import { loadModel, withEnvFiles, type Model, type LoadScope } from './model.ts';
 import { enabledServices, profilesIn } from './profiles.ts';
@@ -71,7 +72,7 @@ export function readProject(
   return {
     file,
     folder: scope.folder,
-    services,
+    services: withImpliedNames(services, scope.variables.get('COMPOSE_PROJECT_NAME')!),
     profiles: profilesIn(model),
     ignored: ignoredIn(model),
     unset: [...unset],

@@ -11,13 +11,29 @@ export const composeCommand = [['docker', 'compose'], ['docker-compose']].find(
 
 type Comparable = Omit<
   Service,
-  'name' | 'envFiles' | 'ignored' | 'isJob' | 'stopSignal' | 'stopGraceSeconds' | 'lifecycle'
+  | 'name'
+  | 'envFiles'
+  | 'ignored'
+  | 'isJob'
+  | 'stopSignal'
+  | 'stopGraceSeconds'
+  | 'lifecycle'
+  | 'awaitsHealthOf'
+  | 'network'
 >;
 
 export const readByDsp = (options: ComposeOptions, folder: string, env: NodeJS.ProcessEnv) =>
   Object.fromEntries(
     readProject(options, folder, env).services.map((service) => {
-      const { name, envFiles: _files, ignored: _ignored, isJob: _isJob, ...rest } = service;
+      const {
+        name,
+        envFiles: _files,
+        ignored: _ignored,
+        isJob: _isJob,
+        awaitsHealthOf: _health,
+        network: _network,
+        ...rest
+      } = service;
       const {
         stopSignal: _signal,
         stopGraceSeconds: _grace,

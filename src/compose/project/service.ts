@@ -13,6 +13,7 @@ import type { VariableLookup } from './interpolate.ts';
 import { type Lifecycle, lifecycleOf } from './lifecycle.ts';
 import type { Model, LoadScope } from './model.ts';
 import type { Mount } from './mounts.ts';
+import { serviceNetworkOf, type ServiceNetwork } from './network.ts';
 import { shutdownOf } from './shutdown.ts';
 import { withLocation, ownValue, unique } from './values.ts';
 
@@ -27,6 +28,8 @@ export interface Service {
   /** The absolute paths of its `env_file`s. */
   readonly envFiles: readonly string[];
   readonly dependsOn: readonly string[];
+  /** The dependencies with the condition `service_healthy`. */
+  readonly awaitsHealthOf: readonly string[];
   /** Whether another service waits for it with `service_completed_successfully`. */
   readonly isJob: boolean;
   readonly healthCheck: readonly string[] | undefined;
@@ -37,6 +40,7 @@ export interface Service {
   readonly mounts: readonly Mount[];
   /** Host names besides its name. */
   readonly aliases: readonly string[];
+  readonly network: ServiceNetwork;
   readonly user: string | undefined;
   readonly workingFolder: string | undefined;
   readonly stopSignal: string | undefined;
@@ -79,6 +83,9 @@ export function resolveService(name: string, model: Model, scope: LoadScope): Se
     environment: environmentOf(service, scope),
     envFiles: (service.env_file ?? []).map(({ path }) => path),
     dependsOn: dependenciesOf(service).filter((other) => Object.hasOwn(model.services, other)),
+    awaitsHealthOf: Object.entries(service.depends_on ?? {})
+      .filter(([, { condition }]) => condition === 'service_healthy')
+      .map(([other]) => other),
     isJob: Object.values(model.services).some(
       (other) =>
         ownValue(other.depends_on ?? {}, name)?.condition === 'service_completed_successfully',
@@ -88,15 +95,16 @@ export function resolveService(name: string, model: Model, scope: LoadScope): Se
     ports: unique(ports.filter(({ protocol }) => protocol === 'tcp').map(({ target }) => target)),
     mounts: [...Object.values(service.volumes ?? {}), ...grants.mounts],
     aliases: aliasesOf(name, model),
+    network: serviceNetworkOf(service),
     user: service.user,
     workingFolder: service.working_dir,
     ...shutdown,
     lifecycle,
     ignored: unique([
-      ...ignoredKeys(service),
+      ...ignoredKeys(service, model),
       ...ignoredShutdown,
       ...ignoredLifecycle,
-      ...ports.filter(({ protocol }) => protocol !== 'tcp').map((p) => `${p.protocol} ports`),
+      ...ports.filter(({ protocol }) => protocol === 'sctp').map(() => 'sctp ports'),
       ...grants.ignored,
     ]),
   };
@@ -186,13 +194,24 @@ function aliasesOf(name: string, { services }: Model): string[] {
     .filter((alias) => alias !== '' && !Object.hasOwn(services, alias));
 }
 
-function ignoredKeys(service: ServiceFields): string[] {
+/** Whether the key has an effect. Some are read only to check that the project works without. */
+function isApplied(key: string, { extra_hosts = {} }: ServiceFields, { services }: Model): boolean {
+  if (key !== 'extra_hosts')
+    return isKnownKey(key) && !['network_mode', 'external_links', 'dns'].includes(key);
+  const fixed = new Set(
+    Object.values(services).flatMap((each) => serviceNetworkOf(each).ipAddresses),
+  );
+  return Object.values(extra_hosts).every((address) => fixed.has(address));
+}
+
+function ignoredKeys(service: ServiceFields, model: Model): string[] {
+  const applied = Object.keys(service).filter((key) => isApplied(key, service, model));
   const unread = (prefix: string, value: object | undefined, read: readonly string[]): string[] =>
     Object.keys(value ?? {})
       .filter((key) => !read.includes(key) && !key.startsWith('x-'))
       .map((key) => prefix + key);
   return [
-    ...unread('', service, Object.keys(service).filter(isKnownKey)),
+    ...unread('', service, applied),
     ...unread('build.', service.build, ['context', 'dockerfile', 'args', 'target']),
     ...unread('deploy.', service.deploy, ['replicas', 'restart_policy']),
     ...unread('healthcheck.', service.healthcheck, ['test', 'disable', 'start_period']),
@@ -200,7 +219,7 @@ function ignoredKeys(service: ServiceFields): string[] {
       unread(`depends_on.${name}.`, dependency, ['condition', 'required']),
     ),
     ...Object.entries(service.networks ?? {}).flatMap(([name, network]) =>
-      unread(`networks.${name}.`, network, ['aliases']),
+      unread(`networks.${name}.`, network, ['aliases', 'ipv4_address']),
     ),
   ];
 }

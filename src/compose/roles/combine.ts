@@ -4,6 +4,7 @@
  */
 import type { PrepareContext, RoleNode } from '../../core/seams/role.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
+import { overriddenMembers } from './member-overrides.ts';
 
 /**
  * Builds one role with a node for each member. `members` maps each Compose service's name, which
@@ -27,19 +28,26 @@ export function clusterRole(members: ReadonlyMap<string, RoleDefinition>): RoleD
         for (const member of all) await member.prepare?.(context);
       },
     }),
+    ...(all.every((member) => 'ready' in member) && {
+      ready: (address, context) => (members.get(context.node) ?? all[0]!).ready!(address, context),
+    }),
     environment: (node) => valueFor(memberOf(node).environment ?? {}, node),
     container: (node) => valueFor(memberOf(node).container ?? {}, node),
   };
 }
 
 /**
- * Applies the user's changes. Each field replaces the role's, except that `environment` and
- * `container` are merged entry by entry.
+ * Applies the user's changes. Each field replaces the role's, except that `environment`,
+ * `container` and `members` are merged entry by entry.
  */
-export function overridden(role: RoleDefinition, changes: RoleDefinition): RoleDefinition {
+export function overridden(
+  name: string,
+  role: RoleDefinition,
+  changes: RoleDefinition,
+): RoleDefinition {
   // Some of the role's fields are dropped if the changes contradict them: `image` and `build`
   // exclude each other, `platform` belongs to the original image, and a job has no ports.
-  const { build, image, platform, ports, ...rest } = role;
+  const { build, image, platform, ports, members: _, ...rest } = role;
   const keepsImage = changes.image === undefined && changes.build === undefined;
   return {
     ...rest,
@@ -51,6 +59,7 @@ export function overridden(role: RoleDefinition, changes: RoleDefinition): RoleD
     // A custom command does not start that server, so `prepare` is disabled.
     ...(changes.command && role.stepped && { prepare() {} }),
     ...changes,
+    ...overriddenMembers(name, role, changes),
     ...(changes.environment && {
       environment: mergeEntries(role.environment, changes.environment),
     }),

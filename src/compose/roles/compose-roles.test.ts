@@ -63,11 +63,10 @@ describe('clusters', () => {
   test.each([
     ['other names', 'api: { image: a }', 'worker: { image: a }'],
     ['other images', 'kv1: { image: a }', 'kv2: { image: b }'],
-    ['other ports', 'kv1: { image: a, expose: [1] }', 'kv2: { image: a, expose: [2] }'],
     [
-      'aliases in use',
-      'kv1: { image: a, hostname: one }',
-      'kv2: { image: a, command: join one:80 }',
+      'other ports and no sign of a cluster',
+      'kv1: { image: a, expose: [1] }',
+      'kv2: { image: a, expose: [2] }',
     ],
     ['a database that does not replicate', 'db1: { image: postgres }', 'db2: { image: postgres }'],
     [
@@ -186,7 +185,11 @@ describe('an image', () => {
       'docker',
       `\n  kv: { image: kv }\n  api: { image: api, environment: { A: 'x://kv:1234@kv:7000', KV_HOST: kv, KV_PORT: 7001 } }`,
     );
-    expect(role('kv').ports).toEqual({ client: 7000, others: { port7001: 7001 } });
+    expect(role('kv').ports).toEqual({
+      client: 7000,
+      others: { port7001: 7001 },
+      optional: [7001],
+    });
     expect(role('api').ports).toBeUndefined();
   });
 });

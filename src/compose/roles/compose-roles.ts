@@ -5,16 +5,19 @@
  */
 import { join, relative, resolve } from 'node:path';
 import { stageOf } from '../project/build.ts';
+import { commonPortsOf } from '../project/common-ports.ts';
 import { groupServices, type Group } from '../project/groups.ts';
-import { listeningOf } from '../project/listening.ts';
+import { listeningOf, type RoleListening } from '../project/listening.ts';
 import { mailCatcherPort } from '../project/mail-catchers.ts';
 import { readProject, type ComposeSource, type Project } from '../project/project.ts';
+import { uniformGroups } from '../project/uniform-groups.ts';
 import { withLocation, ownValue, unique } from '../project/values.ts';
 import { usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
-import type { ComposeService, RuntimeName } from '../../core/seams/role.ts';
+import type { ComposeReading, ComposeService, RuntimeName } from '../../core/seams/role.ts';
 import { clusterRole, overridden } from './combine.ts';
+import { membersOf } from './members.ts';
 import { replicationIn } from './replication.ts';
 import { type FileSettings, serviceRole } from './service-role.ts';
 import { sharedVolumesOf } from './shared-volumes.ts';
@@ -26,6 +29,8 @@ export interface ComposeRoles {
   readonly roles: Readonly<Record<string, RoleDefinition>>;
   /** The service behind each role. Roles that the configuration adds have none. */
   readonly services: ReadonlyMap<string, ComposeService>;
+  /** The parts of clusters that are roles of their own if `separate` names them. */
+  readonly separable: readonly string[];
   /** Lines for the user that name every key without effect in a runtime. */
   readonly notes: (runtime: RuntimeName) => readonly string[];
 }
@@ -33,19 +38,20 @@ export interface ComposeRoles {
 /**
  * Reads the project and converts it. `overrides` changes fields of roles, or adds roles. File names
  * are relative to `folder`.
- *
- * `followsImages` is off for runs that older versions recorded, so that they replay unchanged. dsp
- * then does not share volumes, follow `COPY` instructions or replace mail catchers.
  */
 export function rolesFromCompose(
   compose: ComposeSource,
   overrides: Readonly<Record<string, RoleDefinition>>,
   folder: string,
-  followsImages = true,
+  { followsImages = true, readsMembers = true, separate = [] }: ComposeReading = {},
 ): ComposeRoles {
   const project = readProject(compose, folder);
   const { file } = project;
-  const groups = groupServices(project.services);
+  const uniform = uniformGroups(project.services);
+  const clusters = readsMembers ? groupServices(project.services) : uniform;
+  const named = [...separate, ...rolesNamedIn(overrides)];
+  const groups = readsMembers ? groupServices(project.services, named) : uniform;
+  const isRole = ({ name }: Group): boolean => groups.some((group) => group.name === name);
   const volumes: SharedVolumes = followsImages
     ? sharedVolumesOf(project, groups, overrides)
     : new Map();
@@ -56,7 +62,8 @@ export function rolesFromCompose(
     const followsCopies = followsImages && !command && workingFolder === undefined;
     const sink = followsImages ? sinkRole(group, overrides) : undefined;
     const { shell, ...rest } =
-      sink ?? groupRole(group, groups, project, { volumes, followsCopies, replication });
+      sink ??
+      groupRole(group, groups, project, { volumes, followsCopies, replication }, readsMembers);
     return {
       ...rest,
       service: { ...serviceOf(group, project), ...(!command && shell && { shell }) },
@@ -69,7 +76,10 @@ export function rolesFromCompose(
   // parent.
   const behindShell = converted.filter(({ role, service }) => service.shell && !role.job);
   const roles = new Map(
-    converted.map(({ name, role }) => [name, overridden(role, ownValue(overrides, name) ?? {})]),
+    converted.map(({ name, role }) => [
+      name,
+      overridden(name, role, ownValue(overrides, name) ?? {}),
+    ]),
   );
   // An override that matches no service adds a role.
   for (const [name, role] of Object.entries(overrides)) {
@@ -87,7 +97,9 @@ export function rolesFromCompose(
   return {
     roles: Object.fromEntries(roles),
     services: new Map(converted.map(({ name, service }) => [name, service])),
+    separable: uniform.filter((group) => !isRole(group)).map(({ name }) => name),
     notes: (runtime) => [
+      ...clusters.filter((group) => !isRole(group)).map((group) => splitNote(file, group)),
       ...note('not set, so empty', project.unset),
       ...note('ignored', project.ignored),
       ...note("volumes that are shared, and so on no node's disk", sharedVolumeNames),
@@ -103,6 +115,14 @@ export function rolesFromCompose(
   };
 }
 
+const rolesNamedIn = (overrides: ComposeRoles['roles']): string[] =>
+  Object.entries(overrides).flatMap(([name, { dependsOn = [], replicaOf = [] }]) =>
+    dependsOn.concat(name, replicaOf),
+  );
+
+const splitNote = (file: string, { name, members }: Group): string =>
+  `${file}: ${members.map((member) => member.name).join(', ')} are separate roles, because the settings name them; name ${name} instead to test them as one cluster`;
+
 const serviceOf = ({ members }: Group, { file, folder }: Project): ComposeService => ({
   file,
   envFiles: unique([...members.flatMap(({ envFiles }) => envFiles), join(folder, '.env')]),
@@ -113,7 +133,13 @@ const serviceOf = ({ members }: Group, { file, folder }: Project): ComposeServic
  * Converts a group (one service, or the members of a cluster) into a role. `ignoredIn` in the
  * result lists the keys that have no effect in a runtime.
  */
-function groupRole(group: Group, groups: readonly Group[], project: Project, files: FileSettings) {
+function groupRole(
+  group: Group,
+  groups: readonly Group[],
+  project: Project,
+  files: FileSettings,
+  readsMembers: boolean,
+) {
   const { name, members } = group;
   const [first] = members;
   const stage = stageOf(first, project);
@@ -128,14 +154,18 @@ function groupRole(group: Group, groups: readonly Group[], project: Project, fil
   const dependsOn = groups
     .filter((other) => other !== group && other.members.some((each) => needed.has(each.name)))
     .map((other) => other.name);
-  // An alias resolves to all nodes of its role, so an alias of only one member is dropped.
   const allAliases = unique(members.flatMap(({ aliases }) => aliases)).filter((a) => a !== name);
   const aliases = allAliases.filter((alias) => members.every((m) => m.aliases.includes(alias)));
+  const readyMadePorts = converted.map(({ role }) => role.ports?.client);
+  const { memberPorts, ...listening }: RoleListening = readsMembers
+    ? listeningOf(group, project.services, stage, readyMadePorts)
+    : commonPortsOf(group, project.services, stage, readyMadePorts[0]);
   const role: RoleDefinition = {
     ...(members.length === 1
       ? { ...converted[0]!.role, count: first.replicas }
       : clusterRole(new Map(members.map((each, index) => [each.name, converted[index]!.role])))),
-    ...listeningOf(group, project.services, stage, converted[0]!.role.ports?.client),
+    ...listening,
+    ...(readsMembers && membersOf(group, project.services, [name, ...aliases], memberPorts)),
     ...(first.isJob && { job: true }),
     dependsOn,
     aliases,
@@ -146,7 +176,7 @@ function groupRole(group: Group, groups: readonly Group[], project: Project, fil
         traitsOf(runtime).usesImages ? ignored.inContainers : ignored.onHost,
       ),
     ),
-    ...allAliases.filter((alias) => !aliases.includes(alias)).map((alias) => `host name ${alias}`),
+    ...(first.network.udpPorts.length > 0 && !role.ports?.udp ? ['udp ports'] : []),
   ];
   return { name, role, shell: converted[0]!.shell, ignoredIn };
 }

@@ -21,7 +21,7 @@ function convert(
     Dockerfile: `FROM node AS first; WORKDIR /w; CMD node main.js; ${lines}`.replaceAll('; ', '\n'),
     'compose.yaml': `services: { ${services} }`,
   });
-  const converted = rolesFromCompose('compose.yaml', { a }, folder, isCurrent);
+  const converted = rolesFromCompose('compose.yaml', { a }, folder, { followsImages: isCurrent });
   const short = (text = ''): string => text.replaceAll(folder, '.');
   const role = converted.roles['a']!;
   return {

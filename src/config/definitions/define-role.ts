@@ -106,6 +106,10 @@ export interface MemberDefinition<Port extends string = string> {
   readonly hostname?: string;
   /** The IPv4 address at which it and all other nodes expect it [one that dsp chooses]. */
   readonly ipAddress?: string;
+  /** Nodes of its role that must be ready before it first starts. */
+  readonly dependsOn?: readonly string[];
+  /** Like `dependsOn`, but it waits only a few seconds: they may need it to become ready. */
+  readonly startsAfter?: readonly string[];
 }
 
 export interface StandbyOptions {

@@ -13,6 +13,8 @@ export interface Ports<Port extends string = string> {
   readonly peers?: readonly number[];
   /** The UDP ports at which it receives datagrams from other nodes [none]. */
   readonly udp?: readonly number[];
+  /** Ports that need not be open. Every other node has a link to them [none]. */
+  readonly optional?: readonly number[];
   /** Other ports that clients use, by name: `{ sentinel: 26379 }`. */
   readonly others?: Readonly<Record<Port, number>>;
 }

@@ -5,11 +5,13 @@
  */
 import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
+import type { ComposeReading } from '../../core/seams/role.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
-import { type PlannedRole, roleNameForm, topologyOf } from '../../core/model/topology.ts';
+import { type PlannedRole, roleNameForm } from '../../core/model/topology.ts';
 import { rolesFromCompose, type ComposeRoles } from '../../compose/roles/compose-roles.ts';
 import type { RoleDefinition } from './define-role.ts';
 import type { RolesDefinition } from './define-system.ts';
+import { checkMembers, hostNamesOfMembers, possibleNodesOf } from './members.ts';
 import { withStandbys } from './standbys.ts';
 import { checkedRole, checkRoleFields } from './system-schema.ts';
 
@@ -18,20 +20,18 @@ export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
 /**
  * Returns the validated roles, including those of Compose files. Throws a usage error that names
  * the field. `configPath` is like `dsp.config.ts: systems.shop`, and `folder` contains that file.
- *
- * With `followsImages`, Compose services get the folders, shell and settings of their images. It is
- * off only to replay simulations that older versions recorded.
  */
 export function rolesOf(
   configPath: string,
-  { compose, roles: declared = {} }: RolesDefinition,
+  { compose, roles: declared = {}, clients = [] }: RolesDefinition,
   folder: string,
-  followsImages = true,
+  reading: ComposeReading = {},
 ): Pick<ComposeRoles, 'roles'> & Partial<ComposeRoles> {
   for (const [name, role] of Object.entries(declared))
     checkRoleFields(`${configPath}.roles.${name}`, role);
   if (compose === undefined) return { roles: checkedRoles(configPath, declared) };
-  const { roles, ...rest } = rolesFromCompose(compose, declared, folder, followsImages);
+  const separate = [clients, reading.separate ?? []].flat();
+  const { roles, ...rest } = rolesFromCompose(compose, declared, folder, { ...reading, separate });
   return { roles: checkedRoles(configPath, roles), ...rest };
 }
 
@@ -40,6 +40,7 @@ function checkedRoles(configPath: string, given: RoleDefinitions): RoleDefinitio
   if (Object.keys(roles).length === 0) throw usageError(`${configPath}.roles must have a role`);
   for (const [name, role] of Object.entries(roles)) {
     checkedRole(`${configPath}.roles.${name}`, role);
+    checkMembers(`${configPath}.roles.${name}`, name, role);
     for (const other of role.dependsOn ?? [])
       refuseUnknown(`${configPath}.roles.${name}.dependsOn`, other, roles);
     if (role.replicaOf === name)
@@ -73,8 +74,11 @@ function plannedRole(name: string, role: RoleDefinition, servesClients: boolean)
   const listens = ports !== undefined;
   // By default the nodes of a role can reach each other; only `peers: []` turns that off.
   const hasPeers = ports?.peers?.length !== 0;
+  const namesPeerPorts = [role, ...Object.values(role.members ?? {})].some(
+    (each) => each.ports?.peers !== undefined,
+  );
   // Declared peer ports or a `status` function suggest a quorum and a leader.
-  const isReplicated = hasPeers && (ports?.peers !== undefined || role.status !== undefined);
+  const isReplicated = hasPeers && (namesPeerPorts || role.status !== undefined);
   return {
     name,
     count,
@@ -153,9 +157,6 @@ function clientRoles(
 
 const reservedNames: readonly string[] = [clientsHost, 'controller', 'localhost'];
 
-/** The most nodes that `--nodes` allows. */
-const nodesMax = 100;
-
 /**
  * Rejects names of roles, nodes and aliases that are invalid or used by two roles. They become
  * names of folders and host names, so they are compared without regard to case.
@@ -168,11 +169,12 @@ function refuseBadNames(
   // By host name in lower case: the role that uses it.
   const owners = new Map<string, string>();
   for (const role of planned) {
-    // Lists the node names of the largest cluster. `listens: false` avoids computing its links.
-    const { nodes } = topologyOf({ nodes: nodesMax, roles: [{ ...role, listens: false }] });
+    const definition = roles[role.name]!;
+    const nodes = possibleNodesOf(role.name, definition);
+    const aliases = [...(definition.aliases ?? []), ...hostNamesOfMembers(definition)];
     if (new Set(nodes).size < nodes.length)
       throw usageError(`${configPath}.roles.${role.name}.count names a node twice`);
-    for (const name of [role.name, ...nodes, ...(roles[role.name]!.aliases ?? [])]) {
+    for (const name of [role.name, ...nodes, ...aliases]) {
       const owner = owners.get(name.toLowerCase()) ?? role.name;
       if (!roleNameForm.test(name) || reservedNames.includes(name))
         throw usageError(

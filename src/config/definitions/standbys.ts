@@ -26,7 +26,11 @@ export function withStandbys(configPath: string, roles: Roles): Roles {
     for (const [other, role] of Object.entries(all))
       if (other !== name && !role.job && role.dependsOn?.includes(primary))
         all[other] = { ...role, dependsOn: [...new Set([...role.dependsOn, name])] };
-    all[name] = overridden({ ...standbys.define({ primary }), count: standbys.count }, changes);
+    all[name] = overridden(
+      name,
+      { ...standbys.define({ primary }), count: standbys.count },
+      changes,
+    );
   }
   return all;
 }

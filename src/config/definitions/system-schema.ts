@@ -89,6 +89,7 @@ const ports = z.strictObject(
   {
     client: is('a port number', isPort),
     peers: portList.optional(),
+    optional: portList.optional(),
     udp: portList.optional(),
     others: z
       .record(z.string(), is('a port number', isPort), {
@@ -247,6 +248,8 @@ const member = z.strictObject(
   {
     ports: ports.partial().optional(),
     aliases: is('a list of host names', isNames).optional(),
+    dependsOn: is('a list of nodes', isNames).optional(),
+    startsAfter: is('a list of nodes', isNames).optional(),
     hostname: optionalString('a host name'),
     ipAddress: is(
       'an IPv4 address',

@@ -10,7 +10,7 @@ import { environmentError, harnessError, usageError } from '../../core/errors.ts
 import { parseOutside } from '../../core/model/outside.ts';
 import { present } from '../../core/data/present.ts';
 import { programIn } from '../../core/seams/client-program.ts';
-import type { RoleNode, Program, Role } from '../../core/seams/role.ts';
+import type { ComposeReading, RoleNode, Program, Role } from '../../core/seams/role.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { ProbeScript, System } from '../../core/seams/system.ts';
 import { soleRole } from '../../core/model/topology.ts';
@@ -90,25 +90,22 @@ const optionsOf = (
   },
 });
 
-/**
- * Converts all roles of the system; a single server becomes the only role. With `followsImages`,
- * Compose services get the folders, shell and settings of their images. `legacyRoles` converts them
- * without it, to replay simulations that older versions recorded.
- */
+/** Converts all roles of the system; a single server becomes the only role. */
 function rolesFrom(
   configPath: string,
   definition: SystemDefinition | RolesDefinition,
   surroundings: Surroundings | undefined,
   folder: string,
-  followsImages = true,
-): Pick<System, 'roles' | 'legacyRoles' | 'plannedRoles' | 'notes' | 'keyPrefix'> {
+  reading: ComposeReading = {},
+): Pick<System, 'roles' | 'compose' | 'plannedRoles' | 'notes' | 'keyPrefix'> {
   if (!hasRoles(definition))
     return { roles: { [soleRole]: roleFrom(configPath, definition, surroundings) } };
   const {
     roles: defined,
     notes,
     services,
-  } = rolesOf(configPath, definition, folder, followsImages);
+    separable,
+  } = rolesOf(configPath, definition, folder, reading);
   const roles = Object.entries(defined).map(([name, roleDefinition]): [string, Role] => {
     const field = `${configPath}.roles.${name}`;
     const role = {
@@ -130,8 +127,11 @@ function rolesFrom(
   });
   return {
     roles: Object.fromEntries(roles),
-    ...(services && {
-      legacyRoles: () => rolesFrom(configPath, definition, surroundings, folder, false).roles,
+    ...(separable && {
+      compose: {
+        separable,
+        read: (other) => rolesFrom(configPath, definition, surroundings, folder, other),
+      },
     }),
     plannedRoles: plannedRoles(configPath, defined, definition.clients),
     ...present({ notes, keyPrefix: definition.keyPrefix }),

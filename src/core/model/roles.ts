@@ -71,8 +71,8 @@ export const isBetweenPeers = (topology: Topology, { from, to }: Link): boolean 
 export function portsOfLink(deployment: Deployment, link: Link): readonly number[] {
   const ports = roleAt(deployment, link.to).ports!;
   if (link.from === clientsHost) return clientPortsOf(ports);
-  if (isBetweenPeers(deployment.topology, link)) return ports.peers;
-  return [...new Set([...clientPortsOf(ports), ...ports.peers])];
+  const ofClients = isBetweenPeers(deployment.topology, link) ? [] : clientPortsOf(ports);
+  return [...new Set([...ofClients, ...ports.peers, ...(ports.optional ?? [])])];
 }
 
 /** The probe that gets a response from each link's receiver, on the link's first port. */

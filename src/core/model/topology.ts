@@ -77,7 +77,7 @@ export const soleRole = 'node';
 export function topologyOf({ nodes: size, roles: planned, firstNode }: ClusterSize): Topology {
   const roles: readonly RoleNodes[] = planned?.map(({ count, ...role }) => ({
     ...role,
-    nodes: namesOf(role.name, count, size) as readonly NodeId[],
+    nodes: nodeNamesOf(role.name, count, size) as readonly NodeId[],
   })) ?? [{ ...defaultRole, nodes: nodeIds(size, firstNode) }];
   const members = roles.flatMap((role) => role.nodes.map((id) => ({ id, role })));
   const receivers = members.filter(({ role }) => role.listens);
@@ -102,7 +102,11 @@ const defaultRole: Omit<RoleNodes, 'nodes'> = {
 };
 
 /** A role that follows `--nodes` numbers even a single node, so that its name never changes. */
-function namesOf(role: string, count: PlannedRole['count'], size: number): readonly string[] {
+export function nodeNamesOf(
+  role: string,
+  count: PlannedRole['count'],
+  size: number,
+): readonly string[] {
   if (typeof count === 'object') return count;
   if (count === 1) return [role];
   return Array.from({ length: count === 'nodes' ? size : count }, (_, i) => `${role}-${i + 1}`);

@@ -104,6 +104,10 @@ export interface RoleMember {
   readonly hostname?: string;
   /** The IPv4 address at which it and all other nodes expect it. */
   readonly ipAddress?: string;
+  /** Nodes of its role that must be ready before it first starts. */
+  readonly dependsOn?: readonly string[];
+  /** Like `dependsOn`, but it waits only a few seconds: they may need it to become ready. */
+  readonly startsAfter?: readonly string[];
 }
 
 /** When a node that has exited without a fault is started again. */
@@ -147,6 +151,16 @@ export interface SteppedServer {
   flush?(address: Address): Promise<string>;
   /** Known after `prepare`. The server's data folder starts as a copy of `template`. */
   prepared(options: OptionValues): { readonly version: string; readonly template?: string };
+}
+
+/** How a Compose file becomes roles. The flags are off for plans that older versions recorded. */
+export interface ComposeReading {
+  /** Volumes are shared, `COPY` is followed, and mail catchers are replaced [true]. */
+  readonly followsImages?: boolean;
+  /** The members of a role may differ in ports, names and addresses [true]. */
+  readonly readsMembers?: boolean;
+  /** Names that must stay those of roles, even if their services are part of a cluster [none]. */
+  readonly separate?: readonly string[];
 }
 
 /** Where the variables of a Compose file's role come from. */
@@ -259,6 +273,8 @@ export interface ServerPorts {
   readonly others?: Readonly<Record<string, number>>;
   /** Where its peers connect; the client port is listed here too if they use it. */
   readonly peers: readonly number[];
+  /** Ports that need not be open. Every other node has a link to them. */
+  readonly optional?: readonly number[];
   /** Where it receives datagrams from other nodes. */
   readonly udp?: readonly number[];
 }

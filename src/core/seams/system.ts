@@ -13,7 +13,7 @@ import type { PlannedRole } from '../model/topology.ts';
 import type { Capability } from './capability.ts';
 import type { MaintenanceTask } from './maintenance.ts';
 import type { Address, NodeAddress, NodeAddresses, OptionValues, Held } from './node.ts';
-import type { Role, RuntimeName } from './role.ts';
+import type { ComposeReading, Role, RuntimeName } from './role.ts';
 import type { StdioContext, StdioSettings } from './stdio.ts';
 
 export type {
@@ -156,8 +156,12 @@ export interface System<Opened extends Session = Session> {
   checkOptions?(options: Readonly<Record<string, string>>, nodes: number): unknown;
   /** Its roles by name. A system that declares none has one, `soleRole`. */
   readonly roles: Readonly<Record<string, Role>>;
-  /** The roles of a Compose file for simulated runs without the rules setting `followsImages`. */
-  readonly legacyRoles?: () => System['roles'];
+  /** Present if its roles come from a Compose file. */
+  readonly compose?: {
+    /** The parts of clusters that can be roles of their own. */
+    readonly separable: readonly string[];
+    readonly read: (reading: ComposeReading) => Pick<System, 'roles' | 'plannedRoles' | 'notes'>;
+  };
   /** What its nodes may use outside the cluster. */
   readonly outside?: readonly OutsideAddress[];
   /** What a plan records of the roles; absent for a system that declares none. */

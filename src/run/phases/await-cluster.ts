@@ -41,7 +41,7 @@ export async function awaitCluster(
   if (unsettled !== undefined && lastExit !== undefined) throw lastExit;
   if (unsettled !== undefined && hasExternalRoles(system))
     throw unsettledError(system.name, unsettled);
-  await verifyLinks(cluster, readyTimeoutMs, signal);
+  await verifyLinks(cluster, readyTimeoutMs, signal, spec);
   return unsettled;
 }
 

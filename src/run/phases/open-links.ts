@@ -8,6 +8,7 @@
  */
 import { environmentError } from '../../core/errors.ts';
 import { clientsHost, linkName, type Link, type HostId } from '../../core/model/ids.ts';
+import { type Deployment, portsOfLink, roleAt } from '../../core/model/roles.ts';
 import type { Cluster, Links } from '../../core/seams/runtime.ts';
 import { nsPerMs, sleep } from '../../core/time.ts';
 import { soleRole, type RoleNodes } from '../../core/model/topology.ts';
@@ -19,16 +20,21 @@ const listedMax = 3;
 /**
  * Resolves when every link responds to a probe and nodes listen on all ports that links lead to.
  * Throws an environment error when that takes longer than `timeoutMs`, and when nodes have
- * connections that bypass their links.
+ * connections that bypass their links. Without `deployment`, all nodes of a role have the same
+ * ports, and none is optional.
  */
 export async function verifyLinks(
   cluster: Cluster,
   timeoutMs: number,
   signal: AbortSignal,
+  deployment?: Deployment,
 ): Promise<void> {
   const { clock, links } = cluster;
   const deadline = clock.now() + timeoutMs * nsPerMs;
-  for (const findProblem of [silentLinks(links, timeoutMs), () => closedPorts(cluster)]) {
+  for (const findProblem of [
+    silentLinks(links, timeoutMs),
+    () => closedPorts(cluster, deployment),
+  ]) {
     for (;;) {
       const problem = await findProblem();
       if (problem === undefined) break;
@@ -62,25 +68,32 @@ function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | und
 }
 
 /** Reports a problem while no node listens on some port. */
-async function closedPorts({ links, topology }: Cluster): Promise<Error | undefined> {
+async function closedPorts(
+  { links, topology }: Cluster,
+  deployment: Deployment | undefined,
+): Promise<Error | undefined> {
   for (const role of topology.roles) {
-    const problem = await closedPortsOf(role, links);
+    const problem = await closedPortsOf(role, links, deployment);
     if (problem !== undefined) return problem;
   }
   return undefined;
 }
 
-async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<Error | undefined> {
+async function closedPortsOf(
+  { name, nodes }: RoleNodes,
+  links: Links,
+  deployment: Deployment | undefined,
+): Promise<Error | undefined> {
   const linksFrom = (senders: readonly HostId[]) =>
     links.all.filter((link) => senders.includes(link.from) && nodes.includes(link.to));
   const node = name === soleRole ? 'node' : `node of ${name}`;
-  const peerPort = await closedEverywhere(links, linksFrom(nodes));
+  const peerPort = await closedEverywhere(links, linksFrom(nodes), deployment);
   if (peerPort !== undefined)
     return environmentError(
       `no ${node} listens at port ${peerPort}, which is one of ports.peers: a partition would cut nothing there`,
       'ports.peers names the ports at which members reach each other: docs/reference/networks.md',
     );
-  const clientPort = await closedEverywhere(links, linksFrom([clientsHost]));
+  const clientPort = await closedEverywhere(links, linksFrom([clientsHost]), deployment);
   if (clientPort === undefined) return undefined;
   return environmentError(
     `no ${node} listens at port ${clientPort}, which is one of ports.others`,
@@ -89,15 +102,22 @@ async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<
 }
 
 /**
- * A port that all these links lead to and that is closed on every node. A port may be open on the
- * leader only.
+ * A port that is not optional, and is closed on every node at which these links lead to it. A port
+ * may be open on the leader only.
  */
 async function closedEverywhere(
   links: Links,
   candidates: readonly Link[],
+  deployment: Deployment | undefined,
 ): Promise<number | undefined> {
   const closed = await Promise.all(
     candidates.map((link) => links.closedPorts(link, probeTimeoutMs)),
   );
-  return closed[0]?.find((port) => closed.every((ports) => ports.includes(port)));
+  const isMissing = (port: number): boolean =>
+    candidates.every((link, index) => {
+      if (deployment === undefined) return closed[index]!.includes(port);
+      if (roleAt(deployment, link.to).ports?.optional?.includes(port)) return false;
+      return closed[index]!.includes(port) || !portsOfLink(deployment, link).includes(port);
+    });
+  return closed.flat().find(isMissing);
 }

@@ -29,6 +29,7 @@ import { validateExternal } from '../external/refusals.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import { faultTargets } from '../phases/generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
+import { withAcceptedGroups, withPlannedGroups } from './planned-groups.ts';
 import { withPlannedPorts } from './planned-ports.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
@@ -41,11 +42,16 @@ import { modeOf, modeOfRun } from '../modes/registry.ts';
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
   const definition = lookUp('--system', settings.system, definitions.systems);
+  return withAcceptedGroups(definition, (roles) => planWith(roles, settings, definitions));
+}
+
+function planWith(roles: Plan['roles'], settings: Settings, definitions: Definitions): Plan {
+  const definition = definitions.systems[settings.system]!;
   const plan: Plan = {
     format: 'dsp-plan',
     version: 1,
     ...settings,
-    ...present({ roles: definition.plannedRoles }),
+    ...present({ roles }),
     ...(definition.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
     ...(isSweep(settings.nemeses, definitions) && { sweep: { fixed: fixedSettings(settings) } }),
     // The version of the run procedure, so that later versions of dsp can replay this plan
@@ -91,7 +97,8 @@ type PlanNames = Pick<
 
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
 export function resolvePlan(plan: PlanNames, definitions: Definitions): ResolvedPlan {
-  const system = withPlannedPorts(lookUp('--system', plan.system, definitions.systems), plan.roles);
+  const defined = lookUp('--system', plan.system, definitions.systems);
+  const system = withPlannedPorts(withPlannedGroups(defined, plan), plan.roles);
   const traffic = trafficOf(plan) && definitions.traffic;
   const workload = traffic?.workload ?? lookUp('--workload', plan.workload, definitions.workloads);
   const runtime = runtimeOf(plan);

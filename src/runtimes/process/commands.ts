@@ -194,7 +194,7 @@ function withoutHostsFile(
     const { ports } = roleAt(spec, to);
     if (ports === undefined) return [];
     const ipAddress = ipAddressOf(to);
-    const listened = [...clientPortsOf(ports), ...ports.peers];
+    const listened = [...clientPortsOf(ports), ...ports.peers, ...(ports.optional ?? [])];
     return hostNamesOf(spec, to).map((host) => ({ host, ipAddress, ports: listened }));
   });
   return {

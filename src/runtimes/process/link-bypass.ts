@@ -3,7 +3,7 @@
  * inject network faults), and ports that the servers use but do not declare.
  */
 import type { NodeId } from '../../core/model/ids.ts';
-import { isBetweenPeers, usesEnv } from '../../core/model/roles.ts';
+import { isBetweenPeers, roleAt, usesEnv } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { directlyConnected, type HostedNode } from '../direct-connections.ts';
@@ -23,10 +23,13 @@ export function linkBypassChecks(
   processes: ReadonlyMap<NodeId, NodeProcess>,
 ): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts' | 'listeningPorts'> {
   if (usesEnv(system)) return {};
-  const undeclaredPortsOfRole = ({ name, nodes }: RoleNodes) =>
+  const undeclaredPortsOfRole = ({ nodes }: RoleNodes) =>
     undeclaredPorts({
       listening: nodes.map((node) => listeningPorts(processes.get(node)!.pid)),
-      declared: system.roles[name]!.ports!.peers,
+      declared: nodes.flatMap((node) => {
+        const { peers, optional = [] } = roleAt({ system, topology }, node).ports!;
+        return [...peers, ...optional];
+      }),
       links: topology.links
         .filter((link) => nodes.includes(link.to) && isBetweenPeers(topology, link))
         .map((link) => ({ link, address: addressPlan.link(link) })),
