@@ -39,7 +39,6 @@ import { fileDelayOf, limitsOf, splitShareOf } from './options.ts';
 import {
   simulatedHost,
   type SimulatedClusterContext,
-  ipAddressAt,
   networkOf,
 } from './nodejs/simulated-host.ts';
 import { SimulatedSocket } from './nodejs/socket.ts';
@@ -49,6 +48,8 @@ import type { SimulatedNodes } from './runtime.ts';
 import type { Simulation } from './simulation.ts';
 import { openDatabases } from './stepped/databases.ts';
 import { ServerProcess } from './stepped/server-process.ts';
+import { addressBookOf } from './nodejs/address-book.ts';
+import { present } from '../core/data/present.ts';
 
 /** `clients` is the host of the code that talks to the servers. */
 export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<SimulatedNodes> {
@@ -56,6 +57,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
   // Refuses, or warns about, a role that is set up to use a database outside of the system.
   refuseStrays(spec, 'sim', true);
   const commands = await commandsOf(spec);
+  const addressBook = addressBookOf(spec);
   const nodeNamed = nameResolver(spec);
   // Aborting this ends the run with an error.
   const lost = new AbortController();
@@ -66,6 +68,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
   const cluster = (): SimulatedClusterContext => ({
     network: simulation.network,
     members: nodes,
+    addressBook,
     nodeNamed,
     rules,
     splitShare,
@@ -92,7 +95,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
     async program(env, settings, process) {
       const database = databases.byNode.get(env.node);
       if (database === undefined) return nodeJs(env, settings, process);
-      const network = networkOf(process, simulation.network, nodes);
+      const network = networkOf(process, simulation.network, nodes, addressBook);
       new ServerProcess(database, env, process, network).start();
     },
     databases,
@@ -158,6 +161,7 @@ async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId,
   const { nodes } = spec.topology;
   const mountsOf = (id: NodeId) => (rulesOf(spec).mounts && roleAt(spec, id).mounts?.(id)) || [];
   const shared = followsImages ? sharedFiles(nodes.map(mountsOf)) : undefined;
+  const { ipAddresses, hostnames } = addressBookOf(spec);
   const nodeJsNodes = nodes.filter((node) => roleAt(spec, node).stepped === undefined);
   const commands = nodeJsNodes.map(async (id): Promise<[NodeId, NodeJsCommand]> => {
     const { ports, workingFolder = '.' } = roleAt(spec, id);
@@ -166,14 +170,14 @@ async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId,
       runtime: 'sim',
       listenHost: '0.0.0.0',
       clientAddress: addressAt(id, ports),
-      ipAddressOf: (node) => ipAddressAt(nodes.indexOf(node)),
+      ipAddressOf: (node) => ipAddresses.get(node)!,
       ...folders,
     });
     const cwd = resolve(workingFolder);
     const name = nameOfRole(spec.system, roleOf(spec.topology, id)!.name);
     const call = {
       words: command ?? [],
-      env: { ...inheritedBy(roleAt(spec, id)), ...environment },
+      env: { ...inheritedBy(roleAt(spec, id)), ...present({ HOSTNAME: hostnames.get(id) }), ...environment },
     };
     const { entry, ...parsed } = parseCommand(call, cwd, name);
     // If requests are traced, the entry file's package counts as the application in stack traces.

@@ -22,6 +22,7 @@ import { refusalError } from './refusal-error.ts';
 import type { SimulatedClusterContext } from './simulated-host.ts';
 import { SimulatedSocket } from './socket.ts';
 import { timersOf } from './timers.ts';
+import { advertisedHost, receiverOf } from './advertised-hosts.ts';
 
 export interface ClientsHost {
   /** Loads a module with simulated globals and built-in modules, and resolves with its exports. */
@@ -142,7 +143,7 @@ function createHost(
       resolve(name) {
         const node = name.endsWith(directSuffix) ? name.slice(0, -directSuffix.length) : name;
         const found = currentCluster()?.members.find((member) => member === node);
-        return found && (name as SimulatedHostId);
+        return found ? (name as SimulatedHostId) : advertisedHost(currentCluster(), name);
       },
       addressOf: (id) => id,
       dial(to, port, events) {
@@ -154,7 +155,7 @@ function createHost(
               events,
               port,
             )
-          : network.dial(processOn(clientsHost), to, events, port);
+          : network.dial(processOn(clientsHost), receiverOf(currentCluster()!, to, port), events, port);
       },
     },
   };

@@ -18,6 +18,8 @@ import type { Handles } from './handles.ts';
 
 export interface NodeJsHost {
   readonly id: SimulatedHostId;
+  /** Defaults to `id`. */
+  readonly hostname?: string | undefined;
   readonly random: Random;
   readonly network: HostNetwork;
   /** Switches for newer behaviour. They are off for older plans, so that those replay unchanged. */

@@ -24,7 +24,7 @@ export function osOf(host: NodeJsHost): object {
     release: () => '6.0.0',
     version: () => 'simulated',
     getPriority: () => 0,
-    hostname: () => host.id,
+    hostname: () => host.hostname ?? host.id,
     networkInterfaces: () => ({
       lo: [interfaceOf('127.0.0.1', '255.0.0.0', 8)],
       eth0: [interfaceOf(host.network.addressOf(host.id), '255.255.255.0', 24)],

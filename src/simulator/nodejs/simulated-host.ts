@@ -6,11 +6,15 @@ import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkProcess } from '../network/medium.ts';
 import type { SimulatedNetwork } from '../network/network.ts';
 import type { HostNetwork, NodeJsHost } from './host.ts';
+import type { TransportProtocol } from '../../core/seams/traffic.ts';
+import { type AddressBook, nodeAtLocalhost, numberedAddresses } from './address-book.ts';
 
 /** What a program shares with the rest of its simulation. */
 export interface SimulatedClusterContext extends Pick<NodeJsHost, 'rules' | 'fileDelayMs'> {
   readonly network: SimulatedNetwork;
   readonly members: readonly NodeId[];
+  /** By default, the members are numbered. */
+  readonly addressBook?: AddressBook;
   /** Finds a node by a host name other than its id, such as the name of its role or an alias. */
   readonly nodeNamed?: (name: string) => NodeId | undefined;
   /** The share of socket reads that get only a part of what has arrived. */
@@ -29,6 +33,7 @@ export function simulatedHost(
   {
     network,
     members,
+    addressBook = numberedAddresses(members),
     nodeNamed,
     rules,
     fileDelayMs,
@@ -40,9 +45,10 @@ export function simulatedHost(
   return {
     ...resources,
     id: process.host,
+    hostname: addressBook.hostnames.get(process.host),
     rules,
     fileDelayMs,
-    network: { ...networkOf(process, network, members, nodeNamed), splitShare },
+    network: { ...networkOf(process, network, members, addressBook, nodeNamed), splitShare },
     await: (work) => network.time.await(work),
     refuse(feature) {
       throw refuse(feature);
@@ -50,15 +56,20 @@ export function simulatedHost(
   };
 }
 
-/** The network as one process sees it. A member's IP address follows from its index. */
+/** The network as one process sees it. */
 export function networkOf(
   process: NetworkProcess,
   network: SimulatedNetwork,
   members: readonly NodeId[],
+  addressBook: AddressBook,
   nodeNamed?: SimulatedClusterContext['nodeNamed'],
 ): HostNetwork {
   const { host } = process;
   const { datagrams } = network;
+  const { ipAddresses } = addressBook;
+  const sharesLocalhost = addressBook.onOneHost.includes(host);
+  const receiverOf = (to: SimulatedHostId, protocol: TransportProtocol, port: number) =>
+    sharesLocalhost && to === host ? (nodeAtLocalhost(addressBook, protocol, port) ?? to) : to;
   return {
     splitShare: 0,
     datagrams: {
@@ -68,31 +79,26 @@ export function networkOf(
         const group = typeof to === 'string' ? undefined : to.group;
         const datagram = { bytes, from: { host, port: fromPort }, group };
         // A datagram to a broadcast address or multicast group goes to every member.
-        for (const receiver of typeof to === 'string' ? [to] : members)
+        for (const receiver of typeof to === 'string' ? [receiverOf(to, 'udp', port)] : members)
           datagrams.send(datagram, { host: receiver, port });
       },
     },
     listen(port, accept, isLocal) {
-      network.listen(process, accept, port, isLocal);
+      network.listen(process, accept, port, isLocal && !sharesLocalhost);
       return () => network.stopListening(process, port);
     },
-    dial: (to, port, events) => network.dial(process, to, events, port),
+    dial: (to, port, events) => network.dial(process, receiverOf(to, 'tcp', port), events, port),
     isListening: (port) => network.isListening(host, port),
     resolve(name) {
       if (isLocalName(name)) return host;
-      if (isIPv4(name)) return members.find((_, i) => ipAddressAt(i) === name);
+      if (isIPv4(name)) return members.find((member) => ipAddresses.get(member) === name);
       return members.find((member) => member === name) ?? nodeNamed?.(name);
     },
-    addressOf: (id) => (isMember(members, id) ? ipAddressAt(members.indexOf(id)) : clientsAddress),
+    addressOf: (id) => ipAddresses.get(id) ?? clientsAddress,
   };
 }
 
-const isMember = (members: readonly NodeId[], id: SimulatedHostId): id is NodeId =>
-  members.includes(id as NodeId);
-
-const isLocalName = (name: string): boolean =>
+export const isLocalName = (name: string): boolean =>
   name === 'localhost' || name.startsWith('127.') || ['0.0.0.0', '::', '::1'].includes(name);
-
-export const ipAddressAt = (index: number): string => `10.0.0.${index + 1}`;
 
 const clientsAddress = '10.0.1.1';

@@ -22,7 +22,7 @@ import { Conductor, serverFolderPath } from '../stepping/conductor.ts';
 import { refuseUnsteppable } from '../stepping/steppable.ts';
 import { launchSpec } from '../../runtimes/launch-spec.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
-import { ipAddressAt } from '../nodejs/simulated-host.ts';
+import { addressBookOf } from '../nodejs/address-book.ts';
 import { holdShareOf, limitsOf } from '../options.ts';
 import type { SteppedDatabase } from './server-process.ts';
 
@@ -111,7 +111,7 @@ function launchOf(spec: ClusterSpec, node: NodeId) {
     runtime: 'sim',
     listenHost: '0.0.0.0',
     clientAddress: addressAt(node, roleAt(spec, node).ports),
-    ipAddressOf: (each) => ipAddressAt(spec.topology.nodes.indexOf(each)),
+    ipAddressOf: (each) => addressBookOf(spec).ipAddresses.get(each)!,
     dataFolder: join(serverFolderPath, 'data'),
     temporaryFolder: join(serverFolderPath, 'tmp'),
   });
