@@ -36,11 +36,7 @@ import { type ClientsHost, directName } from './nodejs/clients.ts';
 import { type NodeJsCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
 import { fileDelayOf, limitsOf, splitShareOf } from './options.ts';
-import {
-  simulatedHost,
-  type SimulatedClusterContext,
-  networkOf,
-} from './nodejs/simulated-host.ts';
+import { simulatedHost, type SimulatedClusterContext, networkOf } from './nodejs/simulated-host.ts';
 import { SimulatedSocket } from './nodejs/socket.ts';
 import { hideEventLoopFrames } from './nodejs/stack-traces.ts';
 import type { SimulatedHostId } from './network/link.ts';
@@ -177,7 +173,11 @@ async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId,
     const name = nameOfRole(spec.system, roleOf(spec.topology, id)!.name);
     const call = {
       words: command ?? [],
-      env: { ...inheritedBy(roleAt(spec, id)), ...present({ HOSTNAME: hostnames.get(id) }), ...environment },
+      env: {
+        ...inheritedBy(roleAt(spec, id)),
+        ...present({ HOSTNAME: hostnames.get(id) }),
+        ...environment,
+      },
     };
     const { entry, ...parsed } = parseCommand(call, cwd, name);
     // If requests are traced, the entry file's package counts as the application in stack traces.

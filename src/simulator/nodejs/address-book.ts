@@ -33,7 +33,9 @@ export function numberedAddresses(
   };
 }
 
-export function addressBookOf(spec: Pick<ClusterSpec, 'system' | 'topology' | 'rules'>): AddressBook {
+export function addressBookOf(
+  spec: Pick<ClusterSpec, 'system' | 'topology' | 'rules'>,
+): AddressBook {
   const { nodes } = spec.topology;
   if (!rulesOf(spec).memberAddresses) return numberedAddresses(nodes);
   const onOneHost = nodesOnOneHost(spec);

@@ -14,7 +14,9 @@ export function advertisedHost(
   if (cluster?.addressBook === undefined) return undefined;
   const { ipAddresses, onOneHost } = cluster.addressBook;
   if (isLocalName(name)) return onOneHost.length > 0 ? sharedHost : undefined;
-  return cluster.members.find((node) => ipAddresses.get(node) === name) ?? cluster.nodeNamed?.(name);
+  return (
+    cluster.members.find((node) => ipAddresses.get(node) === name) ?? cluster.nodeNamed?.(name)
+  );
 }
 
 /** Ends the run if no node has that port of localhost. */

@@ -155,7 +155,12 @@ function createHost(
               events,
               port,
             )
-          : network.dial(processOn(clientsHost), receiverOf(currentCluster()!, to, port), events, port);
+          : network.dial(
+              processOn(clientsHost),
+              receiverOf(currentCluster()!, to, port),
+              events,
+              port,
+            );
       },
     },
   };
