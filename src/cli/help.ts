@@ -36,6 +36,7 @@ const examples = {
 /** The help section of each command, in display order. The type ensures that none is left out. */
 const tasks: Record<CommandName | 'autocomplete' | 'help', string> = {
   init: 'SET UP',
+  try: 'SET UP',
   doctor: 'SET UP',
   list: 'SET UP',
   explore: 'RUN TESTS',

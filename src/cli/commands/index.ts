@@ -19,6 +19,7 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   report: async () => (await import('./report.ts')).Report,
   list: async () => (await import('./list.ts')).List,
   init: async () => (await import('./init.ts')).Init,
+  try: async () => (await import('./try.ts')).Try,
   doctor: async () => (await import('./doctor.ts')).Doctor,
   clean: async () => (await import('./clean.ts')).Clean,
   toxiproxy: async () => (await import('./toxiproxy.ts')).Toxiproxy,

@@ -19,6 +19,7 @@ export const summaries = {
   report: "render a run's report again and print its path",
   list: 'list systems, patterns, workloads, nemeses, checkers, bugs, runs',
   init: 'write a dsp.config.ts for your service or a stock database',
+  try: 'try a configuration in seconds, and name the first thing to fix',
   doctor: 'check which runtimes and faults work on this host',
   clean: 'remove what killed runs left: processes, containers, disks, …',
   toxiproxy: 'serve the embedded Toxiproxy until SIGINT or SIGTERM',
