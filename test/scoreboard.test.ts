@@ -149,6 +149,14 @@ describe('scoring', () => {
     );
   });
 
+  test('a refusal counts only with the expected reason, and only for the broken side', () => {
+    const pair = pairWith('a', { expected: { refusal: 'not joined' } });
+    const refused = { ...observed(69), output: 'the nodes are not joined' };
+    expect(score(pair, 'broken', refused)).toBe('found');
+    expect(score(pair, 'twin', refused)).toBe('accused');
+    expect(score(pair, 'broken', observed(69))).toBe('error');
+  });
+
   test('a hint excuses an unknown twin, but not an accused one', () => {
     const pair = pairWith('a', { expected: { twinHint: 'not-leader' } });
     const output = 'throw not-leader';

@@ -67,10 +67,11 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/compose/roles': src('core config/definitions compose databases'),
   'src/config/maelstrom': [...src('core'), 'workloads'],
   'src/config/definitions': [
-    ...src('core config network actions databases compose'),
+    ...src('core config network actions databases compose stock-clients'),
     'workloads',
     'checkers',
   ],
+  'src/stock-clients': [...src('core network'), 'workloads', 'nodes/etcd', 'nodes/sdk/host'],
   'src/actions': [...src('core config/definitions databases'), 'checkers'],
   // A ready-made database builds its template with the simulator's clock library.
   'src/databases': src('core config/definitions compose/project network simulator/stepping'),

@@ -56,6 +56,8 @@ const pairFile = z.strictObject({
     twinText: pattern.optional(),
     /** For a bug that dsp can only suspect: both sides pass, and the broken one prints this. */
     warning: pattern.optional(),
+    /** For a cluster that cannot be tested: dsp stops before the load, and prints this. */
+    refusal: pattern.optional(),
   }),
   /** Why dsp does not find the bug reliably. The miss is shown, but does not fail the board. */
   knownMiss: z.string().optional(),

@@ -32,6 +32,8 @@ export const isRight = ({ outcome }: Pick<Scored, 'outcome'>): boolean =>
 /** The exit status decides, as in a user's CI: under `--known`, an invalid run may pass. */
 export function score({ expected }: Pair, side: Side, observation: Observation): Outcome {
   const { exitCode, output, verdict } = observation;
+  if (exitCode === 69 && expected.refusal?.test(output))
+    return side === 'broken' ? 'found' : 'accused';
   if (verdict === undefined) return 'error';
   if (exitCode === 0) return scorePass(expected, side, output);
   const isUndecided = exitCode === 2 || exitCode === 64;

@@ -7,6 +7,7 @@
  * made it or on the way back. `no leader` and bad requests are treated the same, because exceptions
  * for them would gain little.
  */
+import { messageOf } from '../../src/core/errors.ts';
 import { SessionError, type SessionErrorCode } from '../../src/core/model/error-registry.ts';
 import type { HttpTextResponse, HttpConnection } from '../sdk/host/http-connection.ts';
 
@@ -30,6 +31,22 @@ export async function callGateway(
   const isFromEtcd = withoutHeader.has(path) || isGatewayJson(fields?.['header']);
   if (fields === undefined || !isFromEtcd) throw badResponse(response);
   return fields;
+}
+
+export type EtcdLogin = { readonly name: string; readonly password: string };
+
+/** Gets a token for the connection's further requests, unless the cluster needs none. */
+export async function logIn(
+  connection: HttpConnection,
+  login: EtcdLogin,
+  signal: AbortSignal,
+): Promise<void> {
+  try {
+    const { token } = await callGateway(connection, 'auth/authenticate', login, signal);
+    connection.authorization = String(token);
+  } catch (error) {
+    if (!messageOf(error).includes('authentication is not enabled')) throw error;
+  }
 }
 
 /** The calls whose response may be an empty object. */

@@ -12,7 +12,7 @@ import type { Address } from '../../src/core/seams/system.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import type { RevisionCalls } from '../../workloads/revisions.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
-import { callGateway, type GatewayJson } from './gateway.ts';
+import { callGateway, type EtcdLogin, type GatewayJson, logIn } from './gateway.ts';
 import type { EtcdOptions } from './options.ts';
 import { readProgress } from './progress.ts';
 import {
@@ -38,8 +38,9 @@ const writesPerWatch = 20;
 export async function openSession(
   address: Address,
   { serializableReads }: Pick<EtcdOptions, 'serializableReads'>,
+  login?: EtcdLogin,
 ): Promise<EtcdSession> {
-  const connection = await openConnection(address, AbortSignal.timeout(openMsMax));
+  const connection = await openConnection(address, login, AbortSignal.timeout(openMsMax));
   const ask = ({ path, body }: GatewayRequest, signal: AbortSignal): Promise<GatewayJson> =>
     callGateway(connection, path, body, signal);
   const read = (key: string, signal: AbortSignal) =>
@@ -91,12 +92,17 @@ function throwAsRead(error: unknown): never {
   throw asRead(error);
 }
 
-async function openConnection(address: Address, signal: AbortSignal): Promise<HttpConnection> {
+async function openConnection(
+  address: Address,
+  login: EtcdLogin | undefined,
+  signal: AbortSignal,
+): Promise<HttpConnection> {
   const connection = await HttpConnection.open(address, signal);
   try {
     const { status } = await connection.ask({ method: 'GET', path: '/version' }, signal);
-    if (status === 200) return connection;
-    throw new Error(`the version request returned status ${status}`);
+    if (status !== 200) throw new Error(`the version request returned status ${status}`);
+    if (login !== undefined) await logIn(connection, login, signal);
+    return connection;
   } catch (error) {
     connection.close();
     throw new SessionError('not-connected', messageOf(error));

@@ -40,7 +40,7 @@ export function directHealthChecks(
     clock: hostClock,
     addressOf,
     status: direct(({ status }) => status),
-    ...(spec.system.setUp && {
+    ...((spec.system.setUp !== undefined || spec.system.setUpClient !== undefined) && {
       canBeSetUp: direct(({ canBeSetUp, status }) => canBeSetUp ?? status),
     }),
   };

@@ -29,6 +29,8 @@ export interface HttpTextResponse {
 const responseBytesMax = 2 ** 20;
 
 export class HttpConnection {
+  /** The `Authorization` header of all further requests. */
+  authorization: string | undefined;
   readonly #address: Address;
   readonly #socket: Socket;
   readonly #agent: Agent;
@@ -113,6 +115,7 @@ export class HttpConnection {
     const headers = {
       'content-type': 'application/json',
       'content-length': Buffer.byteLength(text),
+      ...(this.authorization !== undefined && { authorization: this.authorization }),
     };
     return new Promise((resolve, reject) => {
       request({ ...this.#address, agent: this.#agent, method, path, headers, signal })

@@ -15,6 +15,7 @@ import type { NemesisDefinition, OneShotDefinition } from './define-nemesis.ts';
 import { checkedNemesis } from './nemesis-schema.ts';
 import { checkedSystem } from './system-schema.ts';
 import { systemFrom } from './system.ts';
+import { withStockClient } from './with-stock-client.ts';
 import { checkedWorkload } from './workload-schema.ts';
 import { workloadFrom } from './workload.ts';
 import { sharedIntentsIn } from './intent-schema.ts';
@@ -28,15 +29,14 @@ export const systemsIn = (
   builtInNames: readonly string[],
   surroundings?: Surroundings,
 ): Readonly<Record<string, System>> =>
-  convertSection(file, 'systems', builtInNames, (configPath, name, value) =>
-    systemFrom(
-      configPath,
-      name,
+  convertSection(file, 'systems', builtInNames, (configPath, name, value) => {
+    const folder = dirname(file!.path);
+    return withStockClient(
       checkedSystem(configPath, value),
-      surroundings,
-      dirname(file!.path),
-    ),
-  );
+      { folder, isSimulated: surroundings !== undefined },
+      (definition) => systemFrom(configPath, name, definition, surroundings, folder),
+    );
+  });
 
 /**
  * The file's workloads by name; throws like `systemsIn`. A workload defines either low-level

@@ -194,6 +194,8 @@ export interface System<Opened extends Session = Session> {
    * to form a replica set. The addresses are those of the clients' links, by the nodes' names.
    */
   setUp?(nodes: NodeAddresses, context: SetUpContext): Promise<void>;
+  /** A stock client's own set-up, which follows `setUp`. It retries, and words its own errors. */
+  setUpClient?(nodes: NodeAddresses, readyTimeoutMs: number, signal: AbortSignal): Promise<void>;
   /** Nodes that serve no clients. Their clients use other nodes. */
   readonly withoutClients?: readonly NodeId[];
   /** The system has no leader that a fault could target. */

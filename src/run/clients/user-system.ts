@@ -22,6 +22,7 @@ export function userSystem(
   const errors = uncaughtErrors(log);
   const statusErrors = new Map<NodeId, unknown>();
   const setUp = system.setUp?.bind(system);
+  const setUpClient = system.setUpClient?.bind(system);
   const roles = Object.entries(system.roles).map(([name, role]) => {
     const owner = system.plannedRoles === undefined ? system.name : name;
     return [name, userRole(owner, role, { errors, statusErrors })] as const;
@@ -29,6 +30,9 @@ export function userSystem(
   const wrapped: System = {
     ...system,
     ...(setUp && { setUp: (...args) => asUserCode(errors.sink, () => setUp(...args)) }),
+    ...(setUpClient && {
+      setUpClient: (...args) => asUserCode(errors.sink, () => setUpClient(...args)),
+    }),
     roles: Object.fromEntries(roles),
   };
   return { system: wrapped, userCode: { errors, statusErrors } };

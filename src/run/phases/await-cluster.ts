@@ -37,6 +37,8 @@ export async function awaitCluster(
   });
   const signal = AbortSignal.any([untilLost, died.signal]);
   await setUpSystem(cluster, spec, signal);
+  if (system.setUpClient)
+    await system.setUpClient(cluster.clientAddresses!, readyTimeoutMs, signal);
   const unsettled = await settle(cluster, system, boundSeconds, signal);
   if (unsettled !== undefined && lastExit !== undefined) throw lastExit;
   if (unsettled !== undefined && hasExternalRoles(system))

@@ -36,7 +36,8 @@ export async function throwIfMisconfigured(
         `thrown at ${origin}`,
       );
     // Only a system with a `setUp` gets this far before its nodes have responded.
-    if (system.setUp !== undefined && reason !== undefined)
+    const hasSetUp = system.setUp !== undefined || system.setUpClient !== undefined;
+    if (hasSetUp && reason !== undefined)
       throw environmentError(
         `${rootCauseOf(reason)}: node ${node} gave no status within ${boundSeconds} s of its set-up`,
         hint,

@@ -1,0 +1,3 @@
+FROM debian:bookworm-slim
+RUN apt-get update && apt-get install --yes etcd-server nats-server redis-server
+WORKDIR /app

@@ -1,0 +1,106 @@
+/** The stock client for etcd: the sessions of the built-in system, at the user's own members. */
+import { callGateway, type GatewayJson, logIn } from '../../nodes/etcd/gateway.ts';
+import { rangeRequestOf } from '../../nodes/etcd/requests.ts';
+import { openSession } from '../../nodes/etcd/session.ts';
+import { HttpConnection } from '../../nodes/sdk/host/http-connection.ts';
+import { environmentError, messageOf } from '../core/errors.ts';
+import type { StockClientSettings } from '../core/model/stock-clients.ts';
+import { closeWith } from './lifetime.ts';
+import { askEach, loginRefused, listNodes, notJoined } from './servers.ts';
+import type { LoadedClient, Server, StockClient } from './stock-client.ts';
+
+const registerCalls = ['get', 'put', 'compare-and-set'] as const;
+const revisionCalls = ['write-key', 'read-key', 'read-events', 'read-progress'] as const;
+
+export const etcdClient: StockClient = {
+  probe: 'etcd',
+  // Watches have separate connections, which do not log in.
+  offers: ({ password }) => (password ? registerCalls : [...registerCalls, ...revisionCalls]),
+  options: {
+    'serializable-reads': {
+      description: 'whether one member serves a read alone, which may be stale [false]',
+      values: ['true', 'false'],
+    },
+  },
+  promises: { deletes: 'true' },
+  load,
+};
+
+const needsLogin = /user name is empty|authentication failed|permission denied/;
+
+function load({ user = 'root', password }: StockClientSettings): LoadedClient {
+  const login = password ? { name: user, password } : undefined;
+  const nodesById = new Map<unknown, string>();
+
+  /** Logs in only if the server demands it, because a login needs a quorum. */
+  async function ask(server: Server, lifetime: AbortSignal, path: string, body: GatewayJson = {}) {
+    const connection = await HttpConnection.open(server.address, lifetime);
+    closeWith(lifetime, () => connection.close());
+    try {
+      return await callGateway(connection, path, body, lifetime);
+    } catch (error) {
+      if (login === undefined || !needsLogin.test(messageOf(error))) throw error;
+      await logIn(connection, login, lifetime);
+      return await callGateway(connection, path, body, lifetime);
+    }
+  }
+
+  async function describe(server: Server, lifetime: AbortSignal) {
+    try {
+      const { path, body } = rangeRequestOf('dsp', true);
+      await ask(server, lifetime, path, body);
+      const { header, members } = await ask(server, lifetime, 'cluster/member/list');
+      const memberIds = (members as readonly GatewayJson[]).map((member) => member['ID']);
+      return { id: (header as GatewayJson)['member_id'], memberIds };
+    } catch (error) {
+      throw needsLogin.test(messageOf(error)) ? loginRefused(server, error) : error;
+    }
+  }
+
+  return {
+    async setUp(servers, lifetime) {
+      const members = await askEach(servers, lifetime, describe);
+      requireOneCluster(members.filter(({ server }) => server.servesClients));
+      for (const { id, server } of members) nodesById.set(id, server.node);
+    },
+    async status(server, lifetime) {
+      const { header, leader, raftTerm } = await ask(server, lifetime, 'maintenance/status');
+      // A member that has lost its disk may join again with another id.
+      const id = (header as GatewayJson)['member_id'];
+      if (!nodesById.has(id)) nodesById.set(id, server.node);
+      return { leader: nodesById.get(leader), generation: Number(raftTerm ?? 0) };
+    },
+    async connect({ address }, { options, lifetime }) {
+      const serializableReads = options['serializable-reads'] === 'true';
+      const session = await openSession(address, { serializableReads }, login);
+      closeWith(lifetime, () => void session.close());
+      return session;
+    },
+  };
+}
+
+interface Member {
+  readonly server: Server;
+  readonly id: unknown;
+  readonly memberIds: readonly unknown[];
+}
+
+/**
+ * Ids alone prove nothing. They are hashes of the settings, so separate servers with default
+ * settings all have the same member id and the same cluster id.
+ */
+function requireOneCluster(members: readonly Member[]): void {
+  const hint = 'give each member its own --name and peer URL, and all the same --initial-cluster';
+  const alone = members.filter(({ memberIds }) => memberIds.length === 1);
+  if (members.length > 1 && alone.length > 0) {
+    const evidence = `the member list has a single entry at ${listNodes(alone)}`;
+    // A cluster that grows by `member add` begins like this, but with only one such member.
+    if (alone.length > 1) throw environmentError(notJoined(evidence), hint);
+    throw new Error(`${notJoined(evidence)}; ${hint}`);
+  }
+  for (const { server, memberIds } of members) {
+    const missing = members.filter(({ id }) => !memberIds.includes(id));
+    if (missing.length > 0)
+      throw new Error(notJoined(`the member list of ${server.node} lacks ${listNodes(missing)}`));
+  }
+}

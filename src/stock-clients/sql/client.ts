@@ -1,0 +1,57 @@
+/**
+ * The stock clients for SQL. A session uses its own node if that accepts writes. Otherwise it looks
+ * for a primary among `clients`, like a driver that is given several hosts.
+ */
+import { SessionError } from '../../core/model/error-registry.ts';
+import type { StockClientSettings } from '../../core/model/stock-clients.ts';
+import { withLifetime } from '../lifetime.ts';
+import { clientServers, findLeading } from '../servers.ts';
+import {
+  type LoadedClient,
+  mayServeStaleReads,
+  type Server,
+  type StockClient,
+} from '../stock-client.ts';
+import type { SqlServerConnection, SqlDialect } from './dialect.ts';
+import { type OpenSql, setUpLayout, type SqlLayout } from './layout.ts';
+import { sqlSession } from './session.ts';
+
+export const sqlClient = (dialect: SqlDialect): StockClient => ({
+  probe: dialect.probe,
+  offers: () => ['add-to-set', 'read-set', 'transact'],
+  promises: { ...mayServeStaleReads, consistency: dialect.consistency },
+  reportsOnlyItself: true,
+  load: (settings) => load(dialect, settings),
+});
+
+function load(dialect: SqlDialect, settings: StockClientSettings): LoadedClient {
+  let layout: SqlLayout = { proxies: new Set(), writable: ['primary'], hasSeveralPrimaries: false };
+  const open: OpenSql = ({ address }, lifetime) => dialect.open(address, settings, lifetime);
+  const acceptsWrites = async (connection: SqlServerConnection): Promise<boolean> =>
+    layout.writable.includes(await connection.role());
+  const isPrimary = async (server: Server, lifetime: AbortSignal): Promise<boolean> =>
+    await acceptsWrites(await open(server, lifetime));
+
+  return {
+    async setUp(servers, lifetime) {
+      layout = await setUpLayout(servers, open, lifetime);
+    },
+    async status(server, lifetime) {
+      const connection = await open(server, lifetime);
+      const mayLead = !layout.hasSeveralPrimaries && !layout.proxies.has(server.node);
+      if (!(await acceptsWrites(connection)) || !mayLead) return {};
+      return { leader: server.node, generation: await connection.generation() };
+    },
+    async connect(home, { servers, lifetime }) {
+      const others = clientServers(servers).filter(({ node }) => node !== home.node);
+      const staysHome =
+        others.length === 0 || (await withLifetime(lifetime, (own) => isPrimary(home, own)));
+      const primary = staysHome ? home : await findLeading(others, lifetime, isPrimary);
+      const connection = await open(primary, lifetime);
+      // A proxy may choose another server for each connection.
+      if (!(await acceptsWrites(connection))) throw new SessionError('no-leader');
+      await connection.useDatabase();
+      return { ...sqlSession(dialect, connection), node: primary.node };
+    },
+  };
+}

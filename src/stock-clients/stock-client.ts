@@ -1,0 +1,70 @@
+/**
+ * The interface of a stock client. Every one keeps two rules:
+ *
+ * - It connects only to addresses that it is given. Servers advertise addresses that mean nothing
+ *   on this host, or something else: `127.0.0.1:9092` may be the developer's own broker. So a
+ *   client asks each node for its member id, and follows ids instead of addresses.
+ * - It sends a write once. An error is definite only if the server cannot have acted on it.
+ */
+import type { KnownCalls } from '../../workloads/registry.ts';
+import type { StockClientSettings } from '../core/model/stock-clients.ts';
+import type { NodeAddress, OptionValues, SessionFields } from '../core/seams/system.ts';
+import type { ProbeName } from '../network/links/probes-by-name.ts';
+
+export interface StockClient {
+  readonly probe: ProbeName;
+  offers(settings: StockClientSettings): readonly (keyof KnownCalls)[];
+  readonly options?: Readonly<Record<string, StockOption>>;
+  /** The workload options that describe what these servers guarantee. */
+  readonly promises?: OptionValues;
+  /** A server reports only whether it leads itself, and not whom it follows. */
+  readonly reportsOnlyItself?: true;
+  /** `folder` is that of the configuration file, where the user's packages are found. */
+  load(settings: StockClientSettings, folder: string): Promise<LoadedClient> | LoadedClient;
+}
+
+interface StockOption {
+  readonly description: string;
+  readonly values: readonly string[];
+}
+
+/** All connections that a method opens are closed when its `lifetime` aborts. */
+export interface LoadedClient {
+  /**
+   * Checks that the servers form one cluster, and creates what sessions need. It is called until it
+   * succeeds, or throws a `DspError`.
+   */
+  setUp(servers: readonly Server[], lifetime: AbortSignal): Promise<void>;
+  /** Rejects only if the server itself does not work. */
+  status(server: Server, lifetime: AbortSignal): Promise<KnownLeader>;
+  connect(home: Server, context: StockContext): Promise<StockSession>;
+}
+
+/** A node that may speak the client's protocol. */
+export interface Server {
+  readonly node: string;
+  readonly address: NodeAddress;
+  /** The port at which the node itself listens. That of `address` may be a link's. */
+  readonly listenPort: number;
+  /** False for a node outside `clients`. It may be behind a proxy, or belong to another cluster. */
+  readonly servesClients: boolean;
+}
+
+export interface KnownLeader {
+  readonly leader?: string | undefined;
+  readonly generation?: number;
+}
+
+export interface StockContext {
+  readonly servers: readonly Server[];
+  readonly options: OptionValues;
+  readonly lifetime: AbortSignal;
+}
+
+export interface StockSession extends Partial<KnownCalls>, Pick<SessionFields, 'isOpen'> {
+  /** The node that serves its calls, if that may differ from its home. */
+  readonly node?: string | undefined;
+}
+
+/** For servers whose deposed leader or lagging member serves reads: only lost writes count. */
+export const mayServeStaleReads = { 'stale-ms-max': 'unlimited' } as const;
