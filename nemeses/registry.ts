@@ -20,6 +20,7 @@ import { lostReply } from './lost-reply.ts';
 import { membership } from './membership.ts';
 import { duplicateMessage, lostMessage } from './message-faults.ts';
 import { narrowLink } from './narrow-link.ts';
+import { newAddress } from './new-address.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 import { powerLoss } from './power-loss.ts';
@@ -28,6 +29,7 @@ import { restart } from './restart.ts';
 import { slowDisk } from './slow-disk.ts';
 import { slowLink } from './slow-link.ts';
 import { succession } from './succession.ts';
+import { unresolvedName } from './unresolved-name.ts';
 import { upgrade } from './upgrade.ts';
 import { vanish } from './vanish.ts';
 
@@ -60,6 +62,8 @@ export const nemeses = {
   'crash-point': crashPoint,
   'replica-lag': replicaLag,
   'expired-lease': expiredLease,
+  'unresolved-name': unresolvedName,
+  'new-address': newAddress,
 } satisfies Record<string, Nemesis>;
 
 export type NemesisName = keyof typeof nemeses;

@@ -58,6 +58,10 @@ export const clockCapabilities: readonly Capability[] = hostCapabilities.filter(
 export const hasHostFaults = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
   needs.some((each) => hostCapabilities.includes(each));
 
+/** Whether the run has faults of the names or addresses of nodes. */
+export const hasNameFaults = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
+  needs.some((each) => each.startsWith('names.'));
+
 /** Whether the run has faults that need the relay on its links. */
 export const needsRelay = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
   needs.some((each) => relayCapabilities.includes(each) || each === 'links.stall');
@@ -75,6 +79,8 @@ const realNodeCapabilities = {
   programCapabilities: new Set(hostCapabilities),
   serverCapabilities: new Set<Capability>([
     'nodes.upgrade',
+    'names.withdraw',
+    'names.move',
     'disks.crash-points',
     'disks.aim-damage',
     ...hostCapabilities,

@@ -43,8 +43,8 @@ const elsewhere = {
   vanish: 'calm',
 };
 
-/** These need real databases and seconds of waiting, so only the full run has sweep-stalls. */
-const onlyInFull = ['replica-lag', 'expired-lease'];
+/** These need real servers and long waits, so only the full run has sweep-stalls and names. */
+const onlyInFull = ['replica-lag', 'expired-lease', 'unresolved-name', 'new-address'];
 
 test.each(planted)('%s exposes %s, and the correct part passes', async (nemesis, id, type) => {
   const run = async (bug: readonly string[]) => {

@@ -19,6 +19,6 @@ export interface DoctorResult {
   readonly remedy?: string;
   /** The runtimes in which the checked feature does not work. */
   readonly unavailableIn?: readonly RuntimeName[];
-  /** Only for `docker`: what this daemon does not allow. */
+  /** For `docker` and `networks`: what this daemon or host does not allow. */
   readonly missingCapabilities?: readonly Capability[];
 }

@@ -60,6 +60,10 @@ function supportOf({ needs }: Nemesis, runtime: RuntimeName, findings: Findings)
   if (isProbeUnavailable('docker')) return 'no';
   // Faults on single messages exist only where dsp passes the messages itself.
   if (needsArea('messages')) return profile.usesImages ? 'no' : 'maelstrom';
+  const networksLack = findings['networks']?.missingCapabilities ?? [];
+  if (needs.some((need) => networksLack.includes(need))) return 'no';
+  // Containers have separate networks only with all privileges.
+  if (needsArea('names') && profile.usesImages && networksLack.length > 0) return 'no';
   const daemonLacks = profile.usesImages ? (findings['docker']?.missingCapabilities ?? []) : [];
   const refused = needs.filter((need) => daemonLacks.includes(need));
   // `hostCapabilities` are the clock and disk faults. The demo systems inject those themselves, so

@@ -48,8 +48,8 @@ export function effectsIn(value: unknown): Record<string, unknown> {
 }
 
 /**
- * Describes an effect on a disk or clock. Undefined for a mere state, such as `dead`, and for the
- * evidence of a custom nemesis.
+ * Describes an effect on a disk, clock, name or address. Undefined for a mere state, such as
+ * `dead`, and for the evidence of a custom nemesis.
  */
 export function effectText(effect: unknown): string | undefined {
   if (typeof effect === 'string' && effect.startsWith('bit ')) return `${effect} flipped`;
@@ -62,12 +62,21 @@ export function effectText(effect: unknown): string | undefined {
     syncMs,
     errors,
     isFull,
+    resolves,
+    peer,
+    oldAddress,
+    newAddress,
   } = fields(effect);
   const { of, lasting } = fields(errors);
   if (typeof bytesLost === 'number') return lossText([effect]);
   if (typeof of === 'string') return `${lasting === true ? 'every' : 'one'} ${of} fails`;
   if (isFull === true) return 'the disk is full';
   if (typeof syncMs === 'number') return `a sync takes ${Math.round(syncMs)} ms`;
+  if (typeof resolves === 'boolean') {
+    const meanwhile = typeof peer === 'string' ? ` while ${peer} restarts` : '';
+    return `down, and its name ${resolves ? 'resolves' : 'does not resolve'}${meanwhile}`;
+  }
+  if (typeof newAddress === 'string') return `moved from ${String(oldAddress)} to ${newAddress}`;
   // What remains is a clock fault: the range of its offset, and its speed.
   if (typeof min !== 'number' || typeof max !== 'number') return undefined;
   const [unit, msPerUnit] = Math.max(-min, max) < 10_000 ? ['ms', 1] : ['s', 1000];

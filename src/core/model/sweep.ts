@@ -37,6 +37,8 @@ export const leftoverTypes = [
   'pool-shrunk',
   'pool-starved',
   'consumer-stopped',
+  'needs-peer-name',
+  'stale-address',
 ] as const;
 
 /** Damage that outlasts a fault. */

@@ -7,6 +7,8 @@ export type Capability =
   | 'nodes.terminate'
   | 'nodes.upgrade'
   | 'nodes.replace'
+  | 'names.withdraw'
+  | 'names.move'
   | 'links.blackhole'
   | 'links.disconnect'
   | 'links.delay'

@@ -19,6 +19,7 @@ import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
 import type { Errors } from './errors.ts';
 import type { LinkStalls } from './stalls.ts';
+import type { Names } from './names.ts';
 import type { StatementScheduler } from './statement-scheduler.ts';
 import type { FaultLedger } from './external.ts';
 import type { Clocks, Disks } from './host-faults.ts';
@@ -132,6 +133,8 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   /** Clocks and disks are absent where the runtime cannot inject faults into them. */
   readonly clocks?: Clocks;
   readonly disks?: Disks;
+  /** Present in a run with faults of names or addresses, if its nodes have separate networks. */
+  readonly names?: Names | undefined;
   readonly unavailable?: Unavailable;
   /** Absent in runs whose rules are below version 5. */
   readonly assertions?: Assertions;
@@ -238,6 +241,8 @@ export interface Nodes {
   terminate(node: NodeId, graceSeconds?: number): Promise<Termination | undefined>;
   /** Kills the node and removes everything from its disk. False if it had written nothing there. */
   empty(node: NodeId): Promise<boolean>;
+  /** Kills the node and runs `act` before any nemesis can start it again. */
+  readonly whileDead?: <T>(node: NodeId, act: () => Promise<T>) => Promise<T>;
   pause(node: NodeId): Promise<void>;
   resume(node: NodeId): Promise<void>;
   /**

@@ -1,10 +1,14 @@
 /** What the steps of a sweep know about their run. Tests supply one without a cluster. */
 import { findLeader } from '../../../nemeses/leader.ts';
+import { callersIn, type CallersOf } from '../../../nemeses/name-use.ts';
 import { restrictToRole } from '../../../nemeses/roles.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import type { Leftover } from '../../core/model/sweep.ts';
 import { faultNodes, type RoleNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
+import type { Names } from '../../core/seams/names.ts';
+import type { Nodes } from '../../core/seams/runtime.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { type Clock, nsPerSecond } from '../../core/time.ts';
 import type { ClientPlacement } from '../clients/placement.ts';
@@ -54,6 +58,15 @@ export interface StepEnvironment {
   countEvent(name: string, nodes: readonly NodeId[]): number | undefined;
   /** The value of a `start` of a nemesis that draws its own. It is the same in every step. */
   faultOf(family: string): { readonly order: readonly NodeId[] };
+  /** Absent if the run has no faults of names or addresses. */
+  readonly naming?: NamingEnvironment | undefined;
+}
+
+export interface NamingEnvironment {
+  readonly names: Pick<Names, 'lookUps' | 'moves' | 'undoIfPinned'>;
+  readonly nodes: Pick<Nodes, 'state' | 'status' | 'areSettled'>;
+  readonly callers: () => Promise<CallersOf>;
+  readonly report: (failure: Leftover) => void;
 }
 
 /** Operations per second in a surge. In a simulation they cost CPU time, while seconds are free. */
@@ -113,6 +126,15 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
         options: plan.options,
         leaderFirst: false,
       }),
+    naming: cluster.names && {
+      names: cluster.names,
+      nodes: cluster.nodes,
+      callers: () => callersIn(cluster),
+      report(failure) {
+        signal.throwIfAborted();
+        run.interpreter.note('sweep-leftover', failure);
+      },
+    },
   };
 }
 

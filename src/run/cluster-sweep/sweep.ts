@@ -165,10 +165,12 @@ export class ClusterSweep {
     if (followsTraffic(this.#run)) await this.#lookAtTraffic();
     for (const role of cluster.topology.roles.filter(isReplicated))
       this.#hasLeader.set(role.name, await this.#namesLeader(role));
+    const { naming } = controls.environment;
+    if (naming) this.#swept = { ...this.#swept, callersOf: await naming.callers() };
     const planned = plannedSteps(this.#swept);
     const ofCalls = stepsForCalls(calls, this.#swept);
-    // Upgrades come last, because the nodes stay at the next version.
-    const rankOf = ({ fault }: ClusterStep): number => Number(fault === 'upgrade');
+    // These come last, because the nodes stay at the new address and the next version.
+    const rankOf = ({ fault }: ClusterStep): number => ['new-address', 'upgrade'].indexOf(fault);
     this.#steps.push(...planned.steps, ...ofCalls.steps);
     if (this.#crashPoints) this.#steps.sort((a, b) => rankOf(a) - rankOf(b));
     const mayLag = this.#steps.some(({ fault }) => fault === 'catch-up');

@@ -26,6 +26,7 @@ export interface ToyOptions {
   readonly electionSeconds?: number;
   readonly followersServeReads?: boolean;
   readonly threads?: number;
+  readonly naming?: StepEnvironment['naming'];
   /** Replaces the response of a node that would serve the operation. */
   readonly respond?: (node: string, operation: OperationSpec) => Completion | undefined;
 }
@@ -61,7 +62,7 @@ export class ToyCluster {
     const { placement, listeners, threads } = controls.environment;
     const interpreter = openInterpreter({
       clientThreads: threads,
-      nemeses: ['kill', 'pause', 'partition'],
+      nemeses: ['kill', 'pause', 'partition', 'unresolved-name', 'new-address'],
       clock: this.#clock,
       originNs: 0,
       operationTimeoutMs: 2000,
@@ -110,6 +111,7 @@ export class ToyCluster {
       startSeconds: () => 0,
       countEvent: () => undefined,
       faultOf: () => ({ order: nodes }),
+      naming: this.#options.naming,
     };
   }
 

@@ -115,6 +115,8 @@ function obstacleAt(
 const needsManagedProcess: ReadonlySet<Capability> = new Set<Capability>([
   'nodes.terminate',
   'nodes.upgrade',
+  'names.withdraw',
+  'names.move',
   'links.half-open',
   'code.failpoints',
 ]);

@@ -2,7 +2,7 @@
 import { nemeses as builtInNemeses } from '../../../nemeses/registry.ts';
 import type { Rules } from '../../core/model/rules.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
-import { missingCapabilities } from '../../runtimes/capabilities.ts';
+import { hasNameFaults, missingCapabilities } from '../../runtimes/capabilities.ts';
 import { clusterFamilies } from '../cluster-sweep/steps/catalogue.ts';
 import { unreachable, withinReach } from '../external/reach.ts';
 import { sweepFamilies } from '../sweep/steps-faults.ts';
@@ -27,6 +27,7 @@ export function sweepNemeses(
     : sweepFamilies.map((family) => builtInNemeses[family]);
   const nemeses = catalogue
     .filter(({ family }) => family !== 'upgrade' || rules.provesSteps)
+    .filter((nemesis) => rules.followsTraffic || !hasNameFaults(nemesis))
     .filter(({ needs }) => missingCapabilities(runtime, system, needs).length === 0)
     .filter((nemesis) => suitsWorkload(nemesis, workload) && !unreachable(nemesis, system))
     .filter((nemesis) => whyInapplicable(nemesis, system) === undefined)

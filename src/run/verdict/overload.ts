@@ -88,6 +88,8 @@ const typesWithSpan = new Set([
   'pool-shrunk',
   'pool-starved',
   'consumer-stopped',
+  'needs-peer-name',
+  'stale-address',
 ]);
 
 /**

@@ -120,6 +120,8 @@ function inconclusiveOutcome(
       'pool-shrunk',
       'pool-starved',
       'consumer-stopped',
+      'needs-peer-name',
+      'stale-address',
       'idle-in-transaction',
       'stall',
       'retry-storm',

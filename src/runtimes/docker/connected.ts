@@ -8,6 +8,7 @@ import { serviceNodes } from '../../core/model/topology.ts';
 import { besideProxies, openLinks, type OpenLinks } from '../../network/links/links.ts';
 import { needsResponder } from '../../network/links/responder.ts';
 import { directlyConnected } from '../direct-connections.ts';
+import { type NameFaults, openNames } from '../network/names/open-names.ts';
 import { relayFor } from '../network/start-relay.ts';
 import type { Agent } from './agent.ts';
 import { hostedNodes, listeningPortsOf } from './connections.ts';
@@ -26,6 +27,9 @@ export interface ContainerNetworking extends AsyncDisposable {
   readonly links: OpenLinks;
   /** The addresses and network settings that each node's container gets. */
   readonly addressing: ContainerAddressing;
+  readonly nameFaults: NameFaults;
+  /** Awaited before each start of a node's container. */
+  readonly beforeStart?: (node: NodeId) => Promise<void>;
   /** A description of the Toxiproxy server, with its version. */
   readonly toxiproxy: string;
   /** The helper container that changes the clocks and disks of dsp's own demo nodes. */
@@ -48,6 +52,7 @@ export async function connectByProxyContainer(
   signal: AbortSignal,
 ): Promise<ContainerNetworking> {
   const { docker, runId, spec, images, network } = run;
+  const nameFaults = await openNames(spec, 'docker', undefined);
   await using starting = new AsyncDisposableStack();
   // A keeper is an idle container that owns a node's network namespace, and so keeps its IP address
   // across restarts. Keepers start after the proxy, so `hostOf` reads the variable lazily.
@@ -82,6 +87,7 @@ export async function connectByProxyContainer(
     links,
     addressing: keepers?.addressing ?? addressing,
     toxiproxy: `toxiproxy ${proxy.version} (${images.toxiproxy})`,
+    nameFaults,
     agent: proxy.agent,
     lost: proxy.lost,
     members: ({ all }) => ({

@@ -5,6 +5,7 @@
  */
 import type { NodeId } from '../../core/model/ids.ts';
 import { hostEntries } from '../network/host-entries.ts';
+import { openNames } from '../network/names/open-names.ts';
 import type { NetworkAddresses } from '../network/namespaces/addresses.ts';
 import { inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
@@ -50,18 +51,24 @@ export async function connectDirectly(
   const { links, toxiproxy } = starting.use(
     await startLinks(spec, { toxiproxy: 'auto', addressPlan, network, onSpawn }, signal),
   );
+  const nameFaults = await openNames(spec, 'docker', network);
+  const { names } = nameFaults;
   const joinKeeper = await joiningKeepers(run, keepers);
   const started = starting.move();
   return {
     links,
     addressing: {
       networkSettings: joinKeeper,
-      ipAddress: ({ to }) => network.advertised(to),
+      ipAddress: ({ to }) => names?.launchPlan.nodeIn(to).listenHost ?? network.advertised(to),
       advertised: network.advertised,
       address: (node) => addressPlan.node(node),
-      client: (node) => addressPlan.client(node),
+      client: (node) => (names?.launchPlan ?? addressPlan).client(node),
     },
     toxiproxy,
+    nameFaults,
+    // A container has the hosts file of its keeper.
+    beforeStart: async (node) =>
+      names?.beforeStart(node, `/proc/${network.namespaces.nodes.get(node)!}/root/etc/hosts`),
     members: () => inOwnNetwork(network),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };

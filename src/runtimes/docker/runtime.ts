@@ -146,6 +146,7 @@ async function openBackend(
   return {
     async launch(node) {
       await files.beforeStart(node);
+      await connected.beforeStart?.(node);
       const started = await containers.launch(node);
       clocks?.started(node, await pidOf(containers.all.get(node)!));
       return started;
@@ -161,7 +162,8 @@ async function openBackend(
       links,
       seenTraffic: links.seenTraffic,
       versions,
-      unavailable,
+      names: connected.nameFaults.names,
+      unavailable: { ...unavailable, ...connected.nameFaults.unavailable },
       assertions: files.assertions,
       hasOtherStorage: !usesEnv(spec.system),
       ...(disks && { dataFiles: (node: NodeId) => disks.of(node).disk.files() }),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { isAvailable } from '../../../test/support/needs.ts';
-import { noHostsFile, underHostsFile } from './hosts-file.ts';
+import { noHostsFile, underHostsFile, withDnsAfterFiles } from './hosts-file.ts';
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'dsp-test-'))));
@@ -71,4 +71,11 @@ test('reports why a process cannot get a separate hosts file', () => {
   expect(noHostsFile()).toMatch(
     /^(a process cannot be given a separate hosts file|only Linux gives)/,
   );
+});
+
+test.each([
+  ['hosts:   files dns myhostname', 'hosts:   files dns myhostname'],
+  ['hosts: resolve [!UNAVAIL=return] dns', 'hosts: files dns resolve [!UNAVAIL=return] dns'],
+])('DNS directly follows the hosts file, given "%s"', (line, expected) => {
+  expect(withDnsAfterFiles(`passwd: files\n${line}\n`)).toBe(`passwd: files\n${expected}\n`);
 });

@@ -4,7 +4,7 @@
  * needs user namespaces.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { userNamespaceFlags } from '../../core/host/privileges.ts';
 import { namespaceFailure } from '../network/namespace-failure.ts';
 
@@ -22,10 +22,29 @@ export function underHostsFile(hostsFile: string, command: readonly string[]): r
  * replacement for /etc/resolv.conf is written.
  */
 export function withGuardAsResolver(file: string): readonly string[] {
-  // Without that file, resolvers query localhost, which also reaches the guard.
-  if (!existsSync('/etc/resolv.conf')) return [];
-  writeFileSync(file, 'nameserver 127.0.0.11\nsearch .\n');
-  return ['sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', file];
+  // Without these files, resolvers query DNS at localhost, which also reaches the guard.
+  return [
+    ...replacing('/etc/resolv.conf', file, () => 'nameserver 127.0.0.11\nsearch .\n'),
+    ...replacing('/etc/nsswitch.conf', `${file}+nsswitch`, withDnsAfterFiles),
+  ];
+}
+
+/** systemd-resolved and mDNS would respond from the host's network, and end the look-up. */
+export const withDnsAfterFiles = (nsswitch: string): string =>
+  nsswitch.replace(/^hosts:(?![ \t]*files[ \t]+dns\b)[ \t]*/m, 'hosts: files dns ');
+
+/** A prefix that mounts a changed `copy` over `path`. Empty if there is nothing to change. */
+function replacing(
+  path: string,
+  copy: string,
+  change: (text: string) => string,
+): readonly string[] {
+  if (!existsSync(path)) return [];
+  const original = readFileSync(path, 'utf8');
+  const changed = change(original);
+  if (changed === original) return [];
+  writeFileSync(copy, changed);
+  return ['sh', '-c', `mount --bind "$0" ${path} && exec "$@"`, copy];
 }
 
 /** Why this does not work on this host, found out by trying it; undefined if it works. */

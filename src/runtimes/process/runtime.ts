@@ -51,6 +51,7 @@ import { withSnapshots } from './snapshots.ts';
 import { clusterRoleOf, namesWarning, refuseHostServers } from './without-namespaces.ts';
 import { type ChosenNetwork, inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
 import { type Network, openNetwork } from '../network/namespaces/network.ts';
+import { openNames } from '../network/names/open-names.ts';
 import { loopbackPerNode, type AddressPlan, portsOfOneHost } from '../network/address-plan.ts';
 import { startLinks } from '../network/start-links.ts';
 import { type Supervisor, superviseRun } from '../supervisor/supervisor.ts';
@@ -100,7 +101,8 @@ export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
       const open = inBestNetwork(spec, plan.network ?? 'auto', (choice, resources) =>
         openBackend(spec, plan, choice, resources, signal),
       );
-      return { ...(await startCluster(spec, open, signal)), unavailable };
+      const cluster = await startCluster(spec, open, signal);
+      return { ...cluster, unavailable: { ...unavailable, ...cluster.unavailable } };
     },
   };
 }
@@ -126,6 +128,7 @@ async function openBackend(
   const onSpawn = (pid: number, what: string) => supervisor.started(pid, what);
   const network =
     choice === 'own' ? await openOwnNetwork(spec, requested, onSpawn, resources) : undefined;
+  const { names, unavailable } = await openNames(spec, 'process', network);
   const addressPlan = network?.addressPlan ?? (await addressPlanOnHost(spec, resources, signal));
   const { links, toxiproxy: proxy } = resources.use(
     await startLinks(spec, { toxiproxy, addressPlan, network, onSpawn }, signal),
@@ -145,13 +148,14 @@ async function openBackend(
       const version = versions.of(node);
       const command = nodeCommandOf(
         spec,
-        addressPlan,
+        names?.launchPlan ?? addressPlan,
         node,
         supervisor.temporaryFolder,
         version,
         files,
       );
       if (network) addOutsideHosts(spec, node);
+      await names?.beforeStart(node, join(nodeFolder(runFolder, node), 'hosts'));
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
       const forTracer = clocks && withoutLeakDetection({ ...process.env, ...mounted.environment });
@@ -177,6 +181,8 @@ async function openBackend(
       links,
       ...(!startsNoNode(system) && { seenTraffic: links.seenTraffic }),
       versions,
+      names,
+      unavailable,
       assertions,
       hasOtherStorage: !usesEnv(system),
       dataFiles: (node) => dataFilesOf(spec, disks, node),

@@ -4,6 +4,7 @@ import { type ClusterStep, type Condition, conditions } from '../steps/step.ts';
 import { prepareAction, runAction } from './actions.ts';
 import { killDuringCatchUp, lagFollower } from './catch-up.ts';
 import { cutShape, cutSuccessiveLeaders, degradeLinks } from './link-faults.ts';
+import { moveNeededNode, startWithoutNames } from './name-faults.ts';
 import {
   crashNodes,
   crashOnSlowDisks,
@@ -52,6 +53,10 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
     case 'slow-link':
     case 'flaky-link':
       return degradeLinks(controls, step.role, step.fault, step.target);
+    case 'unresolved-name':
+      return startWithoutNames(controls, step.role);
+    case 'new-address':
+      return moveNeededNode(controls, step.role);
     case 'action':
       return runAction(controls, step);
     case 'crash-point':

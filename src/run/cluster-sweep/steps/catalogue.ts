@@ -29,6 +29,8 @@ export const clusterFamilies: readonly NemesisName[] = [
   'slow-link',
   'flaky-link',
   'crash-point',
+  'unresolved-name',
+  'new-address',
   'upgrade',
 ];
 

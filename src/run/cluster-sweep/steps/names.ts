@@ -20,6 +20,8 @@ const groups: Readonly<Record<RoleFault['fault'], string>> = {
   'catch-up+kill': 'catch-up',
   'slow-link': 'links',
   'flaky-link': 'links',
+  'unresolved-name': 'names',
+  'new-address': 'names',
   upgrade: 'versions',
 };
 

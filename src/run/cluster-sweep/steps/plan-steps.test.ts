@@ -76,6 +76,34 @@ test('skipping a crash skips every step that includes it', () => {
   expect(() => planned({ option })).toThrow('cannot run');
 });
 
+const nameStepsIn = (ids: readonly string[]): string[] =>
+  ids.filter((id) => /name|address/.test(id));
+
+test.each([
+  ['kill:majority', ['new-address:follower']],
+  ['kill:follower', ['unresolved-name:minority']],
+  ['partition', ['unresolved-name:minority']],
+  ['new-address', ['unresolved-name:minority']],
+  ['kill', []],
+])('skipping %s leaves these steps of names: %j', (skip, left) => {
+  expect(nameStepsIn(planned({ option: { 'sweep.skip': skip } }).ids)).toEqual(left);
+});
+
+test.each([
+  ['n1 n2 n3', false, 2, undefined],
+  ['n1 n2 n3', true, 1, 'n3 reaches n1 without looking up its name'],
+  ['n1', false, 0, 'only n1 is addressed by its name'],
+  ['', true, 0, 'no node looked up the name of a peer'],
+])('look-ups of "%s", with gossip %s, allow %i steps of names', (named, gossips, count, why) => {
+  const callersOf: SweptCluster['callersOf'] = (node) => {
+    const [first, second] = topologyOf({ nodes: 3 }).nodes.filter((each) => each !== node);
+    return { byName: named.includes(node) ? [first!] : [], byAddress: gossips ? [second!] : [] };
+  };
+  const { ids, notTried } = planned({}, { callersOf });
+  expect(nameStepsIn(ids)).toHaveLength(count);
+  expect(notTried[0]?.why).toBe(why);
+});
+
 test('a crash point can be named before the sweep has seen it', () => {
   const id = 'defragment+after-rename:member/snap/db.tmp.*';
   expect(planned({ option: { 'sweep.only': id } }).ids).toEqual([id]);

@@ -1,7 +1,9 @@
 /** Decides which steps a cluster's sweep runs, and says why it leaves out the others. */
+import type { CallersOf } from '../../../../nemeses/name-use.ts';
 import { usageError } from '../../../core/errors.ts';
 import { parseCrashPoint } from '../../../core/faults/crash-point.ts';
 import type { Plan } from '../../../core/model/plan.ts';
+import { usesEnv } from '../../../core/model/roles.ts';
 import { rulesOf } from '../../../core/model/rules.ts';
 import type { SweepMarks, SweepStep } from '../../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../../core/model/topology.ts';
@@ -19,6 +21,7 @@ import {
   upgradeStep,
 } from './catalogue.ts';
 import { roleCutGroup, stepNameOf } from './names.ts';
+import { nameSteps, whyNamesDoNotMatter } from './name-steps.ts';
 import { isSkipped, wordsFor } from './skip.ts';
 import { type ClusterStep, familiesUsedBy, needsLeader, showsCrashPoints } from './step.ts';
 import { cutsBetween, stepsOfTraffic } from './traffic-steps.ts';
@@ -36,6 +39,8 @@ export interface SweptCluster {
   readonly used?: readonly Link[] | undefined;
   readonly unavailable: Unavailable;
   readonly hasLeader: (role: RoleNodes) => boolean;
+  /** How the nodes address each other; absent if the run does not look. */
+  readonly callersOf?: CallersOf | undefined;
 }
 
 export interface SelectedSteps {
@@ -159,6 +164,7 @@ function allSteps(cluster: SweptCluster): ClusterStep[] {
     ...nemeses
       .filter((each) => each.drawFault !== undefined)
       .flatMap((nemesis) => stepsOfNemesis(nemesis, roles)),
+    ...(rulesOf(plan).followsTraffic && !usesEnv(system) ? roles.flatMap(nameSteps) : []),
     ...(rulesOf(plan).provesSteps ? upgradable.map(upgradeStep) : []),
   ];
 }
@@ -188,9 +194,11 @@ function whyNotRunnable(step: ClusterStep, cluster: SweptCluster): string | unde
   if (isSkipped(step, resolved.sweep?.skip ?? [], plan, faultRolesOf(topology)))
     return skippedByOption;
   if (needsLeader(step) && !cluster.hasLeader(step.role!)) return 'no node names a leader';
-  return familiesUsedBy(step)
-    .map((family) => whyNotInjectable(family, step.role, cluster))
-    .find((why) => why !== undefined);
+  return (
+    familiesUsedBy(step)
+      .map((family) => whyNotInjectable(family, step.role, cluster))
+      .find((why) => why !== undefined) ?? whyNamesDoNotMatter(step, cluster.callersOf)
+  );
 }
 
 export function whyNotInjectable(

@@ -16,6 +16,8 @@ export const conditions = {
   'leader-cut': 'the leader is cut off until it is replaced, or for longer than an election',
   'each-node-cut': 'each node is cut off in turn',
   'follower-behind': 'a write is accepted while the follower is cut off',
+  'started-without-name': "a node starts and serves while a peer's name does not resolve",
+  'moved-node-needed': 'a write is accepted while every majority needs the moved node',
   upgraded: 'a write is accepted when every node runs the next version',
 } as const;
 export type Condition = keyof typeof conditions;
@@ -34,6 +36,8 @@ export type RoleFault = { readonly role: RoleNodes } & (
   | { readonly fault: 'partition'; readonly target: PartitionShapeName }
   | { readonly fault: 'kill-successor' | 'succession'; readonly target: 'leader' }
   | { readonly fault: 'catch-up' | 'catch-up+kill'; readonly target: 'follower' }
+  | { readonly fault: 'unresolved-name'; readonly target: 'minority' }
+  | { readonly fault: 'new-address'; readonly target: 'follower' }
   | { readonly fault: 'slow-link' | 'flaky-link'; readonly target: 'peers' | 'clients' }
 );
 
@@ -89,6 +93,10 @@ export function familiesUsedBy(step: ClusterStep): readonly string[] {
       return ['partition'];
     case 'catch-up+kill':
       return ['partition', 'kill'];
+    case 'unresolved-name':
+      return [step.fault, 'kill'];
+    case 'new-address':
+      return [step.fault, 'kill', 'partition'];
     case 'action':
       return [step.family, ...familiesOfVariant[step.variant]];
     case 'crash-point':
@@ -126,7 +134,9 @@ export function crashIn(step: ClusterStep): BasicFault | undefined {
   const { role } = step;
   const kill = (target: NodeTarget): BasicFault => ({ family: 'kill', target, role });
   if (step.fault === 'slow-crash') return { family: step.crash, target: step.target, role };
-  if (step.fault === 'kill-again') return kill(step.target);
+  if (step.fault === 'kill-again' || step.fault === 'new-address') return kill(step.target);
+  // One more node restarts while a minority is down.
+  if (step.fault === 'unresolved-name') return kill('majority');
   // Two nodes are down at once.
   if (step.fault === 'kill-successor' && step.role.nodes.length < 5) return kill('majority');
   // An upgrade kills one node after the other.

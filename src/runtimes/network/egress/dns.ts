@@ -47,5 +47,5 @@ export function dnsResponse(
   ]);
 }
 
-/** A pointer to the question's name, type A, class IN, 60 seconds to live, four bytes of data. */
-const recordStart = [0xc0, headerBytes, 0, typeA, 0, 1, 0, 0, 0, 60, 0, 4];
+/** A pointer to the question's name, type A, class IN, one second to live, four bytes of data. */
+const recordStart = [0xc0, headerBytes, 0, typeA, 0, 1, 0, 0, 0, 1, 0, 4];

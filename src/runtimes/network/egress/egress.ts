@@ -10,7 +10,8 @@ import { clientPortsOf, roleAt } from '../../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
 import { isUnknownHost } from '../../failed-start.ts';
 import { hostNetworkHint } from '../exposure.ts';
-import { hostEntries } from '../host-entries.ts';
+import { hostEntries, type HostEntry } from '../host-entries.ts';
+import type { NameTableState } from '../names/name-table.ts';
 import { attachGuard, type Guard, type GuardConfig, type GuardProcess } from './guard.ts';
 import { type Boundary, egressPolicy } from './policy.ts';
 
@@ -19,6 +20,8 @@ export type EgressSpec = Pick<ClusterSpec, 'system' | 'topology' | 'warn'>;
 export interface Egress extends AsyncDisposable {
   /** The properties that this adds to the `Cluster` object. */
   readonly members: Required<Pick<Cluster, 'blockedCalls' | 'explain'>>;
+  /** `Guard.names` of the node's guard. */
+  names(node: NodeId, hosts?: readonly HostEntry[]): Promise<NameTableState>;
 }
 
 /** Runs `guardProgram` with this argument in the node's network, with the right to configure it. */
@@ -74,6 +77,7 @@ export async function closeEgress(
   const started = starting.move();
   return {
     members: { blockedCalls, explain: (error) => withBlocked(error, blockedCalls) },
+    names: (node, hosts) => guards.get(node)!.names(hosts),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }

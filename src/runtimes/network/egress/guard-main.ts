@@ -10,6 +10,9 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, isIPv6 } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import { createInterface } from 'node:readline';
+import { hostClock, nsPerMs } from '../../../core/time.ts';
+import { NameTable } from '../names/name-table.ts';
+import { reverseResponse } from '../names/reverse-dns.ts';
 import { attemptsIn } from './attempts.ts';
 import { dnsResponse } from './dns.ts';
 import type { FromGuard, GuardConfig, ToGuard } from './guard.ts';
@@ -29,13 +32,15 @@ process.on('uncaughtException', (error: NodeJS.ErrnoException & { stderr?: strin
 });
 
 const policy = JSON.parse(process.argv[2]!) as GuardConfig;
-const hosts = Map.groupBy(policy.hosts, ({ host }) => host.toLowerCase());
+const hosts = new NameTable(policy.hosts, () => hostClock.now() / nsPerMs);
 const names = new OutsideNames(policy.names, hostname());
 const tunnel = new Tunnel(send);
 let lastConnectionId = 0;
 
 const resolver = createSocket('udp4', (query, { address, port }) => {
-  const response = dnsResponse(query, addressesOf);
+  const response =
+    reverseResponse(query, (ipAddress) => hosts.nameOf(ipAddress)) ??
+    dnsResponse(query, addressesOf);
   if (response !== undefined) resolver.send(response, port, address, () => {});
 });
 await once(resolver.bind(0, '127.0.0.1'), 'listening');
@@ -47,6 +52,9 @@ for await (const line of createInterface(process.stdin)) {
   if (message.kind === 'report') {
     const table = run('nft', '--json', '--numeric', 'list', 'table', 'inet', egressTable);
     send({ kind: 'blocked', targets: attemptsIn(table, names, policy) });
+  } else if (message.kind === 'names') {
+    if (message.hosts !== undefined) hosts.replace(message.hosts);
+    send({ kind: 'names', state: hosts.state() });
   } else tunnel.receive(message);
 }
 process.exit();
@@ -55,7 +63,7 @@ process.exit();
  * A name of the cluster resolves to its addresses, and an outside name to a placeholder, if any.
  */
 function addressesOf(name: string): readonly string[] {
-  return hosts.get(name)?.map(({ ipAddress }) => ipAddress) ?? [names.resolve(name) ?? []].flat();
+  return hosts.resolve(name) ?? [names.resolve(name) ?? []].flat();
 }
 
 /**

@@ -11,6 +11,7 @@ import { text } from 'node:stream/consumers';
 import type { BlockedTarget } from '../../../core/model/blocked-calls.ts';
 import { formatOutside } from '../../../core/model/outside.ts';
 import type { HostEntry } from '../host-entries.ts';
+import type { NameTableState } from '../names/name-table.ts';
 import type { EgressPolicy, EgressRoute } from './policy.ts';
 import { Tunnel, type TunnelMessage } from './tunnel.ts';
 
@@ -21,11 +22,15 @@ export interface GuardConfig extends EgressPolicy {
   readonly hosts: readonly HostEntry[];
 }
 
-export type ToGuard = TunnelMessage | { readonly kind: 'report' };
+export type ToGuard =
+  | TunnelMessage
+  | { readonly kind: 'report' }
+  | { readonly kind: 'names'; readonly hosts: readonly HostEntry[] | undefined };
 
 export type FromGuard =
   | TunnelMessage
   | { readonly kind: 'open'; readonly id: number; readonly route: number }
+  | { readonly kind: 'names'; readonly state: NameTableState }
   | { readonly kind: 'blocked'; readonly targets: readonly BlockedTarget[] };
 
 export interface GuardProcess {
@@ -37,6 +42,8 @@ export interface GuardProcess {
 export interface Guard extends Disposable {
   /** Reads the firewall back. Rejects if the guard has exited or does not respond. */
   blocked(): Promise<readonly BlockedTarget[]>;
+  /** Reads the cluster's names and their look-ups, after replacing them with any `hosts`. */
+  names(hosts?: readonly HostEntry[]): Promise<NameTableState>;
 }
 
 const responseMsMax = 30_000;
@@ -61,23 +68,27 @@ export function attachGuard(
   };
   // The callers that wait for a report, in the order of their requests.
   const waiting: ((targets: readonly BlockedTarget[]) => void)[] = [];
+  const waitingForNames: ((state: NameTableState) => void)[] = [];
   const lines = createInterface(stdout).on('line', (line) => {
     // A guard that is killed may leave half a line.
     if (stdout.readableEnded) return;
     const message = JSON.parse(line) as FromGuard;
     if (message.kind === 'open') open(message.id, routes[message.route]!);
     else if (message.kind === 'blocked') waiting.shift()?.(message.targets);
+    else if (message.kind === 'names') waitingForNames.shift()?.(message.state);
     else tunnel.receive(message);
   });
   const exited = text(stderr).catch(() => '');
+  const request = <T>(message: ToGuard, queue: ((response: T) => void)[]): Promise<T> =>
+    new Promise((resolve, reject) => {
+      queue.push(resolve);
+      send(message);
+      void exited.then((log) => reject(new Error(log.split('\n')[0] || 'its guard exited')));
+      setTimeout(() => reject(new Error('its guard does not respond')), responseMsMax).unref();
+    });
   return {
-    blocked: () =>
-      new Promise((resolve, reject) => {
-        waiting.push(resolve);
-        send({ kind: 'report' });
-        void exited.then((log) => reject(new Error(log.split('\n')[0] || 'its guard exited')));
-        setTimeout(() => reject(new Error('its guard does not respond')), responseMsMax).unref();
-      }),
+    blocked: () => request({ kind: 'report' }, waiting),
+    names: (hosts) => request({ kind: 'names', hosts }, waitingForNames),
     [Symbol.dispose]() {
       lines.close();
       stdout.resume();

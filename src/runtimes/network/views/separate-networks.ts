@@ -24,7 +24,6 @@ export const seesOnlyLocalhost = (spec: ViewSpec, node: NodeId): boolean =>
   (spec.asLocalhost &&
     spec.topology.nodes.every((from) => from === node || appearsLocal(spec, from, node)));
 
-/** Must be repeated when a node's address in the run has changed. */
 export async function installViews(
   spec: ViewSpec,
   { nodes }: Namespaces,
