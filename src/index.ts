@@ -13,6 +13,13 @@ export type { OwnModel as Model } from '../checkers/linearizability/own-model.ts
 export { makeChecker } from '../checkers/registry.ts';
 export { clientProgram } from './run/client-programs/client-program.ts';
 export type { ClientCommand, ProgramSession } from './run/client-programs/client-program.ts';
+export { grpcClient } from './run/store-clients/grpc-client.ts';
+export type { GrpcSend } from './run/store-clients/grpc-client.ts';
+export { httpClient } from './run/store-clients/http-client.ts';
+export type { HttpSend } from './run/store-clients/http-client.ts';
+export type { StoreCalls } from './run/store-clients/store-session.ts';
+export { localCluster } from './compose/procfile/local-cluster.ts';
+export type { LocalClusterOptions, LocalMember } from './compose/procfile/local-cluster.ts';
 export { configJsonSchema, defineConfig } from './config/definitions/define-config.ts';
 export type { Config } from './config/definitions/define-config.ts';
 export { defineNemesis } from './config/definitions/define-nemesis.ts';

@@ -64,6 +64,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/network': src('core'),
   'src/config': src('core'),
   'src/compose/project': src('core'),
+  'src/compose/procfile': src('core config/definitions compose'),
   'src/compose/roles': src('core config/definitions compose databases'),
   'src/config/maelstrom': [...src('core'), 'workloads'],
   'src/config/definitions': [
@@ -236,8 +237,8 @@ const banned: readonly {
     what: 'an HTTP server that web pages can drive: `src/core/host/http.ts` makes one that they cannot',
     pattern: /^import (?!type ).*'node:http'/,
     in: /^src\//,
-    // The simulator's servers listen on simulated hosts only, and actions have only a client.
-    except: /\.(test|fixture)\.ts$|^src\/(simulator\/nodejs|actions)\/http\.ts$/,
+    // The simulator's servers listen on simulated hosts only, and the others are clients.
+    except: /\.(test|fixture)\.ts$|^src\/(simulator\/nodejs|actions)\/http\.ts$|\/http-client\.ts$/,
   },
 ];
 

@@ -18,6 +18,7 @@ import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { valueFor } from './combine.ts';
 import { hostMountsOf } from './host-mounts.ts';
 import { imageLayoutOf } from './image-layout.ts';
+import { installedServerFor } from './installed-server.ts';
 import { withUsableRoot } from './mysql-root.ts';
 import { builtOnHost } from './on-host.ts';
 import { readyMadeRole } from './ready-made.ts';
@@ -61,7 +62,7 @@ export function serviceRole(
     replication.converted.get(service.name) ??
     (databaseKind && readyMadeRole(databaseKind, service, storage));
   // Other images' commands, such as `chown -R 1000 /data`, are never run on this host.
-  const onHost = readyMade?.role ?? built?.role;
+  const onHost = readyMade?.role ?? built?.role ?? installedServerFor(service)?.role;
   const inContainers = [
     ...service.ignored,
     ...storage.ignored,

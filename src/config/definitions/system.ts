@@ -10,6 +10,7 @@ import { environmentError, harnessError, usageError } from '../../core/errors.ts
 import { parseOutside } from '../../core/model/outside.ts';
 import { present } from '../../core/data/present.ts';
 import { programIn } from '../../core/seams/client-program.ts';
+import { refuseRealSockets } from '../../core/seams/real-sockets.ts';
 import type { ComposeReading, RoleNode, Program, Role } from '../../core/seams/role.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { ProbeScript, System } from '../../core/seams/system.ts';
@@ -56,6 +57,7 @@ export function systemFrom(
       : { stallSecondsMax: () => definition.stallSecondsMax! }),
     ...(program && { clientProgram: { ...program, configPath, folder } }),
     async connect(address, context) {
+      if (surroundings) refuseRealSockets(Reflect.get(definition, 'connect'));
       const session: unknown = definition.connect
         ? await definition.connect(address, context)
         : { ...address };

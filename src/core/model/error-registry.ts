@@ -12,6 +12,7 @@
  * A definite error becomes `fail`, any other `info`, including every error that is not registered.
  */
 import { messageOf } from '../errors.ts';
+import { isClientBug } from '../seams/client-bug.ts';
 import { isOperationError, type Completion } from '../seams/client.ts';
 
 interface ErrorInfo {
@@ -172,7 +173,7 @@ export class SessionError extends Error {
  * kept.
  */
 export function asRead(thrown: unknown): unknown {
-  if (isDefiniteError(thrown)) return thrown;
+  if (isDefiniteError(thrown) || isClientBug(thrown)) return thrown;
   const message = messageOf(thrown);
   const code = codeOf(thrown);
   const isStandard = code !== undefined && message === errorRegistry[code].description;

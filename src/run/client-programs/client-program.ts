@@ -6,6 +6,7 @@
  */
 import type { KnownCalls } from '../../../workloads/registry.ts';
 import { harnessError } from '../../core/errors.ts';
+import { fillInMark, unfinishedClient } from '../../core/seams/client-bug.ts';
 import { withProgram } from '../../core/seams/client-program.ts';
 import type { LeaveCall, OptionValues, SessionFields } from '../../core/seams/system.ts';
 
@@ -31,6 +32,8 @@ export type ProgramSession = KnownCalls &
  * folder.
  */
 export function clientProgram(command: ClientCommand): () => Promise<ProgramSession> {
+  if (Array.isArray(command) && command.includes(fillInMark))
+    throw unfinishedClient('the command of clientProgram()');
   const connect = () =>
     Promise.reject(
       harnessError(

@@ -8,6 +8,7 @@
  * can be opened the operation is `fail`, even if opening timed out.
  */
 import { DspError, messageOf } from '../../core/errors.ts';
+import { isClientBug } from '../../core/seams/client-bug.ts';
 import type { ProcessId } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { type Client, type Completion, fail } from '../../core/seams/client.ts';
@@ -214,7 +215,7 @@ const immediateFailureNs = nsPerMs;
 
 /** An error in the client's own code: a verdict on such a history would mean nothing. */
 const isHarnessError = (thrown: unknown): boolean =>
-  thrown instanceof DspError && thrown.code === 'harness';
+  (thrown instanceof DspError && thrown.code === 'harness') || isClientBug(thrown);
 
 function outcomeOf(
   { value }: OperationSpec,

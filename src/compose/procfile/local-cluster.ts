@@ -1,0 +1,139 @@
+/**
+ * `localCluster()`: a role from the commands with which a cluster's authors start it on one
+ * machine, where each member has its own ports and finds its peers at 127.0.0.1.
+ */
+import { existsSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { z } from 'zod';
+import {
+  checkDefinition,
+  is,
+  isNonEmptyString,
+  optionalString,
+} from '../../config/definitions/check-definition.ts';
+import type { RoleDefinition } from '../../config/definitions/define-role.ts';
+import { usageError } from '../../core/errors.ts';
+import { homeFolder } from '../../core/host/home.ts';
+import { fillInMark } from '../../core/seams/client-bug.ts';
+import type { HostMount } from '../../core/seams/role.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import { readComposeText } from '../project/document.ts';
+import { parseEnvFile } from '../project/env-file.ts';
+import { mapValues, unique, withLocation } from '../project/values.ts';
+import { memberScript } from './member-script.ts';
+import { parseProcfile } from './procfile.ts';
+
+export interface LocalMember {
+  /**
+   * A line for the shell, in which `$DATA_FOLDER` is the node's disk [its line of the Procfile].
+   */
+  readonly command?: string;
+  /** The port at which it serves clients. */
+  readonly client: number;
+  /** The other ports at which it listens [none]. */
+  readonly peers?: readonly number[];
+  /**
+   * The path, or paths, of its data, for which it gets its disk instead. With `'.'` it starts on
+   * that disk, and finds only the files that its command names [none].
+   */
+  readonly data?: string | readonly string[];
+  /** The members that must be ready before its first start, such as the one it joins [none]. */
+  readonly dependsOn?: readonly string[];
+}
+
+export interface LocalClusterOptions {
+  /** The file with the commands, which run in its folder and with the `.env` beside it [none]. */
+  readonly procfile?: string | URL;
+  /** Where the commands run without a Procfile [dsp's working folder]. */
+  readonly folder?: string | URL;
+}
+
+/**
+ * A role whose nodes are started by one command line each: see docs/guides/local-cluster.md. What
+ * they write into the project goes to a private copy.
+ */
+export function localCluster(
+  members: Readonly<Record<string, LocalMember>>,
+  options: LocalClusterOptions = {},
+): RoleDefinition {
+  const names = Object.keys(members);
+  if (names.length === 0) throw usageError('localCluster() needs a member');
+  const procfile = options.procfile === undefined ? undefined : pathOf(options.procfile);
+  const folder = procfile === undefined ? pathOf(options.folder ?? '.') : dirname(procfile);
+  const lines = procfile === undefined ? new Map<string, string>() : readProcfile(procfile);
+  const variables = procfile === undefined ? {} : variablesBeside(procfile);
+  const scripts = mapValues(members, (member, name) => {
+    checkDefinition(memberSchema, `localCluster(): ${name}`, 'member', member);
+    return memberScript(commandOf(name, member, lines), [member.data ?? []].flat(), folder);
+  });
+  // Followers often forward requests to the leader's client port.
+  const settings = mapValues(members, ({ client, peers = [], dependsOn }) => ({
+    ...(dependsOn && { dependsOn }),
+    ports: { client, peers: unique([...peers, client]) },
+  }));
+  return {
+    count: names,
+    ports: settings[names[0]!]!.ports,
+    members: settings,
+    workingFolder: folder,
+    command: ({ id }) => scripts[id]!.command,
+    environment: ({ id, dataFolder }) => ({
+      ...variables,
+      ...(lines.has(id) && { PORT: String(procfilePort(id, lines)) }),
+      DATA_FOLDER: dataFolder,
+    }),
+    mounts: (id) => scripts[id]!.unnamed.map((path, index) => mountAt(path, folder, index === 0)),
+  };
+}
+
+/** The `$PORT` that foreman and goreman give to a line. */
+export const procfilePort = (name: string, lines: ReadonlyMap<string, string>): number =>
+  5000 + 100 * [...lines.keys()].indexOf(name);
+
+export const readProcfile = (path: string): Map<string, string> =>
+  withLocation(relative('.', path), () => parseProcfile(readComposeText(path)));
+
+/** The variables of the `.env` in a Procfile's folder. */
+export function variablesBeside(procfile: string): Record<string, string> {
+  const path = join(dirname(procfile), '.env');
+  if (!existsSync(path)) return {};
+  const shell = { get: (name: string): string | undefined => process.env[name] };
+  return Object.fromEntries(
+    withLocation(relative('.', path), () => parseEnvFile(readComposeText(path), shell)),
+  );
+}
+
+const pathOf = (path: string | URL): string =>
+  resolve(typeof path === 'string' ? path : fileURLToPath(path));
+
+const memberSchema = z.strictObject({
+  command: optionalString('a command line'),
+  client: is('a port number', Number.isInteger),
+  peers: is('a list of port numbers', Array.isArray).optional(),
+  dependsOn: is('a list of members', Array.isArray).optional(),
+  data: is('a path, or a list of them', (value) =>
+    [value].flat().every(isNonEmptyString),
+  ).optional(),
+});
+
+function commandOf(name: string, member: LocalMember, lines: ReadonlyMap<string, string>): string {
+  const command = member.command ?? lines.get(name);
+  if (command === undefined)
+    throw usageError(
+      `localCluster(): ${name} has neither a command nor a line in the Procfile`,
+      lines.size === 0 ? undefined : nearestHint(name, [...lines.keys()]),
+    );
+  if (command.includes(fillInMark))
+    throw usageError(
+      `the configuration is not finished: the command of ${name} still has ${fillInMark}`,
+      'write the line with which you start that member by hand',
+    );
+  return command;
+}
+
+/** A node has one disk, so its further data folders only start empty. */
+function mountAt(path: string, folder: string, isDisk: boolean): HostMount {
+  const source = resolve(folder, path.replace(/^~(?=\/)/, homeFolder));
+  return { content: isDisk ? 'disk' : 'empty', source, paths: [source], isShared: false };
+}

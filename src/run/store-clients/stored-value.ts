@@ -1,0 +1,34 @@
+/**
+ * Converts a workload's values to strings that any store can keep, and back. The strings need no
+ * escaping in a URL, a form or JSON, and a number is stored as its digits.
+ */
+import { clientBug } from '../../core/seams/client-bug.ts';
+import type { Value } from '../../core/seams/system.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+
+const stringPrefix = 's_';
+
+export function encodeValue(value: Value): string {
+  if (typeof value !== 'string') return String(value);
+  const escape = (character: string): string => `_${character.charCodeAt(0).toString(16)}_`;
+  return stringPrefix + value.replaceAll(/[^a-z\d]/gi, escape);
+}
+
+/** `stored` is what the user's `get` has returned. Nothing and an empty string mean no value. */
+export function decodeValue(stored: unknown): Value {
+  if (stored instanceof Uint8Array) return decodeValue(Buffer.from(stored).toString());
+  if (stored === undefined || stored === null) return null;
+  if (typeof stored === 'number') return stored;
+  const text = typeof stored === 'string' ? stored.trim() : JSON.stringify(stored);
+  if (text === '' || text === 'null') return null;
+  if (Number.isFinite(Number(text))) return Number(text);
+  if (text.startsWith(stringPrefix))
+    return text
+      .slice(stringPrefix.length)
+      .replaceAll(/_([\da-f]+)_/g, (_, code: string) => String.fromCharCode(parseInt(code, 16)));
+  // As a value it would accuse the store, and as a failed read it could hide damaged data.
+  throw clientBug(
+    `get returned ${shortened(JSON.stringify(stored), 200)}, which no put has written`,
+    'return only the value, or match this reply with `missing`, `notLeader` or `failed`; if neither applies, the store has damaged a value',
+  );
+}
