@@ -10,7 +10,6 @@ beforeAll(async () => void (project = await ownProject()));
 afterAll(() => project[Symbol.dispose]());
 
 const servers: readonly (readonly [string, Readonly<Record<string, string>>])[] = [
-  ['nothing', {}],
   [
     'a-package',
     {
@@ -71,11 +70,18 @@ test.each(servers)(
       expect(JSON.parse(planned.stdout)).toMatchObject({
         roles: [{ name: 'cache' }, { name: system, count: 2, servesClients: true }],
       });
-    else if (name === 'nothing')
-      expect(JSON.parse(planned.stdout)).toMatchObject({ system, nodes: 3 });
     else expect(JSON.parse(planned.stdout)).toMatchObject({ system, workload: 'actions' });
   },
 );
+
+test('in an empty folder it writes a skeleton, which is a usage error until it is filled in', async () => {
+  mkdirSync(join(project.folder, 'nothing'));
+  await project.dsp('init', 'nothing');
+  expect(await project.typeErrors('nothing/dsp.config.mts')).toBe('');
+  const { exitCode, stderr } = await project.dsp('test', '--config', 'nothing/dsp.config.mts');
+  expect(stderr).toContain('the command of n1 still has FILL-IN');
+  expect(exitCode).toBe(64);
+});
 
 test('what it writes from an OpenAPI file checks nothing, until its example is filled in', async () => {
   const folder = join(project.folder, 'orders');

@@ -2,6 +2,8 @@
  * `dsp init`: writes a first `dsp.config.ts`, either for the project's server from what its files
  * reveal, or for a well-known database from the bundled example.
  */
+import { existsSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { isatty } from 'node:tty';
 import { Args, Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
@@ -9,16 +11,21 @@ import type { ClientCandidate } from '../init/compose-system.ts';
 import { print, printMessage } from '../output.ts';
 import { packageFolder } from '../package-folder.ts';
 import { textTableLines } from '../table.ts';
-import { exitStatus } from '../../core/errors.ts';
+import { exitStatus, usageError } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
 
 export class Init extends DspCommand {
   static override summary = summaries.init;
   static override description =
-    'Looks at package.json, .env, Dockerfile and Compose file for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service; runs nothing, ' +
-    'and never writes over a file that is there. On a terminal it asks which service clients use, if that is in doubt. What it cannot find is marked FILL IN. Where there is only a stock database, such as ' +
-    'PostgreSQL, Redis or Kafka, it copies an example that runs as it is, as a sweep. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
-  static override examples = ['dsp init', 'dsp init ../my-kv', 'dsp init --server mongodb'];
+    'Looks at package.json, .env, Dockerfile, Compose file and Procfile for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service; runs nothing, ' +
+    'and never writes over a file that is there. On a terminal it asks which service clients use, if that is in doubt. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +
+    'Redis or Kafka, or else a short one to finish, and guesses are marked GUESS. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
+  static override examples = [
+    'dsp init',
+    'dsp init ../my-kv',
+    'dsp init --compose deploy/cluster.yml',
+    'dsp init --server mongodb',
+  ];
   static override args = {
     folder: Args.string({ description: 'where the server is [.]', ignoreStdin: true }),
   };
@@ -32,6 +39,21 @@ export class Init extends DspCommand {
       helpValue: 'api.yaml',
       exclusive: ['server'],
     }),
+    compose: Flags.string({
+      summary: 'the Compose file to use [the likeliest one]',
+      helpValue: 'cluster.yml',
+      exclusive: ['server'],
+    }),
+    procfile: Flags.string({
+      summary: 'the Procfile that starts the members of a cluster',
+      helpValue: 'Procfile',
+      exclusive: ['server', 'openapi', 'compose'],
+    }),
+    client: Flags.string({
+      summary: 'draft a cluster with this client: http, grpc, program, or a stock client',
+      helpValue: 'grpc',
+      exclusive: ['server', 'openapi'],
+    }),
     ci: Flags.option({
       options: ['github', 'gitlab'] as const,
       summary: 'also write a CI job that runs dsp and keeps its reports',
@@ -44,17 +66,20 @@ export class Init extends DspCommand {
     const { reservedSystemNames } = await import('../../run/plan/definitions.ts');
     const { clientCandidatesIn: candidatesIn, init, initWithCi } = await import('../init/init.ts');
     const { folder = '.' } = args;
-    const { server, openapi } = flags;
+    const { server, openapi, client } = flags;
+    const compose = pathInProject(folder, '--compose', flags.compose);
+    const procfile = pathInProject(folder, '--procfile', flags.procfile);
+    const options = { openapi, compose, procfile, client };
     const mayAsk = isatty(0) && isatty(2) && !process.env['CI'] && server === undefined;
     // If it is unclear which service the clients should call, ask the user on a terminal.
-    const candidates = mayAsk ? candidatesIn(folder, reservedSystemNames, { openapi }) : [];
+    const candidates = mayAsk ? candidatesIn(folder, reservedSystemNames, options) : [];
     const chosenService = candidates.length > 1 ? await ask(candidates) : undefined;
     const initArguments = [
       folder,
       server,
       reservedSystemNames,
       packageFolder,
-      { openapi, clients: chosenService },
+      { ...options, clients: chosenService },
     ] as const;
     const { written, rows } =
       flags.ci === undefined ? init(...initArguments) : initWithCi(flags.ci, ...initArguments);
@@ -62,6 +87,14 @@ export class Init extends DspCommand {
     print(textTableLines(rows, '  '));
     return exitStatus.valid;
   }
+}
+
+/** The flag's path may be relative to the working folder or to the project's. */
+function pathInProject(folder: string, flag: string, path: string | undefined): string | undefined {
+  if (path === undefined) return undefined;
+  const found = [resolve(folder, path), resolve(path)].find((each) => existsSync(each));
+  if (found === undefined) throw usageError(`${flag}: there is no file ${path}`);
+  return relative(folder, found);
 }
 
 async function ask(candidates: readonly ClientCandidate[]): Promise<string | undefined> {

@@ -4,9 +4,10 @@
  */
 import { appLines, databaseLines, roleLines } from './added-role.ts';
 import { unbuiltImageOf } from './checkout/rows.ts';
+import { httpDraft } from './cluster/clients/http.ts';
 import { jobsFileBeside } from './compose-jobs.ts';
 import { candidateText, type ComposeSystem, needsSecondFile } from './compose-system.ts';
-import { clientLines, exportLines, fillIn, sourceComment } from './scaffold.ts';
+import { exportLines, fillIn, sourceComment } from './scaffold.ts';
 import { serviceHeading } from './service-scaffold.ts';
 import { serviceLines } from './service-workload.ts';
 import type { ProjectSurvey } from './survey.ts';
@@ -50,11 +51,11 @@ ${serviceLines(surveyed, settings, system.databases)}
 `;
   return `// How dsp starts ${surveyed.name} and speaks to it. What was not found is marked FILL IN;
 // docs/guides/compose.md of dsp-harness explains how services become roles.
-import { defineConfig, defineSystem, type Value } from 'dsp-harness';
+import { defineConfig, defineSystem, httpClient } from 'dsp-harness';
 
 const server = defineSystem({
 ${fields}
-${clientLines}});
+${httpDraft.lines.map((line) => `  ${line}\n`).join('')}});
 
 ${exportLines(surveyed.name, settings)}
 `;

@@ -51,8 +51,8 @@ test('the members of a cluster are the system, and a helper before them is a job
     'role | store (3 nodes) | my-store:3',
   ]);
   expect(text).toContain("compose: 'compose.yml',");
-  expect(text).toContain("clients: 'store',\n  offers: ");
-  expect(text).toContain("runtime: 'docker',");
+  expect(text).toMatch(/clients: 'store',.*\n {2}offers: /);
+  expect(text).toContain("runtime: 'docker'");
   expect(rows).toContainEqual(expect.stringMatching(/^runtime \| docker \| for prepare, store; /));
 });
 

@@ -73,8 +73,8 @@ export interface ComposeRole {
 export function surveyCompose(
   tree: ProjectTree,
   name: string,
+  file = findComposeFile(tree.root),
 ): { readonly compose?: ComposeSurvey; readonly problem?: Sourced<string> } {
-  const file = findComposeFile(tree.root);
   if (file === undefined) return {};
   try {
     return { compose: surveyOf(file, tree, name) };

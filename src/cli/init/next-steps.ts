@@ -8,11 +8,12 @@ import { quoted } from '../../core/text/shell-quoting.ts';
 import type { SetUpJob } from './application.ts';
 import { checkoutRows } from './checkout/rows.ts';
 import type { ComposeSystem } from './compose-system.ts';
+import type { ComposeSurvey } from './compose.ts';
 import { exampleCommand } from './examples.ts';
 import { missingPrograms } from './programs.ts';
 import type { InitRow } from './row.ts';
 import { actionRows, serviceSteps, storeRows } from './service-rows.ts';
-import { isService, serviceRoleOf } from './service-scaffold.ts';
+import { serviceRoleOf } from './service-scaffold.ts';
 import { stockServerNames, stockServers } from './stock-servers.ts';
 import type { ProjectSurvey } from './survey.ts';
 import { trafficRows } from './traffic/offer.ts';
@@ -20,6 +21,7 @@ import { commandIn } from './traffic/suite.ts';
 import type { WrittenExample } from './write-example.ts';
 
 const sweepPurpose = 'whether it keeps its promises under each fault';
+const tryRow: InitRow = ['next', 'npx dsp try', 'whether it starts, and its client works'];
 const sweepRow: InitRow = ['next', 'npx dsp test --nemesis sweep', sweepPurpose];
 
 /** The project's files that could not be read, each with its error. */
@@ -48,29 +50,28 @@ export function foundRows({ name, findings, stock }: ProjectSurvey): readonly In
   return rows.filter((row) => row !== undefined);
 }
 
-/** The next steps for a project without a Compose system: a service, or else a replicated store. */
+/** The next steps for a service without a Compose system. */
 export function ownServerRows(surveyed: ProjectSurvey, dspPackage: URL): readonly InitRow[] {
-  const { hasDsp, findings } = surveyed;
-  const install = installRow(hasDsp ? [] : dspPackages(dspPackage));
-  if (isService(surveyed)) {
-    const { jobs, rows } = serviceRoleOf(surveyed);
-    const found = [
-      ...jobRows(jobs),
-      ...workloadRows(surveyed),
-      ...withBuildCommand(rows, surveyed),
-    ];
-    return [...found, ...install, ...serviceSteps(surveyed), clusterRow];
-  }
+  const install = installRow(surveyed.hasDsp ? [] : dspPackages(dspPackage));
+  const { jobs, rows } = serviceRoleOf(surveyed);
+  const found = [...jobRows(jobs), ...workloadRows(surveyed), ...withBuildCommand(rows, surveyed)];
+  return [...found, ...install, ...serviceSteps(surveyed), clusterRow];
+}
+
+/** The next steps for a cluster. `text` is its configuration, which needs `packages`. */
+export function clusterSteps(
+  { hasDsp }: ProjectSurvey,
+  text: string,
+  packages: readonly string[],
+  dspPackage: URL,
+): readonly InitRow[] {
+  const marks = ['FILL IN', 'GUESS'].filter((mark) => text.includes(`${mark}:`));
+  const manual = 'see node_modules/dsp-harness/docs/start/init.md';
   return [
-    ...install,
-    [
-      'next',
-      'edit what is marked FILL IN',
-      'node_modules/dsp-harness/docs/guides/your-own-system.md has a complete example',
-    ],
-    ['next', 'npx dsp test --dry-run', 'whether it can be read'],
+    ...installRow([...(hasDsp ? [] : dspPackages(dspPackage)), ...packages]),
+    ...(marks.length > 0 ? [['next', `review what is marked ${marks.join(' or ')}`, manual]] : []),
+    tryRow,
     sweepRow,
-    ...(findings.image === undefined ? [stockServerRow] : []),
   ];
 }
 
@@ -122,15 +123,21 @@ export function composeRows(
     ...(system.isService ? workloadRows(surveyed) : []),
     ...checkoutRows(surveyed, compose, clients),
     ...(added ? withBuildCommand(system.runtime.rows, surveyed) : system.runtime.rows),
-    ...Array.from(compose.missing, ([path, samples]) => [
-      'next',
-      samples.length === 1 ? `cp ${quoted(samples[0]!)} ${quoted(path)}` : `create ${path}`,
-      `${file} needs it${samples.length > 1 ? `; see ${samples.join(', ')}` : ''}`,
-    ]),
+    ...missingFileRows(compose),
     ...installRow(hasDsp ? [] : dspPackages(dspPackage)),
     ...(system.isService ? serviceSteps(surveyed) : composeClusterSteps),
   ];
 }
+
+export const missingFileRows = ({
+  file,
+  missing,
+}: Pick<ComposeSurvey, 'file' | 'missing'>): readonly InitRow[] =>
+  Array.from(missing, ([path, samples]) => [
+    'next',
+    samples.length === 1 ? `cp ${quoted(samples[0]!)} ${quoted(path)}` : `create ${path}`,
+    `${file} needs it${samples.length > 1 ? `; see ${samples.join(', ')}` : ''}`,
+  ]);
 
 const workloadRows = (surveyed: ProjectSurvey): readonly InitRow[] => [
   ...storeRows(surveyed),
@@ -154,17 +161,13 @@ const jobRows = (jobs: readonly SetUpJob[]): readonly InitRow[] =>
 
 const composeClusterSteps: readonly InitRow[] = [
   ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/guides/compose.md'],
-  ['next', 'npx dsp test --dry-run', 'whether it can be read'],
+  tryRow,
   sweepRow,
 ];
 
-const clusterRow: InitRow = [
-  'or',
-  'if it is a replicated store',
-  'see node_modules/dsp-harness/docs/guides/your-own-system.md',
-];
+const clusterRow: InitRow = ['or', 'npx dsp init --client http', 'if it is a replicated store'];
 
-const stockServerRow: InitRow = [
+export const stockServerRow: InitRow = [
   'or',
   'npx dsp init --server NAME',
   `in an empty folder, for a stock ${stockServerNames.join(', ')}`,

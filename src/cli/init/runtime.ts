@@ -34,7 +34,7 @@ export const thisHost = (): Host => ({
  * What a role needs in order to run: a database server, a container image, Node.js, or a
  * `toolchain` that first builds or installs the program on the host.
  */
-export type Need = ReadyMade | 'image' | 'toolchain' | 'node';
+export type Need = ReadyMade | 'image' | 'toolchain' | 'node' | 'nothing';
 
 export interface RuntimeChoice {
   readonly usesDocker: boolean;

@@ -58,13 +58,11 @@ describe('dsp init', () => {
     return { folder, begin, rows: () => begin().rows.map((row) => row.join(' | ')) };
   }
 
-  const database = 'services:\n  db:\n    image: postgres:16\n  ui:\n    image: dpage/pgadmin4\n';
-
-  test('copies the example of the database in a Compose file, with what it needs', () => {
-    const { folder, rows } = initIn({ 'compose.yaml': database });
+  test('copies the example of a database, with what it needs', () => {
+    const { folder, rows } = initIn({}, 'postgres');
     const printed = rows();
-    expect(readdirSync(folder)).toEqual(['compose.yaml', 'dsp.config.mts', 'schema.sql']);
-    expect(printed[0]).toBe('system | PostgreSQL | compose.yaml (db)');
+    expect(readdirSync(folder)).toEqual(['dsp.config.mts', 'schema.sql']);
+    expect(printed[0]).toBe('system | PostgreSQL | --server');
     expect(printed.join('\n')).toMatch(/next \| npm install .*\bpg@\d/);
     expect(printed.join('\n')).toMatch(
       /npx dsp test .*exit status 0.*\n.*npx dsp test .*exit status 1/,

@@ -26,7 +26,7 @@ import { serverOfImage, serversOfDrivers, type StockServer } from './stock-serve
 import { needsSqlServer, type StoreSurvey, surveyStores } from './stores.ts';
 import { httpPortOf } from './target.ts';
 import { noTraffic, surveyTraffic, type TrafficSurvey } from './traffic/survey.ts';
-import { isWebApplication } from './web-application.ts';
+import { hasConsensusCode, isWebApplication } from './web-application.ts';
 
 /** What the user specified, by flags or at the prompt. */
 export interface InitOptions {
@@ -34,17 +34,25 @@ export interface InitOptions {
   readonly openapi?: string | undefined;
   /** The role that the user chose for clients. */
   readonly clients?: string | undefined;
+  /** The Compose file or the Procfile to use, relative to the project's folder. */
+  readonly compose?: string | undefined;
+  readonly procfile?: string | undefined;
+  /** The kind of client, for a project that is to be drafted as a cluster. */
+  readonly client?: string | undefined;
   readonly host?: Host;
 }
 
 export interface ProjectSurvey extends Pick<InitOptions, 'clients'> {
   readonly host: Host;
+  readonly tree: ProjectTree;
   /** The name of the system, as a configuration may use it. */
   readonly name: string;
   readonly findings: DetectedFacts;
   readonly application: Application | undefined;
   /** The files show a web application, and nothing shows a replicated store. */
   readonly isWeb: boolean;
+  /** The project's own code has a consensus algorithm. */
+  readonly hasConsensus: boolean;
   readonly storage: StoreSurvey;
   readonly traffic: TrafficSurvey;
   readonly compose: ComposeSurvey | undefined;
@@ -77,7 +85,7 @@ export function surveyProject(
   const fromPackage = packageFindings(manifest, (file) => existsSync(join(root, file)));
   const name = systemName(fromPackage.name?.value ?? basename(root), reservedNames);
   const tree = new ProjectTree(root);
-  const { compose, problem } = surveyCompose(tree, name);
+  const { compose, problem } = surveyCompose(tree, name, options.compose);
   const { application, storage, isWeb } = surveyApplication(tree, compose);
   const applicationFolder = join(root, application?.folder ?? '.');
   const { port: envPort, problem: envProblem } = portInEnvFiles(applicationFolder);
@@ -96,11 +104,13 @@ export function surveyProject(
   const manifests = foldersUp(root).map((each) => readProjectFile(join(each, 'package.json')));
   return {
     host,
+    tree,
     clients,
     name,
     findings,
     application,
     isWeb,
+    hasConsensus: hasConsensusCode(tree),
     storage,
     traffic:
       isServer || compose || findings.image

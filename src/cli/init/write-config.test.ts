@@ -39,18 +39,6 @@ describe('the generated configuration', () => {
     expect(text).toContain("systems: { 'kv': server }");
   });
 
-  test('says FILL IN where nothing was found', () => {
-    const { text } = written({}, 'My Server');
-    expect(text.match(/FILL IN: \w+ \w+/g)).toEqual([
-      'FILL IN: what starts',
-      'FILL IN: how a',
-      'FILL IN: where clients',
-      'FILL IN: who leads',
-      'FILL IN: a client',
-    ]);
-    expect(text).toContain("system: 'my-server'");
-  });
-
   test('a service gets the port of its program, example actions, and the usual faults', () => {
     const { text } = written({ 'server.js': 'app.listen(3000)' });
     expect(text).toContain('// From server.js\n      ports: { client: 3000 },');
@@ -66,11 +54,6 @@ describe('the generated configuration', () => {
     expect(text).toMatch(/db: postgres\(\),[^]*cache: redis\(\),[^]*count: 2,/);
     expect(text).toContain("DATABASE_URL: 'postgres://postgres@db/postgres'");
     expect(text).toContain('FILL IN: a role for MongoDB');
-  });
-
-  test('an image with ports for peers gets a key-value client', () => {
-    const { text } = written({ Dockerfile: 'EXPOSE 80 81' });
-    expect(text).toMatch(/ports: \{ client: 80, peers: \[81\] \},[^]*offers: /);
   });
 
   test.each([

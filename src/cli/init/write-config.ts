@@ -12,16 +12,14 @@ import {
   needsSecondFile,
   needsSetUpServices,
 } from './compose-system.ts';
-import { clusterScaffold } from './scaffold.ts';
-import { isService, serviceScaffold } from './service-scaffold.ts';
+import { serviceScaffold } from './service-scaffold.ts';
 import type { ProjectSurvey } from './survey.ts';
 
 /** Returns the paths of the new files. Throws a usage error if a configuration already exists. */
 export function writeConfig(folder: string, surveyed: ProjectSurvey): readonly string[] {
   const path = newConfigPath(folder, surveyed.isModule);
   const system = composeSystemOf(surveyed);
-  const withoutCompose = isService(surveyed) ? serviceScaffold : clusterScaffold;
-  const text = system ? composeScaffold(surveyed, system) : withoutCompose(surveyed);
+  const text = system ? composeScaffold(surveyed, system) : serviceScaffold(surveyed);
   if (system === undefined || !needsSecondFile(system)) return [writeNew(path, text)];
   const secondPath = join(folder, jobsFileBeside(system.compose.file));
   if (existsSync(secondPath)) throw alreadyExists(secondPath, 'remove it to have it written again');
@@ -44,7 +42,7 @@ function secondFileText(surveyed: ProjectSurvey, system: ComposeSystem): string 
   return overrideText(compose, services, jobs, hosts, added);
 }
 
-function writeNew(path: string, text: string): string {
+export function writeNew(path: string, text: string): string {
   try {
     writeFileSync(path, text, { flag: 'wx' });
   } catch (cause) {

@@ -26,6 +26,12 @@ export function checkoutRows(
       'this checkout is not tested',
       `${clients} runs the image ${image}: build that first, or add build to ${file}`,
     ]);
+  return [...rows, ...buildRows(builds)];
+}
+
+/** The choices and the steps that these builds leave to the user. */
+export function buildRows(builds: ComposeSurvey['builds']): InitRow[] {
+  const rows: InitRow[] = [];
   const byDockerfile = new Map(builds.values().map((build) => [build.path, build]));
   for (const { path, missing, alternatives } of byDockerfile.values()) {
     if (alternatives.length > 0)

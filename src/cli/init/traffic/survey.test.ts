@@ -233,7 +233,12 @@ describe('dsp init', () => {
   test('configures the tests, and offers them before any action', () => {
     const { text, commands } = initialized(apiTest);
     expect(text).toMatch(/^ {2}traffic: \{ command: 'npm run test:api' \},$/m);
-    expect(commands).toEqual(['npx dsp explore --depth first', 'npx dsp explore', 'npx dsp test']);
+    expect(commands).toEqual([
+      'npx dsp explore --depth first',
+      'npx dsp explore',
+      'npx dsp test',
+      'npx dsp init --client http',
+    ]);
   });
 
   test('does not enable tests that would reach another server', () => {

@@ -1,0 +1,99 @@
+/**
+ * Drafts the entries of `roles` for what a cluster's Compose file does not say: jobs and client
+ * ports.
+ */
+import type { Group } from '../../../../compose/project/groups.ts';
+import { listeningOf } from '../../../../compose/project/listening.ts';
+import type { Ports } from '../../../../config/definitions/define-server.ts';
+import { fillIn } from '../../scaffold.ts';
+import { fieldName, type Literal, printLiteral } from '../../typescript.ts';
+import { guess } from '../nodes-draft.ts';
+import { clientPortOf } from './client-port.ts';
+import type { ClusterFile } from './cluster-file.ts';
+import type { ServiceFacts } from './service-facts.ts';
+
+/** The services of one role. */
+export interface DraftedRole {
+  readonly group: Group;
+  readonly members: readonly ServiceFacts[];
+}
+
+export interface RolePorts {
+  /** The client port of each member. */
+  readonly clients: readonly number[];
+  /** Empty if dsp finds the same ports by itself. */
+  readonly lines: readonly string[];
+}
+
+const fallbackPort = 8080;
+
+export function portsOf(
+  { group, members }: DraftedRole,
+  { project }: ClusterFile,
+  speaksGrpc: boolean,
+): RolePorts {
+  const { ports, memberPorts } = listeningOf(group, project.services, members[0]!.stage);
+  const inferred = members.map(({ name }) => memberPorts?.get(name) ?? ports);
+  const found = members.map(
+    (member, index) => clientPortOf(member, speaksGrpc) ?? inferred[index]?.client,
+  );
+  const clients = found.map((port) => port ?? fallbackPort);
+  if (clients.every((port, index) => port === inferred[index]?.client))
+    return { clients, lines: [] };
+  const codes = clients.map((port, index) => portsCode(port, inferred[index]));
+  const comment = found.includes(undefined)
+    ? fillIn('the port at which clients connect')
+    : guess('the port for clients');
+  const role = fieldName(group.name);
+  if (new Set(codes).size === 1)
+    return { clients, lines: [`${role}: { ports: ${codes[0]!} }, ${comment}`] };
+  const entries = members.map(
+    ({ name }, index) => `  ${fieldName(name)}: { ports: ${codes[index]!} },`,
+  );
+  return {
+    clients,
+    lines: [
+      `${role}: { ports: { client: ${clients[0]!} }, members: { ${comment}`,
+      ...entries,
+      '} },',
+    ],
+  };
+}
+
+/** The other ports stay reachable for peers. They are optional, because some may never open. */
+function portsCode(client: number, inferred: Ports | undefined): string {
+  const code = new Map<string, Literal>([['client', client]]);
+  const { peers = [], others = {}, optional = [], udp } = inferred ?? {};
+  const unsure = new Set([
+    ...optional,
+    inferred?.client ?? client,
+    ...Object.values(others),
+  ]).difference(new Set([client, ...peers]));
+  if (peers.length > 0) code.set('peers', [...new Set([...peers, client])]);
+  if (unsure.size > 0) code.set('optional', [...unsure]);
+  if (udp !== undefined) code.set('udp', udp);
+  return printLiteral(code, '', Infinity);
+}
+
+/** A job that sets the cluster up waits for `servers`, unless the file orders it already. */
+export function jobLines(
+  { group, members }: DraftedRole,
+  servers: readonly DraftedRole[],
+  { project }: ClusterFile,
+): string[] {
+  const { name, isJob, dependsOn } = members[0]!.service;
+  if (isJob) return [];
+  const code = new Map<string, Literal>([['job', true]]);
+  if (
+    !project.services.some(
+      (other) => dependsOn.includes(other.name) || other.dependsOn.includes(name),
+    )
+  )
+    code.set(
+      'dependsOn',
+      servers.map((role) => role.group.name),
+    );
+  return [
+    `${fieldName(group.name)}: ${printLiteral(code, '', Infinity)}, ${guess('it sets the cluster up, and exits')}`,
+  ];
+}

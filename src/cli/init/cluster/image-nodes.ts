@@ -1,0 +1,37 @@
+/** Drafts the nodes of a cluster of which the project has only a Dockerfile. */
+import { parseDockerfile } from '../../../compose/project/dockerfile.ts';
+import { fillIn } from '../scaffold.ts';
+import type { ProjectSurvey } from '../survey.ts';
+import { printLiteral } from '../typescript.ts';
+import { guess, type NodesDraft, projectPathCode } from './nodes-draft.ts';
+import { type Product, productOfImage } from './products.ts';
+
+/** The well-known server that the project's Dockerfile packages, if it has no application. */
+export const packagedProduct = ({ tree, isWeb, findings }: ProjectSurvey): Product | undefined =>
+  isWeb || findings.command
+    ? undefined
+    : productOfImage(parseDockerfile(tree.read('Dockerfile')).base);
+
+export function imageNodes(surveyed: ProjectSurvey): NodesDraft {
+  const { ports, dataFolder } = surveyed.findings;
+  const product = packagedProduct(surveyed);
+  const [client = 8080, ...peers] = new Set([product?.port ?? [], ports?.value ?? []].flat());
+  const role = [
+    `build: { context: ${projectPathCode('.')} },`,
+    'count: 3,',
+    fillIn('how a member gets its name and the host names of its peers'),
+    "environment: ({ id, members }) => ({ NODE_NAME: id, MEMBERS: members.join(',') }),",
+    ports === undefined ? fillIn('where clients connect, and peers') : guess(`from ${ports.from}`),
+    `ports: { client: ${client}, peers: ${printLiteral(peers.length === 0 ? [client] : peers)} },`,
+    ...(dataFolder === undefined ? [] : [`dataFolder: ${printLiteral(dataFolder.value)},`]),
+  ];
+  return {
+    from: 'Dockerfile',
+    lines: ['roles: {', '  node: {', ...role.map((line) => `    ${line}`), '  },', '},'],
+    imports: [],
+    rows: [['runtime', 'docker', 'for its Dockerfile']],
+    usesDocker: true,
+    product,
+    stockClient: undefined,
+  };
+}

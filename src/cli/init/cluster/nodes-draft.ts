@@ -1,0 +1,42 @@
+/**
+ * The part of a cluster's configuration that says how its nodes start, whatever file showed that.
+ */
+import type { StockClientName } from '../../../core/model/stock-clients.ts';
+import type { InitRow } from '../row.ts';
+import { commentText, type Literal, quotedSource } from '../typescript.ts';
+import type { Product } from './products.ts';
+
+/** A part of the configuration. */
+export interface Draft {
+  /** Fields of `defineSystem`, with their commas and without the first indentation. */
+  readonly lines: readonly string[];
+  /** The names that it needs from dsp-harness. */
+  readonly imports: readonly string[];
+  /** Code between the import and the definition. */
+  readonly preamble?: readonly string[];
+  /** What was found, and what the user must do. */
+  readonly rows: readonly InitRow[];
+  /** More files to write, by their relative paths. */
+  readonly files?: ReadonlyMap<string, string>;
+}
+
+export interface NodesDraft extends Draft {
+  /** The file that describes the nodes. */
+  readonly from: string;
+  readonly usesDocker: boolean;
+  /** Undefined for a server that dsp does not know. */
+  readonly product: Product | undefined;
+  readonly stockClient: StockDraft | undefined;
+}
+
+export interface StockDraft {
+  readonly name: StockClientName;
+  readonly settings: ReadonlyMap<string, Literal>;
+}
+
+/** Marks a value that the files suggest but do not state. */
+export const guess = (text: string): string => `// GUESS: ${commentText(text, 110)}.`;
+
+/** An expression for a path of the project, which holds wherever dsp is started. */
+export const projectPathCode = (path: string): string =>
+  path === '.' ? 'import.meta.dirname' : `import.meta.dirname + ${quotedSource(`/${path}`)}`;

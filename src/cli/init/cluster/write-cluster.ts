@@ -1,0 +1,85 @@
+/** Writes the configuration of a cluster: its nodes, and a client for them. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { clusterSteps } from '../next-steps.ts';
+import type { InitRow } from '../row.ts';
+import type { ProjectSurvey } from '../survey.ts';
+import { quotedSource } from '../typescript.ts';
+import { alreadyExists, newConfigPath, writeNew } from '../write-config.ts';
+import { clientDraft, type ClientKind } from './clients/choice.ts';
+import { findGrpcApi, servesGrpc } from './clients/grpc-api.ts';
+import { composeNodes } from './compose/nodes.ts';
+import { imageNodes } from './image-nodes.ts';
+import { localNodes, skeletonNodes } from './local/nodes.ts';
+import type { Draft, NodesDraft } from './nodes-draft.ts';
+import type { ClusterSource } from './recognise.ts';
+
+/** Without a `source`, the nodes are a skeleton. Never overwrites a file. */
+export function writeCluster(
+  folder: string,
+  surveyed: ProjectSurvey,
+  source: ClusterSource | undefined,
+  chosen: ClientKind | undefined,
+  dspPackage: URL,
+): { readonly written: readonly string[]; readonly rows: readonly InitRow[] } {
+  const configPath = newConfigPath(folder, surveyed.isModule);
+  const api = findGrpcApi(surveyed.tree);
+  const ownKind = chosen ?? (servesGrpc(api, surveyed.tree) ? 'grpc' : 'http');
+  const nodes = nodesOf(source, surveyed, ownKind === 'grpc');
+  const kind = chosen ?? nodes.stockClient?.name ?? nodes.product?.client ?? ownKind;
+  const client = clientDraft(kind, nodes, api);
+  const text = configText(surveyed.name, nodes, client);
+  const files = new Map([[configPath, text]]);
+  for (const [file, content] of [...(nodes.files ?? []), ...(client.files ?? [])]) {
+    const path = join(folder, file);
+    if (existsSync(path)) throw alreadyExists(path, 'remove it to have it written again');
+    files.set(path, content);
+  }
+  const packages = Object.entries(client.packages ?? {})
+    .filter(([name]) => !surveyed.dependencies.includes(name))
+    .map(([name, version]) => `${name}@${version}`);
+  const { found = [], steps = [] } = Object.groupBy([...nodes.rows, ...client.rows], ([label]) =>
+    label === 'next' ? 'steps' : 'found',
+  );
+  return {
+    written: Array.from(files, ([path, content]) => writeNew(path, content)),
+    rows: [
+      ['system', surveyed.name, nodes.from],
+      ...found,
+      ...steps,
+      ...clusterSteps(surveyed, text, packages, dspPackage),
+    ],
+  };
+}
+
+function nodesOf(
+  source: ClusterSource | undefined,
+  surveyed: ProjectSurvey,
+  speaksGrpc: boolean,
+): NodesDraft {
+  if (source !== undefined)
+    return 'members' in source
+      ? localNodes(source, surveyed, speaksGrpc)
+      : composeNodes(source, surveyed, speaksGrpc);
+  const { findings, application, host } = surveyed;
+  const needsImage = findings.image !== undefined && (application === undefined || !host.isLinux);
+  return needsImage ? imageNodes(surveyed) : skeletonNodes(surveyed);
+}
+
+function configText(name: string, nodes: NodesDraft, client: Draft): string {
+  const imports = ['defineConfig', 'defineSystem', ...nodes.imports, ...client.imports].toSorted();
+  const runtime = nodes.usesDocker ? ", runtime: 'docker'" : '';
+  // Redis knows its peers by the addresses from which they connect.
+  const network = nodes.product?.client === 'redis' && !nodes.usesDocker ? ", network: 'own'" : '';
+  return [
+    `import { ${imports.join(', ')} } from 'dsp-harness';`,
+    ...(nodes.preamble ?? []),
+    '',
+    'const cluster = defineSystem({',
+    ...[...nodes.lines, ...client.lines].map((line) => `  ${line}`),
+    '});',
+    '',
+    `export default defineConfig({ systems: { ${quotedSource(name)}: cluster }, system: ${quotedSource(name)}${runtime}${network} });`,
+    '',
+  ].join('\n');
+}
