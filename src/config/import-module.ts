@@ -10,6 +10,7 @@ import { inRunningCopy, runsFromSources } from '../core/host/origin.ts';
 import { stopLoopAfter } from './stop-loop.ts';
 import { refuseExit } from './sudden-exit.ts';
 import { loadSecondsMax, loadSecondsVariable } from './variables.ts';
+import { wrapNameLookUps } from '../core/host/name-look-ups.ts';
 
 /**
  * Imports a TypeScript file as an ES module. By default Node.js uses the `type` of the nearest
@@ -17,6 +18,7 @@ import { loadSecondsMax, loadSecondsVariable } from './variables.ts';
  * nothing is left in this process that could finish the import, or after `loadSecondsMax`.
  */
 export async function importModule(url: string, name: string): Promise<Record<string, unknown>> {
+  wrapNameLookUps();
   // Reports a `process.exit()` in the module as a failure.
   using _ = refuseExit();
   const hooks = registerHooks({

@@ -24,6 +24,7 @@ import { sharedVolumesOf } from './shared-volumes.ts';
 import type { SharedVolumes } from './storage.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { mail } from '../../databases/mail.ts';
+import { hostPortsOf } from './host-ports.ts';
 
 export interface ComposeRoles {
   readonly roles: Readonly<Record<string, RoleDefinition>>;
@@ -127,6 +128,7 @@ const serviceOf = ({ members }: Group, { file, folder }: Project): ComposeServic
   file,
   envFiles: unique([...members.flatMap(({ envFiles }) => envFiles), join(folder, '.env')]),
   environment: members[0].environment,
+  ...hostPortsOf(members),
 });
 
 /**

@@ -176,7 +176,16 @@ export interface ComposeService {
   readonly shell?: 'ignores' | 'dies' | undefined;
   /** It has `network_mode: host`, and so expects other such services at `localhost`. */
   readonly usesHostNetwork?: boolean;
+  /** The ports of the host that a cluster's members publish, and may advertise to clients. */
+  readonly publishedPorts?: readonly PublishedPort[];
   readonly environment: Readonly<Record<string, string>>;
+}
+
+export interface PublishedPort {
+  readonly node: string;
+  readonly published: number;
+  /** The node's own port. */
+  readonly target: number;
 }
 
 /**

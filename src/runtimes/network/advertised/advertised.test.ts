@@ -8,6 +8,9 @@ import { deploymentOf } from '../../../../test/support/deployment.ts';
 import { asUserCode } from '../../../core/host/user-code.ts';
 import { directoryOf } from './directory.ts';
 import { redirectUserCode } from './redirect.ts';
+import { systemFrom } from '../../../config/definitions/system.ts';
+import { topologyOf } from '../../../core/model/topology.ts';
+import { wrapNameLookUps } from '../../../core/host/name-look-ups.ts';
 
 const store = {
   command: ['serve'],
@@ -48,6 +51,21 @@ describe('the directory', () => {
   });
 });
 
+test('a port that a Compose member publishes leads to its link', () => {
+  const folder = 'bench/verdicts/programs/quorum';
+  const system = systemFrom('config', 'store', { compose: 'one-port.yaml' }, undefined, folder);
+  const topology = topologyOf({ nodes: 3, roles: system.plannedRoles });
+  const directory = directoryOf(
+    { system, topology },
+    { client: (node) => ({ host: `link-to-${node}`, port: 8080, others: {} }) },
+  );
+  expect(directory.route({ host: 'localhost', port: 8002 })).toEqual({
+    host: 'link-to-node2',
+    port: 8080,
+  });
+  expect(directory.route({ host: 'localhost', port: 8080 })).toBeUndefined();
+});
+
 const asUser = <T>(work: () => T): T => asUserCode(() => {}, work);
 
 describe('user code', () => {
@@ -65,7 +83,10 @@ describe('user code', () => {
   });
 
   test("is redirected only during the run, and dsp's own code never", async () => {
-    const resolved = async () => (await dns.promises.lookup('127.0.0.1')).address;
+    // A driver keeps the function that it finds before the run.
+    wrapNameLookUps();
+    const { lookup } = dns.promises;
+    const resolved = async () => (await lookup('127.0.0.1')).address;
     {
       using _ = redirectUserCode({ resolve: () => '127.0.0.2', route: () => undefined });
       expect(await asUser(resolved)).toBe('127.0.0.2');

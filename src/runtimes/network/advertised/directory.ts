@@ -2,17 +2,13 @@
  * Maps what a node may advertise to clients, in a redirect, a leader hint or a list of members, to
  * the clients' link to that node: its names, its address among the nodes, and its localhost port.
  */
-import type { NodeId } from '../../../core/model/ids.ts';
+import { clientsHost, type NodeId } from '../../../core/model/ids.ts';
 import { nodesOnOneHost, ownedPorts } from '../../../core/model/node-addresses.ts';
-import {
-  clientPortsOf,
-  type Deployment,
-  hostNamesOf,
-  memberAt,
-  roleAt,
-} from '../../../core/model/roles.ts';
+import { clientPortsOf, type Deployment, hostNamesOf, roleAt } from '../../../core/model/roles.ts';
+import { receiversOf } from '../../../core/model/topology.ts';
 import type { Address, NodeAddress } from '../../../core/seams/system.ts';
 import { type Guarded, isAllowed, isLocalhost } from '../../user-databases/stray-addresses.ts';
+import { isThisHost } from '../egress/policy.ts';
 import { localhostAddress } from '../views/view.ts';
 
 export interface Directory {
@@ -49,13 +45,14 @@ export function directoryOf(spec: Guarded, addresses: KnownAddresses): Directory
   };
   const linkTo = (node: NodeId, port: number): Address | undefined =>
     linksOf(node)[clientPortsOf(roleAt(spec, node).ports).indexOf(port)];
-  const atLocalhost = localhostOwners(spec);
-  const ownersOf = (address: Address): readonly NodeId[] => {
-    const { host, port } = address;
-    if (isLocalhost(address)) return atLocalhost.has(port) ? [atLocalhost.get(port)!] : [];
+  const atLocalhost = localhostTargets(spec);
+  const targetOf = ({ host, port }: Address): NodePort | undefined => {
+    if (isLocalhost({ host, port }) || isThisHost(host)) return atLocalhost.get(port);
     const has = (node: NodeId) =>
       host === ipAddressOf(node) || host === addresses.advertised?.(node);
-    return [...named(host), ...nodes.filter(has)];
+    const owners = [...named(host), ...nodes.filter(has)];
+    const node = owners.find((each) => linkTo(each, port) !== undefined) ?? owners[0];
+    return node && { node, port };
   };
   const isLink = ({ host, port }: Address): boolean =>
     nodes.some((node) => linksOf(node).some((link) => link.host === host && link.port === port));
@@ -68,25 +65,30 @@ export function directoryOf(spec: Guarded, addresses: KnownAddresses): Directory
     },
     route(address) {
       if (isLink(address) || isAllowed(spec, address)) return undefined;
-      const { host, port } = address;
-      const owners = ownersOf(address);
-      const node = owners.find((each) => linkTo(each, port) !== undefined) ?? owners[0];
-      if (node === undefined) return undefined;
+      const target = targetOf(address);
+      if (target === undefined) return undefined;
+      const { node, port } = target;
       const link = linkTo(node, port);
       if (link !== undefined) return link;
       if (hasOwnHost(node)) return { host: ipAddressOf(node), port };
-      const message = `connect ECONNREFUSED ${host}:${port}: clients reach only the client ports of ${node}; add ${port} to ports.others`;
+      const message = `connect ECONNREFUSED ${address.host}:${address.port}: clients reach only the client ports of ${node}; add ${port} to ports.others`;
       return Object.assign(new Error(message), { code: 'ECONNREFUSED', syscall: 'connect' });
     },
   };
 }
 
-/** Containers whose ports differ are included: they publish them, and advertise localhost. */
-function localhostOwners(deployment: Deployment): ReadonlyMap<number, NodeId> {
-  const withOwnPorts = deployment.topology.roles
-    .filter(({ nodes }) => nodes.some((node) => memberAt(deployment, node).ports))
-    .flatMap(({ nodes }) => nodes);
-  const nodes = [...new Set([...nodesOnOneHost(deployment), ...withOwnPorts])];
-  const owned = ownedPorts(deployment, nodes).filter(({ protocol }) => protocol === 'tcp');
-  return new Map(owned.map(({ port, node }) => [port, node]));
+interface NodePort {
+  readonly node: NodeId;
+  readonly port: number;
+}
+
+/** Where each port of localhost would lead if the system ran on this host without dsp. */
+function localhostTargets(deployment: Deployment): ReadonlyMap<number, NodePort> {
+  const targets = new Map<number, NodePort>();
+  for (const owned of ownedPorts(deployment, nodesOnOneHost(deployment)))
+    if (owned.protocol === 'tcp') targets.set(owned.port, owned);
+  for (const node of receiversOf(deployment.topology, clientsHost))
+    for (const each of roleAt(deployment, node).service?.publishedPorts ?? [])
+      if (each.node === node) targets.set(each.published, { node, port: each.target });
+  return targets;
 }

@@ -2,11 +2,10 @@
  * Leads the connections of user code to the nodes' advertised addresses (`directory.ts`) through
  * the clients' links. The host must get neither names nor routes, and most drivers have no option
  * for this. But all that are written in JavaScript end in `Socket#connect`, some after a
- * `dns.lookup` of their own, so these are wrapped while a cluster runs.
+ * `dns.lookup` of their own, so both are wrapped.
  */
-import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
-import { syncBuiltinESMExports } from 'node:module';
 import { Socket, type TcpSocketConnectOpts } from 'node:net';
+import { resolveNamesWith } from '../../../core/host/name-look-ups.ts';
 import { currentErrorSink } from '../../../core/host/user-code.ts';
 import type { Directory } from './directory.ts';
 
@@ -43,20 +42,10 @@ type Method = (...args: unknown[]) => unknown;
 
 function installWrappers(): Disposable {
   const installed = new DisposableStack();
-  installed.defer(syncBuiltinESMExports);
-  const wrap = (owner: object, name: string, apply: NonNullable<ProxyHandler<Method>['apply']>) => {
-    const plain = Reflect.get(owner, name) as Method;
-    // A proxy keeps the properties by which `promisify` knows the results of `lookup`.
-    Reflect.set(owner, name, new Proxy(plain, { apply }));
-    installed.defer(() => void Reflect.set(owner, name, plain));
-  };
-  wrap(Socket.prototype, 'connect', connect);
-  wrap(dns, 'lookup', lookup);
-  wrap(dns.promises, 'lookup', (plain, self, args) => {
-    const found = lookUpNode(args);
-    return found === undefined ? plain.apply(self, args) : Promise.resolve(found);
-  });
-  syncBuiltinESMExports();
+  installed.use(resolveNamesWith((name) => current()?.directory.resolve(name)));
+  const plain = Reflect.get(Socket.prototype, 'connect') as Method;
+  Reflect.set(Socket.prototype, 'connect', new Proxy(plain, { apply: connect }));
+  installed.defer(() => void Reflect.set(Socket.prototype, 'connect', plain));
   return installed;
 }
 
@@ -93,20 +82,4 @@ function tcpOptionsIn([first, second]: readonly unknown[]): TcpSocketConnectOpts
   return port > 0 && typeof host === 'string' && !options.path
     ? { ...options, host, port }
     : undefined;
-}
-
-function lookup(plain: Method, self: unknown, args: unknown[]): unknown {
-  const found = lookUpNode(args);
-  const callback = args.at(-1);
-  if (found === undefined || typeof callback !== 'function') return plain.apply(self, args);
-  const results = Array.isArray(found) ? [found] : [found.address, found.family];
-  process.nextTick(callback, null, ...results);
-  return {};
-}
-
-function lookUpNode([name, options]: unknown[]): LookupAddress | LookupAddress[] | undefined {
-  const address = typeof name === 'string' ? current()?.directory.resolve(name) : undefined;
-  if (address === undefined) return undefined;
-  const found = { address, family: 4 };
-  return (options as LookupOptions | undefined)?.all === true ? [found] : found;
 }
