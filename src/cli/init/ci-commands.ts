@@ -16,7 +16,7 @@ export interface CiCommands {
 }
 
 /**
- * Returns `dsp explore` and one command that injects faults, as far as the configuration allows
+ * Returns `dsp explore` and the commands that inject faults, as far as the configuration allows
  * them. `code` is its source without comments, Compose files are resolved from `folder`, and
  * `flags` are added to every command.
  */
@@ -26,7 +26,7 @@ export function ciCommands(code: string, folder: string, flags: readonly string[
   const onlyExplores = whyNot === undefined && hasTraffic(code) && !hasOwnActions(code);
   const commands = [
     ...(whyNot === undefined ? [exploreCommand(code)] : []),
-    ...(onlyExplores ? [] : [faultCommand(code)]),
+    ...(onlyExplores ? [] : faultCommands(code)),
   ];
   return {
     commands: commands.map((command) => ({ ...command, flags: [...flags, ...command.flags] })),
@@ -65,6 +65,8 @@ const hasActions = (code: string): boolean => /\bactions\s*[:,}]/.test(code);
 
 const hasOwnActions = (code: string): boolean => hasActions(code) && !code.includes(exampleAction);
 
+const hasAddresses = (code: string): boolean => /\baddresses\s*:/.test(code);
+
 const hasTraffic = (code: string): boolean => /\btraffic\s*[:,}]/.test(code);
 
 /** Whether the code has a property `once`, `invariants` or `checks` that is not `{}` or `[]`. */
@@ -77,7 +79,7 @@ const hasChecks = (code: string): boolean =>
  */
 function whyNotExplored(code: string, folder: string): string | undefined {
   if (!hasActions(code) && !hasTraffic(code)) return 'it needs a workload of actions, or traffic';
-  if (/\baddresses\s*:/.test(code)) return 'a role has addresses, so dsp cannot restore it';
+  if (hasAddresses(code)) return 'a role has addresses, so dsp cannot restore it';
   // `outside` lists the `host:port` addresses beyond the run that nodes may reach.
   const outside = /\boutside\s*:\s*\[([^\]]*)/.exec(code)?.[1] ?? '';
   if (outside.match(/(?<=:)\d+/g)?.some((port) => isDatabasePort(Number(port))))
@@ -92,22 +94,41 @@ function whyNotExplored(code: string, folder: string): string | undefined {
 }
 
 /**
- * The command that injects faults: a campaign under the simulator, and otherwise one test. A sweep
- * tries each fault in turn.
+ * The commands that inject faults. Configured faults run as they are, because a flag would replace
+ * them. The sweep runs if there are none, and for a cluster also after them.
  */
-function faultCommand(code: string): CiCommand {
-  const isSweep = /\bnemesis\s*:\s*\[?\s*['"]sweep['"]/.test(code);
-  // The configuration of a service names its own nemeses, and a flag would replace them.
-  const hasConfiguredFaults = isSweep || (hasActions(code) && /\bnemesis\s*:/.test(code));
-  const nemeses = hasConfiguredFaults ? [] : ['--nemesis', 'partition,kill,pause'];
-  const faults = hasConfiguredFaults ? 'the configured faults' : 'partitions, kills and pauses';
-  if (isSimulated(code))
-    return {
-      name: 'campaign',
-      flags: [...nemeses, '--seeds', isSweep ? '5' : '20'],
-      why: `${isSweep ? 'the sweep' : faults} with several seeds, because simulated runs are cheap`,
-    };
-  // A time limit would cut off the last steps of a sweep.
-  if (isSweep) return { name: 'test', flags: [], why: 'the configured sweep, one fault at a time' };
-  return { name: 'test', flags: [...nemeses, '--time-limit', '60'], why: `${faults}, for 60 s` };
+function faultCommands(code: string): CiCommand[] {
+  if (/\bnemesis\s*:\s*\[?\s*['"]sweep['"]/.test(code)) return [sweepCommand(code, [])];
+  const addedSweep = sweepCommand(code, [
+    '--nemesis',
+    'sweep',
+    // A time limit that was meant for random faults would cut off most steps.
+    ...(hasTimeLimit(code) ? ['--time-limit', '3000'] : []),
+  ]);
+  const hasFaults = /\bnemesis\s*([,}]|:(?!\s*\[\s*(['"]none['"]\s*)?\]))/.test(code);
+  if (!hasFaults) return [addedSweep];
+  // A running cluster gets no faults besides those that its owner has chosen.
+  const isOwnCluster = !hasActions(code) && !hasAddresses(code);
+  return [randomFaultsCommand(code), ...(isOwnCluster ? [addedSweep] : [])];
 }
+
+const hasTimeLimit = (code: string): boolean => /\btimeLimit\s*[:,}]/.test(code);
+
+const sweepCommand = (code: string, flags: readonly string[]): CiCommand =>
+  isSimulated(code)
+    ? campaignCommand('the sweep', [...flags, '--seeds', '5'])
+    : { name: 'test', flags, why: 'the sweep, one fault at a time' };
+
+function randomFaultsCommand(code: string): CiCommand {
+  const faults = 'the configured faults';
+  if (isSimulated(code)) return campaignCommand(faults, ['--seeds', '20']);
+  return hasTimeLimit(code)
+    ? { name: 'test', flags: [], why: faults }
+    : { name: 'test', flags: ['--time-limit', '60'], why: `${faults}, for 60 s` };
+}
+
+const campaignCommand = (faults: string, flags: readonly string[]): CiCommand => ({
+  name: 'campaign',
+  flags,
+  why: `${faults} with several seeds, because simulated runs are cheap`,
+});

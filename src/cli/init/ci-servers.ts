@@ -46,15 +46,22 @@ export function configuredServers(code: string, folder: string): Servers {
   return { readyMade, all: [...readyMade, ...others, ...images].map(imageName) };
 }
 
+/** dsp needs them to give servers separate networks. */
+const networkTools: readonly string[] = ['iproute2', 'nftables'];
+
 /**
  * The apt packages to install: on Ubuntu 24.04 for GitHub, and on Debian 13 for GitLab. Debian has
  * MariaDB instead of MySQL.
  */
-export function serverPackages(code: string, folder: string, service: CiService): string[] {
+export function serverPackages(
+  code: string,
+  folder: string,
+  service: CiService,
+): readonly string[] {
   const isUbuntu = service === 'github';
   // dsp builds images with Docker's client, which GitHub's runners have.
   if (usesDocker(code) || switchesToDocker(code, service))
-    return isUbuntu ? [] : ['docker-cli', 'docker-buildx'];
+    return isUbuntu ? networkTools : ['docker-cli', 'docker-buildx'];
   const postgres = `postgresql-${isUbuntu ? 16 : 17}`;
   const used = configuredServers(code, folder).all;
   const has = (pattern: RegExp): boolean => used.some((name) => pattern.test(name));
@@ -67,12 +74,7 @@ export function serverPackages(code: string, folder: string, service: CiService)
     [/^nats(-server)?$/, 'nats-server'],
     [/^etcd$/, 'etcd-server'],
   ];
-  // dsp needs iproute2 and nftables to give servers separate networks.
-  return [
-    'iproute2',
-    'nftables',
-    ...packages.filter(([name]) => has(name)).map(([, name]) => name),
-  ];
+  return [...networkTools, ...packages.filter(([name]) => has(name)).map(([, name]) => name)];
 }
 
 /** The images of the Compose files that the configuration names. */

@@ -5,6 +5,7 @@
 import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
 import { quoted } from '../../core/text/shell-quoting.ts';
+import type { ProjectNode } from './ci-node.ts';
 import type { Installation } from './package-manager.ts';
 
 export type CiService = 'github' | 'gitlab';
@@ -19,6 +20,7 @@ export interface CiCommand {
 export interface Job {
   /** Where dsp runs, relative to the root of the repository. */
   readonly folder: string;
+  readonly node: ProjectNode;
   readonly packages: Installation;
   /** Packages for apt. */
   readonly servers: readonly string[];
@@ -70,8 +72,8 @@ const commandLine = ({ name, flags }: CiCommand, { packages }: Job, depth: strin
 
 const explores = ({ commands }: Job): boolean => commands.some(({ name }) => name === 'explore');
 
-/** A whole exploration gets an hour. */
-const timeoutMinutes = (job: Job): number => 20 * job.commands.length + (explores(job) ? 40 : 0);
+/** A whole exploration or sweep gets an hour. */
+const timeoutMinutes = (job: Job): number => 60 * job.commands.length;
 
 /** GitHub sets this variable only for pull requests. */
 const githubDepth = '${GITHUB_BASE_REF:+--depth first}';
@@ -81,14 +83,15 @@ const exploringTriggers = `on:
   pull_request: # Only the likeliest trials: --depth first.
   push:
     branches: [main, master]
+    tags: ['**']
   schedule:
     - cron: '17 3 * * *'`;
 
 /**
  * GitLab's variables for merge requests need a separate kind of pipeline, which would lack the
- * project's other jobs. So the branch decides.
+ * project's other jobs. So the branch decides, and a tag gets the whole exploration.
  */
-const gitlabDepthLine = `test "$CI_COMMIT_REF_NAME" = "$CI_DEFAULT_BRANCH" || dsp_depth='--depth first'`;
+const gitlabDepthLine = `test "$CI_COMMIT_REF_NAME" = "$CI_DEFAULT_BRANCH" || test -n "$CI_COMMIT_TAG" || dsp_depth='--depth first'`;
 
 const indented = (spaces: number, lines: readonly string[]): string =>
   lines.map((line) => ' '.repeat(spaces) + line).join('\n');
@@ -102,13 +105,15 @@ const step = (command: string, folder = ''): readonly string[] => [
  * The GitHub steps that install Node.js and the project's packages. setup-node can cache only for a
  * package manager that is installed, so it runs a second time if one must be set up.
  */
-function installSteps({ manager, setUp, install, folder, lockFile }: Installation): string[] {
+function installSteps({ packages, node: { major, file } }: Job): string[] {
+  const { manager, setUp, install, folder, lockFile } = packages;
   const node = (...inputs: string[]): string[] => [
     '- uses: actions/setup-node@v7',
     '  with:',
     ...inputs.map((input) => `    ${input}`),
   ];
-  const version = 'node-version: 24';
+  const version =
+    file === undefined ? `node-version: ${major}` : `node-version-file: ${scalar(file)}`;
   const cache =
     lockFile === undefined || manager === 'bun'
       ? []
@@ -149,23 +154,33 @@ const serverSteps = (servers: readonly string[]): readonly string[] => [
   ...(servers.some((name) => /mysql|mariadb/.test(name)) ? appArmorStep : []),
 ];
 
-/** Each step runs unless the previous one was skipped, which means that the installation failed. */
-const dspSteps = (job: Job): readonly string[] =>
-  job.commands.flatMap((command, index) => {
-    const previous = job.commands[index - 1]?.name;
-    const condition = `\${{ !cancelled() && steps.${previous}.outcome != 'skipped' }}`;
-    return [
-      ...step(commandLine(command, job, githubDepth), job.folder),
-      ...(index < job.commands.length - 1 ? [`  id: ${command.name}`] : []),
-      ...(previous === undefined ? [] : [`  if: ${condition}`]),
-    ];
-  });
+/**
+ * Runs a command as root in the job's environment. Even with `--preserve-env`, sudo replaces PATH
+ * and drops the search paths of libraries, which actions such as setup-python set.
+ */
+const asRoot = `sudo --preserve-env env ${['PATH', 'LD_LIBRARY_PATH', 'PYTHONPATH']
+  .map((name) => `"${name}=$${name}"`)
+  .join(' ')}`;
+
+/** dsp's first start fetches its Node, which root then finds in the runner's cache. */
+const dspSteps = (job: Job): readonly string[] => [
+  ...step(`${job.packages.dsp} --version`, job.folder),
+  '  id: installed',
+  '# Containers get clock skew, disk faults and separate networks only from root.',
+  ...job.commands.flatMap((command) => [
+    ...step(`${asRoot} ${commandLine(command, job, githubDepth)}`, job.folder),
+    "  if: ${{ !cancelled() && steps.installed.outcome == 'success' }}",
+  ]),
+];
 
 /** The GitHub steps that publish the summary and upload the results, even after a failure. */
 function resultSteps(job: Job): readonly string[] {
   const summaries = resultFolders(job).map((each) => `${each}/summary.md`);
   const paths = resultFolders(job).map((each) => pattern(job.folder, each));
   return [
+    ...step('test ! -d results || sudo chown -R "$(id -u):$(id -g)" results', job.folder),
+    '  if: always()',
+    '# The summary also lists the faults that this runner could not inject.',
     ...step(`cat ${summaries.join(' ')} >> "$GITHUB_STEP_SUMMARY"`, job.folder),
     '  if: always()',
     '- if: always()',
@@ -192,7 +207,7 @@ jobs:
       - uses: actions/checkout@v7
       - name: Allow the namespaces that servers need
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-${indented(6, [...serverSteps(job.servers), ...installSteps(job.packages)])}
+${indented(6, [...serverSteps(job.servers), ...installSteps(job)])}
       # Build or install your server here.
 ${indented(6, [...dspSteps(job), ...resultSteps(job)])}
 `;
@@ -231,17 +246,22 @@ const dockerService = `  services:
     DOCKER_TLS_CERTDIR: ''
 `;
 
+/** Debian 13, whose packages the job installs, has no images of older or short-lived versions. */
+const nodeImage = ({ major }: ProjectNode): string =>
+  [20, 22].includes(major) || major >= 24 ? `node:${major}-trixie` : `node:${major}`;
+
 function gitlab(job: Job): string {
   const { folder, packages, servers, usesDocker } = job;
   const needs = usesDocker
-    ? "Docker-in-Docker needs a privileged runner, as GitLab.com's are."
+    ? "Docker-in-Docker needs a privileged runner, as GitLab.com's are.\n" +
+      '# Its containers get no clock or disk faults, which the sweep lists as not tried.'
     : 'A runner that is not privileged limits what can be tested; npx dsp doctor says how.';
   const reports = resultFolders(job).map((each) => yamlPattern(folder, `${each}/junit.xml`));
   const list = reports.map((each) => `\n        - ${each}`).join('');
   const excluded = excludedFiles.map((files) => `- ${yamlPattern(folder, files)}`);
   return `# ${needs}
 ${jobName(folder)}:
-  image: node:24-trixie
+  image: ${nodeImage(job.node)}
 ${usesDocker ? dockerService : ''}  timeout: ${timeoutMinutes(job)}m
   script:
 ${script([...aptInstall(servers, ''), ...packages.setUp, ...changeFolder('', packages.folder), packages.install])}

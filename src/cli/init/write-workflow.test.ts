@@ -76,10 +76,15 @@ test.each<[CiService, string, string | undefined]>([
 
 const shop = 'db: postgres(), actions: { pay }, once: { pay }';
 const sweep = `${shop}, nemesis: ['sweep']`;
-const faults = 'test --nemesis partition,kill,pause --time-limit 60';
+const faults = 'test --nemesis sweep';
 
 test.each([
   [sweep, ['explore', 'test']],
+  ["nemesis: ['sweep']", ['test']],
+  ["nemesis: ['none']", [faults]],
+  ["nemesis: ['clock', 'power-loss']", ['test --time-limit 60', faults]],
+  ['{ nemesis, timeLimit: 300 }', ['test', `${faults} --time-limit 3000`]],
+  ["nemesis: ['kill'], addresses: ['10.0.0.1:80']", ['test --time-limit 60']],
   [shop, ['explore', faults]],
   [`${shop}, nemesis: ['kill']`, ['explore', 'test --time-limit 60']],
   [`${sweep}, runtime: 'sim'`, ['explore --runtime process', 'campaign --seeds 5']],
@@ -94,7 +99,7 @@ test.each([
   for (const each of ['github', 'gitlab'] as const) {
     const { init, read } = project({ 'dsp.config.ts': config, 'other.ts': sweep });
     const job = JSON.stringify(read(init(each)[0]!));
-    expect(job.match(/(?<=-- dsp ).*?(?= --out results)/g)).toEqual(commands);
+    expect(job.match(/(?<=-- dsp )\w.*?(?= --out results)/g)).toEqual(commands);
   }
 });
 
@@ -108,7 +113,7 @@ test('a new job with traffic does not run the example actions', () => {
 
 /** The arguments that dsp gets when a shell runs these lines with these variables. */
 function argumentsIn(lines: readonly string[], env: Readonly<Record<string, string>>): string[] {
-  const script = lines.filter((line) => /-- dsp |dsp_depth=/.test(line)).join('\n');
+  const script = lines.filter((line) => /-- dsp \w|dsp_depth=/.test(line)).join('\n');
   const printing = script.replaceAll(/^.*-- dsp /gm, 'echo ');
   return execFileSync('/bin/sh', ['-ec', printing], { env, encoding: 'utf8' }).trim().split('\n');
 }
@@ -127,17 +132,39 @@ test('on GitHub a pull request gets --depth first, and the main branch and the n
   expect(argumentsIn(lines, { GITHUB_BASE_REF: '' })).toEqual(whole);
   expect(on).toEqual({
     pull_request: null,
-    push: { branches: ['main', 'master'] },
+    push: { branches: ['main', 'master'], tags: ['**'] },
     schedule: [{ cron: '17 3 * * *' }],
   });
 });
 
-test('on GitLab only the default branch gets the whole exploration', () => {
+test('on GitLab only the default branch and tags get the whole exploration', () => {
   const { init, read } = project({ 'dsp.config.ts': sweep });
   const { script } = (read(init('gitlab')[0]!) as { dsp: { script: string[] } }).dsp;
   const on = (branch: string) =>
     argumentsIn(script, { CI_COMMIT_REF_NAME: branch, CI_DEFAULT_BRANCH: 'trunk' });
   expect([on('fix'), on('trunk')]).toEqual([first, whole]);
+  expect(argumentsIn(script, { CI_COMMIT_REF_NAME: 'v1', CI_COMMIT_TAG: 'v1' })).toEqual(whole);
+});
+
+test.each([
+  ['github', '"node-version-file":".nvmrc"'],
+  ['gitlab', '"image":"node:22-trixie"'],
+] as const)("the job for %s runs on the project's Node", (service, expected) => {
+  const { init, read } = project({ 'dsp.config.ts': '', '.nvmrc': '22' });
+  expect(JSON.stringify(read(init(service)[0]!))).toContain(expected);
+});
+
+test('without a package.json, the job installs the packages that the configuration needs', () => {
+  const { init, read } = project({
+    'dsp.config.ts': `import { defineSystem } from 'dsp-harness';
+      import { once } from 'node:events';
+      import grpc from '@grpc/grpc-js';
+      defineSystem({ stockClient: { name: 'nats' } });`,
+    'node_modules/@grpc/grpc-js/package.json': '{"version":"1.2.3"}',
+  });
+  expect(JSON.stringify(read(init('github')[0]!))).toMatch(
+    /tgz @grpc\/grpc-js@1.2.3 @nats-io\/transport-node@[\d.]+"/,
+  );
 });
 
 test('the job explores a Compose file that needs a variable of the CI service', () => {
@@ -201,7 +228,9 @@ test('the workflow of a member of a workspace is in the root, and names its fold
     { run: 'npm install --global pnpm@10' },
     { with: { cache: 'pnpm', 'cache-dependency-path': 'js/pnpm-lock.yaml' } },
     { run: 'pnpm install --frozen-lockfile', 'working-directory': 'js' },
-    { run: expect.stringMatching(/^pnpm exec dsp test /), ...inMember },
+    { run: 'pnpm exec dsp --version', ...inMember },
+    { run: expect.stringMatching(/^sudo .*"PATH=\$PATH".* pnpm exec dsp test /), ...inMember },
+    { run: expect.stringContaining('sudo chown'), if: 'always()', ...inMember },
     { run: expect.stringContaining('summary.md'), if: 'always()', ...inMember },
     {
       with: {

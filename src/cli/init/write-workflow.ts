@@ -2,10 +2,13 @@
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { environmentError, messageOf } from '../../core/errors.ts';
+import { quoted } from '../../core/text/shell-quoting.ts';
 import { ciCommands } from './ci-commands.ts';
+import { projectNode } from './ci-node.ts';
+import { configuredPackages } from './ci-packages.ts';
 import { serverPackages, switchesToDocker, usesDocker } from './ci-servers.ts';
 import { configText } from './config-text.ts';
-import { installation } from './package-manager.ts';
+import { type Installation, installation } from './package-manager.ts';
 import { foldersUp, readProjectFile } from './project-files.ts';
 import type { InitRow } from './row.ts';
 import { type CiService, jobName, workflowText } from './workflow-text.ts';
@@ -61,13 +64,21 @@ function fileFor(service: CiService, root: string, folder: string): string {
 
 /** Writes the job. Returns rows for the user: what the job runs, and the next steps. */
 export function writeWorkflow({ service, root, folder, file, path }: Workflow): readonly InitRow[] {
-  const packages = installation(root, folder);
   const tested = join(root, folder);
   const code = configText(tested);
+  const packages = withConfiguredPackages(installation(root, folder), root, code);
+  const node = projectNode(root, folder);
   const isSwitched = switchesToDocker(code, service);
   const { commands, rows } = ciCommands(code, tested, isSwitched ? ['--runtime', 'docker'] : []);
   const servers = serverPackages(code, tested, service);
-  const job = { folder, packages, servers, commands, usesDocker: isSwitched || usesDocker(code) };
+  const job = {
+    folder,
+    node,
+    packages,
+    servers,
+    commands,
+    usesDocker: isSwitched || usesDocker(code),
+  };
   const text = workflowText(service, job);
   try {
     mkdirSync(dirname(path), { recursive: true });
@@ -78,6 +89,8 @@ export function writeWorkflow({ service, root, folder, file, path }: Workflow): 
   const isIncluded = service === 'gitlab' && file !== gitlabFile;
   return [
     ...rows,
+    ...(service === 'gitlab' && job.usesDocker ? [remoteDaemonRow] : []),
+    ['job uses', `Node ${node.major}`, node.file ?? 'no file pins a version'],
     ...(isIncluded ? [['next', `add "include: ${file}"`, `to ${gitlabFile}`]] : []),
     ...(service === 'gitlab' ? [job.usesDocker ? runnerRow : processesRow] : []),
     ...(packages.isPlugAndPlay ? [linkerRow] : []),
@@ -87,6 +100,19 @@ export function writeWorkflow({ service, root, folder, file, path }: Workflow): 
       : ['next', `commit ${packages.tarball}`, 'CI installs dsp from that file'],
   ];
 }
+
+/** Without a package.json, only the job's command says what to install. */
+function withConfiguredPackages(packages: Installation, root: string, code: string): Installation {
+  if (packages.tarball === undefined) return packages;
+  const others = configuredPackages(code, join(root, packages.folder)).map((each) => quoted(each));
+  return { ...packages, install: [packages.install, ...others].join(' ') };
+}
+
+const remoteDaemonRow: InitRow = [
+  'job omits',
+  'clock and disk faults',
+  "they need root on the Docker daemon's host, such as a shell runner with sudo",
+];
 
 const runnerRow: InitRow = [
   'next',
