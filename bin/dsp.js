@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The launcher. Its syntax is old on purpose, so that a Node which cannot run dsp can still say so, and say what to do.
+// The launcher. Its syntax is old on purpose, so that a Node which cannot run dsp can still hand over to one that can.
 
 // Of the harness's failure: only a command that has come to its end leaves another.
 process.exitCode = 70;
@@ -8,17 +8,24 @@ var needed = 24;
 var major = Number(process.versions.node.split('.')[0]);
 
 if (major < needed) {
-  process.stderr.write(
-    'dsp: needs Node ' +
-      needed +
-      ' or newer, and this is Node ' +
-      process.versions.node +
-      '\n  hint: npm install --save-dev node@' +
-      needed +
-      ' puts one into this project, and npx dsp then uses it' +
-      '\n        with npm 12 also: npm install-scripts approve node && npm rebuild node\n',
-  );
-  process.exitCode = 69;
+  void import('./relaunch.js')
+    .then(function (launcher) {
+      return launcher.relaunch(needed);
+    })
+    .catch(function (error) {
+      process.stderr.write(
+        'dsp: needs Node ' +
+          needed +
+          ' or newer, and this is Node ' +
+          process.versions.node +
+          ': ' +
+          error.message +
+          '\n  hint: set DSP_NODE_BINARY to the path of a Node ' +
+          needed +
+          ', which only dsp will use\n',
+      );
+      process.exitCode = 69;
+    });
 } else {
   defineUserVariables();
   void Promise.resolve()

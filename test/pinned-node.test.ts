@@ -19,8 +19,8 @@ beforeEach(() => {
 afterEach(() => fs.rmSync(checkout, { recursive: true }));
 
 function check(neededMajor: number) {
-  const manifest = { type: 'module', engines: { node: `>=${neededMajor}` } };
-  fs.writeFileSync(join(checkout, 'package.json'), JSON.stringify(manifest));
+  const manifest = { type: 'module', optionalDependencies: { node: `${neededMajor}.0.0` } };
+  fs.writeFileSync(join(checkout, script, '../package.json'), JSON.stringify(manifest));
   return execa(process.execPath, [script], { cwd: checkout, reject: false });
 }
 

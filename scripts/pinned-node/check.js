@@ -11,8 +11,8 @@ import { fileURLToPath } from 'node:url';
 
 const root = new URL('../../', import.meta.url);
 const pinnedNode = fileURLToPath(new URL('node_modules/.bin/node', root));
-const { engines } = JSON.parse(readFileSync(new URL('package.json', root), 'utf8'));
-const neededMajor = Number(/\d+/.exec(engines.node)[0]);
+const manifest = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'));
+const neededMajor = Number.parseInt(manifest.optionalDependencies.node, 10);
 
 if (spawnSync(pinnedNode, ['--version']).status !== 0) {
   // npm puts this folder first on PATH, where a broken program would hide the machine's own.

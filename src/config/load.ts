@@ -111,7 +111,7 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
     if (cause instanceof DspError) throw cause;
     throw usageError(
       `${name} cannot be loaded: ${describeLoadError(cause, file)}`,
-      undefined,
+      messageOf(cause).includes('NODE_MODULE_VERSION') ? addonHint : undefined,
       cause,
     );
   }
@@ -139,6 +139,8 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
   const definitions = { systems, workloads, nemeses, traffic, explore, effects };
   return { name, path: file, values: settings, ...definitions, redact };
 }
+
+const addonHint = `this addon was compiled for another Node, and the configuration runs on dsp's ${process.version}: use it from a client program, which runs on yours (docs/start/install.md)`;
 
 const isNames = (value: unknown): value is readonly string[] =>
   Array.isArray(value) &&

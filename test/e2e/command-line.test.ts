@@ -221,17 +221,6 @@ describe('what is not the fault of who typed it', () => {
     expect({ stdout, stderr }).toEqual({ stdout: '{', stderr: '' });
   });
 
-  test('an old Node is told what to do', async () => {
-    const older = `Object.defineProperty(process, 'versions', { value: { node: '20.20.2' } })`;
-    const { exitCode, stderr } = await execa(
-      process.execPath,
-      ['--import', `data:text/javascript,${encodeURIComponent(older)}`, launcher, 'list'],
-      { reject: false },
-    );
-    expect(stderr).toMatch(/needs Node 24 or newer, and this is Node 20\.20\.2\n.*node@24/);
-    expect(exitCode).toBe(69);
-  });
-
   test('the pinned Node runs the tests, whatever Node started npm', () => {
     expect(process.versions.node).toBe(pinnedNodeVersion);
   });
@@ -302,6 +291,7 @@ describe('help', () => {
     'show',
     'list',
     'init',
+    'try',
     'doctor',
   ];
   test.each([...commands, 'clean', 'known', 'record', 'toxiproxy', 'worker'])(

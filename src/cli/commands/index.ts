@@ -22,6 +22,7 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   try: async () => (await import('./try.ts')).Try,
   doctor: async () => (await import('./doctor.ts')).Doctor,
   clean: async () => (await import('./clean.ts')).Clean,
+  node: async () => (await import('./node.ts')).RunOnNode,
   toxiproxy: async () => (await import('./toxiproxy.ts')).Toxiproxy,
 };
 

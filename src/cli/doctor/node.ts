@@ -1,4 +1,4 @@
-/** The `dsp doctor` check of the Node.js version. The launcher already refuses an old one. */
+/** The `dsp doctor` check of the Node.js version. The launcher already replaces an old one. */
 import type { DoctorProbe } from './probe.ts';
 
 const majorNeeded = 24;
@@ -10,6 +10,6 @@ export const probeNode: DoctorProbe = async () => {
     : {
         status: 'fail',
         description: `Node ${version} is too old`,
-        remedy: `npm install --save-dev node@${majorNeeded}`,
+        remedy: `set DSP_NODE_BINARY to the path of a Node ${majorNeeded}`,
       };
 };

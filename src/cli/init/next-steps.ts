@@ -218,7 +218,6 @@ export function exampleRows(
  * from the folder of the running copy.
  */
 const dspPackages = (dspPackage: URL): readonly string[] => [
-  'node@24',
   `'${fileURLToPath(dspPackage).replace(/\/$/, '')}'`,
 ];
 
