@@ -7,7 +7,7 @@ const out = freshFolder();
 afterAll(() => rmSync(out, { recursive: true, force: true }));
 
 const run = (folder: string, flags: string) =>
-  dsp(`test --seed 1 --rate 30 --out ${out} ${flags}`, { cwd: folder });
+  dsp(`test --config ${folder}/dsp.config.ts --seed 1 --rate 30 --out ${out} ${flags}`);
 
 const leased = 'bench/verdicts/programs/leased';
 const slowFaults = 'kill,power-loss,pause,slow-disk,clock,slow-link,flaky-link,crash-point';

@@ -1,5 +1,5 @@
 /** Compares the links that carried traffic with those that the run has cut. */
-import { counted, shownList } from '../../../checkers/claims/shown.ts';
+import { counted } from '../../../checkers/claims/shown.ts';
 import { fields } from '../../core/data/fields.ts';
 import { namesIn } from '../../core/faults/fault-aim.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
@@ -7,6 +7,9 @@ import { notTested } from '../../core/findings/effect-notes.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import { linksUsed } from '../../core/model/seen-traffic.ts';
+
+/** The note's details have all of them. */
+const linksShownMax = 12;
 
 /** The links of the partitions that were confirmed, and that hit something. */
 export function cutLinksIn(marks: readonly Entry[]): ReadonlySet<string> {
@@ -33,6 +36,8 @@ export function uncutLinkNotes(marks: readonly Entry[]): Finding[] {
   const cut = cutLinksIn(marks);
   const links = namesIn(fields(mark.value)['links']).filter((link) => !cut.has(link));
   if (links.length === 0) return [];
-  const summary = `no partition cut ${counted(links.length, 'link')} that carried traffic: ${shownList(links)}`;
+  const more = links.length > linksShownMax ? ` and ${links.length - linksShownMax} more` : '';
+  const listed = links.slice(0, linksShownMax).join(', ') + more;
+  const summary = `no partition cut ${counted(links.length, 'link')} that carried traffic: ${listed}`;
   return [{ type: notTested, kind: 'note', summary, entries: [], details: { links } }];
 }

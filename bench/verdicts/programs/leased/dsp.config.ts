@@ -5,14 +5,14 @@ const store = defineSystem({
   options: { bug: { description: 'the planted bug [none]', values: ['reads-without-lease'] } },
   roles: {
     coordinator: {
-      command: ['node', 'coordinator.ts'],
+      command: ['node', `${import.meta.dirname}/coordinator.ts`],
       environment: ({ listenHost }) => ({ HOST: listenHost }),
       ports: { client: 8080 },
       faults: 'links',
     },
     node: {
       count: 3,
-      command: ['node', 'node.ts'],
+      command: ['node', `${import.meta.dirname}/node.ts`],
       environment: ({ id, listenHost, options }) => ({
         NAME: id,
         HOST: listenHost,
