@@ -113,7 +113,7 @@ function unlinkedWarning(mark: Entry): Finding {
     kind: 'note',
     warning: true,
     title: `${role} listens at an undeclared port`,
-    summary: `${role} listens at ${ports} without links, so faults miss the calls to it: add expose: [${ports}] to its service, and a probe if it does not speak HTTP`,
+    summary: `${role} listens at ${ports} without links, so faults miss the calls to it: add expose: [${ports}] to its service`,
     entries: [mark.index],
     details: mark.value,
   };

@@ -1,5 +1,5 @@
 /**
- * Gives links to Compose services that listen without a declared port. A link is a proxy through
+ * Gives links to Compose services that listen at an undeclared port. A link is a proxy through
  * which dsp injects network faults. Links are part of the plan, and ports show only in a running
  * cluster, so the run starts again with a plan that has them.
  */
@@ -23,8 +23,13 @@ export async function withFoundPorts<Result extends { readonly folder: string }>
   if (isFixed || traitsOf(plan.runtime).isVirtual) return attempt(plan);
 
   let found: FoundPorts = new Map();
+  let hasFailed = false;
   const first = await attempt(plan, {
     report(ports) {
+      if (!signal.aborted) found = ports;
+    },
+    reportFailure(ports) {
+      hasFailed = true;
       if (!signal.aborted) found = ports;
     },
     needsRestart: () => found.size > 0,
@@ -43,7 +48,7 @@ export async function withFoundPorts<Result extends { readonly folder: string }>
     { ...plan, roles },
     { report: () => void (hasStarted = true), needsRestart: () => false },
   );
-  if (hasStarted || signal.aborted) return second;
+  if (hasStarted || hasFailed || signal.aborted) return second;
 
   // A new link must respond to a probe, which a port with an unknown protocol may ignore. That must
   // not fail the run.

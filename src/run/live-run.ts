@@ -22,10 +22,11 @@ import { startWithLedger } from './external/start.ts';
 import type { Interpreter } from './interpreter/interpreter.ts';
 import type { Mode } from './modes/mode.ts';
 import { modeOfRun } from './modes/registry.ts';
-import { awaitCluster, unsettledError } from './phases/await-cluster.ts';
+import { awaitCluster, reportingFailure, unsettledError } from './phases/await-cluster.ts';
 import { calmBoundsOf } from './phases/calm-cluster.ts';
 import { watchEvents } from './phases/event-watch.ts';
 import { watchHost } from './phases/host-lateness.ts';
+import { searchingPorts } from './phases/listening-roles.ts';
 import { runPhases } from './phases/phases.ts';
 import type { RunContext } from './phases/run-context.ts';
 import { hasBuiltInClients } from './plan/definitions.ts';
@@ -109,7 +110,7 @@ async function startAndRun(
   const { system, userCode } = systemForClients(plan, planned.system, run);
   const resolved = { ...planned, system };
   const calm = calmBoundsOf(plan, system, isVirtual);
-  const spec = clusterSpecOf(plan, resolved, calm, clusterOptions);
+  const spec = searchingPorts(clusterSpecOf(plan, resolved, calm, clusterOptions), run.portSearch);
 
   // Start the cluster, and what observes it.
   using host = isVirtual ? undefined : watchHost(clock, originNs);
@@ -135,7 +136,11 @@ async function startAndRun(
 
   // Wait until it can be tested.
   const boundSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
-  const unsettled = await awaitCluster(cluster, spec, boundSeconds, untilLost);
+  const unsettled = await reportingFailure(
+    awaitCluster(cluster, spec, boundSeconds, untilLost),
+    cluster,
+    spec,
+  );
   await cluster.afterSetUp?.();
   if (unsettled && mode.running.explainUnsettled) {
     await mode.running.explainUnsettled(cluster);

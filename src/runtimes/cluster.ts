@@ -73,6 +73,8 @@ export async function startCluster<Started extends Cluster>(
   try {
     await nodes.startAll(AbortSignal.any([signal, lost]), checkGuarded);
   } catch (error) {
+    if (spec.onFailedStart && !signal.aborted && !lost.aborted)
+      await spec.onFailedStart(cluster as Omit<Cluster, Common>);
     // Prefer the most specific cause: a failed clock tracer, then traffic that could not be
     // decrypted, then the backend's explanation.
     clocks?.lost?.throwIfAborted();

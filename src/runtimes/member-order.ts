@@ -6,16 +6,19 @@ import type { NodeId } from '../core/model/ids.ts';
 import { memberAt } from '../core/model/roles.ts';
 import { roleOf } from '../core/model/topology.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
+import type { Startup } from './readiness.ts';
 import { type Clock, nsPerMs } from '../core/time.ts';
 
 export interface MemberOrder {
   /** Resolves when the node may start. */
   turnOf(node: NodeId): Promise<unknown>;
+  /** Extends a first start by the time for which the node's peers may be held back. */
+  withTimeForPeers(startup: Startup): Startup;
   /** Called for each launch; `ready` rejects if that one fails. */
   onLaunch(node: NodeId, ready: Promise<unknown>): void;
 }
 
-const headStartMsMax = 5000;
+const headStartMsMax = 10_000;
 
 /** Undefined if no node waits for another of its role. */
 export function memberOrderOf(
@@ -28,7 +31,13 @@ export function memberOrderOf(
     new Map(topology.nodes.map((node: string) => [node, Promise.withResolvers<void>()]));
   const readiness = eventPerNode();
   const headStarts = eventPerNode();
+  const headStartMs = Math.min(readyTimeoutMs, headStartMsMax);
   return {
+    withTimeForPeers(startup) {
+      const { nodes } = roleOf(topology, startup.node)!;
+      const later = nodes.filter((node) => memberAt(spec, node).startsAfter?.length);
+      return { ...startup, timeoutMs: startup.timeoutMs + later.length * headStartMs };
+    },
     turnOf(node) {
       const { dependsOn = [], startsAfter = [] } = memberAt(spec, node);
       // With a small `--nodes`, some members are not part of the run.
@@ -39,10 +48,8 @@ export function memberOrderOf(
       return Promise.all(awaited);
     },
     onLaunch(node, ready) {
-      // Even in a chain, the last member must start well before the first one's time is up.
-      const shareMs = Math.floor(readyTimeoutMs / 2 / roleOf(topology, node)!.nodes.length);
       const { resolve: endHeadStart } = headStarts.get(node)!;
-      const cancel = clock.after(Math.min(shareMs, headStartMsMax) * nsPerMs, endHeadStart);
+      const cancel = clock.after(headStartMs * nsPerMs, endHeadStart);
       const onReady = (): void => {
         cancel();
         endHeadStart();

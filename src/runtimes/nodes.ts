@@ -257,7 +257,8 @@ export function launchedNodes(
         if (order) await order.turnOf(node);
         signal.throwIfAborted();
         const started = await withLock(node, () => start(node));
-        const startup = allowingSlowStart(startupOf(node, started), spec, running);
+        const alone = allowingSlowStart(startupOf(node, started), spec, running);
+        const startup = order?.withTimeForPeers(alone) ?? alone;
         const starting = isJob
           ? untilFinished(startup, signal)
           : waitUntilReady(startup, health.firstRequest, signal);

@@ -28,7 +28,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
     below('src/config src/actions src/databases src/compose src/assert'),
     e2e(`actions* assertions compose databases gallery* lost-reply maelstrom own-database restart
       recovery role* secrets tutorial warnings web-clients lifecycle image-files database-images
-      nothing-written mail-and-ports sweep* leftovers injected-errors`),
+      nothing-written mail-and-ports members sweep* leftovers injected-errors`),
   ],
   cli: [
     below('src/cli test/fuzz'),

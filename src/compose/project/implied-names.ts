@@ -19,12 +19,25 @@ export function withImpliedNames(services: readonly Service[], project: string):
       ...derivedNames(service, project).filter((name) => used.has(name)),
     ]).filter((name) => !taken.has(name) && roleNameForm.test(name));
     for (const name of names) taken.add(name);
-    return names.length === 0 ? service : { ...service, aliases: [...service.aliases, ...names] };
+    const replicaAliases = Array.from({ length: service.replicas }, (_, index) =>
+      containerNames(project, service.name, index + 1).filter(
+        (name) => used.has(name) && !taken.has(name),
+      ),
+    );
+    return {
+      ...service,
+      aliases: [...service.aliases, ...names],
+      ...(service.replicas > 1 && replicaAliases.flat().length > 0 && { replicaAliases }),
+    };
   });
 }
 
+/** The first version of Compose joins the parts with underscores. */
+const containerNames = (project: string, service: string, replica: number): string[] =>
+  ['-', '_'].map((separator) => [project, service, replica].join(separator));
+
 function derivedNames({ name, aliases, network, replicas }: Service, project: string): string[] {
-  const containers = replicas === 1 ? [`${project}-${name}-1`, `${project}_${name}_1`] : [];
+  const containers = replicas === 1 ? containerNames(project, name, 1) : [];
   const domains = network.names.flatMap((each) => [each, `${project}_${each}`]);
   if (network.domainName) domains.push(network.domainName);
   const hosts = [name, ...aliases, ...containers];

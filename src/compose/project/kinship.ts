@@ -6,7 +6,7 @@
 import { basename } from 'node:path';
 import { knownImage, readyMadeFor } from './images.ts';
 import type { Service } from './service.ts';
-import { hostsOf, settingsNaming, settingsOf } from './settings.ts';
+import { addressesIn, hostsOf, perService, settingsNaming, settingsOf } from './settings.ts';
 
 /** Whether numbered services are a cluster, although their ports or host names differ. */
 export function areMembers(services: readonly Service[]): boolean {
@@ -28,6 +28,7 @@ export function isPeerOf(service: Service, other: Service): boolean {
   if (clusterNameOf(service) !== undefined && clusterNameOf(service) === clusterNameOf(other))
     return true;
   if (readyMadeFor(service.image)) return false;
+  if (haveOwnIdentities(service, other)) return true;
   const areNamedAsMembers = both.every(({ name }) => memberName.test(name));
   return joins(service, other) || (areNamedAsMembers && names(service, other));
 }
@@ -43,12 +44,16 @@ export const somePair = (
 export const names = (service: Service, other: Service): boolean =>
   settingsNaming(hostsOf(other), service).length > 0;
 
+/** Like `names`, but with a port, which rules out a word that only happens to be the name. */
+export const addresses = (service: Service, other: Service): boolean =>
+  addressesIn(service).some(({ host }) => hostsOf(other).includes(host));
+
 /** Whether a setting such as `--join` or `PEERS` names the other service. */
 const joins = (service: Service, other: Service): boolean =>
   settingsNaming(hostsOf(other), service).some(({ name }) => membershipSetting.test(name));
 
 const clusterSetting =
-  /\b(raft|peers?|gossip|quorum|join|seeds|cluster-enabled|initial-cluster|node-id|repl-set|sentinel)\b/;
+  /\b(raft|peers?|gossip|quorum|join|seeds|cluster-enabled|initial-cluster|node-id|repl-set|sentinel|announce-ip|zoo(keeper)?-servers)\b/;
 const membershipSetting =
   /\b(join|peers?|seeds?|cluster|routes|raft|leader|followers|bootstrap|members|nodes|gossip|voters|neighbou?rs)\b/;
 const memberName = /leader|follower|bootstrap|seed|peer|node|member/i;
@@ -57,20 +62,36 @@ const memberName = /leader|follower|bootstrap|seed|peer|node|member/i;
 const otherDuty =
   /(^|[-_.])(worker|client|cli|agent|proxy|gateway|router|lb|web|ui|coordinator|controller|sentinel|arbiter|observer|learner|init|setup|tests?|bench)($|[-_.\d])/i;
 
+/** `RAFT_NAME=alpha` and `RAFT_NAME=bravo`, where the list of members is in the image. */
+function haveOwnIdentities(a: Service, b: Service): boolean {
+  const [first, second] = [a, b].map(identityOf);
+  return first !== undefined && second !== undefined && first !== second;
+}
+
+const identityOf = perService(
+  (service) =>
+    settingsOf(service).find(({ name, value }) => value && /\braft-(node-)?(id|name)$/.test(name))
+      ?.value,
+);
+
 /** MongoDB's replica sets and Redis Cluster are joined by a command, and name no peers. */
-const clusterNameOf = (service: Service): string | undefined =>
-  settingsOf(service).find(
-    ({ name, value }) =>
-      (name === 'repl-set' && value !== '') || (name === 'cluster-enabled' && value === 'yes'),
-  )?.value;
+const clusterNameOf = perService(
+  (service) =>
+    settingsOf(service).find(
+      ({ name, value }) =>
+        (name === 'repl-set' && value !== '') || (name === 'cluster-enabled' && value === 'yes'),
+    )?.value,
+);
 
 const runSameProgram = (a: Service, b: Service): boolean => programOf(a) === programOf(b);
+
+const programOf = perService(readProgram);
 
 /**
  * The program with its script or subcommand, such as `node server.js` or `cockroach start`. Of a
  * shell script only the last command counts, because a member often waits for another first.
  */
-function programOf({ name, entrypoint = [], command = [] }: Service): string {
+function readProgram({ name, entrypoint = [], command = [] }: Service): string {
   const script = [...entrypoint, ...command].join(' ').replaceAll('\\\n', ' ').trim();
   const last = script.split(/&&|;\s|\n(?!\s*-)/).at(-1)!;
   const words = last

@@ -16,8 +16,8 @@ export function listenersOf(service: Service): OwnPort[] {
   // `DB_PORT` beside `DB_HOST=db` is the port of another service.
   const remote = new Set(
     settings
-      .filter(({ name, value }) => /-(host|ip)$/.test(name) && !isOwnHost(value, service))
-      .map(({ name }) => name.replace(/(host|ip)$/, 'port')),
+      .filter(({ name, value }) => /-(host|hostname|ip)$/.test(name) && !isOwnHost(value, service))
+      .map(({ name }) => name.replace(/(host|hostname|ip)$/, 'port')),
   );
   const numbers = settings
     .filter(({ name }) => /port(-number)?$/.test(name) && !remote.has(name))

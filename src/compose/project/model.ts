@@ -11,6 +11,7 @@ import { parseEnvFile } from './env-file.ts';
 import { readServiceFields, type ServiceFields } from './fields.ts';
 import type { VariableLookup } from './interpolate.ts';
 import { checkLimit } from './limits.ts';
+import type { ProjectSource } from './lines.ts';
 import { merge, pathsBelow, without } from './merge.ts';
 import { hostPath } from './mounts.ts';
 import {
@@ -42,6 +43,8 @@ export interface LoadScope {
   readonly trail: readonly string[];
   /** The file to read for an env file. `dsp init` reads a sample for one that is missing. */
   readonly envFileFor?: ((path: string, isRequired: boolean) => string) | undefined;
+  /** Collects the Compose files that are read. */
+  readonly sources?: ProjectSource[];
   /** Counts the includes of the whole project, and throws when there are too many. */
   readonly countIncludes?: (count: number) => void;
 }
@@ -115,8 +118,9 @@ function readFile(path: string, scope: LoadScope): ComposeFile {
   return files.get(path)!;
 }
 
-function parseFile(path: string, { root, variables }: LoadScope): ComposeFile {
+function parseFile(path: string, { root, variables, sources }: LoadScope): ComposeFile {
   const name = relative(root, path);
+  sources?.push({ path, name });
   const document = withLocation(name, () => parseComposeDocument(readComposeText(path), variables));
   const services = withLocation(`${name}: services`, () => asMapping(document.content['services']));
   return { ...document, path, name, services };

@@ -50,6 +50,10 @@ export function serviceNetworkOf(service: ServiceFields): ServiceNetwork {
   };
 }
 
+/** Whether two services are on networks, and have none in common. */
+export const areApart = (a: ServiceNetwork, b: ServiceNetwork): boolean =>
+  (a.mode ?? b.mode) === undefined && !a.names.some((name) => b.names.includes(name));
+
 function parseLink(link: string): LocalName {
   const [target = '', name = target] = link.split(':');
   return { name, target };

@@ -8,8 +8,11 @@ import { usageError } from '../../core/errors.ts';
 import { fields } from '../../core/data/fields.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { withImpliedNames } from './implied-names.ts';
+import { somePair } from './kinship.ts';
 import { checkLimit, counterFor } from './limits.ts';
+import type { ProjectSource } from './lines.ts';
 import { loadModel, withEnvFiles, type Model, type LoadScope } from './model.ts';
+import { areApart } from './network.ts';
 import { enabledServices, profilesIn } from './profiles.ts';
 import { resolveService, type Service } from './service.ts';
 import { withLocation } from './values.ts';
@@ -30,6 +33,8 @@ export interface Project {
   readonly file: string;
   /** The absolute path of its folder. */
   readonly folder: string;
+  /** All Compose files, with the included and extended ones, in the order of reading. */
+  readonly sources: readonly ProjectSource[];
   readonly services: readonly Service[];
   /** The profiles that its services name, whether enabled or not. */
   readonly profiles: readonly string[];
@@ -72,9 +77,10 @@ export function readProject(
   return {
     file,
     folder: scope.folder,
+    sources: scope.sources!,
     services: withImpliedNames(services, scope.variables.get('COMPOSE_PROJECT_NAME')!),
     profiles: profilesIn(model),
-    ignored: ignoredIn(model),
+    ignored: ignoredIn(model, services),
     unset: [...unset],
   };
 }
@@ -120,6 +126,7 @@ function load(
   // Returns a scope in which COMPOSE_PROJECT_NAME defaults to `project`.
   const scopeForProject = (project: string): LoadScope => ({
     ...outer,
+    sources: [],
     countIncludes: counterFor('includes'),
     variables: {
       ...variables,
@@ -137,13 +144,17 @@ function load(
   // A `name` in the files sets COMPOSE_PROJECT_NAME for those same files, so they are read again.
   const { name } = model.sections;
   if (typeof name !== 'string') return { model, scope };
-  return { model: loadModel(paths, scopeForProject(name)), scope: scopeForProject(name) };
+  const named = scopeForProject(name);
+  return { model: loadModel(paths, named), scope: named };
 }
 
 /** The top-level keys that dsp does not read. For `volumes`, these are each volume's settings. */
-const ignoredIn = ({ sections }: Model): string[] =>
+const ignoredIn = ({ sections }: Model, services: readonly Service[]): string[] =>
   Object.entries(sections).flatMap(([key, section]) => {
     if (['name', 'version', 'secrets', 'configs'].includes(key)) return [];
+    // The one network of a run differs from these only if they keep some services apart.
+    if (key === 'networks' && !somePair(services, (a, b) => areApart(a.network, b.network)))
+      return [];
     if (key !== 'volumes') return [key];
     return Object.entries(fields(section)).flatMap(([name, volume]) =>
       Object.keys(fields(volume)).map((setting) => `volumes.${name}.${setting}`),

@@ -40,6 +40,8 @@ export interface Service {
   readonly mounts: readonly Mount[];
   /** Host names besides its name. */
   readonly aliases: readonly string[];
+  /** For each of several replicas, the names of its container that some setting uses. */
+  readonly replicaAliases?: readonly (readonly string[])[];
   readonly network: ServiceNetwork;
   readonly user: string | undefined;
   readonly workingFolder: string | undefined;

@@ -3,8 +3,11 @@
  * its variables, its command, and the configuration files that it mounts.
  */
 import { readFileSync, statSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { isWithin } from '../../core/host/paths.ts';
 import type { DockerfileStage } from './dockerfile.ts';
 import type { Service } from './service.ts';
+import { unique } from './values.ts';
 
 export interface Setting {
   /** The variable, flag or key, as `raft-addr` for `RAFT_ADDR`. Empty for a plain argument. */
@@ -23,23 +26,36 @@ export interface WrittenAddress {
 }
 
 /** Services are compared in pairs, so each is read only once. */
-const cache = new WeakMap<Service, readonly Setting[]>();
+export function perService<T>(read: (service: Service) => T): (service: Service) => T {
+  const cache = new WeakMap<Service, T>();
+  return (service) => {
+    if (!cache.has(service)) cache.set(service, read(service));
+    return cache.get(service)!;
+  };
+}
 
 /** In the order in which servers usually prefer them: arguments, variables, files. */
-export function settingsOf(service: Service): readonly Setting[] {
-  const { command = [], entrypoint = [], environment, mounts } = service;
-  const settings = cache.get(service) ?? [
+export const settingsOf = perService<readonly Setting[]>(readSettings);
+
+function readSettings({ command = [], entrypoint = [], environment, mounts }: Service): Setting[] {
+  const inline = [
     ...split('', entrypoint.join(' '), ['entrypoint']),
     ...split('', command.join(' '), ['command']),
     ...Object.entries(environment).flatMap(([name, text]) =>
       split(name, text, ['environment', name]),
     ),
-    ...mounts
-      .filter(({ type, source }) => type === 'bind' && configurationFile.test(source))
-      .flatMap(({ source, target }) => settingsInFile(source, target)),
   ];
-  cache.set(service, settings);
-  return settings;
+  const paths = inline.map(({ value }) => value).filter((value) => value.startsWith('/'));
+  const inFiles = mounts
+    .filter(({ type }) => type === 'bind')
+    .flatMap(({ source, target }) =>
+      // Of a mounted folder, only the files that a setting names are read.
+      unique([target, ...paths.filter((path) => isWithin(path, target))])
+        .map((path) => join(source, posix.relative(target, path)))
+        .filter((path) => configurationFile.test(path))
+        .flatMap((path) => settingsInFile(path, target)),
+    );
+  return [...inline, ...inFiles];
 }
 
 /** The service with the command and variables that it inherits from its Dockerfile. */
@@ -54,7 +70,7 @@ export function asBuilt(service: Service, stage: DockerfileStage | undefined): S
 }
 
 /** Every `host:port`. ZooKeeper's `zoo1:2888:3888` is two addresses. */
-export const addressesIn = (service: Service): WrittenAddress[] =>
+export const addressesIn = perService((service): readonly WrittenAddress[] =>
   settingsOf(service).flatMap((setting) =>
     [...setting.value.matchAll(address)].flatMap(([, host = '', ports = '']) =>
       ports
@@ -63,7 +79,8 @@ export const addressesIn = (service: Service): WrittenAddress[] =>
         .filter(isPort)
         .map((port) => ({ host, port, setting })),
     ),
-  );
+  ),
+);
 
 /** The names and fixed addresses by which other services reach this one. */
 export const hostsOf = ({ name, aliases, network }: Service): string[] => [
@@ -80,7 +97,16 @@ export const hostWordsIn = ({ value }: Setting): string[] => value.split(/[^\w.-
 
 /** The settings of `sender` that have one of these hosts. */
 export const settingsNaming = (hosts: readonly string[], sender: Service): Setting[] =>
-  settingsOf(sender).filter((setting) => hostWordsIn(setting).some((word) => hosts.includes(word)));
+  hosts.flatMap((host) => settingsByWord(sender).get(host) ?? []).map(({ setting }) => setting);
+
+const settingsByWord = perService((service) =>
+  Map.groupBy(
+    settingsOf(service).flatMap((setting) =>
+      hostWordsIn(setting).map((word) => ({ word, setting })),
+    ),
+    ({ word }) => word,
+  ),
+);
 
 export const isPort = (port: number): boolean =>
   Number.isInteger(port) && port > 0 && port < 65_536;

@@ -18,6 +18,7 @@ import { nearestHint } from '../../core/text/nearest.ts';
 import type { ComposeReading, ComposeService, RuntimeName } from '../../core/seams/role.ts';
 import { clusterRole, overridden } from './combine.ts';
 import { membersOf } from './members.ts';
+import { refuseChangedReach } from './reach/refuse.ts';
 import { replicationIn } from './replication.ts';
 import { type FileSettings, serviceRole } from './service-role.ts';
 import { sharedVolumesOf } from './shared-volumes.ts';
@@ -36,6 +37,11 @@ export interface ComposeRoles {
   readonly notes: (runtime: RuntimeName) => readonly string[];
 }
 
+interface Reading extends ComposeReading {
+  /** The system's `outside`. */
+  readonly outside?: readonly string[];
+}
+
 /**
  * Reads the project and converts it. `overrides` changes fields of roles, or adds roles. File names
  * are relative to `folder`.
@@ -44,7 +50,7 @@ export function rolesFromCompose(
   compose: ComposeSource,
   overrides: Readonly<Record<string, RoleDefinition>>,
   folder: string,
-  { followsImages = true, readsMembers = true, separate = [] }: ComposeReading = {},
+  { followsImages = true, readsMembers = true, separate = [], outside = [] }: Reading = {},
 ): ComposeRoles {
   const project = readProject(compose, folder);
   const { file } = project;
@@ -88,6 +94,7 @@ export function rolesFromCompose(
     if (!(role.command ?? role.image ?? role.build)) throw unknownRole(name, file, groups);
     roles.set(name, role);
   }
+  refuseChangedReach(project, groups, { roles, overrides, outside });
   // A role on which others depend probably listens, so the user gets a note if it has no port.
   const needed = new Set([...roles.values()].flatMap(({ dependsOn = [] }) => dependsOn));
   const portless = [...roles].filter(

@@ -16,7 +16,8 @@ export function overriddenMembers(
   const members = new Map<string, MemberDefinition>();
   for (const node of possibleNodesOf(name, role).filter(isNode)) {
     const { ports, dependsOn, startsAfter, ...rest } = ownValue(role.members ?? {}, node) ?? {};
-    const kept = changes.ports ? besides(changes.ports, ports ?? role.ports) : ports;
+    const found = Array.isArray(role.count) ? (ports ?? role.ports) : undefined;
+    const kept = changes.ports ? besides(changes.ports, found) : ports;
     const member = present({
       ...rest,
       ports: changes.job ? undefined : kept,
@@ -35,7 +36,7 @@ export function overriddenMembers(
 
 /** A user who only corrects the client port keeps the links to the ports between the members. */
 function besides(given: Ports, found: Partial<Ports> = {}): Partial<Ports> | undefined {
-  if (given.peers !== undefined || found.peers === undefined || !found.optional) return undefined;
+  if (given.peers !== undefined || !found.optional) return undefined;
   const optional = unique([...found.optional, ...(given.optional ?? [])]);
   return present({ optional, udp: given.udp ?? found.udp });
 }

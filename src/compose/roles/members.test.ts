@@ -49,6 +49,7 @@ describe('grouping', () => {
       'kv=kv-seed,kv-peer',
       [kv('kv-seed', 'kv'), kv('kv-peer', 'sh -c "sleep 1 && kv --join kv-seed"')],
     ],
+    ['cluster=red,blue', [kv('red', 'kv --raft-id 1'), kv('blue', 'kv --raft-id 2')]],
     ['cluster=ann,bob', [kv('ann', 'kv --peers bob:80'), kv('bob', 'kv --peers ann:80')]],
   ])('finds the cluster %s', (roles, services) => {
     expect(read(services).roles).toBe(roles);
@@ -124,9 +125,11 @@ describe('ports', () => {
     expect(found.join(' ')).toBe(expected);
   });
 
-  test('are read from a mounted file, except its comments', () => {
-    const services = twice(`n#: { image: kv, ports: [80], volumes: ['./kv.toml:/kv.toml:ro'] }`);
-    const files = { 'kv.toml': '# n1:1\npeers = [\n  "n1:9001",\n  "n2:9002",\n]' };
+  test.each(['./etc/kv.toml:/etc/kv/kv.toml', './etc:/etc/kv'])('are read from %s', (volume) => {
+    const services = twice(
+      `n#: { image: kv, ports: [80], command: /etc/kv/kv.toml, volumes: ['${volume}:ro'] }`,
+    );
+    const files = { 'etc/kv.toml': '# n1:1\npeers = [\n  "n1:9001",\n  "n2:9002",\n]' };
     expect(read(services, {}, files).ports.map((each) => each?.peers)).toEqual([[9001], [9002]]);
   });
 
@@ -168,6 +171,14 @@ test('a member keeps its names, its address and its dependencies', () => {
   expect(names('n1')).toEqual(['n1', 'n', 'one', 'c1', 'first', 'shop-n1-1']);
   expect(member('n1')).toMatchObject({ hostname: 'one', ipAddress: '10.9.0.2' });
   expect([member('n2'), member('n3')]).toEqual([{ startsAfter: ['n1'] }, { dependsOn: ['n2'] }]);
+});
+
+test('a replica has the name of its container', () => {
+  const { names } = read([`n: { image: kv, expose: [80], scale: 2, command: 'kv shop_n_2:80' }`]);
+  expect([names('n-1'), names('n-2')]).toEqual([
+    ['n-1', 'n'],
+    ['n-2', 'n', 'shop_n_2'],
+  ]);
 });
 
 test.each([

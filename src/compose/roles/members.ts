@@ -13,6 +13,13 @@ export function membersOf(
   common: readonly string[],
   memberPorts: RoleListening['memberPorts'],
 ): Pick<RoleDefinition, 'members'> {
+  const [{ name: role, replicaAliases }] = members;
+  if (replicaAliases !== undefined) {
+    const replicas = replicaAliases.map(
+      (aliases, index) => [`${role}-${index + 1}`, { aliases }] as const,
+    );
+    return { members: Object.fromEntries(replicas) };
+  }
   const isMember = (name: string): boolean => members.some((member) => member.name === name);
   const definitionOf = (service: Service): MemberDefinition => {
     const { name, aliases, dependsOn, awaitsHealthOf, network } = service;

@@ -23,7 +23,7 @@ export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
  */
 export function rolesOf(
   configPath: string,
-  { compose, roles: declared = {}, clients = [] }: RolesDefinition,
+  { compose, roles: declared = {}, clients = [], outside = [] }: RolesDefinition,
   folder: string,
   reading: ComposeReading = {},
 ): Pick<ComposeRoles, 'roles'> & Partial<ComposeRoles> {
@@ -31,7 +31,11 @@ export function rolesOf(
     checkRoleFields(`${configPath}.roles.${name}`, role);
   if (compose === undefined) return { roles: checkedRoles(configPath, declared) };
   const separate = [clients, reading.separate ?? []].flat();
-  const { roles, ...rest } = rolesFromCompose(compose, declared, folder, { ...reading, separate });
+  const { roles, ...rest } = rolesFromCompose(compose, declared, folder, {
+    ...reading,
+    separate,
+    outside,
+  });
   return { roles: checkedRoles(configPath, roles), ...rest };
 }
 

@@ -12,7 +12,7 @@ export interface PlannedRole {
   readonly count: number | 'nodes' | readonly string[];
   /** Whether its nodes have ports. No link leads to a node without any. */
   readonly listens: boolean;
-  /** The listening ports that dsp detected for a role that declares none. */
+  /** The listening ports that dsp detected, besides any that the role declares. */
   readonly foundPorts?: readonly number[];
   /** Whether its nodes reach each other. */
   readonly hasPeers: boolean;

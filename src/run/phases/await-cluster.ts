@@ -61,3 +61,17 @@ export function unsettledError(system: string, { leaders, silent }: Unsettled): 
     'the cluster must be healthy at the start; status and settled say what that means',
   );
 }
+
+/** Calls `onFailedStart` if `awaitCluster` fails. It adds no `await` to a simulation. */
+export function reportingFailure(
+  waiting: Promise<Unsettled | undefined>,
+  cluster: Cluster,
+  { onFailedStart }: ClusterSpec,
+): Promise<Unsettled | undefined> {
+  if (onFailedStart === undefined) return waiting;
+  const hasFailed = waiting.then(Boolean, () => true);
+  return hasFailed.then(async (failed) => {
+    if (failed && !cluster.lost.aborted) await onFailedStart(cluster);
+    return waiting;
+  });
+}

@@ -2,9 +2,13 @@
  * Finds Compose services that listen on a port which their Compose file does not declare. dsp
  * creates links only to declared ports, so no fault can affect the traffic to such a service.
  */
-import type { Cluster } from '../../core/seams/runtime.ts';
+import type { Deployment } from '../../core/model/roles.ts';
+import type { RoleNodes } from '../../core/model/topology.ts';
+import type { Cluster, ClusterSpec, PortView } from '../../core/seams/runtime.ts';
+import type { System } from '../../core/seams/system.ts';
 import type { Rules } from '../../core/model/rules.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import { isChosen, unlinkedPortsOf } from './unlinked-ports.ts';
 
 /** The undeclared ports of each role, in ascending order. */
 export type FoundPorts = ReadonlyMap<string, readonly number[]>;
@@ -12,6 +16,8 @@ export type FoundPorts = ReadonlyMap<string, readonly number[]>;
 /** Receives the ports that a run finds in its set-up phase; see `../found-ports.ts`. */
 export interface PortSearch {
   report(ports: FoundPorts): void;
+  /** Like `report`, for a cluster that has not become ready. Absent in the last attempt. */
+  readonly reportFailure?: (ports: FoundPorts) => void;
   /** Whether this attempt must end before its load, so that the next one has links to the ports. */
   needsRestart(): boolean;
 }
@@ -19,6 +25,7 @@ export interface PortSearch {
 interface Run {
   readonly cluster: Cluster;
   readonly resolved: ResolvedPlan;
+  readonly isVirtual: boolean;
 }
 
 /**
@@ -30,21 +37,63 @@ export const findUnlinkedRoles = (
 ): Promise<FoundPorts> | undefined => (run.rules.followsImages ? listeningRoles(run) : undefined);
 
 /** Returns undefined if no role could have such ports, which spares a simulation the `await`. */
-export function listeningRoles({ cluster, resolved }: Run): Promise<FoundPorts> | undefined {
-  const { topology, listeningPorts } = cluster;
-  // Only a role whose ports may still be discovered has `withPorts`.
-  const roles = topology.roles.filter(({ name }) => resolved.system.roles[name]!.withPorts);
-  if (roles.length === 0 || listeningPorts === undefined) return undefined;
-  const found = roles.map(async ({ name, nodes }) => {
+export function listeningRoles({
+  cluster,
+  resolved: { system },
+  isVirtual,
+}: Run): Promise<FoundPorts> | undefined {
+  const { topology } = cluster;
+  // The simulator needs no proxy for a port, once it has a link to the node.
+  const roles = topology.roles.filter(({ name, job }) => {
+    const { withPorts, service } = system.roles[name]!;
+    const mayNeedMore = seesAllTraffic(cluster) || isStore(system);
+    return withPorts ?? (service && !job && !isVirtual && mayNeedMore);
+  });
+  if (roles.length === 0 || cluster.listeningPorts === undefined) return undefined;
+  return portsOfRoles({ system, topology }, roles, cluster);
+}
+
+/** Adds the search for ports to a start that fails. */
+export function searchingPorts(spec: ClusterSpec, search: PortSearch | undefined): ClusterSpec {
+  const report = search?.reportFailure;
+  if (report === undefined) return spec;
+  return { ...spec, onFailedStart: async (view) => report(await portsAfterFailure(spec, view)) };
+}
+
+/** The ports without links that may be the reason why a cluster has not started. */
+function portsAfterFailure({ system, topology }: ClusterSpec, view: PortView): Promise<FoundPorts> {
+  const roles = topology.roles.filter(({ name, job, nodes }) => {
+    const { withPorts, service } = system.roles[name]!;
+    const isUnreachable = withPorts !== undefined || !seesAllTraffic(view);
+    return service && !job && isUnreachable && (nodes.length > 1 || isStore(system));
+  });
+  return portsOfRoles({ system, topology }, view.listeningPorts ? roles : [], view);
+}
+
+/** A service's other ports are mostly for metrics and debuggers, and not worth a second start. */
+const isStore = ({ offers }: System): boolean => offers.length > 0;
+
+/** Only in a shared network can nodes be connected directly. */
+const seesAllTraffic = (view: PortView): boolean => view.directlyConnected === undefined;
+
+function portsOfRoles(
+  deployment: Deployment,
+  roles: readonly RoleNodes[],
+  view: PortView,
+): Promise<FoundPorts> {
+  const needsTraffic = seesAllTraffic(view) && roles.some(({ listens }) => listens);
+  // The network of a cluster that was lost cannot be read.
+  const traffic = needsTraffic ? view.seenTraffic?.().catch(() => []) : undefined;
+  const found = roles.map(async ({ name, nodes, listens }) => {
     // A node that has exited has no table of sockets.
-    const ports = await Promise.all(nodes.map((node) => listeningPorts(node).catch(() => [])));
-    return [name, [...new Set(ports.flat())].filter(isFixed).toSorted((a, b) => a - b)] as const;
+    const tables = await Promise.all(
+      nodes.map((node) => view.listeningPorts!(node).catch(() => [])),
+    );
+    const open = new Map(nodes.map((node, index) => [node, tables[index]!]));
+    const ports = listens
+      ? unlinkedPortsOf(deployment, open, await traffic)
+      : nodes.flatMap((node) => open.get(node)!.filter((port) => isChosen(port, node, open)));
+    return [name, [...new Set(ports)].toSorted((a, b) => a - b)] as const;
   });
   return Promise.all(found).then((all) => new Map(all.filter(([, ports]) => ports.length > 0)));
 }
-
-/**
- * Whether a port was probably chosen on purpose. Linux assigns random ports from 32768 on, but the
- * conventional ports of gRPC are in that range too.
- */
-const isFixed = (port: number): boolean => port < 32_768 || (port >= 50_051 && port <= 50_059);

@@ -78,7 +78,7 @@ export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   modeOfRun(plan, resolved).planning.validate(plan, resolved);
   validateNodeCount(plan, resolved.system);
   validatePorts(plan, resolved.system);
-  validateImages(plan, definitions);
+  validateImages(plan, resolved.system, definitions);
   validateBugs(plan, resolved.system, definitions);
   validateCalls(resolved, definitions);
   validateExternal(plan, resolved);
@@ -200,10 +200,10 @@ function validatePorts(plan: Plan, { name, roles, plannedRoles }: System): void 
   }
 }
 
-function validateImages(plan: Plan, definitions: Definitions): void {
+function validateImages(plan: Plan, planned: System, definitions: Definitions): void {
   const known = [
     ...helperImages,
-    ...Object.values(definitions.systems).flatMap((system) =>
+    ...Object.values({ ...definitions.systems, [plan.system]: planned }).flatMap((system) =>
       Object.keys(system.roles).map((role) => nameOfRole(system, role)),
     ),
   ];

@@ -1,0 +1,6 @@
+services:
+  counter:
+    build: { context: ., target: '${TARGET:-durable}' }
+    volumes: ['data:/data']
+
+volumes: { data: {} }

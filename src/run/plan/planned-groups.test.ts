@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { projectFolder } from '../../compose/project/folder.fixture.ts';
+import { resolveWithFile } from '../../config/resolve.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
+import { definitionsWith } from './definitions.ts';
+import { checkPlan, makePlan } from './plan.ts';
+
+const compose = `services:
+  n1: { image: kv, ports: [8001], command: '--peers n2:9002' }
+  n2: { image: kv, ports: [8002], command: '--peers n1:9001' }`;
+
+async function planned(settings: object) {
+  const config = `
+    const kv = { compose: 'compose.yaml', offers: ['get', 'put'], connect() {} };
+    export default { systems: { kv }, system: 'kv', runtime: 'docker', nemesis: ['sweep'], ...${JSON.stringify(settings)} };`;
+  const folder = projectFolder({ 'compose.yaml': compose, 'dsp.config.mts': config });
+  const loaded = await resolveWithFile({ flags: {}, environment: {}, path: undefined, folder });
+  const definitions = definitionsWith(loaded.file);
+  const plan = makePlan(settingsFromConfig(loaded.config, loaded.given), definitions);
+  return { plan, definitions };
+}
+
+test.each([
+  [{}, ['n']],
+  [{ option: { 'sweep.skip': 'kill:n' } }, ['n']],
+  [{ option: { 'sweep.skip': 'kill:n1' } }, ['n1', 'n2']],
+  [{ image: { n2: 'kv:2' } }, ['n1', 'n2']],
+])('with %j, the roles are %j', async (settings, roles) => {
+  const { plan, definitions } = await planned(settings);
+  expect(Object.keys(checkPlan(plan, definitions).system.roles)).toEqual(roles);
+});
+
+test('a word that is wrong for either grouping is rejected', async () => {
+  await expect(planned({ option: { 'sweep.skip': 'melt:n1' } })).rejects.toThrow('"melt:n1"');
+});
+
+test('a plan of an older version keeps its roles and their ports', async () => {
+  const { plan, definitions } = await planned({ image: { n2: 'kv:2' } });
+  const { roles } = checkPlan({ ...plan, rules: 15 }, definitions).system;
+  expect(roles['n2']!.ports).toEqual({ client: 8002, others: { port9002: 9002 }, peers: [8002] });
+});
