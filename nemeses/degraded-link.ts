@@ -19,6 +19,7 @@ import type {
 } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
 import { faultCycle } from './cycle.ts';
+import { checkDatagrams, withDatagramCheck } from './datagram-checks.ts';
 import { linkEffect } from './link-effect.ts';
 import { healLinks, linksOfLiveNodes, summarize } from './link-fault.ts';
 import {
@@ -93,9 +94,10 @@ async function degrade<Fault extends LinkFault>(
   { bytesToShow, isAffected }: Degradation<Fault>,
   fault: Fault,
 ): Promise<FaultReport<FaultEvidence>> {
-  const failures = await attemptAll(links.flatMap(bothDirections), (pair) =>
-    cluster.links.install(pair, fault),
-  );
+  const pairs = links.flatMap(bothDirections);
+  const failures = await attemptAll(pairs, (pair) => cluster.links.install(pair, fault));
+  const { datagrams } = cluster.links;
+  const datagramCheck = datagrams && checkDatagrams(datagrams, pairs, fault);
   const isUnaffected = ({ roundTripMs }: LinkProbe): boolean =>
     roundTripMs !== undefined && !isAffected(roundTripMs, fault);
 
@@ -109,7 +111,7 @@ async function degrade<Fault extends LinkFault>(
   const probes = await Promise.all(testable.map((link) => probeLink(link)));
   const unaffected = probes.filter(isUnaffected).map(({ link }) => linkName(link));
   const roundTripsMs = probes.flatMap(({ roundTripMs }) => roundTripMs ?? []);
-  return {
+  const report: FaultReport<FaultEvidence> = {
     outcome: unaffected.length + failures.length === 0 ? 'installed' : 'indeterminate',
     evidence: {
       links: links.map(linkName),
@@ -120,6 +122,7 @@ async function degrade<Fault extends LinkFault>(
     },
     measure: () => linkEffect(cluster, links, fault.kind),
   };
+  return datagramCheck ? withDatagramCheck(report, await datagramCheck) : report;
 }
 
 /** Removes the faults of this kind from all links, and verifies it with probes of `bytesMin`. */

@@ -1,10 +1,11 @@
 /**
- * flaky-link: connections break repeatedly, each in the middle of a message; proved by a probe that
- * does not survive.
+ * flaky-link: connections break repeatedly, each in the middle of a message, and datagrams are
+ * lost; proved by a probe that does not survive.
  *
  * A message without a response may or may not have arrived, so senders must retry it, and receivers
  * must recognise duplicates.
  */
+import { datagramLossShare } from '../src/core/faults/datagram-loss.ts';
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
 
@@ -24,9 +25,11 @@ const afterBytesMax = 16_000;
  */
 const heldBackMs = 20;
 
+const lossPercent = (afterBytes: number): number => Math.round(100 * datagramLossShare(afterBytes));
+
 export const flakyLink = degradedLinkNemesis({
   family: 'flaky-link',
-  description: `breaks every connection once it has carried ${afterBytesMin / 1000} to ${afterBytesMax / 1000} kB one way`,
+  description: `breaks every connection once it has carried ${afterBytesMin / 1000} to ${afterBytesMax / 1000} kB one way, and loses ${lossPercent(afterBytesMax)} to ${lossPercent(afterBytesMin)} % of datagrams`,
   kind: 'break',
   drawFault: (random) => ({
     kind: 'break',

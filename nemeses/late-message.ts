@@ -44,7 +44,8 @@ export const lateMessage: Nemesis = {
   },
   async apply({ value }, cluster) {
     const drawn = value as LateMessageFault;
-    const { links, evidence } = await resolveLinks(drawn, cluster, 'delay', 'if targeted');
+    // Like a reset, and unlike a delay, it affects only links that carry connections.
+    const { links, evidence } = await resolveLinks(drawn, cluster, 'reset', 'if targeted');
     if (links.length === 0)
       return {
         outcome: 'skipped',

@@ -25,6 +25,11 @@ export async function linkEffect(
   );
   if (await anyUsed(kind === 'disconnect' ? links : [...links, ...reverse])) return { hit: true };
   const verb = kind === 'blackhole' || kind === 'disconnect' ? 'cut' : 'affected';
+  const blindSpot = links
+    .map((link) => cluster.links.datagrams?.blindSpot(link, verb === 'cut' ? 'cut' : 'degradation'))
+    .find((why) => why !== undefined);
+  if (blindSpot !== undefined)
+    return { hit: false, why: `no connection was ${verb}, and no datagram: ${blindSpot}` };
   const noNodeLinkWasUsed =
     links.some(({ from }) => from !== clientsHost) && !(await anyUsed(nodeLinks));
   const silenceHint =

@@ -9,9 +9,11 @@
  */
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { clientsHost, type HostId, type Link, linkName } from '../src/core/model/ids.ts';
+import { hostPairsOf } from '../src/core/model/topology.ts';
 import type { FaultReport } from '../src/core/seams/nemesis.ts';
 import type { Cluster, LinkFault, LinkFaultKind, LinkProbe } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
+import { checkDatagrams, checkHealedDatagrams, withDatagramCheck } from './datagram-checks.ts';
 import { runningNodes } from './leader.ts';
 import { linkEffect } from './link-effect.ts';
 import { faultableLinks } from './roles.ts';
@@ -40,6 +42,8 @@ export async function cutLinks(
   if (pairsToCut.length === 0 && wanted.length > 0)
     return { outcome: 'skipped', evidence: { why: 'no link that allows faults joins its nodes' } };
   const failures = await attemptAll(pairsToCut, (pair) => cluster.links.install(pair, fault));
+  const { datagrams } = cluster.links;
+  const datagramCheck = datagrams && checkDatagrams(datagrams, pairsToCut, fault);
   const probes = await Promise.all(
     probeable.map((link) => cluster.links.probe(link, cutProbeTimeoutMs)),
   );
@@ -47,11 +51,12 @@ export async function cutLinks(
     .filter((probe) => probe.forward === 'open')
     .map((probe) => linkName(probe.link));
   const evidence = { cut: pairsToCut.map(linkName), probes: summarize(probes), leaking, failures };
-  return {
+  const report: FaultReport<FaultEvidence> = {
     outcome: leaking.length + failures.length === 0 ? 'installed' : 'indeterminate',
     evidence,
     measure: () => linkEffect(cluster, probeable, fault.kind),
   };
+  return datagramCheck ? withDatagramCheck(report, await datagramCheck) : report;
 }
 
 /** Undoes every cut, whether confirmed or not, and probes the links between live nodes. */
@@ -61,10 +66,14 @@ export async function healCuts(cluster: Cluster): Promise<FaultReport> {
     .filter((probe) => probe.forward !== 'open')
     .map((probe) => linkName(probe.link));
   const evidence = { probes: summarize(probes), silent, failures };
-  return {
+  const report: FaultReport<FaultEvidence> = {
     outcome: silent.length + failures.length === 0 ? 'installed' : 'indeterminate',
     evidence,
   };
+  const { datagrams } = cluster.links;
+  if (datagrams === undefined) return report;
+  const pairs = hostPairsOf(probes.map(({ link }) => link));
+  return withDatagramCheck(report, await checkHealedDatagrams(datagrams, pairs));
 }
 
 /**

@@ -229,9 +229,9 @@ const banned: readonly {
     what: 'a listener on every address of the host',
     pattern: /(?<!=== )['"](0\.0\.0\.0|::)['"]/,
     in: /^(src|nodes)\//,
-    // One listens where its API says, as the real one does; the others in a container or simulated.
+    // One listens where its API says, as the real one does; the others in a node's network.
     except:
-      /^src\/network\/toxiproxy\/|^src\/(runtimes\/docker\/docker-run\.ts$|simulator\/(servers\.ts$|nodejs\/|stepped\/))/,
+      /^src\/network\/toxiproxy\/|^src\/(runtimes\/(docker\/docker-run|network\/datagrams\/probe-main)\.ts$|simulator\/(servers\.ts$|nodejs\/|stepped\/))/,
   },
   {
     what: 'an HTTP server that web pages can drive: `src/core/host/http.ts` makes one that they cannot',

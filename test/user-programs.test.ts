@@ -29,6 +29,7 @@ const starters: Readonly<Record<string, string>> = {
   'runtimes/leftovers/host-interface': 'ip',
   'runtimes/leftovers/kernel': 'sysctl',
   'runtimes/leftovers/lock': 'mkfifo',
+  'runtimes/network/datagrams/helper': "dsp's programs for UDP",
   'runtimes/network/egress/guard-main': 'ip, nft',
   'runtimes/network/namespaces/available': 'a trial of namespaces',
   'runtimes/network/namespaces/host-routes': 'ip',

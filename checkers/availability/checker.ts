@@ -23,6 +23,7 @@ import { faultCoverage, type FaultCoverage } from './fault-coverage.ts';
 import { idleNotes } from './idle-nemeses.ts';
 import { keptConnection } from './kept-connection.ts';
 import { livenessOf } from './liveness.ts';
+import { missedDatagramNotes } from './missed-datagrams.ts';
 import { longOutage } from './long-outage.ts';
 import { recoveryOf } from './recovery.ts';
 import { retryStormNotes, retryStormsIn } from './retry-storms.ts';
@@ -71,7 +72,11 @@ export const availability: NamedChecker = {
     // Keys that fail in a system that hardly works add nothing to that reason.
     const keysDecide = vacuousReason === undefined || keys.verdict.verdict === 'invalid';
     const finalReads = failedFinalReads(marks, history);
-    const notes = [...failoverNotes(marks, nodes), ...idleNotes(isSweep ? [] : faults.idle)];
+    const notes = [
+      ...failoverNotes(marks, nodes),
+      ...missedDatagramNotes(marks),
+      ...idleNotes(isSweep ? [] : faults.idle),
+    ];
     const requestNotes = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
     // A note if the clients were refused after healing by followers, or for lack of stock.
     const refused = recovery.kind === 'recovered' && recovery.note ? [recovery.note] : [];

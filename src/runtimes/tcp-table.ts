@@ -1,5 +1,10 @@
-/** Parses Linux's tables of TCP connections, `/proc/net/tcp` and `/proc/net/tcp6`; see proc(5). */
+/**
+ * Parses Linux's tables of TCP connections, `/proc/net/tcp` and `/proc/net/tcp6`; see proc(5). The
+ * tables of UDP sockets have the same columns.
+ */
 import { existsSync, readFileSync } from 'node:fs';
+import { ephemeralPortFirst } from '../core/model/traffic-log.ts';
+import type { TransportProtocol } from '../core/seams/traffic.ts';
 
 export interface TcpConnection {
   /** The remote IPv4 address. */
@@ -15,10 +20,13 @@ export interface TcpListener {
 
 const established = '01';
 const listening = '0A';
+const unconnected = '07';
+
+export const tcpTablesOf = (pid: number): string => socketTablesOf(pid, 'tcp');
 
 /** The tables of the network namespace of the process `pid`. A host may have no IPv6 table. */
-export const tcpTablesOf = (pid: number): string =>
-  [`/proc/${pid}/net/tcp`, `/proc/${pid}/net/tcp6`]
+export const socketTablesOf = (pid: number, protocol: TransportProtocol): string =>
+  [`/proc/${pid}/net/${protocol}`, `/proc/${pid}/net/${protocol}6`]
     .map((path) => (existsSync(path) ? readFileSync(path, 'utf8') : ''))
     .join('\n');
 
@@ -38,8 +46,16 @@ export const readTcpListeners = (text: string): readonly TcpListener[] =>
 export const listenersAt = (text: string, ...hosts: readonly string[]): readonly number[] =>
   rowsOf(text).flatMap(({ local, state }) => {
     const [address = '', port = ''] = local.split(':');
-    const isReached = /^0+$/.test(address) || hosts.includes(ipv4Of(address) ?? '');
-    return state === listening && isReached ? [Number.parseInt(port, 16)] : [];
+    return state === listening && covers(address, hosts) ? [Number.parseInt(port, 16)] : [];
+  });
+
+/** The sockets of a UDP table that receive at these IPv4 addresses, at a port that they chose. */
+export const udpReceiversAt = (text: string, ...hosts: readonly string[]): readonly TcpListener[] =>
+  rowsOf(text).flatMap(({ local, state, inode }) => {
+    const [address = '', hexadecimalPort = ''] = local.split(':');
+    const port = Number.parseInt(hexadecimalPort, 16);
+    const receives = state === unconnected && covers(address, hosts);
+    return receives && port < ephemeralPortFirst ? [{ port, inode }] : [];
   });
 
 /** The ports that are bound to `::1` itself, not to the wildcard. */
@@ -47,6 +63,9 @@ export const listenersAtIpv6Localhost = (text: string): readonly number[] =>
   rowsOf(text)
     .filter(({ local, state }) => state === listening && /^0{24}01000000:/.test(local))
     .map(({ local }) => Number.parseInt(local.split(':')[1]!, 16));
+
+const covers = (boundAddress: string, hosts: readonly string[]): boolean =>
+  /^0+$/.test(boundAddress) || hosts.includes(ipv4Of(boundAddress) ?? '');
 
 const rowsOf = (text: string) =>
   text.split('\n').map((line) => {

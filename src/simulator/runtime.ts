@@ -165,6 +165,7 @@ function openBackend(
   });
   simulation.network.onDelivery = options.onDelivery;
   simulation.network.hasWireLayer = rulesOf(spec).wireLayer;
+  simulation.network.datagrams.losesAtRandom = rulesOf(spec).randomDatagramLoss;
   programs.join(simulation, resources);
   resources.defer(() => simulation.network.releaseResources());
   resources.use(handleUncaughtErrors());

@@ -85,8 +85,8 @@ describe.each([
     expect(await cluster.seenTraffic!()).toEqual([]);
 
     await Promise.all([request(n1, '/tcp/n2'), request(n1, '/tcp/n3'), request(n2, '/udp/n3')]);
-    // Only separate networks carry UDP.
-    const udp = network === 'own' ? ['n2→n3'] : [];
+    // The host's network carries only declared UDP ports.
+    const udp = network === 'own' || name === 'docker' ? ['n2→n3'] : [];
     await expectUsed('clients→n1', 'clients→n2', 'n1→n2', 'n1→n3', ...udp);
     const port = ids.ports.client;
     expect(await cluster.seenTraffic!()).toEqual([

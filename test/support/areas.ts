@@ -20,7 +20,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
     e2e('clues live-judge own-checkers released-* torn-traces workloads'),
     'test/*.long.test.ts',
   ],
-  demo: [below('nodes nemeses'), e2e('calm *nemes* fault-effects main-job new-pattern')],
+  demo: [below('nodes nemeses'), e2e('calm *nemes* datagrams fault-effects main-job new-pattern')],
   campaign: ['src/campaign/**/*.test.ts', e2e('*campaign* *shrink* all-runs coverage queue')],
   simulator: ['src/simulator/**/*.test.ts', e2e('simulat* rules')],
   report: ['src/report/**/*.test.ts', e2e('*report* first-screen space-time')],

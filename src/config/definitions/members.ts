@@ -27,7 +27,11 @@ function merged(common: Ports, own: Partial<Ports>): ServerPorts {
 
 export const withDefaultPeers = (ports: Ports): ServerPorts => ({
   ...ports,
-  peers: ports.peers ?? [ports.client],
+  // A link needs a TCP port, so members that speak only UDP get the default too.
+  peers:
+    ports.peers?.length === 0 && ports.udp?.length
+      ? [ports.client]
+      : (ports.peers ?? [ports.client]),
 });
 
 /** The most nodes that `--nodes` allows. */

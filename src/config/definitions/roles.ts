@@ -76,8 +76,8 @@ function plannedRole(name: string, role: RoleDefinition, servesClients: boolean)
   const { addresses, ports, faults = true, job = false } = role;
   const count = addresses ? Object.keys(addresses) : (role.count ?? 1);
   const listens = ports !== undefined;
-  // By default the nodes of a role can reach each other; only `peers: []` turns that off.
-  const hasPeers = ports?.peers?.length !== 0;
+  // By default the nodes of a role can reach each other; `peers: []` without `udp` turns that off.
+  const hasPeers = ports?.peers?.length !== 0 || Boolean(ports.udp?.length);
   const namesPeerPorts = [role, ...Object.values(role.members ?? {})].some(
     (each) => each.ports?.peers !== undefined,
   );

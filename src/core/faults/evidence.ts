@@ -30,6 +30,7 @@ const schema = {
   custom: isBoolean, // From a user's nemesis, which may affect more than its targets.
   cut: isListOf(isString), // Links such as `n1→n2`.
   links: isListOf(isString), // Links that are affected but not cut.
+  missedDatagrams: isString, // Why it may not have affected all UDP on its links.
   sides: isListOf(isListOf(isString)), // Of a partition, the isolated side first.
   order: isListOf(isString), // The members of a role that is partitioned within itself.
   after: isByNode, // A state such as `dead`, or a reading of a clock or disk.

@@ -57,6 +57,7 @@ const introducedIn = {
   comparesClaims: 15, // A sweep's `succession` also finds a leader that no follower names.
   waitsBeforeReserving: 15, // A restarted bounded clock waits before it raises its limit on disk.
   memberAddresses: 16, // Simulated nodes have their host names, fixed addresses and localhost ports.
+  randomDatagramLoss: 16, // A flaky link loses a share of the datagrams, whatever their size.
   followsTraffic: 16, // Faults are planned from the links that carried traffic, also between roles.
   readsMembers: 16, // Compose services are one role even if their ports or names differ.
 };

@@ -17,6 +17,7 @@ import type { Topology } from '../model/topology.ts';
 import type { Assertions } from './assertions.ts';
 import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
+import type { DatagramLinks } from './datagrams.ts';
 import type { Errors } from './errors.ts';
 import type { LinkStalls } from './stalls.ts';
 import type { Names } from './names.ts';
@@ -335,7 +336,7 @@ export type ExitOutcome = 'restarted' | 'finished' | 'maybe-job';
 export type LinkFault =
   /** Silently drops what `from` sends to `to`; connections stay open. */
   | { readonly kind: 'blackhole' }
-  /** Closes connections that `from` opened to `to`, and refuses new ones. */
+  /** Closes connections that `from` opened to `to`, and refuses new ones and its datagrams. */
   | { readonly kind: 'disconnect' }
   | { readonly kind: 'delay'; readonly latencyMs: number; readonly jitterMs: number }
   | { readonly kind: 'limit'; readonly kilobytesPerSec: number }
@@ -347,7 +348,10 @@ export type LinkFault =
     }
   /** Drops what `from` sends and resets the connection after this time. */
   | { readonly kind: 'reset'; readonly afterMs: number }
-  /** Closes each connection after it has carried this many bytes, in the middle of a message. */
+  /**
+   * Closes each connection after it has carried this many bytes, in the middle of a message, and
+   * loses some datagrams.
+   */
   | { readonly kind: 'break'; readonly afterBytes: number };
 
 export type LinkFaultKind = LinkFault['kind'];
@@ -392,6 +396,8 @@ export interface Links {
    * has opened a connection, tried to, or sent a datagram. Probes and status requests do not count.
    */
   wasUsed(link: Link, kind: LinkFaultKind): Promise<boolean>;
+  /** Present where servers could send real datagrams. */
+  readonly datagrams?: DatagramLinks;
   /** These three are present if the run needs a capability that follows single connections. */
   readonly replies?: Replies;
   readonly connections?: Connections;

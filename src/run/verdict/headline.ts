@@ -13,6 +13,7 @@ import {
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import { eventNotReached } from './event-notes.ts';
+import { missedDatagrams } from '../../../checkers/availability/missed-datagrams.ts';
 import { neverRead } from '../../../checkers/claims/results.ts';
 
 export interface Judged {
@@ -81,13 +82,18 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   const sweep = deciding.find(({ checker }) => checker === sweepName);
   if (sweep !== undefined)
-    return [sweep.summary, succeeded, ...unreadData(findings), ...unreachedEvents(findings)].join(
-      '; ',
-    );
+    return [
+      sweep.summary,
+      succeeded,
+      ...partialFaults(findings),
+      ...unreadData(findings),
+      ...unreachedEvents(findings),
+    ].join('; ');
   return [
     keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,
     ...faultsOf(plan.nemeses, counts),
     ...idleNemeses(findings),
+    ...partialFaults(findings),
     ...Object.entries(caveats)
       .filter(([type]) => findings.some((finding) => finding.type === type))
       .map(([, caveat]) => caveat),
@@ -124,6 +130,13 @@ function idleNemeses(findings: readonly Finding[]): readonly string[] {
     .map(({ details }) => String(fields(details)['nemesis']));
   return idle.length === 0 ? [] : [`none from ${idle.join(' or ')}`];
 }
+
+const partialFaults = (findings: readonly Finding[]): readonly string[] =>
+  findings
+    .filter(({ type }) => type === missedDatagrams)
+    .map(
+      ({ details }) => `proved for TCP only: ${namesIn(fields(details)['nemeses']).join(' and ')}`,
+    );
 
 /** The clause that says what the final reads have missed. */
 const unreadData = (findings: readonly Finding[]): readonly string[] =>

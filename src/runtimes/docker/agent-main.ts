@@ -11,6 +11,7 @@ import { createLocalServer } from '../../core/host/http.ts';
 import { invoke, type RpcRequest } from '../../core/host/rpc.ts';
 import { acceptsConnection, probeLink } from '../../network/links/probe.ts';
 import { startResponder } from '../../network/links/responder.ts';
+import { DatagramProxy } from '../../network/datagrams/proxy.ts';
 import { createRelay } from '../../network/relay/relay.ts';
 import { injectHostFaults } from '../host-faults.ts';
 import type { AgentConfig, AgentServices } from './agent.ts';
@@ -32,6 +33,7 @@ const services: Partial<AgentServices> = {
     responderAddress: async () => responder.address,
   },
   relay: createRelay(),
+  datagrams: new DatagramProxy(),
   ...(injector && {
     clocks: injector.clocks,
     disks: {

@@ -4,12 +4,13 @@
  * runs the relay (which observes the traffic on the links), and injects clock and disk faults.
  */
 import { environmentError } from '../../core/errors.ts';
-import { remote } from '../../core/host/rpc.ts';
+import { type Remote, remote } from '../../core/host/rpc.ts';
 import type { Link, NodeId } from '../../core/model/ids.ts';
 import type { Clocks, Disks } from '../../core/seams/host-faults.ts';
 import type { ClusterSpec, LinkProbe } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import type { DatagramProxy } from '../../network/datagrams/proxy.ts';
 import type { RelayApi } from '../../network/relay/relay.ts';
 import { createTransport } from '../../network/links/transport.ts';
 
@@ -32,6 +33,7 @@ export interface AgentServices {
     responderAddress(): Promise<Address>;
   };
   readonly relay: RelayApi;
+  readonly datagrams: DatagramProxy;
   readonly clocks: Clocks;
   readonly disks: Disks & { empty(node: NodeId): Promise<boolean> };
 }
@@ -44,7 +46,8 @@ interface JsonScript {
   readonly askBase64: string;
 }
 
-export interface Agent extends AgentServices, Disposable {
+export interface Agent extends Omit<AgentServices, 'datagrams'>, Disposable {
+  readonly datagrams: Remote<DatagramProxy>;
   isReady(): Promise<boolean>;
 }
 
@@ -75,6 +78,7 @@ export function agentAt(url: string): Agent {
       ),
     prober: service('prober'),
     relay: service('relay'),
+    datagrams: service('datagrams'),
     clocks: service('clocks'),
     disks: service('disks'),
     [Symbol.dispose]: () => transport[Symbol.dispose](),

@@ -71,7 +71,8 @@ export async function installBridgeViews(
       unlinked: spec.topology.nodes
         .filter((other) => other !== node && !receivers.includes(other))
         .map(advertised),
-      sources: [],
+      // A peer's datagrams come from the address of the link to it.
+      sources: receivers.map((to) => ({ from: linkHost(to), to: advertised(to) })),
       entrances: entered
         .filter(({ to }) => to === node)
         .map((link) => ({

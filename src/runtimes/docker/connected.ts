@@ -3,15 +3,18 @@
  * `own-network.ts` has the other implementation.
  */
 import type { NodeId } from '../../core/model/ids.ts';
+import { roleAt, usesEnv } from '../../core/model/roles.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { serviceNodes } from '../../core/model/topology.ts';
 import { besideProxies, openLinks, type OpenLinks } from '../../network/links/links.ts';
 import { needsResponder } from '../../network/links/responder.ts';
 import { directlyConnected } from '../direct-connections.ts';
+import { udpPortsOf } from '../network/datagrams/seen.ts';
+import { type SharedNetwork, withDatagramProxy } from '../network/datagrams/shared-network.ts';
 import { type NameFaults, openNames } from '../network/names/open-names.ts';
 import { relayFor } from '../network/start-relay.ts';
 import type { Agent } from './agent.ts';
-import { hostedNodes, listeningPortsOf } from './connections.ts';
+import { hostedNodes, listeningPortsOf, openUdpPortsOf } from './connections.ts';
 import { isPodman } from './daemon.ts';
 import { dockerName, type NetworkedRun } from './docker-run.ts';
 import { startProxyContainer } from './proxy-container.ts';
@@ -69,7 +72,7 @@ export async function connectByProxyContainer(
   keepers = views?.keepers ?? keepers;
   // `installEgressFirewall` installs the firewall that blocks connections to the outside.
   const egress = isClosed ? starting.use(await installEgressFirewall(run, keepers!)) : undefined;
-  const links = starting.use(
+  const proxied = starting.use(
     await openLinks({
       server: proxy,
       links: spec.topology.links,
@@ -82,6 +85,18 @@ export async function connectByProxyContainer(
       relay: relayFor(spec, () => proxy.agent.relay),
     }),
   );
+  // The containers that own the nodes' networks. Without keepers they are known only in `members`.
+  let networkOwners: NodeContainers['all'];
+  const shared: SharedNetwork = {
+    proxyAddresses: (link) => proxy.proxyAddresses(link),
+    startProxy: () => proxy.agent.datagrams,
+    openPorts: (node) =>
+      openUdpPortsOf(networkOwners.get(node)!, network, views?.listenHostsOf(node)),
+    // Gossip often uses one number for both protocols, and here a spare socket blocks no node.
+    carriedPorts: (node) => [...udpPortsOf(spec, node), ...(roleAt(spec, node).ports?.peers ?? [])],
+    canBeBypassed: views === undefined,
+  };
+  const links = usesEnv(spec.system) ? proxied : await withDatagramProxy(proxied, shared, spec);
   const started = starting.move();
   return {
     links,
@@ -90,21 +105,23 @@ export async function connectByProxyContainer(
     nameFaults,
     agent: proxy.agent,
     lost: proxy.lost,
-    members: ({ all }) => ({
-      ...egress?.members,
-      listeningPorts: (node) =>
-        listeningPortsOf((keepers?.all ?? all).get(node)!, network, views?.listenHostsOf(node)),
-      // Finds the nodes that have connected to each other directly, bypassing the proxies.
-      async directlyConnected() {
-        // With views, a peer's own address leads through the link.
-        if (views !== undefined) return [];
-        const networkOwners = keepers?.all ?? all;
-        const running = serviceNodes(spec.topology).map(
-          (node) => [node, networkOwners.get(node)!] as const,
-        );
-        return directlyConnected(await hostedNodes(new Map(running), network));
-      },
-    }),
+    members({ all }) {
+      networkOwners = keepers?.all ?? all;
+      return {
+        ...egress?.members,
+        listeningPorts: (node) =>
+          listeningPortsOf(networkOwners.get(node)!, network, views?.listenHostsOf(node)),
+        // Finds the nodes that have connected to each other directly, bypassing the proxies.
+        async directlyConnected() {
+          // With views, a peer's own address leads through the link.
+          if (views !== undefined) return [];
+          const running = serviceNodes(spec.topology).map(
+            (node) => [node, networkOwners.get(node)!] as const,
+          );
+          return directlyConnected(await hostedNodes(new Map(running), network));
+        },
+      };
+    },
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }

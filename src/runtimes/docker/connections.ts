@@ -4,8 +4,9 @@
  */
 import { text } from 'node:stream/consumers';
 import type { NodeId } from '../../core/model/ids.ts';
+import type { TransportProtocol } from '../../core/seams/traffic.ts';
 import type { HostedNode } from '../direct-connections.ts';
-import { listenersAt, readTcpTable } from '../tcp-table.ts';
+import { listenersAt, readTcpTable, udpReceiversAt } from '../tcp-table.ts';
 import type { RunningContainer } from './container.ts';
 import type { RunNetwork } from './network.ts';
 
@@ -47,12 +48,25 @@ export async function listeningPortsOf(
   return listenersAt(await tablesIn(running.container), host, ...otherHosts);
 }
 
+export async function openUdpPortsOf(
+  running: RunningContainer,
+  { name }: RunNetwork,
+  otherHosts: readonly string[] = [],
+): Promise<readonly number[]> {
+  const { host } = await hostedContainer(running, name);
+  const tables = await tablesIn(running.container, 'udp');
+  return udpReceiversAt(tables, host, ...otherHosts).map(({ port }) => port);
+}
+
 /**
- * Returns the kernel's TCP tables. In an image without `cat` the output is an error message, in
+ * Returns the kernel's socket tables. In an image without `cat` the output is an error message, in
  * which the parser finds no connections.
  */
-async function tablesIn(container: RunningContainer['container']): Promise<string> {
-  const Cmd = ['cat', '/proc/net/tcp', '/proc/net/tcp6'];
+async function tablesIn(
+  container: RunningContainer['container'],
+  protocol: TransportProtocol = 'tcp',
+): Promise<string> {
+  const Cmd = ['cat', `/proc/net/${protocol}`, `/proc/net/${protocol}6`];
   const reading = await container.exec({ Cmd, AttachStdout: true, Tty: true });
   return text(await reading.start({ Tty: true }));
 }

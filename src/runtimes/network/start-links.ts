@@ -13,6 +13,7 @@ import {
 import { proberFor } from '../../network/links/probe.ts';
 import { linkProbeScripts, needsResponder, startResponder } from '../../network/links/responder.ts';
 import { startToxiproxy } from '../../network/links/serve.ts';
+import { withDatagramDetour } from './datagrams/separate-networks.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';
 import { proberIn } from './namespaces/prober.ts';
@@ -72,7 +73,9 @@ export async function startLinks(
     countsRefusals: network === undefined,
     relay,
   });
-  const links = starting.use(network ? withCuts(opened, network) : opened);
+  const links = starting.use(
+    network ? withDatagramDetour(withCuts(opened, network), network, spec, onSpawn) : opened,
+  );
   const started = starting.move();
   return {
     toxiproxy: server.kind === 'embedded' ? 'embedded' : `toxiproxy-server ${server.version}`,

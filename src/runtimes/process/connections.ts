@@ -1,6 +1,12 @@
-/** Looks up the TCP sockets of a process group in /proc. Linux only. */
+/** Looks up the sockets of a process group in /proc. Linux only. */
 import { readdirSync, readlinkSync } from 'node:fs';
-import { readTcpListeners, readTcpTable, tcpTablesOf } from '../tcp-table.ts';
+import {
+  readTcpListeners,
+  readTcpTable,
+  socketTablesOf,
+  tcpTablesOf,
+  udpReceiversAt,
+} from '../tcp-table.ts';
 import { groupMembersOf } from '../supervisor/group.ts';
 
 /** The remote hosts of the group's established connections. */
@@ -9,6 +15,15 @@ export const connectedHosts = (leader: number): readonly string[] =>
 
 export const listeningPorts = (leader: number): readonly number[] =>
   ofGroup(leader, readTcpListeners).map(({ port }) => port);
+
+/** The UDP ports at which the group receives at this address. Throws if the group has ended. */
+export function openUdpPorts(leader: number, host: string): readonly number[] {
+  const sockets = new Set(groupMembersOf(leader).flatMap(socketsOf));
+  if (sockets.size === 0) throw new Error(`process group ${leader} has no sockets`);
+  return udpReceiversAt(socketTablesOf(process.pid, 'udp'), host)
+    .filter(({ inode }) => sockets.has(inode))
+    .map(({ port }) => port);
+}
 
 function ofGroup<Socket extends { readonly inode: string }>(
   leader: number,

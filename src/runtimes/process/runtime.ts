@@ -41,6 +41,7 @@ import { withoutLeakDetection } from '../clocks/leak-sanitizer.ts';
 import { nodeVersions } from '../versions.ts';
 import { nodeCommandOf, dataFolderOf } from './commands.ts';
 import { type DisksOfServers, disksOfServers } from '../disks/served/disks-of-servers.ts';
+import { withDatagramsOnHost } from './datagrams.ts';
 import { refuseFewFiles } from './file-limit.ts';
 import { foreignPathIn } from './foreign-files.ts';
 import { type NodeCommand, type NodeProcess, startNodeProcess } from './node-process.ts';
@@ -130,10 +131,13 @@ async function openBackend(
     choice === 'own' ? await openOwnNetwork(spec, requested, onSpawn, resources) : undefined;
   const { names, unavailable } = await openNames(spec, 'process', network);
   const addressPlan = network?.addressPlan ?? (await addressPlanOnHost(spec, resources, signal));
-  const { links, toxiproxy: proxy } = resources.use(
+  const { links: proxied, toxiproxy: proxy } = resources.use(
     await startLinks(spec, { toxiproxy, addressPlan, network, onSpawn }, signal),
   );
   const processes = new Map<NodeId, NodeProcess>();
+  const links = network
+    ? proxied
+    : await withDatagramsOnHost(proxied, spec, { addressPlan, processes, onSpawn }, resources);
   const programFaults = hostFaultsOfPrograms(spec);
   const clocks = resources.use(await clocksOfServers(spec));
   const { files, disks } = await openStorage(spec, supervisor, addressPlan, resources, signal);

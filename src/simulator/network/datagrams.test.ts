@@ -68,8 +68,31 @@ describe('a datagram', () => {
     expect(received).toEqual(['a 2']);
   });
 
-  test('is lost where a connection would break', async () => {
+  test('is delayed by a slow link, and by no fault of the other direction', async () => {
     const { simulation, received, send } = await listening();
+    simulation.network.install(n1, n2, { kind: 'delay', latencyMs: 100, jitterMs: 10 });
+    simulation.network.install(n2, n1, { kind: 'disconnect' });
+    send('1');
+    await simulation.run(89);
+    expect(received).toEqual([]);
+    await simulation.run(22);
+    expect(received).toEqual(['a 1']);
+    expect(simulation.network.traffic.between([n1, n2])).toEqual([
+      { from: n1, to: n2, protocol: 'udp', port: 7 },
+    ]);
+  });
+
+  test('is lost by chance on a flaky link, however small it is', async () => {
+    const { simulation, received, send } = await listening();
+    simulation.network.install(n1, n2, { kind: 'break', afterBytes: 4000 });
+    for (let i = 0; i < 1000; i++) send('1');
+    await simulation.run(10);
+    expect(received.length / 1000).toBeCloseTo(0.8, 1);
+  });
+
+  test('is lost where a connection would break, in an older plan', async () => {
+    const { simulation, received, send } = await listening();
+    simulation.network.datagrams.losesAtRandom = false;
     simulation.network.install(n1, n2, { kind: 'break', afterBytes: 3 });
     for (const text of ['11', '22', '33']) {
       send(text);

@@ -2,6 +2,7 @@
  * UDP on the simulated network. Each datagram has its own latency, so datagrams may be reordered,
  * and link faults drop them silently.
  */
+import { datagramLossShare } from '../../core/faults/datagram-loss.ts';
 import { ephemeralPortFirst } from '../../core/model/traffic-log.ts';
 import type { LinkFault } from '../../core/seams/runtime.ts';
 import type { SimulatedHostId, SimulatedLink } from './link.ts';
@@ -29,6 +30,8 @@ interface BoundSocket {
 }
 
 export class Datagrams {
+  /** False for older plans, in which a `break` fault counts the bytes of datagrams. */
+  losesAtRandom = true;
   readonly #network: Medium;
   /** By host and port. */
   readonly #bound = new Map<string, readonly BoundSocket[]>();
@@ -96,14 +99,14 @@ export class Datagrams {
   }
 
   /**
-   * Whether the link's faults drop a datagram of `size` bytes. A `break` fault resets a connection
-   * after `afterBytes` bytes. UDP has no connections, so the datagram that exceeds that limit is
-   * lost instead, and the count starts again.
+   * Whether the link's faults drop a datagram of `size` bytes. Where `break` counts bytes, the
+   * datagram that exceeds `afterBytes` is lost, and the count starts again.
    */
   #loses(link: SimulatedLink, size: number): boolean {
     const { blackhole, disconnect, reset, break: breakFault } = link.faults;
     if (blackhole ?? disconnect ?? reset) return true;
     if (breakFault === undefined) return false;
+    if (this.losesAtRandom) return link.losesDatagram(datagramLossShare(breakFault.afterBytes));
     const previous = this.#carried.get(link);
     const carried = previous?.since === breakFault ? previous : { since: breakFault, bytes: 0 };
     carried.bytes += size;

@@ -51,6 +51,7 @@ export class SimulatedLink {
   readonly #slow: Random;
   readonly #jitter: Random;
   readonly #replies: Random;
+  readonly #datagrams: Random;
   readonly #installed = new Map<LinkFaultKind, LinkFault>();
   #faults = byKind(this.#installed);
 
@@ -68,6 +69,7 @@ export class SimulatedLink {
     this.#slow = linkRandom.fork('slow');
     this.#jitter = linkRandom.fork('jitter');
     this.#replies = linkRandom.fork('replies');
+    this.#datagrams = linkRandom.fork('datagrams');
   }
 
   /** The active faults; at most one of each kind. */
@@ -130,6 +132,11 @@ export class SimulatedLink {
   /** The random fraction that decides whether a reply that arrives at `nowMs` is lost. */
   replyFraction(nowMs: number): number {
     return this.#replies.fractionAt(Math.round(nowMs * usPerMs));
+  }
+
+  /** Drawn in turn and not by time, or copies that are sent at once would all share one fate. */
+  losesDatagram(share: number): boolean {
+    return this.#datagrams.chance(share);
   }
 
   #latencyMs(nowUs: number): number {

@@ -7,6 +7,7 @@
  * would outlive a move.
  */
 import { probeSource } from '../namespaces/addresses.ts';
+import { datagramProbePort } from '../namespaces/rules.ts';
 
 export const movesTable = 'dsp_moves';
 
@@ -34,6 +35,7 @@ export function nodeMoveRules(
   const others = moved.filter(({ home }) => home !== ownHome);
   const leaving = [
     ...own.flatMap(({ home, current }) => translateBoth(current, home)),
+    `udp sport ${datagramProbePort} accept`,
     ...others.flatMap(({ home, current, vacated }) => [
       `ip daddr { ${[current, ...vacated].join(', ')} } jump recording`,
       ...vacated.map((address) => `ip daddr ${address} goto vacated`),

@@ -16,11 +16,9 @@ const protocolNames: Readonly<Record<string, TransportProtocol>> = { 6: 'tcp', 1
 export function nodeTrafficIn({ namespaces, addresses }: Network): NodeTraffic {
   const nodes = [...namespaces.nodes.keys()];
   const log = new TrafficLog();
-  /** Keeps the earlier addresses of nodes too, because the firewalls do. */
   const nodeAt = new Map<unknown, NodeId>(nodes.map((node) => [addresses.of(node), node]));
 
   async function read(from: NodeId): Promise<void> {
-    for (const node of nodes) nodeAt.set(addresses.of(node), node);
     const elementsOf = await readFirewallSets(namespaces.nodes.get(from)!, 'inet');
     const elements = [...elementsOf('contacted_ports'), ...elementsOf('contacted')];
     for (const { key } of elements) {

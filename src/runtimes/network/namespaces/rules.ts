@@ -5,8 +5,8 @@
  * a declared port through the proxy of its link (its sender and receiver) in two steps. First, DNAT
  * replaces the destination with the proxy's address. Then the proxy dials an address that is unique
  * to the link, and NAT replaces the destination with the receiver's address and the source with the
- * sender's. So both ends see each other's real addresses. All other traffic, including UDP, is
- * forwarded directly.
+ * sender's. So both ends see each other's real addresses. All other traffic is forwarded directly,
+ * except that UDP takes a detour while a link is degraded (`../datagrams/detour.ts`).
  *
  * A cut drops packets both before and after these translations, so that no kernel on the way
  * acknowledges anything. Both ends experience it like a pulled cable.
@@ -17,6 +17,9 @@ import type { ProxyAddresses } from '../../../network/links/links.ts';
 import { type NetworkAddresses, probePort, probeSource } from './addresses.ts';
 
 export const firewallTable = 'dsp';
+
+/** The UDP port of probes in every node's network. Linux assigns none this high by itself. */
+export const datagramProbePort = 61_948;
 
 /** A link with the proxies through which its connections are led. */
 export interface ProxiedLink {
@@ -113,6 +116,7 @@ export const nodeRules = (
   chain leaving {
     type filter hook output priority filter;
     ip saddr ${probeSource} accept
+    udp sport ${datagramProbePort} accept
     ct direction reply udp sport < ${ephemeralPortFirst} udp dport >= ${ephemeralPortFirst} accept
     ip daddr ${subnet} meta l4proto udp goto recording
     ip daddr ${subnet} tcp flags & (syn | ack) == syn goto recording
