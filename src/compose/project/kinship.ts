@@ -6,7 +6,14 @@
 import { basename } from 'node:path';
 import { knownImage, readyMadeFor } from './images.ts';
 import type { Service } from './service.ts';
-import { addressesIn, hostsOf, perService, settingsNaming, settingsOf } from './settings.ts';
+import {
+  addressesIn,
+  hostsOf,
+  perService,
+  type Setting,
+  settingsNaming,
+  settingsOf,
+} from './settings.ts';
 
 /** Whether numbered services are a cluster, although their ports or host names differ. */
 export function areMembers(services: readonly Service[]): boolean {
@@ -50,12 +57,14 @@ export const addresses = (service: Service, other: Service): boolean =>
 
 /** Whether a setting such as `--join` or `PEERS` names the other service. */
 const joins = (service: Service, other: Service): boolean =>
-  settingsNaming(hostsOf(other), service).some(({ name }) => membershipSetting.test(name));
+  settingsNaming(hostsOf(other), service).some(namesMembers);
+
+export const namesMembers = ({ name }: Setting): boolean => membershipSetting.test(name);
 
 const clusterSetting =
   /\b(raft|peers?|gossip|quorum|join|seeds|cluster-enabled|initial-cluster|node-id|repl-set|sentinel|announce-ip|zoo(keeper)?-servers)\b/;
 const membershipSetting =
-  /\b(join|peers?|seeds?|cluster|routes|raft|leader|followers|bootstrap|members|nodes|gossip|voters|neighbou?rs)\b/;
+  /\b(join|peers?|seeds?|cluster|routes|raft|leader|followers|bootstrap|members|nodes|gossip|voters|zoo(keeper)?-servers|neighbou?rs)\b/;
 const memberName = /leader|follower|bootstrap|seed|peer|node|member/i;
 
 /** These join a cluster without a vote or without its data, and would falsify its majority. */

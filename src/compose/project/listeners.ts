@@ -1,6 +1,13 @@
 /** Finds the ports that a service's own settings tell it to listen at, and what they are for. */
 import type { Service } from './service.ts';
-import { addressesIn, isOwnHost, isPort, type Setting, settingsOf } from './settings.ts';
+import {
+  addressesIn,
+  meansLocalhost,
+  isOwnHost,
+  isPort,
+  type Setting,
+  settingsOf,
+} from './settings.ts';
 
 export interface OwnPort {
   readonly port: number;
@@ -23,8 +30,12 @@ export function listenersOf(service: Service): OwnPort[] {
     .filter(({ name }) => /port(-number)?$/.test(name) && !remote.has(name))
     .map((setting) => ({ setting, port: Number(setting.value) }))
     .filter(({ port }) => isPort(port));
+  const isOwnLocalhost = (host: string, { name }: Setting): boolean =>
+    service.network.mode === 'host' && meansLocalhost(host) && bindsAddress.test(name);
   const addresses = addressesIn(service).filter(
-    ({ host, setting }) => isOwnHost(host, service) && !listsMembers.test(setting.name),
+    ({ host, setting }) =>
+      (isOwnHost(host, service) || isOwnLocalhost(host, setting)) &&
+      !listsMembers.test(setting.name),
   );
   return [...numbers, ...addresses].map(({ port, setting }) => ({
     port,
@@ -35,6 +46,10 @@ export function listenersOf(service: Service): OwnPort[] {
 
 /** A member's entry in such a list may be its only port, which clients use too. */
 const listsMembers = /\b(peers|members|nodes|servers|seeds|join)\b/;
+
+/** In the host's network, only the setting's name tells a member's address from another's. */
+const bindsAddress =
+  /listen|bind|advertis|^(cluster|[hr]?addr(ess)?)$|\b(raft|http|api|grpc|rpc|client|web|node|self)(-(addr|address|server))?$/;
 
 const purposes = [
   ['operators', /^(metrics?|prometheus|debug|pprof|jmx|admin|console|monitor(ing)?|health|ui)$/],

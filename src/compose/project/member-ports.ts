@@ -10,7 +10,7 @@ import { knownImage } from './images.ts';
 import { type OwnPort, listenersOf } from './listeners.ts';
 import { type UsualPorts, usualPortsOf } from './server-ports.ts';
 import type { Service } from './service.ts';
-import { addressesIn, asBuilt, hostsOf } from './settings.ts';
+import { addressesIn, asBuilt, hostsOf, meansLocalhost } from './settings.ts';
 import { unique } from './values.ts';
 
 /** What the project says about one member. */
@@ -34,7 +34,8 @@ export function portsOfMembers(
   readyMadePorts: readonly (number | undefined)[],
 ): ReadonlyMap<string, InferredPorts> | undefined {
   const all = evidenceOf(members, services, stage);
-  const haveOwnPorts = unique(all.flatMap(({ declared }) => declared[0] ?? [])).length > 1;
+  const haveOwnPorts =
+    members.some(isOnHost) || unique(all.flatMap(({ declared }) => declared[0] ?? [])).length > 1;
   const completed = all.map((member) => withPortsOfOthers(member, all, haveOwnPorts));
   const clients = completed.map(
     (member, index) =>
@@ -55,6 +56,8 @@ export function portsOfMembers(
   );
 }
 
+const isOnHost = ({ network }: Service): boolean => network.mode === 'host';
+
 function evidenceOf(
   members: readonly Service[],
   services: readonly Service[],
@@ -65,11 +68,20 @@ function evidenceOf(
   const others = services.filter((service) => !members.includes(service));
   return built.map((service) => {
     const hosts = hostsOf(service);
-    const written = addresses.filter(({ host }) => hosts.includes(host)).map(({ port }) => port);
+    const listeners = listenersOf(service);
+    const usual = usualPortsOf(service, stage);
+    // At localhost, the port identifies the member.
+    const local = new Set(
+      isOnHost(service) ? [...service.ports, ...listeners.map(({ port }) => port)] : [],
+    );
+    const written = addresses
+      .filter(({ host, port }) => hosts.includes(host) || (meansLocalhost(host) && local.has(port)))
+      .map(({ port }) => port);
+    if (isOnHost(service) && usual?.bus !== undefined) written.push(usual.bus);
     return {
       service,
-      listeners: listenersOf(service),
-      usual: usualPortsOf(service, stage),
+      listeners,
+      usual,
       declared: service.ports,
       byMembers: unique([...written, ...portsAddressed(hosts, built)]),
       byOthers: portsAddressed(hosts, others),
@@ -118,7 +130,8 @@ function knownClientPort(
   if (standard === undefined) return undefined;
   const configured = usual?.configured ?? configuredPort(service);
   // With 7001, 7002 and 7003 published, a file that dsp cannot see has moved the port.
-  const isMoved = haveOwnPorts && declared.length > 0 && !declared.includes(standard);
+  const isMoved =
+    haveOwnPorts && !isOnHost(service) && declared.length > 0 && !declared.includes(standard);
   // Another program, such as Patroni, may run in an image that is built on a server's.
   const isWrapped = !knownImage(service.image ?? stage?.base) && !declared.includes(standard);
   if (configured === undefined && isWrapped && stage && declared.length > 0) return undefined;

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import type { DockerfileStage } from './dockerfile.ts';
 import { imageName, knownImage } from './images.ts';
 import type { Service } from './service.ts';
-import { addressesIn, asBuilt, isOwnHost, isPort, settingsOf } from './settings.ts';
+import { addressesIn, asBuilt, meansLocalhost, isOwnHost, isPort, settingsOf } from './settings.ts';
 import { ownValue } from './values.ts';
 
 interface Server {
@@ -58,6 +58,8 @@ export interface UsualPorts {
   readonly configured: number | undefined;
   readonly client: number;
   readonly peers: readonly number[];
+  /** The one of `peers` that follows from the client port, in Redis Cluster. */
+  readonly bus?: number;
 }
 
 /** Undefined if the service runs no server that dsp knows. */
@@ -78,7 +80,7 @@ export function usualPortsOf(
   const port = configured ?? (isMovedInImage ? stage!.ports[0] : undefined);
   const hasBus = settingsOf(service).some(({ name }) => /cluster-enabled|^redis-nodes$/.test(name));
   const bus = (port ?? client) + redisBusOffset;
-  return { client, configured: port, peers: hasBus && isPort(bus) ? [bus] : [] };
+  return { client, configured: port, peers, ...(hasBus && isPort(bus) && { bus, peers: [bus] }) };
 }
 
 /** The port of a single server of a known image, if its settings replace the image's. */
@@ -143,7 +145,10 @@ export const advertisedListenersOf = (service: Service) =>
 
 /** A listener that advertises `localhost` would send clients to a port that dsp never publishes. */
 function kafkaPortOf(service: Service): number | undefined {
-  const reachable = advertisedListenersOf(service).filter(({ host }) => isOwnHost(host, service));
+  const reachable = advertisedListenersOf(service).filter(
+    ({ host }) =>
+      isOwnHost(host, service) || (service.network.mode === 'host' && meansLocalhost(host)),
+  );
   const plain = reachable.filter(
     ({ host, port, setting }) =>
       !['CONTROLLER', 'SSL', 'SASL_PLAINTEXT'].some((listener) =>

@@ -197,7 +197,14 @@ function aliasesOf(name: string, { services }: Model): string[] {
 }
 
 /** Whether the key has an effect. Some are read only to check that the project works without. */
-function isApplied(key: string, { extra_hosts = {} }: ServiceFields, { services }: Model): boolean {
+function isApplied(
+  key: string,
+  { extra_hosts = {}, network_mode }: ServiceFields,
+  { services }: Model,
+): boolean {
+  // Services in the host's network share localhost with each other, though not with the host.
+  if (key === 'network_mode' && network_mode === 'host')
+    return Object.values(services).filter((each) => each.network_mode === 'host').length > 1;
   if (key !== 'extra_hosts')
     return isKnownKey(key) && !['network_mode', 'external_links', 'dns'].includes(key);
   const fixed = new Set(

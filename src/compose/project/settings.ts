@@ -93,6 +93,8 @@ export const hostsOf = ({ name, aliases, network }: Service): string[] => [
 export const isOwnHost = (host: string, service: Service): boolean =>
   /^[0.]*$/.test(host) || hostsOf(service).includes(host);
 
+export const meansLocalhost = (host: string): boolean => /^(localhost$|127\.|::1$)/.test(host);
+
 export const hostWordsIn = ({ value }: Setting): string[] => value.split(/[^\w.-]+/);
 
 /** The settings of `sender` that have one of these hosts. */

@@ -119,6 +119,16 @@ describe('ports', () => {
       '2379/2380 2379/2380',
       twice(`e#: { image: patroni, command: 'etcd --initial-advertise-peer-urls http://e#:2380' }`),
     ],
+    [
+      '8001/9001,8001 8002/9002,8002',
+      twice(
+        `n#: { image: kv, network_mode: host, command: 'kv -haddr localhost:800# -raddr localhost:900# -join localhost:8001' }`,
+      ),
+    ],
+    [
+      '7001/17001 7002/17002',
+      twice('r#: { image: redis, network_mode: host, command: --port 700# --cluster-enabled yes }'),
+    ],
     ['26379/26379 26379/26379', twice('s#: { image: redis, command: redis-sentinel /s.conf }')],
   ])('for clients and peers are %s (case %#)', (expected, services) => {
     const found = read(services).ports.map((each) => `${each?.client}/${each?.peers.join()}`);

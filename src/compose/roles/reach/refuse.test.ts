@@ -36,6 +36,12 @@ test.each([
     db(),
     api(`network_mode: 'service:db'`, '127.0.0.1:5432'),
   ],
+  [
+    'n2.command',
+    /expose/,
+    'n1: { image: kv, network_mode: host }',
+    second('network_mode: host', 'localhost:9001'),
+  ],
   ['n2.networks', /common network/, first, second('networks: [other]')],
   ['n2.command', /write n1:7000/, first, second('', 'host.docker.internal:7001')],
   ['n2.command', /write n1:7000/, first, second('', '192.0.2.1:7001')],

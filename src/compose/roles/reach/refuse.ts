@@ -22,10 +22,16 @@ import {
 } from './names.ts';
 import { checkCommonNetwork } from './networks.ts';
 import type { ReachContext } from './obstacle.ts';
-import { checkAdvertisedHost, checkNetworkMode, checkPublishedPeers } from './through-host.ts';
+import {
+  checkAdvertisedHost,
+  checkLocalhostPeers,
+  checkNetworkMode,
+  checkPublishedPeers,
+} from './through-host.ts';
 
 const checks = [
   checkNetworkMode,
+  checkLocalhostPeers,
   checkCommonNetwork,
   checkExtraHosts,
   checkPublishedPeers,
@@ -73,7 +79,12 @@ function contextOf(
     const role = roles.get(group.name)!;
     const cluster = talkToEachOther(members) ? members : [];
     for (const member of members) {
-      const { client = [], optional = [] } = {
+      const {
+        client = [],
+        optional = [],
+        peers: between = [],
+        others = {},
+      } = {
         ...role.ports,
         ...role.members?.[member.name]?.ports,
       };
@@ -81,7 +92,7 @@ function contextOf(
         member,
         cluster.filter((other) => other !== member),
       );
-      ports.set(member, optional.concat(client));
+      ports.set(member, optional.concat(client, between, Object.values(others)));
     }
   }
   const provided = new Set([

@@ -3,10 +3,16 @@
  * each node its own network and publishes no port, since it could not cut such a path.
  */
 import { isIPv4 } from 'node:net';
-import { addresses } from '../../project/kinship.ts';
+import { addresses, namesMembers } from '../../project/kinship.ts';
 import { advertisedListenersOf } from '../../project/server-ports.ts';
 import type { Service } from '../../project/service.ts';
-import { addressesIn, isOwnHost, settingsOf, type WrittenAddress } from '../../project/settings.ts';
+import {
+  addressesIn,
+  meansLocalhost,
+  isOwnHost,
+  settingsOf,
+  type WrittenAddress,
+} from '../../project/settings.ts';
 import {
   type ReachObstacle,
   positionOfSetting,
@@ -14,13 +20,17 @@ import {
   type ReachContext,
 } from './obstacle.ts';
 
-/** An exporter in the host's network, or a job without any, works the same without the key. */
+/**
+ * Services that all have the mode `host` do reach each other at localhost. An exporter with that
+ * mode, or a job without a network, works the same without the key.
+ */
 export const checkNetworkMode: ReachCheck = (service, context) => {
   const { mode } = service.network;
   if (mode === undefined) return undefined;
   const at = ['network_mode'] as const;
-  const others = context.services.filter((other) => other !== service);
-  const isMember = context.peersOf(service).length > 0;
+  const isHonoured = (other: Service): boolean => mode === 'host' && other.network.mode === mode;
+  const others = context.services.filter((other) => other !== service && !isHonoured(other));
+  const isMember = !context.peersOf(service).every(isHonoured);
   if (mode === 'none') {
     if (!isMember && !others.some((other) => addresses(other, service))) return undefined;
     const problem = `dsp cannot keep ${service.name} off the network, so others would reach it`;
@@ -45,7 +55,7 @@ function adviceForLocalhost(
   const namespace = namespaceOf(sender, services);
   const isShared = namespace === namespaceOf(receiver, services);
   for (const { host, port } of addressesIn(sender)) {
-    if (!isLoopbackHost(host) || isOutside(port)) continue;
+    if (!meansLocalhost(host) || isOutside(port)) continue;
     const published = namespace === 'host' ? targetOf(port, receiver) : undefined;
     // A sidecar declares no ports: the service whose network it uses does that.
     const mayListen =
@@ -65,6 +75,26 @@ function namespaceOf({ name, network: { mode } }: Service, services: readonly Se
   );
   return owner ? `service:${owner.name}` : mode.replace(/^container:/, 'service:');
 }
+
+/** In the host's network, a port of localhost leads to the service that is known to have it. */
+export const checkLocalhostPeers: ReachCheck = (
+  service,
+  { services, peersOf, portsOf, isOutside },
+) => {
+  if (service.network.mode !== 'host' || peersOf(service).length === 0) return undefined;
+  const known = new Set(services.filter(({ network }) => network.mode === 'host').flatMap(portsOf));
+  const unknown = addressesIn(service).find(
+    ({ host, port, setting }) =>
+      meansLocalhost(host) && namesMembers(setting) && !known.has(port) && !isOutside(port),
+  );
+  return (
+    unknown && {
+      at: positionOfSetting(unknown.setting, `:${unknown.port}`),
+      problem: `dsp cannot tell which service listens at ${unknown.host}:${unknown.port}`,
+      hint: 'list the ports of each member in its `expose`, the client port first',
+    }
+  );
+};
 
 /** A member that dials `host.docker.internal:7002`, which another member publishes. */
 export const checkPublishedPeers: ReachCheck = (service, context) => {
@@ -113,7 +143,5 @@ const targetOf = (port: number, { network }: Service): number | undefined =>
 function isDockerHost(written: string, service: Service, { services }: ReachContext): boolean {
   const host = service.network.extraHosts.find(({ name }) => name === written)?.target ?? written;
   if (/^(host-gateway|\w+\.(docker|containers)\.internal|docker\.for\..+)$/.test(host)) return true;
-  return isIPv4(host) && !isLoopbackHost(host) && !services.some((each) => isOwnHost(host, each));
+  return isIPv4(host) && !meansLocalhost(host) && !services.some((each) => isOwnHost(host, each));
 }
-
-const isLoopbackHost = (host: string): boolean => /^(localhost$|127\.|::1$)/.test(host);
