@@ -48,6 +48,16 @@ test('unknown names are recorded, and only those with a dot get a placeholder', 
   expect([...names.unknown]).toEqual(['db', 'mail.test']);
 });
 
+test('look-ups that resolvers derive from the name of a peer fail, and are not recorded', () => {
+  const names = new OutsideNames([], 'n1.raft.test', ['n2']);
+  const derived = ['_grpclb._tcp.n2', '_grpc_config.n2.raft.test', '_raft._tcp.n2', 'n2.raft.test'];
+  for (const name of [...derived, '2.0.18.198.in-addr.arpa'])
+    expect(names.resolve(name)).toBeUndefined();
+  const outside = ['_mongodb._tcp.db.test', 'n2.pay.test'];
+  for (const name of outside) names.resolve(name);
+  expect([...names.unknown]).toEqual(outside);
+});
+
 test('localhost leads to the host, except at a port of the node itself', () => {
   const boundary = { subnet: '198.18.0.0/24', hostAddress: '198.18.0.253' };
   const diverted = (own: number): string[] =>

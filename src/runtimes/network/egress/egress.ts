@@ -6,7 +6,7 @@
 import { type BlockedCall, describeBlocked } from '../../../core/model/blocked-calls.ts';
 import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
 import type { Link, NodeId } from '../../../core/model/ids.ts';
-import { clientPortsOf, roleAt } from '../../../core/model/roles.ts';
+import { clientPortsOf, memberAt, roleAt } from '../../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../../core/seams/runtime.ts';
 import { isUnknownHost } from '../../failed-start.ts';
 import { hostNetworkHint } from '../exposure.ts';
@@ -49,7 +49,8 @@ export async function closeEgress(
     const ownPorts = [...clientPortsOf(ports), ...(ports?.peers ?? [])];
     const policy = egressPolicy(spec.system.outside ?? [], boundary, ownPorts);
     const hosts = hostEntries(spec, spec.topology.nodes, (to) => ipAddressOf({ from: node, to }));
-    const running = await start(node, JSON.stringify({ ...policy, hosts } satisfies GuardConfig));
+    const config: GuardConfig = { ...policy, hosts, hostname: memberAt(spec, node).hostname };
+    const running = await start(node, JSON.stringify(config));
     guards.set(node, starting.use(attachGuard(running, policy.routes, warn)));
   }
   // This first request only verifies that each guard has installed its firewall.

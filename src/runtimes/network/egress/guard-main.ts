@@ -33,7 +33,11 @@ process.on('uncaughtException', (error: NodeJS.ErrnoException & { stderr?: strin
 
 const policy = JSON.parse(process.argv[2]!) as GuardConfig;
 const hosts = new NameTable(policy.hosts, () => hostClock.now() / nsPerMs);
-const names = new OutsideNames(policy.names, hostname());
+const names = new OutsideNames(
+  policy.names,
+  policy.hostname ?? hostname(),
+  policy.hosts.map(({ host }) => host),
+);
 const tunnel = new Tunnel(send);
 let lastConnectionId = 0;
 

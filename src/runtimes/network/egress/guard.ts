@@ -18,6 +18,8 @@ import { Tunnel, type TunnelMessage } from './tunnel.ts';
 export const guardProgram = new URL(`./guard-main${extname(import.meta.url)}`, import.meta.url);
 
 export interface GuardConfig extends EgressPolicy {
+  /** The node's host name, if it declares one. */
+  readonly hostname?: string | undefined;
   /** The cluster's names, for programs that query DNS and skip the hosts file. */
   readonly hosts: readonly HostEntry[];
 }

@@ -15,28 +15,40 @@ export const hasPlaceholderAddress = (line: string): boolean => /\b240\.\d\.\d+\
 /** The most unknown names that are recorded. Further ones do not resolve. */
 const namesMax = 1024;
 
+/**
+ * gRPC's resolvers look up a service configuration and balancers beside each target. The target
+ * itself is looked up too, and is recorded if it is outside.
+ */
+const grpcRecord = /^(_grpc_config|_grpclb\._tcp)\./;
+/** The labels before the host in the name of an SRV or TXT record (RFC 8552). */
+const serviceLabels = /^(_[^.]+\.)+/;
+
 export class OutsideNames {
   /** The names that were looked up and are not allowed. */
   readonly unknown = new Set<string>();
   readonly #addresses = new Map<string, string>();
   readonly #names = new Map<string, string>();
-  readonly #ownName: string;
+  readonly #inside: ReadonlySet<string>;
 
-  /** `allowed` get the first placeholders, in order. */
-  constructor(allowed: readonly string[], ownName: string) {
+  /** `allowed` get the first placeholders, in order. `inside` are the cluster's names. */
+  constructor(allowed: readonly string[], ownName: string, inside: readonly string[] = []) {
     for (const name of allowed) this.#assign(name);
-    this.#ownName = ownName.toLowerCase();
+    // Without search domains, resolvers try the domain of their own host name: resolv.conf(5).
+    const domain = ownName.replace(/^[^.]*/, '');
+    const names = [ownName, ...inside, ...inside.map((name) => name + domain)];
+    this.#inside = new Set(names.map((name) => name.toLowerCase()));
   }
 
   /**
-   * Returns the name's address, or undefined if the look-up must fail. Reverse look-ups and the
-   * node's own name fail without being recorded.
+   * Returns the name's address, or undefined if the look-up must fail. Reverse look-ups, gRPC's
+   * extra records and other forms of the cluster's names fail without being recorded.
    */
   resolve(name: string): string | undefined {
     const known = this.#addresses.get(name);
     if (known !== undefined) return known;
     if (/(^|\.)localhost$/.test(name)) return '127.0.0.1';
-    if (name.endsWith('.arpa') || name === this.#ownName || this.unknown.size >= namesMax)
+    if (name.endsWith('.arpa') || grpcRecord.test(name)) return undefined;
+    if (this.#inside.has(name.replace(serviceLabels, '')) || this.unknown.size >= namesMax)
       return undefined;
     this.unknown.add(name);
     // A name without a dot gets no address. It is usually a role that is missing from the
