@@ -4,7 +4,7 @@ import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
 import { counted } from '../claims/shown.ts';
 import { isRefusal } from './error-classes.ts';
-import type { OperationCounts } from './counts.ts';
+import { mostOften, type OperationCounts } from './counts.ts';
 import type { FaultCoverage, LeaderMissed } from './fault-coverage.ts';
 import { describeIdle } from './idle-nemeses.ts';
 
@@ -14,7 +14,8 @@ export function vacuityOf(
   faults: FaultCoverage | undefined,
 ): string | undefined {
   const [neverSucceeded] = groupsWithoutSuccess(counts);
-  if (neverSucceeded !== undefined) return `no ${neverSucceeded.join(' or ')} succeeded`;
+  if (neverSucceeded !== undefined)
+    return `no ${neverSucceeded.join(' or ')} succeeded${mostOften(counts.errors)}`;
   if (faults === undefined) return undefined;
   if (faults.planned === 0 && faults.nemeses.length > 0)
     return `the run ended before ${faults.nemeses.join(' or ')} planned a fault`;

@@ -29,6 +29,7 @@ import { watchHost } from './phases/host-lateness.ts';
 import { searchingPorts } from './phases/listening-roles.ts';
 import { runPhases } from './phases/phases.ts';
 import type { RunContext } from './phases/run-context.ts';
+import { occupiedMs } from './phases/thread-time.ts';
 import { hasBuiltInClients } from './plan/definitions.ts';
 import type { ResolvedPlan } from './plan/resolved-plan.ts';
 import { realHoldShare } from './plan/wire-options.ts';
@@ -113,7 +114,7 @@ async function startAndRun(
   const spec = searchingPorts(clusterSpecOf(plan, resolved, calm, clusterOptions), run.portSearch);
 
   // Start the cluster, and what observes it.
-  using host = isVirtual ? undefined : watchHost(clock, originNs);
+  using host = isVirtual ? undefined : watchHost(clock, originNs, occupiedMs);
   const nodeFolders = spec.topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _logTimes = isVirtual ? undefined : stampLogs(nodeFolders, () => clock.now());
   if (plan.roles !== undefined)

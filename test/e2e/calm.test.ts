@@ -77,7 +77,7 @@ describe.each([
   test.runIf(isPossible)('a lock stays with a host that has vanished', async () => {
     const { stdout } = await run(`${vanish} ${stay} --option bug=half-open`);
     expect(stdout).toMatch(
-      /^(invalid \(liveness\)|unknown \(undecided\): the host was overloaded)/,
+      /^(invalid \(liveness\)|unknown \(undecided\): .*may not be the fault of the system)/,
     );
   });
 

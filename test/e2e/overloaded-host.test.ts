@@ -26,11 +26,18 @@ test('clients that never recover on an overloaded host leave the verdict open', 
   const verdict = await runOn('busy');
   expect(verdict, verdict.summary).toMatchObject({ verdict: 'unknown', reason: 'undecided' });
   expect(verdict.summary).toMatch(
-    /^the host was overloaded.*use fewer clients.*could not work again/,
+    /could not work again.*the host was overloaded.*use fewer clients/,
   );
 });
 
-test('the same on a quiet host is a violation of liveness', async () => {
+test('a client that blocks the thread is named instead of the host', async () => {
+  const verdict = await runOn('blocked');
+  expect(verdict, verdict.summary).toMatchObject({ verdict: 'unknown', reason: 'undecided' });
+  expect(verdict.summary).toMatch(/could not work again.*thread was blocked.*execSync/);
+  expect(verdict.summary).not.toContain('overloaded');
+});
+
+test('no recovery on a quiet host is a violation of liveness', async () => {
   const verdict = await runOn('quiet');
   expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'liveness' });
 });

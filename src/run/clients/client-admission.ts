@@ -12,9 +12,9 @@ import type { Delay } from '../verdict/overload.ts';
 export const clientsWaited = 'clients-waited';
 
 /** The explanation in a verdict that such waits have weakened. */
-export const slowClientProgram: Delay = ({ late, span }) =>
+export const slowClientProgram: Delay = ({ late, span }, summary) =>
   `clients waited ${late} s in ${span} s for processes of the client program, so this may not be the fault of the system; ` +
-  'give its driver the timeoutMs of connect, so that fewer processes hang';
+  `give its driver the timeoutMs of connect, so that fewer processes hang: ${summary}`;
 
 export interface ClientAdmission {
   /** Reserves a process for the thread; false if none is free. */

@@ -15,6 +15,8 @@ export interface Lateness {
   readonly lateMs: number;
   /** The maximum of a single timer. */
   readonly lateMsMax: number;
+  /** The part of `lateMs` that code in dsp's own thread has caused, if there is any. */
+  readonly blockedMs?: number;
 }
 
 export interface HostWatch extends Disposable {
@@ -33,15 +35,15 @@ const periodSecondsFirst = 5;
 /** After this many marks, periods are twice as long. */
 const marksBeforeDoubling = 200;
 
-/** Measures until it is disposed of. Not for virtual time. */
-export function watchHost(clock: Clock, originNs: number): HostWatch {
+/** Measures until it is disposed of. Not for virtual time. `occupiedMs` is of `thread-time.ts`. */
+export function watchHost(clock: Clock, originNs: number, occupiedMs = (): number => 0): HostWatch {
   const buffered: Lateness[] = [];
   let interpreter: Pick<Interpreter, 'note'> | undefined;
   let marks = 0;
   let periodNs = periodSecondsFirst * nsPerSecond;
   let cancel: Cancel = () => {};
   const nowNs = () => clock.now() - originNs;
-  const beginPeriod = () => ({ fromNs: nowNs(), lateMs: 0, lateMsMax: 0 });
+  const beginPeriod = () => ({ fromNs: nowNs(), lateMs: 0, lateMsMax: 0, blockedMs: 0 });
   let period = beginPeriod();
 
   const note = (lateness: Lateness) => {
@@ -52,7 +54,8 @@ export function watchHost(clock: Clock, originNs: number): HostWatch {
     const { lateMs, lateMsMax, fromNs } = period;
     if (lateMs >= lateMsOfPeriodMin) {
       const rounded = { lateMs: Math.round(lateMs), lateMsMax: Math.round(lateMsMax) };
-      note({ fromNs, toNs: nowNs(), ...rounded });
+      const blockedMs = Math.round(period.blockedMs);
+      note({ fromNs, toNs: nowNs(), ...rounded, ...(blockedMs > 0 && { blockedMs }) });
       marks += 1;
       if (marks % marksBeforeDoubling === 0) periodNs *= 2;
     }
@@ -60,10 +63,12 @@ export function watchHost(clock: Clock, originNs: number): HostWatch {
   };
   const wait = () => {
     const dueNs = nowNs() + intervalMs * nsPerMs;
+    const occupiedBeforeMs = occupiedMs();
     cancel = clock.after(intervalMs * nsPerMs, () => {
       const lateMs = (nowNs() - dueNs) / nsPerMs;
       if (lateMs >= lateMsMin) {
         period.lateMs += lateMs;
+        period.blockedMs += Math.min(lateMs, Math.max(0, occupiedMs() - occupiedBeforeMs));
         period.lateMsMax = Math.max(period.lateMsMax, lateMs);
       }
       if (nowNs() - period.fromNs >= periodNs) flush();

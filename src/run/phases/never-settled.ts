@@ -15,6 +15,18 @@ export interface NeverSettled extends Unsettled {
 
 const hint = 'status, ready and settled of the system: docs/guides/readiness.md';
 
+/** Advice for a cluster that has not settled, if no error of its status code was found. */
+export function adviceFor({ leaders }: Unsettled): string {
+  const nodes = Object.keys(leaders) as NodeId[];
+  const leaderless = nodes.filter((node) => leaders[node] === null);
+  const selfLed = nodes.filter((node) => leaders[node] === node);
+  if (selfLed.length > 1)
+    return `${selfLed.join(', ')} each lead: check that only one bootstraps a cluster, and that the others join it`;
+  if (selfLed.length === 1 && leaderless.length > 0)
+    return `if ${leaderless.join(', ')} asked to join before ${selfLed[0]} led, join them in setUp, which is retried: docs/guides/readiness.md`;
+  return 'the cluster has not formed: check that the nodes get their peers by name and at the right port, and see their logs in nodes/';
+}
+
 /**
  * Throws an environment error if only the user's status code, and not the nodes, can explain why
  * the cluster did not settle. `statusErrors` has each node's last error.

@@ -16,7 +16,7 @@ import type { Mode } from '../modes/mode.ts';
 import { type ActiveRun, openRun } from './active-run.ts';
 import { recordAssertions } from './assertion-marks.ts';
 import { findUnlinkedRoles } from './listening-roles.ts';
-import { throwIfMisconfigured } from './never-settled.ts';
+import { adviceFor, throwIfMisconfigured } from './never-settled.ts';
 import type { RunContext } from './run-context.ts';
 import { beginSetUp } from './set-up.ts';
 
@@ -34,8 +34,10 @@ export async function runPhases(context: RunContext, mode: Mode): Promise<void> 
     deferredError = (await mode.running.test(run)) ?? undefined;
   } else {
     // Such a cluster gets no load. It is a finding, unless the user's status code is the cause.
-    if (userCode !== undefined)
+    if (userCode !== undefined) {
       await throwIfMisconfigured(run, neverSettled, userCode.statusErrors);
+      context.warn?.(adviceFor(neverSettled));
+    }
     interpreter.note(notSettled, neverSettled);
   }
 

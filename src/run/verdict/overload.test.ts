@@ -14,11 +14,12 @@ const mark = (f: string, seconds: number, value: unknown = null): Entry => ({
   value,
 });
 const marks = [mark('load', 0), mark('recover', 20), mark('settle', 40), mark('done', 45)];
-const late = (fromSeconds: number, lateMs: number): Entry =>
+const late = (fromSeconds: number, lateMs: number, blockedMs = 0): Entry =>
   mark('host-late', fromSeconds + 5, {
     fromNs: fromSeconds * nsPerSecond,
     toNs: (fromSeconds + 5) * nsPerSecond,
     lateMs,
+    blockedMs,
     lateMsMax: 800,
   });
 const violation = (
@@ -40,7 +41,7 @@ describe('a system that did not get on in time', () => {
     expect(check.verdict).toEqual({ verdict: 'unknown', reason: 'undecided' });
     expect(check.findings).toMatchObject([{ kind: 'note' }]);
     expect(check.summary).toMatch(
-      /^the host was overloaded.* late by 5\.0 s in 12 s, one by 0\.8 s; use fewer clients.*: 3 of 6/,
+      /^3 of 6.*the host was overloaded.* late by 5\.0 s in 12 s, one by 0\.8 s; use fewer clients/,
     );
   });
 
@@ -49,6 +50,21 @@ describe('a system that did not get on in time', () => {
     const [check] = withOverload(checks, marks, [late(22, 5000)], slowClientProgram);
     expect(check!.verdict).toEqual({ verdict: 'unknown', reason: 'undecided' });
     expect(check!.summary).toMatch(/^clients waited 5\.0 s in 7 s for processes/);
+  });
+
+  test('does not blame the host for a client that blocks', () => {
+    const { verdict, summary } = judged(violation('not-recovered'), late(22, 4000, 3900));
+    expect(verdict.verdict).toBe('unknown');
+    expect(summary).toMatch(/^3 of 6.*thread was blocked.*execSync/);
+    expect(summary).not.toContain('overloaded');
+  });
+
+  test('points to the configuration if it never settled at its start', () => {
+    const atStart = [mark('not-settled', 20), mark('done', 21)];
+    const [check] = withOverload([violation('not-settled')], atStart, [late(0, 3000)]);
+    expect(check!.verdict.verdict).toBe('unknown');
+    expect(check!.summary).toContain('check how the nodes find and join each other');
+    expect(check!.summary).not.toContain('overloaded');
   });
 
   test.each([

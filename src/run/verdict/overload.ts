@@ -3,6 +3,7 @@
  * respond in time. If dsp's timers were late while the system made no progress, the cause is
  * uncertain and the verdict is unknown. Safety does not depend on time, so its violations stand.
  */
+import { notSettled } from '../../../checkers/availability/settlement.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import { type CheckResult, type Finding, unknown } from '../../core/findings/verdict.ts';
@@ -21,14 +22,32 @@ interface Span {
 const lateMsMin = 1000;
 const lateShareMin = 0.1;
 
-/**
- * Describes a delay of `late` seconds in total within `span`; `longest` is the worst single one.
- */
-export type Delay = (seconds: { late: string; span: string; longest: string }) => string;
+/** A delay of `late` seconds in total within `span`; `longest` is the worst single one. */
+interface Overload {
+  readonly late: string;
+  readonly span: string;
+  readonly longest: string;
+  /** Code in dsp's own thread, and not the host, has caused most of it. */
+  readonly isBlocked: boolean;
+}
 
-const overloadedHost: Delay = ({ late, span, longest }) =>
-  `the host was overloaded, so this may not be the fault of the system: timers were late by ${late} s ` +
-  `in ${span} s, one by ${longest} s; use fewer clients (--concurrency), a lower --rate or more cores`;
+/** Adds the delay to the summary of the violation that it may explain. */
+export type Delay = (overload: Overload, summary: string) => string;
+
+/**
+ * A busy host does not show that the system would have worked on a quiet one: a wrong peer address
+ * looks the same. So what was observed comes first.
+ */
+const lateTimers: Delay = ({ late, span, longest, isBlocked }, summary) =>
+  isBlocked
+    ? `${summary}; dsp's thread was blocked for ${late} s in ${span} s, so this may not be the fault of the system: ` +
+      'remove synchronous calls such as execSync from the client, ready and status, or lower --rate and --concurrency'
+    : `${summary}; this may not be the fault of the system, because the host was overloaded: timers were late by ${late} s ` +
+      `in ${span} s, one by ${longest} s; use fewer clients (--concurrency), a lower --rate or more cores`;
+
+/** Before the load there are no clients to reduce, and the likely cause is the configuration. */
+const beforeLoad: Delay = ({ late }, summary) =>
+  `${summary}; check how the nodes find and join each other; dsp's timers were late by ${late} s, so it may also need a longer --ready-timeout-ms`;
 
 /**
  * Turns a check's liveness violation into unknown if the host was overloaded during every one of
@@ -39,7 +58,7 @@ export function withOverload(
   checks: readonly CheckResult[],
   marks: readonly Entry[],
   lateMarks: readonly Entry[],
-  describe: Delay = overloadedHost,
+  describe: Delay = neverSettled(marks) ? beforeLoad : lateTimers,
 ): readonly CheckResult[] {
   if (lateMarks.length === 0) return checks;
   const lateness = lateMarks.map(({ value }) => value as Lateness);
@@ -55,11 +74,14 @@ export function withOverload(
     return {
       ...check,
       verdict: unknown('undecided'),
-      summary: `${describe(first)}: ${summary}`,
+      summary: describe(first, summary),
       findings: findings.map(asNote),
     };
   });
 }
+
+const neverSettled = (marks: readonly Entry[]): boolean =>
+  marks.some(({ f }) => f === notSettled) && !marks.some(({ f }) => f === 'load');
 
 const asNote = (finding: Finding): Finding =>
   finding.kind === 'liveness' ? { ...finding, kind: 'note' } : finding;
@@ -115,7 +137,7 @@ function overloadDuring(
   span: Span | undefined,
   lateness: readonly Lateness[],
   isTight: boolean,
-): Parameters<Delay>[0] | undefined {
+): Overload | undefined {
   if (span === undefined) return undefined;
   const overlapping = lateness.filter(
     ({ fromNs, toNs }) => fromNs < span.toNs && toNs > span.fromNs,
@@ -127,7 +149,12 @@ function overloadDuring(
   const isSlight = lateMs < lateMsMin || lateMs * nsPerMs < lateShareMin * spanNs;
   if (isTight ? overlapping.length === 0 : isSlight) return undefined;
   const lateMsMax = Math.max(...overlapping.map((each) => each.lateMsMax));
+  const blockedMs = overlapping.reduce(
+    (sum, each) => sum + (each.blockedMs ?? 0) * shareWithin(each, span),
+    0,
+  );
   return {
+    isBlocked: blockedMs > lateMs / 2,
     late: (lateMs / 1000).toFixed(1),
     span: (spanNs / nsPerSecond).toFixed(0),
     longest: (lateMsMax / 1000).toFixed(1),
