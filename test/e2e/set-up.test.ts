@@ -21,7 +21,13 @@ test('a cluster is set up once, and keeps that when its nodes are restarted', as
 });
 
 test('one that cannot be set up is an error of the environment that begins with the cause', async () => {
-  const { stderr, exitCode } = await run('--option', 'schema=', '--quiet');
+  const { stderr, exitCode } = await run(
+    '--option',
+    'schema=',
+    '--quiet',
+    '--ready-timeout-ms',
+    '5000',
+  );
   expect(stderr).toMatch(/^error: "a schema needs a name" was thrown by setUp of store$/m);
   expect(exitCode).toBe(69);
 });

@@ -25,6 +25,16 @@ describe('a new cluster', () => {
     expect(calls).toEqual([clientAddresses, { topic: 't' }]);
   });
 
+  test('is set up again until it has a leader', async () => {
+    const errors = [new TypeError('fetch failed', { cause: new Error('other side closed') })];
+    let attempts = 0;
+    await run(async () => {
+      attempts += 1;
+      if (errors.length > 0) throw errors.pop()!;
+    });
+    expect(attempts).toBe(2);
+  });
+
   test('needs no set-up', async () => {
     await expect(run(undefined)).resolves.toBeUndefined();
   });
@@ -34,11 +44,25 @@ describe('a set-up that fails is an error of the environment', () => {
   test('that begins with what was thrown, and with its cause where it has one', async () => {
     const cause = new Error('connect ECONNREFUSED 127.0.0.1:1');
     await expect(
-      run(() => Promise.reject(new TypeError('fetch failed', { cause }))),
+      run(() => Promise.reject(new TypeError('fetch failed', { cause })), never, 5),
     ).rejects.toMatchObject({
       code: 'environment',
       message: '"connect ECONNREFUSED 127.0.0.1:1" was thrown by setUp of my-kv',
     });
+  });
+
+  test('after one attempt if its code has a bug', async () => {
+    let attempts = 0;
+    const setUp = () => Promise.reject(new TypeError(`f${(attempts += 1)} is not a function`));
+    await expect(run(setUp)).rejects.toThrow('"f1 is not a function" was thrown');
+    expect(attempts).toBe(1);
+  });
+
+  test('that begins with the first error if a retry fails differently', async () => {
+    const errors = [new Error('no leader'), new TypeError('the table exists')];
+    await expect(run(() => Promise.reject(errors.shift()!))).rejects.toThrow(
+      '"no leader" was thrown by setUp of my-kv; its retries threw "the table exists"',
+    );
   });
 
   test('also when it does not end, whether or not it listens to its signal', async () => {
