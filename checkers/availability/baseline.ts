@@ -99,6 +99,11 @@ export class RecoveryBaseline {
     );
   }
 
+  /** Whether a single node served this kind before the first fault. */
+  hadOneServer(kind: string): boolean {
+    return this.#kinds.get(kind)?.servedAt.size === 1;
+  }
+
   /** Whether only the leader serves such operations, and this is how a follower refuses them. */
   isFollowerRefusal(failure: Entry): boolean {
     return this.#leaderOnly?.isFollowerRefusal(failure) === true;

@@ -50,9 +50,15 @@ const workloadRefusals = new Set([
 export const isUnclassifiedError = ({ error = '' }: Outcome): boolean =>
   /^(?:unexpected|read-unanswered): /.test(error) && !connectionError.test(error);
 
+/** Ends an unclassified error whose message says that the node does not lead. */
+export const fromFollower = ' (at a follower)';
+
 /** The node did not lead, and did not pass the request on. Another node may serve it. */
 export const isMisdirected = ({ error }: Outcome): boolean =>
-  error === 'not-leader' || error === 'no-leader' || error === 'leader-unreachable';
+  error === 'not-leader' ||
+  error === 'no-leader' ||
+  error === 'leader-unreachable' ||
+  error?.endsWith(fromFollower) === true;
 
 export const isTimeout = ({ error }: Outcome): boolean => error === 'timeout';
 

@@ -257,3 +257,32 @@ describe('a node that returns no-leader after healing', () => {
     expect(result.summary).toMatch(/no client tried n3.*not-leader/);
   });
 });
+
+describe('followers that refuse everything with a plain error', () => {
+  const refused = (thread: number, message: string): Entries => [
+    ...client(thread, 'write', 'info', `unexpected: ${message}`),
+    ...client(thread, 'read', 'fail', `read-unanswered: ${message}`),
+  ];
+  const notLeader = 'not the leader (at a follower)';
+  const leaderOnly = (message: string): Entries => [
+    ...at('n1', served(0)),
+    ...at('n2', refused(1, message)),
+  ];
+  const judged = (calm: Entries, after: Entries) =>
+    verdict(run({ calm, faulty: calm, trials: [after] }));
+
+  test('have recovered if it says so, and leave that open otherwise', async () => {
+    expect(await judged(leaderOnly(notLeader), leaderOnly(notLeader))).toBe('valid');
+    expect(await judged(leaderOnly('HTTP 503'), leaderOnly('HTTP 503'))).toMatch(/^unknown/);
+  });
+
+  test.each([notLeader, 'HTTP 503'])('have not if no node leads: %s', async (message) => {
+    const leaderless = [...at('n1', refused(0, message)), ...at('n2', refused(1, message))];
+    expect(await judged(leaderOnly(message), leaderless)).toMatch(/^invalid/);
+  });
+
+  test.each([notLeader, 'HTTP 503'])('have not if they served before: %s', async (message) => {
+    const forwarding = [...at('n1', served(0)), ...at('n2', served(1))];
+    expect(await judged(forwarding, leaderOnly(message))).toMatch(/^invalid/);
+  });
+});

@@ -11,7 +11,7 @@
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { isAbandoned, isRefusal } from './error-classes.ts';
+import { isAbandoned, isMisdirected, isRefusal, isUnclassifiedError } from './error-classes.ts';
 import { RecoveryBaseline } from './baseline.ts';
 import { countErrors, mostOften } from './counts.ts';
 import { isRead, operationKindOf } from './kinds.ts';
@@ -37,7 +37,7 @@ export function recoveryByKind(
   for (const entry of refusalsMayLast ? withoutStrayLosses(phase) : tried) progress.note(entry);
   const isOutage = (failure: Entry, thread: number): boolean => {
     if (!progress.gotResponse(thread)) return true;
-    if (baseline.isNormalFailure(failure)) return false;
+    if (baseline.isNormalFailure(failure) && !isMisdirected(failure)) return false;
     if (!isRefusal(failure)) return true;
     // A new refusal is an outage only if no client gets through and no business rule explains it.
     return !refusalsMayLast && !progress.hasSucceeded(operationKindOf(failure));
@@ -57,6 +57,17 @@ export function recoveryByKind(
     if (unused.length > 0 && unused.length < clientNodes.length)
       return { kind: 'unproven', summary };
   }
+  // A follower whose refusal says only `HTTP 503` looks like a node that never worked.
+  const mayBeAtFollower = (failure: Entry): boolean =>
+    isUnclassifiedError(failure) &&
+    baseline.isNormalFailure(failure) &&
+    baseline.hadOneServer(operationKindOf(failure)) &&
+    progress.hasSucceeded(operationKindOf(failure));
+  if (outages.size > 0 && outages.values().every(mayBeAtFollower))
+    return {
+      kind: 'unproven',
+      summary: `only one node served clients, even without faults: ${lastFailures(outages, phase.failedAt)}; if followers refuse them, ${notLeaderHint}`,
+    };
   if (outages.size > 0)
     return {
       kind: 'not-recovered',

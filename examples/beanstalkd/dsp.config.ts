@@ -20,7 +20,6 @@ const beanstalkd = defineSystem({
   ],
   options: { 'file-bytes': 'the size of each file of the log [10485760, as in beanstalkd]' },
   ports: { client: port, peers: [] },
-  probe: { ask: 'list-tube-used\r\n' },
   offers: ['enqueue', 'dequeue'],
   async connect(address) {
     const { ask, nextLine, close } = await open(address);

@@ -11,7 +11,6 @@ const redis = defineSystem({
     dataFolder,
   ],
   ports: { client: 6379 },
-  probe: 'redis',
   options: {
     client: { description: 'the language of the client [python]', values: ['python', 'go'] },
     appendonly: { description: 'whether Redis logs each write [yes]', values: ['yes', 'no'] },

@@ -21,7 +21,6 @@ const locks = defineSystem({
     election: { log: 'became leader at term' },
   },
   ports: { client: 2379, peers: [2380] },
-  probe: 'etcd',
   options: {
     fencing: {
       description: 'whether the store refuses writes of those who held the lock before [on]',

@@ -21,7 +21,6 @@ const watched = defineSystem({
     compaction: { log: 'finished scheduled compaction' },
   },
   ports: { client: 2379, peers: [2380] },
-  probe: 'etcd',
   options: {
     server: 'the etcd to test: its name on PATH, or its path [etcd]',
   },

@@ -19,7 +19,6 @@ const galera = defineSystem({
   ],
   environment: ({ id, dataFolder }) => ({ NAME: id, DATA: dataFolder }),
   ports: { client: 3306, peers: [3306, 4567] },
-  probe: 'mysql',
   events: { 'state-copied': { log: 'WSREP: SST received' } },
   options: {
     'wsrep-sync-wait': {

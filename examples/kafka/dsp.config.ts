@@ -16,7 +16,6 @@ const kafka = defineSystem({
     DATA: dataFolder,
   }),
   ports: { client: 9092, peers: [9092, 9093] },
-  probe: 'kafka',
   // The first segment has no snapshot of the producers' state.
   events: { 'segment-rolled': { file: 'logs/dsp-0/*.snapshot' } },
   stockClient: 'kafka',

@@ -19,7 +19,6 @@ const mongodb = defineSystem({
     '--wiredTigerCacheSizeGB=0.25',
   ],
   ports: { client: 27017 },
-  probe: 'mongodb',
   events: { election: { log: 'Election succeeded' }, rollback: { log: 'Rollback complete' } },
   options: {
     w: { description: 'how many members must have a write [majority]', values: ['1', 'majority'] },

@@ -26,7 +26,6 @@ const nats = defineSystem({
   ],
   environment: ({ options }) => ({ SYNC_INTERVAL: `"${options['sync-interval'] ?? '2m'}"` }),
   ports: { client: 4222, peers: [6222], others: { monitoring: 8222 } },
-  probe: 'nats',
   events: { election: { log: 'JetStream cluster new stream leader' } },
   options: {
     storage: { description: 'where the servers keep messages [file]', values: ['file', 'memory'] },

@@ -53,7 +53,6 @@ const postgresql = defineSystem({
     FAILOVER: options['failover'] ?? 'fenced',
   }),
   ports: { client: 5432 },
-  probe: 'postgresql',
   options: {
     replication: {
       description: 'whether a commit waits for the standby [synchronous]',

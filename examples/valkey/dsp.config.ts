@@ -19,7 +19,6 @@ const valkey = defineSystem({
     FSYNC: options['fsync'] ?? 'always',
   }),
   ports: { client: 6379, peers: [6379, 26379], others: { sentinel: 26379 } },
-  probe: 'redis',
   events: {
     'snapshot-installed': { log: '<-> REPLICA sync: Finished with success' },
     'log-rewritten': { log: 'Background AOF rewrite finished successfully' },

@@ -22,8 +22,7 @@ const zookeeper = defineSystem({
     HOST: listenHost,
     DATA: dataFolder,
   }),
-  ports: { client: 2181, peers: [2181, 2888, 3888] },
-  probe: 'zookeeper',
+  ports: { client: 2181, peers: [2888, 3888] },
   events: { 'snapshot-taken': { file: 'version-2/snapshot.*' } },
   stockClient: 'zookeeper',
 });

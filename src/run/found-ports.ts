@@ -50,8 +50,7 @@ export async function withFoundPorts<Result extends { readonly folder: string }>
   );
   if (hasStarted || hasFailed || signal.aborted) return second;
 
-  // A new link must respond to a probe, which a port with an unknown protocol may ignore. That must
-  // not fail the run.
+  // A port that was found may differ or stay closed at the next start. That must not fail the run.
   rmSync(second.folder, { recursive: true });
   onWarning?.('the cluster did not become ready with these links: starting again without them');
   return attempt(plan);

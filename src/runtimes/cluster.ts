@@ -18,6 +18,7 @@ import type { Launch } from './running-node.ts';
 import { directoryOf, type KnownAddresses } from './network/advertised/directory.ts';
 import { redirectUserCode } from './network/advertised/redirect.ts';
 import { usesEnv } from '../core/model/roles.ts';
+import { withListeningPorts } from './wrong-port.ts';
 
 /** The members of a cluster that `startCluster` builds the same way for every runtime. */
 type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof Symbol.asyncDispose;
@@ -80,7 +81,9 @@ export async function startCluster<Started extends Cluster>(
     clocks?.lost?.throwIfAborted();
     if (spec.decrypts && !signal.aborted && !lost.aborted)
       await links.wire?.requireDecrypted(error);
-    throw (await explain?.(error)) ?? error;
+    const { listeningPorts } = cluster as Omit<Cluster, Common>;
+    const named = await withListeningPorts(error, spec, listeningPorts);
+    throw (await explain?.(named)) ?? named;
   }
   await clocks?.check?.();
   const started = starting.move();

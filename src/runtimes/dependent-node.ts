@@ -89,6 +89,7 @@ export async function relaunching(
       if (policy && isBetweenLaunches) throw new Error('it has exited');
       return current.checkHealth?.();
     },
+    ...(current.probe && { probe: () => current.probe!() }),
     ...(current.output && { output: () => current.output!() }),
   };
   return node;

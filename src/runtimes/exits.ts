@@ -20,6 +20,7 @@ import type {
 } from '../core/seams/runtime.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
 import { relaunchDelayMs } from './dependent-node.ts';
+import { Joins } from './joins.ts';
 
 const success = 'exit code 0';
 /** Caps the restart delay. A longer one would use up the time that the cluster has to recover. */
@@ -31,6 +32,8 @@ export interface EarlyExit {
   readonly status: string;
   readonly error: unknown;
 }
+
+type StartAttempt = () => Promise<EarlyExit | undefined>;
 
 export class Exits {
   /** The nodes that are not known to be jobs. */
@@ -55,10 +58,15 @@ export class Exits {
   readonly #lastExits = new Map<NodeId, string>();
   /** Until this time, a successful exit of a possible job counts as its normal end. */
   #startupEndNs = Infinity;
+  readonly #joins: Joins;
+  readonly #attempts = new Map<NodeId, StartAttempt>();
+  readonly #rejoins: Promise<void>[] = [];
+  #isForming = false;
 
   constructor(spec: ClusterSpec, clock: Clock) {
     this.#spec = spec;
     this.#clock = clock;
+    this.#joins = new Joins(spec, clock);
     this.services = serviceNodes(spec.topology);
     this.isSupervised = rulesOf(spec).restartsCrashed && !usesEnv(spec.system);
   }
@@ -84,8 +92,11 @@ export class Exits {
   /**
    * Repeats `attempt` as the restart policy allows. A service without `depends_on` may fail until
    * its database is up, so retries are counted only once no other node is on its first attempt.
+   * A member that cannot join its cluster yet needs no policy.
    */
-  async firstStart(node: NodeId, attempt: () => Promise<EarlyExit | undefined>): Promise<void> {
+  async firstStart(node: NodeId, attempt: StartAttempt): Promise<void> {
+    this.#attempts.set(node, attempt);
+    this.#joins.note(node, 'starting');
     this.#starting.set(node, 'first-attempt');
     for (let retries = 0; ;) {
       const exit = await attempt();
@@ -97,10 +108,11 @@ export class Exits {
       this.#starting.set(node, 'retry');
       if (![...this.#starting.values()].includes('first-attempt')) retries += 1;
       if (!this.#policyRestarts(node, exit.status) || retries > firstStartRetriesMax)
-        throw exit.error;
+        this.#joins.requireRetry(node, exit.status, exit.error);
       await sleep(this.#clock, this.delayMsOf(node) * nsPerMs);
     }
     this.#starting.delete(node);
+    this.#joins.note(node, 'ready');
     this.ready(node);
     this.#startupEndNs = this.#clock.now() + this.#spec.readyTimeoutMs * nsPerMs;
   }
@@ -117,6 +129,11 @@ export class Exits {
       this.#record(node, status, error, 'restarted');
       return true;
     }
+    const isForming = this.#isForming || this.#starting.size > 0;
+    if (isForming && !this.#mayBeJob(node, status) && this.#joins.mayRetry(node, status, error)) {
+      this.#rejoins.push(this.#rejoin(node).catch(() => this.#record(node, status, error)));
+      return false;
+    }
     // A possible job without ports has finished if it exits during startup, and is only a suspected
     // job later. Startup includes a grace period, because such a node counts as ready after one
     // second, when a migration may still be running.
@@ -125,6 +142,12 @@ export class Exits {
       this.#record(node, status, error);
     else this.#record(node, status, error, isEarly ? 'finished' : 'maybe-job');
     return false;
+  }
+
+  /** Repeats the first start of a member that began to listen before it tried to join. */
+  async #rejoin(node: NodeId): Promise<void> {
+    await sleep(this.#clock, relaunchDelayMs * nsPerMs);
+    await this.firstStart(node, this.#attempts.get(node)!);
   }
 
   /** Records that a restarted node has exited before it was ready, and is launched again. */
@@ -163,6 +186,12 @@ export class Exits {
       if ((await stateOf(node)) === 'dead') await this.tryRestart(node, restart(node));
     };
     return {
+      beginJoins: () => void (this.#isForming = true),
+      rejoins: () => (this.#rejoins.length > 0 ? Promise.all(this.#rejoins.splice(0)) : undefined),
+      endJoins: () => {
+        this.#isForming = false;
+        this.#joins.report();
+      },
       endStartup: () => void (this.#startupEndNs = -Infinity),
       isPeriodic: (node) => this.isPeriodic(node),
       onFailedStart: this.#failedStarts.listen,

@@ -8,6 +8,7 @@ import type { HealthRequest, Role } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
 import { type Clock, hostClock } from '../core/time.ts';
+import { portCheck, type PortView } from './port-check.ts';
 import type { RunningNode } from './running-node.ts';
 
 type NodeRequest<Result> = (
@@ -30,12 +31,18 @@ export interface HealthChecks {
 /** Requests the status at the nodes' addresses, with timeouts in the host's time. */
 export function directHealthChecks(
   spec: ClusterSpec,
-  addressOf?: (node: NodeId) => NodeAddress,
+  { addressOf, ports }: Pick<HealthChecks, 'addressOf'> & { readonly ports?: PortView } = {},
 ): HealthChecks {
+  const check = ports && portCheck(spec, ports);
   const direct =
     <Result>(requestOf: (role: Role) => HealthRequest<Result>): NodeRequest<Result> =>
-    ({ address }, timeoutMs, node) =>
-      requestOf(roleAt(spec, node))(addressOf?.(node) ?? address, timeoutMs, node, spec.options);
+    (running, timeoutMs, node) => {
+      const role = roleAt(spec, node);
+      const address = addressOf?.(node) ?? running.address;
+      const checkPort =
+        role.isProbeGuessed && check ? () => check(node, running, timeoutMs) : undefined;
+      return requestOf(role)(address, timeoutMs, node, spec.options, checkPort);
+    };
   return {
     clock: hostClock,
     addressOf,

@@ -25,6 +25,8 @@ export interface RunningNode {
   resume(): Promise<void>;
   /** Rejects while a starting node fails its health check. */
   checkHealth?(): Promise<void>;
+  /** Probes a node whose process dsp cannot see. */
+  probe?(): Promise<boolean>;
   /** Added to the time that it has to become ready. */
   readonly startPeriodMs?: number;
   /** The CPU time that its processes have used. Absent in virtual time. */

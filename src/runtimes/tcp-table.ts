@@ -64,13 +64,31 @@ export const listenersAtIpv6Localhost = (text: string): readonly number[] =>
     .filter(({ local, state }) => state === listening && /^0{24}01000000:/.test(local))
     .map(({ local }) => Number.parseInt(local.split(':')[1]!, 16));
 
+/** The connections that wait to be accepted at this port; without `host`, at any address. */
+export function backlogAt(
+  text: string,
+  { host, port }: { readonly host?: string; readonly port: number },
+): number {
+  let backlog = 0;
+  for (const { local, state, queues } of rowsOf(text)) {
+    const [address = '', hexPort = ''] = local.split(':');
+    if (state !== listening || Number.parseInt(hexPort, 16) !== port) continue;
+    // For a listener, the receive queue is its backlog.
+    if (host === undefined || covers(address, [host]))
+      backlog += Number.parseInt(queues.split(':')[1]!, 16);
+  }
+  return backlog;
+}
+
 const covers = (boundAddress: string, hosts: readonly string[]): boolean =>
   /^0+$/.test(boundAddress) || hosts.includes(ipv4Of(boundAddress) ?? '');
 
 const rowsOf = (text: string) =>
   text.split('\n').map((line) => {
-    const [, local = '', remote = '', state, , , , , , inode = ''] = line.trim().split(/\s+/);
-    return { local, remote, state, inode };
+    const [, local = '', remote = '', state, queues = '', , , , , inode = ''] = line
+      .trim()
+      .split(/\s+/);
+    return { local, remote, state, queues, inode };
   });
 
 /** Servers that also listen for IPv6 see an IPv4 client at an IPv4-mapped IPv6 address. */

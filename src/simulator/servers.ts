@@ -108,9 +108,9 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
       resources.use(enforceLimits(limitsOf(spec.options)));
     },
     // Health checks use a node's direct name, which bypasses the faults of the clients' link.
-    health: directHealthChecks(spec, (node) =>
-      addressAt(directName(node), roleAt(spec, node).ports),
-    ),
+    health: directHealthChecks(spec, {
+      addressOf: (node) => addressAt(directName(node), roleAt(spec, node).ports),
+    }),
     members: { listeningPorts: async (node) => simulation.network.listeningPorts(node) },
     links: linksOf(spec, cluster),
   };

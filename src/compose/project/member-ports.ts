@@ -175,7 +175,7 @@ const portsFor = (wanted: OwnPort['purpose'], { listeners }: Evidence): number[]
 
 function peerPortsOf(member: Evidence): number[] {
   const ports = unique([...member.byMembers, ...portsFor('peers', member)]);
-  // The first one is probed, so it must be open on every member. ZooKeeper's 2888 is not.
+  // The simulator probes the first one, so it should be open on every member.
   const usual = member.usual?.peers.filter((port) => ports.includes(port)) ?? [];
   return unique([...usual, ...ports]);
 }

@@ -42,7 +42,7 @@ export interface ReportedStatus {
   readonly held?: NodeStatus['held'];
 }
 
-/** A request that makes a node respond, so that dsp can test whether a link carries traffic. */
+/** A request that makes a node respond, so that dsp can test whether it is ready. */
 export interface Probe {
   /** Bytes to which the node responds with at least one byte. */
   readonly ask: string | Uint8Array;
@@ -77,7 +77,7 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   readonly restart?: 'no' | RestartPolicy['condition'] | RestartPolicy;
   /**
    * The node is ready unless this returns false or throws. By default a node is ready when it
-   * responds to `clientProbe`.
+   * responds to its probe or, without one, serves connections at its client port.
    */
   ready?(address: NodeAddress<Port>, context: StatusContext<Option>): unknown;
   /**
@@ -90,9 +90,9 @@ export interface ServerDefinition<Option extends string = string, Port extends s
    * leader.
    */
   settled?(statuses: readonly NodeStatus[], nodes: number): boolean;
-  /** A request that gets a reply at the first peer port: a protocol's name, or bytes [http]. */
+  /** A request that tests readiness: a protocol's name, or bytes [none; simulated: http]. */
   readonly probe?: ProbeName | Probe;
-  /** The same for its client port, if that uses another protocol [probe]. */
+  /** Replaces `probe` at the client port, if the first peer port uses another protocol [probe]. */
   readonly clientProbe?: ProbeName | Probe;
 }
 

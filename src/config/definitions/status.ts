@@ -32,7 +32,7 @@ export const statusCallOf =
     clientProbe: ProbeScript | undefined,
     surroundings: Surroundings = realSurroundings,
   ): Role['status'] =>
-  (address, timeoutMs, node, options) => {
+  (address, timeoutMs, node, options, checkPort) => {
     const signal = surroundings.timeout(timeoutMs);
     const context: StatusContext = { node, options, signal };
     surroundingsByContext.set(context, surroundings);
@@ -40,7 +40,8 @@ export const statusCallOf =
       if (ready !== undefined) {
         if ((await ready(address, context)) === false) throw new Error('not ready');
       } else if (status === undefined && clientProbe !== undefined)
-        await requireResponse(address, clientProbe, timeoutMs, node, surroundings);
+        await (checkPort?.() ??
+          requireResponse(address, clientProbe, timeoutMs, node, surroundings));
       const { leader, generation = 0, held } = (await status?.(address, context)) ?? {};
       return {
         node,

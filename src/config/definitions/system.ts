@@ -51,6 +51,7 @@ export function systemFrom(
     ...present({ varied, variedWorkloads, valueBytesMax, failpoints, events, outside }),
     ...calmFrom(definition.calm),
     ...rolesFrom(configPath, definition, surroundings, folder),
+    ...(definition.connect === undefined && { hasHttpClients: true }),
     sessions: { followLeader: true, pooled: true },
     ...(definition.stallSecondsMax === undefined
       ? {}
@@ -185,6 +186,7 @@ function roleFrom(
     ...present({ dataFolder, clientProbe, next: next && versionFrom(`${configPath}.next`, next) }),
     ...versionFrom(configPath, definition),
     probe,
+    ...((definition.probe ?? clientProbe) === undefined && { isProbeGuessed: true }),
     status: statusCallOf(definition, readinessProbe, surroundings),
     // The readiness check without the user's `status`, which may only work after `setUp`.
     canBeSetUp: statusCallOf({ ...definition, status: undefined }, readinessProbe, surroundings),

@@ -65,6 +65,7 @@ export function withStockClient(
   return {
     ...system,
     workload,
+    hasHttpClients: false,
     promises: () => client.promises ?? {},
     notes: (runtime) => [...(system.notes?.(runtime) ?? []), ...notes],
     roles: Object.fromEntries(roles),
@@ -160,6 +161,7 @@ function pairedRole(name: string, role: Role, own: ServerDefinition, pairing: Pa
     ...withFoundPorts,
     ...(!hasOwnProbe && {
       clientProbe,
+      isProbeGuessed: false,
       canBeSetUp: statusCallOf({ ...own, status: undefined }, clientProbe),
     }),
     // A missing driver is reported before any node starts.

@@ -60,6 +60,8 @@ const introducedIn = {
   randomDatagramLoss: 16, // A flaky link loses a share of the datagrams, whatever their size.
   followsTraffic: 16, // Faults are planned from the links that carried traffic, also between roles.
   readsMembers: 16, // Compose services are one role even if their ports or names differ.
+  marksFollowerErrors: 16, // A plain error such as "not the leader" counts like `no-leader`.
+  retriesJoins: 16, // A member that exits while its cluster forms is started again.
 };
 
 /**

@@ -77,10 +77,12 @@ export interface Role extends Program {
   adminUrl?(address: Address): string;
   /** Called once, before any node starts. */
   prepare?(context: PrepareContext): Promise<void>;
-  /** How a probe through a link gets a response from a node; see `LinkProbe`. */
+  /** Gets a response from a node: for readiness, and on the links of simulated or demo nodes. */
   readonly probe: ProbeScript;
   /** The same for its client port, if that uses another protocol than its peers' port. */
   readonly clientProbe?: ProbeScript;
+  /** The definition names no protocol, so `probe` is HTTP by default. */
+  readonly isProbeGuessed?: boolean;
   /** Requests a node's status without a link; rejects when it has not responded in time. */
   readonly status: HealthRequest<NodeStatus>;
   /**
@@ -202,6 +204,8 @@ export type HealthRequest<Result> = (
   timeoutMs: number,
   node: NodeId,
   options: OptionValues,
+  /** The runtime's replacement for a guessed probe. It rejects unless the node is ready. */
+  checkPort?: () => Promise<void>,
 ) => Promise<Result>;
 
 /**

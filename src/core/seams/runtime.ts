@@ -280,6 +280,11 @@ export interface Nodes {
 
 /** Restarts the user's services when they exit by themselves. */
 export interface Supervision {
+  /** Until `endJoins`, a member that exits has failed to join its cluster, and starts again. */
+  beginJoins(): void;
+  /** Resolves when those restarts are over. Undefined if there was none since the last call. */
+  rejoins(): Promise<unknown> | undefined;
+  endJoins(): void;
   /** Called at the first fault. Until then, a service that exits with 0 is taken for a job. */
   endStartup(): void;
   /** It is a worker that exits with 0 and is started again, so it need not stay up. */

@@ -113,6 +113,8 @@ export interface System<Opened extends Session = Session> {
   readonly description: string;
   /** The fewest nodes it runs with. */
   readonly nodesMin: number;
+  /** The definition has no `connect`, so its clients are actions with dsp's HTTP client. */
+  readonly hasHttpClients?: boolean;
   /** The names of the calls that its sessions have. */
   readonly offers: readonly string[];
   /** The default workload on this system, if it is not the usual one. */

@@ -49,9 +49,9 @@ function userRole(
     ...(canBeSetUp && {
       canBeSetUp: (...args) => asUserCode(errors.sink, () => canBeSetUp(...args)),
     }),
-    async status(address, timeoutMs, node, options) {
+    async status(address, timeoutMs, node, ...rest) {
       try {
-        return await asUserCode(errors.sink, () => status(address, timeoutMs, node, options));
+        return await asUserCode(errors.sink, () => status(address, timeoutMs, node, ...rest));
       } catch (thrown) {
         statusErrors.set(node, thrown);
         throw thrown;

@@ -5,6 +5,7 @@ import { classify } from '../../core/model/error-registry.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
 import type { Generator } from '../../core/seams/generator.ts';
 import { type Clients, clientsOf } from '../clients/clients.ts';
+import { classifyWithFollowers } from '../clients/follower-errors.ts';
 import {
   type Interpretation,
   type Interpreter,
@@ -76,7 +77,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
     },
     mayOpen: (thread: number) => program?.admission.mayOpen(thread) ?? true,
     takeMove: (thread: number) => clients.placement.takeMove(thread),
-    classify,
+    classify: rules.marksFollowerErrors ? classifyWithFollowers : classify,
     async applyNemesis(family, operation) {
       const nemesis = families.get(family)!;
       return operation.f === 'start'

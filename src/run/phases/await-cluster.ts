@@ -5,12 +5,15 @@
 import { environmentError } from '../../core/errors.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
+import { nsPerMs, sleep } from '../../core/time.ts';
 import { errorLine } from '../../runtimes/error-line.ts';
 import { exitedDuringStartup } from '../../runtimes/failed-start.ts';
 import { nodeFolder } from '../../runtimes/nodes.ts';
 import { verifyLinks } from './open-links.ts';
 import { setUpSystem } from './set-up-system.ts';
 import { settle, type Unsettled } from './settle.ts';
+
+const joinMs = 1000;
 
 /**
  * Runs the system's own set-up, waits for the nodes to settle and verifies the links.
@@ -36,15 +39,26 @@ export async function awaitCluster(
     if (outcome !== 'restarted') died.abort(lastExit);
   });
   const signal = AbortSignal.any([untilLost, died.signal]);
+  const { supervision } = cluster.nodes;
+  supervision?.beginJoins();
   await setUpSystem(cluster, spec, signal);
   if (system.setUpClient)
     await system.setUpClient(cluster.clientAddresses!, readyTimeoutMs, signal);
-  const unsettled = await settle(cluster, system, boundSeconds, signal);
-  if (unsettled !== undefined && lastExit !== undefined) throw lastExit;
-  if (unsettled !== undefined && hasExternalRoles(system))
-    throw unsettledError(system.name, unsettled);
-  await verifyLinks(cluster, readyTimeoutMs, signal, spec);
-  return unsettled;
+  for (;;) {
+    const unsettled = await settle(cluster, system, boundSeconds, signal);
+    if (unsettled !== undefined && lastExit !== undefined) throw lastExit;
+    if (unsettled !== undefined && hasExternalRoles(system))
+      throw unsettledError(system.name, unsettled);
+    await verifyLinks(cluster, readyTimeoutMs, signal, spec);
+    const rejoins = supervision?.rejoins();
+    if (rejoins === undefined) {
+      supervision?.endJoins();
+      return unsettled;
+    }
+    // A member that is ready again may still fail to join.
+    await rejoins;
+    await sleep(cluster.clock, joinMs * nsPerMs, signal);
+  }
 }
 
 /**

@@ -24,6 +24,7 @@ test.each([
     plan: { readyTimeoutMs: 15_000, operationTimeoutMs: 2000 },
     clients: { failures: new Map([['n1', new Error(message)]]) },
     observations,
+    resolved: { system: { hasHttpClients: true } },
   } as unknown as FirstOperation);
   expect(hint?.includes('raise --operation-timeout-ms')).toBe(isSuggested);
 });

@@ -10,7 +10,9 @@
 import { type DspError, environmentError, rootCauseOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { StartError } from '../../core/host/start-error.ts';
-import type { Plan } from '../../core/model/plan.ts';
+import { hasDefaultReadyTimeout, type Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { clientNodes, topologyOf } from '../../core/model/topology.ts';
 import type { Clients } from '../clients/clients.ts';
 import { firstGenerator } from './generators.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
@@ -46,13 +48,24 @@ export async function tryFirstOperation(run: FirstOperation): Promise<boolean> {
 export const firstOperationSeconds = ({ readyTimeoutMs }: Plan): number =>
   Math.ceil((readyTimeoutMs / 1000) * shareOfReadyTime);
 
-/** The error quotes the clients' distinct messages, and the source location if it is known. */
-export function noOperationSucceeded({
+/**
+ * How long the warm-up waits for any success. Without `status`, nothing has waited for a store's
+ * first election, which gets as long as one after a fault.
+ */
+export function firstSuccessSeconds({
   plan,
-  clients: { failures },
-  observations,
-}: FirstOperation): DspError {
-  const seconds = firstOperationSeconds(plan);
+  resolved,
+}: Pick<FirstOperation, 'plan' | 'resolved'>): number {
+  const mayElect = !resolved.system.hasHttpClients && clientNodes(topologyOf(plan)).length > 1;
+  const isExtended = mayElect && hasDefaultReadyTimeout(plan) && !traitsOf(plan.runtime).isVirtual;
+  return Math.max(firstOperationSeconds(plan), isExtended ? plan.recoveryBoundSeconds : 0);
+}
+
+/** The error quotes the clients' distinct messages, and the source location if it is known. */
+export function noOperationSucceeded(run: FirstOperation): DspError {
+  const { plan, observations } = run;
+  const { failures } = run.clients;
+  const seconds = firstSuccessSeconds(run);
   const byMessage = Map.groupBy(failures, ([, thrown]) => rootCauseOf(thrown));
   const messages = Array.from(byMessage, ([message, nodes]) =>
     byMessage.size === 1 ? message : `${message} (${nodes.map(([node]) => node).join(', ')})`,
@@ -62,7 +75,7 @@ export function noOperationSucceeded({
     observations.mostTimedOut() || messages.every((each) => /abort|time|no reply/i.test(each));
   return new StartError(
     { kind: 'no-operation-succeeded' },
-    `${messages.join('; ') || 'no response'}: no operation succeeded on any node within ${seconds} s`,
+    `${messages.join('; ') || "the client's calls did not return"}: no operation succeeded on any node within ${seconds} s`,
     {
       hint: `${origin === undefined ? '' : `thrown at ${origin}; `}if the system only needs longer until it serves clients, let its \`ready\` say so${looksLikeTimeout ? `; if its operations take over ${plan.operationTimeoutMs} ms, raise --operation-timeout-ms` : ''}`,
       cause: [...failures.values()][0],

@@ -95,6 +95,11 @@ async function closedPortsOf(
     );
   const clientPort = await closedEverywhere(links, linksFrom([clientsHost]), deployment);
   if (clientPort === undefined) return undefined;
+  if (deployment && nodes.some((id) => roleAt(deployment, id).ports?.client === clientPort))
+    return environmentError(
+      `no ${node} listens at port ${clientPort}, which is ports.client`,
+      'it must listen there on listenHost or 0.0.0.0: docs/guides/your-own-system.md',
+    );
   return environmentError(
     `no ${node} listens at port ${clientPort}, which is one of ports.others`,
     'ports.others names more ports that clients use: docs/guides/clients.md',
@@ -103,7 +108,7 @@ async function closedPortsOf(
 
 /**
  * A port that is not optional, and is closed on every node at which these links lead to it. A port
- * may be open on the leader only.
+ * may be open on the leader only, under another number at the same position of its `ports`.
  */
 async function closedEverywhere(
   links: Links,
@@ -113,11 +118,15 @@ async function closedEverywhere(
   const closed = await Promise.all(
     candidates.map((link) => links.closedPorts(link, probeTimeoutMs)),
   );
+  const positionOf = (port: number, deployed: Deployment): number =>
+    Math.max(...candidates.map((link) => portsOfLink(deployed, link).indexOf(port)));
   const isMissing = (port: number): boolean =>
     candidates.every((link, index) => {
       if (deployment === undefined) return closed[index]!.includes(port);
       if (roleAt(deployment, link.to).ports?.optional?.includes(port)) return false;
-      return closed[index]!.includes(port) || !portsOfLink(deployment, link).includes(port);
+      const ports = portsOfLink(deployment, link);
+      const counterpart = ports.includes(port) ? port : ports[positionOf(port, deployment)];
+      return counterpart === undefined || closed[index]!.includes(counterpart);
     });
   return closed.flat().find(isMissing);
 }

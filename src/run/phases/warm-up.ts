@@ -13,7 +13,7 @@ import { type Clock, nsPerSecond, sleep } from '../../core/time.ts';
 import { topologyOf, clientNodes } from '../../core/model/topology.ts';
 import { onThreads } from '../../core/generator/on-threads.ts';
 import { untilCompletion } from '../../core/generator/until.ts';
-import { type FirstOperation, firstOperationSeconds } from './first-operation.ts';
+import { type FirstOperation, firstSuccessSeconds } from './first-operation.ts';
 import type { Trials } from './trials.ts';
 
 const pauseSeconds = 0.2;
@@ -46,7 +46,7 @@ export async function warmUp(
     );
     const results = entries.filter(({ type }) => type !== 'invoke');
     const anySucceeded = results.some(({ type }) => type === 'ok');
-    const limitSeconds = anySucceeded ? writeTimeoutSeconds : firstOperationSeconds(plan);
+    const limitSeconds = anySucceeded ? writeTimeoutSeconds : firstSuccessSeconds(run);
     const timedOut = clock.now() - startedNs >= limitSeconds * nsPerSecond;
     if (signal.aborted || timedOut || shouldGiveUp() || isWarm(results)) {
       observations.collectInto(undefined);

@@ -69,6 +69,6 @@ function requireProof(subject: string, { outcome, evidence }: FaultReport): void
   if (outcome === 'installed') return;
   throw new TryoutProblem(
     `${subject} could not be proved: ${JSON.stringify(evidence)}`,
-    'check `ports` and `probe` (docs/reference/networks.md)',
+    'check `ports` (docs/reference/networks.md)',
   );
 }

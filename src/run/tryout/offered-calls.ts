@@ -14,7 +14,7 @@ import type { Generator } from '../../core/seams/generator.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { bindCalls } from '../clients/session-calls.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
-import { firstOperationSeconds, noOperationSucceeded } from '../phases/first-operation.ts';
+import { firstSuccessSeconds, noOperationSucceeded } from '../phases/first-operation.ts';
 import { workloadContext } from '../phases/generators.ts';
 import { callProblem } from './call-problem.ts';
 import { type TryoutCaller, openCaller, performAt } from './caller.ts';
@@ -59,7 +59,7 @@ async function makeCalls(
   const completions: Entry[] = [];
   const hasAll = (): boolean => wanted.every((call) => calls.returned.has(call));
   let round = 0;
-  const isDone = await succeedsWithin(caller, firstOperationSeconds(plan), async () => {
+  const isDone = await succeedsWithin(caller, firstSuccessSeconds(caller), async () => {
     const node = nodes[round++ % nodes.length]!;
     const perform = async (operations: Generator, threads?: number): Promise<void> => {
       const onOwnKeys = withKeysFrom(keyOffset, operations);

@@ -13,7 +13,7 @@ import type { OperationSpec } from '../../core/seams/generator.ts';
 import { shown } from '../../core/text/shown.ts';
 import { bindCalls } from '../clients/session-calls.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
-import { firstOperationSeconds } from '../phases/first-operation.ts';
+import { firstOperationSeconds, firstSuccessSeconds } from '../phases/first-operation.ts';
 import { failureText } from './call-problem.ts';
 import { type TryoutCaller, openCaller, performAt } from './caller.ts';
 import { succeedsWithin } from './poll.ts';
@@ -88,7 +88,7 @@ async function firstToServe(
 ): Promise<NodeId | undefined> {
   const nodes = clientNodes(caller.cluster.topology);
   let index = -1;
-  const wasServed = await succeedsWithin(caller, firstOperationSeconds(caller.plan), async () => {
+  const wasServed = await succeedsWithin(caller, firstSuccessSeconds(caller), async () => {
     index = (index + 1) % nodes.length;
     return isServed(await performOne(caller, nodes[index]!, operation));
   });

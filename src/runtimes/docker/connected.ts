@@ -13,8 +13,9 @@ import { udpPortsOf } from '../network/datagrams/seen.ts';
 import { type SharedNetwork, withDatagramProxy } from '../network/datagrams/shared-network.ts';
 import { type NameFaults, openNames } from '../network/names/open-names.ts';
 import { relayFor } from '../network/start-relay.ts';
+import type { PortView } from '../port-check.ts';
 import type { Agent } from './agent.ts';
-import { hostedNodes, listeningPortsOf, openUdpPortsOf } from './connections.ts';
+import { hostedNodes, listeningPortsOf, openUdpPortsOf, portBacklogOf } from './connections.ts';
 import { isPodman } from './daemon.ts';
 import { dockerName, type NetworkedRun } from './docker-run.ts';
 import { startProxyContainer } from './proxy-container.ts';
@@ -39,6 +40,7 @@ export interface ContainerNetworking extends AsyncDisposable {
   readonly agent?: Agent;
   /** Aborted when the controller can no longer reach the containers. */
   readonly lost?: AbortSignal | undefined;
+  readonly portView: (containers: NodeContainers) => PortView;
   /** Returns the properties of the `Cluster` object that depend on the network. */
   members(
     containers: NodeContainers,
@@ -97,6 +99,7 @@ export async function connectByProxyContainer(
     canBeBypassed: views === undefined,
   };
   const links = usesEnv(spec.system) ? proxied : await withDatagramProxy(proxied, shared, spec);
+  const portOf = (node: NodeId): number => roleAt(spec, node).ports!.client;
   const started = starting.move();
   return {
     links,
@@ -105,6 +108,11 @@ export async function connectByProxyContainer(
     nameFaults,
     agent: proxy.agent,
     lost: proxy.lost,
+    portView: ({ all }) => ({
+      isListening: (node) =>
+        proxy.prober.accepts({ host: hostOf(node), port: portOf(node) }, spec.statusTimeoutMs),
+      backlog: (node) => portBacklogOf((keepers?.all ?? all).get(node)!, portOf(node)),
+    }),
     members({ all }) {
       networkOwners = keepers?.all ?? all;
       return {

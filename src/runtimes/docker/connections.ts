@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { TransportProtocol } from '../../core/seams/traffic.ts';
 import type { HostedNode } from '../direct-connections.ts';
-import { listenersAt, readTcpTable, udpReceiversAt } from '../tcp-table.ts';
+import { backlogAt, listenersAt, readTcpTable, udpReceiversAt } from '../tcp-table.ts';
 import type { RunningContainer } from './container.ts';
 import type { RunNetwork } from './network.ts';
 
@@ -57,6 +57,11 @@ export async function openUdpPortsOf(
   const tables = await tablesIn(running.container, 'udp');
   return udpReceiversAt(tables, host, ...otherHosts).map(({ port }) => port);
 }
+
+export const portBacklogOf = async (
+  { container }: RunningContainer,
+  port: number,
+): Promise<number> => backlogAt(await tablesIn(container), { port });
 
 /**
  * Returns the kernel's socket tables. In an image without `cat` the output is an error message, in

@@ -9,6 +9,7 @@ import { openNames } from '../network/names/open-names.ts';
 import type { NetworkAddresses } from '../network/namespaces/addresses.ts';
 import { inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
+import { portViewOf } from '../network/port-view.ts';
 import { startLinks } from '../network/start-links.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { ContainerNetworking } from './connected.ts';
@@ -69,6 +70,7 @@ export async function connectDirectly(
     // A container has the hosts file of its keeper.
     beforeStart: async (node) =>
       names?.beforeStart(node, `/proc/${network.namespaces.nodes.get(node)!}/root/etc/hosts`),
+    portView: () => portViewOf(spec, addressPlan, network),
     members: () => inOwnNetwork(network),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };

@@ -119,7 +119,7 @@ async function openBackend(
     choice === 'own' || needServedDisks(run.spec)
       ? resources.use(superviseRun(spec.runFolder))
       : undefined;
-  const { links, addressing, agent, ...connected } = resources.use(
+  const { links, addressing, portView, agent, ...connected } = resources.use(
     network === undefined
       ? await connectDirectly(run, supervisor!, signal)
       : await connectByProxyContainer({ ...run, network }, choice === 'shared', signal),
@@ -153,7 +153,7 @@ async function openBackend(
     },
     addresses: addressing,
     isolated: choice !== 'host',
-    health: directHealthChecks(spec),
+    health: directHealthChecks(spec, { ports: portView(containers) }),
     emptyDisk: (node, readyAt) => emptyDiskOf(run, node, dataSince(spec, readyAt)),
     clocks: clocks ?? programFaults?.clocks,
     disks: programFaults ?? disks,

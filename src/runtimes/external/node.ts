@@ -7,46 +7,48 @@
  * that has no quorum.
  */
 import { environmentError } from '../../core/errors.ts';
-import { clientsHost, type NodeId } from '../../core/model/ids.ts';
-import { addressAt, probeScripts, roleAt } from '../../core/model/roles.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { addressAt, roleAt } from '../../core/model/roles.ts';
 import type { ExternalFault, FaultLedger } from '../../core/seams/external.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import { probeLink } from '../../network/links/probe.ts';
 import type { RunningNode } from '../running-node.ts';
+import { chooseProbe, isSilent, type NodeProbe } from './probe.ts';
 
 const undoneBy = { kill: 'start', pause: 'resume' } as const;
 type Fault = keyof typeof undoneBy;
-
-/** The shortest timeout of a probe. */
-const silenceMsMin = 1000;
 
 /**
  * The first launch of a node only checks that it responds. A later one undoes its kill through the
  * ledger, which records the faults that must be undone.
  */
 export function externalLauncher(spec: ClusterSpec): (id: NodeId) => Promise<RunningNode> {
-  const launchedBefore = new Set<NodeId>();
+  const probes = new Map<NodeId, NodeProbe>();
   return async (id) => {
     const ledger = spec.ledger!;
-    if (launchedBefore.has(id)) await ledger.undo(faultName('kill', id));
-    else await refuseSilent(spec, id);
-    launchedBefore.add(id);
-    return externalNode(spec, id, ledger);
+    if (probes.has(id)) await ledger.undo(faultName('kill', id));
+    else probes.set(id, await chooseProbe(spec, id));
+    return externalNode(spec, id, ledger, probes.get(id)!);
   };
 }
 
-function externalNode(spec: ClusterSpec, id: NodeId, ledger: FaultLedger): RunningNode {
+function externalNode(
+  spec: ClusterSpec,
+  id: NodeId,
+  ledger: FaultLedger,
+  probe: NodeProbe,
+): RunningNode {
   const { external, ports } = roleAt(spec, id);
   const { host, port } = external![id]!;
   const stateOf = (fault: Fault) => ledger.state(faultName(fault, id));
   const inject = async (fault: Fault): Promise<void> => {
     // Silence proves the fault only if the node responded just before it.
-    if ((stateOf('kill') ?? stateOf('pause')) !== undefined || (await isSilent(spec, id)))
+    if ((stateOf('kill') ?? stateOf('pause')) !== undefined || (await isSilent(probe)))
       throw new Error(`${id} did not respond before the ${fault}, so it was left alone`);
-    await ledger.inject(faultOf(spec, id, fault, ledger));
+    await ledger.inject(faultOf(spec, id, fault, probe));
   };
   return {
     address: { ...addressAt(host, ports), port },
+    probe,
     ended: new Promise(() => {}),
     async state() {
       if (stateOf('kill') === 'active') return 'dead';
@@ -62,7 +64,8 @@ function externalNode(spec: ClusterSpec, id: NodeId, ledger: FaultLedger): Runni
 
 const faultName = (fault: Fault, id: NodeId): string => `${fault} of ${id}`;
 
-function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, ledger: FaultLedger): ExternalFault {
+function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, probe: NodeProbe): ExternalFault {
+  const ledger = spec.ledger!;
   const node = roleAt(spec, id).external![id]!;
   const { commands, timeoutMs } = node;
   const undo = undoneBy[fault];
@@ -76,7 +79,7 @@ function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, ledger: FaultLedge
     apply: () => run(fault),
     undo: () => run(undo),
     undoneBy: commands[undo]!,
-    isActive: () => isSilent(spec, id),
+    isActive: () => isSilent(probe),
     noEffect: (step) =>
       step === 'apply'
         ? environmentError(
@@ -88,24 +91,4 @@ function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, ledger: FaultLedge
             `either commands.${undo} did nothing, or the node cannot come back: see its own log, and dsp.log; commandTimeoutSeconds gives it more time`,
           ),
   };
-}
-
-/** Probes twice, because one probe may be lost by chance. */
-const isSilent = async (spec: ClusterSpec, id: NodeId): Promise<boolean> =>
-  !(await responds(spec, id)) && !(await responds(spec, id));
-
-async function responds(spec: ClusterSpec, id: NodeId): Promise<boolean> {
-  const { host, port } = roleAt(spec, id).external![id]!;
-  const link = { from: clientsHost, to: id } as const;
-  const timeoutMs = Math.max(silenceMsMin, spec.statusTimeoutMs);
-  const { forward } = await probeLink(link, { host, port }, probeScripts(spec)(link), timeoutMs);
-  return forward === 'open';
-}
-
-async function refuseSilent(spec: ClusterSpec, id: NodeId): Promise<void> {
-  if (await isSilent(spec, id))
-    throw environmentError(
-      `${id} does not respond at ${roleAt(spec, id).external![id]!.endpoint}`,
-      "dsp does not start a role with addresses: check that the node runs, and that probe names its port's protocol (docs/guides/running-clusters.md)",
-    );
 }

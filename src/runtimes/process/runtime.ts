@@ -48,6 +48,7 @@ import { type NodeCommand, type NodeProcess, startNodeProcess } from './node-pro
 import { hasHostsFiles, noHostsFile } from './hosts-file.ts';
 import { addOutsideHosts } from './outside-hosts.ts';
 import { forbidsNetworks, addressPlanForServices } from './service-ports.ts';
+import { portViewOf } from '../network/port-view.ts';
 import { withSnapshots } from './snapshots.ts';
 import { clusterRoleOf, namesWarning, refuseHostServers } from './without-namespaces.ts';
 import { type ChosenNetwork, inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
@@ -176,7 +177,7 @@ async function openBackend(
     foldersOf: (node) => foldersOf(spec, supervisor, node),
     isolated,
     addresses: { client: (node) => addressPlan.client(node), advertised: network?.advertised },
-    health: directHealthChecks(spec),
+    health: directHealthChecks(spec, { ports: portViewOf(spec, addressPlan, network) }),
     emptyDisk: async (node, readyAt) => emptyDataFolder(spec, node, readyAt),
     clocks: clocks ?? programFaults?.clocks,
     disks: programFaults ?? disks,

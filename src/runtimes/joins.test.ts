@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { clusterSpec } from '../../test/support/cluster-spec.ts';
+import { namedPeers } from '../../test/support/named-peers.ts';
+import { type NodeId, nodeIds } from '../core/model/ids.ts';
+import { currentRules } from '../core/model/rules.ts';
+import { hostClock, nsPerMs, type TrueTimeNs } from '../core/time.ts';
+import { Joins } from './joins.ts';
+
+const nodes = nodeIds(2);
+const [seed, joiner] = nodes as [NodeId, NodeId];
+const spec = { ...clusterSpec({ system: namedPeers, nodes, runFolder: '.' }), rules: currentRules };
+const failure = 'exit code 1';
+
+function forming(): { joins: Joins; passTimeout: () => void } {
+  let nowNs = 0;
+  const joins = new Joins(spec, { ...hostClock, now: () => nowNs as TrueTimeNs });
+  for (const node of nodes) joins.note(node, 'starting');
+  return { joins, passTimeout: () => void (nowNs += spec.readyTimeoutMs * nsPerMs) };
+}
+
+test('a joiner is retried while its seed starts, and for the ready timeout after that', () => {
+  const { joins, passTimeout } = forming();
+  joins.requireRetry(joiner, failure, new Error('no leader'));
+  passTimeout();
+  expect(joins.mayRetry(joiner, failure)).toBe(true);
+  joins.note(seed, 'ready');
+  expect(joins.mayRetry(joiner, failure)).toBe(true);
+  passTimeout();
+  expect(() => joins.requireRetry(joiner, failure, new Error('locked'))).toThrow('no leader');
+});
+
+test('the first error ends the start once every member has exited', () => {
+  const { joins } = forming();
+  joins.requireRetry(seed, failure, new Error('unknown flag'));
+  expect(() => joins.requireRetry(joiner, failure, new Error('refused'))).toThrow('unknown flag');
+});
+
+test('a fatal signal and a port in use are not retried', () => {
+  expect(forming().joins.mayRetry(joiner, 'SIGSEGV')).toBe(false);
+  expect(forming().joins.mayRetry(joiner, failure, 'listen EADDRINUSE')).toBe(false);
+});
