@@ -5,6 +5,7 @@ import { recoveryKey } from '../../../workloads/objects.ts';
 import { fields } from '../../core/data/fields.ts';
 import { enumNamesOf, messageTypeOf, servicesInProto } from '../../core/data/proto-file.ts';
 import { messageOf } from '../../core/errors.ts';
+import { SessionError } from '../../core/model/error-registry.ts';
 import { clientBug, fillInMark, unfinishedClient } from '../../core/seams/client-bug.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
@@ -60,7 +61,7 @@ async function grpcTransport(
       const requestType = method.resolvedRequestType!;
       const responseType = method.resolvedResponseType!;
       const message = requestType.fromObject(checkedMessage(requestType, request));
-      return new Promise<StoreReply>((resolve) => {
+      return new Promise<StoreReply>((resolve, reject) => {
         const cancel = (): void => call.cancel();
         const call = client.makeUnaryRequest(
           `/${method.parent!.fullName.slice(1)}/${method.name}`,
@@ -69,6 +70,10 @@ async function grpcTransport(
           message,
           (error, body) => {
             signal.removeEventListener('abort', cancel);
+            if (error && isConnectionError(error.details)) {
+              reject(new SessionError('connection-lost', error.details));
+              return;
+            }
             const text = error
               ? `${grpc.status[error.code]} ${error.details}`
               : `OK ${JSON.stringify(body)}`;
@@ -81,6 +86,12 @@ async function grpcTransport(
     close: () => client.close(),
   };
 }
+
+/** grpc-js reports these with a status, although no reply has arrived. */
+const isConnectionError = (details: string): boolean =>
+  /^(No connection established|Connection dropped|Cancelled on client|Call cancelled|(read|write) E[A-Z]+)/.test(
+    details,
+  );
 
 const conversions = { defaults: true, enums: String, longs: String };
 
