@@ -1,7 +1,8 @@
 /** What `dsp init` drafts for a cluster runs, and a bug in its client is never a verdict. */
-import { cpSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { hasProgram } from '../support/needs.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
 let project: OwnProject;
@@ -48,6 +49,29 @@ test('an HTTP client gives a verdict only once both paths are right', async () =
   expect(await run(wrongRead)).toMatchObject(usageError('get has never found a value'));
   expect(await run(text.replaceAll('FILL-IN', 'kv'))).toMatchObject({ exitCode: 0 });
 });
+
+test.runIf(hasProgram('etcd', 'etcd'))(
+  "a Compose file's own etcd servers are tested, and do not pass unless they are joined",
+  async () => {
+    mkdirSync(join(project.folder, 'etcd'));
+    const command =
+      'etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://localhost:2379';
+    const member = { image: 'etcd:3.5', command, environment: { ETCD_DATA_DIR: '/data' } };
+    project.write(
+      'etcd/compose.yaml',
+      JSON.stringify({ services: { etcd1: member, etcd2: member, etcd3: member } }),
+    );
+    await project.dsp('init', 'etcd');
+    const { exitCode, stdout, stderr } = await project.dsp(
+      'test',
+      '--config',
+      'etcd/dsp.config.mts',
+    );
+    expect(stderr).toContain('the installed etcd stands in');
+    expect(stdout + stderr).toContain('not joined into one cluster');
+    expect(exitCode).toBe(69);
+  },
+);
 
 test("the client program calls the store's command-line client", async () => {
   const { text, run } = await drafted('program', '--client', 'program');

@@ -46,7 +46,8 @@ export function installedServerFor(service: Service): InstalledServer | undefine
     (word, index) => !isDataOption(word.split('=')[0]) && !isDataOption(words[index - 1]),
   );
   // etcd refuses a variable that an option shadows.
-  const { ETCD_DATA_DIR: _, ...environment } = service.environment;
+  const { ETCD_DATA_DIR: shadowed, ...environment } = service.environment;
+  const prefix = shadowed === undefined ? [] : ['env', '-u', 'ETCD_DATA_DIR'];
   const namesFile = [...args, ...Object.values(environment)].some((word) =>
     /(^|=)\.?\/|\.(conf|ya?ml)$/.test(word),
   );
@@ -55,11 +56,11 @@ export function installedServerFor(service: Service): InstalledServer | undefine
     program,
     role: {
       command: ({ dataFolder }) => [
+        ...prefix,
         installedPaths(program)[0] ?? program,
         ...args,
         `--${dataOptions[0]!}=${dataFolder}`,
       ],
-      environment,
     },
   };
 }

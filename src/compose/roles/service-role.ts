@@ -61,8 +61,9 @@ export function serviceRole(
   const readyMade =
     replication.converted.get(service.name) ??
     (databaseKind && readyMadeRole(databaseKind, service, storage));
+  const installed = installedServerFor(service);
   // Other images' commands, such as `chown -R 1000 /data`, are never run on this host.
-  const onHost = readyMade?.role ?? built?.role ?? installedServerFor(service)?.role;
+  const onHost = readyMade?.role ?? built?.role ?? installed?.role;
   const inContainers = [
     ...service.ignored,
     ...storage.ignored,
@@ -104,6 +105,7 @@ export function serviceRole(
         ),
         ...Object.keys(present({ healthcheck: healthCheck, user, platform: service.platform })),
         ...(readyMade?.ignored ?? []),
+        ...(installed ? [`image (the installed ${installed.program} stands in)`] : []),
         ...(layout?.ignored ?? []),
         ...Object.keys(volumesOf(storage))
           .filter((target) => !mounts?.some(({ paths }) => paths.includes(target)))

@@ -130,7 +130,7 @@ function areJoined({ members }: MemberCommands): boolean {
 const alternativeRow = (source: ClusterSource): InitRow => [
   'or',
   `npx dsp init --${'members' in source ? 'procfile' : 'compose'} ${quoted(source.file)}`,
-  'to draft that file instead',
+  'after you remove this draft',
 ];
 
 function usedClusterRows(cluster: ClusterFile | undefined): InitRow[] {

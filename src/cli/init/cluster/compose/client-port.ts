@@ -3,10 +3,16 @@ import { parsePortNumber } from '../../detected-facts.ts';
 import { clientPortScore, type PortSetting, portSettingsIn } from '../port-settings.ts';
 import type { ServiceFacts } from './service-facts.ts';
 
-export const isSentinel = ({ product, image, settings }: ServiceFacts): boolean =>
-  product?.client === 'redis' &&
-  (image.includes('sentinel') ||
-    /--sentinel\b|(redis|valkey)-sentinel +\S*conf|sentinel monitor/.test(settings));
+export function isSentinel({ name, product, image, settings }: ServiceFacts): boolean {
+  // One script or folder may have the settings of both kinds of server.
+  if (product?.client !== 'redis' || /(master|primary|slave|replica)[-_\d]*$/.test(name))
+    return false;
+  return (
+    image.includes('sentinel') ||
+    /sentinel[-_\d]*$/.test(name) ||
+    /--sentinel\b|(redis|valkey)-sentinel +\S*conf|sentinel monitor/.test(settings)
+  );
+}
 
 /** Undefined if the member's settings say no more than its list of ports. */
 export function clientPortOf(member: ServiceFacts, speaksGrpc: boolean): number | undefined {
@@ -59,8 +65,11 @@ function namedClientPort(
   const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
   const all = portSettingsIn([...command.split(/\s+/), ...variables]);
   const scoreOf = ({ name }: PortSetting): number => clientPortScore(name, speaksGrpc);
+  // A setting such as `NODE2_HTTP` has the port of another member.
+  const mayListen = (port: number): boolean =>
+    service.ports.length === 0 || service.ports.includes(port);
   const [named] = all
-    .filter((setting) => setting.isOwn && scoreOf(setting) > 0)
+    .filter((setting) => setting.isOwn && mayListen(setting.ports[0]!) && scoreOf(setting) > 0)
     .toSorted((a, b) => scoreOf(b) - scoreOf(a));
   if (named !== undefined) return named.ports[0];
   // One gRPC server usually has the services of both peers and clients.

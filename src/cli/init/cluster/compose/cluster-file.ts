@@ -14,7 +14,7 @@ import type { ProjectSurvey } from '../../survey.ts';
 import { hasPart, productOfImage } from '../products.ts';
 import { type ServiceFamily, isOneStore, knowEachOther, stackOf } from './families.ts';
 import { type Purpose, purposeOf } from './purpose.ts';
-import { addresses, type ServiceFacts, serviceFactsOf, uses } from './service-facts.ts';
+import { hasAddressOf, type ServiceFacts, serviceFactsOf, uses } from './service-facts.ts';
 
 export interface ClusterFile {
   readonly file: string;
@@ -105,7 +105,7 @@ function neededBy(
 function needs(facts: ServiceFacts, other: ServiceFacts, purpose: Purpose): boolean {
   if (purpose === 'tool') return false;
   // A job often waits for the proxy only because that waits for all members.
-  if (purpose === 'proxy') return addresses(facts, other);
+  if (purpose === 'proxy') return hasAddressOf(facts, other);
   // An application's name is often that of its database too, so a bare word is not enough.
   if (purpose === 'server' && other.product === undefined)
     return (

@@ -5,7 +5,7 @@
  */
 import { isWebPort } from '../../target.ts';
 import { hasPart, type Product } from '../products.ts';
-import { addresses, type ServiceFacts, uses } from './service-facts.ts';
+import { hasAddressOf, type ServiceFacts, uses } from './service-facts.ts';
 
 export interface ServiceFamily {
   readonly product: Product | undefined;
@@ -71,7 +71,7 @@ export const isOneStore = ({ product, members }: ServiceFamily): boolean =>
 
 export const knowEachOther = (members: readonly ServiceFacts[]): boolean =>
   members.some(
-    (member) => hasPeerSetting(member) || members.some((other) => addresses(member, other)),
+    (member) => hasPeerSetting(member) || members.some((other) => hasAddressOf(member, other)),
   );
 
 /** Groups the services that look like members by their image, or else by their names. */

@@ -14,7 +14,7 @@ export type Purpose = 'server' | 'job' | 'helper' | 'proxy' | 'tool';
 export function purposeOf(facts: ServiceFacts): Purpose {
   const { name, service, command, script, product } = facts;
   const image = imageName(facts.image);
-  if (service.isJob) return 'job';
+  if (service.isJob || exitsAtOnce.test(service.command?.join(' ') ?? '')) return 'job';
   if (proxy.test(image) || proxyProgram.test(service.command?.join(' ') ?? command)) return 'proxy';
   // A script that all services of an image share may start a server for only some of them.
   const hasOwnCommand = (service.command ?? service.entrypoint) !== undefined;
@@ -69,6 +69,9 @@ const imageEntrypoint = /docker-entrypoint\.sh\s+(-|$)|\/docker\/run\b|\/bitnami
 
 const setUpWords =
   /creat|\binit|\bmeet\b|add-?(node|instance|shard)|change (master|replication)|replicaof|slaveof|group_replication|\.(sql|js)\b/i;
+
+/** Such a service exists only to build the image of the others. */
+const exitsAtOnce = /^((\/bin\/)?true|echo [^;&|]*)$/;
 
 const idleCommands = String.raw`sleep (inf\w*|\d{4,})|tail -[fF] /dev/null`;
 const idles = new RegExp(idleCommands);

@@ -71,11 +71,11 @@ export function serviceFactsOf(service: Service, project: Project): ServiceFacts
 }
 
 /** Whether the settings of `from` have an address of `to`. */
-export const addresses = (from: ServiceFacts, to: ServiceFacts): boolean =>
+export const hasAddressOf = (from: ServiceFacts, to: ServiceFacts): boolean =>
   from !== to && hostsOf(to.service).some((host) => from.words.has(host));
 
 export const uses = (from: ServiceFacts, to: ServiceFacts): boolean =>
-  addresses(from, to) || from.service.dependsOn.includes(to.name);
+  hasAddressOf(from, to) || from.service.dependsOn.includes(to.name);
 
 interface ServiceFile {
   /** Its name in the container. */

@@ -2,7 +2,7 @@
 import type { InitRow } from '../../row.ts';
 import type { ProjectSurvey } from '../../survey.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { addresses } from './service-facts.ts';
+import { hasAddressOf } from './service-facts.ts';
 
 export function warningRows(
   { file, store, kept, isOwn }: ClusterFile,
@@ -23,7 +23,7 @@ export function warningRows(
     if (/\b(apt(-get)?|yum|pip3?|gem) install|\bapk add/.test(command))
       warn(`${name} installs packages`, 'nodes cannot reach the internet: put them into its image');
   const isJoined =
-    hasCreator || members.some((member) => kept.some((other) => addresses(other, member)));
+    hasCreator || members.some((member) => kept.some((other) => hasAddressOf(other, member)));
   if (product && members.length > 1 && members.length === kept.length && !isJoined)
     warn(
       'no member names another',
