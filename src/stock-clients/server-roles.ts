@@ -39,9 +39,12 @@ export class ServerRoles {
   }
 
   includes(name: string): boolean {
-    const role = this.#roles.get(name)!;
-    const matches = this.#matchesAtClientPort(role) || this.#otherPortOf(role) !== undefined;
-    return matches || this.servesClients(name);
+    return this.usesClientPort(name) || this.#otherPortOf(this.#roles.get(name)!) !== undefined;
+  }
+
+  /** Whether the client talks to the role at its client port. */
+  usesClientPort(name: string): boolean {
+    return this.servesClients(name) || this.#matchesAtClientPort(this.#roles.get(name)!);
   }
 
   /** For a role whose ports were found while it ran. */
@@ -61,7 +64,7 @@ export class ServerRoles {
     const servesClients = this.servesClients(name);
     const { client } = role.members?.[node]?.ports ?? role.ports!;
     const server = { node, address, listenPort: client, servesClients };
-    if (servesClients || this.#matchesAtClientPort(role)) return server;
+    if (this.usesClientPort(name)) return server;
     // Behind a proxy, the client port may be that of an agent such as Patroni.
     const other = this.#otherPortOf(role)!;
     const others: Readonly<Record<string, Address>> = address.others;

@@ -51,7 +51,9 @@ describe.runIf(has('redis', 'redis-server'))('Redis', () => {
   });
 
   test('a missing password is an error of the configuration', async () => {
-    expect(await run(composed, calm, sentinel)).toEqual(refused("refused the stock client's login"));
+    expect(await run(composed, calm, sentinel)).toEqual(
+      refused("refused the stock client's login"),
+    );
   });
 
   test('keys reach their shards', async () => {

@@ -3,6 +3,7 @@ import { fakeGateway } from '../../../nodes/etcd/gateway.fixture.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { PrepareContext } from '../../core/seams/role.ts';
 import type { Address, NodeAddress, System } from '../../core/seams/system.ts';
+import { probesByName } from '../../network/links/probes-by-name.ts';
 import { checkedSystem } from './system-schema.ts';
 import { systemFrom } from './system.ts';
 import { withStockClient } from './with-stock-client.ts';
@@ -36,6 +37,15 @@ test('clients use the servers and not their console, unless `clients` names it',
     );
   expect(serving({})).toEqual([true, false]);
   expect(serving({ clients: 'ui' })).toEqual([false, true]);
+});
+
+test('servers behind a proxy are probed in their own protocol', () => {
+  const roles = {
+    db: { image: 'db', ports: { client: 5432 } },
+    proxy: { image: 'proxy', ports: { client: 5000 } },
+  };
+  const system = systemOf({ roles, clients: 'proxy', stockClient: 'postgresql' });
+  expect(system.roles['db']!.clientProbe).toBe(probesByName.postgresql);
 });
 
 test("the user's own fields win", async () => {

@@ -2,8 +2,8 @@
  * Completes a system with its stock client. The user's own fields win, except that their `setUp`
  * runs before the client's: it may form the cluster that the client then checks.
  */
-import { usageError } from '../../core/errors.ts';
-import { SessionError } from '../../core/model/error-registry.ts';
+import { messageOf, usageError } from '../../core/errors.ts';
+import { isDefinite, SessionError } from '../../core/model/error-registry.ts';
 import { type StockClientSettings, stockClients } from '../../core/model/stock-clients.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import type { Role } from '../../core/seams/role.ts';
@@ -121,7 +121,9 @@ const connectOf =
       return { ...session, answeredBy: session.node, close: () => lifetime.abort() };
     } catch (error) {
       lifetime.abort();
-      throw error;
+      // A driver's own error would count as a refusal by a server that works.
+      if (error instanceof SessionError && isDefinite(error.code)) throw error;
+      throw new SessionError('not-connected', messageOf(error));
     } finally {
       clearTimeout(timer);
     }
@@ -145,25 +147,25 @@ function pairedRole(name: string, role: Role, own: ServerDefinition, pairing: Pa
     return await withLifetime(signal, (lifetime) => loaded.status(server, lifetime));
   };
   const statusCall = statusCallOf({ status, ...own }, undefined);
-  if (!serverRoles.servesClients(name))
-    return {
-      ...role,
-      ...withFoundPorts,
-      // The role may be an unrelated server with another password.
-      status: (...request) => statusCall(...request).catch(() => role.status(...request)),
-    };
-
   const clientProbe = probesByName[client.probe];
   const hasOwnProbe = (own.probe ?? own.clientProbe) !== undefined || role.readyMade === true;
-  const countsClaims = client.reportsOnlyItself && own.status === undefined;
-  return {
+  const readiness = statusCallOf({ ...own, status: undefined }, clientProbe);
+  const needsProbe = !hasOwnProbe && serverRoles.usesClientPort(name);
+  const probed: Role = {
     ...role,
     ...withFoundPorts,
-    ...(!hasOwnProbe && {
-      clientProbe,
-      isProbeGuessed: false,
-      canBeSetUp: statusCallOf({ ...own, status: undefined }, clientProbe),
-    }),
+    ...(needsProbe && { clientProbe, isProbeGuessed: false, canBeSetUp: readiness }),
+  };
+  if (!serverRoles.servesClients(name)) {
+    if (own.status !== undefined) return probed;
+    // The role may be an unrelated server with another password.
+    const fallback = needsProbe ? readiness : role.status;
+    return { ...probed, status: (...args) => statusCall(...args).catch(() => fallback(...args)) };
+  }
+
+  const countsClaims = client.reportsOnlyItself && own.status === undefined;
+  return {
+    ...probed,
     // A missing driver is reported before any node starts.
     async prepare(context) {
       await load();
