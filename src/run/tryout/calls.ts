@@ -31,14 +31,13 @@ async function tryActions(run: ActiveRun): Promise<StageResult> {
   run.signal.throwIfAborted();
 
   const completions = entries.filter(({ process, type }) => isClient(process) && type !== 'invoke');
-  throwIfWorkloadFailed(entries, completions.at(-1));
+  throwIfWorkloadFailed(entries, completions);
   const succeeded = new Set(completions.filter(({ type }) => type === 'ok').map(({ f }) => f));
   const warnings: string[] = [];
   for (const [action, attempts] of Map.groupBy(completions, ({ f }) => f)) {
     if (succeeded.has(action)) continue;
     const last = attempts.at(-1)!;
-    const requests = last.requests?.length ? ` (${last.requests.join(', ')})` : '';
-    const failure = `${action} never succeeded: ${last.error}${requests}`;
+    const failure = neverSucceeded(last);
     // A healthy service may refuse an action, as in `sold out`.
     if (attempts.some(isRefusal)) warnings.push(failure);
     else throw new TryoutProblem(failure, `check \`actions.${action}\``, last.node);
@@ -51,14 +50,20 @@ async function tryActions(run: ActiveRun): Promise<StageResult> {
   return worked([...succeeded].join(', '), warnings);
 }
 
-function throwIfWorkloadFailed(entries: readonly Entry[], lastAction: Entry | undefined): void {
+const neverSucceeded = ({ f, error, requests = [] }: Entry): string =>
+  `${f} never succeeded: ${error}${requests.length > 0 ? ` (${requests.join(', ')})` : ''}`;
+
+function throwIfWorkloadFailed(entries: readonly Entry[], completions: readonly Entry[]): void {
   const [error] = actionMarks(entries, 'workload-error');
-  if (error !== undefined)
+  if (error !== undefined) {
+    // The mark quotes the last action, whose failure may only follow from that of the first.
+    const first = completions.every(({ type }) => type !== 'ok') ? completions[0] : undefined;
     throw new TryoutProblem(
-      error.message!,
+      first === undefined ? error.message! : `${neverSucceeded(first)}; ${error.message}`,
       'check the `actions` of the workload, its hooks, `once` and `invariants` (docs/guides/actions.md)',
-      lastAction?.node,
+      first?.node,
     );
+  }
   const [assertion] = actionMarks(entries, 'assertion-failed');
   if (assertion !== undefined)
     throw new TryoutProblem(

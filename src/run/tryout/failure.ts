@@ -5,7 +5,7 @@ import { StartError } from '../../core/host/start-error.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import { shortened } from '../../core/text/visible-text.ts';
-import { outputsSince } from '../../runtimes/error-line.ts';
+import { errorLineIn, outputsSince } from '../../runtimes/error-line.ts';
 import { nodeFolder } from '../../runtimes/nodes.ts';
 import { type StageName, TryoutProblem } from './stage.ts';
 
@@ -67,13 +67,22 @@ function nodeOf(error: DspError): NodeId | undefined {
 }
 
 /** The end of stdout, then that of stderr, without the frames of stack traces. */
-const lastLines = (folder: string): string[] =>
-  outputsSince(folder, { stderr: 0, stdout: 0 })
-    .toReversed()
-    .flatMap((output) =>
-      stripVTControlCharacters(output)
-        .split(/\r?\n/)
-        .filter((line) => !/^\s*$|^\s+at /.test(line))
-        .slice(-linesPerStreamMax),
-    )
-    .map((line) => shortened(redactor().text(line).replaceAll('\t', '  '), lineLengthMax));
+function lastLines(folder: string): string[] {
+  const outputs = outputsSince(folder, { stderr: 0, stdout: 0 });
+  const tail = outputs.toReversed().flatMap((output) =>
+    stripVTControlCharacters(output)
+      .split(/\r?\n/)
+      .filter((line) => !/^\s*$|^\s+at /.test(line))
+      .slice(-linesPerStreamMax),
+  );
+  // A long trace, or the fields of an error, may have pushed its message out of the tail.
+  const error = errorLineIn(outputs);
+  const isErrorMissing = error !== undefined && !tail.some((line) => isStartOf(error, line.trim()));
+  return [...(isErrorMissing ? [error, '…'] : []), ...tail].map((line) =>
+    shortened(redactor().text(line).replaceAll('\t', '  '), lineLengthMax),
+  );
+}
+
+/** A message may be several lines joined, or one line shortened. */
+const isStartOf = (message: string, line: string): boolean =>
+  message.startsWith(line) || line.includes(message.slice(0, 40));

@@ -11,7 +11,7 @@ export function listFaults({ resolved: { nemeses }, cluster }: ActiveRun): Stage
     (byReason.get(why) ?? []).map(({ family }) => family).join(', ');
   const reasons = [...byReason.keys()].filter((why) => why !== undefined);
   return worked(
-    `this host can inject ${familiesWith(undefined) || 'none'}`,
-    reasons.map((why) => `it cannot inject ${familiesWith(why)}: ${why}`),
+    `available: ${familiesWith(undefined) || 'none'}`,
+    reasons.map((why) => `cannot inject ${familiesWith(why)}: ${why}`),
   );
 }

@@ -32,8 +32,8 @@ export function tryoutPlan(resolved: ResolvedConfig, definitions: Definitions): 
   try {
     return { plan: planWith([sweepName]), nextCommand: ['test', '--nemesis', sweepName] };
   } catch (thrown) {
-    // A system may have nothing to sweep. Any other error is thrown again by this plan.
-    if (!(thrown instanceof DspError)) throw thrown;
+    const hasNothingToSweep = thrown instanceof DspError && thrown.message.startsWith('--nemesis:');
+    if (!hasNothingToSweep) throw thrown;
     return { plan: planWith([]), nextCommand: ['test'] };
   }
 }
