@@ -7,10 +7,10 @@ import { registerHooks, type ResolveHookSync } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { usageError, type DspError } from '../core/errors.ts';
 import { inRunningCopy, runsFromSources } from '../core/host/origin.ts';
+import { wrapNameLookUps } from '../core/host/name-look-ups.ts';
 import { stopLoopAfter } from './stop-loop.ts';
 import { refuseExit } from './sudden-exit.ts';
 import { loadSecondsMax, loadSecondsVariable } from './variables.ts';
-import { wrapNameLookUps } from '../core/host/name-look-ups.ts';
 
 /**
  * Imports a TypeScript file as an ES module. By default Node.js uses the `type` of the nearest

@@ -11,13 +11,13 @@ import { present } from '../core/data/present.ts';
 import { withServices } from '../core/model/topology.ts';
 import type { Clocks } from '../core/seams/host-faults.ts';
 import type { Cluster, ClusterSpec } from '../core/seams/runtime.ts';
+import { usesEnv } from '../core/model/roles.ts';
 import type { HealthChecks } from './health.ts';
 import { type FoldersOf, watchNodeStorage } from './node-storage.ts';
 import { launchedNodes, nodeFolder, type DiskInjector } from './nodes.ts';
 import type { Launch } from './running-node.ts';
 import { directoryOf, type KnownAddresses } from './network/advertised/directory.ts';
 import { redirectUserCode } from './network/advertised/redirect.ts';
-import { usesEnv } from '../core/model/roles.ts';
 import { withListeningPorts } from './wrong-port.ts';
 
 /** The members of a cluster that `startCluster` builds the same way for every runtime. */

@@ -21,6 +21,7 @@ import { rulesOf } from '../core/model/rules.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import { roleOf } from '../core/model/topology.ts';
+import { present } from '../core/data/present.ts';
 import { probeLink, scriptFor } from '../network/links/probe.ts';
 import { clientMembers } from '../runtimes/addresses.ts';
 import { refuseStrays } from '../runtimes/user-databases/refuse-strays.ts';
@@ -45,7 +46,6 @@ import type { Simulation } from './simulation.ts';
 import { openDatabases } from './stepped/databases.ts';
 import { ServerProcess } from './stepped/server-process.ts';
 import { addressBookOf } from './nodejs/address-book.ts';
-import { present } from '../core/data/present.ts';
 
 /** `clients` is the host of the code that talks to the servers. */
 export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<SimulatedNodes> {

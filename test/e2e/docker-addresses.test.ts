@@ -28,7 +28,17 @@ test.runIf(docker)("a run's bridge avoids the range of a fixed address", async (
     await docker!.getNetwork(network.name).remove();
     return network.subnet;
   };
+  // Depending on its version, Docker offers the same range again or the one after it.
   const usual = await rangeWithout([]);
-  expect(await rangeWithout([usual.replace(/\d+\/\d+$/, '2')])).not.toBe(usual);
+  const likely = [usual, rangeAfter(usual)];
+  const fixedAddresses = likely.map((range) => range.split('/')[0]!);
+  expect(likely).not.toContain(await rangeWithout(fixedAddresses));
   expect(await docker!.listNetworks({ filters: { name: [name] } })).toEqual([]);
 });
+
+function rangeAfter(range: string): string {
+  const [base, bits] = range.split('/');
+  const bytes = Buffer.from(base!.split('.').map(Number));
+  bytes.writeUInt32BE(bytes.readUInt32BE() + 2 ** (32 - Number(bits)));
+  return `${bytes.join('.')}/${bits}`;
+}

@@ -17,7 +17,7 @@ import {
 import { type Deployment, roleAt } from '../../core/model/roles.ts';
 import { receiversOf } from '../../core/model/topology.ts';
 import type { ProxyAddresses } from '../../network/links/links.ts';
-import { hostEntries } from '../network/host-entries.ts';
+import { hostEntries, onlyIpv4Localhost } from '../network/host-entries.ts';
 import { viewRules } from '../network/views/rules.ts';
 import { viewError } from '../network/views/separate-networks.ts';
 import { localhostAddress, type NetworkView } from '../network/views/view.ts';
@@ -126,8 +126,17 @@ async function configureKeeper(
       `address add ${view.fixedAddress}/32 dev eth0`,
       `route replace default via ${gateway} dev eth0 src ${view.fixedAddress}`,
     );
+  const steps = [script, ...(view.localhostPorts ? [onlyIpv4Localhost('/etc/hosts')] : [])];
   const exec = await all.get(node)!.container.exec({
-    Cmd: ['sh', '-ec', script, 'sh', commands.join('\n'), viewRules(view), hostLines.join('\n')],
+    Cmd: [
+      'sh',
+      '-ec',
+      steps.join('\n'),
+      'sh',
+      commands.join('\n'),
+      viewRules(view),
+      hostLines.join('\n'),
+    ],
     AttachStdout: true,
     AttachStderr: true,
     Tty: true,

@@ -8,6 +8,7 @@
 import { environmentError } from '../../core/errors.ts';
 import type { Link, NodeId } from '../../core/model/ids.ts';
 import { receiversOf } from '../../core/model/topology.ts';
+import { hostnameOf, nodesOnOneHost } from '../../core/model/node-addresses.ts';
 import { closeEgress, type Egress } from '../network/egress/egress.ts';
 import { guardProgram } from '../network/egress/guard.ts';
 import { type ContainerSpec, type RunningContainer, startContainer } from './container.ts';
@@ -15,7 +16,6 @@ import { daemonMessage, isPodman } from './daemon.ts';
 import { type DockerRun, dockerName, type NetworkedRun, sidecarSpec } from './docker-run.ts';
 import { execProgram } from './exec.ts';
 import type { ContainerAddressing } from './node-containers.ts';
-import { hostnameOf, nodesOnOneHost } from '../../core/model/node-addresses.ts';
 
 export const keeperName = ({ runId }: DockerRun, node: NodeId): string =>
   dockerName(runId, `${node}-network`);

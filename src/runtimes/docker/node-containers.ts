@@ -13,6 +13,7 @@ import type { ContainerSettings } from '../../core/seams/role.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import { receiversOf } from '../../core/model/topology.ts';
 import type { Version, Versions } from '../../core/seams/runtime.ts';
+import { hostnameOf } from '../../core/model/node-addresses.ts';
 import { withAssertions } from '../assertions/real-nodes.ts';
 import { tracesClocks } from '../clocks/clocks.ts';
 import { withoutLeakDetection } from '../clocks/leak-sanitizer.ts';
@@ -51,7 +52,6 @@ import { pathInImage } from './node-image.ts';
 import { publishedPorts } from './port-access.ts';
 import type { DisksOfContainers } from './served-disks.ts';
 import { sharedVolumesFor } from './shared-volumes.ts';
-import { hostnameOf } from '../../core/model/node-addresses.ts';
 
 export interface NodeContainers {
   readonly launch: Launch;

@@ -4,10 +4,12 @@
  * each node's namespace, and the node's container joins it.
  */
 import type { NodeId } from '../../core/model/ids.ts';
-import { hostEntries } from '../network/host-entries.ts';
+import { fixedAddressOf, nodesOnOneHost } from '../../core/model/node-addresses.ts';
+import { hostEntries, onlyIpv4Localhost } from '../network/host-entries.ts';
 import { openNames } from '../network/names/open-names.ts';
 import type { NetworkAddresses } from '../network/namespaces/addresses.ts';
 import { inOwnNetwork } from '../network/namespaces/choice.ts';
+import { inNetwork } from '../network/namespaces/namespaces.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
 import { portViewOf } from '../network/port-view.ts';
 import { startLinks } from '../network/start-links.ts';
@@ -17,7 +19,6 @@ import type { RunningContainer } from './container.ts';
 import type { DockerRun } from './docker-run.ts';
 import { joiningKeepers, startKeeper } from './keepers.ts';
 import { pidOf } from './pid.ts';
-import { fixedAddressOf } from '../../core/model/node-addresses.ts';
 import { forwardIpv6Localhost } from '../network/views/ipv6-localhost.ts';
 
 /** Starts the keepers, builds the network between them, and starts Toxiproxy on this host. */
@@ -47,6 +48,10 @@ export async function connectDirectly(
   const network = starting.use(
     await openNetwork({ ...spec, asLocalhost: false, onSpawn, openNodes }),
   );
+  for (const node of nodesOnOneHost(spec)) {
+    const pid = network.namespaces.nodes.get(node)!;
+    await inNetwork(pid, ['sh', '-c', onlyIpv4Localhost(`/proc/${pid}/root/etc/hosts`)]);
+  }
   await forwardIpv6Localhost(spec, 'docker', network, onSpawn);
   const { addressPlan } = network;
   const { links, toxiproxy } = starting.use(

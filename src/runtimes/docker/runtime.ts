@@ -21,6 +21,7 @@ import type {
 } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
+import { fixedAddressOf } from '../../core/model/node-addresses.ts';
 import { hasHostFaults } from '../capabilities.ts';
 import { clientMembers } from '../addresses.ts';
 import { type Backend, startCluster } from '../cluster.ts';
@@ -57,7 +58,6 @@ import { nodeImage } from './node-image.ts';
 import { namedImageOf, roleImages } from './role-images.ts';
 import { disksOfContainers } from './served-disks.ts';
 import { refuseUnavailable, unavailableFaults } from './unavailable-faults.ts';
-import { fixedAddressOf } from '../../core/model/node-addresses.ts';
 import { refuseWithoutViews } from '../network/views/refusals.ts';
 
 /** Why this system's nodes cannot run in containers; undefined if they can. */

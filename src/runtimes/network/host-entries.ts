@@ -14,6 +14,14 @@ export const orderedNamesOf = (deployment: Deployment, node: NodeId): readonly s
     (name) => name !== 'localhost',
   );
 
+/**
+ * A shell command for the hosts file of a container that shares `localhost`. Node.js and others
+ * would listen on `::1` for that name, where no link leads. The file is mounted, so it is
+ * overwritten and not replaced.
+ */
+export const onlyIpv4Localhost = (file: string): string =>
+  `lines=$(grep -v '^::1' ${file}) && printf '%s\\n' "$lines" >${file}`;
+
 /** Returns an entry for each host name of each node. A node without an address has none. */
 export const hostEntries = (
   deployment: Deployment,

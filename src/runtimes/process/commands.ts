@@ -8,6 +8,7 @@ import { present } from '../../core/data/present.ts';
 import { clientPortsOf, hostNamesOf, roleAt } from '../../core/model/roles.ts';
 import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
 import { receiversOf } from '../../core/model/topology.ts';
+import { hostnameOf, nodesOnOneHost } from '../../core/model/node-addresses.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import type { PrivateFiles } from '../files/private-files.ts';
 import { hidingSockets } from '../user-databases/host-sockets.ts';
@@ -20,7 +21,6 @@ import { hasHostsFiles, underHostsFile, withGuardAsResolver } from './hosts-file
 import { commandWithAddresses, environmentWithAddresses } from './names-as-addresses.ts';
 import type { NodeCommand } from './node-process.ts';
 import type { AddressPlan } from '../network/address-plan.ts';
-import { hostnameOf, nodesOnOneHost } from '../../core/model/node-addresses.ts';
 import { namesInHostsFile, settableHostname, withHostname } from './hostname.ts';
 
 /** The folder that serves as the node's disk. */

@@ -2,11 +2,11 @@
 import { isIPv4 } from 'node:net';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { DspError } from '../../core/errors.ts';
+import type { TransportProtocol } from '../../core/seams/traffic.ts';
 import type { SimulatedHostId } from '../network/link.ts';
 import type { NetworkProcess } from '../network/medium.ts';
 import type { SimulatedNetwork } from '../network/network.ts';
 import type { HostNetwork, NodeJsHost } from './host.ts';
-import type { TransportProtocol } from '../../core/seams/traffic.ts';
 import { type AddressBook, nodeAtLocalhost, numberedAddresses } from './address-book.ts';
 
 /** What a program shares with the rest of its simulation. */

@@ -6,11 +6,11 @@ import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { deploymentOf } from '../../../../test/support/deployment.ts';
 import { asUserCode } from '../../../core/host/user-code.ts';
-import { directoryOf } from './directory.ts';
-import { redirectUserCode } from './redirect.ts';
 import { systemFrom } from '../../../config/definitions/system.ts';
 import { topologyOf } from '../../../core/model/topology.ts';
 import { wrapNameLookUps } from '../../../core/host/name-look-ups.ts';
+import { directoryOf } from './directory.ts';
+import { redirectUserCode } from './redirect.ts';
 
 const store = {
   command: ['serve'],

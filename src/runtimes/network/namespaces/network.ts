@@ -7,6 +7,7 @@
 import { clientsHost, type Link, linkName, type NodeId } from '../../../core/model/ids.ts';
 import { addressAt, type Deployment, portsOfLink, roleAt } from '../../../core/model/roles.ts';
 import type { Address } from '../../../core/seams/system.ts';
+import { fixedAddressOf, nodesOnOneHost } from '../../../core/model/node-addresses.ts';
 import type { ProxyAddresses } from '../../../network/links/links.ts';
 import { keepersGroup } from '../../leftovers/host-interface.ts';
 import { closeEgress, type Egress, type EgressSpec } from '../egress/egress.ts';
@@ -24,7 +25,6 @@ import {
 } from './namespaces.ts';
 import { hubRules, nodeRules } from './rules.ts';
 import { spawnGuard } from './spawn-guard.ts';
-import { fixedAddressOf, nodesOnOneHost } from '../../../core/model/node-addresses.ts';
 import { installViews, seesOnlyLocalhost } from '../views/separate-networks.ts';
 import { localhostAddress } from '../views/view.ts';
 

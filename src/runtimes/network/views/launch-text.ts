@@ -2,8 +2,8 @@
 import type { NodeId } from '../../../core/model/ids.ts';
 import { addressAt, roleAt } from '../../../core/model/roles.ts';
 import type { RuntimeName } from '../../../core/seams/role.ts';
-import { type Launched, launchSpec, trialPlacement } from '../../launch-spec.ts';
 import { scratchFolder } from '../../../core/host/scratch-folder.ts';
+import { type Launched, launchSpec, trialPlacement } from '../../launch-spec.ts';
 
 /** Stands for the addresses that dsp passes in, so that they are not mistaken for localhost. */
 const placeholder = '192.0.2.1';
