@@ -51,6 +51,8 @@ export interface Leftover {
   readonly summary: string;
   /** If this is false, it is only a warning. */
   readonly isCertain: boolean;
+  /** Other nodes kept serving meanwhile, so an overloaded host does not explain it. */
+  readonly othersServed?: boolean;
 }
 
 /** What was read after a step of a cluster's sweep. */

@@ -45,6 +45,15 @@ describe('a system that did not get on in time', () => {
     );
   });
 
+  test.each([
+    [true, 'invalid'],
+    [false, 'unknown'],
+  ])('with a stale address on a busy host, and othersServed %s, is %s', (othersServed, verdict) => {
+    const details = { fromNs: 0, toNs: 10 * nsPerSecond, othersServed };
+    const check = judged(violation('stale-address', 'liveness', details), late(2, 3000));
+    expect(check.verdict.verdict).toBe(verdict);
+  });
+
   test('may not be at fault where clients waited for their program meanwhile', () => {
     const checks = [violation('not-recovered')];
     const [check] = withOverload(checks, marks, [late(22, 5000)], slowClientProgram);

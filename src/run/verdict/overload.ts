@@ -3,6 +3,7 @@
  * respond in time. If dsp's timers were late while the system made no progress, the cause is
  * uncertain and the verdict is unknown. Safety does not depend on time, so its violations stand.
  */
+import { fields } from '../../core/data/fields.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
@@ -119,6 +120,7 @@ const typesWithSpan = new Set([
  * depend on time.
  */
 function spanOf({ type, details, step }: Finding, marks: readonly Entry[]): Span | undefined {
+  if (fields(details)['othersServed'] === true) return undefined;
   if (typesWithSpan.has(type)) return details as Span;
   const phases = phasesOf[type];
   if (phases === undefined) return undefined;

@@ -8,6 +8,7 @@
  * checkers.
  */
 import { counted, shownList } from '../../../checkers/claims/shown.ts';
+import { present } from '../../core/data/present.ts';
 import { effectNotes } from '../../core/findings/effect-notes.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { isCalm, outcomeText, type StepResult } from '../../core/findings/sweep-table.ts';
@@ -57,7 +58,7 @@ const leftoversOf = ({ id, marks, fromNs }: StepSpan): Finding[] =>
         summary: String(summary),
         step: id,
         entries: [mark.index],
-        details: { fromNs, toNs: mark.timeNs },
+        details: { fromNs, toNs: mark.timeNs, ...present({ othersServed: mark.othersServed }) },
       },
       isCertain === true
         ? ({ kind: 'liveness' } as const)

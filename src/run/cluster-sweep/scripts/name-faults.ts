@@ -17,6 +17,8 @@ import type { TrafficWindow } from '../traffic.ts';
 const pollMs = 200;
 /** Time for the writes of every node's clients, and for a started node to contact its peers. */
 const holdSeconds = 1;
+/** So many writes at other nodes, and none at one, are not the chance of a busy host. */
+const steadyWritesMin = 20;
 
 /** Stops a minority and withdraws its names. Another member must then start and serve. */
 export async function startWithoutNames(controls: StepControls, role: RoleNodes): Promise<void> {
@@ -165,7 +167,8 @@ async function judgeMove(
   if (stuck === undefined)
     return controls.miss(`writes stopped without ${without}, but no node kept the old address`);
   const summary = `${stuck} keeps the old address of ${moved}: ${Math.round(ageSeconds)} s after ${moved} moved to ${newAddress}, it had dialled only ${oldAddress}, and accepted no write without ${without}`;
-  report(controls, role, { type: 'stale-address', summary, isCertain: true });
+  const othersServed = window.writesAcceptedElsewhere(cut) >= steadyWritesMin;
+  report(controls, role, { type: 'stale-address', summary, isCertain: true, othersServed });
 }
 
 const secondsToFollow = ({ timings }: StepControls): number =>
