@@ -1,6 +1,7 @@
 /** Faults of links apply to UDP, in every kind of network. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { checkDatagrams } from '../../nemeses/datagram-checks.ts';
 import { cutLinks, healCuts } from '../../nemeses/link-fault.ts';
@@ -14,8 +15,8 @@ import { processRuntime } from '../../src/runtimes/process/runtime.ts';
 import { ids } from '../fixtures/configs/id-server.config.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { dockerForTests, imagesForTests } from '../support/docker.ts';
-import { dsp, freshFolder } from '../support/dsp.ts';
-import { hasContainerNetworks, hasNetworks } from '../support/networks.ts';
+import { dsp, freshFolder, launcher } from '../support/dsp.ts';
+import { asUser, hasContainerNetworks, hasNetworks, hasUserNamespaces } from '../support/networks.ts';
 
 const root = freshFolder();
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -147,8 +148,9 @@ describe.each([
 describe('a slow link between members that speak only UDP', () => {
   const config = 'bench/verdicts/programs/gossip/dsp.config.ts';
   const faults = '--nemesis slow-link --calm-seconds 1-1 --fault-seconds 2-2 --time-limit 4';
+  const command = `test --config ${config} --out ${root} --rate 20 --seed 1 ${faults}`;
   const run = (flags: string, env = {}) =>
-    dsp(`test --config ${config} --out ${root} --rate 20 --seed 1 ${faults} ${flags}`, env);
+    dsp(`${command} ${flags}`, env);
 
   /** An `ip` that fails as it does on a kernel without the module. */
   function withoutVxlan(): { PATH: string } {
@@ -165,6 +167,12 @@ describe('a slow link between members that speak only UDP', () => {
   test.each(['process', 'sim'])('counts under --runtime %s', async (runtime) => {
     const { stdout, stderr } = await run(`--runtime ${runtime} --option slow-link.target=peers`);
     expect(stdout, stderr).toMatch(/^valid: .* (which|all) took effect$/m);
+  });
+
+  test.runIf(hasNetworks && hasUserNamespaces())('counts in separate networks without root', async () => {
+    const args = `${command} --network own --option slow-link.target=peers`.split(' ');
+    const { stdout } = await execa`${asUser} ${process.execPath} ${launcher} ${args}`;
+    expect(stdout).toMatch(/(which|all) took effect/);
   });
 
   test.runIf(hasNetworks).each([

@@ -58,6 +58,8 @@ export async function installBridgeViews(
   const entrances = linkAddresses(network.subnet, entered, links.length);
   const advertised = (node: NodeId): string =>
     fixedAddressOf(spec, node) ?? keepers.ipAddresses.get(node)!;
+  // A node with a fixed address may still advertise the first one of `eth0`, as memberlist does.
+  const addressesOf = (node: NodeId): readonly string[] => [...new Set([advertised(node), keepers.ipAddresses.get(node)!])];
   const viewOf = (node: NodeId): NetworkView => {
     const receivers = receiversOf(spec.topology, node);
     const linkHost = (to: NodeId): string => proxy.linkHost({ from: node, to });
@@ -67,10 +69,10 @@ export async function installBridgeViews(
     return {
       address: keepers.ipAddresses.get(node)!,
       fixedAddress: fixedAddressOf(spec, node),
-      destinations: receivers.map((to) => ({ from: advertised(to), to: linkHost(to) })),
+      destinations: receivers.flatMap((to) => addressesOf(to).map((from) => ({ from, to: linkHost(to) }))),
       unlinked: spec.topology.nodes
         .filter((other) => other !== node && !receivers.includes(other))
-        .map(advertised),
+        .flatMap(addressesOf),
       // A peer's datagrams come from the address of the link to it.
       sources: receivers.map((to) => ({ from: linkHost(to), to: advertised(to) })),
       entrances: entered

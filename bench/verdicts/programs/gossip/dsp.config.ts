@@ -3,7 +3,7 @@ import { defineConfig, defineSystem } from 'dsp-harness';
 import { call } from '../shared/client.ts';
 
 const store = defineSystem({
-  command: ['node', 'server.ts'],
+  command: ['node', `${import.meta.dirname}/server.ts`],
   environment: ({ id, members, listenHost, dataFolder }) => ({
     NAME: id,
     PEERS: members.filter((member) => member !== id).join(),

@@ -80,13 +80,13 @@ export function withDatagramDetour(
       await links.install(pair, fault);
     },
     async heal(pair, kinds) {
-      await (await detour)?.heal(kinds ?? degradations, pair);
       await links.heal(pair, kinds);
+      await (await detour)?.heal(kinds ?? degradations, pair);
     },
     async healAll(kinds) {
+      await links.healAll(kinds);
       for (const kind of kinds ?? degradations) tcpOnly.delete(kind);
       await (await detour)?.heal(kinds ?? degradations);
-      await links.healAll(kinds);
     },
     async [Symbol.asyncDispose]() {
       for (const resource of [sockets, await detour, links])
