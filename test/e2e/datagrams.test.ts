@@ -16,7 +16,12 @@ import { ids } from '../fixtures/configs/id-server.config.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { dockerForTests, imagesForTests } from '../support/docker.ts';
 import { dsp, freshFolder, launcher } from '../support/dsp.ts';
-import { asUser, hasContainerNetworks, hasNetworks, hasUserNamespaces } from '../support/networks.ts';
+import {
+  asUser,
+  hasContainerNetworks,
+  hasNetworks,
+  hasUserNamespaces,
+} from '../support/networks.ts';
 
 const root = freshFolder();
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -147,10 +152,9 @@ describe.each([
 
 describe('a slow link between members that speak only UDP', () => {
   const config = 'bench/verdicts/programs/gossip/dsp.config.ts';
-  const faults = '--nemesis slow-link --calm-seconds 1-1 --fault-seconds 2-2 --time-limit 4';
+  const faults = '--nemesis slow-link --calm-seconds 1-1 --fault-seconds 4-4 --time-limit 5';
   const command = `test --config ${config} --out ${root} --rate 20 --seed 1 ${faults}`;
-  const run = (flags: string, env = {}) =>
-    dsp(`${command} ${flags}`, env);
+  const run = (flags: string, env = {}) => dsp(`${command} ${flags}`, env);
 
   /** An `ip` that fails as it does on a kernel without the module. */
   function withoutVxlan(): { PATH: string } {
@@ -169,11 +173,14 @@ describe('a slow link between members that speak only UDP', () => {
     expect(stdout, stderr).toMatch(/^valid: .* (which|all) took effect$/m);
   });
 
-  test.runIf(hasNetworks && hasUserNamespaces())('counts in separate networks without root', async () => {
-    const args = `${command} --network own --option slow-link.target=peers`.split(' ');
-    const { stdout } = await execa`${asUser} ${process.execPath} ${launcher} ${args}`;
-    expect(stdout).toMatch(/(which|all) took effect/);
-  });
+  test.runIf(hasNetworks && hasUserNamespaces())(
+    'counts in separate networks without root',
+    async () => {
+      const args = `${command} --network own --option slow-link.target=peers`.split(' ');
+      const { stdout } = await execa`${asUser} ${process.execPath} ${launcher} ${args}`;
+      expect(stdout).toMatch(/(which|all) took effect/);
+    },
+  );
 
   test.runIf(hasNetworks).each([
     ['peers', /^unknown/m],

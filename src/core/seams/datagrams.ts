@@ -5,6 +5,8 @@
 import type { HostPair } from '../model/ids.ts';
 
 export interface DatagramLinks {
+  /** Starts what the run's faults will need. On a busy host, that could outlast the first one. */
+  prepare(): Promise<void>;
   /** Looks at what the nodes send. `carries` and `blindSpot` report the state at the last call. */
   refresh(): Promise<void>;
   /** Whether datagrams are known to pass through dsp in this direction, which can be probed. */

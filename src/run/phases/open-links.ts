@@ -42,6 +42,7 @@ export async function verifyLinks(
       await sleep(clock, pollMs * nsPerMs, signal);
     }
   }
+  if (links.datagrams) await links.datagrams.prepare();
   const [pair] = (await cluster.directlyConnected?.()) ?? [];
   if (pair !== undefined)
     throw environmentError(

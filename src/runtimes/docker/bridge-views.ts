@@ -59,7 +59,9 @@ export async function installBridgeViews(
   const advertised = (node: NodeId): string =>
     fixedAddressOf(spec, node) ?? keepers.ipAddresses.get(node)!;
   // A node with a fixed address may still advertise the first one of `eth0`, as memberlist does.
-  const addressesOf = (node: NodeId): readonly string[] => [...new Set([advertised(node), keepers.ipAddresses.get(node)!])];
+  const addressesOf = (node: NodeId): readonly string[] => [
+    ...new Set([advertised(node), keepers.ipAddresses.get(node)!]),
+  ];
   const viewOf = (node: NodeId): NetworkView => {
     const receivers = receiversOf(spec.topology, node);
     const linkHost = (to: NodeId): string => proxy.linkHost({ from: node, to });
@@ -69,7 +71,9 @@ export async function installBridgeViews(
     return {
       address: keepers.ipAddresses.get(node)!,
       fixedAddress: fixedAddressOf(spec, node),
-      destinations: receivers.flatMap((to) => addressesOf(to).map((from) => ({ from, to: linkHost(to) }))),
+      destinations: receivers.flatMap((to) =>
+        addressesOf(to).map((from) => ({ from, to: linkHost(to) })),
+      ),
       unlinked: spec.topology.nodes
         .filter((other) => other !== node && !receivers.includes(other))
         .flatMap(addressesOf),

@@ -21,6 +21,7 @@ export interface SocketOpener {
 
 interface ProbeSockets extends AsyncDisposable {
   readonly probe: DatagramLinks['probe'];
+  open(node: HostId): Promise<unknown>;
 }
 
 /** Each socket is opened on first use. */
@@ -46,6 +47,7 @@ export function probeSocketsIn({ namespaces, addresses }: Network, onSpawn: OnSp
   }
 
   return {
+    open: socketOf,
     async probe({ from, to }, timeoutMs, bytesMin) {
       const [sender] = await Promise.all([socketOf(from), socketOf(to)]);
       const receiver = { host: addresses.of(to), port: datagramProbePort };

@@ -11,11 +11,11 @@ import type { OpenLinks } from '../../../network/links/links.ts';
 import type { Network } from '../namespaces/network.ts';
 import { nodeTrafficIn } from '../namespaces/node-traffic.ts';
 import { type Detour, openDetour } from './detour.ts';
+import { datagramFaults, degradations, needsAny } from './fault-kinds.ts';
 import type { OnSpawn } from './helper.ts';
 import { probeSocketsIn } from './probe-sockets.ts';
 import { exchangesDatagrams, udpPortsOf } from './seen.ts';
 
-const degradations: readonly LinkFaultKind[] = ['delay', 'limit', 'break'];
 const trialMsMax = 1000;
 
 export function withDatagramDetour(
@@ -53,6 +53,21 @@ export function withDatagramDetour(
     }));
   }
 
+  async function prepare(): Promise<void> {
+    if (!needsAny(spec, datagramFaults)) return;
+    await refresh();
+    const carrying = spec.topology.links.filter(
+      (link) =>
+        link.from !== clientsHost &&
+        (exchangesDatagrams(seen, link) || udpPortsOf(spec, link.to).length > 0),
+    );
+    // The fault that needs a socket reports why it could not be opened.
+    await Promise.allSettled(
+      carrying.flatMap(({ from, to }) => [sockets.open(from), sockets.open(to)]),
+    );
+    if (carrying.length > 0 && needsAny(spec, degradations)) await detourIfNeeded(carrying[0]!);
+  }
+
   async function degrade(pair: HostPair, fault: LinkFault): Promise<void> {
     if (!degradations.includes(fault.kind) || [pair.from, pair.to].includes(clientsHost)) return;
     const opened = await detourIfNeeded(pair);
@@ -63,6 +78,7 @@ export function withDatagramDetour(
   return {
     ...links,
     datagrams: {
+      prepare,
       refresh,
       carries: (pair) => exchangesDatagrams(seen, pair),
       probe: sockets.probe,

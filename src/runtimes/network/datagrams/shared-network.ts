@@ -7,10 +7,11 @@ import { messageOf } from '../../../core/errors.ts';
 import type { Remote } from '../../../core/host/rpc.ts';
 import { clientsHost, type Link, type NodeId } from '../../../core/model/ids.ts';
 import { roleOf, serviceNodes } from '../../../core/model/topology.ts';
-import type { ClusterSpec, LinkFaultKind } from '../../../core/seams/runtime.ts';
+import type { ClusterSpec } from '../../../core/seams/runtime.ts';
 import type { SeenTraffic } from '../../../core/seams/traffic.ts';
 import type { DatagramProxy, DatagramRoute } from '../../../network/datagrams/proxy.ts';
 import type { OpenLinks, ProxyAddresses } from '../../../network/links/links.ts';
+import { datagramFaults, needsAny } from './fault-kinds.ts';
 import { exchangesDatagrams, hasSentDatagrams, udpPortsOf } from './seen.ts';
 
 export interface SharedNetwork {
@@ -24,14 +25,6 @@ export interface SharedNetwork {
   /** The UDP ports that the node has open for other nodes. */
   readonly openPorts: (node: NodeId) => Promise<readonly number[]>;
 }
-
-const datagramFaults: readonly LinkFaultKind[] = [
-  'blackhole',
-  'disconnect',
-  'delay',
-  'limit',
-  'break',
-];
 
 /** Each link needs a socket for each port, and a Compose file may publish a range of thousands. */
 const socketsMax = 4096;
@@ -55,6 +48,11 @@ export async function withDatagramProxy(
     if (!openPorts.has(node)) openPorts.set(node, await network.openPorts(node));
   }
 
+  async function refresh(): Promise<void> {
+    await Promise.allSettled(serviceNodes(spec.topology).map(readOpenPorts));
+    seen = await readTraffic();
+  }
+
   function blindSpotAt(node: NodeId): string | undefined {
     const ports = [...udpPortsOf(spec, node), ...(openPorts.get(node) ?? [])];
     if (ports.length === 0) return undefined;
@@ -71,10 +69,10 @@ export async function withDatagramProxy(
   return {
     ...links,
     datagrams: {
-      async refresh() {
-        await Promise.allSettled(serviceNodes(spec.topology).map(readOpenPorts));
-        seen = await readTraffic();
+      async prepare() {
+        if (needsAny(spec, datagramFaults)) await refresh();
       },
+      refresh,
       carries: (pair) => exchangesDatagrams(seen, pair),
       probe: (pair, timeoutMs, bytesMin) => proxy!.probe(pair, timeoutMs, bytesMin),
       blindSpot: ({ from, to }) =>
