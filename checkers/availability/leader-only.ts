@@ -1,14 +1,12 @@
 /**
  * Recognises a store in which only the leader serves clients, and whose client reports a follower's
- * refusal with a code that does not move it to another node, such as `no-leader`, or with a
- * reply that its `notLeader` pattern does not match.
+ * refusal with a code that does not move it to another node, such as `no-leader`.
  *
  * In a store whose nodes forward requests, the same code means that a node has not recovered. The
  * difference shows before the first fault: there, healthy followers serve clients.
  */
 import type { Entry } from '../../src/core/history/entry.ts';
-import { unmatchedReply } from '../../src/core/model/error-registry.ts';
-import { isMisdirected, isUnclassifiedError } from './error-classes.ts';
+import { isMisdirected } from './error-classes.ts';
 import { isRead, operationKindOf } from './kinds.ts';
 
 type Node = string | undefined;
@@ -17,8 +15,6 @@ class NodeResults {
   /** The nodes that served and that refused before the first fault. */
   readonly serving = new Set<Node>();
   readonly refusing = new Set<Node>();
-  /** The errors of those refusals. */
-  readonly errors = new Set<string>();
   /** The successes of the whole load, and how many came from another node than the one before. */
   successes = 0;
   nodeChanges = 0;
@@ -36,10 +32,7 @@ export class LeaderOnlyService {
   note(completion: Entry, isBeforeFaults: boolean): void {
     const results = this.#resultsFor(completion);
     const { type, node } = completion;
-    if (isBeforeFaults && keepsClient(completion)) {
-      results.refusing.add(node);
-      results.errors.add(errorFormOf(completion));
-    }
+    if (isBeforeFaults && keepsClient(completion)) results.refusing.add(node);
     if (type !== 'ok') return;
     if (isBeforeFaults) results.serving.add(node);
     if (results.successes > 0 && node !== results.lastNode) results.nodeChanges += 1;
@@ -50,8 +43,7 @@ export class LeaderOnlyService {
   /** Whether the followers of the healthy system refused such operations in this way. */
   isFollowerRefusal(failure: Entry): boolean {
     if (!keepsClient(failure)) return false;
-    const { serving, refusing, errors, successes, nodeChanges } = this.#resultsFor(failure);
-    if (isUnmatchedReply(failure) && !errors.has(errorFormOf(failure))) return false;
+    const { serving, refusing, successes, nodeChanges } = this.#resultsFor(failure);
     return (
       this.#reads.serving.size + this.#writes.serving.size > 0 &&
       refusing.difference(serving).size > 0 &&
@@ -65,12 +57,4 @@ export class LeaderOnlyService {
   }
 }
 
-const keepsClient = (entry: Entry): boolean =>
-  (isMisdirected(entry) && entry.error !== 'not-leader') || isUnmatchedReply(entry);
-
-const isUnmatchedReply = (entry: Entry): boolean =>
-  isUnclassifiedError(entry) && entry.error!.includes(`: ${unmatchedReply} `);
-
-/** Without the numbers in the reply's body, which may name the leader or its term. */
-const errorFormOf = ({ error = '' }: Entry): string =>
-  error.replaceAll(/(?<!replied \d*)\d+/g, '0');
+const keepsClient = (entry: Entry): boolean => isMisdirected(entry) && entry.error !== 'not-leader';

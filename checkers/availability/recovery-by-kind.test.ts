@@ -286,18 +286,3 @@ describe('followers that refuse everything with a plain error', () => {
     expect(await judged(forwarding, leaderOnly(message))).toMatch(/^invalid/);
   });
 });
-
-test.each([
-  ['400 ask n2', 'valid'],
-  ['500 ask n2', 'invalid (liveness)'],
-  ['400 disk full', 'invalid (liveness)'],
-])('if healthy followers reply "400 ask n1", "%s" after healing is %s', async (reply, expected) => {
-  const replies = (node: number, text: string): Entries =>
-    at(`n${node}`, [
-      ...client(node - 1, 'write', 'info', `unexpected: the node replied ${text}`),
-      ...client(node - 1, 'read', 'fail', `read-unanswered: the node replied ${text}`),
-    ]);
-  const calm = [...leads(1), ...replies(2, '400 ask n1')];
-  const trials = [replies(1, reply), leads(2)];
-  expect(await verdict(run({ calm, faulty: leads(1), trials }))).toBe(expected);
-});

@@ -149,11 +149,6 @@ export const isSessionErrorCode = (code: unknown): code is SessionErrorCode =>
 export const isRegisteredError = (error: string | undefined): boolean =>
   isSessionErrorCode(error) || error?.startsWith(`${failedReadCode}: `) === true;
 
-/**
- * Begins the error of `httpClient` and `grpcClient` for a reply that none of their patterns match.
- */
-export const unmatchedReply = 'the node replied';
-
 const failedReadCode = 'read-unanswered';
 
 export const isDefinite = (code: SessionErrorCode): boolean => errorRegistry[code].definite;

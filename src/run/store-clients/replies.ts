@@ -2,7 +2,7 @@
  * Decides what a store's reply means: success, no such key, not the leader, or an unknown outcome.
  */
 import { fields } from '../../core/data/fields.ts';
-import { SessionError, unmatchedReply } from '../../core/model/error-registry.ts';
+import { SessionError } from '../../core/model/error-registry.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 
 /**
@@ -50,7 +50,7 @@ export function acceptedBody(
   if (matches(notLeader)) throw new SessionError('not-leader', message);
   if (call === 'get' && matches(missing)) throw new MissingKey(message);
   if (!reply.isSuccess || matches(failed) || reportsError(reply.body, call))
-    throw new Error(`${unmatchedReply} ${message}`);
+    throw new Error(message);
   return reply.body;
 }
 
