@@ -48,7 +48,9 @@ export function commonPortsOf(
     ...first,
     environment: { ...stage?.environment, ...first.environment },
   });
-  const moved = movedPortOf(first, stage);
+  // A server that others address at its usual port is there, whatever else it exposes.
+  const isAtUsualPort = knownServer !== undefined && addressed.includes(knownServer.port);
+  const moved = isAtUsualPort ? undefined : movedPortOf(first, stage);
   // Decide whether the service runs its image's server. With another command, that image is often a
   // worker or a client: `psql -f seed.sql`. It still is a server if another service depends on it,
   // or if the command begins with an option or with a name like `redis-server` or `mysqld`.

@@ -76,8 +76,10 @@ export function usualPortsOf(
   if (server === servers.sentinel) return { client, peers, configured: configured ?? client };
   if (server !== servers.redis) return { client, peers, configured };
   // The image's own script or file may set the port, which then shows only in `EXPOSE`.
-  const isMovedInImage = (stage?.command ?? stage?.entrypoint) && !stage.ports.includes(client);
-  const port = configured ?? (isMovedInImage ? stage!.ports[0] : undefined);
+  const declared = [...service.ports, ...(stage?.ports ?? [])];
+  const keepsDefault = declared.some((each) => each === client || each === client + redisBusOffset);
+  const isMovedInImage = (stage?.command ?? stage?.entrypoint) && !keepsDefault;
+  const port = configured ?? (isMovedInImage ? stage?.ports[0] : undefined);
   const hasBus = settingsOf(service).some(({ name }) => /cluster-enabled|^redis-nodes$/.test(name));
   const bus = (port ?? client) + redisBusOffset;
   return { client, configured: port, peers, ...(hasBus && isPort(bus) && { bus, peers: [bus] }) };

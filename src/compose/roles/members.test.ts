@@ -159,6 +159,14 @@ describe('ports', () => {
     expect(read([...workers, kv('api', 'serve')]).ports[0]).toBeUndefined();
   });
 
+  test('that an image exposes replace the usual one, unless the project uses that', () => {
+    const files = { Dockerfile: 'FROM redis:7\nEXPOSE 7000\nCMD ["./start.sh"]' };
+    const clientPort = (...services: string[]) => read(services, {}, files).ports[0]?.client;
+    expect(clientPort('a: { build: . }')).toBe(7000);
+    expect(clientPort('a: { build: ., ports: [6379] }')).toBe(6379);
+    expect(clientPort('a: { build: . }', kv('api', 'serve a:6379'))).toBe(6379);
+  });
+
   test('include UDP', () => {
     const { ports } = read(twice('n#: { image: kv, expose: [80, 7946/udp] }'));
     expect(ports[1]).toMatchObject({ client: 80, udp: [7946] });

@@ -100,11 +100,11 @@ export interface ClusterSpec {
   /** A check that some roles' nodes must pass before the others may use them. */
   readonly guard?: StartGuard | undefined;
   /** Called if the cluster does not become ready, while its nodes still run. */
-  readonly onFailedStart?: (view: PortView) => Promise<void>;
+  readonly onFailedStart?: (view: ClusterPorts) => Promise<void>;
 }
 
 /** What a cluster shows of its nodes' ports. */
-export type PortView = Pick<Cluster, 'listeningPorts' | 'seenTraffic' | 'directlyConnected'>;
+export type ClusterPorts = Pick<Cluster, 'listeningPorts' | 'seenTraffic' | 'directlyConnected'>;
 
 export interface Runtime<Started extends Cluster = Cluster> {
   readonly name: string;

@@ -4,7 +4,7 @@
  */
 import type { Deployment } from '../../core/model/roles.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
-import type { Cluster, ClusterSpec, PortView } from '../../core/seams/runtime.ts';
+import type { Cluster, ClusterSpec, ClusterPorts } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Rules } from '../../core/model/rules.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
@@ -61,7 +61,10 @@ export function searchingPorts(spec: ClusterSpec, search: PortSearch | undefined
 }
 
 /** The ports without links that may be the reason why a cluster has not started. */
-function portsAfterFailure({ system, topology }: ClusterSpec, view: PortView): Promise<FoundPorts> {
+function portsAfterFailure(
+  { system, topology }: ClusterSpec,
+  view: ClusterPorts,
+): Promise<FoundPorts> {
   const roles = topology.roles.filter(({ name, job, nodes }) => {
     const { withPorts, service } = system.roles[name]!;
     const isUnreachable = withPorts !== undefined || !seesAllTraffic(view);
@@ -74,12 +77,12 @@ function portsAfterFailure({ system, topology }: ClusterSpec, view: PortView): P
 const isStore = ({ offers }: System): boolean => offers.length > 0;
 
 /** Only in a shared network can nodes be connected directly. */
-const seesAllTraffic = (view: PortView): boolean => view.directlyConnected === undefined;
+const seesAllTraffic = (view: ClusterPorts): boolean => view.directlyConnected === undefined;
 
 function portsOfRoles(
   deployment: Deployment,
   roles: readonly RoleNodes[],
-  view: PortView,
+  view: ClusterPorts,
 ): Promise<FoundPorts> {
   const needsTraffic = seesAllTraffic(view) && roles.some(({ listens }) => listens);
   // The network of a cluster that was lost cannot be read.

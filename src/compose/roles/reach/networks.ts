@@ -1,5 +1,5 @@
 /** Finds services that Docker keeps apart, and that would meet on the one network of a run. */
-import { addresses } from '../../project/kinship.ts';
+import { hasAddressOf } from '../../project/kinship.ts';
 import { areApart } from '../../project/network.ts';
 import type { Service } from '../../project/service.ts';
 import type { ReachCheck } from './obstacle.ts';
@@ -12,7 +12,8 @@ export const checkCommonNetwork: ReachCheck = (service, { services, peersOf }) =
   if (peersOf(service).length === 0) return undefined;
   const needed = services.filter(
     (other) =>
-      peersOf(service).includes(other) || (peersOf(other).length > 0 && addresses(service, other)),
+      peersOf(service).includes(other) ||
+      (peersOf(other).length > 0 && hasAddressOf(service, other)),
   );
   const other = needed.find((each) => areApart(service.network, each.network));
   // Of the two, the one that names its networks has a line to show.
