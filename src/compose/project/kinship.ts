@@ -52,7 +52,7 @@ export const names = (service: Service, other: Service): boolean =>
   settingsNaming(hostsOf(other), service).length > 0;
 
 /** Like `names`, but with a port, which rules out a word that only happens to be the name. */
-export const hasAddressOf = (service: Service, other: Service): boolean =>
+export const namesPortOf = (service: Service, other: Service): boolean =>
   addressesIn(service).some(({ host }) => hostsOf(other).includes(host));
 
 /** Whether a setting such as `--join` or `PEERS` names the other service. */

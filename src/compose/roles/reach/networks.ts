@@ -1,5 +1,5 @@
 /** Finds services that Docker keeps apart, and that would meet on the one network of a run. */
-import { hasAddressOf } from '../../project/kinship.ts';
+import { namesPortOf } from '../../project/kinship.ts';
 import { areApart } from '../../project/network.ts';
 import type { Service } from '../../project/service.ts';
 import type { ReachCheck } from './obstacle.ts';
@@ -13,7 +13,7 @@ export const checkCommonNetwork: ReachCheck = (service, { services, peersOf }) =
   const needed = services.filter(
     (other) =>
       peersOf(service).includes(other) ||
-      (peersOf(other).length > 0 && hasAddressOf(service, other)),
+      (peersOf(other).length > 0 && namesPortOf(service, other)),
   );
   const other = needed.find((each) => areApart(service.network, each.network));
   // Of the two, the one that names its networks has a line to show.

@@ -3,7 +3,7 @@
  * each node its own network and publishes no port, since it could not cut such a path.
  */
 import { isIPv4 } from 'node:net';
-import { hasAddressOf, namesMembers } from '../../project/kinship.ts';
+import { namesPortOf, namesMembers } from '../../project/kinship.ts';
 import { advertisedListenersOf } from '../../project/server-ports.ts';
 import type { Service } from '../../project/service.ts';
 import {
@@ -32,7 +32,7 @@ export const checkNetworkMode: ReachCheck = (service, context) => {
   const others = context.services.filter((other) => other !== service && !isHonoured(other));
   const isMember = !context.peersOf(service).every(isHonoured);
   if (mode === 'none') {
-    if (!isMember && !others.some((other) => hasAddressOf(other, service))) return undefined;
+    if (!isMember && !others.some((other) => namesPortOf(other, service))) return undefined;
     const problem = `dsp cannot keep ${service.name} off the network, so others would reach it`;
     return { at, problem, hint: 'remove the key, or list the service in compose.exclude' };
   }
@@ -104,7 +104,7 @@ export const checkPublishedPeers: ReachCheck = (service, context) => {
   for (const address of viaHost) {
     const peer = context.peersOf(service).find((each) => targetOf(address.port, each));
     // With its name in another setting, this address is one that is given to outside clients.
-    if (peer && !hasAddressOf(service, peer)) return throughHost(address, peer);
+    if (peer && !namesPortOf(service, peer)) return throughHost(address, peer);
   }
   return undefined;
 };
