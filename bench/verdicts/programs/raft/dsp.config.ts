@@ -25,7 +25,7 @@ const raft = defineSystem({
     reads: { description: 'which nodes serve reads [leader]', values: readModes },
     clients: {
       description: 'whether a refused client lets dsp move it, asks all nodes, or stays [follow]',
-      values: ['follow', 'search', 'stay'],
+      values: ['follow', 'search', 'stay', 'plain'],
     },
     'boot-seconds': 'how long a node takes to start [0]',
   },
@@ -53,6 +53,8 @@ const raft = defineSystem({
         if (status === 503) throw new SessionError('no-leader');
         if (status !== 421) throw new SessionError('timeout');
       }
+      // Stays too, and passes the refusal on as a new user's client would.
+      if (clients === 'plain') throw new Error('node is not the leader');
       throw new SessionError(clients === 'follow' ? 'not-leader' : 'no-leader');
     };
     return {
