@@ -41,3 +41,11 @@ test('the first random partition cuts a leader from its coordinator', async () =
   const broken = await run(leased, `${flags} --option bug=reads-without-lease`);
   expect(broken.stdout).toMatch(/^invalid \(safety\)/);
 });
+
+test("a custom fault named new-address takes the place of dsp's step", async () => {
+  const config = 'test/fixtures/unjoined/own-fault.config.ts';
+  const { stderr } = await dsp(`test --config ${config} --nemesis sweep --dry-run`);
+  expect(stderr).toMatch(/^ {2}new-address /m);
+  expect(stderr).toContain('unresolved-name:minority');
+  expect(stderr).not.toContain('new-address:follower');
+});

@@ -6,9 +6,8 @@ import type { Cluster } from '../../core/seams/runtime.ts';
 import type { ActiveRun } from './active-run.ts';
 
 /** Whether the run plans its partitions from traffic. dsp's own programs are one known group. */
-export const followsTraffic = ({ rules, resolved, actions, cluster }: ActiveRun): boolean =>
+export const followsTraffic = ({ rules, resolved, actions }: ActiveRun): boolean =>
   rules.followsTraffic &&
-  cluster.seenTraffic !== undefined &&
   actions === undefined &&
   !usesEnv(resolved.system);
 

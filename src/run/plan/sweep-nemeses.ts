@@ -41,11 +41,17 @@ export function sweepNemeses(
 
 /** dsp's faults for a cluster, the system's maintenance tasks, and the user's own nemeses. */
 function clusterNemeses({ runtime, sweep }: Swept, definitions: Definitions): Nemesis[] {
-  const ofSystem = Object.values(allNemesesOf(definitions))
-    .filter((nemesis) => nemesis.drawFault !== undefined && !runtime.isVirtual)
-    .filter(({ family }) => !clusterFamilies.some((each) => each === family));
-  const faults = clusterFamilies
+  const all = Object.values(allNemesesOf(definitions));
+  // Configurations that predate dsp's faults of names may have their own under the same names.
+  const isReplaced = (nemesis: Nemesis): boolean =>
+    hasNameFaults(nemesis) && all.some(({ family, custom }) => custom && family === nemesis.family);
+  const catalogue = clusterFamilies
     .map((family): Nemesis => builtInNemeses[family])
+    .filter((nemesis) => !isReplaced(nemesis));
+  const ofSystem = all
+    .filter((nemesis) => nemesis.drawFault !== undefined && !runtime.isVirtual)
+    .filter(({ family }) => !catalogue.some((each) => each.family === family));
+  const faults = catalogue
     // A skipped nemesis is left out so that the nodes run without its tracer or its disks.
     .filter(({ family }) => sweep?.skip?.includes(family) !== true);
   return [...faults, ...ofSystem];

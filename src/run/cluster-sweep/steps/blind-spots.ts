@@ -12,6 +12,7 @@ import {
   type UntriedSteps,
   whyNotInjectable,
 } from './plan-steps.ts';
+import { whyRunningNodesStayLinked } from './needed-partition.ts';
 
 /** What the calm step has shown. */
 export interface CalmFacts {
@@ -38,6 +39,8 @@ export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps
     const why = `dsp does not observe an event ${snapshotInstalled}, so a follower may never have needed one`;
     spots.push(untriedStep('snapshot', 'snapshots', why));
   }
+  if (cluster.topology.roles.some(({ external, nodes }) => external && nodes.length > 1))
+    spots.push(untriedStep('partition', "dsp's own partitions", whyRunningNodesStayLinked));
   spots.push(...declaredButUntried(cluster));
   if (whyNotInjectable('power-loss', undefined, cluster) === undefined) {
     const badDisks = untriedStep('bad-disks', 'bad disks', 'a node may refuse to run on one');

@@ -14,7 +14,11 @@ export function adviceWithoutPartition(cluster: SweptCluster): string | undefine
   if (roles.flatMap(({ nodes }) => nodes).length < 2) return undefined;
   const orSkip = 'accept that with --option sweep.skip=partition';
   if (used.length > 0) return `none could be injected; ${orSkip}`;
-  if (roles.some(({ external }) => external))
-    return `dsp cannot cut the links between nodes that already run; ${orSkip}`;
-  return `no node connected to another; check their peers' addresses, or ${orSkip}`;
+  if (!roles.some(({ external }) => external))
+    return `no node connected to another; check their peers' addresses, or ${orSkip}`;
+  // A user's own nemesis is the only way to partition such nodes, and dsp cannot see what it does.
+  if (resolved.nemeses.some(({ custom, isOneShot }) => custom && !isOneShot)) return undefined;
+  return `${whyRunningNodesStayLinked}; add a custom fault for that, or ${orSkip}`;
 }
+
+export const whyRunningNodesStayLinked = 'dsp cannot cut the links between nodes that already run';

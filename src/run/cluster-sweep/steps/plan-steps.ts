@@ -26,7 +26,7 @@ import { isSkipped, wordsFor } from './skip.ts';
 import { type ClusterStep, familiesUsedBy, needsLeader, showsCrashPoints } from './step.ts';
 import { cutsBetween, stepsOfTraffic } from './traffic-steps.ts';
 import type { Link } from '../../../core/model/ids.ts';
-import { withTraffic } from '../../../core/model/seen-traffic.ts';
+import { jointRoleOf, withTraffic } from '../../../core/model/seen-traffic.ts';
 
 export type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
 
@@ -164,9 +164,18 @@ function allSteps(cluster: SweptCluster): ClusterStep[] {
     ...nemeses
       .filter((each) => each.drawFault !== undefined)
       .flatMap((nemesis) => stepsOfNemesis(nemesis, roles)),
-    ...(rulesOf(plan).followsTraffic && !usesEnv(system) ? roles.flatMap(nameSteps) : []),
+    ...stepsOfNames(cluster, roles),
     ...(rulesOf(plan).provesSteps ? upgradable.map(upgradeStep) : []),
   ];
+}
+
+/** A user's own nemesis of the same name takes the place of such a step. */
+function stepsOfNames({ plan, resolved, topology, used }: SweptCluster, roles: readonly RoleNodes[]): ClusterStep[] {
+  if (!rulesOf(plan).followsTraffic || usesEnv(resolved.system)) return [];
+  const joint = used && jointRoleOf(topology, used);
+  return (joint ? [...roles, joint] : roles)
+    .flatMap(nameSteps)
+    .filter(({ fault }) => !resolved.nemeses.some(({ family, custom }) => custom && family === fault));
 }
 
 const stepNamed = (id: string, all: readonly ClusterStep[], plan: Plan): ClusterStep | undefined =>
