@@ -99,7 +99,12 @@ export class Exits {
     this.#joins.note(node, 'starting');
     this.#starting.set(node, 'first-attempt');
     for (let retries = 0; ;) {
-      const exit = await attempt();
+      let exit: EarlyExit | undefined;
+      try {
+        exit = await attempt();
+      } catch (error) {
+        throw this.#joins.withExit(error);
+      }
       if (exit === undefined) break;
       if (this.#mayBeJob(node, exit.status)) {
         this.#record(node, exit.status, undefined, 'finished');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { clusterSpec } from '../../test/support/cluster-spec.ts';
 import { namedPeers } from '../../test/support/named-peers.ts';
+import { StartError } from '../core/host/start-error.ts';
 import { type NodeId, nodeIds } from '../core/model/ids.ts';
 import { currentRules } from '../core/model/rules.ts';
 import { hostClock, nsPerMs, type TrueTimeNs } from '../core/time.ts';
@@ -33,6 +34,15 @@ test('the first error ends the start once every member has exited', () => {
   const { joins } = forming();
   joins.requireRetry(seed, failure, new Error('unknown flag'));
   expect(() => joins.requireRetry(joiner, failure, new Error('refused'))).toThrow('unknown flag');
+});
+
+test('a seed that waits for a broken member does not hide its exit', () => {
+  const { joins, passTimeout } = forming();
+  joins.requireRetry(joiner, failure, new Error('unknown flag'));
+  const late = new StartError({ kind: 'not-ready', node: seed }, 'late', { hint: 'see its log' });
+  expect(joins.withExit(late)).toMatchObject({ hint: 'meanwhile, unknown flag; see its log' });
+  for (let timeouts = 0; timeouts < 4; timeouts++) passTimeout();
+  expect(joins.mayRetry(joiner, failure)).toBe(false);
 });
 
 test('a fatal signal and a port in use are not retried', () => {

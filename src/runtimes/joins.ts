@@ -5,6 +5,7 @@
  * fails. dsp starts them all at once, when the seed may neither listen nor lead yet.
  */
 import { messageOf } from '../core/errors.ts';
+import { StartError } from '../core/host/start-error.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { rulesOf } from '../core/model/rules.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
@@ -12,6 +13,7 @@ import { type Clock, nsPerMs } from '../core/time.ts';
 
 /** Waiting for the seed does not free a port. */
 const portInUse = /EADDRINUSE|already in use/i;
+const timeoutsMax = 4;
 
 export class Joins {
   readonly #spec: ClusterSpec;
@@ -20,7 +22,8 @@ export class Joins {
   /** The members that have been launched and have never exited, so that others may join them. */
   readonly #seeds = new Map<NodeId, 'starting' | 'ready'>();
   readonly #deadlinesNs = new Map<NodeId, number>();
-  readonly #retried = new Set<NodeId>();
+  /** The time of each retried member's first exit. */
+  readonly #retried = new Map<NodeId, number>();
   /** The first error of each member that has not been ready since, oldest first. */
   readonly #errors = new Map<NodeId, unknown>();
 
@@ -46,8 +49,10 @@ export class Joins {
     const nowNs = this.#clock.now();
     if (!this.#deadlinesNs.has(node) || [...this.#seeds.values()].includes('starting'))
       this.#deadlinesNs.set(node, nowNs + this.#spec.readyTimeoutMs * nsPerMs);
-    this.#retried.add(node);
-    return nowNs < this.#deadlinesNs.get(node)!;
+    if (!this.#retried.has(node)) this.#retried.set(node, nowNs);
+    // A seed may itself be waiting for this member, and then never stops starting.
+    const limitNs = this.#retried.get(node)! + timeoutsMax * this.#spec.readyTimeoutMs * nsPerMs;
+    return nowNs < Math.min(limitNs, this.#deadlinesNs.get(node)!);
   }
 
   /**
@@ -61,10 +66,18 @@ export class Joins {
     throw this.#seeds.size > 0 ? this.#errors.get(node) : this.#errors.values().next().value;
   }
 
+  /** A node that is not ready may only be waiting for a member that keeps exiting. */
+  withExit(error: unknown): unknown {
+    const [exit] = this.#errors.values();
+    if (!(error instanceof StartError) || exit === undefined) return error;
+    const hint = `meanwhile, ${messageOf(exit)}; ${error.hint}`;
+    return new StartError(error.failure, error.message, { hint });
+  }
+
   /** Warns about the members that needed more than one start. */
   report(): void {
     if (this.#retried.size === 0) return;
-    const nodes = [...this.#retried].toSorted().join(', ');
+    const nodes = [...this.#retried.keys()].toSorted().join(', ');
     this.#spec.warn?.(
       `restarted ${nodes} after an exit while the cluster formed; stderr.log in nodes/ has the cause`,
     );
