@@ -14,6 +14,7 @@ import { choice } from './options.ts';
 import {
   bothWays,
   firstCandidates,
+  isForLeader,
   type PartitionShapeName,
   partitionShapeNames,
   partitionShapes,
@@ -27,6 +28,7 @@ import {
 } from './roles.ts';
 import { faultRoles, type TargetScope, scopesOf } from './scopes.ts';
 import { backingOf, hasSilentPeers } from '../src/core/model/seen-traffic.ts';
+import { findLeader } from './leader.ts';
 
 /**
  * `role-alone`: all nodes of a role are cut from all other roles. `node-from-role`: one node is cut
@@ -100,7 +102,7 @@ function suits(shape: ShapeName, { role, nodes, isNode }: TargetScope, isNamed: 
   if (shape === 'one') return true;
   if (shape === 'node-from-role') return role !== undefined;
   if (role === undefined || isNode) return false;
-  if (shape === 'role-alone') return true;
+  if (shape === 'role-alone') return isNamed || role.traffic?.partners.length !== 0;
   if (hasSilentPeers(role) && !isNamed && shape !== 'leader-alone') return false;
   const links = partitionShapes[shape].links({ order: nodes, leader: undefined });
   return role.hasPeers && (isNamed || isReplicated(role)) && links.length > 0;
@@ -150,9 +152,15 @@ export async function resolveSplit(
     return choices[0] ?? isolate(order.slice(0, 1));
   };
   // A shape without sides divides one role, so any traffic within that role counts.
-  const split = await firstThatHits<Split>(drawn, async (each) =>
-    cutsTraffic((await sidesOf(each)) ?? [each.order, [...each.order, ...backingCutBy(each)]]),
-  );
+  const split = await firstThatHits<Split>(drawn, async (each) => {
+    const { shape, role, order, alsoFrom } = each;
+    // Of a primary's role and its monitors, only one has the leader.
+    if (alsoFrom && isForLeader(shape)) {
+      const { isKnown } = await findLeader(restrictToRole(cluster, role).nodes);
+      if (!isKnown) return false;
+    }
+    return cutsTraffic((await sidesOf(each)) ?? [order, [...order, ...backingCutBy(each)]]);
+  });
   const sides = await sidesOf(split);
   return { ...split, ...(sides && { sides }) };
 }

@@ -4,7 +4,7 @@ import type { NodeId } from '../core/model/ids.ts';
 import { soleRole, topologyOf } from '../core/model/topology.ts';
 import type { Role } from '../core/seams/role.ts';
 import type { System } from '../core/seams/system.ts';
-import { hostClock } from '../core/time.ts';
+import { hostClock, nsPerMs } from '../core/time.ts';
 import { memberOrderOf } from './member-order.ts';
 
 test('`startsAfter` stops waiting for a member that is not ready, and `dependsOn` does not', async () => {
@@ -26,4 +26,15 @@ test('`startsAfter` stops waiting for a member that is not ready, and `dependsOn
   ready.resolve();
   await turns[2];
   expect(started).toEqual(['n1', 'n2', 'n3']);
+});
+
+test('a seed gets time for its election before others join it', async () => {
+  const roles = { [soleRole]: { members: { n2: { dependsOn: ['n1'] } } } };
+  const system = { roles } as unknown as System;
+  const topology = topologyOf({ nodes: 2 });
+  const order = memberOrderOf({ system, topology, readyTimeoutMs: 50 }, hostClock)!;
+  const readyNs = hostClock.now();
+  order.onLaunch('n1' as NodeId, Promise.resolve());
+  await order.turnOf('n2' as NodeId);
+  expect(hostClock.now() - readyNs).toBeGreaterThan(25 * nsPerMs);
 });

@@ -3,7 +3,7 @@
  * the first member of a quorum may never be ready alone, so `startsAfter` waits only for a while.
  */
 import type { NodeId } from '../core/model/ids.ts';
-import { memberAt } from '../core/model/roles.ts';
+import { memberAt, roleAt } from '../core/model/roles.ts';
 import { roleOf } from '../core/model/topology.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type { Startup } from './readiness.ts';
@@ -19,6 +19,11 @@ export interface MemberOrder {
 }
 
 const headStartMsMax = 10_000;
+/**
+ * A seed listens before it has elected itself, which takes hashicorp/raft up to 2 s. Started by
+ * hand it always gets that time, and some seeds drop a join that comes earlier, or crash on it.
+ */
+const electionMsMax = 3000;
 
 /** Undefined if no node waits for another of its role. */
 export function memberOrderOf(
@@ -50,10 +55,13 @@ export function memberOrderOf(
     onLaunch(node, ready) {
       const { resolve: endHeadStart } = headStarts.get(node)!;
       const cancel = clock.after(headStartMs * nsPerMs, endHeadStart);
+      const { resolve: allowJoins } = readiness.get(node)!;
       const onReady = (): void => {
         cancel();
         endHeadStart();
-        readiness.get(node)!.resolve();
+        if (isSeed(spec, node))
+          clock.after(Math.min(readyTimeoutMs, electionMsMax) * nsPerMs, allowJoins);
+        else allowJoins();
       };
       // A member that exits without its peers may be started again, and then needs them.
       void ready.then(onReady, () => {
@@ -63,6 +71,11 @@ export function memberOrderOf(
     },
   };
 }
+
+/** Whether other members wait to join this one. A Compose file states its own conditions. */
+const isSeed = (spec: Pick<ClusterSpec, 'system' | 'topology'>, node: NodeId): boolean =>
+  roleAt(spec, node).service === undefined &&
+  spec.topology.nodes.some((other) => memberAt(spec, other).dependsOn?.includes(node));
 
 export function followsMember(
   spec: Pick<ClusterSpec, 'system' | 'topology'>,

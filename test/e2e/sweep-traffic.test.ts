@@ -42,7 +42,7 @@ test('the first random partition cuts a leader from its coordinator', async () =
   expect(broken.stdout).toMatch(/^invalid \(safety\)/);
 });
 
-test("a custom fault named new-address takes the place of dsp's step", async () => {
+test("a custom fault named new-address replaces dsp's step", async () => {
   const config = 'test/fixtures/unjoined/own-fault.config.ts';
   const { stderr } = await dsp(`test --config ${config} --nemesis sweep --dry-run`);
   expect(stderr).toMatch(/^ {2}new-address /m);

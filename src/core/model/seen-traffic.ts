@@ -42,9 +42,10 @@ export function withTraffic(roles: readonly RoleNodes[], used: readonly Link[]):
  * `replica`. Returns them as one joint role, or undefined if the system has no such roles.
  */
 export function jointRoleOf({ roles }: Topology, used: readonly Link[]): RoleNodes | undefined {
-  const serving = roles.filter((role) => role.servesClients && role.faults && !role.job);
+  const candidates = roles.filter((role) => role.servesClients && role.faults && !role.job);
+  const callees = calleesOf(candidates, used);
+  const serving = candidates.filter((role) => !isMonitor(role, callees));
   if (serving.length < 2 || serving.some(({ external }) => external)) return undefined;
-  const callees = calleesOf(serving, used);
   const connected = new Set(serving.slice(0, 1));
   for (const role of connected)
     for (const other of serving)
@@ -60,6 +61,18 @@ export function jointRoleOf({ roles }: Topology, used: readonly Link[]): RoleNod
     faults: true,
     job: false,
   };
+}
+
+/** A quorum of its own that no other role dials, such as the Sentinels of Redis. */
+const isMonitor = (role: RoleNodes, callees: Callees): boolean =>
+  role.nodes.length >= 3 &&
+  callees.entries().every(([caller, called]) => called.has(role) === (caller === role));
+
+/** The roles with their traffic. A joint role replaces its parts, and comes first. */
+export function groupedRoles(topology: Topology, used: readonly Link[]): RoleNodes[] {
+  const joint = jointRoleOf(topology, used);
+  const others = topology.roles.filter(({ nodes }) => !joint?.nodes.includes(nodes[0]!));
+  return withTraffic(joint ? [joint, ...others] : others, used);
 }
 
 /** Whether the role talks only to other roles, so that a fault between its nodes hits nothing. */

@@ -71,7 +71,10 @@ export const reachOf = (
 ): Topology => ({
   ...topology,
   roles: topology.roles.map((role) => {
-    const obstacle = role.faults ? obstacleAt(role.name, nemesis, system, options) : undefined;
+    // A joint role has no definition, and none of its nodes already runs.
+    const isDefined = Object.hasOwn(system.roles, role.name);
+    const obstacle =
+      role.faults && isDefined ? obstacleAt(role.name, nemesis, system, options) : undefined;
     return obstacle === undefined ? role : { ...role, faults: false, why: obstacle.why };
   }),
 });

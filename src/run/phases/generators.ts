@@ -26,7 +26,8 @@ import { untilOk } from '../../core/generator/until.ts';
 import { readOnlyPhases } from '../plan/load-options.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import type { Link } from '../../core/model/ids.ts';
-import { withTraffic } from '../../core/model/seen-traffic.ts';
+import { groupedRoles, withTraffic } from '../../core/model/seen-traffic.ts';
+import { roleShapeNames } from '../../../nemeses/partition-roles.ts';
 
 /** Pause between a client's attempts while it waits for the system to recover. */
 const recoveryIntervalSeconds = 0.1;
@@ -74,7 +75,7 @@ function randomLoad(
     plan.rateOpsPerSec === 0
       ? operations
       : stagger(random.fork('pace'), plan.rateOpsPerSec, operations);
-  const seen = used ? { ...topology, roles: withTraffic(topology.roles, used) } : topology;
+  const seen = used ? topologyToPartition(plan, topology, used) : topology;
   const faults = resolved.nemeses.map((nemesis) =>
     onNemesis(
       nemesis.family,
@@ -93,6 +94,17 @@ function randomLoad(
     ),
   );
   return any(onClients(paced), ...faults);
+}
+
+/** Options that concern roles mean the declared ones, which must then not be joined. */
+function topologyToPartition(plan: Plan, topology: Topology, used: readonly Link[]): Topology {
+  const { options } = plan;
+  const concernsRoles =
+    'partition.target' in options ||
+    'partition.groups' in options ||
+    roleShapeNames.some((shape) => options['partition.shape']?.includes(shape));
+  const roles = concernsRoles ? withTraffic(topology.roles, used) : groupedRoles(topology, used);
+  return { ...topology, roles };
 }
 
 /** What the generator of a nemesis knows about the cluster. */

@@ -3,7 +3,7 @@
  * values here would make a run accuse the system of a bug in its client.
  */
 import { register } from '../../../workloads/register.ts';
-import { isMisdirected } from '../../../checkers/availability/error-classes.ts';
+import { isMisdirected, isTimeout } from '../../../checkers/availability/error-classes.ts';
 import { once } from '../../core/generator/operations.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -23,6 +23,8 @@ import { TryoutProblem } from './stage.ts';
 const sampleKey = 900_001;
 const missingKey = 900_002;
 const missingKeySeconds = 1;
+/** A client may throw for a key that has not reached its node yet. */
+const failedReadsMax = 5;
 
 export const notJoinedHint =
   'check that `command` or `environment` gives each node its peers by name, at the ports in `ports.peers`, or join them in `setUp`';
@@ -110,9 +112,12 @@ async function readBack(
 ): Promise<Entry> {
   const seconds = firstOperationSeconds(caller.plan);
   let read!: Entry;
+  let failures = 0;
   await succeedsWithin(caller, seconds, async () => {
     read = await performOne(caller, node, readOf(sampleKey));
-    return read.type !== 'ok' || String(read.value).includes(String(value));
+    if (read.type === 'ok') return String(read.value).includes(String(value));
+    failures += 1;
+    return isMisdirected(read) || isTimeout(read) || failures >= failedReadsMax;
   });
   if (read.type !== 'ok' || read.value === value) return read;
   if (read.value === String(value))

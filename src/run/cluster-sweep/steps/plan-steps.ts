@@ -6,7 +6,7 @@ import type { Plan } from '../../../core/model/plan.ts';
 import { usesEnv } from '../../../core/model/roles.ts';
 import { rulesOf } from '../../../core/model/rules.ts';
 import type { SweepMarks, SweepStep } from '../../../core/model/sweep.ts';
-import { type RoleNodes, type Topology, topologyOf } from '../../../core/model/topology.ts';
+import { type RoleNodes, roleOf, type Topology, topologyOf } from '../../../core/model/topology.ts';
 import type { Unavailable } from '../../../core/seams/runtime.ts';
 import { reachOf } from '../../external/reach.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
@@ -144,8 +144,16 @@ function nameableSteps(cluster: SweptCluster): ClusterStep[] {
   const { plan, topology } = cluster;
   if (!rulesOf(plan).followsTraffic) return allSteps(cluster);
   const talkingRoles = withTraffic(topology.roles, topology.links);
+  // Any role may turn out to be a monitor, which no other role dials.
+  const withMonitors = topology.roles.map((role) =>
+    topology.links.filter(
+      ({ from, to }) => roleOf(topology, to) !== role || roleOf(topology, from) === role,
+    ),
+  );
   const steps = [
-    ...[cluster.used, undefined, topology.links].flatMap((used) => allSteps({ ...cluster, used })),
+    ...[cluster.used, undefined, topology.links, ...withMonitors].flatMap((used) =>
+      allSteps({ ...cluster, used }),
+    ),
     ...cutsBetween(talkingRoles, (role) => leadershipIn(cluster, role)),
   ];
   const byId = Map.groupBy(steps, (step) => stepNameOf(step, plan).id);
@@ -169,13 +177,18 @@ function allSteps(cluster: SweptCluster): ClusterStep[] {
   ];
 }
 
-/** A user's own nemesis of the same name takes the place of such a step. */
-function stepsOfNames({ plan, resolved, topology, used }: SweptCluster, roles: readonly RoleNodes[]): ClusterStep[] {
+/** A user's own nemesis of the same name replaces such a step. */
+function stepsOfNames(
+  { plan, resolved, topology, used }: SweptCluster,
+  roles: readonly RoleNodes[],
+): ClusterStep[] {
   if (!rulesOf(plan).followsTraffic || usesEnv(resolved.system)) return [];
   const joint = used && jointRoleOf(topology, used);
   return (joint ? [...roles, joint] : roles)
     .flatMap(nameSteps)
-    .filter(({ fault }) => !resolved.nemeses.some(({ family, custom }) => custom && family === fault));
+    .filter(
+      ({ fault }) => !resolved.nemeses.some(({ family, custom }) => custom && family === fault),
+    );
 }
 
 const stepNamed = (id: string, all: readonly ClusterStep[], plan: Plan): ClusterStep | undefined =>

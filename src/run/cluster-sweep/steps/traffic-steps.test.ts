@@ -80,6 +80,12 @@ test('roles that serve clients are one cluster only if they talk to each other',
   expect(planned(primaryAndReplicas, '').ids.join()).not.toContain('primary+replica');
 });
 
+test('Sentinels that serve clients stay a role from which the primary is cut', () => {
+  const roles = [...primaryAndReplicas, role('sentinel', 3, serving)];
+  const { cuts } = planned(roles, 'replica-1>primary sentinel-1>primary sentinel-1>sentinel-2');
+  expect(cuts).toContain('partition:primary+replica:one-from-sentinel');
+});
+
 test.each(['kill:primary', 'kill:primary:all', 'kill:all'])(
   'sweep.skip=%s spares the primary in the joint role too',
   (word) => {

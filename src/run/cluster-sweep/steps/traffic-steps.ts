@@ -1,6 +1,6 @@
 /** The steps that only the traffic of a system with roles can show a need for. */
 import type { Link } from '../../../core/model/ids.ts';
-import { jointRoleOf, withTraffic } from '../../../core/model/seen-traffic.ts';
+import { declaredRolesIn, groupedRoles } from '../../../core/model/seen-traffic.ts';
 import type { RoleNodes, Topology } from '../../../core/model/topology.ts';
 import { type LeaderKnowledge, stepsOfRole } from './catalogue.ts';
 import type { ClusterStep } from './step.ts';
@@ -13,14 +13,11 @@ export function stepsOfTraffic(
   used: readonly Link[],
   leadershipOf: LeadershipOf,
 ): ClusterStep[] {
-  const joint = jointRoleOf(topology, used);
-  if (joint === undefined) return cutsBetween(withTraffic(topology.roles, used), leadershipOf);
-  const others = topology.roles.filter(({ nodes }) => !joint.nodes.includes(nodes[0]!));
-  const roles = withTraffic([joint, ...others], used);
-  return [
-    ...stepsOfRole(roles[0]!, leadershipOf(joint)).filter(concernsWholeCluster),
-    ...cutsBetween(roles, leadershipOf),
-  ];
+  const roles = groupedRoles(topology, used);
+  const ofJointRole = roles
+    .filter(({ name }) => declaredRolesIn(name).length > 1)
+    .flatMap((role) => stepsOfRole(role, leadershipOf(role)));
+  return [...ofJointRole.filter(concernsWholeCluster), ...cutsBetween(roles, leadershipOf)];
 }
 
 /** The other steps would repeat those of the declared roles. */

@@ -92,7 +92,7 @@ export function skeletonNodes({ findings }: ProjectSurvey): NodesDraft {
   };
 }
 
-const joins = (line: string): boolean => /join|\s-j\s|--peer.addr/i.test(line);
+const joins = (line: string): boolean => /join|\s-j\s|--(peer|seed|leader)\S*addr/i.test(line);
 
 const roleLines = (entries: readonly string[], option: string): string[] => [
   'roles: {',
