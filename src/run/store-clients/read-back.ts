@@ -11,8 +11,9 @@ const missesMin = 5;
 
 export class ReadBack {
   readonly #nowMs: () => number;
-  /** The keys with an acknowledged write. Undefined once a read has found a value. */
-  #written: Set<string> | undefined = new Set();
+  /** The keys with an acknowledged write. */
+  readonly #written = new Set<string>();
+  #hasFound = false;
   #firstMissMs: number | undefined;
   #misses = 0;
 
@@ -21,16 +22,21 @@ export class ReadBack {
   }
 
   wrote(key: string): void {
-    this.#written?.add(key);
+    this.#written.add(key);
   }
 
   found(): void {
-    this.#written = undefined;
+    this.#hasFound = true;
+  }
+
+  /** Whether reads are known to work, and this key should have a value. */
+  expectsValue(key: string): boolean {
+    return this.#hasFound && this.#written.has(key);
   }
 
   /** Throws unless the result can be believed. `reply` is the store's, for the message. */
   missed(key: string, reply: string): void {
-    if (this.#written?.has(key) !== true) return;
+    if (this.#hasFound || !this.#written.has(key)) return;
     this.#firstMissMs ??= this.#nowMs();
     this.#misses += 1;
     const message = `get has never found a value that put has written; the last reply was ${reply}`;

@@ -1,5 +1,7 @@
 /** Builds a key-value session from the user's requests, whatever protocol carries them. */
 import type { RegisterCalls } from '../../../workloads/register-calls.ts';
+import { messageOf } from '../../core/errors.ts';
+import { isDefiniteError, SessionError } from '../../core/model/error-registry.ts';
 import { clientBug } from '../../core/seams/client-bug.ts';
 import { withRealSockets } from '../../core/seams/real-sockets.ts';
 import type { Address } from '../../core/seams/system.ts';
@@ -58,11 +60,22 @@ function sessionOver<Request extends unknown[]>(
     requests: (send: Sender<Request>) => Promise<Result>,
   ): Promise<Result> {
     let hasCompleted = false;
+    let unrefusedRequests = 0;
     const result = await requests(async (...request) => {
-      const reply = await transport.send(signal, ...request);
-      hasCompleted = true;
-      lastReply = reply.text;
-      return acceptedBody(reply, call, calls);
+      unrefusedRequests += 1;
+      try {
+        const reply = await transport.send(signal, ...request);
+        hasCompleted = true;
+        lastReply = reply.text;
+        return acceptedBody(reply, call, calls);
+      } catch (thrown) {
+        if (call === 'get' || !isDefiniteError(thrown)) throw thrown;
+        unrefusedRequests -= 1;
+        // Another request of this call may have written.
+        throw unrefusedRequests > 0
+          ? new SessionError('leader-changed', messageOf(thrown))
+          : thrown;
+      }
     });
     if (hasCompleted) return result;
     throw clientBug(
@@ -77,13 +90,14 @@ function sessionOver<Request extends unknown[]>(
       if (value !== null) readBack.wrote(key);
     },
     async get(key, signal) {
+      const expectsValue = readBack.expectsValue(key);
       let stored: unknown;
       try {
         stored = await perform('get', signal, (send) => calls.get(send, key));
       } catch (thrown) {
         if (!(thrown instanceof MissingKey)) throw thrown;
       }
-      const value = decodeValue(stored);
+      const value = decodeValue(stored, expectsValue);
       if (value === null) readBack.missed(key, shortened(lastReply.trim(), 200));
       else readBack.found();
       return value;

@@ -14,9 +14,17 @@ export function encodeValue(value: Value): string {
   return stringPrefix + value.replaceAll(/[^a-z\d]/gi, escape);
 }
 
-/** `stored` is what the user's `get` has returned. Nothing and an empty string mean no value. */
-export function decodeValue(stored: unknown): Value {
-  if (stored instanceof Uint8Array) return decodeValue(Buffer.from(stored).toString());
+/** A sentence, markup, a leader's address, or a word with which stores refuse a request. */
+const message =
+  /[a-z]{2}\W* [a-z]{2}|^[<{].*[>}]$|\w:\d{2}|err|fail|time|leader|follower|candidate|elect|quorum|redirect|moved|retry|again|busy|wait|loading|ready|unavailable|unknown/is;
+
+/**
+ * `stored` is what the user's `get` has returned. Nothing and an empty string mean no value. With
+ * `expectsValue`, text that no put has written is a damaged value, unless it reads like a message.
+ */
+export function decodeValue(stored: unknown, expectsValue = false): Value {
+  if (stored instanceof Uint8Array)
+    return decodeValue(Buffer.from(stored).toString(), expectsValue);
   if (stored === undefined || stored === null) return null;
   if (typeof stored === 'number') return stored;
   const text = typeof stored === 'string' ? stored.trim() : JSON.stringify(stored);
@@ -26,6 +34,7 @@ export function decodeValue(stored: unknown): Value {
     return text
       .slice(stringPrefix.length)
       .replaceAll(/_([\da-f]+)_/g, (_, code: string) => String.fromCharCode(parseInt(code, 16)));
+  if (expectsValue && typeof stored === 'string' && !message.test(text)) return text;
   // As a value it would accuse the store, and as a failed read it could hide damaged data.
   throw clientBug(
     `get returned ${shortened(JSON.stringify(stored), 200)}, which no put has written`,
