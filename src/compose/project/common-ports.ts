@@ -36,11 +36,14 @@ export function commonPortsOf(
   services: readonly Service[],
   stage: DockerfileStage | undefined,
   readyMadePort?: number,
+  { readsSettings = true } = {},
 ): Listening {
   const [first] = members;
   if (first.isJob) return {};
   // Collect what the project and the image reveal about ports.
-  const hosts = members.flatMap(hostsOf);
+  const hosts = members.flatMap((each) =>
+    readsSettings ? hostsOf(each) : [each.name, ...each.aliases],
+  );
   const declared = members.flatMap(({ ports }) => ports);
   const addressed = portsAddressed(hosts, services);
   const knownServer = knownImage(first.image ?? stage?.base);
@@ -48,16 +51,17 @@ export function commonPortsOf(
     ...first,
     environment: { ...stage?.environment, ...first.environment },
   });
-  // A server that others address at its usual port is there, whatever else it exposes.
-  const isAtUsualPort = knownServer !== undefined && addressed.includes(knownServer.port);
-  const moved = isAtUsualPort ? undefined : movedPortOf(first, stage);
+  // A server that is addressed or published at its usual port is there, whatever else it exposes.
+  const isAtUsualPort =
+    knownServer !== undefined && [...addressed, ...declared].includes(knownServer.port);
+  const moved = isAtUsualPort || !readsSettings ? undefined : movedPortOf(first, stage);
   // Decide whether the service runs its image's server. With another command, that image is often a
   // worker or a client: `psql -f seed.sql`. It still is a server if another service depends on it,
   // or if the command begins with an option or with a name like `redis-server` or `mysqld`.
   const isServer =
     (first.command === undefined && first.entrypoint === undefined) ||
     services.some(({ dependsOn }) => dependsOn.includes(first.name)) ||
-    runsSentinel(first) ||
+    (readsSettings && runsSentinel(first)) ||
     (knownServer !== undefined && /^-|server|d$|^(postgres|redis)$/.test(first.command?.[0] ?? ''));
   // `defaults` has at most one port. `implied` are the ports that follow from the image and its
   // settings, and `explicit` those that the Compose file mentions.
@@ -84,6 +88,10 @@ export function commonPortsOf(
     clientProbe: peers.length > 0 ? knownServer?.probe : undefined,
   });
 }
+
+/** Ignores fixed addresses and the settings of known servers. Recorded plans rely on the result. */
+export const plainPortsOf: typeof commonPortsOf = (group, services, stage, readyMadePort) =>
+  commonPortsOf(group, services, stage, readyMadePort, { readsSettings: false });
 
 /** The ports at which the settings of `senders` address any of these hosts. */
 export function portsAddressed(hosts: readonly string[], senders: readonly Service[]): number[] {

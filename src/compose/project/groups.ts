@@ -6,7 +6,8 @@
 import { buildOf } from './build.ts';
 import { areMembers, isPeerOf } from './kinship.ts';
 import type { Service } from './service.ts';
-import { freeName, type Group, mayBeMember, stemOf, uniformGroups } from './uniform-groups.ts';
+import { freeName, type Group, mayBeMember, uniformGroups } from './uniform-groups.ts';
+import { stemOf } from '../../core/model/topology.ts';
 
 export type { Group };
 

@@ -24,7 +24,13 @@ export function areMembers(services: readonly Service[]): boolean {
   // Without such settings, Redis servers are separate caches, or a primary with its replicas.
   if (readyMadeFor(first.image)) return false;
   const nameEachOther = somePair(services, (a, b) => names(a, b) && names(b, a));
-  return services.length > 2 || knownImage(first.image) !== undefined || nameEachOther;
+  // Members wait for the first one. If that waits for a service that it calls, it is a front end.
+  const isFrontEnd = others.some(
+    (other) => first.dependsOn.includes(other.name) && namesPortOf(first, other),
+  );
+  return (
+    (services.length > 2 && !isFrontEnd) || knownImage(first.image) !== undefined || nameEachOther
+  );
 }
 
 /** Whether `service` is a peer of `other`, although their names have nothing in common. */

@@ -5,6 +5,7 @@
  *
  * Configurations and recorded plans name these groups, so the rules here must not change.
  */
+import { stemOf } from '../../core/model/topology.ts';
 import { readyMadeFor } from './images.ts';
 import { searchableSettings, type Service } from './service.ts';
 
@@ -53,9 +54,6 @@ export function freeName(
  */
 export const mayBeMember = ({ image, isJob, replicas }: Service): boolean =>
   !isJob && replicas === 1 && (readyMadeFor(image) ?? 'redis') === 'redis';
-
-/** The name without its final number or letter: `etcd` for `etcd1`, and `node` for `node-a`. */
-export const stemOf = (name: string): string => name.replace(/(?<=.)([-_.]?\d+|[-_.][a-z])$/, '');
 
 /** Whether these candidates are alike. `services` are all services of the project. */
 function areAlike(members: readonly Service[], services: readonly Service[]): boolean {

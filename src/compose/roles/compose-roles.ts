@@ -5,7 +5,7 @@
  */
 import { join, relative, resolve } from 'node:path';
 import { stageOf } from '../project/build.ts';
-import { commonPortsOf } from '../project/common-ports.ts';
+import { plainPortsOf } from '../project/common-ports.ts';
 import { groupServices, type Group } from '../project/groups.ts';
 import { listeningOf, type RoleListening } from '../project/listening.ts';
 import { mailCatcherPort } from '../project/mail-catchers.ts';
@@ -26,6 +26,7 @@ import type { SharedVolumes } from './storage.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { mail } from '../../databases/mail.ts';
 import { hostPortsOf } from './host-ports.ts';
+import { withFirstPorts } from './first-ports.ts';
 
 export interface ComposeRoles {
   readonly roles: Readonly<Record<string, RoleDefinition>>;
@@ -40,6 +41,8 @@ export interface ComposeRoles {
 interface Reading extends ComposeReading {
   /** The system's `outside`. */
   readonly outside?: readonly string[];
+  /** The user wrote its `connect` or its actions. */
+  readonly hasOwnClient?: boolean;
 }
 
 /**
@@ -50,8 +53,9 @@ export function rolesFromCompose(
   compose: ComposeSource,
   overrides: Readonly<Record<string, RoleDefinition>>,
   folder: string,
-  { followsImages = true, readsMembers = true, separate = [], outside = [] }: Reading = {},
+  reading: Reading = {},
 ): ComposeRoles {
+  const { followsImages = true, readsMembers = true, separate = [], outside = [] } = reading;
   const project = readProject(compose, folder);
   const { file } = project;
   const uniform = uniformGroups(project.services);
@@ -69,8 +73,7 @@ export function rolesFromCompose(
     const followsCopies = followsImages && !command && workingFolder === undefined;
     const sink = followsImages ? sinkRole(group, overrides) : undefined;
     const { shell, ...rest } =
-      sink ??
-      groupRole(group, groups, project, { volumes, followsCopies, replication }, readsMembers);
+      sink ?? groupRole(group, groups, project, { volumes, followsCopies, replication }, reading);
     return {
       ...rest,
       service: { ...serviceOf(group, project), ...(!command && shell && { shell }) },
@@ -108,6 +111,7 @@ export function rolesFromCompose(
     separable: uniform.filter((group) => !isRole(group)).map(({ name }) => name),
     notes: (runtime) => [
       ...clusters.filter((group) => !isRole(group)).map((group) => splitNote(file, group)),
+      ...converted.flatMap((each) => portNotes(file, each, ownValue(overrides, each.name))),
       ...note('not set, so empty', project.unset),
       ...note('ignored', project.ignored),
       ...note("volumes that are shared, and so on no node's disk", sharedVolumeNames),
@@ -131,6 +135,18 @@ const rolesNamedIn = (overrides: ComposeRoles['roles']): string[] =>
 const splitNote = (file: string, { name, members }: Group): string =>
   `${file}: ${members.map((member) => member.name).join(', ')} are separate roles, because the settings name them; name ${name} instead to test them as one cluster`;
 
+function portNotes(
+  file: string,
+  { name, role, likelyPort }: Omit<ReturnType<typeof groupRole>, 'shell'>,
+  { ports, members }: RoleDefinition = {},
+): string[] {
+  const client = role.ports?.client;
+  if (likelyPort === undefined || likelyPort === client || ports || members) return [];
+  return [
+    `${file}: clients reach ${name} at port ${client}, though its settings suggest ${likelyPort}; roles.${name}.ports chooses`,
+  ];
+}
+
 const serviceOf = ({ members }: Group, { file, folder }: Project): ComposeService => ({
   file,
   envFiles: unique([...members.flatMap(({ envFiles }) => envFiles), join(folder, '.env')]),
@@ -147,7 +163,7 @@ function groupRole(
   groups: readonly Group[],
   project: Project,
   files: FileSettings,
-  readsMembers: boolean,
+  { readsMembers = true, hasOwnClient = false }: Reading,
 ) {
   const { name, members } = group;
   const [first] = members;
@@ -166,9 +182,13 @@ function groupRole(
   const allAliases = unique(members.flatMap(({ aliases }) => aliases)).filter((a) => a !== name);
   const aliases = allAliases.filter((alias) => members.every((m) => m.aliases.includes(alias)));
   const readyMadePorts = converted.map(({ role }) => role.ports?.client);
-  const { memberPorts, ...listening }: RoleListening = readsMembers
+  const likely: RoleListening = readsMembers
     ? listeningOf(group, project.services, stage, readyMadePorts)
-    : commonPortsOf(group, project.services, stage, readyMadePorts[0]);
+    : plainPortsOf(group, project.services, stage, readyMadePorts[0]);
+  const { memberPorts, ...listening } =
+    readsMembers && hasOwnClient
+      ? withFirstPorts(likely, group, project.services, stage, readyMadePorts)
+      : likely;
   const role: RoleDefinition = {
     ...(members.length === 1
       ? { ...converted[0]!.role, count: first.replicas }
@@ -187,7 +207,7 @@ function groupRole(
     ),
     ...(first.network.udpPorts.length > 0 && !role.ports?.udp ? ['udp ports'] : []),
   ];
-  return { name, role, shell: converted[0]!.shell, ignoredIn };
+  return { name, role, shell: converted[0]!.shell, ignoredIn, likelyPort: likely.ports?.client };
 }
 
 /** Replaces a mail catcher with dsp's mail sink, unless the configuration says how to start it. */
@@ -200,7 +220,13 @@ function sinkRole(
   const isPlainCatcher = port !== undefined && members.length === 1 && !(command ?? image ?? build);
   if (!mailSink && !isPlainCatcher) return undefined;
   const role = { ...mail({ port }), aliases: members[0].aliases.filter((each) => each !== name) };
-  return { name, role, shell: undefined, ignoredIn: () => ["image (dsp's mail sink stands in)"] };
+  return {
+    name,
+    role,
+    shell: undefined,
+    likelyPort: undefined,
+    ignoredIn: () => ["image (dsp's mail sink stands in)"],
+  };
 }
 
 function unknownRole(name: string, file: string, groups: readonly Group[]): Error {

@@ -70,6 +70,12 @@ describe('grouping', () => {
     expect(read(services).system.plannedRoles).toHaveLength(2);
   });
 
+  test('keeps a front end apart from the numbered services that it calls', () => {
+    const front = `app0: { image: a, ports: [8000], depends_on: [app1, app2], environment: ['A=app1:8001'] }`;
+    const { system } = read([front, ...twice('app#: { image: a, expose: [800#] }')]);
+    expect(system.plannedRoles!.map((role) => role.servesClients)).toEqual([true, false, false]);
+  });
+
   test.each([
     { roles: { n1: { faults: false } } },
     { clients: ['n1', 'n2'] },
@@ -131,8 +137,32 @@ describe('ports', () => {
     ],
     ['26379/26379 26379/26379', twice('s#: { image: redis, command: redis-sentinel /s.conf }')],
   ])('for clients and peers are %s (case %#)', (expected, services) => {
-    const found = read(services).ports.map((each) => `${each?.client}/${each?.peers.join()}`);
+    const found = read(services, { stockClient: 'etcd' }).ports.map(
+      (each) => `${each?.client}/${each?.peers.join()}`,
+    );
     expect(found.join(' ')).toBe(expected);
+  });
+
+  test.each([
+    [
+      9092,
+      29_092,
+      `image: apache/kafka, environment: ['KAFKA_ADVERTISED_LISTENERS=A://localhost:9092,B://n#:29092']`,
+    ],
+    [3000, 9229, 'image: api, ports: [3000, 9229], environment: [HEALTH_PORT=3000]'],
+    [4222, 8221, 'image: nats, ports: [822#]'],
+  ])("for the user's own client are %i, and %i is only suggested", (client, likely, keys) => {
+    const { ports, system } = read(twice(`n#: { ${keys} }`));
+    expect(ports.map((each) => each?.client)).toEqual([client, client]);
+    expect(ports[0]?.others).toEqual({ [`port${likely}`]: likely });
+    expect(system.notes!('docker')).toEqual([expect.stringContaining(`suggest ${likely}`)]);
+  });
+
+  test('of Sentinels follow their settings, except in an older plan', () => {
+    const sentinels = twice('s#: { image: a/redis, command: redis-sentinel /s.conf }');
+    const { ports, system } = read([...sentinels, kv('api', 'serve')]);
+    expect(ports[0]?.client).toBe(26_379);
+    expect(system.compose!.read({ readsMembers: false }).plannedRoles![0]!.listens).toBe(false);
   });
 
   test.each(['./etc/kv.toml:/etc/kv/kv.toml', './etc:/etc/kv'])('are read from %s', (volume) => {

@@ -14,6 +14,7 @@ import type { RolesDefinition } from './define-system.ts';
 import { checkMembers, hostNamesOfMembers, possibleNodesOf } from './members.ts';
 import { withStandbys } from './standbys.ts';
 import { checkedRole, checkRoleFields } from './system-schema.ts';
+import { hasRealSockets } from '../../core/seams/real-sockets.ts';
 
 export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
 
@@ -23,7 +24,7 @@ export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
  */
 export function rolesOf(
   configPath: string,
-  { compose, roles: declared = {}, clients = [], outside = [] }: RolesDefinition,
+  { compose, roles: declared = {}, clients = [], outside = [], ...client }: RolesDefinition,
   folder: string,
   reading: ComposeReading = {},
 ): Pick<ComposeRoles, 'roles'> & Partial<ComposeRoles> {
@@ -35,6 +36,7 @@ export function rolesOf(
     ...reading,
     separate,
     outside,
+    hasOwnClient: !client.stockClient && !hasRealSockets(Reflect.get(client, 'connect')),
   });
   return { roles: checkedRoles(configPath, roles), ...rest };
 }

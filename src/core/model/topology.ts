@@ -152,3 +152,6 @@ export function hostPairsOf(links: readonly Link[]): readonly HostPair[] {
   const oneWay = links.filter(({ from, to }) => !names.has(`${to} ${from}`));
   return [...links, ...oneWay.map(({ from, to }) => ({ from: to, to: from }))];
 }
+
+/** The name without its final number or letter: `etcd` for `etcd1`, and `node` for `node-a`. */
+export const stemOf = (name: string): string => name.replace(/(?<=.)([-_.]?\d+|[-_.][a-z])$/, '');

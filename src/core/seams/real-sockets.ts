@@ -10,8 +10,11 @@ const key = Symbol.for('dsp.realSockets');
 export const withRealSockets = <Connect extends object>(connect: Connect): Connect =>
   Object.assign(connect, { [key]: true });
 
+export const hasRealSockets = (connect: unknown): boolean =>
+  typeof connect === 'function' && key in connect;
+
 export function refuseRealSockets(connect: unknown): void {
-  if (typeof connect === 'function' && key in connect)
+  if (hasRealSockets(connect))
     throw clientBug(
       'httpClient() and grpcClient() cannot be simulated',
       'use --runtime process or docker, or write `connect` with fetch',

@@ -10,12 +10,18 @@ import type { ReachCheck } from './obstacle.ts';
 const ownersOf = (host: string, services: readonly Service[]): Service[] =>
   services.filter((service) => hostsOf(service).includes(host));
 
+/** The host leads to a service too, if that publishes its ports under their own numbers. */
+const leadsTo = (address: string, { network: { ipAddresses, published } }: Service): boolean =>
+  address === 'host-gateway'
+    ? published.length > 0 && published.every((port) => port.published === port.target)
+    : ipAddresses.includes(address);
+
 export const checkExtraHosts: ReachCheck = (service, { services }) => {
   const entry = service.network.extraHosts.find(({ name, target }) =>
     ownersOf(name, services).some((owner) =>
       owner === service
         ? ownersOf(target, services).some((other) => other !== service)
-        : !owner.network.ipAddresses.includes(target),
+        : !leadsTo(target, owner),
     ),
   );
   return (

@@ -71,6 +71,16 @@ test.each([
 });
 
 test.each([
+  [
+    'ignored in api: extra_hosts',
+    `auth: { image: auth, ports: ['80:80'] }`,
+    api(`extra_hosts: ['auth:host-gateway']`),
+  ],
+  [
+    'ignored in api: network_mode',
+    `web: { image: web, environment: ['CORS_ORIGIN=http://localhost:5173'] }`,
+    api(`network_mode: 'service:web'`),
+  ],
   ['ignored in api: network_mode', db(), api(`network_mode: 'service:db'`)],
   ['ignored in api: network_mode', db(), api('network_mode: host', 'localhost:9100')],
   ['ignored in api: dns', db(), api('dns: [192.0.2.53]')],

@@ -46,6 +46,9 @@ export const checkNetworkMode: ReachCheck = (service, context) => {
   return { at, problem, hint: 'remove the key, and let the members address each other by name' };
 };
 
+/** A service passes the addresses in these settings on, and does not connect to them. */
+const forBrowsers = /\b(cors|origins?|redirect|frontend|public)\b/;
+
 /** Undefined unless `sender` reaches `receiver` at localhost. */
 function adviceForLocalhost(
   sender: Service,
@@ -54,8 +57,8 @@ function adviceForLocalhost(
 ): string | undefined {
   const namespace = namespaceOf(sender, services);
   const isShared = namespace === namespaceOf(receiver, services);
-  for (const { host, port } of addressesIn(sender)) {
-    if (!meansLocalhost(host) || isOutside(port)) continue;
+  for (const { host, port, setting } of addressesIn(sender)) {
+    if (!meansLocalhost(host) || isOutside(port) || forBrowsers.test(setting.name)) continue;
     const published = namespace === 'host' ? targetOf(port, receiver) : undefined;
     // A sidecar declares no ports: the service whose network it uses does that.
     const mayListen =

@@ -11,6 +11,7 @@ import { guess } from '../nodes-draft.ts';
 import { clientPortOf } from './client-port.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import type { ServiceFacts } from './service-facts.ts';
+import { withFirstPorts } from '../../../../compose/roles/first-ports.ts';
 
 /** The services of one role. */
 export interface DraftedRole {
@@ -32,13 +33,18 @@ export function portsOf(
   { project }: ClusterFile,
   speaksGrpc: boolean,
 ): RolePorts {
-  const { ports, memberPorts } = listeningOf(group, project.services, members[0]!.stage);
+  const { stage, product } = members[0]!;
+  const likely = listeningOf(group, project.services, stage);
+  const { ports, memberPorts } = likely;
+  // Without a stock client, the draft may end up with a client for which dsp chooses another port.
+  const chosen = product?.client ? likely : withFirstPorts(likely, group, project.services, stage);
+  const isCertain = chosen.ports?.client === ports?.client;
   const inferred = members.map(({ name }) => memberPorts?.get(name) ?? ports);
   const found = members.map(
     (member, index) => clientPortOf(member, speaksGrpc) ?? inferred[index]?.client,
   );
   const clients = found.map((port) => port ?? fallbackPort);
-  if (clients.every((port, index) => port === inferred[index]?.client))
+  if (isCertain && clients.every((port, index) => port === inferred[index]?.client))
     return { clients, lines: [] };
   const codes = clients.map((port, index) => portsCode(port, inferred[index]));
   const comment = found.includes(undefined)
