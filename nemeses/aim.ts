@@ -22,6 +22,7 @@ import {
   type TargetScope,
   scopeNames,
 } from './scopes.ts';
+import { UnknownRoleError } from '../src/core/model/unknown-role.ts';
 
 /** The target of a fault as the seed determines it. It is part of the `start` operation's value. */
 export interface Aim<Keyword extends string> {
@@ -80,7 +81,11 @@ export function aimCandidatesOf<Keyword extends string>(
     );
     if (afterColon.length === 0) return candidatesInScope(scope, vocabulary);
     if (scope.isNode)
-      throw usageError(`option ${option}: ${word} needs a role, and ${name} is a node`, name);
+      throw new UnknownRoleError(
+        [name],
+        `option ${option}: ${word} needs a role, and ${name} is a node`,
+        name,
+      );
     const keywordInRole = afterColon.join(':');
     const target = vocabulary.keywords.find((each) => each === keywordInRole);
     if (target !== undefined) return [{ target, scope }];

@@ -8,6 +8,7 @@ import { type Link, linkName, type NodeId } from '../src/core/model/ids.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
 import { bothWays } from './partition-shapes.ts';
 import { type ClusterLayout, scopeNamed, scopeNames } from './scopes.ts';
+import { UnknownRoleError } from '../src/core/model/unknown-role.ts';
 
 export type PartitionGroups = readonly (readonly NodeId[])[];
 
@@ -22,8 +23,9 @@ export function readGroups(text: string, layout: ClusterLayout): PartitionGroups
   const nodesOf = (name: string): readonly NodeId[] => {
     const { nodes } = scopeNamed('partition.groups', name, layout) ?? {};
     if (nodes === undefined)
-      throw invalidGroups(
-        `unknown ${layout.topology ? 'role or node' : 'node'} "${name}"`,
+      throw new UnknownRoleError(
+        [name],
+        `option partition.groups: unknown ${layout.topology ? 'role or node' : 'node'} "${name}"`,
         nearestHint(name, scopeNames(layout)),
       );
     for (const node of nodes) {

@@ -8,6 +8,7 @@ import type { NodeId } from '../src/core/model/ids.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
 import type { NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { RoleNodes } from '../src/core/model/topology.ts';
+import { UnknownRoleError } from '../src/core/model/unknown-role.ts';
 
 /** What the generator of a nemesis knows about the cluster. `topology` is absent without roles. */
 export type ClusterLayout = Pick<NemesisContext, 'nodes' | 'topology'>;
@@ -54,7 +55,8 @@ export function requireScope(
 ): TargetScope {
   const scope = scopeNamed(option, name, layout);
   if (scope !== undefined) return scope;
-  throw usageError(
+  throw new UnknownRoleError(
+    [name],
     `option ${option}: ${name} is not known`,
     nearestHint(name, [...alsoValid, ...scopeNames(layout)]),
   );

@@ -75,7 +75,12 @@ export const campaignSchema: z.ZodType<CampaignSpec> = object({
 
 /** A list of `FailureKind`. */
 const failureKindsSchema = z.array(
-  object({ fingerprint: text, summary: text, alias: text.exactOptional() }),
+  object({
+    fingerprint: text,
+    summary: text,
+    alias: text.exactOptional(),
+    formerFingerprints: stringList.exactOptional(),
+  }),
   'a list of objects',
 );
 

@@ -21,11 +21,13 @@ export interface FailureKind {
   readonly summary: string;
   /** Its fingerprint in earlier versions, where that depends on the rest of the run. */
   readonly alias?: string;
+  /** One for each of its finding's `formerTitles`. */
+  readonly formerFingerprints?: readonly string[];
 }
 
 type BriefFinding = Pick<
   Finding,
-  'type' | 'title' | 'scope' | 'kind' | 'warning' | 'summary' | 'step'
+  'type' | 'title' | 'formerTitles' | 'scope' | 'kind' | 'warning' | 'summary' | 'step'
 >;
 type VerdictFields = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
 
@@ -64,11 +66,7 @@ export function failureKindsOf(run: JudgedRun): FailureKind[] {
 export const warningsOf = ({ checks }: Pick<JudgedRun, 'checks'>): FailureKind[] =>
   distinct(
     checks.flatMap(({ checker, findings = [] }) =>
-      findings
-        .filter(isWarning)
-        .map((each) =>
-          failureKind(each.summary, 'warning', checker, each.type, scopedTitleOf(each)),
-        ),
+      findings.filter(isWarning).map((each) => titledKind('warning', checker, each)),
     ),
   );
 
@@ -118,7 +116,8 @@ export const hasScope = ({ fingerprint }: Pick<FailureKind, 'fingerprint'>): boo
  * The broader fingerprints that earlier versions gave this failure. `--known` still accepts them.
  */
 export function aliasesOf(kind: FailureKind): string[] {
-  const { fingerprint, summary, alias } = kind;
+  const { fingerprint, summary, alias, formerFingerprints } = kind;
+  if (formerFingerprints !== undefined) return [...formerFingerprints];
   if (hasScope(kind)) {
     const broad = fingerprint.slice(0, fingerprint.lastIndexOf(': by '));
     return [broad, ...aliasesOf({ fingerprint: broad, summary })];
@@ -194,11 +193,23 @@ export function kindOfFinding(
     findings.some(({ type }) => type === 'unexpected-exit' || type === 'restarted-exit');
   const cause = checker === 'availability' && run?.checks.some(hasCrash) ? afterCrash : '';
   const title = scopedTitleOf(finding);
-  const kind = failureKind(finding.summary, 'invalid', checker, finding.type, title, cause);
+  const kind = titledKind('invalid', checker, finding, cause);
   if (finding.type !== 'not-linearizable' || title === unclassified) return kind;
   const ofCheck = run?.checks.find((check) => check.checker === checker)?.findings ?? [];
   const alias = normalFingerprint(`invalid ${checker} ${finding.type} ${unclassified}`);
   return title === formerContradiction(ofCheck) ? { ...kind, alias } : kind;
+}
+
+function titledKind(
+  verdict: string,
+  checker: string,
+  finding: Omit<BriefFinding, 'kind'>,
+  cause = '',
+): FailureKind {
+  const kindWith = (title: string): FailureKind =>
+    failureKind(finding.summary, verdict, checker, finding.type, title, cause);
+  const formerFingerprints = finding.formerTitles?.map((title) => kindWith(title).fingerprint);
+  return { ...kindWith(scopedTitleOf(finding)), ...(formerFingerprints && { formerFingerprints }) };
 }
 
 const failureKind = (summary: string, ...words: readonly string[]): FailureKind => ({

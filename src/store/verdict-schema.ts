@@ -50,6 +50,7 @@ const interleaving = object({
 const finding = object({
   type: findingName,
   title: text.exactOptional(),
+  formerTitles: stringList.exactOptional(),
   scope: text.exactOptional(),
   declarations: stringList.exactOptional(),
   kind: oneOf('safety', 'liveness', 'note'),

@@ -115,6 +115,7 @@ export function toBriefVerdict(verdict: RunVerdict): BriefVerdict {
         findings: findings.map((each) => ({
           type: each.type,
           ...present({ title: each.title, warning: each.warning, step: each.step }),
+          ...present({ formerTitles: each.formerTitles }),
           kind: each.kind,
           summary: each.summary,
         })),

@@ -39,7 +39,8 @@ export function withStockClient(
   const { name, ...settings } = typeof choice === 'string' ? { name: choice } : choice;
   const client = stockClientsByName[name];
   const { ports, workload } = stockClients[name];
-  const system = convert({
+  // The client is paired with these roles, so a plan cannot group the services differently.
+  const { compose: _, ...system } = convert({
     ...definition,
     offers: definition.offers ?? client.offers(settings),
     options: { ...client.options, ...definition.options },

@@ -38,11 +38,13 @@ import { fixedSettings, isSweep, sweepEntry, sweepSettingsOf } from './sweep-set
 import { checkWireOptions, wireOptions } from './wire-options.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
 import { modeOf, modeOfRun } from '../modes/registry.ts';
+import { UnknownRoleError } from '../../core/model/unknown-role.ts';
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
   const definition = lookUp('--system', settings.system, definitions.systems);
-  return withAcceptedGroups(definition, (roles) => planWith(roles, settings, definitions));
+  const nemeses = Object.values(definitions.nemeses ?? {});
+  return withAcceptedGroups(definition, nemeses, (roles) => planWith(roles, settings, definitions));
 }
 
 function planWith(roles: Plan['roles'], settings: Settings, definitions: Definitions): Plan {
@@ -209,7 +211,8 @@ function validateImages(plan: Plan, planned: System, definitions: Definitions): 
   ];
   const unknownName = Object.keys(plan.images).find((name) => !known.includes(name));
   if (unknownName === undefined) return;
-  throw usageError(
+  throw new UnknownRoleError(
+    [unknownName],
     `--image: ${unknownName} is not an image of this dsp`,
     nearestHint(unknownName, known),
   );

@@ -1,11 +1,12 @@
 /**
  * The services of a Compose cluster are one role, unless something names one of them as a role: a
- * recorded plan, `--image node1=…`, or a step in `sweep.skip`.
+ * recorded plan, a custom nemesis, `--image node1=…`, or a step in `sweep.skip`.
  */
-import { DspError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import type { PlannedRole } from '../../core/model/topology.ts';
+import { UnknownRoleError } from '../../core/model/unknown-role.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { System } from '../../core/seams/system.ts';
 
 /** The system with its services grouped as the plan has them. */
@@ -22,20 +23,25 @@ export function withPlannedGroups(system: System, plan: Pick<Plan, 'roles' | 'ru
 
 /**
  * Calls `plan` with the system's roles. If it rejects a name that can be a role, it is called again
- * with that role. Steps are not parsed for such names: in `kill:leader`, `leader` may be a service.
+ * with that role. Only a rejected step counts: in `kill:leader`, `leader` may be a service.
  */
 export function withAcceptedGroups(
-  { plannedRoles, compose }: System,
+  { name: system, plannedRoles, compose }: System,
+  nemeses: readonly Nemesis[],
   plan: (roles: readonly PlannedRole[] | undefined) => Plan,
 ): Plan {
-  const separate: string[] = [];
+  // A sweep would leave out a custom nemesis whose role is missing, instead of rejecting it.
+  const separate = nemeses
+    .flatMap(({ custom }) => ((custom?.system ?? system) === system ? (custom?.role ?? []) : []))
+    .filter((role) => compose?.separable.includes(role));
   let firstError: unknown;
-  for (let roles = plannedRoles; ; roles = compose!.read({ separate }).plannedRoles) {
+  for (;;) {
+    const roles = separate.length === 0 ? plannedRoles : compose!.read({ separate }).plannedRoles;
     try {
       return plan(roles);
     } catch (error) {
       firstError ??= error;
-      const words = error instanceof DspError ? error.message.split(/->|[^\w.-]/) : [];
+      const words = error instanceof UnknownRoleError ? error.names : [];
       const named = compose?.separable.find(
         (name) => words.includes(name) && !separate.includes(name),
       );

@@ -16,6 +16,7 @@ import {
 import type { Workload } from '../../core/seams/workload.ts';
 import { briefHint } from '../../core/text/nearest.ts';
 import type { Definitions } from './definitions.ts';
+import { unknownStep } from '../../core/model/unknown-role.ts';
 
 /** Contains only the fixed settings of the load. */
 export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
@@ -87,7 +88,8 @@ export function validateSweep({ nemeses, options }: Plan): void {
 export function validateSkip(skip: readonly string[], valid: readonly string[]): void {
   const wrong = skip.find((word) => !valid.includes(word));
   if (wrong !== undefined)
-    throw usageError(
+    throw unknownStep(
+      wrong,
       `option ${sweepSkip}: "${wrong}" is neither a step nor a fault`,
       stepHint(wrong, [...new Set(valid)]),
     );

@@ -23,6 +23,7 @@ import type { UsedLink } from './leaks/leaks.ts';
 import { duplicate, type Fault, giveUp, lag, linkFaults, roleFaults } from './steps-faults.ts';
 import { leasePlanOf } from './steps-leases.ts';
 import { unsweptFaults } from './unswept-faults.ts';
+import { unknownStep } from '../../core/model/unknown-role.ts';
 
 export interface PlannedStep extends Fault {
   readonly step: SweepStep;
@@ -91,7 +92,8 @@ export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
   const wrong = resolved.sweep?.only?.find((id) => id !== calmStep.id && !valid.includes(id));
   if (wrong === undefined) return;
   const why = all.find(({ step }) => step.id === wrong)?.why;
-  throw usageError(
+  throw unknownStep(
+    wrong,
     `option sweep.only: "${wrong}" ${why ? `cannot run: ${why}` : 'is not a step'}`,
     `valid: ${[calmStep.id, ...valid].join(', ')}`,
   );

@@ -38,6 +38,7 @@ import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
 import { decidingChecks } from './deciding-checks.ts';
 import { modeOfRun } from '../modes/registry.ts';
 import { uncutLinkNotes } from './uncut-links.ts';
+import { withFormerTitles } from './former-titles.ts';
 
 /** The content of a verdict file, except for the run's location. */
 export type RunVerdict = Omit<VerdictFile, 'recheck'>;
@@ -83,7 +84,8 @@ export function verdictFrom(
     phases,
     error,
   );
-  const { checks, ...modeFields } = judging.conclude(plan, outline, judged);
+  const { checks: concluded, ...modeFields } = judging.conclude(plan, outline, judged);
+  const checks = concluded.map((check) => withFormerTitles(check, plan));
 
   // Combine the results. Operations of the warm-up, before the load, do not show that the load had
   // an effect.

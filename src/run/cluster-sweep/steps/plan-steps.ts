@@ -27,6 +27,7 @@ import { type ClusterStep, familiesUsedBy, needsLeader, showsCrashPoints } from 
 import { cutsBetween, stepsOfTraffic } from './traffic-steps.ts';
 import type { Link } from '../../../core/model/ids.ts';
 import { jointRoleOf, withTraffic } from '../../../core/model/seen-traffic.ts';
+import { unknownStep } from '../../../core/model/unknown-role.ts';
 
 export type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
 
@@ -103,7 +104,8 @@ export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
     const step = stepNamed(id, all, plan);
     const why = step && whyNotRunnable(step, cluster);
     if (step !== undefined && why === undefined) continue;
-    throw usageError(
+    throw unknownStep(
+      id,
       `option ${sweepOnly}: "${id}" ${why === undefined ? 'is not a step' : `cannot run: ${why}`}`,
       stepHint(id, [calmStep.id, ...steps.map((each) => stepNameOf(each, plan).id)]),
     );
@@ -150,14 +152,22 @@ function nameableSteps(cluster: SweptCluster): ClusterStep[] {
       ({ from, to }) => roleOf(topology, to) !== role || roleOf(topology, from) === role,
     ),
   );
+  // In a Compose file, a setting such as `RAFT_PORT` is enough to make a role replicated.
+  const inferred = cluster.resolved.system.compose ? faultRolesOf(topology) : [];
   const steps = [
     ...[cluster.used, undefined, topology.links, ...withMonitors].flatMap((used) =>
       allSteps({ ...cluster, used }),
     ),
     ...cutsBetween(talkingRoles, (role) => leadershipIn(cluster, role)),
+    ...inferred.flatMap(stepsIfUnreplicated),
   ];
   const byId = Map.groupBy(steps, (step) => stepNameOf(step, plan).id);
   return Array.from(byId.values(), ([first]) => first!);
+}
+
+function stepsIfUnreplicated(role: RoleNodes): ClusterStep[] {
+  const { replicated: _, ...plain } = role;
+  return stepsOfRole(plain, 'none');
 }
 
 function allSteps(cluster: SweptCluster): ClusterStep[] {

@@ -46,8 +46,10 @@ function isSkippedAsUnreplicated(
 ): boolean {
   const { role } = step;
   if (plan.roles === undefined || role === undefined) return false;
-  if (plan.roles.some(({ name, replicated }) => name === role.name && replicated)) return false;
-  const scopes = ['', ...namesOf(role).map((name) => `:${name}`)];
+  const isDeclared = plan.roles.some(({ name, replicated }) => name === role.name && replicated);
+  // A replicated role has no clock step with the target `all` that the word could mean instead.
+  if (isDeclared && !step.fault.startsWith('clock-')) return false;
+  const scopes = [...(isDeclared ? [] : ['']), ...namesOf(role).map((name) => `:${name}`)];
   return [stepNameOf(step, plan).fault, ...familiesUsedBy(step)].some((fault) =>
     scopes.some((scope) => skip.includes(`${fault}${scope}:all`)),
   );
