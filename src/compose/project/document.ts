@@ -6,6 +6,7 @@ import { messageOf, usageError } from '../../core/errors.ts';
 import { interpolate, type VariableLookup } from './interpolate.ts';
 import { checkLimit } from './limits.ts';
 import { asMapping, withLocation, isMapping, type Mapping } from './values.ts';
+import { inCurrentFormat } from './version-one.ts';
 import { parseYaml } from './yaml.ts';
 
 export type KeyPath = readonly string[];
@@ -58,7 +59,8 @@ export function parseComposeDocument(text: string, variables: VariableLookup): C
     return Object.fromEntries(entries);
   };
   const parsed = parseYaml(text, { intAsBigInt: true, uniqueKeys: true, edit: markReplaced });
-  return { content: asMapping(convert(parsed, [], [])), replaced };
+  const content = isMapping(parsed) ? inCurrentFormat(parsed) : parsed;
+  return { content: asMapping(convert(content, [], [])), replaced };
 }
 
 /**

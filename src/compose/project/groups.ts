@@ -48,10 +48,13 @@ const byNumbering = (groups: readonly Group[]): Parts[] =>
       parts.length === 1 || areMembers(servicesIn(parts)) ? [parts] : parts.map((part) => [part]),
   );
 
-/** Also for `nodeA`, `node-two` and `kv1.example.com`. */
+/** Also for `nodeA`, `node-two`, `Kafka01Service` and `kv1.example.com`. */
 const withoutNumber = (name: string): string =>
   stemOf(name) === name
-    ? name.replace(/(?<=[a-z])([A-Z]$|[-_.](one|two|three|four|five)$|[-_]?\d+(?=[-_.]\D*$))/, '')
+    ? name.replace(
+        /(?<=[a-z])([A-Z]$|[-_.](one|two|three|four|five)$|[-_]?\d+(?=[-_.A-Z]\D*$))/,
+        '',
+      )
     : stemOf(name);
 
 /**

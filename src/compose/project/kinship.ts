@@ -68,7 +68,7 @@ const joins = (service: Service, other: Service): boolean =>
 export const namesMembers = ({ name }: Setting): boolean => membershipSetting.test(name);
 
 const clusterSetting =
-  /\b(raft|peers?|gossip|quorum|join|seeds|cluster-enabled|initial-cluster|node-id|repl-set|sentinel|announce-ip|zoo(keeper)?-servers)\b/;
+  /\b(raft|peers?|gossip|quorum|join|seeds|cluster-enabled|initial-cluster|node-id|repl-set|sentinel|announce-ip|patroni-name|zoo(keeper)?-servers)\b/;
 const membershipSetting =
   /\b(join|peers?|seeds?|cluster|routes|raft|leader|followers|bootstrap|members|nodes|gossip|voters|zoo(keeper)?-servers|neighbou?rs)\b/;
 const memberName = /leader|follower|bootstrap|seed|peer|node|member/i;

@@ -45,7 +45,7 @@ export function lineOfKey(
     for (const { name, text, document } of parsed) {
       const at = (offset: number): string => `${name}:${text.slice(0, offset).split('\n').length}`;
       const child = (parent: unknown, wanted: string) => pairIn(parent, wanted, document);
-      const entry = child(child(document.contents, 'services')?.value, each);
+      const entry = child(child(document.contents, 'services')?.value ?? document.contents, each);
       if (entry === undefined) continue;
       withService.push(at(rangeOf(entry.key)[0]));
       const extended = child(entry.value, 'extends')?.value;

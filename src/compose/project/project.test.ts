@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { stageOf } from './build.ts';
 import { projectFolder, type Files } from './folder.fixture.ts';
 import { readProject, type ComposeOptions } from './project.ts';
 
@@ -100,4 +101,29 @@ test('an error in .env is reported with its line, and without its content', () =
   expect(() => read({ ...withServices('a: { image: a }'), '.env': '\nA="secret\n' })).toThrow(
     /^\.env: line 2: the quote " is not closed$/,
   );
+});
+
+test('reads a file of version 1', () => {
+  const { services } = read({ 'compose.yaml': 'A: { build: ., dockerfile: Other, net: host }' });
+  expect(services).toMatchObject([
+    { name: 'A', build: { dockerfile: 'Other' }, network: { mode: 'host' } },
+  ]);
+});
+
+test('finds a Dockerfile whose name is in lower case', () => {
+  const project = read({ ...withServices('a: { build: . }'), dockerfile: 'FROM redis' });
+  expect(stageOf(project.services[0]!, project)?.base).toBe('redis');
+});
+
+test('a volume that is bound to a folder shows its files if the command needs one', () => {
+  const { services } = read({
+    'compose.yaml': `
+      services:
+        a: { image: a, volumes: ["tools:/tools"], command: sh /tools/go.sh }
+        b: { image: a, volumes: ["tools:/tools"] }
+      volumes:
+        tools: { driver_opts: { type: none, o: bind, device: . } }`,
+    'go.sh': '',
+  });
+  expect(services.map(({ mounts }) => mounts[0]!.type)).toEqual(['bind', 'volume']);
 });

@@ -79,7 +79,10 @@ export function usualPortsOf(
   const declared = [...service.ports, ...(stage?.ports ?? [])];
   const keepsDefault = declared.some((each) => each === client || each === client + redisBusOffset);
   const isMovedInImage = (stage?.command ?? stage?.entrypoint) && !keepsDefault;
-  const port = configured ?? (isMovedInImage ? stage?.ports[0] : undefined);
+  // Older images of Bitnami's cluster read `REDIS_PORT`, which the official image ignores.
+  const { REDIS_NODES: nodes, REDIS_PORT: variable } = service.environment;
+  const inVariable = nodes ? declared.find((each) => String(each) === variable) : undefined;
+  const port = configured ?? inVariable ?? (isMovedInImage ? stage?.ports[0] : undefined);
   const hasBus = settingsOf(service).some(({ name }) => /cluster-enabled|^redis-nodes$/.test(name));
   const bus = (port ?? client) + redisBusOffset;
   return { client, configured: port, peers, ...(hasBus && isPort(bus) && { bus, peers: [bus] }) };

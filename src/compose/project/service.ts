@@ -3,7 +3,7 @@
  * and unsupported keys listed.
  */
 import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { usageError } from '../../core/errors.ts';
 import { fields } from '../../core/data/fields.ts';
 import { readComposeText } from './document.ts';
@@ -12,6 +12,7 @@ import { isKnownKey, type Assignments, type ServiceFields } from './fields.ts';
 import type { VariableLookup } from './interpolate.ts';
 import { type Lifecycle, lifecycleOf } from './lifecycle.ts';
 import type { Model, LoadScope } from './model.ts';
+import { mountedVolumesOf } from './bound-volumes.ts';
 import type { Mount } from './mounts.ts';
 import { serviceNetworkOf, type ServiceNetwork } from './network.ts';
 import { shutdownOf } from './shutdown.ts';
@@ -74,7 +75,7 @@ export function resolveService(name: string, model: Model, scope: LoadScope): Se
     image,
     build: build && {
       context: build.context ?? scope.folder,
-      dockerfile: build.dockerfile,
+      dockerfile: build.dockerfile ?? lowerCaseDockerfileIn(build.context ?? scope.folder),
       args: resolveAssignments(build.args ?? {}, scope.variables),
       target: build.target,
     },
@@ -95,7 +96,10 @@ export function resolveService(name: string, model: Model, scope: LoadScope): Se
     healthCheck: healthCheckOf(service),
     replicas: service.scale ?? service.deploy?.replicas ?? 1,
     ports: unique(ports.filter(({ protocol }) => protocol === 'tcp').map(({ target }) => target)),
-    mounts: [...Object.values(service.volumes ?? {}), ...grants.mounts],
+    mounts: [
+      ...mountedVolumesOf(service, model.sections['volumes'], scope.folder),
+      ...grants.mounts,
+    ],
     aliases: aliasesOf(name, model),
     network: serviceNetworkOf(service),
     user: service.user,
@@ -111,6 +115,12 @@ export function resolveService(name: string, model: Model, scope: LoadScope): Se
     ]),
   };
 }
+
+/** Docker falls back to this name. */
+const lowerCaseDockerfileIn = (context: string): string | undefined =>
+  !existsSync(join(context, 'Dockerfile')) && existsSync(join(context, 'dockerfile'))
+    ? 'dockerfile'
+    : undefined;
 
 /** A link implies a dependency. */
 export const dependenciesOf = ({ depends_on = {}, links = [] }: ServiceFields): string[] =>

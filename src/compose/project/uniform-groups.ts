@@ -42,7 +42,8 @@ export function freeName(
   taken: ReadonlySet<string>,
 ): string {
   const isShared = (alias: string) => members.every(({ aliases }) => aliases.includes(alias));
-  let name = stem;
+  // dsp reserves the host name `controller`, which is the usual stem of Kafka's controllers.
+  let name = stem === 'controller' ? 'controllers' : stem;
   while (taken.has(name) && !isShared(name)) name += '-cluster';
   return name;
 }

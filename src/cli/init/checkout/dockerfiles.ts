@@ -32,10 +32,22 @@ export const sourceDockerfilesIn = (tree: ProjectTree): SourceDockerfile[] =>
     )
     .flatMap((path) => sourceDockerfileAt(tree, path) ?? []);
 
+/** Also those that only configure a server. */
+export const allDockerfilesIn = (tree: ProjectTree): SourceDockerfile[] =>
+  tree.matching(dockerfileName).map((path) => withContext(tree, path, stageAt(tree, path)));
+
+const stageAt = (tree: ProjectTree, path: string): DockerfileStage =>
+  parseDockerfile(tree.read(path).replaceAll('\r\n', '\n'));
+
 function sourceDockerfileAt(tree: ProjectTree, path: string): SourceDockerfile | undefined {
-  const stage = parseDockerfile(tree.read(path).replaceAll('\r\n', '\n'));
+  const stage = stageAt(tree, path);
   const copied = copiedPathsOf(stage);
   if (serverOfImage(stage.base) || copied.every((each) => supportFile.test(each))) return undefined;
+  return withContext(tree, path, stage);
+}
+
+function withContext(tree: ProjectTree, path: string, stage: DockerfileStage): SourceDockerfile {
+  const copied = copiedPathsOf(stage);
   // The context is the folder that has most of the copied files. `COPY . .` fits any, so among
   // equals it is the nearest with an application.
   const contexts = foldersUp(join(tree.root, dirname(path)), tree.root).map((cwd) => ({

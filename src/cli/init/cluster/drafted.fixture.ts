@@ -23,3 +23,7 @@ export function drafted(
 /** Three lines, with `#` replaced by 1, 2 and 3. */
 export const thrice = (line: string): string =>
   ['1', '2', '3'].map((id) => `${line.replaceAll('#', id)}\n`).join('');
+
+/** A service with `#` in it stands for three. */
+export const compose = (...services: string[]): string =>
+  `services:\n${services.map((each) => (each.includes('#') ? thrice(`  ${each}`) : `  ${each}\n`)).join('')}`;

@@ -25,7 +25,7 @@ export interface Product {
   readonly user?: string;
 }
 
-const portOption = /(?:--|^\s*|-c |["'])port["']?\s*[= :]\s*(\d+)/m;
+const beforePort = String.raw`(?:--|^\s*|-c |["'])port["']?\s*[= :]\s*`;
 
 const products: readonly Product[] = [
   {
@@ -114,7 +114,7 @@ const products: readonly Product[] = [
     images: 'mongo(db)?',
     programs: 'mongo[ds]',
     port: 27_017,
-    portSetting: portOption,
+    portSetting: new RegExp(`${beforePort}(\\d+)`, 'm'),
     frontEnd: /^mongos /m,
   },
   {
@@ -125,7 +125,10 @@ const products: readonly Product[] = [
     variables: /^(WSREP_|MARIADB_GALERA_)/,
     port: 3306,
     backEnd: /^(ndb|garbd)/m,
-    portSetting: portOption,
+    portSetting: new RegExp(
+      `(?:^(?:MYSQL|MARIADB)_(?:TCP_PORT|PORT_NUMBER)=|${beforePort})(\\d+)`,
+      'm',
+    ),
   },
   {
     title: 'RabbitMQ',
@@ -138,7 +141,13 @@ const products: readonly Product[] = [
   { title: 'Hazelcast', client: 'program', images: 'hazelcast', port: 5701 },
   { title: 'MinIO', client: 'program', images: 'minio', port: 9000 },
   { title: 'ClickHouse', client: 'http', images: 'clickhouse(?!-keeper)', port: 8123 },
-  { title: 'Consul', client: 'http', images: 'consul', port: 8500 },
+  {
+    title: 'Consul',
+    client: 'http',
+    images: 'consul',
+    port: 8500,
+    portSetting: /-http-port[= ](\d+)/,
+  },
   { title: 'CouchDB', client: 'http', images: 'couchdb', port: 5984 },
   { title: 'Elasticsearch', client: 'http', images: 'elasticsearch opensearch', port: 9200 },
   { title: 'Qdrant', client: 'http', images: 'qdrant', port: 6333 },
@@ -146,6 +155,7 @@ const products: readonly Product[] = [
     title: 'rqlite',
     client: 'http',
     images: 'rqlite',
+    programs: 'rqlited',
     port: 4001,
     portSetting: /http.addr[= ]\S*:(\d+)/i,
   },

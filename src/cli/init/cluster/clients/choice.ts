@@ -7,6 +7,7 @@ import type { Draft, NodesDraft } from '../nodes-draft.ts';
 import type { GrpcApi } from './grpc-api.ts';
 import { grpcDraft } from './grpc.ts';
 import { httpDraft } from './http.ts';
+import { knownHttpDraft } from './known-http.ts';
 import { programDraft } from './program.ts';
 
 export type ClientKind = 'http' | 'grpc' | 'program' | StockClientName;
@@ -25,10 +26,10 @@ export interface ClientDraft extends Draft {
 
 export function clientDraft(
   kind: ClientKind,
-  { stockClient }: NodesDraft,
+  { stockClient, product }: NodesDraft,
   api: GrpcApi | undefined,
 ): ClientDraft {
-  if (kind === 'http') return httpDraft;
+  if (kind === 'http') return knownHttpDraft(product) ?? httpDraft;
   if (kind === 'grpc') return grpcDraft(api);
   if (kind === 'program') return programDraft;
   const { servers, packages, settings: accepted } = stockClients[kind];

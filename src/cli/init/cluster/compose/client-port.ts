@@ -1,4 +1,6 @@
 /** Finds the port at which a member of a Compose cluster serves clients. */
+import { readyMadeFor } from '../../../../compose/project/images.ts';
+import { ownValue } from '../../../../compose/project/values.ts';
 import { parsePortNumber } from '../../detected-facts.ts';
 import { clientPortScore, type PortSetting, portSettingsIn } from '../port-settings.ts';
 import type { ServiceFacts } from './service-facts.ts';
@@ -16,15 +18,40 @@ export function isSentinel({ name, product, image, settings }: ServiceFacts): bo
 
 /** Undefined if the member's settings say no more than its list of ports. */
 export function clientPortOf(member: ServiceFacts, speaksGrpc: boolean): number | undefined {
-  const { product, settings } = member;
+  const { product } = member;
   if (product === undefined) return namedClientPort(member, speaksGrpc);
   const configured =
-    product.client === 'kafka' ? kafkaPortOf(member) : product.portSetting?.exec(settings)?.[1];
+    product.client === 'kafka'
+      ? kafkaPortOf(member)
+      : product.portSetting?.exec(expandedSettings(member))?.[1];
   return (
     parsePortNumber(configured ?? '') ??
     ensemblePortOf(member) ??
-    (isSentinel(member) ? 26_379 : product.port)
+    scriptedPortOf(member, isSentinel(member) ? 26_379 : product.port)
   );
+}
+
+const expandedSettings = ({ settings, environment }: ServiceFacts): string =>
+  settings.replaceAll(
+    /\$\{?(\w+)(?::-(\d+))?\}?/g,
+    (written, name: string, fallback?: string) =>
+      ownValue(environment, name) ?? fallback ?? written,
+  );
+
+const portVariable = /^((REDIS|VALKEY|MYSQL|MARIADB|POSTGRES|PG|ZK)_)?(SENTINEL_|CLIENT_)?PORT$/;
+
+/**
+ * A start script may read a variable such as `REDIS_PORT`. That counts if the service declares its
+ * port instead of the usual one. The official images read no such variable.
+ */
+function scriptedPortOf(
+  { service, environment, stage, image, command }: ServiceFacts,
+  usual: number,
+): number {
+  const isOfficial = !stage && !image.includes('/') && readyMadeFor(image) && !/sh\b/.test(command);
+  if (isOfficial || service.ports.includes(usual)) return usual;
+  const named = Object.entries(environment).filter(([name]) => portVariable.test(name));
+  return service.ports.find((port) => named.some(([, value]) => Number(value) === port)) ?? usual;
 }
 
 /** ZooKeeper's `server.2=zoo2:2888:3888;2182` ends in that server's client port. */

@@ -1,6 +1,6 @@
 /** Reads one Compose file as a cluster: its store, what that needs, and what is left out. */
-import { basename } from 'node:path';
 import { imageName } from '../../../../compose/project/images.ts';
+import { namesPortOf } from '../../../../compose/project/kinship.ts';
 import type { Project } from '../../../../compose/project/project.ts';
 import { hostsOf } from '../../../../compose/project/settings.ts';
 import {
@@ -11,13 +11,17 @@ import {
 import type { MissingFiles } from '../../compose-files.ts';
 import { readWithProfile } from '../../compose-profiles.ts';
 import type { ProjectSurvey } from '../../survey.ts';
-import { hasPart, productOfImage } from '../products.ts';
+import { hasPart } from '../products.ts';
 import { type ServiceFamily, isOneStore, knowEachOther, stackOf } from './families.ts';
+import { localBuildsOf } from './local-images.ts';
+import { isDeploymentOf } from './project-title.ts';
 import { type Purpose, purposeOf } from './purpose.ts';
 import { hasAddressOf, type ServiceFacts, serviceFactsOf, uses } from './service-facts.ts';
 
 export interface ClusterFile {
   readonly file: string;
+  /** Further files with services of the same cluster. */
+  readonly companions: readonly string[];
   /** With the builds of the checkout, and without the excluded services. */
   readonly project: Project;
   readonly missing: MissingFiles;
@@ -35,10 +39,20 @@ export interface ClusterFile {
 }
 
 /** Undefined if the file has no store. Throws a usage error if it cannot be read. */
-export function readClusterFile(file: string, surveyed: ProjectSurvey): ClusterFile | undefined {
+export function readClusterFile(
+  file: string,
+  surveyed: ProjectSurvey,
+  companions: readonly string[] = [],
+): ClusterFile | undefined {
   const { tree, name, hasConsensus } = surveyed;
-  const { project: original, missing, profiles } = readWithProfile(file, tree.root);
-  const builds = checkoutBuildsOf(original, tree, name);
+  const parts = [file, ...companions].map((each) => readWithProfile(each, tree.root));
+  const { project: main, profiles } = parts[0]!;
+  const original = { ...main, services: parts.flatMap((part) => part.project.services) };
+  const missing = new Map(parts.flatMap((part) => Array.from(part.missing)));
+  const builds = new Map([
+    ...localBuildsOf(original, tree),
+    ...checkoutBuildsOf(original, tree, name),
+  ]);
   const project = withCheckoutBuilds(original, builds, tree.root);
   const all = project.services
     .filter(({ replicas }) => replicas > 0)
@@ -62,6 +76,7 @@ export function readClusterFile(file: string, surveyed: ProjectSurvey): ClusterF
   return {
     ...cluster,
     file,
+    companions,
     project: { ...project, services: kept.map(({ service }) => service) },
     missing,
     profiles,
@@ -105,7 +120,11 @@ function neededBy(
 function needs(facts: ServiceFacts, other: ServiceFacts, purpose: Purpose): boolean {
   if (purpose === 'tool') return false;
   // A job often waits for the proxy only because that waits for all members.
-  if (purpose === 'proxy') return hasAddressOf(facts, other);
+  // The start script of a shared image has the proxy's name as one of its modes.
+  if (purpose === 'proxy')
+    return facts.origin === other.origin
+      ? namesPortOf(facts.service, other.service)
+      : hasAddressOf(facts, other);
   // An application's name is often that of its database too, so a bare word is not enough.
   if (purpose === 'server' && other.product === undefined)
     return (
@@ -115,7 +134,6 @@ function needs(facts: ServiceFacts, other: ServiceFacts, purpose: Purpose): bool
   return uses(facts, other);
 }
 
-const deploymentName = hasPart('cluster ha sentinel replication replica-?set galera patroni kraft');
 const applicationName = hasPart('app api web backend');
 
 /** `others` are the file's servers that are neither well known nor part of the cluster. */
@@ -129,15 +147,7 @@ function servesApplication(
   const mayBeOwn = cluster.isOwn || (!product && others.length + storage.stores.length === 0);
   const isOwnCluster = mayBeOwn && cluster.isReplicated;
   if (isOwnCluster && (hasConsensus || (!product && knowEachOther(members)))) return false;
-  // In a project called `redis-sentinel-docker`, an application only demonstrates the cluster.
-  const folder = basename(tree.root);
-  if (
-    cluster.isReplicated &&
-    product &&
-    productOfImage(folder) === product &&
-    deploymentName.test(folder)
-  )
-    return false;
+  if (cluster.isReplicated && product && isDeploymentOf(product, tree)) return false;
   if (isWeb || api !== undefined) return true;
   if (!cluster.isReplicated) {
     const hasCode = (application ?? findings.command ?? findings.image) !== undefined;

@@ -1,15 +1,18 @@
 /**
  * Finds the user and password for a stock client in the servers' settings. A secret from an env
- * file or the shell is not copied: the configuration reads it from there.
+ * file, a secret file or the shell is not copied: the configuration reads it from there.
  */
-import { join, relative } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { parseEnv } from 'node:util';
 import type { StockClientName, StockClientSettings } from '../../../../core/model/stock-clients.ts';
 import { readProjectFile } from '../../project-files.ts';
+import type { InitRow } from '../../row.ts';
 import { type Literal, quotedSource, RawCode } from '../../typescript.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { isSentinel } from './client-port.ts';
 import type { ServiceFacts } from './service-facts.ts';
+import { computed, type SettingValue, settingValue } from './setting-values.ts';
 
 /** Patterns for the text before each setting's value. A login counts if its secret is found. */
 type Login = Partial<Record<keyof StockClientSettings, string>>;
@@ -19,12 +22,25 @@ const redisLogins: readonly Login[] = [
   { password: '^(?:REDIS|VALKEY)_PASSWORD=' },
 ];
 
+const sentinelLogins: readonly Login[] = [
+  { password: 'requirepass +' },
+  { password: '^(?:REDIS|VALKEY)_SENTINEL_PASSWORD=' },
+];
+
 /** The most privileged login comes first, because the clients create their tables and topics. */
 const logins: Readonly<Record<StockClientName, readonly Login[]>> = {
   etcd: [{ password: '^ETCD_ROOT_PASSWORD=' }],
   redis: redisLogins,
   'redis-cluster': redisLogins,
-  nats: [{ user: '--user[= ]', password: '--pass[= ]' }, { token: '--auth[= ]' }],
+  nats: [
+    { user: '--user[= ]', password: '--pass[= ]' },
+    { token: '--auth[= ]' },
+    {
+      user: String.raw`\buser(?:name)?"? *[:=] *`,
+      password: String.raw`\bpass(?:word)?"? *[:=] *`,
+    },
+    { token: String.raw`\btoken"? *[:=] *` },
+  ],
   kafka: [{ user: '^KAFKA_CLIENT_USERS=', password: '^KAFKA_CLIENT_PASSWORDS=' }],
   zookeeper: [],
   postgresql: [
@@ -56,6 +72,7 @@ export interface Credentials {
   readonly settings: ReadonlyMap<string, Literal>;
   /** The code that the settings need. */
   readonly preamble: readonly string[];
+  readonly rows: readonly InitRow[];
 }
 
 export function credentialsOf(
@@ -64,36 +81,47 @@ export function credentialsOf(
   root: string,
 ): Credentials {
   const { members, product } = cluster.store;
+  const servers = members.filter((member) => !isSentinel(member));
   const found = loginOf(
     logins[client],
-    members.filter((member) => !isSentinel(member)),
+    client === 'nats' ? servers.map(withClientLoginsOnly) : servers,
   );
-  if (product?.user !== undefined && !found.has('user')) found.set('user', product.user);
-  const sentinelPassword = valueAfter(
-    '(?:requirepass +|_SENTINEL_PASSWORD=)',
-    members.filter(isSentinel),
-  );
+  if (product?.user !== undefined && !found.has('user'))
+    found.set('user', { kind: 'text', text: product.user });
+  const implied = impliedPassword(servers);
+  if (implied && !found.has('password')) found.set('password', implied);
+  const sentinelPassword = loginOf(sentinelLogins, members.filter(isSentinel)).get('password');
   if (client === 'redis' && sentinelPassword) found.set('sentinelPassword', sentinelPassword);
-  const settings = new Map(
-    Array.from(found, ([name, value]): [string, Literal] => [
-      name,
-      /password|token/i.test(name) ? secretCode(value, cluster, root) : value,
-    ]),
+  const codeOf = (name: string, value: SettingValue): Literal => {
+    if (value.kind === 'computed') return leftToUser(name);
+    if (value.kind === 'file')
+      return new RawCode(`read(${quotedSource(relative(root, value.path))}).trimEnd()`);
+    return /password|token/i.test(name)
+      ? (secretCode(value.text, cluster, root) ?? leftToUser(name))
+      : value.text;
+  };
+  const settings = new Map(found.entries().map(([name, value]) => [name, codeOf(name, value)]));
+  const files = new Set(
+    found.values().flatMap((value) => (value.kind === 'file' ? [value.path] : [])),
   );
-  const readsFile = settings
-    .values()
-    .some((value) => value instanceof RawCode && value.text.startsWith('envFile'));
-  return { settings, preamble: readsFile ? envFileReader : [] };
+  const rows = [...files]
+    .filter((path) => !existsSync(path))
+    .map((path) => [
+      'next',
+      `create ${relative(root, path)}`,
+      'the servers and the client read this secret',
+    ]);
+  return { settings, preamble: readersFor([...settings.values()]), rows };
 }
 
 function loginOf(
   candidates: readonly Login[],
   servers: readonly ServiceFacts[],
-): Map<string, string> {
+): Map<string, SettingValue> {
   for (const login of candidates) {
-    const found = new Map<string, string>();
-    for (const [name, prefix] of Object.entries(login)) {
-      const value = valueAfter(prefix, servers);
+    const found = new Map<string, SettingValue>();
+    for (const [name, pattern] of Object.entries(login)) {
+      const value = servers.map((server) => settingValue(pattern, server)).find(Boolean);
       if (value !== undefined) found.set(name, value);
     }
     if (login.password === undefined ? found.size > 0 : found.has('password')) return found;
@@ -101,43 +129,72 @@ function loginOf(
   return new Map();
 }
 
-function valueAfter(prefix: string, servers: readonly ServiceFacts[]): string | undefined {
-  // A variable's value is the rest of its line, and any other is one word.
-  const value = prefix.startsWith('^') ? '(.+)' : String.raw`["']?([^\s"']+)`;
-  for (const { settings, environment } of servers) {
-    const found = new RegExp(prefix + value, 'm').exec(settings)?.[1];
-    const variable = /^\$\{?(\w+)\}?$/.exec(found ?? '')?.[1];
-    if (found !== undefined && !found.startsWith('--'))
-      return variable === undefined ? found : environment[variable];
-  }
-  return undefined;
+/** Routes and the system account have logins too, with which a client cannot use JetStream. */
+const withClientLoginsOnly = (server: ServiceFacts): ServiceFacts => ({
+  ...server,
+  settings: server.settings.replaceAll(
+    /\b(cluster|gateway|leafnodes|SYS)["\s:=]*\{([^{}]|\{([^{}]|\{[^{}]*\})*\})*\}/g,
+    '',
+  ),
+});
+
+/** For servers whose settings show no password. Undefined if they need none. */
+function impliedPassword(servers: readonly ServiceFacts[]): SettingValue | undefined {
+  // The documented default of Spilo's `PGPASSWORD_SUPERUSER`.
+  if (servers.some(({ image }) => image.includes('spilo')))
+    return { kind: 'text', text: 'zalando' };
+  const isSql = servers.some(({ product }) =>
+    ['PostgreSQL', 'MySQL'].includes(product?.title ?? ''),
+  );
+  const isOpen = servers.some(({ settings }) =>
+    /ALLOW_EMPTY_\w*PASSWORD=.|(AUTH_METHOD=|--auth |host\s+all\s+all\s+(all|\S+\/0)\s+)trust/.test(
+      settings,
+    ),
+  );
+  return isSql && !isOpen ? computed : undefined;
 }
 
-const envFileReader = [
-  "import { readFileSync } from 'node:fs';",
-  "import { parseEnv } from 'node:util';",
-  '',
-  "const envFile = (path: string) => parseEnv(readFileSync(`${import.meta.dirname}/${path}`, 'utf8'));",
-];
+function leftToUser(setting: string): RawCode {
+  const variable = `STORE_${setting.replace(/[A-Z]/, '_$&').toUpperCase()}`;
+  return new RawCode(`process.env['${variable}'] /* FILL IN: set it */`);
+}
+
+function readersFor(values: readonly Literal[]): string[] {
+  const calls = (name: string): boolean =>
+    values.some((value) => value instanceof RawCode && value.text.startsWith(`${name}(`));
+  if (!calls('read') && !calls('envFile')) return [];
+  return [
+    "import { readFileSync } from 'node:fs';",
+    ...(calls('envFile') ? ["import { parseEnv } from 'node:util';"] : []),
+    '',
+    "const read = (path: string) => readFileSync(`${import.meta.dirname}/${path}`, 'utf8');",
+    ...(calls('envFile') ? ['const envFile = (path: string) => parseEnv(read(path));'] : []),
+  ];
+}
 
 function secretCode(
   secret: string,
-  { file, project, missing }: ClusterFile,
+  { file, companions, project, missing }: ClusterFile,
   root: string,
-): Literal {
-  const composeText = readProjectFile(join(root, file)) ?? '';
+): Literal | undefined {
+  const composeText = [file, ...companions]
+    .map((each) => readProjectFile(join(root, each)))
+    .join('\n');
   const namesIn = (variables: NodeJS.Dict<string>): string[] =>
     Object.keys(variables).filter((name) => variables[name] === secret);
   const inShell = namesIn(process.env).find((name) => composeText.split(/\W+/).includes(name));
   if (inShell !== undefined) return new RawCode(`process.env[${quotedSource(inShell)}]`);
   for (const path of [
     ...project.services.flatMap(({ envFiles }) => envFiles),
-    join(project.folder, '.env'),
+    ...[file, ...companions].map((each) => join(root, dirname(each), '.env')),
   ]) {
     const envFile = relative(root, path);
     const text = readProjectFile(join(root, missing.get(envFile)?.[0] ?? envFile)) ?? '';
     const names = namesIn(parseEnv(text));
-    const name = names.find((each) => /pass|token/i.test(each)) ?? names[0];
+    const name =
+      names.find((each) => /(root|super).*pass/i.test(each)) ??
+      names.find((each) => /pass|token/i.test(each)) ??
+      names[0];
     if (name !== undefined)
       return new RawCode(`envFile(${quotedSource(envFile)})[${quotedSource(name)}]`);
   }
@@ -147,5 +204,5 @@ function secretCode(
       (service) => !JSON.stringify(service).includes(JSON.stringify(secret).slice(1, -1)),
     );
   // Otherwise it was put together from variables, which may be private.
-  return isInProject ? secret : new RawCode("process.env['STORE_PASSWORD'] /* FILL IN: set it */");
+  return isInProject ? secret : undefined;
 }

@@ -52,7 +52,7 @@ export const nodesIn = (members: readonly ServiceFacts[]): number =>
 const nodesInStack = ({ families }: Stack): number =>
   nodesIn(families.flatMap(({ members }) => members));
 
-const isCoordinator = (product: Product | undefined): boolean =>
+export const isCoordinator = (product: Product | undefined): boolean =>
   ['etcd', 'ZooKeeper', 'Consul'].includes(product?.title ?? '');
 
 /** A store in one file with a coordinator uses it, even if the address is hidden in its image. */

@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest';
-import { drafted, thrice } from '../drafted.fixture.ts';
-
-/** A service with `#` in it stands for three. */
-const compose = (...services: string[]): string =>
-  `services:\n${services.map((each) => (each.includes('#') ? thrice(`  ${each}`) : `  ${each}\n`)).join('')}`;
+import { compose, drafted, thrice } from '../drafted.fixture.ts';
 
 const etcd = 'etcd#: { image: etcd, command: etcd --initial-cluster a=http://etcd1:2380 }';
 
@@ -88,6 +84,51 @@ test.each<[string, string[], string[]]>([
     [etcd, 'kv#: { image: acme/kv, command: --raft :7000 --http :8080 --join kv1:7000 }'],
     ["clients: 'kv', // GUESS: they serve clients at port 8080", 'httpClient('],
   ],
+  [
+    'the initialisation of CockroachDB',
+    ['r#: { image: cockroachdb/cockroach, command: start --insecure --join=r1 }'],
+    ["'init', '--insecure', '--host=r1:26257'"],
+  ],
+  [
+    'a Redis Cluster of replicas',
+    ['r: { image: redis, command: --cluster-enabled yes, scale: 3 }'],
+    ["'r-1:6379', 'r-2:6379', 'r-3:6379'"],
+  ],
+  [
+    'ports from a variable',
+    ['r#: { image: acme/redis, ports: [700#], environment: [REDIS_PORT=700#] }'],
+    ['port 7001, 7002, 7003'],
+  ],
+  [
+    'no port from a variable that the image ignores',
+    ['r#: { image: redis, ports: [700#], environment: [REDIS_PORT=700#] }'],
+    ['Redis: port 6379\n'],
+  ],
+  [
+    'Consul',
+    ['c#: { image: consul, command: agent -server -retry-join c1 }'],
+    ["CONSUL_CLIENT: '-client=0.0.0.0'", '?raw&consistent'],
+  ],
+  ['rqlite', ['r#: { image: rqlite/rqlite }'], ['/db/query?level=strong']],
+  [
+    'usable names for roles',
+    ['controller-#: { image: apache/kafka }', 'Log0#Server: { image: apache/kafka }'],
+    ['role | controllers (3', 'role | LogServer (3'],
+  ],
+  [
+    'no clients for a witness or a shell',
+    [
+      'db#: { image: acme/mysql }',
+      'witness: { image: acme/mysql }',
+      'sh: { image: acme/mysql-shell }',
+    ],
+    ["clients: 'db'", 'sh: { job: true'],
+  ],
+  [
+    'warnings about what the file leaves open',
+    ['r: { image: redis, command: --replicaof 10.1.2.3 6379 $EXTRA_FLAGS }'],
+    ['not set: EXTRA_FLAGS', 'r is a single node', 'no service has the address 10.1.2.3'],
+  ],
 ])('drafts %s', (_, services, expected) => {
   const { text, rows } = drafted({ 'compose.yml': compose(...services) });
   for (const part of expected) expect(text + rows).toContain(part);
@@ -131,4 +172,63 @@ test('a Raft store is not replaced by the etcd that it is compared with', () => 
   expect(drafted({ 'raft/log.go': '', 'compare/etcd.yml': compose(etcd) }).text).not.toContain(
     'etcd',
   );
+});
+
+test.each<[string, Record<string, string>, string[]]>([
+  [
+    'an image that is built by hand, in a file of version 1',
+    {
+      'lab/docker-compose.yml': thrice(
+        'db#:\n  image: trio\n  net: host\n  ports: [900#]\n  environment: [MYSQL_PORT=900#]',
+      ),
+      'box/Makefile': 'NAME := trio\nall:\n\tdocker build -t $(NAME) .',
+      'box/Dockerfile': 'FROM debian\nCMD ["mysqld"]',
+    },
+    ['built from box/Dockerfile', 'MySQL: port 9001, 9002, 9003'],
+  ],
+  [
+    'a password in the start script of such an image',
+    {
+      'compose.yml': compose('pg#: { image: my-patroni }'),
+      Dockerfile: 'FROM postgres\nCOPY *.sh /\nCMD /start.sh',
+      'start.sh': 'export PATRONI_SUPERUSER_PASSWORD=open',
+    },
+    ["password: 'open'"],
+  ],
+  [
+    'Sentinels in another file',
+    {
+      'data/compose.yml': compose('r#: { image: redis }'),
+      'watch/compose.yml': compose('sentinel#: { image: redis, command: redis-sentinel s.conf }'),
+    },
+    ["'data/compose.dsp.yaml'", "clients: ['r', 'sentinel']"],
+  ],
+  [
+    'a file for each member',
+    { 'a.yml': compose('z1: { image: zookeeper }'), 'b.yml': compose('z2: { image: zookeeper }') },
+    ['z (2 nodes)'],
+  ],
+  [
+    'an application that only demonstrates it',
+    {
+      'README.md': '# An etcd cluster',
+      'compose.yml': compose(etcd, 'app: { build: demo, ports: [3000] }'),
+      'demo/Dockerfile': 'FROM node',
+    },
+    ["exclude: ['app']"],
+  ],
+  [
+    'a job whose script is mounted under another name',
+    {
+      'compose.yml': compose(
+        'db#: { image: acme/mysql }',
+        'last: { image: acme/mysql, entrypoint: /go, volumes: ["./go.sh:/go"] }',
+      ),
+      'go.sh': 'mysqlsh -f create.js',
+    },
+    ['last: { job: true'],
+  ],
+])('drafts a cluster with %s', (_, files, expected) => {
+  const { text, rows } = drafted(files);
+  for (const part of expected) expect(text + rows).toContain(part);
 });

@@ -11,8 +11,10 @@ import type { InitRow } from '../../row.ts';
 import type { ProjectSurvey } from '../../survey.ts';
 import { type Literal, printLiteral } from '../../typescript.ts';
 import { guess, type NodesDraft } from '../nodes-draft.ts';
-import { stockClientOf } from '../products.ts';
+import { hasPart, stockClientOf } from '../products.ts';
 import type { ClusterFile } from './cluster-file.ts';
+import { cockroachInitLines } from './cockroach-init.ts';
+import { includeText } from './companions.ts';
 import { credentialsOf } from './credentials.ts';
 import { type ServiceFamily, nodesIn } from './families.ts';
 import { creatorLines } from './redis-cluster.ts';
@@ -48,12 +50,15 @@ export function composeNodes(
   const isSharded = stockName === 'redis-cluster';
   if (isSharded)
     changes.push(...creatorLines(cluster, clients, credentials!.settings.get('password')));
+  changes.push(...cockroachInitLines(cluster, clients));
   const runtime = clusterRuntime(roles, cluster, surveyed.host);
   const files = pathsOf(file, root).map((path) => relative(root, path));
+  const override =
+    includeText(cluster) + (builds.size > 0 ? overrideText({ files, builds }, [], [], []) : '');
   return {
-    from: file,
+    from: [file, ...cluster.companions].join(', '),
     lines: [
-      ...composeLines(cluster, builds.size > 0 ? [...files, jobsFileBeside(file)] : file),
+      ...composeLines(cluster, override ? [...files, jobsFileBeside(file)] : file),
       ...(changes.length > 0 ? ['roles: {', ...changes.map((line) => `  ${line}`), '},'] : []),
       `clients: ${printLiteral(clients.length === 1 ? clients[0]! : clients, '', Infinity)},${portGuess}`,
     ],
@@ -69,20 +74,24 @@ export function composeNodes(
       ...buildRows(builds),
       ...runtime.rows,
       ...missingFileRows(cluster),
+      ...(credentials?.rows ?? []),
     ],
-    ...(builds.size > 0 && {
-      files: new Map([[jobsFileBeside(file), overrideText({ files, builds }, [], [], [])]]),
-    }),
+    ...(override !== '' && { files: new Map([[jobsFileBeside(file), override]]) }),
     usesDocker: runtime.usesDocker,
     product: store.product,
     stockClient: stockName && { name: stockName, settings: credentials!.settings },
   };
 }
 
+/** These members vote, and have none of the data. */
+const voterName = hasPart('witness arbit(er|rator) garbd?');
+
 /** Leaves out Kafka's controllers, and MongoDB's shards behind their routers. */
 function servingMembersOf({ product, members }: ServiceFamily): readonly ServiceFacts[] {
   const frontEnds = members.filter(({ settings }) => product?.frontEnd?.test(settings));
-  const others = members.filter(({ settings }) => !product?.backEnd?.test(settings));
+  const others = members.filter(
+    ({ name, settings }) => !product?.backEnd?.test(settings) && !voterName.test(name),
+  );
   return [frontEnds, others].find(({ length }) => length > 0) ?? members;
 }
 

@@ -16,12 +16,13 @@ export function purposeOf(facts: ServiceFacts): Purpose {
   const image = imageName(facts.image);
   if (service.isJob || exitsAtOnce.test(service.command?.join(' ') ?? '')) return 'job';
   if (proxy.test(image) || proxyProgram.test(service.command?.join(' ') ?? command)) return 'proxy';
+  if (hasPart('router').test(name) && /mysql/i.test(facts.settings)) return 'proxy';
   // A script that all services of an image share may start a server for only some of them.
   const hasOwnCommand = (service.command ?? service.entrypoint) !== undefined;
   if (productOfCommand(hasOwnCommand ? script : command) || imageEntrypoint.test(command))
     return 'server';
   const runsClient = clientProgram.test(hasOwnCommand ? script : command);
-  const isNamedJob = jobName.test(name) && service.ports.length === 0;
+  const isNamedJob = (jobName.test(name) || jobImage.test(image)) && service.ports.length === 0;
   if (isNamedJob || (runsClient && setUpWords.test(script)) || /^init\b/.test(command))
     return idles.test(script) ? 'helper' : 'job';
   // `isTool` counts ZooKeeper, which is only a tool to a web application.
@@ -42,7 +43,7 @@ const runsOnlyScript = ({ name, service, command, script, product }: ServiceFact
   !memberName.test(name);
 
 const proxies =
-  'haproxy nginx envoy traefik caddy pgbouncer pgpool pgcat proxysql mysql-router twemproxy predixy toxiproxy';
+  'haproxy nginx envoy traefik caddy pgbouncer pgpool pgcat proxysql mysql-?router twemproxy predixy toxiproxy';
 const proxy = hasPart(`${proxies} proxy`);
 const proxyProgram = startsProgram(String.raw`${proxies} etcd\s(grpc-proxy|gateway)`);
 
@@ -51,13 +52,15 @@ const toolWords = `
   cli client box tools? connect ksql(db)? schema-registry rest control-center`;
 const toolImage = hasPart(`${toolWords}
   manager admin express vision surveyor kowl kcat kafkacat cmak burrow etcdkeeper e3w zoonavigator
-  zkui cerebro pushgateway management-center pmm mc backup`);
+  zkui cerebro pushgateway management-center pmm mc backup stats?`);
 const toolName = hasPart(`${toolWords}
   producer consumer publisher subscriber bench(mark)? tests?(?!.*\\d) tester workload loadgen frontend`);
 
 const jobName = hasPart(
   'init initiali[sz]er? initiator set-?up creat(e|or) configure configurator migrat(e|ions?)',
 );
+
+const jobImage = hasPart('mysql-shell redis-trib');
 
 const clientProgram = startsProgram(String.raw`
   (redis|valkey)-(cli|benchmark) redis-trib(\.rb)? etcdctl kafka-(topics|configs|acls|console-\w+)(\.sh)?

@@ -1,8 +1,10 @@
 /** Adds the step that many Compose files of a Redis Cluster leave to their README: creating it. */
+import { nodeNamesOf } from '../../../../core/model/topology.ts';
 import { type Literal, printLiteral } from '../../typescript.ts';
 import { guess } from '../nodes-draft.ts';
 import { clientPortOf } from './client-port.ts';
 import type { ClusterFile } from './cluster-file.ts';
+import { nodesIn } from './families.ts';
 
 const createsCluster = /--cluster\s+create|CLUSTER_CREATOR|redis-trib|cluster meet/i;
 
@@ -16,15 +18,19 @@ export function creatorLines(
 ): string[] {
   const { members } = store;
   if (
-    members.length < 3 ||
+    nodesIn(members) < 3 ||
     jobs.length > 0 ||
     kept.some(({ settings }) => createsCluster.test(settings))
   )
     return [];
   const { image } = members[0]!;
-  const addresses = members.map((member) => `${member.name}:${clientPortOf(member, false)!}`);
+  const addresses = members.flatMap((member) =>
+    nodeNamesOf(member.name, member.service.replicas, 1).map(
+      (node) => `${node}:${clientPortOf(member, false)!}`,
+    ),
+  );
   const program = image.includes('valkey') ? 'valkey-cli' : 'redis-cli';
-  const replicas = members.length >= 6 ? '1' : '0';
+  const replicas = addresses.length >= 6 ? '1' : '0';
   const command = [
     program,
     '--cluster',

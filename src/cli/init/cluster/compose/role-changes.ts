@@ -8,6 +8,7 @@ import type { Ports } from '../../../../config/definitions/define-server.ts';
 import { fillIn } from '../../scaffold.ts';
 import { fieldName, type Literal, printLiteral } from '../../typescript.ts';
 import { guess } from '../nodes-draft.ts';
+import { stockClientOf } from '../products.ts';
 import { clientPortOf } from './client-port.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import type { ServiceFacts } from './service-facts.ts';
@@ -28,41 +29,51 @@ export interface RolePorts {
 
 const fallbackPort = 8080;
 
+/** The start script of Consul's image puts this variable before the agent's own arguments. */
+const consulBinding = "environment: { CONSUL_CLIENT: '-client=0.0.0.0' }";
+
+const isLoopbackAgent = ({ product, command, settings }: ServiceFacts): boolean =>
+  product?.title === 'Consul' &&
+  /\bagent\b/.test(command) &&
+  !/\s--?client[= ]|client_addr|CONSUL_CLIENT/.test(settings);
+
 export function portsOf(
   { group, members }: DraftedRole,
   { project }: ClusterFile,
   speaksGrpc: boolean,
 ): RolePorts {
-  const { stage, product } = members[0]!;
+  const { stage, product, settings } = members[0]!;
   const likely = listeningOf(group, project.services, stage);
   const { ports, memberPorts } = likely;
   // Without a stock client, the draft may end up with a client for which dsp chooses another port.
-  const chosen = product?.client ? likely : withFirstPorts(likely, group, project.services, stage);
+  const chosen = stockClientOf(product, settings)
+    ? likely
+    : withFirstPorts(likely, group, project.services, stage);
   const isCertain = chosen.ports?.client === ports?.client;
   const inferred = members.map(({ name }) => memberPorts?.get(name) ?? ports);
   const found = members.map(
     (member, index) => clientPortOf(member, speaksGrpc) ?? inferred[index]?.client,
   );
   const clients = found.map((port) => port ?? fallbackPort);
-  if (isCertain && clients.every((port, index) => port === inferred[index]?.client))
-    return { clients, lines: [] };
+  const role = fieldName(group.name);
+  const binding = members.some(isLoopbackAgent) ? [consulBinding] : [];
+  if (isCertain && clients.every((port, index) => port === inferred[index]?.client)) {
+    const reason = guess('otherwise an agent serves only its own loopback');
+    return { clients, lines: binding.map((field) => `${role}: { ${field} }, ${reason}`) };
+  }
+  const opening = `${role}: { ${[...binding, 'ports'].join(', ')}`;
   const codes = clients.map((port, index) => portsCode(port, inferred[index]));
   const comment = found.includes(undefined)
     ? fillIn('the port at which clients connect')
     : guess('the port for clients');
-  const role = fieldName(group.name);
   if (new Set(codes).size === 1)
-    return { clients, lines: [`${role}: { ports: ${codes[0]!} }, ${comment}`] };
+    return { clients, lines: [`${opening}: ${codes[0]!} }, ${comment}`] };
   const entries = members.map(
     ({ name }, index) => `  ${fieldName(name)}: { ports: ${codes[index]!} },`,
   );
   return {
     clients,
-    lines: [
-      `${role}: { ports: { client: ${clients[0]!} }, members: { ${comment}`,
-      ...entries,
-      '} },',
-    ],
+    lines: [`${opening}: { client: ${clients[0]!} }, members: { ${comment}`, ...entries, '} },'],
   };
 }
 

@@ -1,5 +1,5 @@
 /** Collects what a Compose service runs: its image, command, variables and configuration files. */
-import { statSync } from 'node:fs';
+import { globSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { buildOf, stageOf } from '../../../../compose/project/build.ts';
 import type { DockerfileStage } from '../../../../compose/project/dockerfile.ts';
@@ -44,7 +44,7 @@ export function serviceFactsOf(service: Service, project: Project): ServiceFacts
   const named = files.filter(({ name }) => command.includes(name));
   const script = [command, ...named.filter(isScript).map(contentOf)].join('\n');
   // A folder may hold the files of all members, of which the command names one.
-  const read = named.some((file) => !isScript(file)) ? named : files;
+  const read = named.some((file) => !isScript(file)) ? withIncluded(named, files) : files;
   const settings = [
     script,
     ...Object.entries(environment).map(([name, value]) => `${name}=${value}`),
@@ -83,6 +83,15 @@ interface ServiceFile {
   readonly path: string;
 }
 
+function withIncluded(named: readonly ServiceFile[], all: readonly ServiceFile[]): ServiceFile[] {
+  const includes = named
+    .map(contentOf)
+    .join('\n')
+    .matchAll(/^\s*!?include[ "']+([^\s"';]+)/gm);
+  const names = new Set(includes.map(([, path]) => basename(path!)));
+  return [...named, ...all.filter(({ name }) => names.has(name))];
+}
+
 const settingsFile = /\.(conf|cnf|cfg|ini|properties|toml|ya?ml|xml|hcl|tmpl|template|sh)$/;
 const filesMax = 20;
 const bytesMax = 200_000;
@@ -95,10 +104,14 @@ function filesOf(
 ): ServiceFile[] {
   const copied = (stage?.copies ?? [])
     .filter(({ from, pattern }) => from === undefined && pattern !== '/')
-    .map(({ pattern, target, intoFolder }) => ({
-      source: join(context, pattern),
-      target: intoFolder ? pattern : target,
-    }));
+    .flatMap(({ pattern, target, intoFolder }) =>
+      globSync(`.${pattern}`, { cwd: context })
+        .toSorted()
+        .map((path) => ({
+          source: join(context, path),
+          target: intoFolder ? path : target,
+        })),
+    );
   return [...mounts.filter(({ type }) => type === 'bind'), ...copied]
     .flatMap(({ source, target }) =>
       sortedEntriesOf(source)
@@ -106,7 +119,10 @@ function filesOf(
         .concat({ name: basename(target), path: source }),
     )
     .filter(
-      ({ name, path }) => settingsFile.test(name) && !name.includes('compose') && isSmallFile(path),
+      ({ name, path }) =>
+        [name, path].some((each) => settingsFile.test(each)) &&
+        !name.includes('compose') &&
+        isSmallFile(path),
     )
     .slice(0, filesMax);
 }
@@ -120,7 +136,8 @@ function isSmallFile(path: string): boolean {
   }
 }
 
-const isScript = ({ name }: ServiceFile): boolean => name.endsWith('.sh');
+const isScript = ({ name, path }: ServiceFile): boolean =>
+  name.endsWith('.sh') || path.endsWith('.sh');
 
 const contentOf = ({ path }: ServiceFile): string =>
   (readProjectFile(path) ?? '').replaceAll(/^[ \t]*(#.*)?\n/gm, '');

@@ -2,10 +2,18 @@
 import type { InitRow } from '../../row.ts';
 import type { ProjectSurvey } from '../../survey.ts';
 import type { ClusterFile } from './cluster-file.ts';
+import { nodesIn } from './families.ts';
 import { hasAddressOf } from './service-facts.ts';
 
+/** An IP address by which members find each other. Often it is the author's machine. */
+const peerAddress =
+  /(?:slaveof |replicaof |monitor \S+ |announce-ip |server\.\d+=|gcomm:\/\/|MASTER_HOST=)(?!127\.|0\.)(\d+(?:\.\d+){3})/g;
+
+/** An indented `jetstream: enabled` only allows an account to use it. */
+const enablesJetStream = /-js\b|-jetstream|^jetstream|jetstream\W*\{/im;
+
 export function warningRows(
-  { file, store, kept, isOwn }: ClusterFile,
+  { file, store, kept, isOwn, project }: ClusterFile,
   { application }: ProjectSurvey,
   hasCreator: boolean,
 ): InitRow[] {
@@ -29,7 +37,20 @@ export function warningRows(
       'no member names another',
       'if you join them by hand or by a script, do that in `setUp` or a job',
     );
-  if (product?.client === 'nats' && !/-js\b|jetstream/i.test(settings))
+  if (project.unset.length > 0)
+    warn(`not set: ${project.unset.join(', ')}`, `${file} reads them from .env or the shell`);
+  if (nodesIn(members) === 1)
+    warn(`${members[0]!.name} is a single node`, `to test replication, add its peers to ${file}`);
+  const known = new Set(kept.flatMap(({ service }) => service.network.ipAddresses));
+  const foreign = Array.from(settings.matchAll(peerAddress), ([, address]) => address!).find(
+    (address) => !known.has(address),
+  );
+  if (foreign !== undefined)
+    warn(
+      `no service has the address ${foreign}`,
+      "use the member's name, or 127.0.0.1 with network_mode: host",
+    );
+  if (product?.client === 'nats' && !enablesJetStream.test(settings))
     warn('JetStream is off', 'the stock client needs it: add --jetstream to each server');
   if (/--tls-port|listen.client.urls[= ]https|--certs-dir|--tlscert/i.test(settings))
     warn('the servers use TLS', 'the client needs a port without it');
