@@ -28,7 +28,8 @@ test.each<[string, (text: string) => string | Buffer]>([
     const surveyed = surveyProject(saved(file, change(text)), []);
     expect(surveyed.parseErrors).toEqual([]);
     expect(surveyed.compose?.roles[0]?.port ?? surveyed.findings.ports?.value[0]).toBe(7000);
-    expect(surveyed).toEqual(surveyProject(saved(file, text), []));
+    // The two trees differ in their temporary folders.
+    expect(surveyed).toEqual({ ...surveyProject(saved(file, text), []), tree: surveyed.tree });
   }
 });
 
