@@ -25,7 +25,7 @@ test('every flag is in the section of its command', async () => {
   const sections = read('docs/reference/commands.md').split(/^## dsp /m);
   const missing = [...(await allCommands())].flatMap(([name, { flags }]) => {
     const section = sections.find((text) => text.startsWith(`${name}\n`)) ?? '';
-    return Object.keys(flags).filter(
+    return Object.keys(flags ?? {}).filter(
       (flag) => !new RegExp(`^\\| \`(-\\w, )?--(\\[no-\\])?${flag}[ \`]`, 'm').test(section),
     );
   });

@@ -32,8 +32,12 @@ export function failoverNotes(marks: readonly Entry[], nodes: readonly string[])
   const groups = roles.filter(
     (role) => role.replicated && (role.nodes.length > 1 || roles.length === 1),
   );
+  const ofRoles = groups.flatMap((role) => unreplacedLeader(marks, faults, role.nodes));
+  // A primary and its replicas may be separate roles, which all serve clients.
+  const serving = roles.filter(({ servesClients }) => servesClients);
+  const joint = serving.length > 1 ? serving.flatMap((role) => role.nodes) : [];
   return [
-    ...groups.flatMap((role) => unreplacedLeader(marks, faults, role.nodes)),
+    ...(ofRoles.length > 0 ? ofRoles : unreplacedLeader(marks, faults, joint)),
     ...undeclaredPortNotes(marks),
     ...marks
       .filter(({ process, f }) => process === phaseProcess && f === unlinkedRole)

@@ -58,6 +58,8 @@ const introducedIn = {
   waitsBeforeReserving: 15, // A restarted bounded clock waits before it raises its limit on disk.
   memberAddresses: 16, // Simulated nodes have their host names, fixed addresses and localhost ports.
   randomDatagramLoss: 16, // A flaky link loses a share of the datagrams, whatever their size.
+  presumesLeader: 16, // Without `status`, a sweep's follower is not the node that accepts the writes.
+  needsFirstWrite: 16, // No step of a cluster's sweep passes while every write has failed.
   followsTraffic: 16, // Faults are planned from the links that carried traffic, also between roles.
   readsMembers: 16, // Compose services are one role even if their ports or names differ.
   marksFollowerErrors: 16, // A plain error such as "not the leader" counts like `no-leader`.

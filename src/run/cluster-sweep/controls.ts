@@ -22,7 +22,7 @@ const defaultPollMs = 50;
 /** The members of a role at the moment. */
 export interface RoleMembers {
   readonly leader: NodeId | undefined;
-  /** All nodes: the followers in an order drawn from the seed, and then the leader. */
+  /** The followers in an order drawn from the seed, and then the known or presumed leader. */
   readonly order: readonly NodeId[];
   /** The field that names the role in a fault; empty in a system without roles. */
   readonly scope: { readonly role?: string };
@@ -180,10 +180,13 @@ export class StepControls {
 
   async membersOf(role: RoleNodes): Promise<RoleMembers> {
     const leader = await this.environment.leaderOf(role);
-    const followers = this.#random.shuffle(role.nodes).filter((node) => node !== leader);
+    const { presumesLeader, placement } = this.environment;
+    const presumed = presumesLeader ? placement.presumedLeader() : undefined;
+    const last = leader ?? role.nodes.find((node) => node === presumed);
+    const followers = this.#random.shuffle(role.nodes).filter((node) => node !== last);
     return {
       leader,
-      order: leader === undefined ? followers : [...followers, leader],
+      order: last === undefined ? followers : [...followers, last],
       scope: this.environment.hasRoles ? { role: role.name } : {},
     };
   }

@@ -27,6 +27,8 @@ export interface StepEnvironment {
   /** Off for plans of older versions, whose steps wait for fixed times and audit nothing. */
   readonly provesSteps: boolean;
   readonly comparesClaims: boolean;
+  readonly presumesLeader: boolean;
+  readonly needsFirstWrite: boolean;
   readonly hasRoles: boolean;
   readonly threads: number;
   readonly placement: ClientPlacement;
@@ -85,6 +87,8 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     seed: plan.seed,
     provesSteps: run.rules.provesSteps,
     comparesClaims: run.rules.comparesClaims,
+    presumesLeader: run.rules.presumesLeader,
+    needsFirstWrite: run.rules.needsFirstWrite,
     hasRoles: plan.roles !== undefined,
     threads: plan.concurrency,
     placement: run.clients.placement,

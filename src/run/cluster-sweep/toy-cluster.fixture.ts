@@ -25,6 +25,7 @@ export interface ToyOptions {
   /** Infinite for a cluster without failover. */
   readonly electionSeconds?: number;
   readonly followersServeReads?: boolean;
+  readonly hasStatus?: boolean;
   readonly threads?: number;
   readonly naming?: StepEnvironment['naming'];
   /** Replaces the response of a node that would serve the operation. */
@@ -93,6 +94,8 @@ export class ToyCluster {
       seed: '1',
       provesSteps: true,
       comparesClaims: true,
+      presumesLeader: true,
+      needsFirstWrite: true,
       hasRoles: false,
       threads,
       placement: new ClientPlacement({ nodes, threads, mayMove: true, dividing }),
@@ -107,7 +110,7 @@ export class ToyCluster {
       nodesAllowing: () => nodes,
       canInject: () => true,
       rateOf: () => 50,
-      leaderOf: async () => this.#leader,
+      leaderOf: async () => (this.#options.hasStatus === false ? undefined : this.#leader),
       startSeconds: () => 0,
       countEvent: () => undefined,
       faultOf: () => ({ order: nodes }),

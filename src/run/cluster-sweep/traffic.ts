@@ -20,6 +20,7 @@ export class ClientTraffic {
   /** The accepted writes of the whole sweep. */
   writes = 0;
   hasReads = false;
+  hasSentWrites = false;
   readonly #nodeOf: (process: number) => NodeId;
   #windows: readonly TrafficWindow[] = [];
   /** For each open operation, the windows that were open when it began. */
@@ -61,6 +62,7 @@ export class ClientTraffic {
 
   #noteRequest(process: number, node: NodeId, isWrite: boolean): void {
     this.#open.set(process, this.#windows);
+    this.hasSentWrites ||= isWrite;
     if (isWrite) this.#writing.add(process);
     else this.hasReads = true;
     for (const window of this.#windows) {

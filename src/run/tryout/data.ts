@@ -8,7 +8,7 @@ import { skipped, type StageResult, TryoutProblem, worked } from './stage.ts';
 import { noTargets, targetRoles } from './targets.ts';
 
 const dataHint =
-  'give the server `dataFolder` in `command` or `environment`, or a volume at its data in the Compose file';
+  'give the server `dataFolder` in `command` or `environment`, `data` in `localCluster`, or a volume at its data in the Compose file';
 
 export async function checkData(run: ActiveRun): Promise<StageResult> {
   const { cluster } = run;
@@ -29,6 +29,7 @@ export async function checkData(run: ActiveRun): Promise<StageResult> {
     );
   return worked('no node wrote to its disk, so disk faults would hit nothing', [
     `unless it keeps its data in memory, ${dataHint}`,
+    'if it does, add --option sweep.skip=power-loss,kill:majority,kill:all',
   ]);
 }
 

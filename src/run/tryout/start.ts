@@ -6,7 +6,11 @@ import type { Unsettled } from '../phases/settle.ts';
 import { notJoinedHint } from './registers.ts';
 import { type StageResult, TryoutProblem, worked } from './stage.ts';
 
-export async function checkStart({ cluster: { nodes } }: ActiveRun): Promise<StageResult> {
+export async function checkStart({
+  cluster: { nodes },
+  actions,
+  resolved,
+}: ActiveRun): Promise<StageResult> {
   const statuses = await runningStatuses(nodes);
   // Nodes that agree on a wrong name count as settled, but no fault could target their leader.
   for (const { node, leader } of statuses)
@@ -16,7 +20,12 @@ export async function checkStart({ cluster: { nodes } }: ActiveRun): Promise<Sta
         `\`status\` must return one of ${nodes.ids.join(', ')} as the leader (docs/guides/readiness.md)`,
       );
   const leaders = [...new Set(statuses.flatMap(({ leader }) => leader ?? []))];
-  const leadership = leaders.length === 0 ? '' : `; leader: ${leaders.join(', ')}`;
+  const mayHaveLeader =
+    nodes.ids.length > 1 && !actions && !resolved.traffic && !resolved.system.leaderless;
+  const withoutLeader = mayHaveLeader
+    ? '; no `status` names a leader, so no fault targets one'
+    : '';
+  const leadership = leaders.length === 0 ? withoutLeader : `; leader: ${leaders.join(', ')}`;
   return worked(`${nodes.ids.join(', ')}${leadership}`);
 }
 

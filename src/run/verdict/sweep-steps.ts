@@ -142,10 +142,10 @@ function inconclusiveOutcome(
  * The outcome of a step whose fault tested nothing, with the reason; undefined if it hit something.
  */
 function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Outcome | undefined {
-  if (isCalm(span)) return undefined;
   const outcome = 'hit-nothing';
   const missed: unknown = span.ended?.missed;
   if (typeof missed === 'string') return { outcome, why: missed };
+  if (isCalm(span)) return undefined;
   if (counts.writes === 0 && calm.writes > 0)
     return { outcome, why: 'no write succeeded; if the load used up its data, seed more' };
   // This fault makes clients time out early, so only a timeout shows its effect.

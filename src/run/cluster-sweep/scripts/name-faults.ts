@@ -183,8 +183,7 @@ async function followersFirst(
   suits: (node: NodeId) => boolean,
 ): Promise<RoleMembers> {
   const members = await controls.membersOf(role);
-  const leader = members.leader ?? controls.environment.placement.presumedLeader();
-  const order = members.order.toSorted((a, b) => Number(a === leader) - Number(b === leader));
+  const { order } = members;
   const first = order.find(suits) ?? order[0]!;
   return { ...members, order: [first, ...order.filter((node) => node !== first)] };
 }

@@ -114,3 +114,17 @@ test('after a crash, each key is read before it is written', async () => {
   expect(new Set(byKey.values().map(([first]) => first!.f))).toEqual(new Set(['read']));
   expect(after.some(isAcceptedWrite)).toBe(true);
 });
+
+test('without a status, the node that accepts the writes is never taken for a follower', async () => {
+  const lastNodes = await new ToyCluster({ hasStatus: false }).run(async (controls) => {
+    const draws = await Promise.all(Array.from({ length: 10 }, () => controls.membersOf(role)));
+    return new Set(draws.map(({ order }) => order.at(-1)));
+  });
+  expect([...lastNodes]).toEqual(['n1']);
+});
+
+test('a step misses if writes were sent, and none has ever been accepted', async () => {
+  const respond: ToyOptions['respond'] = (_, { f }) =>
+    f === 'write' ? fail('no-leader') : undefined;
+  expect((await run(['pause:follower'], { respond })).missed).toBe('no write succeeded');
+});

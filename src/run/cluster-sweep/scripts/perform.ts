@@ -79,6 +79,8 @@ export async function requireCondition(controls: StepControls, wanted: Condition
   const hasWritten = (): boolean => traffic.writes > record.writesBefore;
   if (record.writesBefore > 0 && !(await controls.waitFor(hasWritten, lateWriteSeconds)))
     controls.miss('no write succeeded');
+  if (environment.needsFirstWrite && traffic.hasSentWrites && traffic.writes === 0)
+    controls.miss('no write succeeded');
   if (environment.provesSteps && wanted !== 'write-accepted' && !record.observed.has(wanted))
     controls.miss(`it was not seen that ${conditions[wanted]}`);
 }

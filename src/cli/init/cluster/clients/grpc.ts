@@ -58,14 +58,25 @@ function callLines(put: Method, get: Method): string[] {
   const pattern = (...alternatives: string[]): string =>
     `/${[...new Set(alternatives)].join('|')}/i`;
   const refused = /(not|wrong)_?leader|redirect/i;
-  const failed = states(
-    /^(?!.*(leader|redirect|no_?err))\w*(fail|err|timeout|unavailable|abort|reject)/i,
-  );
+  const absent = /not_?(found|exist)|no_?key/i;
+  const succeeded = /(^|_)(ok|success(ful)?|no_?err(or)?)$/i;
+  const isFailure = (name: string, _index: number, all: readonly string[]): boolean => {
+    if ([refused, absent, succeeded, /unspecified|found/i].some((other) => other.test(name)))
+      return false;
+    // Beside a value for success, any other must not count as an acknowledgement.
+    return (
+      all.some((each) => succeeded.test(each)) ||
+      /fail|err|timeout|unavailable|abort|reject/i.test(name)
+    );
+  };
+  const failed = replyFields
+    .flatMap((field) => enumNamesOf(field).filter(isFailure))
+    .map((name) => `:"${name}"`);
   return [
     guess('the methods, and what their replies mean'),
     `put: (call, key, value) => ${callOf(put, true)},`,
     `get: async (call, key) => (await ${callOf(get, false)})${value},`,
-    `missing: ${pattern('^NOT_FOUND|key not found|ErrNoKey', ...flags(/^(found|exists?)$/i, false), ...states(/not_?(found|exist)|no_?key/i))},`,
+    `missing: ${pattern('^NOT_FOUND|key not found|ErrNoKey', ...flags(/^(found|exists?)$/i, false), ...states(absent))},`,
     `notLeader: ${pattern(notLeaderWords, ...flags(refused, true), ...flags(/^is_?leader$/i, false), ...states(refused))}, ${notLeaderComment}`,
     ...(failed.length > 0 ? [`failed: ${pattern(...failed)},`] : []),
   ];

@@ -96,9 +96,11 @@ export function credentialsOf(
     if (value.kind === 'computed') return leftToUser(name);
     if (value.kind === 'file')
       return new RawCode(`read(${quotedSource(relative(root, value.path))}).trimEnd()`);
-    return /password|token/i.test(name)
-      ? (secretCode(value.text, cluster, root) ?? leftToUser(name))
-      : value.text;
+    if (/password|token/i.test(name))
+      return secretCode(value.text, cluster, root) ?? leftToUser(name);
+    // The template of a missing env file may have only a placeholder.
+    const isPlaceholder = /^<.*>$/.test(value.text);
+    return (isPlaceholder ? secretCode(value.text, cluster, root) : undefined) ?? value.text;
   };
   const settings = new Map(found.entries().map(([name, value]) => [name, codeOf(name, value)]));
   const files = new Set(
