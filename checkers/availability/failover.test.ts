@@ -53,6 +53,13 @@ describe('a leader that was out of reach', () => {
     ]);
   });
 
+  test('is a note also if each node is a role of its own', () => {
+    const roles = nodes.map((node) => ({ nodes: [node], servesClients: true }));
+    const load = { process: 'phase', type: 'info', f: 'load', value: { roles }, after: 0 } as const;
+    expect(notesOn([load], cutOff(n1), finalReads(n1))).toMatchObject([{ type: 'no-failover' }]);
+    expect(notesOn([load], cutOff(n1), finalReads(n2))).toEqual([]);
+  });
+
   test('and was replaced gets no note', () => {
     expect(notesOn(cutOff(n1), finalReads(n2))).toEqual([]);
     expect(notesOn(cutOff(n1), cutOff(n2), finalReads(n1))).toEqual([]);

@@ -59,7 +59,7 @@ function callLines(put: Method, get: Method): string[] {
     `/${[...new Set(alternatives)].join('|')}/i`;
   const refused = /(not|wrong)_?leader|redirect/i;
   const absent = /not_?(found|exist)|no_?key/i;
-  const succeeded = /(^|_)(ok|success(ful)?|no_?err(or)?)$/i;
+  const succeeded = /(^|_)(ok|done|success(ful)?|no_?err(or)?)$/i;
   const isFailure = (name: string, _index: number, all: readonly string[]): boolean => {
     if ([refused, absent, succeeded, /unspecified|found/i].some((other) => other.test(name)))
       return false;

@@ -68,11 +68,12 @@ test('a gRPC client has the method, operations and statuses of the .proto file',
     'api/db.proto': `syntax = "proto3";
       service Db { rpc Execute(Command) returns (Result); }
       enum Op { READ = 0; WRITE = 1; }
-      enum Outcome { DONE = 0; NOT_LEADER = 1; NO_KEY = 2; TIMEOUT = 3; }
+      enum Outcome { DONE = 0; NOT_LEADER = 1; NO_KEY = 2; TIMEOUT = 3; LEARNER = 4; }
       message Command { Op op = 1; string Key = 2; string val = 3; }
       message Result { Outcome outcome = 1; string val = 2; }`,
   });
   expect(text).toContain("call('Db.Execute', { op: 'WRITE', Key: key, val: value })");
   expect(text).toContain("(await call('Db.Execute', { op: 'READ', Key: key })).val");
   expect(text).toMatch(/missing: .*NO_KEY.*\n.*notLeader: .*NOT_LEADER.*\n.*failed: .*TIMEOUT/);
+  expect(text).toContain('failed: /:"TIMEOUT"|:"LEARNER"/i');
 });
