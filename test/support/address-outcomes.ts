@@ -37,6 +37,7 @@ export function expectedOutcomes(layout: Layout, hasDatagrams = layout !== '::1'
     probe: 'open',
     slowed: 'failed',
     cut: 'failed',
+    ...(isFixed && { atInterface: reached, cutAtInterface: 'failed' }),
     clientCut: 'failed',
     healed: reached,
   };

@@ -7,9 +7,7 @@ import type { ActiveRun } from './active-run.ts';
 
 /** Whether the run plans its partitions from traffic. dsp's own programs are one known group. */
 export const followsTraffic = ({ rules, resolved, actions }: ActiveRun): boolean =>
-  rules.followsTraffic &&
-  actions === undefined &&
-  !usesEnv(resolved.system);
+  rules.followsTraffic && actions === undefined && !usesEnv(resolved.system);
 
 export async function usedLinksOf(cluster: Cluster): Promise<Link[]> {
   const services: ReadonlySet<string> = new Set(cluster.nodes.ids);
