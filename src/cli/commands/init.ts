@@ -16,6 +16,7 @@ import { summaries } from './summaries.ts';
 
 export class Init extends DspCommand {
   static override summary = summaries.init;
+  static override usage = 'init [FOLDER] [FLAGS]';
   static override description =
     'Looks at package.json, .env, Dockerfile, Compose file and Procfile for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service; runs nothing, ' +
     'and never writes over a file that is there. On a terminal it asks which service clients use, if that is in doubt. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +

@@ -18,7 +18,7 @@ export const summaries = {
   open: "open a run's report in the browser",
   report: "render a run's report again and print its path",
   list: 'list systems, patterns, workloads, nemeses, checkers, bugs, runs',
-  init: 'write a dsp.config.ts for your service or a stock database',
+  init: 'write a dsp.config.ts for your cluster or service',
   try: 'try a configuration in seconds, and name the first thing to fix',
   doctor: 'check which runtimes and faults work on this host',
   clean: 'remove what killed runs left: processes, containers, disks, …',
