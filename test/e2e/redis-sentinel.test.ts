@@ -47,6 +47,7 @@ describe.runIf(onThisHost)('Redis Sentinel', () => {
     expect(notes).toEqual([
       expect.stringMatching(/^note: no leader was replaced: n1 was out of reach 1 time/),
       expect.stringMatching(/^note: n\d tried to connect to n\d at port 26379/),
+      expect.stringMatching(/^note: no partition cut .* that carried traffic/),
     ]);
   });
 });
