@@ -13,7 +13,7 @@ export interface CoordinatorResponse {
   readonly value?: unknown;
 }
 
-const leaseMs = 1500;
+const leaseMs = Number(process.env['LEASE_MS']);
 const values = new Map<string, unknown>();
 let leader: string | undefined;
 let leaseEndMs = 0;

@@ -1,12 +1,25 @@
-import { defineConfig, defineSystem, SessionError, type Value } from 'dsp-harness';
+import {
+  defineConfig,
+  defineSystem,
+  type RoleDefinition,
+  SessionError,
+  type Value,
+} from 'dsp-harness';
 import { post } from '../shared/client.ts';
+
+const { LEASE_MS = '1500', STATUS = 'yes' } = process.env;
+
+const readStatus: NonNullable<RoleDefinition['status']> = async ({ host, port }, { signal }) => {
+  const response = await fetch(`http://${host}:${port}/`, { signal });
+  return (await response.json()) as { leader?: string };
+};
 
 const store = defineSystem({
   options: { bug: { description: 'the planted bug [none]', values: ['reads-without-lease'] } },
   roles: {
     coordinator: {
       command: ['node', `${import.meta.dirname}/coordinator.ts`],
-      environment: ({ listenHost }) => ({ HOST: listenHost }),
+      environment: ({ listenHost }) => ({ HOST: listenHost, LEASE_MS }),
       ports: { client: 8080 },
       faults: 'links',
     },
@@ -20,10 +33,7 @@ const store = defineSystem({
       }),
       dependsOn: ['coordinator'],
       ports: { client: 8080 },
-      async status({ host, port }, { signal }) {
-        const response = await fetch(`http://${host}:${port}/`, { signal });
-        return (await response.json()) as { leader?: string };
-      },
+      ...(STATUS === 'yes' && { status: readStatus }),
     },
   },
   offers: ['get', 'put'],

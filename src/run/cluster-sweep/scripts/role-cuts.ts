@@ -2,7 +2,12 @@
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { StepControls } from '../controls.ts';
 import type { RoleCut } from '../steps/step.ts';
-import { awaitRequestsAt, outlastElection, type RoleStep } from './failover.ts';
+import {
+  awaitRequestsAt,
+  awaitWritesElsewhere,
+  outlastElection,
+  type RoleStep,
+} from './failover.ts';
 
 export async function cutRoles(controls: StepControls, step: RoleCut & RoleStep): Promise<void> {
   const { role, from, observes } = step;
@@ -17,6 +22,8 @@ export async function cutRoles(controls: StepControls, step: RoleCut & RoleStep)
   const outageSeconds = Math.max(...[role, ...from].map((each) => timings.outageSeconds(each)));
   const holdForOutage = async (node: NodeId): Promise<void> => {
     await controls.wait(outageSeconds);
+    // The node may hold a lease that outlasts the outage, and no status shows when that ends.
+    if (step.target === 'one') await awaitWritesElsewhere(controls, role, node);
     if (role.servesClients) await awaitRequestsAt(controls, node);
   };
   if (step.target === 'all') return cutDuring(role.nodes, () => holdForOutage(role.nodes[0]!));
@@ -26,9 +33,10 @@ export async function cutRoles(controls: StepControls, step: RoleCut & RoleStep)
     if (leader === undefined) return controls.miss('no node was the leader when the step began');
     return cutDuring([leader], () => outlastElection(controls, role, leader));
   }
-  for (const node of order) {
+  // The presumed leader goes first, because only one wait in vain gets the whole bound.
+  for (const node of order.toReversed()) {
     await cutDuring([node], () => holdForOutage(node));
     await controls.waitForWrites(5, outageSeconds);
   }
-  controls.observe(observes, `each node was cut off for ${outageSeconds.toFixed(1)} s`);
+  controls.observe(observes, `each node was cut off for at least ${outageSeconds.toFixed(1)} s`);
 }
