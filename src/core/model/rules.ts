@@ -64,6 +64,7 @@ const introducedIn = {
   readsMembers: 16, // Compose services are one role even if their ports or names differ.
   marksFollowerErrors: 16, // A plain error such as "not the leader" counts like `no-leader`.
   retriesJoins: 16, // A member that exits while its cluster forms is started again.
+  patternScenarios: 17, // A cluster's sweep has scenarios, and ends with overlapping faults.
 };
 
 /**

@@ -124,7 +124,7 @@ export class ClusterSweep {
     this.#hasRecovered = seconds !== undefined;
     if (this.#hasRecovered) {
       if (!this.#auditor.canRead) await controls.wait(afterRecoverySeconds);
-      await requireCondition(controls, condition);
+      await requireCondition(controls, step);
     }
     // Taken before the audit, whose faults neither prove nor spoil the step.
     const { missed } = controls.record;

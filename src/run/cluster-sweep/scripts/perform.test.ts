@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Entry, isClient, isNemesis } from '../../../core/history/entry.ts';
 import { fail } from '../../../core/seams/client.ts';
-import { type LeaderKnowledge, stepsOfRole } from '../steps/catalogue.ts';
+import { type LeaderKnowledge, stepsOfRole, upgradeStep } from '../steps/catalogue.ts';
 import { stepNameOf } from '../steps/names.ts';
 import { role, ToyCluster, type ToyOptions } from '../toy-cluster.fixture.ts';
 import { performStep, requireCondition } from './perform.ts';
@@ -16,7 +16,7 @@ async function run(ids: string[], options: ToyOptions = {}, leadership: LeaderKn
       controls.beginStep(id);
       await performStep(controls, step);
       await controls.wait(3);
-      await requireCondition(controls, step.observes);
+      await requireCondition(controls, step);
     }
   });
   const { history, controls } = cluster;
@@ -80,7 +80,7 @@ test('two clients find the new leader, but cannot ask the old one too', async ()
 
 test('a script that does not observe its condition cannot pass', async () => {
   const cluster = new ToyCluster();
-  await cluster.run((controls) => requireCondition(controls, 'upgraded'));
+  await cluster.run((controls) => requireCondition(controls, upgradeStep(role)));
   expect(cluster.controls.record.missed).toMatch(/^it was not seen that .* the next version$/);
 });
 

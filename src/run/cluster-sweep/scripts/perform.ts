@@ -1,6 +1,7 @@
 /** Runs the script of a step, and decides whether the step has shown what it claims. */
 import type { StepControls } from '../controls.ts';
-import { type ClusterStep, type Condition, conditions } from '../steps/step.ts';
+import { scenarios } from '../scenarios/registry.ts';
+import { type ClusterStep, conditionTextOf } from '../steps/step.ts';
 import { prepareAction, runAction } from './actions.ts';
 import { killDuringCatchUp, lagFollower } from './catch-up.ts';
 import { cutShape, cutSuccessiveLeaders, degradeLinks } from './link-faults.ts';
@@ -57,6 +58,8 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
       return startWithoutNames(controls, step.role);
     case 'new-address':
       return moveNeededNode(controls, step.role);
+    case 'scenario':
+      return scenarios.find((each) => each === step.scenario)!.run(controls, step.role);
     case 'action':
       return runAction(controls, step);
     case 'crash-point':
@@ -74,13 +77,14 @@ export async function triggerOf(controls: StepControls, step?: ClusterStep): Pro
  * Called after recovery. Makes the step a miss unless its condition was seen. Any step has tested
  * nothing if all its writes were refused, as when every lock stays taken.
  */
-export async function requireCondition(controls: StepControls, wanted: Condition): Promise<void> {
+export async function requireCondition(controls: StepControls, step?: ClusterStep): Promise<void> {
   const { environment, record, traffic } = controls;
   const hasWritten = (): boolean => traffic.writes > record.writesBefore;
   if (record.writesBefore > 0 && !(await controls.waitFor(hasWritten, lateWriteSeconds)))
     controls.miss('no write succeeded');
   if (environment.needsFirstWrite && traffic.hasSentWrites && traffic.writes === 0)
     controls.miss('no write succeeded');
-  if (environment.provesSteps && wanted !== 'write-accepted' && !record.observed.has(wanted))
-    controls.miss(`it was not seen that ${conditions[wanted]}`);
+  if (step === undefined || step.observes === 'write-accepted') return;
+  if (environment.provesSteps && !record.observed.has(step.observes))
+    controls.miss(`it was not seen that ${conditionTextOf(step)}`);
 }

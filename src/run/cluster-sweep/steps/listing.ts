@@ -6,7 +6,7 @@ import { calmStep } from '../../sweep/steps.ts';
 import { declaredButUntried } from './blind-spots.ts';
 import { stepNameOf } from './names.ts';
 import { assumedCluster, learnsCrashPoints, plannedSteps } from './plan-steps.ts';
-import { conditions } from './step.ts';
+import { conditionTextOf } from './step.ts';
 
 export function listClusterSteps(plan: Plan, resolved: ResolvedPlan): string[] {
   const cluster = assumedCluster(plan, resolved);
@@ -15,7 +15,7 @@ export function listClusterSteps(plan: Plan, resolved: ResolvedPlan): string[] {
     { id: calmStep.id, condition: 'clients work without a fault' },
     ...steps.map((step) => ({
       id: stepNameOf(step, plan).id,
-      condition: conditions[step.observes],
+      condition: conditionTextOf(step),
     })),
   ];
   const width = Math.max(...rows.map(({ id }) => id.length));

@@ -52,6 +52,11 @@ export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepS
     };
   }
   const role = plan.roles === undefined ? [] : [step.role.name];
+  if (step.fault === 'scenario') {
+    const { name, target, group } = step.scenario;
+    const id = [name, ...role, target].join(':');
+    return { id, fault: name, target: [...role, target].join(' '), group };
+  }
   if (step.fault === 'role-cut') {
     const { target, from } = step;
     const other = from.length === 1 ? from[0]!.name : undefined;

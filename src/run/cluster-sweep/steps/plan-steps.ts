@@ -12,6 +12,7 @@ import { reachOf } from '../../external/reach.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
 import { skippedByOption, stepHint, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
 import { calmStep } from '../../sweep/steps.ts';
+import { scenarios } from '../scenarios/registry.ts';
 import {
   clusterFamilies,
   crashPointStep,
@@ -179,12 +180,30 @@ function allSteps(cluster: SweptCluster): ClusterStep[] {
   return [
     ...roles.flatMap((role) => stepsOfRole(role, leadershipOf(role))),
     ...(used ? stepsOfTraffic(topology, used, leadershipOf) : []),
+    ...stepsOfScenarios(cluster, roles),
     ...nemeses
       .filter((each) => each.drawFault !== undefined)
       .flatMap((nemesis) => stepsOfNemesis(nemesis, roles)),
     ...stepsOfNames(cluster, roles),
     ...(rulesOf(plan).provesSteps ? upgradable.map(upgradeStep) : []),
   ];
+}
+
+function stepsOfScenarios(cluster: SweptCluster, roles: readonly RoleNodes[]): ClusterStep[] {
+  const { plan, topology, used } = cluster;
+  if (!rulesOf(plan).patternScenarios) return [];
+  const joint = used && jointRoleOf(topology, used);
+  return (joint ? [...roles, joint] : roles).flatMap((role) =>
+    scenarios
+      .filter((scenario) => scenario.appliesTo(role, cluster))
+      .map((scenario) => ({
+        fault: 'scenario',
+        scenario,
+        role,
+        target: scenario.target,
+        observes: 'scenario',
+      })),
+  );
 }
 
 /** A user's own nemesis of the same name replaces such a step. */
@@ -229,7 +248,9 @@ function whyNotRunnable(step: ClusterStep, cluster: SweptCluster): string | unde
   return (
     familiesUsedBy(step)
       .map((family) => whyNotInjectable(family, step.role, cluster))
-      .find((why) => why !== undefined) ?? whyNamesDoNotMatter(step, cluster.callersOf)
+      .find((why) => why !== undefined) ??
+    whyNamesDoNotMatter(step, cluster.callersOf) ??
+    (step.fault === 'scenario' ? step.scenario.whyNot?.(step.role, cluster) : undefined)
   );
 }
 

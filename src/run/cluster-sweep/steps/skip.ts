@@ -31,6 +31,10 @@ export function isSkipped(
 ): boolean {
   if (wordsFor(step, plan).some((word) => skip.includes(word))) return true;
   if (isSkippedAsUnreplicated(step, skip, plan)) return true;
+  if (step.fault === 'scenario')
+    return step.scenario.faults.some(
+      (fault) => rolesAllowing({ ...fault, role: step.role }, skip, roles).length === 0,
+    );
   const crash = crashIn(step);
   return crash !== undefined && rolesAllowing(crash, skip, roles).length === 0;
 }

@@ -6,9 +6,10 @@ import { isForLeader, type PartitionShapeName } from '../../../../nemeses/partit
 import { isReplicated } from '../../../../nemeses/roles.ts';
 import { type CrashKind, crashKindAt, type CrashPoint } from '../../../core/faults/crash-point.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
+import type { ScenarioSpec } from '../scenarios/scenario.ts';
 
 /** What a step may have to observe, besides that its fault hit something. */
-export const conditions = {
+const conditions = {
   'write-accepted': 'a write is accepted during the step',
   failover: 'a new leader accepts a write while the old one is down',
   'two-leaders': 'a new leader accepts a write while the old one is still asked',
@@ -20,11 +21,17 @@ export const conditions = {
   'moved-node-needed': 'a write is accepted while every majority needs the moved node',
   upgraded: 'a write is accepted when every node runs the next version',
 } as const;
-export type Condition = keyof typeof conditions;
+export type Condition = keyof typeof conditions | 'scenario';
+
+/** What the step must observe, in words. */
+export const conditionTextOf = (step: ClusterStep): string =>
+  step.fault === 'scenario'
+    ? step.scenario.condition
+    : conditions[step.observes as keyof typeof conditions];
 
 export type NodeTarget = 'leader' | 'follower' | 'majority' | 'all';
 
-export type ClusterStep = (RoleFault | RoleCut | ActionFault | CrashAtPoint) & {
+export type ClusterStep = (RoleFault | RoleCut | ActionFault | CrashAtPoint | ScenarioFault) & {
   readonly observes: Condition;
 };
 
@@ -60,6 +67,13 @@ export type ActionFault = {
   | { readonly variant: 'alone' | 'repeat' | 'kill'; readonly role?: undefined }
   | { readonly variant: 'catch-up'; readonly role: RoleNodes }
 );
+
+interface ScenarioFault {
+  readonly fault: 'scenario';
+  readonly scenario: ScenarioSpec;
+  readonly role: RoleNodes;
+  readonly target: string;
+}
 
 export interface CrashAtPoint {
   readonly fault: 'crash-point';
@@ -97,6 +111,8 @@ export function familiesUsedBy(step: ClusterStep): readonly string[] {
       return [step.fault, 'kill'];
     case 'new-address':
       return [step.fault, 'kill', 'partition'];
+    case 'scenario':
+      return [...new Set(step.scenario.faults.map(({ family }) => family))];
     case 'action':
       return [step.family, ...familiesOfVariant[step.variant]];
     case 'crash-point':
