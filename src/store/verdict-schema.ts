@@ -92,6 +92,8 @@ const check = object({
   findings,
   notApplicable: z.literal(true, 'true').exactOptional(),
   judged: count.exactOptional(),
+  pattern: text.exactOptional(),
+  lacked: stringList.exactOptional(),
   isolation: object({
     anomalyTypes: stringList,
     not: stringList,

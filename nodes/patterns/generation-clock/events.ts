@@ -12,6 +12,11 @@ export const generationClockEvents = {
     description: 'voted',
     shown: 'diagrams',
   },
+  'vote-received': {
+    fields: { generation: 'number', from: 'node' },
+    description: 'received a vote as a candidate',
+    shown: 'evidence',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/model/trace.ts' {

@@ -24,6 +24,11 @@ export const leaderAndFollowersEvents = {
     description: 'received no message of a leader for an election timeout',
     shown: 'diagrams',
   },
+  'election-started': {
+    fields: { generation: 'number', lastIndex: 'number', lastGeneration: 'number' },
+    description: 'asked for votes, with a log that ends in the entry `lastIndex`',
+    shown: 'evidence',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/model/trace.ts' {

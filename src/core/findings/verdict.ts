@@ -166,6 +166,10 @@ export interface CheckResult {
   readonly notApplicable?: true;
   /** How many cases a valid check judged. The report greys the check out if this is 0. */
   readonly judged?: number;
+  /** For an invariant of a user's system, the declared pattern that it belongs to. */
+  readonly pattern?: string;
+  /** What such an invariant would need to judge anything, as phrases: `the event vote-granted`. */
+  readonly lacked?: readonly string[];
   /** A checker of isolation reports all levels here, besides the one that it judges. */
   readonly isolation?: IsolationSummary;
   /** Figures for the report, each with its unit in its name. */
