@@ -2,6 +2,7 @@
  * The type with which a `dsp.config.ts` defines a role: one program of a system with its nodes,
  * such as a service or its database. Square brackets in the comments give defaults.
  */
+import type { EventSources } from '../../core/model/system-events.ts';
 import type { NodeCommandName } from '../../core/seams/external.ts';
 import type {
   ContainerSettings,
@@ -15,10 +16,8 @@ import type { Address } from '../../core/seams/system.ts';
 import type { Ports, ServerDefinition } from './define-server.ts';
 
 /** One program of a system and its nodes, such as a service, a worker or a database. */
-export interface RoleDefinition<
-  Option extends string = string,
-  Port extends string = string,
-> extends ServerDefinition<Option, Port> {
+export interface RoleDefinition<Option extends string = string, Port extends string = string>
+  extends EventSources, ServerDefinition<Option, Port> {
   /** Absent for a worker or a job, which no node connects to. */
   readonly ports?: Ports<Port>;
   /**

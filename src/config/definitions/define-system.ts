@@ -6,7 +6,7 @@
 import type { ComposeSource } from '../../compose/project/project.ts';
 import type { Described } from '../../core/model/described.ts';
 import type { StockClientChoice } from '../../core/model/stock-clients.ts';
-import type { SystemEvent } from '../../core/model/system-events.ts';
+import type { EventSources } from '../../core/model/system-events.ts';
 import type {
   ConnectContext,
   NodeAddress,
@@ -29,7 +29,7 @@ export interface SystemDefinition<
   Option extends string = string,
   Port extends string = string,
 >
-  extends Described, ServerDefinition<Option, Port> {
+  extends Described, EventSources, ServerDefinition<Option, Port> {
   readonly ports: Ports<Port>;
   /**
    * A ready-made client for these nodes: `'etcd'`, or `{ name: 'redis', password }`. It supplies
@@ -49,11 +49,6 @@ export interface SystemDefinition<
   readonly valueBytesMax?: number;
   /** Its code calls `failpoint()`, so `--nemesis all` includes `failpoint` [false]. */
   readonly failpoints?: boolean;
-  /**
-   * What a run should reach, by name: `{ election: { log: /became leader/ } }`. The verdict names
-   * the events that never happened. A sweep waits for `snapshot-taken` and `snapshot-installed`.
-   */
-  readonly events?: Readonly<Record<string, SystemEvent>>;
   /** Bounds that it must keep while no fault is active [not judged]. */
   readonly calm?: CalmDefinition;
   /**

@@ -74,6 +74,38 @@ interface Stamp<Name extends string = string> {
   readonly number: number;
   readonly timeNs: TrueTimeNs;
   readonly event: Name;
+  /** Present if dsp observed the event from outside. Demo nodes write their own traces. */
+  readonly seen?: Seen;
+}
+
+/**
+ * How dsp observed an event. It happened between `sinceNs` and the stamp's `timeNs`, and any event
+ * before or after it may have gone unobserved. Two events are known to be in order only if these
+ * intervals do not overlap, or if they are lines of one stream of one node.
+ */
+export interface Seen {
+  /** A status reply, a mapped log line, a JSON line meant for dsp, or dsp's own action. */
+  readonly source: 'status' | 'log' | 'json' | 'dsp';
+  /** For a line: `stdout`, `stderr` or the name of a log file. Otherwise the same as `source`. */
+  readonly stream: string;
+  /** Which start of the node it belongs to, from 1. It keeps counting after an emptied disk. */
+  readonly start: number;
+  /** How often dsp had emptied the node's disk before this start [0]. */
+  readonly disk?: number;
+  /**
+   * The earliest time at which it can have happened. For a line this is the node's start, because
+   * output may be buffered for any time. For a status it is when the request was sent.
+   */
+  readonly sinceNs: TrueTimeNs;
+  /**
+   * Only events of one group are compared: `ROLE`, `ROLE/SHARD` or `/SHARD`. Absent for a system
+   * with one group. `started` has no shard, and applies to all groups of its node.
+   */
+  readonly group?: string;
+  /** The number of the line in its stream, from 1. */
+  readonly line?: number;
+  /** A mapped line, redacted and shortened. */
+  readonly text?: string;
 }
 
 export type Traced<Name extends TraceEventName = TraceEventName> = {

@@ -5,6 +5,7 @@
  */
 import type { ProgramSupervisor } from '../host/user-program.ts';
 import type { NodeId } from '../model/ids.ts';
+import type { EventSources } from '../model/system-events.ts';
 import type { ExternalNode } from './external.ts';
 import type {
   Address,
@@ -17,7 +18,7 @@ import type {
 
 export type RuntimeName = 'process' | 'docker' | 'sim';
 
-export interface Role extends Program {
+export interface Role extends Program, EventSources {
   /**
    * The module of one of dsp's own demo programs, instead of an image and a command. It reads its
    * `NodeConfig` from the `DSP_NODE` environment variable.

@@ -22,6 +22,7 @@ import type { Errors } from './errors.ts';
 import type { LinkStalls } from './stalls.ts';
 import type { Names } from './names.ts';
 import type { StatementScheduler } from './statement-scheduler.ts';
+import type { EventRecorder } from './events.ts';
 import type { FaultLedger } from './external.ts';
 import type { Clocks, Disks } from './host-faults.ts';
 import type { ForeignPath, StartGuard } from './start-guard.ts';
@@ -95,6 +96,8 @@ export interface ClusterSpec {
   readonly warn?: ((line: string) => void) | undefined;
   /** Ends the run if one of its disks or folders vanishes. */
   readonly storage?: StorageWatch | undefined;
+  /** Writes the traces of servers. Present if they follow a pattern. */
+  readonly recorder?: EventRecorder | undefined;
   /** Tracks faults that must be undone. Present if the system has nodes that already run. */
   readonly ledger?: FaultLedger;
   /** A check that some roles' nodes must pass before the others may use them. */

@@ -8,7 +8,7 @@ import type { ClientProgram } from './client-program.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { OutsideAddress } from '../model/outside.ts';
 import type { Plan } from '../model/plan.ts';
-import type { SystemEvent } from '../model/system-events.ts';
+import type { EventSources } from '../model/system-events.ts';
 import type { PlannedRole } from '../model/topology.ts';
 import type { Capability } from './capability.ts';
 import type { MaintenanceTask } from './maintenance.ts';
@@ -107,7 +107,7 @@ export interface BugInfo {
 }
 
 /** `Opened` is the type of its sessions, if known. */
-export interface System<Opened extends Session = Session> {
+export interface System<Opened extends Session = Session> extends EventSources {
   readonly name: string;
   /** One sentence for `dsp list`. */
   readonly description: string;
@@ -141,8 +141,6 @@ export interface System<Opened extends Session = Session> {
   readonly valueBytesMax?: number;
   /** Its code calls `failpoint()`. */
   readonly failpoints?: boolean;
-  /** What a run should reach, by name. The verdict names the events that never happened. */
-  readonly events?: Readonly<Record<string, SystemEvent>>;
   /** What an operator does to it, by name. Only built-in systems have this. */
   readonly maintenance?: Readonly<Record<string, MaintenanceTask>>;
   /** Its bounds without faults. They are not judged if this is absent or returns undefined. */

@@ -29,7 +29,7 @@ export function watchEvents(
   cluster: WatchedCluster,
   { runFolder, isVirtual }: { readonly runFolder: string; readonly isVirtual: boolean },
 ): EventWatch | undefined {
-  const all = Object.entries(system.events ?? {});
+  const all = Object.entries(system.events ?? {}) as Events;
   if (all.length === 0) return undefined;
   const hasOutput = !isVirtual && !startsNoNode(system);
   const observed = all.filter(
