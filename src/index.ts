@@ -42,6 +42,7 @@ export type { SystemDefinition } from './config/definitions/define-system.ts';
 export type {
   StatusContext,
   Environment,
+  ReportedState,
   ReportedStatus,
   Probe,
 } from './config/definitions/define-server.ts';

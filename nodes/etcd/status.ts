@@ -23,6 +23,7 @@ export async function askEtcdStatus(
       role: leader === node ? 'leader' : 'follower',
       leader,
       generation: Number(status['raftTerm'] ?? 0),
+      highWaterMark: Number(status['raftIndex'] ?? 0),
     };
   } finally {
     connection.close();

@@ -78,7 +78,11 @@ describe('the status of a node', () => {
     ['whose leader has no name yet', '33', { role: 'follower', leader: undefined }],
     ['whose leader is no member', '44', { role: 'follower', leader: undefined }],
   ])('%s', async (_, leader, expected) => {
-    expect(await asked([status(leader), list])).toEqual({ node: n2, generation: 5, ...expected });
+    expect(await asked([status(leader), list])).toMatchObject({
+      node: n2,
+      generation: 5,
+      ...expected,
+    });
   });
 
   test('is not known where the node refuses, or does not respond', async () => {

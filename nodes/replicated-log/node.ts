@@ -120,6 +120,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   await listenOnNodePort(env, incarnation, {
     status: () => ({
       ...statusOf(env.node, replica, storage.generations),
+      highWaterMark: machine.committed.mark,
       held: heldBy(options, { ...state, ...storage, ...connections, others }),
     }),
     accept: connections.accept,

@@ -6,7 +6,7 @@ import type { NodeId } from '../core/model/ids.ts';
 import { roleAt } from '../core/model/roles.ts';
 import type { HealthRequest, Role } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
-import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
+import type { DigestRequest, NodeAddress, NodeStatus } from '../core/seams/system.ts';
 import { type Clock, hostClock } from '../core/time.ts';
 import { portCheck, type PortView } from './port-check.ts';
 import type { RunningNode } from './running-node.ts';
@@ -15,6 +15,7 @@ type NodeRequest<Result> = (
   running: RunningNode,
   timeoutMs: number,
   node: NodeId,
+  digest?: DigestRequest,
 ) => Promise<Result>;
 
 /** How the controller requests a node's status, and the clock for its timeouts. */
@@ -36,12 +37,12 @@ export function directHealthChecks(
   const check = ports && portCheck(spec, ports);
   const direct =
     <Result>(requestOf: (role: Role) => HealthRequest<Result>): NodeRequest<Result> =>
-    (running, timeoutMs, node) => {
+    (running, timeoutMs, node, digest) => {
       const role = roleAt(spec, node);
       const address = addressOf?.(node) ?? running.address;
       const checkPort =
         role.isProbeGuessed && check ? () => check(node, running, timeoutMs) : undefined;
-      return requestOf(role)(address, timeoutMs, node, spec.options, checkPort);
+      return requestOf(role)(address, timeoutMs, node, spec.options, checkPort, digest);
     };
   return {
     clock: hostClock,
@@ -55,7 +56,7 @@ export function directHealthChecks(
 
 /** A request that fails resolves with undefined. */
 export interface NodeHealth {
-  readonly status: (node: NodeId) => Promise<NodeStatus | undefined>;
+  readonly status: (node: NodeId, digest?: DigestRequest) => Promise<NodeStatus | undefined>;
   /** The request that decides whether a node of a new cluster is ready. */
   readonly firstRequest: (node: NodeId) => Promise<unknown>;
   /** The error of the last request to the node that failed. */
@@ -85,13 +86,13 @@ export function nodeHealth(
     if ((await instance.state()) !== 'running') throw new Error('it is not running');
   };
 
-  const status = async (node: NodeId): Promise<NodeStatus | undefined> => {
+  const status = async (node: NodeId, digest?: DigestRequest): Promise<NodeStatus | undefined> => {
     const instance = running.get(node);
     if (instance === undefined) return undefined;
     try {
       const isWorker = roleAt(spec, node).ports === undefined;
       if (isWorker || (instance.checkHealth && !healthy.has(instance))) await check(instance);
-      const result = await requestStatus(instance, spec.statusTimeoutMs, node);
+      const result = await requestStatus(instance, spec.statusTimeoutMs, node, digest);
       healthy.add(instance);
       onStatus(node, instance);
       const { leader, generation } = result;

@@ -309,7 +309,7 @@ async function haveSettled(
   ids: readonly NodeId[],
   { status }: NodeHealth,
 ): Promise<boolean> {
-  const responses = await Promise.all(ids.map(status));
+  const responses = await Promise.all(ids.map((node) => status(node)));
   const statuses = responses.filter((each) => each !== undefined);
   return areSettled(spec, ids, statuses);
 }

@@ -27,6 +27,11 @@ export interface StatusContext<Option extends string = string> {
   readonly node: string;
   readonly options: OptionValues<Option>;
   readonly signal: AbortSignal;
+  /**
+   * Present when dsp compares replicas, so compute a costly `state` only then. A store that keeps
+   * old versions should return its state at `index`, if that is given. Others ignore `index`.
+   */
+  readonly digest?: { readonly index?: number };
 }
 
 /** What `status` returns: one node's view of the cluster. */
@@ -35,11 +40,25 @@ export interface ReportedStatus {
   readonly leader?: string | undefined;
   /** If two nodes claim to lead, the one with the higher generation counts as the leader [0]. */
   readonly generation?: number;
+  /** The index up to which the node knows its log to be committed: Raft's commit index. */
+  readonly highWaterMark?: number | bigint | string | undefined;
+  /** A checksum of its data. A string, such as the role in a server's own reply, is ignored. */
+  readonly state?: ReportedState | string | undefined;
   /**
    * The node's backlogs, such as `{ watches: { count: 3, max: 100 } }`. `max` is the limit once it
    * gets no more requests.
    */
   readonly held?: NodeStatus['held'];
+}
+
+/** A replica's data at one position of its log. Both must be read in one atomic step. */
+export interface ReportedState {
+  /** The last entry that was applied to the data. */
+  readonly index: number | bigint | string;
+  /** The same on all replicas that have the same data. */
+  readonly digest: number | bigint | string;
+  /** What else the digest depends on, such as a version. Only equal scopes are compared. */
+  readonly scope?: number | bigint | string | undefined;
 }
 
 /** A request that makes a node respond, so that dsp can test whether it is ready. */

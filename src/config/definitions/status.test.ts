@@ -69,7 +69,7 @@ describe('leadership', () => {
     ['n2', 'follower'],
     [undefined, 'member'],
   ])('a node that names %s is a %s', async (leader, role) => {
-    expect(await asking(leader)).toEqual({ node: 'n1', role, leader, generation: 3 });
+    expect(await asking(leader)).toMatchObject({ node: 'n1', role, leader, generation: 3 });
   });
 });
 

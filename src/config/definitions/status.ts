@@ -11,6 +11,7 @@ import { realSurroundings, type Surroundings } from '../../core/seams/surroundin
 import type { Address, NodeStatus, ProbeScript } from '../../core/seams/system.ts';
 import { formatAddress } from '../../network/links/addresses.ts';
 import { probeLink } from '../../network/links/probe.ts';
+import { nodeStatusOf } from './reported-status.ts';
 
 type HealthFunctions = {
   readonly [Name in 'ready' | 'status' | 'settled']?: SystemDefinition[Name] | undefined;
@@ -32,9 +33,9 @@ export const statusCallOf =
     clientProbe: ProbeScript | undefined,
     surroundings: Surroundings = realSurroundings,
   ): Role['status'] =>
-  (address, timeoutMs, node, options, checkPort) => {
+  (address, timeoutMs, node, options, checkPort, digest) => {
     const signal = surroundings.timeout(timeoutMs);
-    const context: StatusContext = { node, options, signal };
+    const context: StatusContext = { node, options, signal, ...(digest && { digest }) };
     surroundingsByContext.set(context, surroundings);
     const readStatus = async (): Promise<NodeStatus> => {
       if (ready !== undefined) {
@@ -42,14 +43,7 @@ export const statusCallOf =
       } else if (status === undefined && clientProbe !== undefined)
         await (checkPort?.() ??
           requireResponse(address, clientProbe, timeoutMs, node, surroundings));
-      const { leader, generation = 0, held } = (await status?.(address, context)) ?? {};
-      return {
-        node,
-        role: roleOf(node, leader),
-        leader: leader as NodeId | undefined,
-        generation,
-        ...(held === undefined ? {} : { held }),
-      };
+      return nodeStatusOf(node, (await status?.(address, context)) ?? {});
     };
     return Promise.race([readStatus(), rejectOnAbort(signal)]);
   };
@@ -88,11 +82,6 @@ async function requireResponse(
       : `${endpoint} closed the connection and did not respond to the probe`,
   );
 }
-
-const roleOf = (node: NodeId, leader: string | undefined): NodeStatus['role'] => {
-  if (leader === undefined) return 'member';
-  return leader === node ? 'leader' : 'follower';
-};
 
 const rejectOnAbort = (signal: AbortSignal): Promise<never> =>
   new Promise((_, reject) =>

@@ -32,9 +32,31 @@ export interface NodeStatus {
   readonly node: NodeId;
   readonly role: 'leader' | 'follower' | 'candidate' | 'member';
   readonly leader: NodeId | undefined;
+  /** 0 if the node reports none. */
   readonly generation: number;
+  /** Set if a server has reported `generation` itself. */
+  readonly hasGeneration?: true;
+  /** The index up to which the node knows its log to be committed. */
+  readonly highWaterMark?: number;
+  readonly state?: StateDigest;
+  /** Describes a field to which the user's `status` gave the wrong type. */
+  readonly typeError?: string;
   /** What the node holds in memory and on disk, by kind: `waiting requests`. */
   readonly held?: Readonly<Record<string, Held>>;
+}
+
+/** A checksum of a replica's state after it has applied its log up to `index`. */
+export interface StateDigest {
+  readonly index: number;
+  readonly digest: string;
+  /** Digests are comparable only if this is equal too. */
+  readonly scope?: string;
+}
+
+/** Asks for a status with a digest of the state, which may be costly. */
+export interface DigestRequest {
+  /** An index that the replicas have reached. Absent for the node's latest. */
+  readonly index?: number;
 }
 
 /** How many resources of one kind a node holds. */

@@ -9,6 +9,7 @@ import type { EventSources } from '../model/system-events.ts';
 import type { ExternalNode } from './external.ts';
 import type {
   Address,
+  DigestRequest,
   NodeAddress,
   NodeAddresses,
   NodeStatus,
@@ -207,6 +208,7 @@ export type HealthRequest<Result> = (
   options: OptionValues,
   /** The runtime's replacement for a guessed probe. It rejects unless the node is ready. */
   checkPort?: () => Promise<void>,
+  digest?: DigestRequest,
 ) => Promise<Result>;
 
 /**

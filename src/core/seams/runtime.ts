@@ -32,6 +32,7 @@ import type {
   ClientIdentity,
   NodeAddress,
   NodeAddresses,
+  DigestRequest,
   NodeStatus,
   Session,
   System,
@@ -265,7 +266,7 @@ export interface Nodes {
   /** Looked up at each call, never cached. */
   state(node: NodeId): Promise<NodeState>;
   /** Asks the node directly, without a link; undefined if it does not respond in time. */
-  status(node: NodeId): Promise<NodeStatus | undefined>;
+  status(node: NodeId, digest?: DigestRequest): Promise<NodeStatus | undefined>;
   /** Where the controller reaches the node, without a link. */
   readonly address?: (node: NodeId) => NodeAddress;
   /** Whether every node responds and the system's `settled` accepts their statuses. */

@@ -21,6 +21,7 @@ export type {
   NodeAddress,
   NodeAddresses,
   OptionValues,
+  DigestRequest,
   NodeStatus,
   Held,
   ProbeScript,
