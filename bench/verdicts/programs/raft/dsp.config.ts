@@ -1,4 +1,7 @@
-/** `ONE_PORT=1` serves peers on the client port, and `NO_STATUS=1` leaves out `status`. */
+/**
+ * `ONE_PORT=1` serves peers on the client port, and `NO_STATUS=1` leaves out `status`.
+ * `PATTERNS=1` lets dsp check the nodes' own reports. Without it, a bug must show to clients.
+ */
 import {
   type Address,
   defineConfig,
@@ -12,11 +15,12 @@ import {
 import { post } from '../shared/client.ts';
 import { bugs, readModes } from './settings.ts';
 
-const { ONE_PORT, NO_STATUS } = process.env;
+const { ONE_PORT, NO_STATUS, PATTERNS } = process.env;
 
 async function status({ host, port }: Address, { signal }: StatusContext): Promise<ReportedStatus> {
   const response = await fetch(`http://${host}:${port}/`, { signal });
-  return (await response.json()) as ReportedStatus;
+  const reported = (await response.json()) as Required<ReportedStatus>;
+  return PATTERNS ? reported : { leader: reported.leader, generation: reported.generation };
 }
 
 const raft = defineSystem({

@@ -3,9 +3,23 @@
  * is cut off keeps leading until it sees a later term.
  */
 import { randomInt } from 'node:crypto';
-import { bug, peers, self } from './settings.ts';
+import {
+  firstNewOffset,
+  isOutdated,
+  isUpToDate,
+  matchesPrevious,
+  mayCommitByCount,
+} from './safety-rules.ts';
+import { bug, peers, readMode, self } from './settings.ts';
 import type { Command, Storage } from './storage.ts';
-import { type Append, type Body, type Campaign, type Message, send } from './transport.ts';
+import {
+  type Append,
+  type Body,
+  type Campaign,
+  type Message,
+  send,
+  type Stored,
+} from './transport.ts';
 
 export interface StateMachine {
   apply(command: Command, index: number): void;
@@ -16,11 +30,14 @@ export interface StateMachine {
 interface Follower {
   nextIndex: number;
   matchIndex: number;
+  leaseEndMs: number;
 }
 
 const heartbeatMs = 100;
 const electionMsMin = 700;
 const batchLengthMax = 64;
+/** Shorter than `electionMsMin`, for which a follower supports no other candidate. */
+const leaseMs = 500;
 
 const isMajority = (count: number): boolean => count > (peers.length + 1) / 2;
 
@@ -33,12 +50,26 @@ export class Raft {
   #votes: Set<string> | undefined;
   #commitIndex = 0;
   #electionAtMs = 0;
+  /** A node that starts may have renewed a lease just before it crashed. */
+  #leaderContactAtMs = performance.now();
+  #ticks = 0;
 
   constructor(storage: Storage, machine: StateMachine) {
     this.#storage = storage;
     this.#machine = machine;
     this.#postponeElection();
     setInterval(() => this.#tick(), heartbeatMs);
+  }
+
+  get commitIndex(): number {
+    return this.#commitIndex;
+  }
+
+  /** Meaningful only on a leader. */
+  get hasLease(): boolean {
+    const nowMs = this.#leaseClockMs();
+    const grantors = [...this.#followers.values()].filter(({ leaseEndMs }) => nowMs < leaseEndMs);
+    return isMajority(1 + grantors.length);
   }
 
   get hasCommittedInTerm(): boolean {
@@ -53,18 +84,20 @@ export class Raft {
 
   receive(message: Message): void {
     const { from, term } = message;
-    if (term < this.#storage.term) return this.#send(from, { type: 'outdated' });
+    if (isOutdated(message, this.#storage.term)) return this.#send(from, { type: 'outdated' });
+    if (message.type === 'campaign' && this.#isBoundByLease()) return;
     if (term > this.#storage.term) this.#enterTerm(term, null);
     if (message.type === 'campaign') return this.#onCampaign(from, message);
     if (message.type === 'vote') return this.#onVote(from);
     if (message.type === 'append') return this.#onAppend(from, message);
     if (this.leader !== self) return;
-    if (message.type === 'stored') return this.#onStored(from, message.index);
+    if (message.type === 'stored') return this.#onStored(from, message);
     if (message.type === 'refused') return this.#onRefused(from, message.index);
     if (message.type === 'forward') return this.#propose(message.command);
   }
 
   #tick(): void {
+    this.#ticks += 1;
     if (this.leader === self) for (const peer of peers) this.#replicate(peer);
     else if (performance.now() >= this.#electionAtMs) this.#campaign();
   }
@@ -86,11 +119,9 @@ export class Raft {
       this.#send(peer, { type: 'campaign', logLength: log.length, lastTerm: log.at(-1)!.term });
   }
 
-  #onCampaign(from: string, { logLength, lastTerm }: Campaign): void {
+  #onCampaign(from: string, campaign: Campaign): void {
     const { term, vote, log } = this.#storage;
-    const ownLastTerm = log.at(-1)!.term;
-    const isUpToDate = lastTerm === ownLastTerm ? logLength >= log.length : lastTerm > ownLastTerm;
-    if (!isUpToDate || (vote !== null && vote !== from)) return;
+    if (!isUpToDate(campaign, log) || (vote !== null && vote !== from)) return;
     this.#storage.save({ term, vote: from });
     this.#postponeElection();
     this.#send(from, { type: 'vote' });
@@ -101,7 +132,8 @@ export class Raft {
     const { term, log } = this.#storage;
     this.leader = self;
     this.#votes = undefined;
-    for (const peer of peers) this.#followers.set(peer, { nextIndex: log.length, matchIndex: 0 });
+    for (const peer of peers)
+      this.#followers.set(peer, { nextIndex: log.length, matchIndex: 0, leaseEndMs: 0 });
     console.log(`${self} leads term ${term}`);
     this.#propose(undefined);
   }
@@ -125,25 +157,29 @@ export class Raft {
       previousTerm,
       entries,
       commitIndex: this.#commitIndex,
+      sentAtMs: this.#leaseClockMs(),
     });
   }
 
-  #onAppend(from: string, { index, previousTerm, entries, commitIndex }: Append): void {
+  #onAppend(from: string, append: Append): void {
+    const { index, entries, commitIndex, sentAtMs } = append;
     const { log } = this.#storage;
     this.leader = from;
     this.#votes = undefined;
     this.#postponeElection();
-    if (log[index - 1]?.term !== previousTerm) {
+    this.#leaderContactAtMs = performance.now();
+    // The bug: before the consistency check, the log may still end with a deposed leader's entries.
+    if (bug === 'commits-unmatched') this.#commit(Math.min(commitIndex, log.length - 1));
+    if (!matchesPrevious(append, log)) {
       const retryIndex = Math.max(1, Math.min(index - batchLengthMax / 2, log.length));
       return this.#send(from, { type: 'refused', index: retryIndex });
     }
-    // A late message must not truncate the entries that followed it.
-    const firstNew = entries.findIndex(({ term }, offset) => log[index + offset]?.term !== term);
+    const firstNew = firstNewOffset(append, log);
     if (firstNew >= 0)
       this.#storage.save({ index: index + firstNew, entries: entries.slice(firstNew) });
     const lastIndex = index + entries.length - 1;
     this.#commit(Math.min(commitIndex, lastIndex));
-    this.#send(from, { type: 'stored', index: lastIndex });
+    this.#send(from, { type: 'stored', index: lastIndex, sentAtMs });
   }
 
   #onRefused(from: string, index: number): void {
@@ -151,14 +187,13 @@ export class Raft {
     follower.nextIndex = Math.min(follower.nextIndex, index);
   }
 
-  #onStored(from: string, index: number): void {
+  #onStored(from: string, { index, sentAtMs }: Stored): void {
     const { term, log } = this.#storage;
     const follower = this.#followers.get(from)!;
     follower.matchIndex = Math.max(follower.matchIndex, index);
+    follower.leaseEndMs = Math.max(follower.leaseEndMs, sentAtMs + leaseMs);
     const holders = [...this.#followers.values()].filter(({ matchIndex }) => matchIndex >= index);
-    // An entry of an older term can be overwritten even on a majority (figure 8 of the paper).
-    const mayCommit = log[index]?.term === term || bug === 'commits-old-term';
-    if (mayCommit && isMajority(1 + holders.length)) this.#commit(index);
+    if (mayCommitByCount(log[index], term) && isMajority(1 + holders.length)) this.#commit(index);
     if (follower.nextIndex < log.length) this.#replicate(from);
   }
 
@@ -173,6 +208,15 @@ export class Raft {
     if (this.leader !== self) return;
     // The clients of a follower need not wait for the next heartbeat.
     for (const peer of peers) if (origins.has(peer)) this.#replicate(peer);
+  }
+
+  #isBoundByLease(): boolean {
+    return readMode === 'lease' && performance.now() < this.#leaderContactAtMs + electionMsMin;
+  }
+
+  #leaseClockMs(): number {
+    // The bug: a paused process misses its ticks, so its lease outlasts the next election.
+    return bug === 'lease-counts-ticks' ? this.#ticks * heartbeatMs : performance.now();
   }
 
   #postponeElection(): void {

@@ -2,11 +2,11 @@
 import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import { setTimeout } from 'node:timers/promises';
-import type { Value } from 'dsp-harness';
 import { type Reply, serve } from '../shared/serve.ts';
 import { forgottenKeysOf, lockedKeysOf } from './crash-damage.ts';
 import { Raft } from './raft.ts';
 import { bug, peerPort, readMode, self } from './settings.ts';
+import { State } from './state.ts';
 import { type Command, Storage } from './storage.ts';
 import { acceptPeers } from './transport.ts';
 
@@ -17,14 +17,14 @@ const storage = new Storage();
 const recoveredLength = storage.log.length;
 const lockedKeys = lockedKeysOf(storage);
 const forgottenKeys = forgottenKeysOf(storage);
-const values = new Map<string, Value>();
+const state = new State();
 const waiting = new Map<string, Reply>();
 
 const raft = new Raft(storage, {
   apply({ id, key, value }, index) {
     const isForgotten = index < recoveredLength && forgottenKeys.has(key);
-    if (value !== undefined && !isForgotten) values.set(key, value);
-    waiting.get(id)?.(200, values.get(key) ?? null);
+    if (value !== undefined && !isForgotten) state.set(key, value);
+    waiting.get(id)?.(200, state.get(key));
     waiting.delete(id);
   },
   termEnded() {
@@ -33,13 +33,18 @@ const raft = new Raft(storage, {
   },
 });
 
-const clientServer = serve(handle, () => ({ leader: raft.leader, generation: storage.term }));
+const clientServer = serve(handle, () => ({
+  leader: raft.leader,
+  generation: storage.term,
+  highWaterMark: raft.commitIndex,
+  state: { index: raft.commitIndex, digest: state.digest },
+}));
 const peerServer =
   peerPort === 8080 ? clientServer : createServer().listen(peerPort, process.env['HOST']);
 acceptPeers(peerServer, (message) => raft.receive(message));
 
 function handle({ key, value }: Pick<Command, 'key' | 'value'>, reply: Reply): void {
-  if (value === undefined && readsFromMemory()) return reply(200, values.get(key) ?? null);
+  if (value === undefined && readsFromMemory()) return reply(200, state.get(key));
   if (readMode !== 'every-node' && raft.leader !== self) return reply(421, 'not the leader');
   if (raft.leader === undefined) return reply(503, 'no leader');
   if (value !== undefined && lockedKeys.has(key)) return reply(409, 'locked');
@@ -50,6 +55,12 @@ function handle({ key, value }: Pick<Command, 'key' | 'value'>, reply: Reply): v
 
 function readsFromMemory(): boolean {
   if (readMode === 'stale') return true;
+  if (readMode === 'lease') return isReadyLeader() && raft.hasLease;
   // The bug: a leader does not ask a majority whether it still leads.
-  return bug === 'stale-leader-reads' && raft.leader === self && raft.hasCommittedInTerm;
+  return bug === 'stale-leader-reads' && isReadyLeader();
+}
+
+/** Until it commits an entry, a new leader may not have applied all that is committed. */
+function isReadyLeader(): boolean {
+  return raft.leader === self && raft.hasCommittedInTerm;
 }

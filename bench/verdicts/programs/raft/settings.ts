@@ -3,13 +3,21 @@ export const bugs = [
   'stale-leader-reads',
   'forgets-vote',
   'commits-old-term',
+  'votes-by-length',
+  'votes-by-term',
+  'obeys-old-leader',
+  'counts-old-votes',
+  'commits-unmatched',
+  'skips-previous-term',
+  'lease-counts-ticks',
+  'keeps-conflicts',
   'stuck-keys',
   'no-disk',
   'follower-forgets',
 ] as const;
 
-/** `leader` and `every-node` are linearizable. `stale` reads any node's memory, by design. */
-export const readModes = ['leader', 'every-node', 'stale'] as const;
+/** All are linearizable but `stale`, which reads any node's memory by design. */
+export const readModes = ['leader', 'lease', 'every-node', 'stale'] as const;
 
 const { NODE = '', MEMBERS = '', BUG, READS, PEER_PORT } = process.env;
 
@@ -17,4 +25,5 @@ export const self = NODE;
 export const peers = MEMBERS.split(',').filter((member) => member !== self);
 export const peerPort = Number(PEER_PORT);
 export const bug = bugs.find((name) => name === BUG);
-export const readMode = readModes.find((name) => name === READS) ?? 'leader';
+const defaultReadMode = bug === 'lease-counts-ticks' ? 'lease' : 'leader';
+export const readMode = readModes.find((name) => name === READS) ?? defaultReadMode;

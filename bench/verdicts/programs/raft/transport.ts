@@ -20,13 +20,22 @@ export interface Append {
   readonly previousTerm: number;
   readonly entries: readonly Entry[];
   readonly commitIndex: number;
+  /** By the leader's clock. The reply repeats it, because a lease counts from the request. */
+  readonly sentAtMs: number;
+}
+
+export interface Stored {
+  readonly type: 'stored';
+  readonly index: number;
+  readonly sentAtMs: number;
 }
 
 export type Body =
   | Campaign
   | Append
+  | Stored
   | { readonly type: 'vote' | 'outdated' }
-  | { readonly type: 'stored' | 'refused'; readonly index: number }
+  | { readonly type: 'refused'; readonly index: number }
   | { readonly type: 'forward'; readonly command: Command };
 
 export type Message = Body & { readonly from: string; readonly term: number };

@@ -1,0 +1,21 @@
+/** The keys and values, with a digest that each write updates in constant time. */
+import { hash } from 'node:crypto';
+import type { Value } from 'dsp-harness';
+
+export class State {
+  /** Depends only on the current contents, so an overwritten difference leaves no trace. */
+  digest = 0;
+  readonly #values = new Map<string, Value>();
+
+  get(key: string): Value {
+    return this.#values.get(key) ?? null;
+  }
+
+  set(key: string, value: Value): void {
+    this.digest ^= hashOf(key, this.get(key)) ^ hashOf(key, value);
+    this.#values.set(key, value);
+  }
+}
+
+const hashOf = (key: string, value: Value): number =>
+  hash('sha256', JSON.stringify([key, value]), 'buffer').readInt32BE();
