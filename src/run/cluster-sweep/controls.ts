@@ -91,12 +91,8 @@ export class StepControls {
   async start(family: string, value: object, mayFail = false): Promise<Entry> {
     const seconds = this.stopwatch();
     const completion = await this.#perform(family, 'start', value);
-    const { why, after = {} } = evidenceOf(completion.value);
-    this.#activeFamilies.add(family);
-    this.#setRate();
-    const dead = this.environment.faultNodes.filter((node) => after[node] === 'dead');
-    for (const node of dead) this.record.crashed.add(node);
-    if (dead.length > 0) this.crashWrites.afterCrash();
+    const { why } = evidenceOf(completion.value);
+    this.#noteStart(family, completion);
     if (completion.type === 'ok') {
       this.#startSeconds.set(family, seconds());
       this.#failingFamilies.delete(family);
@@ -109,10 +105,22 @@ export class StepControls {
     return completion;
   }
 
+  /** Like `start`, for a fault that the step can do without. */
+  async attempt(family: string, value: object): Promise<Entry> {
+    const completion = await this.#perform(family, 'start', value);
+    this.#noteStart(family, completion);
+    return completion;
+  }
+
   async stop(family: string): Promise<void> {
+    await this.heal(family);
+  }
+
+  /** Like `stop`, and resolves with the completion, which is `ok` if healing was confirmed. */
+  heal(family: string): Promise<Entry> {
     this.#activeFamilies.delete(family);
     this.#setRate();
-    await this.#perform(family, 'stop', null);
+    return this.#perform(family, 'stop', null);
   }
 
   /** How long the last confirmed `start` of the nemesis took; undefined if there was none. */
@@ -194,6 +202,15 @@ export class StepControls {
   #perform(family: string, f: 'start' | 'stop', value: object | null): Promise<Entry> {
     this.environment.signal.throwIfAborted();
     return Promise.race([this.driver.perform(family, f, value), this.#interrupted]);
+  }
+
+  #noteStart(family: string, completion: Entry): void {
+    const { after = {} } = evidenceOf(completion.value);
+    this.#activeFamilies.add(family);
+    this.#setRate();
+    const dead = this.environment.faultNodes.filter((node) => after[node] === 'dead');
+    for (const node of dead) this.record.crashed.add(node);
+    if (dead.length > 0) this.crashWrites.afterCrash();
   }
 
   #setRate(): void {

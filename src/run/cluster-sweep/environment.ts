@@ -14,6 +14,7 @@ import { type Clock, nsPerSecond } from '../../core/time.ts';
 import type { ClientPlacement } from '../clients/placement.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { faultTargets, workloadContext } from '../phases/generators.ts';
+import { stormSecondsOf } from '../plan/sweep-settings.ts';
 import { rolesAllowing } from './steps/skip.ts';
 import type { BasicFault } from './steps/step.ts';
 
@@ -44,6 +45,8 @@ export interface StepEnvironment {
   readonly outageSecondsMin: number;
   /** How long the system may stall, if it declares that. */
   readonly stallSecondsMax: number | undefined;
+  /** The storm begins no round after this time. */
+  readonly stormSeconds: number;
   /** The nodes that faults may target. */
   readonly faultNodes: readonly NodeId[];
   /** Members of a role with clients that serve none themselves, even as the leader. */
@@ -98,6 +101,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     operationTimeoutSeconds: plan.operationTimeoutMs / 1000,
     outageSecondsMin: resolved.workload.outageSecondsMin?.(options) ?? 0,
     stallSecondsMax: resolved.system.stallSecondsMax?.(plan.options),
+    stormSeconds: stormSecondsOf(plan.options, run.isVirtual),
     faultNodes: targets,
     withoutClients: resolved.system.withoutClients ?? [],
     nodesAllowing: (fault) =>

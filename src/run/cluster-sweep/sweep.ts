@@ -169,8 +169,9 @@ export class ClusterSweep {
     if (naming) this.#swept = { ...this.#swept, callersOf: await naming.callers() };
     const planned = plannedSteps(this.#swept);
     const ofCalls = stepsForCalls(calls, this.#swept);
-    // These come last, because the nodes stay at the new address and the next version.
-    const rankOf = ({ fault }: ClusterStep): number => ['new-address', 'upgrade'].indexOf(fault);
+    // Only steps that leave the nodes at a new address or version come after the storm.
+    const rankOf = ({ fault }: ClusterStep): number =>
+      ['storm', 'new-address', 'upgrade'].indexOf(fault);
     this.#steps.push(...planned.steps, ...ofCalls.steps);
     if (this.#crashPoints) this.#steps.sort((a, b) => rankOf(a) - rankOf(b));
     const mayLag = this.#steps.some(({ fault }) => fault === 'catch-up');

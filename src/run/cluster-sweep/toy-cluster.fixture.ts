@@ -105,6 +105,7 @@ export class ToyCluster {
       operationTimeoutSeconds: 2,
       outageSecondsMin: 0,
       stallSecondsMax: undefined,
+      stormSeconds: 30,
       faultNodes: nodes,
       withoutClients: [],
       nodesAllowing: () => nodes,

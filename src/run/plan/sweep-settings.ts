@@ -30,6 +30,9 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
 
 export const sweepOnly = 'sweep.only';
 export const sweepSkip = 'sweep.skip';
+const sweepStormSeconds = 'sweep.storm-seconds';
+const defaultStormSeconds = { real: 15, virtual: 90 };
+const stormSecondsMax = 86_400;
 
 /** Why a step that `sweep.skip` names is not tried. */
 export const skippedByOption = `${sweepSkip} leaves it out`;
@@ -47,6 +50,7 @@ export const sweepEntry = {
     [sweepOnly]: 'the steps to run after the calm one, such as kill:db,slow:api:db [all]',
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
     [sweepKeepGoing]: 'true: continue after a violation [false]',
+    [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [${defaultStormSeconds.real}; simulated: ${defaultStormSeconds.virtual}]`,
   },
 };
 
@@ -82,6 +86,19 @@ export function validateSweep({ nemeses, options }: Plan): void {
       `--nemesis sweep, or --nemesis ${others}`,
     );
   choice(options, sweepKeepGoing, ['true', 'false']);
+  stormSecondsOf(options, false);
+}
+
+/** Throws if the option is invalid. */
+export function stormSecondsOf(options: Plan['options'], isVirtual: boolean): number {
+  const text = options[sweepStormSeconds];
+  if (text === undefined) return defaultStormSeconds[isVirtual ? 'virtual' : 'real'];
+  const seconds = Number(text);
+  if (seconds >= 1 && seconds <= stormSecondsMax) return seconds;
+  throw usageError(
+    `option ${sweepStormSeconds} is "${text}", not a number from 1 to ${stormSecondsMax}`,
+    `--option ${sweepSkip}=storm leaves the step out`,
+  );
 }
 
 /** Rejects a word of `sweep.skip` that is not one of these ids of steps and names of faults. */

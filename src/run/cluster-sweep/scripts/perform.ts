@@ -2,6 +2,7 @@
 import type { StepControls } from '../controls.ts';
 import { scenarios } from '../scenarios/registry.ts';
 import { type ClusterStep, conditionTextOf } from '../steps/step.ts';
+import { runStorm } from '../storm/storm.ts';
 import { prepareAction, runAction } from './actions.ts';
 import { killDuringCatchUp, lagFollower } from './catch-up.ts';
 import { cutShape, cutSuccessiveLeaders, degradeLinks } from './link-faults.ts';
@@ -60,6 +61,8 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
       return moveNeededNode(controls, step.role);
     case 'scenario':
       return scenarios.find((each) => each === step.scenario)!.run(controls, step.role);
+    case 'storm':
+      return runStorm(controls, step);
     case 'action':
       return runAction(controls, step);
     case 'crash-point':

@@ -41,6 +41,8 @@ export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepS
     const id = variant === 'alone' ? family : `${family}+${variant}`;
     return { id, fault: actionColumns[variant], target: family, group: 'actions' };
   }
+  if (step.fault === 'storm')
+    return { id: 'storm:all', fault: 'storm', target: 'all', group: 'overlapping faults' };
   if (step.fault === 'crash-point') {
     const { point } = step;
     const source = step.source && stepNameOf(step.source, plan).id;

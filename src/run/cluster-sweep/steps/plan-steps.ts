@@ -13,6 +13,7 @@ import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
 import { skippedByOption, stepHint, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
 import { calmStep } from '../../sweep/steps.ts';
 import { scenarios } from '../scenarios/registry.ts';
+import { withStorm } from '../storm/allowance.ts';
 import {
   clusterFamilies,
   crashPointStep,
@@ -177,7 +178,7 @@ function allSteps(cluster: SweptCluster): ClusterStep[] {
   const roles = faultRolesOf(used ? { roles: withTraffic(topology.roles, used) } : topology);
   const leadershipOf = (role: RoleNodes): LeaderKnowledge => leadershipIn(cluster, role);
   const upgradable = roles.filter(({ name }) => system.roles[name]?.next !== undefined);
-  return [
+  const steps = [
     ...roles.flatMap((role) => stepsOfRole(role, leadershipOf(role))),
     ...(used ? stepsOfTraffic(topology, used, leadershipOf) : []),
     ...stepsOfScenarios(cluster, roles),
@@ -187,6 +188,8 @@ function allSteps(cluster: SweptCluster): ClusterStep[] {
     ...stepsOfNames(cluster, roles),
     ...(rulesOf(plan).provesSteps ? upgradable.map(upgradeStep) : []),
   ];
+  if (!rulesOf(plan).patternScenarios) return steps;
+  return withStorm(steps, (step) => whyNotRunnable(step, cluster));
 }
 
 function stepsOfScenarios(cluster: SweptCluster, roles: readonly RoleNodes[]): ClusterStep[] {
@@ -244,6 +247,7 @@ function whyNotRunnable(step: ClusterStep, cluster: SweptCluster): string | unde
   const { plan, resolved, topology } = cluster;
   if (isSkipped(step, resolved.sweep?.skip ?? [], plan, faultRolesOf(topology)))
     return skippedByOption;
+  if (step.fault === 'storm') return step.whyNot;
   if (needsLeader(step) && !cluster.hasLeader(step.role!)) return 'no node names a leader';
   return (
     familiesUsedBy(step)

@@ -7,6 +7,7 @@ import { isReplicated } from '../../../../nemeses/roles.ts';
 import { type CrashKind, crashKindAt, type CrashPoint } from '../../../core/faults/crash-point.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { ScenarioSpec } from '../scenarios/scenario.ts';
+import type { StormFault } from '../storm/storm-fault.ts';
 
 /** What a step may have to observe, besides that its fault hit something. */
 const conditions = {
@@ -19,6 +20,7 @@ const conditions = {
   'follower-behind': 'a write is accepted while the follower is cut off',
   'started-without-name': "a node starts and serves while a peer's name does not resolve",
   'moved-node-needed': 'a write is accepted while every majority needs the moved node',
+  'faults-overlap': 'a node crashes repeatedly, and nodes crash during another fault',
   upgraded: 'a write is accepted when every node runs the next version',
 } as const;
 export type Condition = keyof typeof conditions | 'scenario';
@@ -31,7 +33,14 @@ export const conditionTextOf = (step: ClusterStep): string =>
 
 export type NodeTarget = 'leader' | 'follower' | 'majority' | 'all';
 
-export type ClusterStep = (RoleFault | RoleCut | ActionFault | CrashAtPoint | ScenarioFault) & {
+export type ClusterStep = (
+  | RoleFault
+  | RoleCut
+  | ActionFault
+  | CrashAtPoint
+  | ScenarioFault
+  | StormFault
+) & {
   readonly observes: Condition;
 };
 
@@ -98,6 +107,7 @@ export function familiesUsedBy(step: ClusterStep): readonly string[] {
       return ['slow-disk', step.crash];
     case 'kill-again':
     case 'kill-successor':
+    case 'storm':
       return ['kill'];
     case 'clock-ahead':
     case 'clock-back':
