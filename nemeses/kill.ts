@@ -10,6 +10,7 @@ import { usageError } from '../src/core/errors.ts';
 import { unusedDisks } from './disk-effect.ts';
 import { healingAfterApply } from './heal-after-apply.ts';
 import { killDuringRecovery } from './kill-again.ts';
+import { noteRestartDelay, restartAfterDelay } from './restart-delay.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
 import { isReplicated } from './roles.ts';
@@ -49,6 +50,7 @@ const killNodes = nodeFaultNemesis({
         : undefined,
   },
   async apply(cluster, node, start, report) {
+    noteRestartDelay(cluster.clock, node, start);
     if ('again' in start && start.again === true) {
       await cluster.nodes.kill(node);
       return killDuringRecovery(cluster, node);
@@ -59,7 +61,7 @@ const killNodes = nodeFaultNemesis({
     report(hadData ? { hit: true } : unusedDisks(cluster, unused));
     return { disk: 'emptied' };
   },
-  undo: (nodes, node) => nodes.restart(node),
+  undo: restartAfterDelay,
 });
 
 // With `kill.again`, a start takes more than a second.

@@ -14,6 +14,7 @@ import type {
 } from '../src/core/seams/nemesis.ts';
 import type { Capability, Cluster, Nodes, NodeState } from '../src/core/seams/runtime.ts';
 import type { RoleNodes } from '../src/core/model/topology.ts';
+import type { Clock } from '../src/core/time.ts';
 import { attemptAll } from './attempt.ts';
 import { faultCycle } from './cycle.ts';
 import { faultableNodes } from './roles.ts';
@@ -50,7 +51,7 @@ export interface NodeFault {
    * running: none for a skipped fault.
    */
   effect?(cluster: Cluster, targets: readonly NodeId[]): Promise<FaultEffect>;
-  undo(nodes: Nodes, node: NodeId): Promise<void>;
+  undo(nodes: Nodes, node: NodeId, clock: Clock): Promise<void>;
 }
 
 type Report = (effect: FaultEffect) => void;
@@ -149,7 +150,7 @@ async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport>
   const faultable = faultableNodes(cluster);
   const before = await statesOf(nodes, faultable);
   const affected = faultable.filter((node) => before[node] === fault.stateAfter);
-  const failures = await attemptAll(affected, (node) => fault.undo(nodes, node));
+  const failures = await attemptAll(affected, (node) => fault.undo(nodes, node, cluster.clock));
   const after = await statesOf(nodes, affected);
   const isUndone = affected.every((node) => after[node] !== fault.stateAfter);
   return {

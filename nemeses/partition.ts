@@ -17,7 +17,7 @@ import type {
   NemesisContext,
 } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { cutLinks, healCuts } from './link-fault.ts';
+import { cutLinks } from './link-fault.ts';
 import { faultCycle } from './cycle.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
 import { choice, effectiveChoice } from './options.ts';
@@ -39,6 +39,7 @@ import {
   partitionShapeNames,
   partitionShapes,
 } from './partition-shapes.ts';
+import { healPartition, rewire, type Wiring } from './partition-wiring.ts';
 import { restrictToRole } from './roles.ts';
 
 const modes = ['blackhole', 'disconnect'] as const;
@@ -81,7 +82,8 @@ export const partition = {
   },
 
   apply({ value }, cluster, clients?: ClientFaults) {
-    const fault = value as PartitionFault;
+    const fault = value as PartitionFault | { readonly wiring: Wiring };
+    if ('wiring' in fault) return rewire(cluster, fault.wiring);
     if ('groups' in fault)
       return cutLinks(cluster, linksBetween(fault.groups, fault.order), { kind: fault.mode });
     const dividesWholeCluster =
@@ -92,7 +94,7 @@ export const partition = {
       : cutPart(cluster, fault, fault.mode, presumed);
   },
 
-  heal: healCuts,
+  heal: healPartition,
 } satisfies Nemesis;
 
 /**

@@ -71,7 +71,7 @@ function recoveryTimes(marks: readonly Entry[]): ReadonlyMap<Entry, number | und
 
 function disturbanceOf(fault: Fault, nodes: readonly string[]): FaultImpact {
   const { invoke, completion } = fault.start;
-  const { leader, custom } = fault.evidence;
+  const { leader, custom, isStaged } = fault.evidence;
   // What the fault targeted, such as `minority`. It becomes part of `what`.
   const aim = targetLabelOf({ ...fields(completion?.value), ...fields(invoke.value) });
   const sides = sidesOf(completion?.value);
@@ -83,8 +83,8 @@ function disturbanceOf(fault: Fault, nodes: readonly string[]): FaultImpact {
     fromNs: invoke.timeNs,
     toNs: fault.healedNs,
     // The evidence of a user's own nemesis (`custom`) has no known format, so it may touch
-    // anything.
-    touched: custom === true ? undefined : namedIn(fields(completion?.value)['evidence'], nodes),
+    // anything. During a scenario, even untouched nodes get no load.
+    touched: custom || isStaged ? undefined : namedIn(fields(completion?.value)['evidence'], nodes),
     ...(leader !== undefined && nodes.includes(leader) && { leader }),
   };
 }

@@ -22,7 +22,7 @@ export interface Fault {
   readonly stop?: Step;
   /** The next step of its nemesis: `stop`, unless another `start` comes first. */
   readonly next?: Step;
-  /** When a `stop` first succeeded; infinite if none did. */
+  /** When a `stop` first succeeded, or a staged fault was replaced; infinite if neither. */
   readonly healedNs: number;
 }
 
@@ -56,7 +56,9 @@ export function faultTimeline(marks: readonly Entry[]): Fault[] {
       const outcome = faultOutcomes[toOperation(invoke, completion).outcome];
       const evidence = evidenceOf(completion?.value);
       const miss = completion && missed.get(completion.index);
-      faults.push({ family, outcome, evidence, miss, start: step, ...ending });
+      const replacing = evidence.isStaged ? ending.next?.completion : undefined;
+      const healedNs = replacing?.type === 'ok' ? replacing.timeNs : ending.healedNs;
+      faults.push({ family, outcome, evidence, miss, start: step, ...ending, healedNs });
       endings.set(family, { ...ending, next: step });
     }
   }

@@ -21,6 +21,8 @@ export interface StepResult extends SweepStep {
   readonly outcome: (typeof stepOutcomes)[number];
   /** Why it hit nothing, is undecided or was not tried. */
   readonly why?: string;
+  /** With `hit-nothing`: the faults of a scenario took effect, but its situation did not arise. */
+  readonly isUnreached?: boolean;
   /** Its completed actions, and those that got an error other than a refusal, or no response. */
   readonly requests?: number;
   readonly failed?: number;
@@ -36,7 +38,8 @@ export interface StepResult extends SweepStep {
 /** Whether this is the first step, which runs without a fault as a baseline. */
 export const isCalm = ({ id }: Pick<SweepStep, 'id'>): boolean => id === 'calm';
 
-export const outcomeText = ({ outcome }: StepResult): string => outcome.replace('-', ' ');
+export const outcomeText = ({ outcome, isUnreached }: StepResult): string =>
+  isUnreached ? 'not reached' : outcome.replace('-', ' ');
 
 /** Only these outcomes are shown with figures. */
 export const stepSigns: Partial<Record<StepResult['outcome'], string>> = {

@@ -4,7 +4,7 @@
  * interrupted, which ends the step.
  */
 import { evidenceOf } from '../../core/faults/evidence.ts';
-import type { Entry } from '../../core/history/entry.ts';
+import type { Entry, Key } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { type Random, seededRandom } from '../../core/random.ts';
@@ -36,6 +36,10 @@ interface StepRecord {
   readonly crashed: Set<NodeId>;
   /** Why it has not tested what it is meant to. */
   missed?: string;
+  isUnreached?: true;
+  /** What the audit should look at: keys that a scenario wrote, and a node that may have diverged. */
+  readonly keys: Key[];
+  suspect?: NodeId;
 }
 
 export class StepControls {
@@ -44,7 +48,9 @@ export class StepControls {
   readonly traffic: ClientTraffic;
   readonly timings: Timings;
   readonly crashWrites: CrashWrites;
-  record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set() };
+  record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set(), keys: [] };
+  /** Whether the sweep has seen a problem at which it stops. */
+  mustStop = (): boolean => false;
   /** Rejects when the load ends. */
   readonly #interrupted: Promise<never>;
   #random: Random;
@@ -79,7 +85,12 @@ export class StepControls {
   /** Each step draws from its own stream, so it picks the same nodes when it runs alone. */
   beginStep(id: string): void {
     this.#random = seededRandom(this.environment.seed).fork(`sweep/${id}`);
-    this.record = { writesBefore: this.traffic.writes, observed: new Map(), crashed: new Set() };
+    this.record = {
+      writesBefore: this.traffic.writes,
+      observed: new Map(),
+      crashed: new Set(),
+      keys: [],
+    };
     this.traffic.closeWindows();
     this.crashWrites.reset();
   }
@@ -134,6 +145,12 @@ export class StepControls {
 
   miss(why: string): void {
     this.record.missed ??= why;
+  }
+
+  /** For a situation that a correct design may rule out. The run lists it, but does not warn. */
+  notReached(why: string): void {
+    if (this.record.missed === undefined) this.record.isUnreached = true;
+    this.miss(why);
   }
 
   /** Raises the rate of the load until `calmDown`, or the end of the step. */

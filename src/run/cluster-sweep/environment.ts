@@ -9,6 +9,7 @@ import { faultNodes, type RoleNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Names } from '../../core/seams/names.ts';
 import type { Nodes } from '../../core/seams/runtime.ts';
+import type { NodeStatus } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { type Clock, nsPerSecond } from '../../core/time.ts';
 import type { ClientPlacement } from '../clients/placement.ts';
@@ -57,6 +58,10 @@ export interface StepEnvironment {
   /** Operations per second; 0 is unlimited. */
   rateOf(pace: LoadPace, isFaultActive: boolean): number;
   leaderOf(role: RoleNodes): Promise<NodeId | undefined>;
+  readonly statusOf: (node: NodeId) => Promise<NodeStatus | undefined>;
+  areSettled(): Promise<boolean>;
+  /** Clients give up this soon on the operations that begin until it is disposed. */
+  shortenTimeout(timeoutMs: number): Disposable;
   /** The longest time that a restarted node has taken to start. */
   startSeconds(): number;
   /** How often an event has happened at these nodes; undefined if the run does not observe it. */
@@ -115,6 +120,13 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     async leaderOf(role) {
       const { leader, isKnown } = await findLeader(restrictToRole(cluster, role.name).nodes);
       return isKnown ? leader : undefined;
+    },
+    statusOf: (node) => cluster.nodes.status(node),
+    areSettled: () => cluster.nodes.areSettled(),
+    shortenTimeout(timeoutMs) {
+      const { interpreter } = run;
+      interpreter.setOperationTimeout(Math.min(timeoutMs, plan.operationTimeoutMs));
+      return { [Symbol.dispose]: () => interpreter.setOperationTimeout(plan.operationTimeoutMs) };
     },
     startSeconds() {
       const durationsNs = (cluster.nodes.restarts?.() ?? []).map((each) =>

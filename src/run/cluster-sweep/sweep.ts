@@ -48,6 +48,7 @@ export class ClusterSweep {
   readonly #problems = new Set<Problem | undefined>();
   /** Whether a node of the role named a leader in the calm step, by the role's name. */
   readonly #hasLeader = new Map<string, boolean>();
+  readonly #withGenerations = new Set<string>();
   #swept: SweptCluster;
   /** Absent if crash points cannot be tried, or `sweep.only` has selected the steps. */
   readonly #crashPoints: CrashPointSteps | undefined;
@@ -66,7 +67,9 @@ export class ClusterSweep {
       topology: cluster.topology,
       unavailable: cluster.unavailable ?? {},
       hasLeader: ({ name }) => this.#hasLeader.get(name) === true,
+      hasGenerations: ({ nodes }) => nodes.some((node) => this.#withGenerations.has(node)),
     };
+    controls.mustStop = () => this.#mustStop();
     this.#crashPoints = learnsCrashPoints(this.#swept) ? new CrashPointSteps(cluster) : undefined;
     const { withoutClients } = controls.environment;
     this.#auditor = new Auditor(controls, {
@@ -127,12 +130,12 @@ export class ClusterSweep {
       await requireCondition(controls, step);
     }
     // Taken before the audit, whose faults neither prove nor spoil the step.
-    const { missed } = controls.record;
+    const { missed, isUnreached } = controls.record;
     const { provesSteps } = controls.environment;
     const observed = provesSteps ? controls.record.observed.get(condition) : undefined;
     const audit = await this.#audit(name.id, step);
     const recoverySeconds = this.#hasRecovered ? seconds : undefined;
-    const results = present({ recoverySeconds, missed, observed, audit });
+    const results = present({ recoverySeconds, missed, isUnreached, observed, audit });
     this.#note('sweep-step-ended', { id: name.id, ...results, isInspected: true });
   }
 
@@ -218,7 +221,11 @@ export class ClusterSweep {
     const controls = this.#controls;
     const isKnown = async (): Promise<boolean> =>
       (await controls.membersOf(role)).leader !== undefined;
-    return controls.waitFor(isKnown, electionSecondsMax);
+    const hasLeader = await controls.waitFor(isKnown, electionSecondsMax);
+    if (!hasLeader || !this.#run.rules.patternScenarios) return hasLeader;
+    for (const status of await Promise.all(role.nodes.map(controls.environment.statusOf)))
+      if (status !== undefined && status.generation > 0) this.#withGenerations.add(status.node);
+    return true;
   }
 
   /** Runs the step. If it has a trigger, adds steps for the crash points that this shows. */

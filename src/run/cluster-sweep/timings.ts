@@ -11,6 +11,7 @@ export class Timings {
   readonly #environment: StepEnvironment;
   /** By role, the seconds from each loss of a leader until the nodes named another. */
   readonly #elections = new Map<string, number[]>();
+  readonly #quickestElections = new Map<string, number>();
   readonly #rolesWithoutFailover = new Set<string>();
 
   constructor(environment: StepEnvironment) {
@@ -20,6 +21,18 @@ export class Timings {
   noteElection({ name }: RoleNodes, seconds: number): void {
     if (this.#environment.provesSteps)
       this.#elections.set(name, [...(this.#elections.get(name) ?? []), seconds]);
+  }
+
+  /** A scenario measures from before its cut, unlike other steps, which first wait for probes. */
+  noteStagedElection({ name }: RoleNodes, seconds: number): void {
+    this.#quickestElections.set(
+      name,
+      Math.min(seconds, this.#quickestElections.get(name) ?? seconds),
+    );
+  }
+
+  quickestElectionSeconds({ name }: RoleNodes): number | undefined {
+    return this.#quickestElections.get(name);
   }
 
   noteNoFailover({ name }: RoleNodes): void {

@@ -7,6 +7,7 @@ import type { NodeId } from '../../core/model/ids.ts';
 export class TrafficWindow {
   readonly requestsAt = new Map<NodeId, number>();
   readonly readsAt = new Map<NodeId, number>();
+  readonly writesAt = new Map<NodeId, number>();
   readonly acceptedWritesAt = new Map<NodeId, number>();
 
   writesAcceptedElsewhere(excluded: readonly NodeId[]): number {
@@ -67,7 +68,7 @@ export class ClientTraffic {
     else this.hasReads = true;
     for (const window of this.#windows) {
       increment(window.requestsAt, node);
-      if (!isWrite) increment(window.readsAt, node);
+      increment(isWrite ? window.writesAt : window.readsAt, node);
     }
   }
 }

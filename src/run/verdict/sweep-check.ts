@@ -9,7 +9,7 @@
  */
 import { counted, shownList } from '../../../checkers/claims/shown.ts';
 import { present } from '../../core/data/present.ts';
-import { effectNotes } from '../../core/findings/effect-notes.ts';
+import { effectNotes, notTested } from '../../core/findings/effect-notes.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { isCalm, outcomeText, type StepResult } from '../../core/findings/sweep-table.ts';
 import { unfinishedNote } from '../../core/findings/unfinished-check.ts';
@@ -162,7 +162,9 @@ function withCoverage(
   steps: readonly StepResult[],
   gap: Gap | undefined,
 ): CheckResult {
-  const misses = steps.filter(({ outcome }) => outcome === 'hit-nothing').map(missWarning);
+  const misses = steps
+    .filter(({ outcome }) => outcome === 'hit-nothing')
+    .map((step) => (step.isUnreached ? unreachedNote(step) : missWarning(step)));
   const unfinished = gap && check.verdict.verdict === 'invalid' ? [unfinishedNote(...gap)] : [];
   return {
     ...check,
@@ -196,7 +198,10 @@ function whyIncomplete(
   if (!isPlanned) return ['undecided', 'no step ran after the calm one'];
   // The sweep is vacuous only if every step missed, except the calm one, which has no fault.
   if (missed.length === 0 || missed.length < steps.length - 1) return undefined;
-  return ['vacuous', `no fault hit anything: ${shownList(missed.map(({ id }) => id))}`];
+  const what = missed.every(({ isUnreached }) => isUnreached)
+    ? 'no scenario was reached'
+    : 'no fault hit anything';
+  return ['vacuous', `${what}: ${shownList(missed.map(({ id }) => id))}`];
 }
 
 /** A sweep has tested no fault if all the steps that the user selected turned out impossible. */
@@ -226,6 +231,13 @@ function tallyOf(steps: readonly StepResult[]): string {
     ),
   ].join(', ');
 }
+
+const unreachedNote = ({ id, why }: StepResult): Finding => ({
+  type: notTested,
+  kind: 'note',
+  summary: `the scenario ${id} was not reached: ${why}`,
+  entries: [],
+});
 
 const missWarning = ({ id, why }: StepResult): Finding => ({
   type: 'hit-nothing',

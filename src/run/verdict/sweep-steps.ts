@@ -27,7 +27,7 @@ import { damageTypes } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { otherFaultCommand, testCommand } from '../plan/test-command.ts';
 
-type Outcome = Pick<StepResult, 'outcome' | 'why'>;
+type Outcome = Pick<StepResult, 'outcome' | 'why' | 'isUnreached'>;
 
 export const alreadyBroken = 'an earlier step had already broken an invariant';
 
@@ -144,7 +144,8 @@ function inconclusiveOutcome(
 function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Outcome | undefined {
   const outcome = 'hit-nothing';
   const missed: unknown = span.ended?.missed;
-  if (typeof missed === 'string') return { outcome, why: missed };
+  if (typeof missed === 'string')
+    return { outcome, why: missed, ...(span.ended?.isUnreached === true && { isUnreached: true }) };
   if (isCalm(span)) return undefined;
   if (counts.writes === 0 && calm.writes > 0)
     return { outcome, why: 'no write succeeded; if the load used up its data, seed more' };

@@ -66,7 +66,8 @@ export class Auditor {
   async audit(id: string, step: ClusterStep | undefined): Promise<StepAudit> {
     const controls = this.#controls;
     const { seed } = controls.environment;
-    const keys = this.#written.sample(seededRandom(seed).fork(`audit/${id}`));
+    const sample = this.#written.sample(seededRandom(seed).fork(`audit/${id}`));
+    const keys = [...new Set([...controls.record.keys.toReversed(), ...sample])];
     const writtenKeys = this.#written.count;
     const reads = await this.#read(keys);
     if (step === undefined && nodesOf(reads).length > 1) this.#usualNodes = nodesOf(reads);
@@ -96,7 +97,8 @@ export class Auditor {
 
   /**
    * A crashed node is promoted if none has served a read. A follower may also pass its reads on to
-   * the leader unnoticed, so the two plain crashes of a follower always promote it.
+   * the leader unnoticed, so the two plain crashes of a follower always promote it. The suspect of a
+   * scenario counts as the only crashed node.
    */
   async #nodeToPromote(
     step: ClusterStep,
@@ -106,8 +108,9 @@ export class Auditor {
     const role = step.fault === 'crash-point' ? step.source?.role : step.role;
     if (role === undefined || !timings.mayFailOver(role) || !mayPromote(environment, role))
       return undefined;
+    const suspects = record.suspect === undefined ? record.crashed : new Set([record.suspect]);
     const crashed = role.nodes.filter(
-      (node) => record.crashed.has(node) && !environment.withoutClients.includes(node),
+      (node) => suspects.has(node) && !environment.withoutClients.includes(node),
     );
     const isPlainCrash = step.fault === 'kill' || step.fault === 'power-loss';
     const isAlwaysPromoted = isPlainCrash && step.target === 'follower';

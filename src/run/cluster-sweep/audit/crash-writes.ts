@@ -40,6 +40,11 @@ export class CrashWrites {
     return this.#workload.overwriteOf !== undefined;
   }
 
+  /** A key that nothing else writes. */
+  freshKey(): Key {
+    return this.#nextKey++;
+  }
+
   afterCrash(): void {
     this.#stage = { name: 'after', readers: new Set(), readKeys: new Set() };
   }

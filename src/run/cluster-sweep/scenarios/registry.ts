@@ -1,4 +1,18 @@
 /** The scenarios of a cluster's sweep, in their order. */
+import { longerLog, shorterLog } from './elections/first-chance.ts';
+import { lateVotes, staleLease } from './elections/late-messages.ts';
+import { oldEntry } from './elections/old-entry.ts';
+import { doubleLag, unequalLag } from './elections/unequal-lag.ts';
+import { voterRestart } from './elections/voter-restart.ts';
 import type { Scenario } from './script.ts';
 
-export const scenarios: readonly Scenario[] = [];
+export const scenarios: readonly Scenario[] = [
+  longerLog,
+  shorterLog,
+  unequalLag,
+  doubleLag,
+  oldEntry,
+  staleLease,
+  lateVotes,
+  voterRestart,
+];

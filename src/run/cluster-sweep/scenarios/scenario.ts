@@ -27,4 +27,6 @@ export interface ScenarioSpec {
 export interface PlannedRun {
   readonly plan: Plan;
   readonly resolved: ResolvedPlan;
+  /** Whether a status has reported a generation; absent before the cluster runs. */
+  readonly hasGenerations?: (role: RoleNodes) => boolean;
 }

@@ -42,6 +42,7 @@ export interface SweptCluster {
   readonly used?: readonly Link[] | undefined;
   readonly unavailable: Unavailable;
   readonly hasLeader: (role: RoleNodes) => boolean;
+  readonly hasGenerations?: (role: RoleNodes) => boolean;
   /** How the nodes address each other; absent if the run does not look. */
   readonly callersOf?: CallersOf | undefined;
 }

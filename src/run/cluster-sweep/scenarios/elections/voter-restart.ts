@@ -1,0 +1,81 @@
+/**
+ * A voter restarts between two candidates of one generation. If it has forgotten its vote, or the
+ * generation, both win.
+ *
+ * n1 leads generation 4 and is killed. n2 wins generation 5 with the vote of n3, which is killed
+ * before it hears more. n2 is cut off. n1 restarts, still in generation 4, and n3 a little later.
+ * So n1 times out first, and asks n3 for its vote in generation 5.
+ */
+import type { NodeStatus } from '../../../../core/seams/system.ts';
+import { delaysMessages, electionScenario } from './election-scenario.ts';
+import { exceptNodes, groupText, type Stage, Unreached } from './stage.ts';
+import { electUnheard, slowElection, type UnheardLeader } from './unheard-leader.ts';
+
+/** As shares of an election. The voter must be listening when the candidate times out. */
+const headStarts = [0.5, 0.25, 0.65, 0];
+
+export const voterRestart = electionScenario({
+  name: 'voter-restart',
+  group: 'votes',
+  condition: 'a voter restarts between two candidates of one generation',
+  faults: [
+    delaysMessages,
+    ...['leader', 'follower', 'majority'].map((target) => ({ family: 'kill', target })),
+  ],
+  needs: { generations: true },
+  attemptsMax: 5,
+  async play(stage, attempt) {
+    const { controls, minority, load } = stage;
+    const election = await electFirstCandidate(stage, attempt);
+    const { leader, voters } = election;
+    const others = [...minority, ...voters];
+    await load.strand(leader.node, 4);
+    await stage.connect([others]);
+    stage.restart();
+    const second = await awaitSecondCandidate(stage, election);
+    controls.record.suspect = leader.node;
+    const next = await stage.commit(others, 4, stage.first);
+    // A voter with an entry of the new generation refuses the old leader in any case.
+    if (!election.wasInTime && voters.includes(next.node))
+      throw new Unreached(`${leader.node} may have reached ${groupText(voters)} before the kill`);
+    return `${leader.node} won generation ${leader.generation}; ${groupText(voters)} restarted after voting, and ${second.node} stood in the same generation`;
+  },
+});
+
+async function electFirstCandidate(stage: Stage, attempt: number): Promise<UnheardLeader> {
+  const { controls, role, first, majority, minority } = stage;
+  const delays = slowElection(stage, attempt);
+  // One follower loses the leader early, because a split vote would use up the generation.
+  const seconds = controls.stopwatch();
+  await stage.connect([majority, exceptNodes(role.nodes, majority[0]!)], delays);
+  await controls.wait(0.6 * stage.electionSeconds - seconds());
+  await stage.kill(minority);
+  const headStart = stage.electionSeconds * headStarts[attempt % headStarts.length]!;
+  const election = await electUnheard(stage, delays, headStart);
+  if (election.leader.generation !== first.generation + 1)
+    throw new Unreached('the first election took more than one generation');
+  return election;
+}
+
+/**
+ * A follower sends nothing by itself. So a node that enters the voters' generation, while they are
+ * still in it, has asked for their votes.
+ */
+async function awaitSecondCandidate(
+  stage: Stage,
+  { leader, voters }: UnheardLeader,
+): Promise<NodeStatus> {
+  const { controls, minority } = stage;
+  const hasMoved = ({ node, generation }: NodeStatus): boolean =>
+    generation >= leader.generation + (voters.includes(node) ? 1 : 0);
+  const moved = await stage.watch(
+    [...minority, ...voters],
+    (statuses) => (statuses.some(hasMoved) ? statuses : undefined),
+    controls.timings.restartSecondsMax(),
+    20,
+  );
+  const waiting = moved?.filter((each) => voters.includes(each.node) && !hasMoved(each));
+  const candidate = moved?.find((each) => hasMoved(each) && each.generation === leader.generation);
+  if (candidate !== undefined && waiting?.length === voters.length) return candidate;
+  throw new Unreached(`no second candidate met ${groupText(voters)} in the same generation`);
+}
