@@ -7,18 +7,20 @@ import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import { marksIn } from '../core/history/entry-columns.ts';
 import { spanAt, type StepSpan, stepSpans } from '../core/history/sweep-spans.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
+import { brokenAtNs } from '../core/findings/event-evidence.ts';
 
 /** Sets `step` in each finding. The result of any other kind of run is returned unchanged. */
 export function withSteps(result: CheckResult, { history, logs }: CheckInput): CheckResult {
   const spans = result.findings.length === 0 ? [] : stepSpans(marksIn(history));
   if (spans.length === 0) return result;
   // Finds the step by the index of the finding's history entry. Without one it uses a time: that of
-  // the log line in the finding's details, or else the end of its period (`toNs`).
-  const spanOf = ({ entries, details }: Finding): StepSpan | undefined => {
+  // the log line in the finding's details, of its last trace event, or the end of its period.
+  const spanOf = (finding: Finding): StepSpan | undefined => {
+    const { entries, details } = finding;
     const { markIndex = entries[0], node, file, line, toNs } = fields(details);
     if (typeof markIndex === 'number') return spanAt(spans, markIndex);
     const log = logs?.().find((each) => each.node === node && each.file === file);
-    const loggedNs = log?.timeOf?.(Number(line));
+    const loggedNs = log?.timeOf?.(Number(line)) ?? brokenAtNs(finding);
     const atNs = loggedNs === undefined ? Number(toNs) : loggedNs - history.header.originNs;
     return spans.find((span) => span.fromNs <= atNs && atNs < span.toNs);
   };

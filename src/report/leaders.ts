@@ -9,14 +9,18 @@ import { markOfTraceEvent } from './marks.ts';
 import { toUs } from './micros.ts';
 import type { Leadership } from './node-model.ts';
 import { nodesDownIn } from './space-time/outages.ts';
+import { type NodeDeath, observedLeaders } from './observed-leaders.ts';
+import { wasObserved } from '../core/findings/event-evidence.ts';
+import { only } from '../core/seams/clue.ts';
 
-export const leaderEvents = ['leader-elected', 'leader-stepped-down', 'started'] as const;
+const changeEvents = ['leader-elected', 'leader-stepped-down', 'started'] as const;
 
-const leadershipsMax = 10_000;
+/** A server may not report that it steps down, but only what it does next. */
+export const leaderEvents = [...changeEvents, 'leader-followed', 'generation-entered'] as const;
 
 /** `events` are the trace's `leaderEvents`; `marks` are the entries of nemeses and phases. */
 export function leadersOf(
-  events: Iterable<Traced>,
+  events: readonly Traced[],
   marks: readonly Entry[],
   originNs: number,
   endUs: number,
@@ -24,20 +28,32 @@ export function leadersOf(
   const deaths = marks.flatMap((entry) =>
     nodesDownIn(entry)
       .filter(([, state]) => state === 'dead')
-      .map(([node]) => ({ node, timeUs: toUs(entry.timeNs), event: 'dead', description: '' })),
+      .map(([node]) => ({ node, timeUs: toUs(entry.timeNs) })),
   );
-  const changes = [
-    ...Array.from(events, (event) => markOfTraceEvent(event, originNs)),
+  const exact = events.filter((each) => !wasObserved(each));
+  return [
+    ...tracedLeaders(only(exact, ...changeEvents), deaths, originNs, endUs),
+    ...observedLeaders(events.filter(wasObserved), deaths, originNs, endUs),
+  ].toSorted((a, b) => a.startUs - b.startUs);
+}
+
+/** Where nodes write their own traces, a node's next change ends its leadership. */
+function tracedLeaders(
+  events: readonly Traced[],
+  deaths: readonly NodeDeath[],
+  originNs: number,
+  runEndUs: number,
+): Leadership[] {
+  const changes: (NodeDeath & { event?: Traced })[] = [
+    ...events.map((event) => ({ node: event.node, timeUs: toUs(event.timeNs - originNs), event })),
     ...deaths,
   ].toSorted((a, b) => a.timeUs - b.timeUs);
-  return [...Map.groupBy(changes, ({ node }) => node).values()]
-    .flatMap((nodeChanges) =>
-      nodeChanges.flatMap(({ node, event, timeUs, description }, i) =>
-        event === 'leader-elected'
-          ? [{ node, description, startUs: timeUs, endUs: nodeChanges[i + 1]?.timeUs ?? endUs }]
-          : [],
-      ),
-    )
-    .toSorted((a, b) => a.startUs - b.startUs)
-    .slice(0, leadershipsMax);
+  return [...Map.groupBy(changes, ({ node }) => node).values()].flatMap((nodeChanges) =>
+    nodeChanges.flatMap(({ event, timeUs: startUs }, i) => {
+      if (event?.event !== 'leader-elected') return [];
+      const { node, description } = markOfTraceEvent(event, originNs);
+      const endUs = nodeChanges[i + 1]?.timeUs ?? runEndUs;
+      return [{ node, description, generation: event.generation, startUs, endUs }];
+    }),
+  );
 }

@@ -11,8 +11,6 @@ import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { faultsOf } from './faults.ts';
 import { diagramsMax, findingsMax, reportFindingsOf, referencedEntries } from './findings.ts';
-import { leaderEvents, leadersOf } from './leaders.ts';
-import { marksOf } from './marks.ts';
 import { toUs } from './micros.ts';
 import type { Fact, Report, ReportFault, ReportPhase, ReportTitle } from './model.ts';
 import { operationColumns } from './operation-columns.ts';
@@ -27,6 +25,8 @@ import type { TimeRange } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
 import { faultNamesOf, modeTraitsOf } from '../core/model/mode-traits.ts';
 import { shownExploration } from './text/exploration.ts';
+import { reportPatterns } from './patterns.ts';
+import { timelineEvents } from './timeline-events.ts';
 
 export function makeReport(run: RunOnDisk): Report {
   const { plan, verdict, history } = run;
@@ -42,9 +42,13 @@ export function makeReport(run: RunOnDisk): Report {
   const faults = faultsOf(survey.marks, phases, range.endUs, roleNodes);
   const originNs = history?.header.originNs ?? 0;
   const { columns, lanes } = operationColumns(operations.shown, plan.concurrency);
-  const { marks, count: markCount } = marksOf(run.trace, survey.marks, originNs);
-  // Leaders are drawn only in the pictures of findings.
-  const elections = verdict.findings.length > 0 ? run.trace.of(...leaderEvents) : [];
+  const { marks, leaders, marksLeftOut } = timelineEvents(
+    run.trace,
+    survey.marks,
+    originNs,
+    range.endUs,
+  );
+  const patterns = reportPatterns(verdict.checks);
   return redactReport({
     format: 'dsp-report',
     version: 1,
@@ -74,6 +78,7 @@ export function makeReport(run: RunOnDisk): Report {
     functions,
     series,
     checks: verdict.checks.map(reportCheck),
+    ...(patterns.length > 0 && { patterns }),
     findings: reportFindingsOf(verdict, {
       marks: survey.marks,
       operations,
@@ -84,12 +89,12 @@ export function makeReport(run: RunOnDisk): Report {
       injected: run.injected,
       logs: run.logs,
     }),
-    leaders: leadersOf(elections, survey.marks, originNs, range.endUs),
+    leaders,
     marks,
     plan: planFacts(plan),
     versions: Object.entries(verdict.versions).map(([name, value]) => fact(name, value)),
     files: run.files,
-    notices: [...run.notices, ...limitNotices(run, operations, markCount - marks.length)],
+    notices: [...run.notices, ...limitNotices(run, operations, marksLeftOut)],
   });
 }
 

@@ -2,15 +2,16 @@
  * Builds the timeline's marks: events of nodes such as starts, elections and refusals from their
  * traces, and unexpected exits and violated assertions from the history.
  */
-import { eventLabels, eventsShownIn } from '../../nodes/patterns/registry.ts';
+import { eventLabels } from '../../nodes/patterns/registry.ts';
 import { assertionFailed } from '../core/model/assertions.ts';
 import { fields } from '../core/data/fields.ts';
 import { type Entry, phaseProcess } from '../core/history/entry.ts';
 import { withRunTimes } from '../core/text/timestamps.ts';
-import type { Trace, Traced } from '../core/model/trace.ts';
+import type { Seen, Traced } from '../core/model/trace.ts';
 import { toUs } from './micros.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
-import type { Mark } from './time-model.ts';
+import type { Mark, MarkSource } from './time-model.ts';
+import { ownFieldsOf, sourceText, wasObserved } from '../core/findings/event-evidence.ts';
 
 const marksMax = 3000;
 
@@ -21,13 +22,13 @@ const nodeEvents = new Set([nodeExitedEvent, assertionFailed]);
 
 /** Returns the earliest `marksMax` marks, and the total number. */
 export function marksOf(
-  trace: Trace,
+  events: Iterable<Traced>,
   entries: readonly Entry[],
   originNs: number,
 ): { marks: readonly Mark[]; count: number } {
   const marks = entries.flatMap(marksOfEntry);
   let count = marks.length;
-  for (const event of trace.of(...eventsShownIn('timeline'))) {
+  for (const event of events) {
     if (count < marksMax) marks.push(markOfTraceEvent(event, originNs));
     count++;
   }
@@ -43,18 +44,25 @@ export function markOfTraceEvent(
   originNs: number,
   timestampOriginUs?: number,
 ): Mark {
-  const { node, number: _, timeNs, event, ...details } = traced;
+  const { node, timeNs, event } = traced;
   const label = eventLabels.get(event);
   return {
     timeUs: toUs(Number(timeNs) - originNs),
     node: textOfLine(String(node), 40),
     event: textOfLine(event, 80),
-    description: withRunTimes(textOfFields(details), timestampOriginUs),
+    description: withRunTimes(textOfFields(ownFieldsOf(traced)), timestampOriginUs),
+    ...(wasObserved(traced) && { seen: markSource(traced.seen) }),
     ...(label?.role === undefined
       ? {}
       : { role: { change: label.role, description: label.description } }),
   };
 }
+
+const markSource = (seen: Seen): MarkSource => ({
+  source: textOfLine(sourceText(seen), 120),
+  start: seen.start,
+  ...(typeof seen.text === 'string' && { text: textOfLine(seen.text) }),
+});
 
 /**
  * Converts a history entry for an unexpected exit or a violated assertion; empty for any other. A

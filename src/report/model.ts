@@ -16,6 +16,7 @@ import type { SpaceTime } from './space-time/model.ts';
 import type { TimeRange, Mark } from './time-model.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
 import type { ShownExploration, ShownTrial } from './text/exploration.ts';
+import type { ReportPattern } from './pattern-model.ts';
 
 export interface Report {
   readonly format: 'dsp-report';
@@ -54,11 +55,12 @@ export interface Report {
   readonly functions: readonly FunctionFigures[];
   readonly series: Series;
   readonly checks: readonly ReportCheck[];
+  /** The declared patterns, and those of violated invariants. Absent without any. */
+  readonly patterns?: readonly ReportPattern[];
   /** The most severe first. */
   readonly findings: readonly ReportFinding[];
   /** Trace events that explain a timeline: elections, starts, refusals. */
   readonly marks: readonly Mark[];
-  /** For the pictures of findings; empty without findings. */
   readonly leaders: readonly Leadership[];
   readonly plan: readonly Fact[];
   readonly versions: readonly Fact[];

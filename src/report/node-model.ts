@@ -9,6 +9,9 @@ export interface Leadership {
   readonly endUs: number;
   /** `generation 4`. */
   readonly description: string;
+  readonly generation: number;
+  /** The times are those at which dsp learned of the changes. */
+  readonly observed?: true;
 }
 
 export interface LogLine {

@@ -11,9 +11,16 @@ export function redactReport(report: Report): Report {
   const quoting = { verdict, checks, findings, faults, marks, texts: operations.texts };
   const { texts, ...redacted } = redactStored({
     ...quoting,
+    leaders: report.leaders,
     ...(sweep && { sweep }),
     ...(exploration && { exploration }),
   });
+  // A pattern's page is from the manual, and stays as it is.
+  const patterns = report.patterns?.map(({ name, invariants, page }) => ({
+    name,
+    invariants: redactStored(invariants),
+    page,
+  }));
   // An option may be a secret too, which its name indicates.
   const plan = report.plan.map(({ name, value }) => ({
     name,
@@ -21,5 +28,11 @@ export function redactReport(report: Report): Report {
       ? redactor().literal(value, redactor().names.secrecyOf(name))
       : value,
   }));
-  return { ...report, ...redacted, plan, operations: { ...operations, texts } };
+  return {
+    ...report,
+    ...redacted,
+    ...(patterns && { patterns }),
+    plan,
+    operations: { ...operations, texts },
+  };
 }

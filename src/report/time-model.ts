@@ -16,4 +16,15 @@ export interface Mark {
    * legend.
    */
   readonly role?: { readonly change: 'taken' | 'lost'; readonly description: string };
+  /** Set if dsp observed it from outside. It then happened at `timeUs` or earlier. */
+  readonly seen?: MarkSource;
+}
+
+export interface MarkSource {
+  /** `status`, `stderr line 12`. */
+  readonly source: string;
+  /** Which start of the node it belongs to, from 1. */
+  readonly start: number;
+  /** The line that the node logged. */
+  readonly text?: string;
 }

@@ -10,6 +10,7 @@ import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
 /** Reports a node that voted for two candidates in one generation. */
 const secondVote = clueFinder({
   name: 'second-vote',
+  acceptsObserved: true,
   reads: ['vote-granted'],
   *find(events) {
     const votes = new Map<string, Traced<'vote-granted'>>();
@@ -17,7 +18,16 @@ const secondVote = clueFinder({
       const { node, generation, to } = vote;
       const first = votes.get(`${node} ${generation}`);
       votes.set(`${node} ${generation}`, vote);
-      if (first !== undefined && first.to !== to)
+      if (first === undefined || first.to === to) continue;
+      if (first.seen && vote.seen) {
+        // A node may log a vote, and be killed before it saves or sends it.
+        const restart = first.seen.start === vote.seen.start ? '' : ', and restarted in between';
+        yield clue(
+          `${node} logged votes for both ${first.to} and ${to} in generation ${generation}${restart}`,
+          [first, `logged a vote for ${first.to}`],
+          [vote, `logged a vote for ${to}`],
+        );
+      } else
         yield clue(
           `${node} voted twice in generation ${generation}: for ${first.to}, and ${durationText(vote.timeNs - first.timeNs)} later for ${to}`,
           [first, `voted for ${first.to}`],

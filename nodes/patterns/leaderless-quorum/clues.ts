@@ -9,6 +9,7 @@ import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
 
 const quorumSizes = clueFinder({
   name: 'quorum-sizes',
+  acceptsObserved: true,
   reads: ['quorums-chosen'],
   *find([chosen], { type }) {
     if (chosen === undefined || type !== 'not-linearizable') return;

@@ -39,6 +39,7 @@ const restoredState = clueFinder({
 /** Reports a snapshot whose state has the same checksum (`digest`) as one at a lower index. */
 const outdatedSnapshot = clueFinder({
   name: 'outdated-snapshot',
+  acceptsObserved: true,
   reads: ['snapshot-durable'],
   *find(events, { type, evidence }) {
     if (type !== 'snapshots-agree') return;

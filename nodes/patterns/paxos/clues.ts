@@ -37,6 +37,7 @@ const brokenPromise = clueFinder({
 /** Reports two members that won the same ballot. `leader-elected` has it as `generation`. */
 const sharedBallot = clueFinder({
   name: 'shared-ballot',
+  acceptsObserved: true,
   reads: ['leader-elected', 'ballot-promised'],
   *find(events) {
     // Only Paxos promises ballots. Other systems trace `leader-elected` too.

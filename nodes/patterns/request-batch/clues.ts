@@ -9,6 +9,7 @@ import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
 
 const repeatedBatch = clueFinder({
   name: 'repeated-batch',
+  acceptsObserved: true,
   reads: ['batch-repeated'],
   *find(events) {
     for (const event of events) {
@@ -27,6 +28,7 @@ const repeatedBatch = clueFinder({
 
 const movedResult = clueFinder({
   name: 'moved-result',
+  acceptsObserved: true,
   reads: ['result-moved'],
   *find(events) {
     for (const event of events)

@@ -9,6 +9,7 @@ import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
 
 const mismatchedResponse = clueFinder({
   name: 'mismatched-answer',
+  acceptsObserved: true,
   reads: ['answer-mismatched'],
   *find(events) {
     for (const event of events)
@@ -21,6 +22,7 @@ const mismatchedResponse = clueFinder({
 
 const reusedNumber = clueFinder({
   name: 'reused-number',
+  acceptsObserved: true,
   reads: ['number-reused'],
   *find(events) {
     for (const event of events)

@@ -65,6 +65,7 @@ const skippedCommit = clueFinder({
 /** Reports that two transactions held the lock of the finding's key at the same time. */
 const sharedKey = clueFinder({
   name: 'shared-key',
+  acceptsObserved: true,
   reads: ['key-shared'],
   *find(events, { key }) {
     for (const event of events)

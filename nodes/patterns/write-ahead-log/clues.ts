@@ -3,8 +3,9 @@
  * explains a finding from the nodes' traces.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
-import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
+import { clue, clueFinder, lastAt, only, type TracedClue } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from './traced-logs.ts';
+import type { Traced } from '../../../src/core/model/trace.ts';
 
 /**
  * Reports a node that restarted without entries that it had reported as on disk. `TracedLogs`
@@ -87,10 +88,15 @@ const refusal = clueFinder({
  */
 const restart = clueFinder({
   name: 'restart',
+  acceptsObserved: true,
   reads: ['started'],
   *find(events, { evidence }) {
     const restarts = events.filter(({ incarnation }) => incarnation > 1);
     for (const event of evidence.toReversed()) {
+      if (event.seen) {
+        yield* observedRestart(event, evidence, events);
+        continue;
+      }
       const start = lastAt(restarts, event);
       if (start === undefined) continue;
       const when =
@@ -99,5 +105,20 @@ const restart = clueFinder({
     }
   },
 });
+
+/** Compares the numbers of starts, because a line may be read after its node has restarted. */
+function observedRestart(
+  { node, seen }: Traced,
+  evidence: readonly Traced[],
+  starts: readonly Traced[],
+): TracedClue[] {
+  const start = starts.find((each) => each.node === node && each.seen?.start === seen!.start);
+  const hasEarlierEvent = evidence.some(
+    (each) => each.node === node && each.seen !== undefined && each.seen.start < seen!.start,
+  );
+  return start && hasEarlierEvent
+    ? [clue(`${node} had restarted in between`, [start, 'restarted'])]
+    : [];
+}
 
 export const writeAheadLogClues = [shortenedLog, emptiedLog, refusal, restart];

@@ -10,6 +10,9 @@ const packageFolder = fileURLToPath(
   new URL(runsFromSources ? '../../../' : '../../../../', import.meta.url),
 );
 
+/** The absolute path of a file that the package ships, such as a page of the manual. */
+export const installedPath = (pathInPackage: string): string => packageFolder + pathInPackage;
+
 /** A checkout also has tests and examples, which count as user code. */
 const dspFolders = /^(bin|checkers|dist|nemeses|nodes|src|workloads)\//;
 

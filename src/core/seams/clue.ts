@@ -8,6 +8,12 @@ export interface ClueFinder<Name extends TraceEventName = TraceEventName> {
   readonly name: string;
   readonly reads: readonly Name[];
   /**
+   * Its clues are also true of events that dsp observed from outside, which may be late, repeated
+   * or missing: they rest on no duration, no count, no order between streams and no absent event.
+   * Other finders do not get such events.
+   */
+  readonly acceptsObserved?: true;
+  /**
    * Gets its events of the whole run. Of the clues up to the finding's end, only the one nearest to
    * the finding is shown.
    */

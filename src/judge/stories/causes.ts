@@ -3,7 +3,7 @@
  * to the bug than the anomaly that clients observed, so it is mentioned and listed early.
  */
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
-import { tracedEvidence } from './occurrence.ts';
+import { brokenAtNs } from '../../core/findings/event-evidence.ts';
 
 /**
  * Adds the invariant that broke first to the story (the sentences below the headline) of each
@@ -65,10 +65,3 @@ const brokenInvariants = (findings: readonly Finding[]): Finding[] =>
   findings
     .filter((finding) => brokenAtNs(finding) !== undefined)
     .toSorted((a, b) => brokenAtNs(a)! - brokenAtNs(b)!);
-
-/** The time of the last event, for a violation whose only evidence is events of traces. */
-function brokenAtNs(finding: Finding): number | undefined {
-  if (finding.kind !== 'safety' || finding.entries.length > 0) return undefined;
-  const times = tracedEvidence(finding).map(({ timeNs }) => timeNs);
-  return times.length === 0 ? undefined : Math.max(...times);
-}

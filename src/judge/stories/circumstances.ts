@@ -10,6 +10,7 @@ import { eachEntry, type HistoryEntries, marksIn } from '../../core/history/entr
 import { type Entry, isClient } from '../../core/history/entry.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
+import { brokenAtNs, tracedEvidence, wasObserved } from '../../core/findings/event-evidence.ts';
 
 export function withCircumstances(
   result: CheckResult,
@@ -35,9 +36,13 @@ export function withCircumstances(
 
   /**
    * Up to two phrases: the node (`at n4`) and the faults (`during …`). Empty if the finding does
-   * not begin with a client's operation, or if neither is known.
+   * not begin with a client's operation or an observed event, or if neither is known.
    */
-  function circumstancesOf({ type, entries }: Finding): string[] {
+  function circumstancesOf(finding: Finding): string[] {
+    const { type, entries } = finding;
+    const brokenNs = brokenAtNs(finding);
+    if (brokenNs !== undefined && tracedEvidence(finding).some(wasObserved))
+      return seenDuring(brokenNs - history.header.originNs, faults, nodes);
     // The entries of a lost element are the read and then the write. The node that acknowledged the
     // write and the faults at that time are more informative than those of the read.
     const isLoss = type === 'lost-element' && entries.length > 1;
@@ -59,6 +64,18 @@ export function withCircumstances(
       ...(activeFaults.length === 0 ? [] : [`during ${activeFaults.join(', ')}`]),
     ];
   }
+}
+
+/** An observed event may be older than the faults that were active when dsp saw it. */
+function seenDuring(
+  timeNs: number,
+  faults: readonly FaultImpact[],
+  nodes: readonly string[],
+): string[] {
+  const active = faults
+    .filter(({ fromNs, toNs }) => fromNs < timeNs && timeNs < toNs)
+    .map((fault) => faultInWords(fault, nodes));
+  return active.length === 0 ? [] : [`seen during ${active.join(', ')}`];
 }
 
 /**

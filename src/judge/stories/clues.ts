@@ -9,6 +9,7 @@ import type { Trace, Traced } from '../../core/model/trace.ts';
 import type { Clue, Finding } from '../../core/findings/verdict.ts';
 import { relayedFrom, roleEvents } from './leadership.ts';
 import type { Occurrence } from './occurrence.ts';
+import { wasObserved } from '../../core/findings/event-evidence.ts';
 
 /**
  * The most trace events that are read: about ten minutes of an ordinary run. More could exhaust the
@@ -40,7 +41,7 @@ function readEvents(trace: Trace): Traced[] {
     const events = Iterator.from(trace.of(...names))
       .take(eventsMax)
       .toArray();
-    return events.length < eventsMax ? events : [...trace.of(...roleEvents)];
+    return events.length < eventsMax ? events : [...trace.of(...roleEvents, 'generation-entered')];
   } catch {
     return [];
   }
@@ -80,11 +81,32 @@ function foundBy(
   subject: ClueSubject,
 ): TracedClue[] {
   try {
-    const relevant = only(events, ...finder.reads);
-    return relevant.length === 0 ? [] : [...finder.find(relevant, subject)];
+    return usableGroups(finder, events, subject).flatMap((group) =>
+      Array.from(finder.find(group, subject)),
+    );
   } catch {
     return [];
   }
+}
+
+/**
+ * The events that a finder may draw conclusions from, with one list for each role or shard, because
+ * their generations and indexes are unrelated.
+ */
+function usableGroups(
+  { reads, acceptsObserved }: ClueFinder,
+  events: readonly Traced[],
+  { evidence }: ClueSubject,
+): Traced[][] {
+  if (!acceptsObserved && evidence.some(wasObserved)) return [];
+  const isInGroupOfEvidence = ({ event, seen }: Traced): boolean =>
+    event === 'started' ||
+    evidence.length === 0 ||
+    evidence.some((each) => each.seen?.group === seen?.group);
+  const usable = only(events, ...reads).filter(
+    (event) => !wasObserved(event) || (acceptsObserved && isInGroupOfEvidence(event)),
+  );
+  return [...Map.groupBy(usable, ({ seen }) => seen?.group).values()];
 }
 
 /** Describes the finding for the finders, with its times converted to the clock of the traces. */

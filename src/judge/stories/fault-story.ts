@@ -8,6 +8,7 @@ import { effectsIn, effectText, lossText } from '../../core/faults/fault-effect.
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { faultInWords } from './circumstances.ts';
 import type { CompletedCall, Occurrence } from './occurrence.ts';
+import { wasObserved } from '../../core/findings/event-evidence.ts';
 
 /** The most faults that a sentence names. */
 const faultsMax = 3;
@@ -45,7 +46,8 @@ export function faultStory(
     const named = (relevant.length > 0 ? relevant.slice(-faultsMax) : started.slice(-1)).map(
       (fault) => `${name(fault)}, ${progressAt(toNs, fault)}`,
     );
-    return [`Faults until then: ${named.join('; ')}.`];
+    const end = occurrence.evidence.some(wasObserved) ? 'dsp saw it' : 'then';
+    return [`Faults until ${end}: ${named.join('; ')}.`];
   }
   const period =
     missed === undefined

@@ -6,6 +6,8 @@ import { only } from '../../core/seams/clue.ts';
 import { firstWhere } from '../../core/data/sorted.ts';
 import type { Traced } from '../../core/model/trace.ts';
 import type { CompletedCall } from './occurrence.ts';
+import { observedRole } from './observed-role.ts';
+import { wasObserved } from '../../core/findings/event-evidence.ts';
 
 export const roleEvents = [
   'started',
@@ -43,12 +45,11 @@ export function servingNodeStory(
       : `${firstTarget} and then ${reached}`;
   const intro = `Client ${invoke.process} asked ${tried}${tried === servedBy ? '' : `, served by ${servedBy}`}`;
   const fromNs = originNs + invoke.timeNs;
-  const leadership = leadershipAt(
-    only(events, ...roleEvents),
-    servedBy,
-    fromNs,
-    originNs + completion.timeNs,
-  );
+  const toNs = originNs + completion.timeNs;
+  const observed = observedRole(events, servedBy, fromNs, toNs);
+  if (observed !== undefined) return [`${intro}, ${observed}.`];
+  const exact = only(events, ...roleEvents).filter((event) => !wasObserved(event));
+  const leadership = leadershipAt(exact, servedBy, fromNs, toNs);
   if (leadership === undefined) return [`${intro}.`];
   const { leader, successor } = leadership;
   if (successor === undefined)
@@ -76,7 +77,8 @@ export function relayedFrom(
     events.slice(indexAfter(invoke.timeNs), indexAfter(completion.timeNs)),
     'answer-relayed',
   ).findLast(
-    ({ node, request }) => node === completion.node && request.includes(`/${invoke.process}@`),
+    ({ node, request, seen }) =>
+      !seen && node === completion.node && request.includes(`/${invoke.process}@`),
   )?.leader;
 }
 

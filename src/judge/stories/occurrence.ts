@@ -4,6 +4,7 @@ import { type Entry, type History, isClient } from '../../core/history/entry.ts'
 import type { Traced } from '../../core/model/trace.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { completionOfInvocation } from './circumstances.ts';
+import { tracedEvidence } from '../../core/findings/event-evidence.ts';
 
 /** A client's operation: the entries of its invocation and of its completion. */
 export interface CompletedCall {
@@ -77,15 +78,6 @@ export function occurrenceOf(finding: Finding, history: History): Occurrence | u
     fromNs: Math.min(...times),
     toNs: Math.max(...times),
   };
-}
-
-/** The events of a broken invariant. The details of a user's finding may be anything. */
-export function tracedEvidence({ details }: Finding): Traced[] {
-  const events = (details as { events?: unknown } | null | undefined)?.events;
-  if (!Array.isArray(events)) return [];
-  return (events as (Partial<Traced> | null)[])
-    .filter((event): event is Traced => typeof event?.timeNs === 'number')
-    .slice(-evidenceMax);
 }
 
 /**

@@ -60,7 +60,8 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
       ...withInjected(
         faultStory(
           { ...occurrence, nodes: [...occurrence.nodes, ...clueNodes] },
-          inStep(faults, finding, input),
+          // The earlier events of a broken invariant may lie in other steps.
+          occurrence.evidence.length > 0 ? faults : inStep(faults, finding, input),
           input,
         ),
         occurrence,

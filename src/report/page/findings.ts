@@ -16,6 +16,7 @@ import { leadingFinding, logLines, story } from './story.ts';
 import { transactionsFigure } from './transactions/figure.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
 import { commandRow } from './copy.ts';
+import { eventTable } from './event-table.ts';
 
 export function findings(context: Context): HTMLElement {
   const { report, store } = context;
@@ -118,40 +119,7 @@ function drawingOf(context: Context, { evidence }: ReportFinding): HTMLElement |
     case 'periods':
       return periodsFigure(context, evidence);
     case 'events':
-      return el(
-        'table',
-        { class: 'events' },
-        el(
-          'caption',
-          {},
-          evidence.leftOut > 0
-            ? `What nodes traced (${evidence.leftOut} more left out)`
-            : 'What nodes traced',
-        ),
-        el(
-          'thead',
-          {},
-          el(
-            'tr',
-            {},
-            ...['at', 'node', 'event', ''].map((name) => el('th', { scope: 'col' }, name)),
-          ),
-        ),
-        el(
-          'tbody',
-          {},
-          ...evidence.events.map((event) =>
-            el(
-              'tr',
-              {},
-              el('td', {}, formatTime(event.timeUs)),
-              el('td', {}, event.node),
-              el('td', {}, event.event),
-              el('td', {}, event.description),
-            ),
-          ),
-        ),
-      );
+      return eventTable(evidence.events, evidence.leftOut);
     case 'json':
       return el('pre', {}, evidence.text);
     case 'none':

@@ -1,5 +1,6 @@
 /** Formats durations, times, counts and sizes for display. */
 import type { Report } from '../model.ts';
+import type { Mark } from '../time-model.ts';
 
 /** A history without timestamps is measured in entries, each stored as 1000 µs. */
 let clock: Report['clock'] = 'time';
@@ -23,6 +24,25 @@ export function formatTime(us: number, stepUs = 1000): string {
   const decimals = Math.max(0, Math.min(6, Math.ceil(-Math.log10(stepUs / 1e6) - 1e-9)));
   return `${(us / 1e6).toFixed(decimals)} s`;
 }
+
+const observedStepUs = 10_000;
+
+/** `at 1.234 s`, or `by 1.24 s` for an observed event, whose time is an upper bound. */
+export const markTime = ({ timeUs, seen }: Mark, stepUs?: number): string =>
+  seen
+    ? `by ${formatTime(Math.ceil(timeUs / observedStepUs) * observedStepUs, observedStepUs)}`
+    : `at ${formatTime(timeUs, stepUs)}`;
+
+/** The lines of an event's tooltip. */
+export const markLines = (mark: Mark, stepUs?: number): string[] => [
+  `${mark.node}: ${mark.event}`,
+  ...(mark.description === '' ? [] : [mark.description]),
+  markTime(mark, stepUs),
+  ...(mark.seen ? [`source: ${mark.seen.source}`] : []),
+];
+
+export const observedTimesHint =
+  'Events and leaders are drawn when dsp saw them in a status or a log. They may have happened earlier, and some may be missing.';
 
 export const formatCount = (n: number): string => n.toLocaleString('en');
 

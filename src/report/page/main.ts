@@ -17,6 +17,7 @@ import { operationTable } from './table.ts';
 import { timeline } from './timeline.ts';
 import { tooltip } from './tooltip.ts';
 import { coverageTable, endpointTable } from './exploration.ts';
+import { openLinkedPattern, patternList } from './patterns.ts';
 import './styles/base.css';
 import './styles/banner.css';
 import './styles/findings.css';
@@ -50,6 +51,7 @@ function showPage(report: Report): void {
     ...(report.exploration?.endpoints ? [section('Endpoints', endpointTable(report))] : []),
     ...(report.exploration ? [section('Coverage', coverageTable(report))] : []),
     section('Checks', findings(context)),
+    ...(report.patterns ? [section('Patterns', ...patternList(report))] : []),
     ...(report.exploration ? [] : loadParts(context)),
     runFacts(report),
   ];
@@ -61,6 +63,8 @@ function showPage(report: Report): void {
   document.body.prepend(el('main', {}, ...parts), inspector(context));
   openLinkedFinding(context);
   addEventListener('hashchange', () => openLinkedFinding(context));
+  openLinkedPattern();
+  addEventListener('hashchange', openLinkedPattern);
 }
 
 /** The sections about the clients' load: totals, charts, timeline, operations and faults. */

@@ -17,6 +17,7 @@ import { faultLegend } from './glossary.ts';
 import { outcomeNames, operationText } from './operations.ts';
 import { diagramCalls } from './space-time/calls.ts';
 import { microTouchesKey } from './transactions/layout.ts';
+import { leadershipText } from './timeline-leaders.ts';
 
 export interface SceneRow extends TimeRange {
   readonly name: string;
@@ -66,9 +67,9 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
     };
   });
   const events = (finding.evidence.shape === 'events' ? finding.evidence.events : []).map(
-    ({ node, event, description, timeUs }): SceneRow => ({
+    ({ node, event, description, timeUs, seen }): SceneRow => ({
       name: node,
-      text: `${event} ${description}`,
+      text: `${event} ${description}${seen ? ` (${seen.source})` : ''}`,
       kind: 'wrong',
       startUs: timeUs,
       endUs: timeUs,
@@ -141,10 +142,10 @@ function faultText(fault: ReportFault, hasLeaders: boolean): string {
 }
 
 export const leaderRows = ({ leaders }: Report): SceneRow[] =>
-  leaders.map(({ node, description, startUs, endUs }) => ({
-    name: node,
-    text: `believes that it leads, ${description}`,
+  leaders.map((leadership) => ({
+    name: leadership.node,
+    text: leadershipText(leadership),
     kind: 'leader',
-    startUs,
-    endUs,
+    startUs: leadership.startUs,
+    endUs: leadership.endUs,
   }));

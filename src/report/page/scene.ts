@@ -8,7 +8,7 @@ import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { leadersMatter } from './evidence-roles.ts';
-import { countWithNoun, formatTime, ticks } from './format.ts';
+import { countWithNoun, formatTime, observedTimesHint, ticks } from './format.ts';
 import { clueRows, evidenceRows, faultRows, leaderRows, type SceneRow } from './scene-rows.ts';
 
 const evidenceMax = 6;
@@ -40,18 +40,19 @@ export function scene(context: Context, finding: ReportFinding): HTMLElement | u
     time.style.left = `${x(us)}%`;
     return time;
   });
+  const showsEvents =
+    finding.evidence.shape === 'events' ||
+    rows.some(({ kind }) => kind === 'leader' || kind === 'clue');
+  const captions = [
+    ...(showsEvents && report.marks.some(({ seen }) => seen) ? [observedTimesHint] : []),
+    ...(leftOut > 0 ? [`${countWithNoun(leftOut, 'row')} omitted: see the timeline`] : []),
+  ];
   return el(
     'figure',
     { class: 'scene', 'aria-label': 'Faults, leaders and the evidence over time' },
     ...rows.flatMap((row) => [el('span', {}, row.name), track(row, x(row.startUs), x(row.endUs))]),
     el('div', { class: 'scene-times hint', 'aria-hidden': 'true' }, ...times),
-    leftOut > 0
-      ? el(
-          'figcaption',
-          { class: 'hint' },
-          `${countWithNoun(leftOut, 'row')} omitted: see the timeline`,
-        )
-      : undefined,
+    captions.length > 0 ? el('figcaption', { class: 'hint' }, captions.join(' ')) : undefined,
   );
 }
 

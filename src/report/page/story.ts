@@ -11,6 +11,7 @@ import { scene } from './scene.ts';
 import { sequenceFigure } from './sequence.ts';
 import { trialParts } from './exploration.ts';
 import { commandRow } from './copy.ts';
+import { patternLink } from './patterns.ts';
 
 /** The finding of the headline, whose story is at the top of the page. */
 export const leadingFinding = ({ verdict, findings }: Report): ReportFinding | undefined =>
@@ -30,6 +31,7 @@ export function story(
   const meaning = anomalyMeaning(finding.type);
   return [
     sentences.length === 0 ? undefined : el('ul', { class: 'story' }, ...sentences),
+    patternLink(context.report, finding),
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
     ...(finding.interleaving === undefined ? [aside, ...pictures] : [...pictures, aside]),
     ...trialParts(finding),

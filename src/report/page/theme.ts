@@ -14,6 +14,7 @@ export interface Theme {
   readonly fault: string;
   readonly faultInk: string;
   readonly accent: string;
+  readonly valid: string;
   readonly invalid: string;
   readonly font: string;
 }
@@ -32,6 +33,7 @@ export function currentTheme(): Theme {
     fault: colour('fault'),
     faultInk: colour('fault-ink'),
     accent: colour('accent'),
+    valid: colour('valid'),
     invalid: colour('invalid'),
     font: style.getPropertyValue('--font').trim(),
   };

@@ -13,6 +13,7 @@ const rightMargin = 12;
 const axisHeight = 24;
 const rowHeight = 20;
 const nodeHeight = 16;
+const byNumberedName = new Intl.Collator('en', { numeric: true }).compare;
 
 export interface Geometry {
   readonly width: number;
@@ -26,6 +27,9 @@ export interface Geometry {
   readonly nodes: readonly string[];
   readonly nodesTop: number;
   readonly nodeHeight: number;
+  /** The nodes that have led, each with a lane of `nodeHeight`. */
+  readonly leaders: readonly string[];
+  readonly leadersTop: number;
   /** The top of the row of trace events; undefined if there are none. */
   readonly marksTop: number | undefined;
   /** The top of the clients' lanes. */
@@ -46,7 +50,9 @@ export function geometry(report: Report, window: TimeRange, width: number): Geom
   const faultsTop = phasesTop + rowHeight;
   const nodes = report.roles?.flatMap((role) => role.nodes) ?? [];
   const nodesTop = faultsTop + families.length * rowHeight + (nodes.length > 0 ? 4 : 0);
-  const marksRow = nodesTop + nodes.length * nodeHeight;
+  const leaders = [...new Set(report.leaders.map(({ node }) => node))].toSorted(byNumberedName);
+  const leadersTop = nodesTop + nodes.length * nodeHeight;
+  const marksRow = leadersTop + leaders.length * nodeHeight;
   const hasMarks = report.marks.some((mark) => mark.timeUs >= report.range.startUs);
   const lanesTop = marksRow + (hasMarks ? rowHeight : 0) + 6;
   const lanes = report.lanes.length;
@@ -64,6 +70,8 @@ export function geometry(report: Report, window: TimeRange, width: number): Geom
     nodes,
     nodesTop,
     nodeHeight,
+    leaders,
+    leadersTop,
     marksTop: hasMarks ? marksRow : undefined,
     lanesTop,
     laneHeight,
@@ -74,10 +82,11 @@ export function geometry(report: Report, window: TimeRange, width: number): Geom
   };
 }
 
-/** What is under the pointer, as an index in the report's operations, faults or marks. */
+/** What is under the pointer, as an index in the report's operations, faults, leaders or marks. */
 export type Hit =
   | { readonly kind: 'operation'; readonly index: number }
   | { readonly kind: 'fault'; readonly index: number }
+  | { readonly kind: 'leader'; readonly index: number }
   | { readonly kind: 'mark'; readonly index: number };
 
 /** Maximum distance in pixels at which the pointer still hits an element. */
@@ -101,6 +110,15 @@ export function hitAt(
   if (layout.marksTop !== undefined && y >= layout.marksTop) {
     const index = nearestIndex(report.marks.map((mark) => Math.abs(layout.x(mark.timeUs) - x)));
     return index === undefined ? undefined : { kind: 'mark', index };
+  }
+  const leader = layout.leaders[Math.floor((y - layout.leadersTop) / layout.nodeHeight)];
+  if (leader !== undefined) {
+    const index = nearestIndex(
+      report.leaders.map(({ node, startUs, endUs }) =>
+        node === leader ? Math.max(0, layout.x(startUs) - x, x - layout.x(endUs)) : Infinity,
+      ),
+    );
+    return index === undefined ? undefined : { kind: 'leader', index };
   }
   if (y < layout.faultsTop) return undefined;
   const family = layout.families[Math.floor((y - layout.faultsTop) / layout.rowHeight)];

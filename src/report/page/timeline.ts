@@ -11,7 +11,7 @@ import {
   matchesFilter,
 } from './context.ts';
 import { el } from './dom.ts';
-import { formatDuration, formatTime } from './format.ts';
+import { formatDuration, formatTime, markLines, observedTimesHint } from './format.ts';
 import { currentTheme, onThemeChange } from './theme.ts';
 import { drawBars } from './timeline-bars.ts';
 import { clipped, drawEvidence, drawBackground } from './timeline-draw.ts';
@@ -19,6 +19,7 @@ import { drawNodeFaults, drawNodeLanes } from './timeline-nodes.ts';
 import { geometry, type Geometry, type Hit, hitAt } from './timeline-geometry.ts';
 import { listenToTimeline } from './timeline-input.ts';
 import { clampWindow, zoomed } from './window.ts';
+import { drawLeaderNames, drawLeaders, leadershipLines } from './timeline-leaders.ts';
 
 export function timeline(context: Context): HTMLElement {
   const { store, report } = context;
@@ -67,6 +68,9 @@ export function timeline(context: Context): HTMLElement {
       el('button', { type: 'button', click: reset }, 'Whole run'),
     ),
     canvas,
+    report.marks.some(({ seen }) => seen)
+      ? el('p', { class: 'hint' }, observedTimesHint)
+      : undefined,
   );
 }
 
@@ -87,11 +91,13 @@ function createDraw(context: Context, canvas: HTMLCanvasElement): () => void {
     const ground = { pen, theme: currentTheme(), geometry: layout };
     drawBackground(ground, report, operations);
     drawNodeLanes(ground, report);
+    drawLeaderNames(ground);
     const { finding, operation, pointed, filter } = store.get();
     const inFinding = new Set(finding === undefined ? [] : report.findings[finding]!.operations);
     const isShown = (index: number) => matchesFilter(context, filter, index);
     clipped(ground, () => {
       drawNodeFaults(ground, report);
+      drawLeaders(ground, report);
       drawBars(ground, operations, { inFinding, selected: operation, pointed, isShown });
       drawEvidence(ground, evidenceEvents(report, finding));
     });
@@ -140,8 +146,8 @@ function tooltipLines(context: Context, hit: Hit): string[] {
   const { report } = context;
   if (hit.kind === 'operation') return describeOperation(context, hit.index);
   if (hit.kind === 'fault') return faultLines(report.faults[hit.index]!);
-  const mark = report.marks[hit.index]!;
-  return [`${mark.node}: ${mark.event}`, mark.description, `at ${formatTime(mark.timeUs)}`];
+  if (hit.kind === 'leader') return leadershipLines(report.leaders[hit.index]!);
+  return markLines(report.marks[hit.index]!);
 }
 
 const faultLines = (fault: Report['faults'][number]): string[] => [

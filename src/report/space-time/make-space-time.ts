@@ -19,6 +19,7 @@ import type { DrawnEvent, DrawnMessage, MessageKind, SpaceTime } from './model.t
 import { drawnOutagesOf } from './outages.ts';
 import { isRoutine } from './routine.ts';
 import { evidenceWindow, nearestInTime, rangesOverlap } from './window.ts';
+import { distinctEvents } from '../distinct-events.ts';
 
 /**
  * The most messages in a diagram: about as many as a reader can follow. Routine ones, such as
@@ -111,7 +112,7 @@ const moment = (us: number): TimeRange => ({ startUs: us, endUs: us });
 function marksIn(range: TimeRange, { trace, entries, faults, originNs }: SpaceTimeSources): Mark[] {
   const isIn = (timeUs: number) => rangesOverlap(moment(timeUs), range);
   // Only the times of trace events do not yet count from the run's origin.
-  const fromTrace = [...trace.of(...eventsShownIn('diagrams'))]
+  const fromTrace = [...distinctEvents(trace.of(...eventsShownIn('diagrams')))]
     .filter(({ timeNs }) => isIn(toUs(timeNs - originNs)))
     .map((event) => markOfTraceEvent(event, originNs));
   const fromHistory = entries.filter(({ timeNs }) => isIn(toUs(timeNs))).flatMap(marksOfEntry);
@@ -177,8 +178,8 @@ function drawnEvents(
   lifelines: readonly string[],
   range: TimeRange,
 ): DrawnEvent[] {
-  const evidenceKeys = new Set(evidenceMarks.map((mark) => JSON.stringify(mark)));
-  const others = marksInRange.filter((mark) => !evidenceKeys.has(JSON.stringify(mark)));
+  const evidenceKeys = new Set(evidenceMarks.map(identityOf));
+  const others = marksInRange.filter((mark) => !evidenceKeys.has(identityOf(mark)));
   return (
     [...evidenceMarks, ...others]
       .map((mark, i): DrawnEvent => {
@@ -191,3 +192,7 @@ function drawnEvents(
       .toSorted((a, b) => a.timeUs - b.timeUs)
   );
 }
+
+/** The evidence may cite another source's report of an observed event, with another time. */
+const identityOf = ({ node, event, description, timeUs, seen }: Mark): string =>
+  JSON.stringify([node, event, description, seen ? seen.start : timeUs]);

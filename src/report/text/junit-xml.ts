@@ -18,6 +18,8 @@ export interface Case {
   readonly type: string;
   readonly message: string;
   readonly text: string;
+  /** Shown for a case that has passed. */
+  readonly output?: string;
 }
 
 export function suitesXml(suites: readonly Suite[]): string {
@@ -65,9 +67,13 @@ function suiteXml(suite: Suite): string {
   ].join('\n');
 }
 
-function caseXml(className: string, { name, seconds, outcome, type, message, text }: Case): string {
+function caseXml(className: string, testCase: Case): string {
+  const { name, seconds, outcome, type, message, text, output } = testCase;
   const attributeText = attributes({ classname: className, name, time: seconds.toFixed(3) });
-  if (outcome === 'passed') return `    <testcase${attributeText}/>`;
+  if (outcome === 'passed')
+    return output === undefined
+      ? `    <testcase${attributeText}/>`
+      : `    <testcase${attributeText}><system-out>${escaped(visibleLine(output))}</system-out></testcase>`;
   // GitLab shows the element's content and not its message.
   const content = `${visibleLine(message)}\n${visibleText(text)}`;
   return [

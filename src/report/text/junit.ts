@@ -13,6 +13,8 @@ import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { suitesXml, type Case, type Suite } from './junit-xml.ts';
 import { shownExploration } from './exploration.ts';
 import { adviceLines, coverageRows, tableLines, trialLines } from './explore-lines.ts';
+import { eventLines, pageReference, patternText } from './pattern-lines.ts';
+import { judgedInvariant, patternResults } from './pattern-results.ts';
 
 /** What `--known` and `--fail-on` change in the file. */
 export interface JunitGate {
@@ -40,6 +42,9 @@ function suiteOf(run: JudgedRun, gate?: JunitGate): Suite {
       replay: verdict.replay,
       recheck: verdict.recheck,
       ...(coverage && { coverage }),
+      ...Object.fromEntries(
+        patternResults(verdict.checks).map((each) => [`pattern.${each.name}`, patternText(each)]),
+      ),
       ...verdict.versions,
     },
     cases: [
@@ -94,16 +99,25 @@ function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, gate?: JunitGat
   const findings = check.findings.flatMap((finding) =>
     [`${finding.type} (${severityOf(finding)}): ${visibleLine(finding.summary)}`].concat(
       (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),
+      eventLines(finding).map((line) => `  ${line}`),
       severityOf(finding) === 'note' ? [] : trialLines(finding).concat(adviceLines(finding)),
     ),
   );
   if (check.checker === 'explore') findings.push(...tableLines(coverageRows(verdict), Infinity));
+  if (check.pattern !== undefined) findings.push(pageReference(check.pattern));
   return {
     name: excused ? `excused: ${check.checker}` : check.checker,
     seconds: 0,
     outcome: excused ? 'passed' : outcome,
     type: describeVerdict(check.verdict),
     message: check.summary,
+    ...(check.pattern !== undefined && { output: invariantOutput(check) }),
     text: [...findings, `repeat: ${verdict.replay}`, `re-check: ${verdict.recheck}`].join('\n'),
   };
+}
+
+/** An invariant that judged nothing does not fail, so only this shows that it has not held. */
+function invariantOutput(check: CheckResult): string {
+  const { outcome, detail } = judgedInvariant(check);
+  return `${outcome}: ${detail}`;
 }

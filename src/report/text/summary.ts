@@ -16,6 +16,7 @@ import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { sweepMarkdown } from './sweep-lines.ts';
 import { explorationMarkdown } from './explore-lines.ts';
 import { intentLines } from './intent-lines.ts';
+import { patternsMarkdown, violatedInvariantsMarkdown } from './pattern-lines.ts';
 
 const findingsMax = 10;
 export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠️' } as const;
@@ -43,6 +44,7 @@ function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
     ...(statements.length === 0 ? [] : [codeBlock(statements.join('\n'), 'text')]),
     ...(intent.length === 0 ? [] : [codeBlock(intent.join('\n'), 'text')]),
     ...findings(verdict),
+    ...violatedInvariantsMarkdown(verdict.checks),
     ...sweepMarkdown(verdict.sweep ?? []),
     markdownTable(
       ['run', ''],
@@ -55,6 +57,7 @@ function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
         ['results', folder],
       ],
     ),
+    ...patternsMarkdown(verdict.checks),
     checks(verdict),
   ];
 }
@@ -80,11 +83,13 @@ const checks = ({ checks: all }: VerdictFile): string =>
     ? 'No checker ran.'
     : markdownTable(
         ['checker', 'verdict', 'why'],
-        all.map(({ checker, verdict, summary }) => [
-          checker,
-          describeVerdict(verdict),
-          shortened(summary, 400),
-        ]),
+        all
+          .filter(({ pattern }) => pattern === undefined)
+          .map(({ checker, verdict, summary }) => [
+            checker,
+            describeVerdict(verdict),
+            shortened(summary, 400),
+          ]),
       );
 
 const operations = ({ counts }: VerdictFile): string =>

@@ -30,6 +30,7 @@ import { sweepLines } from './sweep-lines.ts';
 import { shownTrial } from './exploration.ts';
 import { coverageRows, explorationLines, tableLines } from './explore-lines.ts';
 import { intentLines, withoutRepeatedIntent } from './intent-lines.ts';
+import { patternLines, violatedInvariantLines } from './pattern-lines.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
@@ -188,6 +189,7 @@ function openingLines(
   const intent = verdict.verdict === 'invalid' ? intentLines(verdict.findings[0]) : [];
   return [
     ...head,
+    ...violatedInvariantLines(verdict),
     ...interleavingLines(verdict, columns),
     ...(intent.length > 0 ? ['', ...intent.map((text) => `  ${text}`)] : []),
     ...sweepLines(verdict.sweep ?? [], plan.options, paint, columns),
@@ -200,6 +202,7 @@ function openingLines(
           ),
         ]
       : []),
+    ...patternLines(verdict, columns),
     ...warningLines(verdict, paint, columns),
     ...unreadNotes(verdict).flatMap((text) => wrapAtWords(field('note', text, plain), columns)),
   ];
@@ -315,7 +318,7 @@ function judgedByLines(verdict: VerdictFile, paint: Paint, columns: number): str
   return [
     field('judged by', by, paint),
     ...checks
-      .filter((check) => check.verdict.verdict !== 'valid')
+      .filter((check) => check.verdict.verdict !== 'valid' && check.pattern === undefined)
       .map(({ checker, summary }) => field('not judged', `${checker}: ${summary}`, paint)),
     ...noteLines(verdict, paint, columns),
   ];

@@ -4,7 +4,7 @@
  */
 import type { ReportFault } from '../../model.ts';
 import type { DrawnEvent, DrawnMessage, DrawnOutage, SpaceTime } from '../../space-time/model.ts';
-import { formatDuration, formatTime } from '../format.ts';
+import { formatDuration, formatTime, markLines } from '../format.ts';
 import type { DiagramCall } from './calls.ts';
 
 const preciseTime = (us: number) => formatTime(us, 1);
@@ -25,17 +25,9 @@ export function describeMessage(
 }
 
 /** A trace event, with a note if it is evidence. */
-export const describeEvent = ({
-  node,
-  event,
-  description,
-  timeUs,
-  evidence,
-}: DrawnEvent): string[] => [
-  `${node}: ${event}`,
-  ...(description === '' ? [] : [description]),
-  `at ${preciseTime(timeUs)}`,
-  ...(evidence ? ['evidence of the finding'] : []),
+export const describeEvent = (event: DrawnEvent): string[] => [
+  ...markLines(event, 1),
+  ...(event.evidence ? ['evidence of the finding'] : []),
 ];
 
 const roleLabels = {

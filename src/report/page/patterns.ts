@@ -1,0 +1,88 @@
+/** The section of patterns: the result of each invariant, and the opening of the pattern's page. */
+import type { Report, ReportFinding } from '../model.ts';
+import type { PageBlock, ReportPattern } from '../pattern-model.ts';
+import { patternPagePath } from '../text/pattern-results.ts';
+import { type DomChild, el } from './dom.ts';
+import './styles/patterns.css';
+
+export const patternList = ({ patterns = [], findings }: Report): HTMLElement[] =>
+  patterns.map((pattern) =>
+    el(
+      'div',
+      { class: 'pattern' },
+      pageOf(pattern),
+      el('ul', {}, ...pattern.invariants.map((each) => invariantItem(each, findings))),
+    ),
+  );
+
+/** Names the invariant that a finding violates, with a link to its pattern. */
+export function patternLink(
+  { patterns = [] }: Report,
+  { checker, kind }: ReportFinding,
+): HTMLElement | undefined {
+  for (const { name, invariants } of patterns) {
+    const invariant = invariants.find((each) => each.name === checker);
+    if (invariant === undefined || kind === 'note') continue;
+    const link = el('a', { href: `#${idOf(name)}` }, name);
+    const claim = invariant.claim === '' ? checker : invariant.claim;
+    return el('p', { class: 'pattern-link' }, 'Violates the pattern ', link, `: ${claim}.`);
+  }
+  return undefined;
+}
+
+/** Opens the page of the pattern in the URL's fragment, if there is one. */
+export function openLinkedPattern(): void {
+  for (const page of document.querySelectorAll<HTMLDetailsElement>('.pattern > details')) {
+    if (location.hash !== `#${page.id}`) continue;
+    page.open = true;
+    page.scrollIntoView();
+  }
+}
+
+const idOf = (pattern: string): string => `pattern-${pattern}`;
+
+const pageOf = ({ name, page }: ReportPattern): HTMLElement =>
+  el(
+    'details',
+    { id: idOf(name) },
+    el('summary', {}, name),
+    el(
+      'div',
+      { class: 'pattern-page' },
+      ...page.map(blockOf),
+      el(
+        'p',
+        { class: 'hint' },
+        `The whole page is ${patternPagePath(name)} in the package dsp-harness. Its timings and details are those of dsp’s demo.`,
+      ),
+    ),
+  );
+
+const blockOf = ({ kind, text }: PageBlock): HTMLElement =>
+  kind === 'preformatted'
+    ? el('pre', {}, text)
+    : el('p', { class: `pattern-${kind}` }, ...inlineParts(text));
+
+/** Renders Markdown's code, bold and italic spans, which are every second part. */
+const inlineParts = (text: string): DomChild[] =>
+  text.split(/(`[^`]+`|\*\*[^*]+\*\*|\b_[^_]+_\b)/).map((part, i) => {
+    if (i % 2 === 0) return part;
+    if (part.startsWith('**')) return el('b', {}, part.slice(2, -2));
+    return el(part.startsWith('`') ? 'code' : 'i', {}, part.slice(1, -1));
+  });
+
+const signs = { violated: '✗', undecided: '?', held: '✓', 'not judged': '–' } as const;
+
+function invariantItem(
+  { name, outcome, detail, claim }: ReportPattern['invariants'][number],
+  findings: readonly ReportFinding[],
+): HTMLElement {
+  const index = findings.findIndex(({ checker, kind }) => checker === name && kind !== 'note');
+  return el(
+    'li',
+    { 'data-outcome': outcome },
+    el('b', {}, `${signs[outcome]} ${outcome}`),
+    el('span', { title: claim }, name),
+    index < 0 ? el('span', {}, detail) : el('a', { href: `#finding-${index + 1}` }, detail),
+  );
+}

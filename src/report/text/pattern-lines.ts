@@ -1,0 +1,92 @@
+/** The text about a user's patterns: what was judged, and the events that violate an invariant. */
+import { relative } from 'node:path';
+import {
+  ownFieldsOf,
+  sourceText,
+  tracedEvidence,
+  wasObserved,
+} from '../../core/findings/event-evidence.ts';
+import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
+import { installedPath } from '../../core/host/origin.ts';
+import { shortened, visibleLine } from '../../core/text/visible-text.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { codeBlock, markdownTable, markdownText } from './markdown.ts';
+import { type JudgedPattern, patternPagePath, patternResults } from './pattern-results.ts';
+import { wrapAtWords } from './wrap.ts';
+
+const eventsMax = 6;
+const lineLengthMax = 400;
+
+/** `held: a, b; not judged: c (needs the event vote-received)` */
+export const patternText = ({ invariants }: JudgedPattern): string =>
+  Array.from(
+    Map.groupBy(invariants, ({ outcome }) => outcome),
+    ([outcome, group]) => {
+      const needsReason = outcome === 'not judged' || outcome === 'undecided';
+      const names = group.map(({ name, detail }) => (needsReason ? `${name} (${detail})` : name));
+      return `${outcome}: ${names.join(', ')}`;
+    },
+  ).join('; ');
+
+/** For terminals: one paragraph for each pattern. */
+export const patternLines = ({ checks }: VerdictFile, columns: number): string[] =>
+  patternResults(checks).flatMap((pattern) =>
+    wrapAtWords(`  pattern    ${pattern.name} · ${patternText(pattern)}`, columns),
+  );
+
+/** For terminals: the events of the first violated invariant, and the path of its page. */
+export function violatedInvariantLines({ checks, findings }: VerdictFile): string[] {
+  for (const finding of findings) {
+    const pattern = checks.find(({ checker }) => checker === finding.type)?.pattern;
+    if (pattern === undefined || finding.kind === 'note') continue;
+    const path = installedPath(patternPagePath(pattern));
+    const fromHere = relative(process.cwd(), path);
+    return [
+      `  violated   ${finding.type}, see ${fromHere.startsWith('..') ? path : fromHere}`,
+      ...eventLines(finding).map((line) => `    ${line}`),
+    ];
+  }
+  return [];
+}
+
+/** Each observed event of the finding with its source, and below it the node's own line. */
+export function eventLines(finding: Finding): string[] {
+  const events = tracedEvidence(finding).filter(wasObserved);
+  const lines = events.slice(-eventsMax).flatMap((traced) => {
+    const { node, event, seen } = traced;
+    const values = Object.entries(ownFieldsOf(traced)).map((field) => field.join('='));
+    const head = `${[node, event, ...values].join(' ')} (start ${seen.start}, ${sourceText(seen)})`;
+    return seen.text === undefined ? [head] : [head, `  > ${seen.text}`];
+  });
+  return [
+    ...(events.length > eventsMax ? ['earlier events are in the report'] : []),
+    ...lines.map((line) => shortened(visibleLine(line), lineLengthMax)),
+  ];
+}
+
+/** For files that are read on another machine, where a path of this one would lead nowhere. */
+export const pageReference = (pattern: string): string =>
+  `The pattern is explained in ${runFiles.report}#pattern-${pattern}, and in ${patternPagePath(pattern)} of dsp-harness.`;
+
+export const violatedInvariantsMarkdown = (checks: readonly CheckResult[]): string[] =>
+  checks.flatMap(({ checker, pattern, verdict, findings: [first] }) =>
+    pattern === undefined || verdict.verdict !== 'invalid' || first === undefined
+      ? []
+      : [
+          markdownText(`These events violate ${checker}. ${pageReference(pattern)}`),
+          codeBlock(eventLines(first).join('\n'), 'text'),
+        ],
+  );
+
+export function patternsMarkdown(checks: readonly CheckResult[]): string[] {
+  const rows = patternResults(checks).flatMap((pattern) =>
+    pattern.invariants.map(({ name, outcome, detail }, i) => [
+      i === 0 ? pattern.name : '',
+      name,
+      outcome,
+      shortened(detail, lineLengthMax),
+    ]),
+  );
+  return rows.length === 0 ? [] : [markdownTable(['pattern', 'invariant', 'result', 'why'], rows)];
+}
