@@ -88,7 +88,13 @@ export type { SessionErrorCode } from './core/model/error-registry.ts';
 export type { Entry, History, HistoryHeader } from './core/history/entry.ts';
 export type { Operation } from './core/history/operation.ts';
 export type { Random } from './core/random.ts';
-export type { SystemEvent } from './core/model/system-events.ts';
+export type {
+  EventFields,
+  EventMatcher,
+  EventSources,
+  JsonLogEvent,
+  SystemEvent,
+} from './core/model/system-events.ts';
 export type { Plan } from './core/model/plan.ts';
 export type { Generator, OperationSpec } from './core/seams/generator.ts';
 export type { WorkloadContext } from './core/seams/workload.ts';

@@ -1,13 +1,16 @@
 /**
  * Applies the selections of `--pattern NAME` and `--bug PATTERN/NAME`: a system that uses the
  * pattern, a workload that depends on it, faults that stress it, and the options that they need.
+ * With a system of servers, `--pattern` selects nothing, and adds the pattern to that system.
  */
 import { patternNamed } from '../../nodes/patterns/registry.ts';
 import { allNemeses } from '../campaign/cells.ts';
 import { flagName } from '../config/fields.ts';
 import type { ResolvedConfig } from '../config/resolve.ts';
 import type { CompleteConfig } from '../config/schema.ts';
+import { fields } from '../core/data/fields.ts';
 import { usageError } from '../core/errors.ts';
+import { usesEnv } from '../core/model/roles.ts';
 import { triggerSettings } from '../run/plan/bug-settings.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { withDefaultOptions } from '../run/plan/plan.ts';
@@ -15,6 +18,39 @@ import { printMessage } from './output.ts';
 
 /** As parsed by oclif. */
 export type ParsedFlags = Readonly<Record<string, unknown>>;
+
+/**
+ * Moves `--pattern` from the flags to `given` if the selected system is not a demo. A planted bug
+ * asks for a demo, whatever system is configured.
+ */
+export function withAddedPattern(
+  resolved: ResolvedConfig,
+  flags: ParsedFlags,
+  { systems }: Definitions,
+): { readonly resolved: ResolvedConfig; readonly flags: ParsedFlags } {
+  const { pattern, ...otherFlags } = flags;
+  const { config, given } = resolved;
+  if (typeof pattern !== 'string' || config.bug.length > 0) return { resolved, flags };
+  // A campaign's flag lists several systems, and is not part of `config`.
+  const names = ((flags['system'] as string[] | undefined) ?? [config.system]).join().split(',');
+  const areServers = names.every(
+    (name) => Object.hasOwn(systems, name) && !usesEnv(systems[name]!),
+  );
+  if (flags['system'] === undefined) {
+    const demo = patternNamed(pattern)!.system;
+    const [defined] = Object.keys(fields(resolved.file?.systems));
+    if (areServers)
+      printMessage(
+        `dsp: adds ${pattern} to the patterns of ${config.system}; --system ${demo} tests its demo`,
+      );
+    else if (defined !== undefined)
+      printMessage(
+        `dsp: tests the demo of ${pattern}; --system ${defined} adds the pattern to that system`,
+      );
+  }
+  if (!areServers) return { resolved, flags };
+  return { resolved: { ...resolved, given: { ...given, pattern } }, flags: otherFlags };
+}
 
 /**
  * The configuration with the selections of its pattern and its planted bugs. Flags take precedence.

@@ -10,7 +10,7 @@ import type { CompleteConfig } from './schema.ts';
 /** Everything that one run depends on: a plan that is not validated yet. */
 export type Settings = Omit<
   Plan,
-  'format' | 'version' | 'rules' | 'leaderFirst' | 'invariants' | 'checks' | 'schedule'
+  'format' | 'version' | 'rules' | 'leaderFirst' | 'invariants' | 'patterns' | 'checks' | 'schedule'
 >;
 
 /** `none` in a list with other nemeses is ignored. */
@@ -45,8 +45,8 @@ export function settingsFromConfig(config: CompleteConfig, given?: SettingSource
 /** The default time limit of a checker: the duration of the load, but at least a minute. */
 export const checkSecondsOf = (loadSeconds: number): number => Math.max(60, loadSeconds);
 
-const isEmpty = ({ config, settings }: SettingSources): boolean =>
-  config === undefined && settings.length === 0;
+const isEmpty = ({ config, pattern, settings }: SettingSources): boolean =>
+  config === undefined && pattern === undefined && settings.length === 0;
 
 /**
  * The seed of the `ordinal`-th run of `--repeat`, counted from 1. The first run uses the given

@@ -18,6 +18,7 @@ import { stampLogs } from '../store/log-times.ts';
 import { countLogLines } from '../store/node-logs.ts';
 import { type UserCode, userSystem } from './clients/user-system.ts';
 import { type ClusterOptions, clusterSpecOf } from './cluster-spec.ts';
+import { TraceRecorder } from './events/recorder.ts';
 import { startWithLedger } from './external/start.ts';
 import type { Interpreter } from './interpreter/interpreter.ts';
 import type { Mode } from './modes/mode.ts';
@@ -111,7 +112,9 @@ async function startAndRun(
   const { system, userCode } = systemForClients(plan, planned.system, run);
   const resolved = { ...planned, system };
   const calm = calmBoundsOf(plan, system, isVirtual);
-  const spec = searchingPorts(clusterSpecOf(plan, resolved, calm, clusterOptions), run.portSearch);
+  const baseSpec = clusterSpecOf(plan, resolved, calm, clusterOptions);
+  using recorder = plan.patterns && new TraceRecorder(plan, baseSpec, runtime);
+  const spec = searchingPorts({ ...baseSpec, recorder, observer: recorder }, run.portSearch);
 
   // Start the cluster, and what observes it.
   using host = isVirtual ? undefined : watchHost(clock, originNs, occupiedMs);
@@ -150,7 +153,7 @@ async function startAndRun(
   if (unsettled === undefined) await program?.loadDrivers(cluster, untilLost);
   log(`every link responds, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
 
-  using events = watchEvents(system, cluster, { runFolder, isVirtual });
+  using events = watchEvents(system, cluster, { runFolder, isVirtual, given: plan.given });
   const context: RunContext = {
     plan,
     resolved,
@@ -165,6 +168,7 @@ async function startAndRun(
     userCode,
     host,
     events,
+    recorder,
     loadWatch,
     program,
     wire,
@@ -182,12 +186,14 @@ async function startAndRun(
     signal: untilLost,
     stopNow: AbortSignal.any([run.stopNow, cluster.lost]),
   };
-  await runPhases(context, {
-    ...mode,
-    running: { ...mode.running, ...present({ test: run.test }) },
-  });
+  await runPhases(context, withTest(mode, run));
   for (const loss of losses) loss.throwIfAborted();
 }
+
+const withTest = (mode: Mode, { test }: LiveRun): Mode => ({
+  ...mode,
+  running: { ...mode.running, ...present({ test }) },
+});
 
 /** Wraps a user's system, so that errors in its code are attributed to it and not to dsp. */
 function systemForClients(

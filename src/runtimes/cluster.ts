@@ -56,7 +56,8 @@ export async function startCluster<Started extends Cluster>(
   const backend = await open(starting);
   if (backend.addresses && !usesEnv(spec.system))
     starting.use(redirectUserCode(directoryOf(spec, backend.addresses)));
-  const { launch, health, emptyDisk, clocks, disks, cluster } = backend;
+  const launch = observedLaunch(spec, backend);
+  const { health, emptyDisk, clocks, disks, cluster } = backend;
   const { explain, lost: backendLost, links, foreignPathOf } = cluster as Omit<Cluster, Common>;
   const losses = [clocks?.lost, spec.storage?.lost].filter((each) => each !== undefined);
   const lost = losses.length === 0 ? backendLost : AbortSignal.any([backendLost, ...losses]);
@@ -105,6 +106,21 @@ export async function startCluster<Started extends Cluster>(
   const isUp = (host: HostId) => host === clientsHost || nodes.ids.includes(host);
   const all = links.all.filter(({ from, to }) => isUp(from) && isUp(to));
   return { ...(cluster as Started), ...common, lost, links: { ...links, all } };
+}
+
+/** Reports the nodes' addresses and every launch, also those that a restart policy repeats. */
+function observedLaunch(
+  { observer, topology }: ClusterSpec,
+  { launch, addresses }: Pick<Backend, 'launch' | 'addresses'>,
+): Launch {
+  if (observer === undefined) return launch;
+  const listening = topology.roles.filter(({ listens, external }) => listens && !external);
+  for (const node of listening.flatMap(({ nodes }) => nodes))
+    if (addresses?.advertised) observer.onAddress(node, addresses.advertised(node));
+  return (node) => {
+    observer.onLaunch(node);
+    return launch(node);
+  };
 }
 
 /** The `lost` signal of a cluster that depends on no resource that could disappear. */

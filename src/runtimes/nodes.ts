@@ -237,7 +237,11 @@ export function launchedNodes(
         });
       });
     },
-    empty: (node) => whileDead(node, () => emptyDisk(node, readyAt.get(node) ?? hostDate())),
+    empty: (node) =>
+      whileDead(node, () => {
+        spec.observer?.onDiskEmptied(node);
+        return emptyDisk(node, readyAt.get(node) ?? hostDate());
+      }),
     status: health.status,
     lastKnownLeader: health.lastKnownLeader,
     address: (node) => checks.addressOf?.(node) ?? running.get(node)!.address,

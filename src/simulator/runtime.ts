@@ -137,9 +137,7 @@ function openBackend(
 ): Backend {
   const clock = virtualClock(time);
   const databases = resources.use(programs.databases);
-  const output = resources.use(
-    options.output ?? outputInFolder(spec.runFolder, spec.topology.nodes, () => clock.now()),
-  );
+  const output = openOutput(spec, options, () => clock.now(), resources);
   const conditions = conditionsOf(spec.options, spec.seed);
   const onExit = new Map<NodeId, (status: string) => void>();
   const logs = new Map<NodeId, string[]>();
@@ -213,6 +211,26 @@ const linksOf = (simulation: Simulation, spec: ClusterSpec): Links => ({
     connections: simulatedConnections(simulation.network),
   }),
 });
+
+/** The nodes' output. If they follow patterns, the events in their lines go into its traces. */
+function openOutput(
+  { runFolder, topology, observer }: ClusterSpec,
+  options: SimRuntimeOptions,
+  now: () => number,
+  resources: AsyncDisposableStack,
+): NodeOutput {
+  const output = resources.use(options.output ?? outputInFolder(runFolder, topology.nodes, now));
+  if (observer === undefined) return output;
+  const trace: NodeOutput['trace'] = (event) => output.trace(event);
+  resources.use(observer.traceInto(trace));
+  return {
+    trace,
+    log(node, line) {
+      output.log(node, line);
+      observer.onLine(node, line);
+    },
+  };
+}
 
 /** Also keeps the last lines of each node's current process in `logs`. */
 const withLastLines = (output: NodeOutput, logs: Map<NodeId, string[]>): NodeOutput => ({

@@ -100,12 +100,14 @@ const plan = object({
   network: z.enum(networkChoices, networkChoices.join(', ')).exactOptional(),
   images: stringsByName.default({}),
   invariants: stringList.exactOptional(),
+  patterns: stringList.exactOptional(),
   checks: checksSchema.exactOptional(),
   schedule: schedule.exactOptional(),
   given: object({
     config: text.exactOptional(),
     settings: stringList,
     options: stringList.exactOptional(),
+    pattern: text.exactOptional(),
     demoWarning: text.exactOptional(),
   }).exactOptional(),
 });

@@ -37,7 +37,7 @@ import { announce } from '../announce.ts';
 import { wholeNumberFlag } from '../numbers.ts';
 import { printMessage } from '../output.ts';
 import { resultsFolder } from '../results-folder.ts';
-import { withSelection, type ParsedFlags } from '../select-pattern.ts';
+import { withAddedPattern, withSelection, type ParsedFlags } from '../select-pattern.ts';
 import { typedSettings } from '../setting-flags.ts';
 import { systemNotes } from '../system-notes.ts';
 import { trustedPlan } from '../trusted-plan.ts';
@@ -62,12 +62,13 @@ export function openCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   return merged === undefined ? beginCampaign(flags) : mergeCampaigns(flags, merged);
 }
 
-async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
-  const resolved = await resolveWithFile({
-    ...sourcesOf(flags),
-    nemeses: listFlag(flags, 'nemesis'),
+async function beginCampaign(allFlags: ParsedFlags): Promise<OpenedCampaign> {
+  const configured = await resolveWithFile({
+    ...sourcesOf(allFlags),
+    nemeses: listFlag(allFlags, 'nemesis'),
   });
-  const definitions = definitionsWith(resolved.file);
+  const definitions = definitionsWith(configured.file);
+  const { resolved, flags } = withAddedPattern(configured, allFlags, definitions);
   const config = withSelection(resolved, flags, definitions);
   // A workload from a flag, a setting, a pattern or a planted bug applies to all systems. Otherwise
   // each system runs its own default workload.

@@ -28,7 +28,7 @@ export class CampaignCommand extends DspCommand {
   ];
   static override flags = {
     pattern: patternFlag(
-      'test this pattern: selects system, workload and nemeses where no flag does (dsp list patterns)',
+      'add this pattern to your system; without one, select its demo, workload and nemeses (dsp list patterns)',
     ),
     ...matrixFlags,
     ...settingFlagsWithout(...Object.keys(matrixFlags)),

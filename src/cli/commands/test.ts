@@ -34,7 +34,7 @@ export class Test extends DspCommand {
   ];
   static override flags = {
     pattern: patternFlag(
-      'test this pattern: selects system, workload and nemeses where no flag does (dsp list patterns)',
+      'add this pattern to your system; without one, select its demo, workload and nemeses (dsp list patterns)',
     ),
     ...settingFlags,
     config: Flags.string({
@@ -63,16 +63,17 @@ export class Test extends DspCommand {
     });
     const { plansOf } = await import('../plans.ts');
     const { definitionsWith } = await import('../../run/plan/definitions.ts');
-    const { withSelection } = await import('../select-pattern.ts');
+    const { withAddedPattern, withSelection } = await import('../select-pattern.ts');
     const definitions = definitionsWith(resolved.file);
-    const config = withSelection(resolved, flags, definitions);
+    const selection = withAddedPattern(resolved, flags, definitions);
+    const config = withSelection(resolved, selection.flags, definitions);
     const { isSweep, pastKnownFailures } = await import('../../run/plan/sweep-settings.ts');
     // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
     // that the later faults are still tried.
     const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
     const option = { ...(continuesPastKnown && pastKnownFailures), ...config.option };
     const demoWarning = demoWarningOf(resolved, flags);
-    const given = { ...resolved.given, ...(demoWarning && { demoWarning }) };
+    const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
     const plans = plansOf({ ...config, option }, definitions, given);
     if (demoWarning) printMessage(`warning: ${demoWarning}`);
     if (!flags.quiet) printMessage(systemNotes([config], definitions));

@@ -6,7 +6,6 @@
  * a predicate, `text` one for an optional string, and `func` one for a function.
  */
 import { isIPv4 } from 'node:net';
-import { types } from 'node:util';
 import { z } from 'zod';
 import { callNames } from '../../../workloads/registry.ts';
 import { usageError } from '../../core/errors.ts';
@@ -28,6 +27,7 @@ import {
 } from './check-definition.ts';
 import type { RoleDefinition } from './define-role.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
+import { eventSourceFields } from './event-sources.ts';
 import { checkExternalRole } from './external-role.ts';
 import { checkStockClient } from './stock-client-schema.ts';
 
@@ -139,12 +139,6 @@ const serverFields = {
   clientProbe: probe,
 };
 
-/** `instanceof` would reject the patterns of a file that the simulator has loaded. */
-const event = z.union([
-  z.strictObject({ log: z.custom((value) => types.isRegExp(value) || isNonEmptyString(value)) }),
-  z.strictObject({ file: z.custom(isNonEmptyString) }),
-]);
-
 /** The fields that every system has, with or without roles. */
 const systemFields = {
   description: optionalString('a sentence'),
@@ -173,16 +167,7 @@ const systemFields = {
     (value) => Number.isInteger(value) && Number(value) > 0,
   ).optional(),
   failpoints: is('true or false', (value) => typeof value === 'boolean').optional(),
-  events: z
-    .record(
-      z.string(),
-      is(
-        "{ log: /a pattern/ } or { file: 'snap/*.snap' }",
-        (value) => event.safeParse(value).success,
-      ),
-      { error: 'an object of events by their names: { election: { log: /became leader/ } }' },
-    )
-    .optional(),
+  ...eventSourceFields,
   calm: calmSchema,
   outside: is(
     "a list of addresses with ports, or paths of sockets: ['localhost:5432']",
@@ -262,6 +247,7 @@ const member = z.strictObject(
 const roleSchema = z.strictObject(
   {
     ...serverFields,
+    ...eventSourceFields,
     addresses: is(
       "an object of 1 to 100 addresses by the nodes' names: { n1: '10.0.0.1' }",
       (value) => isStringRecord(value) && isNodeCount(Object.keys(value).length),
@@ -352,7 +338,9 @@ export function checkedSystem(
     checkServer(configPath, value as SystemDefinition);
     return value as SystemDefinition;
   }
-  const misplaced = Object.keys(value).find((field) => field in roleSchema.shape);
+  const misplaced = Object.keys(value).find(
+    (field) => field in roleSchema.shape && !(field in systemFields),
+  );
   if (misplaced !== undefined)
     throw usageError(`${configPath}.${misplaced} belongs to a role`, `move it into one of roles`);
   checkDefinition(rolesSchema, configPath, 'system', value);

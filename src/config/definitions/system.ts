@@ -22,6 +22,7 @@ import { isCommand, isStringRecord } from './check-definition.ts';
 import type { RoleDefinition } from './define-role.ts';
 import type { Probe, NextVersion } from './define-server.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
+import { eventSourcesOf } from './event-sources.ts';
 import { externalNodes } from './external-role.ts';
 import { membersFrom, withDefaultPeers } from './members.ts';
 import { plannedRoles, rolesOf } from './roles.ts';
@@ -36,7 +37,7 @@ export function systemFrom(
   surroundings?: Surroundings,
   folder = '.',
 ): System {
-  const { varied, variedWorkloads, valueBytesMax, failpoints, events } = definition;
+  const { varied, variedWorkloads, valueBytesMax, failpoints } = definition;
   const outside = definition.outside?.map((address) => parseOutside(address)!);
   // `connect` may carry the command of a separate process that performs the clients' calls.
   const program = programIn(Reflect.get(definition, 'connect'));
@@ -47,8 +48,9 @@ export function systemFrom(
     offers: definition.offers ?? [],
     bugs: [],
     patterns: [],
+    ...eventSourcesOf(definition),
     ...optionsOf(definition.options ?? {}),
-    ...present({ varied, variedWorkloads, valueBytesMax, failpoints, events, outside }),
+    ...present({ varied, variedWorkloads, valueBytesMax, failpoints, outside }),
     ...calmFrom(definition.calm),
     ...rolesFrom(configPath, definition, surroundings, folder),
     ...(definition.connect === undefined && { hasHttpClients: true }),
@@ -113,6 +115,7 @@ function rolesFrom(
     const field = `${configPath}.roles.${name}`;
     const role = {
       ...roleFrom(field, roleDefinition, surroundings),
+      ...eventSourcesOf(roleDefinition),
       ...present({ service: services?.get(name) }),
     };
     // A Compose service without declared ports can be given its ports later.

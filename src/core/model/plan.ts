@@ -24,6 +24,8 @@ export interface SettingSources {
   readonly options?: readonly string[];
   /** The warning for a file that defines a system but selects none, so that the demo runs. */
   readonly demoWarning?: string;
+  /** The pattern that `--pattern` adds to those of a system of servers. */
+  readonly pattern?: string;
 }
 
 /** `auto`: separate networks if the host supports them and the servers can run in them. */
@@ -112,6 +114,8 @@ export interface Plan {
    * plans of older versions.
    */
   readonly invariants?: readonly string[];
+  /** The patterns that a system of servers declares. Absent if there are none, and for a demo. */
+  readonly patterns?: readonly string[];
   /**
    * The workload's checks, which a configuration file may define. A run is also judged by
    * invariants and by the checks that every run has. Absent in plans of older versions.

@@ -1,6 +1,7 @@
 /**
  * Events that a system declares a run should reach, such as a snapshot, and the marks that record
- * them. A run that never reaches a snapshot says nothing about the code that takes one.
+ * them. A run that never reaches a snapshot says nothing about the code that takes one. With
+ * fields, the same declarations supply the events of the system's patterns.
  */
 
 /** How dsp sees that an event has happened at a node. */
@@ -52,6 +53,8 @@ export interface EventSources {
   readonly memberId?:
     | RegExp
     | ((node: { readonly id: string; readonly index: number }) => string | number);
+  /** Roles with the same group are one cluster, whose events are compared [the role's name]. */
+  readonly eventGroup?: string;
 }
 
 /** The names of the events that steps of a sweep wait for. */
@@ -62,3 +65,12 @@ export const snapshotInstalled = 'snapshot-installed';
 export const eventsDeclared = 'events-declared';
 /** The mark of an event. Its value is `{ event, node }`. */
 export const eventReached = 'event-reached';
+
+/** The mark at the end of a run that could not record some events. Its value is `EventProblem`. */
+export const eventsMissed = 'events-missed';
+
+export interface EventProblem {
+  readonly summary: string;
+  /** The user has to fix it, and the run cannot pass. Otherwise it is a blind spot. */
+  readonly mustBeFixed: boolean;
+}

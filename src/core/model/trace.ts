@@ -86,7 +86,7 @@ interface Stamp<Name extends string = string> {
 export interface Seen {
   /** A status reply, a mapped log line, a JSON line meant for dsp, or dsp's own action. */
   readonly source: 'status' | 'log' | 'json' | 'dsp';
-  /** For a line: `stdout`, `stderr` or the name of a log file. Otherwise the same as `source`. */
+  /** For a line: `stdout` or `stderr`. Otherwise the same as `source`. */
   readonly stream: string;
   /** Which start of the node it belongs to, from 1. It keeps counting after an emptied disk. */
   readonly start: number;

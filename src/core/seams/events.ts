@@ -3,7 +3,7 @@
  * writes down what it observes in status replies and logs.
  */
 import type { NodeId } from '../model/ids.ts';
-import type { Seen, TraceEventName, TraceEvents } from '../model/trace.ts';
+import type { Seen, Traced, TraceEventName, TraceEvents } from '../model/trace.ts';
 
 /** An event without its stamp: `{ event: 'leader-elected', generation: 3 }`. */
 export type ObservedEvent = {
@@ -17,6 +17,19 @@ export interface EventRecorder {
    * a field that holds a node, a host name or a member's id becomes the node's name.
    */
   record(node: NodeId, event: ObservedEvent, seen: Pick<Seen, 'source' | 'sinceNs'>): void;
+}
+
+/** What a runtime reports about its nodes, so that their events can be attributed. */
+export interface NodeObserver {
+  /** All nodes know the node by this address. */
+  onAddress(node: NodeId, ipAddress: string): void;
+  /** Called before each launch, when the node's previous process has ended. */
+  onLaunch(node: NodeId): void;
+  onDiskEmptied(node: NodeId): void;
+  /** A simulated node has logged a line. */
+  onLine(node: NodeId, line: string): void;
+  /** Sends the events to a simulation's output instead of files. Disposal ends the recording. */
+  traceInto(trace: (event: Traced) => void): Disposable;
 }
 
 /** Translates the log of a well-known library or server into events. */

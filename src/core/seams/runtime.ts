@@ -22,7 +22,7 @@ import type { Errors } from './errors.ts';
 import type { LinkStalls } from './stalls.ts';
 import type { Names } from './names.ts';
 import type { StatementScheduler } from './statement-scheduler.ts';
-import type { EventRecorder } from './events.ts';
+import type { EventRecorder, NodeObserver } from './events.ts';
 import type { FaultLedger } from './external.ts';
 import type { Clocks, Disks } from './host-faults.ts';
 import type { ForeignPath, StartGuard } from './start-guard.ts';
@@ -99,6 +99,8 @@ export interface ClusterSpec {
   readonly storage?: StorageWatch | undefined;
   /** Writes the traces of servers. Present if they follow a pattern. */
   readonly recorder?: EventRecorder | undefined;
+  /** Present with `recorder`. */
+  readonly observer?: NodeObserver | undefined;
   /** Tracks faults that must be undone. Present if the system has nodes that already run. */
   readonly ledger?: FaultLedger;
   /** A check that some roles' nodes must pass before the others may use them. */

@@ -4,7 +4,8 @@
  *
  * A node writes an event shortly after it happens, so an event is judged only when it is old enough
  * that no earlier one can still arrive. A node that was paused in between writes even later; from
- * that event on, its trace is ignored.
+ * that event on, its trace is ignored. Observed events are never out of order, because one
+ * process stamps and writes those of all nodes.
  */
 import { earlyInvariants } from '../../../checkers/early.ts';
 import { openPass } from '../../../checkers/trace-pass.ts';
@@ -50,22 +51,22 @@ export function growingTraces(request: LiveRequest): GrowingTraces {
 
   function receive(source: (typeof sources)[number], event: Traced | Error): void {
     if (event instanceof Error) pass.read(event);
-    else if (event.timeNs <= judgedNs) source.isLate = true;
+    else if (event.timeNs <= judgedNs && event.seen === undefined) source.isLate = true;
     else if (!source.isLate) source.waiting.push(event);
   }
 
   return {
     judge(untilNs) {
-      const due: Traced[] = [];
+      const due: Traced[][] = [];
       for (const source of sources) {
         const { file, reader, waiting } = source;
         for (let lines; !reader.hasEnded && (lines = file.read()).length > 0;)
           for (const event of reader.read(lines)) receive(source, event);
         const firstLaterIndex = waiting.findIndex(({ timeNs }) => timeNs > untilNs);
-        due.push(...waiting.splice(0, firstLaterIndex < 0 ? waiting.length : firstLaterIndex));
+        due.push(waiting.splice(0, firstLaterIndex < 0 ? waiting.length : firstLaterIndex));
       }
       judgedNs = untilNs;
-      for (const event of due.toSorted((a, b) => a.timeNs - b.timeNs)) pass.read(event);
+      for (const event of due.flat().toSorted((a, b) => a.timeNs - b.timeNs)) pass.read(event);
       return violations.splice(0);
     },
     [Symbol.dispose]: () => sources.forEach(({ file }) => file[Symbol.dispose]()),

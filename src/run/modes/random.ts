@@ -1,6 +1,7 @@
 /** The mode of `dsp test`: clients and nemeses run side by side, as drawn from the seed. */
 import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { usesEnv } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import { randomLoadOf } from '../phases/load.ts';
 import { testUnderFaults } from '../phases/under-faults.ts';
@@ -54,6 +55,7 @@ function generalCheckers(plan: Plan): readonly string[] {
  * count, because a damaged plan may name even `toString`.
  */
 function invariantsOfBuiltIn(system: string): readonly string[] {
-  const patterns = Object.hasOwn(builtIn.systems, system) ? builtIn.systems[system]!.patterns : [];
-  return invariantNamesOf(patterns);
+  const found = Object.hasOwn(builtIn.systems, system) ? builtIn.systems[system] : undefined;
+  // Only the demos have traces in such runs.
+  return found && usesEnv(found) ? invariantNamesOf(found.patterns) : [];
 }

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { etcd } from '../../../nodes/etcd/system.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import { nodeId } from '../../core/model/ids.ts';
+import { topologyOf } from '../../core/model/topology.ts';
 import { eventNotes } from '../verdict/event-notes.ts';
 import { watchEvents } from './event-watch.ts';
 
@@ -23,7 +24,11 @@ function watching(isVirtual = false) {
   const log = (text: string) => appendFileSync(join(runFolder, 'nodes/n1/stderr.log'), text);
   log('n1 became leader\n');
   const system = { roles: etcd.roles, events };
-  const watch = watchEvents(system, { nodes: { ids: [n1] } }, { runFolder, isVirtual })!;
+  const watch = watchEvents(
+    system,
+    { nodes: { ids: [n1] }, topology: topologyOf({ nodes: 1 }) },
+    { runFolder, isVirtual },
+  )!;
   onTestFinished(() => watch[Symbol.dispose]());
   const marks: Entry[] = [];
   watch.begin({

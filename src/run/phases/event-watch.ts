@@ -5,39 +5,65 @@
  */
 import { join, matchesGlob } from 'node:path';
 import type { NodeId } from '../../core/model/ids.ts';
-import { startsNoNode } from '../../core/model/roles.ts';
-import { eventReached, eventsDeclared, type SystemEvent } from '../../core/model/system-events.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { eventReached, eventsDeclared, snapshotInstalled } from '../../core/model/system-events.ts';
+import type { LogLine } from '../../core/seams/events.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
-import type { System } from '../../core/seams/system.ts';
 import { GrowingFile } from '../../judge/live/growing-file.ts';
 import { nodeFolder } from '../../runtimes/nodes.ts';
 import { logFiles } from '../../store/log-times.ts';
+import {
+  roleDeclarationOf,
+  type DeclaringSystem,
+  type NamedMatcher,
+} from '../events/declarations.ts';
+import { OutputLine } from '../events/log-line.ts';
+import { type LineMatcher, matchLine } from '../events/matcher.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 
 const logPollMs = 50;
 const filePollMs = 250;
 const chunkBytes = 2 ** 16;
 
-type Events = readonly (readonly [name: string, event: SystemEvent])[];
-type WatchedCluster = Pick<Cluster, 'dataFiles'> & {
+/** A matcher with the nodes of the role that it applies to. */
+type Events = readonly (NamedMatcher & { readonly nodes: readonly NodeId[] })[];
+type WatchedCluster = Pick<Cluster, 'dataFiles' | 'topology'> & {
   readonly nodes: Pick<Cluster['nodes'], 'ids'>;
 };
 
-/** Undefined for a system that declares no events. */
+interface WatchOptions {
+  readonly runFolder: string;
+  readonly isVirtual: boolean;
+  readonly given?: Plan['given'];
+}
+
+/** Undefined for a system that declares no events to reach. */
 export function watchEvents(
-  system: Pick<System, 'events' | 'roles'>,
+  system: DeclaringSystem,
   cluster: WatchedCluster,
-  { runFolder, isVirtual }: { readonly runFolder: string; readonly isVirtual: boolean },
+  { runFolder, isVirtual, given }: WatchOptions,
 ): EventWatch | undefined {
-  const all = Object.entries(system.events ?? {}) as Events;
+  const all = cluster.topology.roles.flatMap(({ name: role, nodes, external }) => {
+    const { counted, traced } = roleDeclarationOf(system, role, given?.pattern);
+    // Invariants report their own missing events, but a sweep waits for this one.
+    const awaited = traced.filter(({ name }) => name === snapshotInstalled);
+    return [...counted, ...awaited].map(({ name, matcher }) => ({
+      name,
+      matcher,
+      nodes,
+      external,
+    }));
+  });
   if (all.length === 0) return undefined;
-  const hasOutput = !isVirtual && !startsNoNode(system);
   const observed = all.filter(
-    ([, event]) => hasOutput && ('log' in event || cluster.dataFiles !== undefined),
+    ({ matcher, external }) =>
+      !isVirtual && !external && (!('file' in matcher) || cluster.dataFiles !== undefined),
   );
-  const unobserved = all.filter((each) => !observed.includes(each)).map(([name]) => name);
+  const unobserved = namesOf(all).filter((name) => !namesOf(observed).includes(name));
   return new EventWatch(cluster, runFolder, observed, unobserved);
 }
+
+const namesOf = (events: Events): readonly string[] => [...new Set(events.map(({ name }) => name))];
 
 export class EventWatch implements Disposable {
   readonly #cluster: WatchedCluster;
@@ -61,7 +87,7 @@ export class EventWatch implements Disposable {
     this.#cluster = cluster;
     this.#observed = observed;
     this.#unobserved = unobserved;
-    const readsLogs = observed.some(([, event]) => 'log' in event);
+    const readsLogs = observed.some(({ matcher }) => !('file' in matcher));
     this.#logs = (readsLogs ? cluster.nodes.ids : []).flatMap((node) =>
       logFiles.map((name) => ({
         node,
@@ -75,16 +101,16 @@ export class EventWatch implements Disposable {
     // Without an interpreter, this only skips what the nodes have logged so far.
     this.flush();
     this.#interpreter = interpreter;
-    const observed = this.#observed.map(([name]) => name);
+    const observed = namesOf(this.#observed);
     interpreter.note(eventsDeclared, { observed, unobserved: this.#unobserved });
     if (this.#logs.length > 0) this.#timers.push(setInterval(() => this.flush(), logPollMs));
-    if (!this.#observed.some(([, event]) => 'file' in event)) return;
+    if (!this.#observed.some(({ matcher }) => 'file' in matcher)) return;
     void this.#listFiles();
     this.#timers.push(setInterval(() => void this.#listFiles(), filePollMs));
   }
 
   isObserved(name: string): boolean {
-    return this.#observed.some(([each]) => each === name);
+    return this.#observed.some((each) => each.name === name);
   }
 
   countOf(name: string, node: NodeId): number {
@@ -95,9 +121,10 @@ export class EventWatch implements Disposable {
   flush(): void {
     for (const { node, file } of this.#logs) {
       for (let chunk = file.read(chunkBytes); chunk.length > 0; chunk = file.read(chunkBytes)) {
-        const lines = chunk.toString().split('\n');
-        for (const [name, event] of this.#observed)
-          if ('log' in event) this.#record(name, node, countMatches(lines, event.log));
+        const lines = chunk.toString().split('\n').map(formsOf);
+        for (const { name, matcher, nodes } of this.#observed)
+          if (!('file' in matcher) && nodes.includes(node))
+            this.#record(name, node, countMatches(lines, matcher));
       }
     }
   }
@@ -119,9 +146,9 @@ export class EventWatch implements Disposable {
       const earlier = this.#files.get(node);
       this.#files.set(node, new Set(paths));
       const added = earlier === undefined ? [] : paths.filter((path) => !earlier.has(path));
-      for (const [name, event] of this.#observed)
-        if ('file' in event)
-          this.#record(name, node, added.filter((path) => matchesGlob(path, event.file)).length);
+      for (const { name, matcher, nodes } of this.#observed)
+        if ('file' in matcher && nodes.includes(node))
+          this.#record(name, node, added.filter((path) => matchesGlob(path, matcher.file)).length);
     }
     this.#isListing = false;
   }
@@ -134,8 +161,11 @@ export class EventWatch implements Disposable {
   }
 }
 
-/** `search` ignores the state that a pattern with the flag `g` keeps between calls of `test`. */
-const countMatches = (lines: readonly string[], pattern: RegExp | string): number =>
-  lines.filter((line) =>
-    typeof pattern === 'string' ? line.includes(pattern) : line.search(pattern) >= 0,
-  ).length;
+/** A pattern may be written for the line with its colour codes, or without them. */
+function formsOf(raw: string): readonly LogLine[] {
+  const plain = new OutputLine(raw);
+  return plain.text === raw ? [plain] : [plain, { text: raw, json: undefined }];
+}
+
+const countMatches = (lines: readonly (readonly LogLine[])[], matcher: LineMatcher): number =>
+  lines.filter((forms) => forms.some((line) => matchLine(matcher, line))).length;

@@ -70,6 +70,7 @@ export function watchLoad(
         folder,
         nodes: plan.nodes,
         roles: plan.roles,
+        ...(plan.firstNode === 0 && { firstNode: plan.firstNode }),
         checks,
         everyKind: stopOnViolation && isExcused !== undefined,
       };

@@ -10,6 +10,7 @@ import { unlinkedRole } from '../../../checkers/availability/failover.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
 import type { DspError } from '../../core/errors.ts';
 import { callsBlocked } from '../../core/model/blocked-calls.ts';
+import { eventsMissed } from '../../core/model/system-events.ts';
 import { isInterruption } from '../../core/model/time-limit.ts';
 import { messagesCounted } from '../../core/seams/stdio.ts';
 import type { Mode } from '../modes/mode.ts';
@@ -62,6 +63,7 @@ function markDone(run: ActiveRun, assertions: Disposable | undefined): void {
   const { cluster, interpreter, host, program, wire, signal } = run;
   host?.flush();
   run.events?.flush();
+  for (const problem of run.recorder?.problems() ?? []) interpreter.note(eventsMissed, problem);
   if (cluster.messageCounts) interpreter.note(messagesCounted, cluster.messageCounts());
   program?.admission.flush();
   assertions?.[Symbol.dispose]();

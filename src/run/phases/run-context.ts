@@ -9,6 +9,7 @@ import type { ExploreContext } from '../../explore/context.ts';
 import type { LineCounts } from '../../store/node-logs.ts';
 import type { RunningProgram } from '../clients/client-program.ts';
 import type { ExplorationDeadline } from '../exploration/deadline.ts';
+import type { TraceRecorder } from '../events/recorder.ts';
 import type { EventWatch } from './event-watch.ts';
 import type { HostWatch } from './host-lateness.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
@@ -50,6 +51,8 @@ export interface RunContext {
   readonly logLines?: LineCounts | undefined;
   /** Present if the system declares events that a run should reach. */
   readonly events?: EventWatch | undefined;
+  /** Present if the system's servers follow patterns. */
+  readonly recorder?: TraceRecorder | undefined;
   /** Watches for violations while the load lasts. */
   readonly loadWatch?: LoadWatch | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */

@@ -13,7 +13,7 @@ import { trafficOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { present } from '../../core/data/present.ts';
 import { seededRandom } from '../../core/random.ts';
-import { nameOfRole } from '../../core/model/roles.ts';
+import { nameOfRole, usesEnv } from '../../core/model/roles.ts';
 import { currentRules, rulesOf } from '../../core/model/rules.ts';
 import type { CallTable } from '../../core/seams/calls.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
@@ -24,6 +24,8 @@ import { needsConfig } from '../../config/definitions/checker-of-spec.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { type RuntimeEntry, runtimes } from './runtimes.ts';
 import { allNemesesOf, type Definitions, helperImages } from './definitions.ts';
+import { observedPatternsOf } from '../events/declarations.ts';
+import { validateEventSources } from '../events/validate.ts';
 import { withinReach } from '../external/reach.ts';
 import { validateExternal } from '../external/refusals.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
@@ -61,11 +63,15 @@ function planWith(roles: Plan['roles'], settings: Settings, definitions: Definit
     rules: currentRules,
   };
   const resolved = checkPlan(plan, definitions);
+  const { planning, running } = modeOfRun(plan, resolved);
+  // An exploration rewinds the system's state, which no invariant allows for.
+  const patterns = running.controlsCluster ? [] : observedPatternsOf(resolved.system, plan);
   return {
     ...plan,
+    ...(patterns.length > 0 && { patterns }),
     leaderFirst: resolved.system.leaderless !== true,
-    invariants: invariantNamesOf(resolved.system.patterns),
-    checks: modeOfRun(plan, resolved).planning.checks(plan, resolved),
+    invariants: invariantNamesOf(usesEnv(resolved.system) ? resolved.system.patterns : patterns),
+    checks: planning.checks(plan, resolved),
   };
 }
 
@@ -82,6 +88,7 @@ export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   validatePorts(plan, resolved.system);
   validateImages(plan, resolved.system, definitions);
   validateBugs(plan, resolved.system, definitions);
+  validateEventSources(resolved.system, plan.given?.pattern);
   validateCalls(resolved, definitions);
   validateExternal(plan, resolved);
   validateNemeses(resolved);

@@ -14,7 +14,7 @@ import { flagsOf, flagValues } from './setting-flags.ts';
 export function testCommand(settings: Settings): string {
   const { nodes: defaultNodes } = configSchema.parse({});
   const defaults = settingsFromConfig(configSchema.parse({ nodes: settings.nodes }));
-  const { config, settings: configured = [] } = settings.given ?? {};
+  const { config, pattern, settings: configured = [] } = settings.given ?? {};
   const overriddenByBugs = settings.bugs.length === 0 ? [] : changedByBugs(settings);
   const flags = Object.entries(flagValues).flatMap(([key, valuesIn]) => {
     const values = valuesIn(settings);
@@ -22,6 +22,7 @@ export function testCommand(settings: Settings): string {
       return values.length === 0 ? (emptyListFlags[key] ?? []) : flagsOf(key, values);
     return values.join() === valuesIn(defaults).join() ? [] : flagsOf(key, values);
   });
+  if (pattern !== undefined) flags.push(...flagsOf('pattern', [pattern]));
   const file = config === undefined ? [] : flagsOf('config', [config]);
   const size =
     settings.nodes === defaultNodes && !configured.includes('nodes')
@@ -34,7 +35,7 @@ export function testCommand(settings: Settings): string {
 const flagWithValue = /--[\w-]+ (?:'[^']*'|\\'|[^\s'])+/;
 /** The flags that describe what is tested and where, except the options of a sweep. */
 const setUpFlag =
-  /^--(config|nodes|system|workload|runtime|network|toxiproxy|image|option) (?!'?sweep\.)/;
+  /^--(config|nodes|system|pattern|workload|runtime|network|toxiproxy|image|option) (?!'?sweep\.)/;
 
 /** The command that tests the same system and workload with the faults that `flags` select. */
 export function otherFaultCommand(settings: Settings, flags: string): string {

@@ -1,9 +1,9 @@
-/** Names the events that the system declares and that the run has not reached. */
+/** Names the events that the system declares and that the run has not reached or recorded. */
 import { fields } from '../../core/data/fields.ts';
 import { namesIn } from '../../core/faults/fault-aim.ts';
-import type { Finding } from '../../core/findings/verdict.ts';
+import { type CheckResult, type Finding, unknown } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
-import { eventReached, eventsDeclared } from '../../core/model/system-events.ts';
+import { eventReached, eventsDeclared, eventsMissed } from '../../core/model/system-events.ts';
 
 export const eventNotReached = 'event-not-reached';
 
@@ -25,8 +25,23 @@ export function eventNotes(marks: readonly Entry[]): Finding[] {
     const summary = `this run cannot observe ${listed(unobserved)}, because it has no access to the nodes' logs or data folders`;
     notes.push(noteAbout('event-not-observed', summary, unobserved));
   }
-  return notes;
+  const blindSpots = problemsIn(marks, false);
+  return [...notes, ...blindSpots.map((summary) => noteAbout(eventsMissed, summary, []))];
 }
+
+/** A malformed event says nothing about the system, but it may have hidden a violation. */
+export function malformedEventsCheck(marks: readonly Entry[]): CheckResult[] {
+  const [first, ...others] = problemsIn(marks, true);
+  if (first === undefined) return [];
+  const findings = others.map((summary) => noteAbout('malformed-event', summary, []));
+  const summary = `some events could not be read; ${first}`;
+  return [{ checker: 'event-sources', verdict: unknown('assumption-broken'), findings, summary }];
+}
+
+const problemsIn = (marks: readonly Entry[], mustBeFixed: boolean): readonly string[] =>
+  marks
+    .filter(({ f, value }) => f === eventsMissed && fields(value)['mustBeFixed'] === mustBeFixed)
+    .map(({ value }) => String(fields(value)['summary']));
 
 const listed = (names: readonly string[]): string =>
   `the event${names.length === 1 ? '' : 's'} ${names.join(', ')}`;

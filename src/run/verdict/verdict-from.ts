@@ -27,7 +27,7 @@ import { causesFirst, withInsideStory } from '../../judge/stories/causes.ts';
 import { type Outline, outlineOf } from '../../judge/outline.ts';
 import type { RunCounts, VerdictFile } from '../../store/verdict-file.ts';
 import { isInterrupted, withCompleteness } from './completeness.ts';
-import { eventNotes } from './event-notes.ts';
+import { eventNotes, malformedEventsCheck } from './event-notes.ts';
 import { headlineOf } from './headline.ts';
 import { clientsWaited, slowClientProgram } from '../clients/client-admission.ts';
 import { hostLate } from '../phases/host-lateness.ts';
@@ -79,6 +79,7 @@ export function verdictFrom(
   const judged = withCompleteness(
     [
       ...unusedDatabasesCheck(marks),
+      ...malformedEventsCheck(marks),
       ...withOverload(withHostAllowance, marks, clientWaits, slowClientProgram),
     ],
     phases,

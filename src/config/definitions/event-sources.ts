@@ -1,0 +1,58 @@
+/**
+ * Validates the shape of `patterns`, `logs` and `events` in a system or a role. Their names are
+ * checked when a run is planned (src/run/events/validate.ts).
+ */
+import { types } from 'node:util';
+import { z } from 'zod';
+import { present } from '../../core/data/present.ts';
+import type { EventSources } from '../../core/model/system-events.ts';
+import { is, isFunction, isNonEmptyString, optionalString } from './check-definition.ts';
+
+/** `instanceof` would reject the patterns of a file that the simulator has loaded. */
+const regExp = z.custom((value) => types.isRegExp(value));
+
+const conversion = z.strictObject({ from: z.string(), radix: z.int().min(2).max(36).optional() });
+const fields = z
+  .record(z.string(), z.union([z.string(), z.number(), conversion, z.custom(isFunction)]))
+  .optional();
+
+const matcher = z.union([
+  z.strictObject({ log: z.union([regExp, z.string().min(1)]), fields }),
+  z.strictObject({
+    json: z.record(z.string(), z.union([regExp, z.string(), z.number(), z.boolean()])),
+    fields,
+  }),
+  z.strictObject({ file: z.custom(isNonEmptyString) }),
+]);
+const matchers = z.union([matcher, z.array(matcher).min(1)]);
+
+export const eventSourceFields = {
+  patterns: is(
+    "a list of patterns: ['generation-clock']",
+    (value) => Array.isArray(value) && value.every(isNonEmptyString),
+  ).optional(),
+  logs: optionalString("the name of a log mapping, such as 'etcd-raft'"),
+  events: z
+    .record(
+      z.string(),
+      is(
+        "{ log: /a pattern/ } or { file: 'snap/*.snap' }, { json: { msg: 'elected' }, fields: { generation: { from: 'term' } } }, or a list of these",
+        (value) => matchers.safeParse(value).success,
+      ),
+      { error: 'an object of events by their names: { election: { log: /became leader/ } }' },
+    )
+    .optional(),
+  memberId: is(
+    'a function of the node, or a regular expression',
+    (value) => isFunction(value) || types.isRegExp(value),
+  ).optional(),
+  eventGroup: is(
+    'a name without a slash',
+    (value) => isNonEmptyString(value) && !value.includes('/'),
+  ).optional(),
+};
+
+export function eventSourcesOf(definition: EventSources): EventSources {
+  const { patterns, logs, events, memberId, eventGroup } = definition;
+  return present({ patterns, logs, events, memberId, eventGroup });
+}

@@ -1,0 +1,214 @@
+/** Turns what dsp observes of one node into the stamped events of its trace. */
+import { eventLabels } from '../../../nodes/patterns/registry.ts';
+import { messageOf } from '../../core/errors.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { Seen, Traced } from '../../core/model/trace.ts';
+import type { ObservedEvent } from '../../core/seams/events.ts';
+import { type Clock, nsPerSecond, type TrueTimeNs } from '../../core/time.ts';
+import type { RoleDeclaration } from './declarations.ts';
+import { type ParsedEvent, parseEvent } from './event-fields.ts';
+import { eventFinder, type EventOrigin } from './event-finder.ts';
+import { OutputLine } from './log-line.ts';
+import { eventLineBytesMax } from './log-tail.ts';
+import type { MemberNames } from './member-names.ts';
+import { redactedExcerpt, type SkippedEvents } from './skipped-events.ts';
+
+/** What the nodes of a run share. */
+export interface RecordingContext {
+  readonly clock: Pick<Clock, 'now'>;
+  readonly names: MemberNames;
+  readonly problems: SkippedEvents;
+  readonly write: (node: NodeId, events: readonly Traced[]) => void;
+}
+
+/** An event that is not written yet. */
+interface Pending {
+  readonly event: ParsedEvent;
+  readonly seen: Omit<Seen, 'start' | 'disk' | 'group'>;
+  readonly origin?: EventOrigin;
+  readonly readNs: number;
+}
+
+/** How long an event waits for another node's log to reveal whose id it names. */
+const idWaitNs = 2 * nsPerSecond;
+
+export class ObservedNode {
+  readonly id: NodeId;
+  readonly declaration: RoleDeclaration;
+  readonly counts = { lines: 0, lineEvents: 0, statusEvents: 0 };
+  readonly #run: RecordingContext;
+  /** By stream, for the current start. */
+  readonly #readers = new Map<string, ReturnType<typeof eventFinder>>();
+  readonly #pending: Pending[] = [];
+  #start = 0;
+  #startNs = 0 as TrueTimeNs;
+  #startsOnDisk = 0;
+  #disk = 0;
+  #isEmptied = false;
+  #nextNumber = 0;
+
+  constructor(id: NodeId, declaration: RoleDeclaration, run: RecordingContext) {
+    this.id = id;
+    this.declaration = declaration;
+    this.#run = run;
+  }
+
+  /** All lines of the previous start must have been read. */
+  beginStart(): void {
+    this.writePending('all');
+    this.#readers.clear();
+    if (this.#isEmptied) {
+      this.#disk += 1;
+      this.#startsOnDisk = 0;
+      this.#isEmptied = false;
+    }
+    this.#start += 1;
+    this.#startsOnDisk += 1;
+    this.#startNs = this.#run.clock.now();
+    this.#nextNumber = 0;
+    const started = { event: 'started', incarnation: this.#startsOnDisk } as const;
+    this.record(started, { source: 'dsp', sinceNs: this.#startNs });
+  }
+
+  /** Takes effect at the next start, because unread lines still belong to the old disk. */
+  markEmptied(): void {
+    this.#isEmptied = true;
+  }
+
+  record(observed: ObservedEvent, { source, sinceNs }: Pick<Seen, 'source' | 'sinceNs'>): void {
+    // Either process may have sent the reply to a request from before a restart.
+    if (this.#start === 0 || sinceNs < this.#startNs) return;
+    if (source === 'status') this.counts.statusEvents += 1;
+    const seen = { source, stream: source, sinceNs };
+    try {
+      const event = parseEvent(observed.event, (field) => Reflect.get(observed, field));
+      this.#write([{ event, seen, readNs: sinceNs }]);
+    } catch (error) {
+      this.#run.problems.add({
+        reason: messageOf(error),
+        location: this.#locationOf(seen),
+        mustBeFixed: false,
+      });
+    }
+  }
+
+  /** `raw` is undefined for a line that was too long to keep. */
+  readLine(stream: string, raw: string | undefined, line: number): void {
+    const { problems, clock } = this.#run;
+    this.counts.lines += 1;
+    if (raw === undefined || raw.length > eventLineBytesMax) {
+      const reason = `lines over ${eventLineBytesMax / 1024} KiB are not searched for events`;
+      return problems.add({
+        reason,
+        location: this.#locationOf({ stream, line }),
+        mustBeFixed: false,
+      });
+    }
+    const output = new OutputLine(raw);
+    const { text } = output;
+    for (const reading of this.#readerOf(stream)(output)) {
+      const { origin } = reading;
+      const position = { stream, sinceNs: this.#startNs, line };
+      this.counts.lineEvents += 1;
+      if ('problem' in reading) {
+        const location = this.#locationOf(position);
+        problems.add({
+          reason: reading.problem,
+          location,
+          text,
+          mustBeFixed: origin !== 'mapping',
+        });
+        continue;
+      }
+      const seen: Pending['seen'] =
+        origin === 'json'
+          ? { source: 'json', ...position }
+          : { source: 'log', ...position, text: redactedExcerpt(text) };
+      this.#pending.push({ event: reading.event, seen, origin, readNs: clock.now() });
+    }
+  }
+
+  /** With `ready`, an event that waits for an id holds back the later ones, to keep their order. */
+  writePending(which: 'ready' | 'all'): void {
+    if (this.#pending.length === 0) return;
+    const expiredNs = which === 'all' ? Infinity : this.#run.clock.now() - idWaitNs;
+    const firstWaiting = this.#pending.findIndex(
+      ({ event, readNs }) => readNs > expiredNs && 'unknownId' in this.#withNodes(event),
+    );
+    this.#write(this.#pending.splice(0, firstWaiting < 0 ? Infinity : firstWaiting));
+  }
+
+  #readerOf(stream: string): ReturnType<typeof eventFinder> {
+    const reader =
+      this.#readers.get(stream) ??
+      eventFinder(this.declaration, this.id, (id, owner) => this.#identify(id, owner));
+    this.#readers.set(stream, reader);
+    return reader;
+  }
+
+  #identify(id: string, owner: string | undefined): void {
+    const node = owner === undefined ? this.id : this.#nodeOf(owner);
+    if (node !== undefined) this.#run.names.addId(this.declaration.group, id, node);
+  }
+
+  #nodeOf(name: string): NodeId | undefined {
+    return this.#run.names.nodeOf(this.declaration.group, name);
+  }
+
+  /** The event's fields with the names of nodes, or the first id that belongs to no node. */
+  #withNodes(event: ParsedEvent): Pick<ParsedEvent, 'fields'> | { readonly unknownId: string } {
+    const types = eventLabels.get(event.name)!.fields;
+    const fields = { ...event.fields };
+    for (const field in fields) {
+      if (types[field] !== 'node') continue;
+      const node = this.#nodeOf(String(fields[field]));
+      if (node === undefined) return { unknownId: String(fields[field]) };
+      fields[field] = node;
+    }
+    return { fields };
+  }
+
+  #write(batch: readonly Pending[]): void {
+    const timeNs = this.#run.clock.now();
+    const events: Traced[] = [];
+    for (const pending of batch) {
+      const resolved = this.#withNodes(pending.event);
+      if ('unknownId' in resolved) {
+        this.#reportUnknownId(resolved.unknownId, pending);
+        continue;
+      }
+      const stamp = {
+        node: this.id,
+        number: this.#nextNumber++,
+        timeNs,
+        event: pending.event.name,
+      };
+      events.push({ ...stamp, ...resolved.fields, seen: this.#seenOf(pending) } as Traced);
+    }
+    if (events.length > 0) this.#run.write(this.id, events);
+  }
+
+  #seenOf({ seen, event: { shard } }: Pending): Seen {
+    const { group: ofRole } = this.declaration;
+    const group = shard === undefined ? ofRole : `${ofRole ?? ''}/${shard}`;
+    return {
+      ...seen,
+      start: this.#start,
+      ...(this.#disk > 0 && { disk: this.#disk }),
+      ...(group !== undefined && { group }),
+    };
+  }
+
+  #reportUnknownId(id: string, { event, seen, origin }: Pending): void {
+    const isFromUser = origin === 'json' || origin === 'matcher';
+    this.#run.problems.add({
+      reason: `${event.name} names "${id}", which identifies no node; \`memberId\` in the system definition declares the nodes' ids`,
+      location: this.#locationOf(seen),
+      mustBeFixed: isFromUser && (() => this.#nodeOf(id) === undefined),
+    });
+  }
+
+  #locationOf({ stream, line }: Pick<Seen, 'stream' | 'line'>): string {
+    return line === undefined ? `a status of ${this.id}` : `nodes/${this.id}/${stream}.log:${line}`;
+  }
+}
