@@ -38,6 +38,7 @@ export type { EffectIntent, EffectIntents } from './core/model/intent.ts';
 export type { TrafficComparison, TrafficDefinition } from './config/definitions/define-traffic.ts';
 export type { RolesDefinition } from './config/definitions/define-system.ts';
 export { defineSystem } from './config/definitions/define-system.ts';
+export type { MemberChangeContext, MembershipDefinition } from './core/seams/membership.ts';
 export type { SystemDefinition } from './config/definitions/define-system.ts';
 export type {
   StatusContext,

@@ -1,6 +1,7 @@
 /** What an operator does to a running etcd, through its JSON gateway. */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { MaintenanceContext, MaintenanceTask } from '../../src/core/seams/maintenance.ts';
+import type { Address } from '../../src/core/seams/node.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
 import { callGateway, type GatewayJson } from './gateway.ts';
 import { revisionIn } from './requests.ts';
@@ -92,14 +93,17 @@ interface Member {
 
 type Call = (path: string, body?: GatewayJson) => Promise<GatewayJson>;
 
-const membersAt = async (call: Call): Promise<readonly Member[]> =>
+export const membersAt = async (call: Call): Promise<readonly Member[]> =>
   (await call('cluster/member/list'))['members'] as Member[];
 
+const callerAt = (node: NodeId, { addressOf, signal }: MaintenanceContext): Call =>
+  callerOf(addressOf(node), signal);
+
 /** Returns a function that calls the node's gateway, each time on a new connection. */
-const callerAt =
-  (node: NodeId, { addressOf, signal }: MaintenanceContext): Call =>
+export const callerOf =
+  (address: Address, signal: AbortSignal): Call =>
   async (path, body = {}) => {
-    const connection = await HttpConnection.open(addressOf(node), signal);
+    const connection = await HttpConnection.open(address, signal);
     try {
       return await callGateway(connection, path, body, signal);
     } finally {

@@ -9,6 +9,7 @@ import { soleRole } from '../../src/core/model/topology.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import { clientPort, etcdProgram, peerPort } from './command.ts';
 import { etcdMaintenance } from './maintenance.ts';
+import { etcdMembership } from './membership.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { type EtcdSession, openSession } from './session.ts';
 import { askEtcdStatus } from './status.ts';
@@ -17,6 +18,7 @@ const server: Role = {
   image: 'quay.io/coreos/etcd:v3.5.21',
   ...etcdProgram,
   ports: { client: clientPort, peers: [peerPort] },
+  membership: etcdMembership,
   settled: allKnowOneLeader,
   // Both ports speak HTTP, and both respond to this request.
   probe: {

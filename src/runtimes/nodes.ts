@@ -31,6 +31,7 @@ import {
   untilReadyOrLater,
 } from './readiness.ts';
 import { type HealthChecks, type NodeHealth, nodeHealth } from './health.ts';
+import { HeldExits } from './held-exits.ts';
 import type { RunningNode, Launch } from './running-node.ts';
 import { followsMember, memberOrderOf } from './member-order.ts';
 import { startInOrder } from './start-order.ts';
@@ -90,6 +91,7 @@ export function launchedNodes(
    */
   const expectedExits = new Set<RunningNode | NodeId | undefined>();
   const exits = new Exits(spec, checks.clock);
+  const heldExits = new HeldExits();
   const withLock = mutexPerNode(spec.topology.nodes);
   const times = startupTimesOf(spec, checks.clock);
   const health = nodeHealth(spec, checks, running, (node, instance) => {
@@ -128,7 +130,9 @@ export function launchedNodes(
     void started.ended.then((status) => {
       if (expectedExits.has(started) || hasFaultyDisk(node)) return;
       const error = crashLineIn(outputsOf(started, folder, before, crashBytesMax), status);
-      if (exits.exited(node, status, error)) void exits.tryRestart(node, restart(node, started));
+      heldExits.reportOrHold(node, () => {
+        if (exits.exited(node, status, error)) void exits.tryRestart(node, restart(node, started));
+      });
     });
     return started;
   };
@@ -255,6 +259,7 @@ export function launchedNodes(
     areSettled: () => haveSettled(spec, exits.services, health),
     supervision: exits.supervision((node) => running.get(node)!.state(), restart),
     onUnexpectedExit: exits.listen,
+    holdExits: (node) => heldExits.hold(node),
     startAll(signal, checkGuarded) {
       const order = memberOrderOf(spec, checks.clock);
       const startOnce = async (node: NodeId, isJob: boolean): Promise<void> => {

@@ -2,6 +2,7 @@
  * The settings of one server program, which a system and a role have in common. Square brackets in
  * the comments give defaults.
  */
+import type { MembershipDefinition } from '../../core/seams/membership.ts';
 import type { RestartPolicy, RoleNode } from '../../core/seams/role.ts';
 import type { NodeStatus, OptionValues, NodeAddress } from '../../core/seams/system.ts';
 import type { ProbeName } from '../../network/links/probes-by-name.ts';
@@ -84,6 +85,8 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   readonly environment?: Environment | ((node: RoleNode<Option>) => Environment);
   /** The version for `--nemesis upgrade`, as the fields that differ from this one. */
   readonly next?: NextVersion<Option>;
+  /** How to list, remove and add members, so that a sweep changes them under faults [none]. */
+  readonly membership?: MembershipDefinition<Option, Port>;
   /** The folder in its container that is stored on its disk [/data]. */
   readonly dataFolder?: string;
   /** The signal that `--nemesis restart` sends [SIGTERM, or the STOPSIGNAL of its image]. */

@@ -33,6 +33,7 @@ const launchFields = [
   'stopSignal',
   'stopGraceSeconds',
   'startPeriodSeconds',
+  'membership',
   'restart',
   'count',
   'dependsOn',

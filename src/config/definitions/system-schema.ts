@@ -29,6 +29,7 @@ import type { RoleDefinition } from './define-role.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import { eventSourceFields } from './event-sources.ts';
 import { checkExternalRole } from './external-role.ts';
+import { membershipSchema } from './membership-schema.ts';
 import { checkStockClient } from './stock-client-schema.ts';
 
 const isPort = (value: unknown): boolean =>
@@ -124,6 +125,7 @@ const serverFields = {
     (value) => isNonEmptyString(value) && value.startsWith('/'),
   ).optional(),
   stopSignal: is(`a signal (${stopSignals.join(', ')})`, isStopSignal).optional(),
+  membership: membershipSchema.optional(),
   stopGraceSeconds: seconds,
   startPeriodSeconds: seconds,
   restart: is(

@@ -164,6 +164,7 @@ function roleFrom(
     dependsOn,
     aliases,
     members: membersFrom(definition),
+    membership: definition.membership,
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,
     startPeriodSeconds: definition.startPeriodSeconds,

@@ -39,6 +39,7 @@ export const leftoverTypes = [
   'consumer-stopped',
   'needs-peer-name',
   'stale-address',
+  'members-differ',
 ] as const;
 
 /** Damage that outlasts a fault. */

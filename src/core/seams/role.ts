@@ -7,6 +7,7 @@ import type { ProgramSupervisor } from '../host/user-program.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { EventSources } from '../model/system-events.ts';
 import type { ExternalNode } from './external.ts';
+import type { MembershipDefinition } from './membership.ts';
 import type {
   Address,
   DigestRequest,
@@ -29,6 +30,7 @@ export interface Role extends Program, EventSources {
   readonly external?: Readonly<Record<string, ExternalNode>>;
   /** The fields that differ in the next version. Its environment is added to this one's. */
   readonly next?: Program;
+  readonly membership?: MembershipDefinition;
   /** Builds the image, instead of `image`. */
   readonly build?: ImageBuild;
   /** The platform of its image, such as `linux/amd64` [the Docker daemon's]. */

@@ -280,6 +280,8 @@ export interface Nodes {
    * exits before this call.
    */
   onUnexpectedExit(listener: ExitListener): void;
+  /** Holds back the node's exits until the returned function says whether they were expected. */
+  readonly holdExits?: (node: NodeId) => (wereExpected: boolean) => void;
   /** Absent for dsp's own programs, and in runs whose rules are below version 8. */
   readonly supervision?: Supervision | undefined;
 }

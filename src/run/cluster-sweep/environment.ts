@@ -1,5 +1,7 @@
 /** What the steps of a sweep know about their run. Tests supply one without a cluster. */
 import { findLeader } from '../../../nemeses/leader.ts';
+import { openRosters } from '../../../nemeses/member-change/nemesis.ts';
+import type { Roster } from '../../../nemeses/member-change/roster.ts';
 import { callersIn, type CallersOf } from '../../../nemeses/name-use.ts';
 import { restrictToRole } from '../../../nemeses/roles.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -70,6 +72,13 @@ export interface StepEnvironment {
   faultOf(family: string): { readonly order: readonly NodeId[] };
   /** Absent if the run has no faults of names or addresses. */
   readonly naming?: NamingEnvironment | undefined;
+  readonly membership?: MembershipEnvironment;
+}
+
+interface MembershipEnvironment {
+  /** By node, for the roles that declare `membership`. */
+  readonly rosters: ReadonlyMap<NodeId, Roster>;
+  readonly report: (failure: Leftover) => void;
 }
 
 export interface NamingEnvironment {
@@ -89,6 +98,10 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
   const { skip = [] } = resolved.sweep!;
   const nemesisOf = (family: string) => resolved.nemeses.find((each) => each.family === family);
   const targets = faultNodes(cluster.topology);
+  const report = (failure: Leftover): void => {
+    signal.throwIfAborted();
+    run.interpreter.note('sweep-leftover', failure);
+  };
   return {
     clock: cluster.clock,
     signal,
@@ -150,11 +163,9 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
       names: cluster.names,
       nodes: cluster.nodes,
       callers: () => callersIn(cluster),
-      report(failure) {
-        signal.throwIfAborted();
-        run.interpreter.note('sweep-leftover', failure);
-      },
+      report,
     },
+    membership: { rosters: openRosters(cluster, resolved.system, plan.options), report },
   };
 }
 

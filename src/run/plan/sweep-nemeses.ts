@@ -1,4 +1,5 @@
 /** Selects the nemeses that the steps of a sweep may use: all of its catalogue that work here. */
+import { memberChangeNemesis } from '../../../nemeses/member-change/nemesis.ts';
 import { nemeses as builtInNemeses } from '../../../nemeses/registry.ts';
 import type { Rules } from '../../core/model/rules.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
@@ -32,12 +33,22 @@ export function sweepNemeses(
     .filter((nemesis) => suitsWorkload(nemesis, workload) && !unreachable(nemesis, system))
     .filter((nemesis) => whyInapplicable(nemesis, system) === undefined)
     .map((nemesis) => withinReach(nemesis, system));
+  if (rules.patternScenarios && changesMembers(swept, nemeses)) nemeses.push(memberChangeNemesis);
   const unsweptNemeses = Object.values(allNemesesOf(ofSystem))
     .filter((nemesis) => nemesis.custom !== undefined && !unreachable(nemesis, system))
     .map(({ family }) => family)
     .filter((name) => !nemeses.some(({ family, custom }) => family === name && custom));
   return { nemeses, unsweptNemeses };
 }
+
+const changesMembers = (
+  { system, workload, runtime }: Swept,
+  others: readonly Nemesis[],
+): boolean =>
+  sweepsCluster(workload) &&
+  !runtime.isVirtual &&
+  Object.values(system.roles).some(({ membership }) => membership !== undefined) &&
+  others.every(({ family }) => family !== memberChangeNemesis.family);
 
 /** dsp's faults for a cluster, the system's maintenance tasks, and the user's own nemeses. */
 function clusterNemeses({ runtime, sweep }: Swept, definitions: Definitions): Nemesis[] {

@@ -113,6 +113,7 @@ const typesWithSpan = new Set([
   'consumer-stopped',
   'needs-peer-name',
   'stale-address',
+  'members-differ',
 ]);
 
 /**

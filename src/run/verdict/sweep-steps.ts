@@ -122,6 +122,7 @@ function inconclusiveOutcome(
       'consumer-stopped',
       'needs-peer-name',
       'stale-address',
+      'members-differ',
       'idle-in-transaction',
       'stall',
       'retry-storm',

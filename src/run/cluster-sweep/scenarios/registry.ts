@@ -1,4 +1,5 @@
 /** The scenarios of a cluster's sweep, in their order. */
+import { membershipScenarios } from '../membership/scenarios.ts';
 import { longerLog, shorterLog } from './elections/first-chance.ts';
 import { lateVotes, staleLease } from './elections/late-messages.ts';
 import { oldEntry } from './elections/old-entry.ts';
@@ -15,4 +16,5 @@ export const scenarios: readonly Scenario[] = [
   staleLease,
   lateVotes,
   voterRestart,
+  ...membershipScenarios,
 ];

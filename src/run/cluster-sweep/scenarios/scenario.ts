@@ -12,6 +12,8 @@ export interface ScenarioSpec {
   readonly name: string;
   /** With `leader`, the step runs only if the nodes name one. */
   readonly target: string;
+  /** It needs a leader although its target is another. */
+  readonly needsLeader?: boolean;
   /** Its table in the results. */
   readonly group: string;
   /** What it must observe, as a clause: `a voter restarts between two candidates`. */

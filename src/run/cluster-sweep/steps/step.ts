@@ -98,7 +98,8 @@ export const showsCrashPoints = (step: ClusterStep): boolean =>
   (step.fault === 'action' && step.variant === 'alone' && step.mayOverlap);
 
 export const needsLeader = (step: ClusterStep): boolean =>
-  'target' in step && (step.target === 'leader' || isForLeader(step.target));
+  (step.fault === 'scenario' && step.scenario.needsLeader === true) ||
+  ('target' in step && (step.target === 'leader' || isForLeader(step.target)));
 
 /** The nemeses that the step uses. */
 export function familiesUsedBy(step: ClusterStep): readonly string[] {

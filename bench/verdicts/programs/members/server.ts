@@ -1,0 +1,47 @@
+/** A key-value store on Raft whose members can change. Only the leader serves clients. */
+import { randomUUID } from 'node:crypto';
+import type { Value } from 'dsp-harness';
+import { type Reply, serve } from '../shared/serve.ts';
+import { Raft } from './raft.ts';
+import { self } from './settings.ts';
+import { type Command, Storage } from './storage.ts';
+import { acceptPeers } from './transport.ts';
+
+type Request = Omit<Command, 'id'> | { readonly change: 'add' | 'remove'; readonly member: string };
+
+const storage = new Storage();
+const values = new Map<string, Value>();
+const waiting = new Map<string, Reply>();
+
+const raft = new Raft(storage, {
+  apply({ id, key, value }) {
+    if (value !== undefined) values.set(key, value);
+    waiting.get(id)?.(200, values.get(key) ?? null);
+    waiting.delete(id);
+  },
+  termEnded() {
+    for (const reply of waiting.values()) reply(504, 'the term has ended');
+    waiting.clear();
+  },
+});
+
+const server = serve(handle, () => ({
+  leader: raft.leader,
+  generation: storage.term,
+  members: storage.members,
+}));
+acceptPeers(server, (message) => raft.receive(message));
+
+function handle(request: Request, reply: Reply): void {
+  if (raft.leader !== self) return reply(421, 'not the leader');
+  if ('change' in request) {
+    const { change, member } = request;
+    if (member === self || !raft.mayChangeMembers) return reply(409, 'cannot change members now');
+    const others = storage.members.filter((each) => each !== member);
+    raft.propose({ members: change === 'add' ? [...others, member] : others });
+    return reply(200, null);
+  }
+  const id = randomUUID();
+  waiting.set(id, reply);
+  raft.propose({ command: { id, ...request } });
+}

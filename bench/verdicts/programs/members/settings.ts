@@ -1,0 +1,12 @@
+/** What a node reads from its environment. */
+export const bugs = [
+  'overlapping-changes',
+  'keeps-truncated-change',
+  'forgets-members',
+  'counts-removed',
+] as const;
+
+export const bug = bugs.find((each) => each === process.env['BUG']);
+export const self = process.env['NODE']!;
+export const firstMembers = process.env['MEMBERS']?.split(',') ?? [];
+export const peerPort = 8080;
