@@ -19,6 +19,7 @@ import { countLogLines } from '../store/node-logs.ts';
 import { type UserCode, userSystem } from './clients/user-system.ts';
 import { type ClusterOptions, clusterSpecOf } from './cluster-spec.ts';
 import { TraceRecorder } from './events/recorder.ts';
+import { suggestedLogs } from './events/suggested-logs.ts';
 import { startWithLedger } from './external/start.ts';
 import type { Interpreter } from './interpreter/interpreter.ts';
 import type { Mode } from './modes/mode.ts';
@@ -152,6 +153,8 @@ async function startAndRun(
   }
   if (unsettled === undefined) await program?.loadDrivers(cluster, untilLost);
   log(`every link responds, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
+  if (!isVirtual && !hasBuiltInClients(plan))
+    for (const line of suggestedLogs(system, cluster.topology, runFolder)) spec.warn?.(line);
 
   using events = watchEvents(system, cluster, { runFolder, isVirtual, given: plan.given });
   const context: RunContext = {

@@ -38,6 +38,8 @@ export interface LogMapping {
   readonly description: string;
   /** The patterns of a system that names this mapping and declares none. */
   readonly patterns: readonly string[];
+  /** Matches a line that such a node logs during startup, so that dsp can suggest the mapping. */
+  readonly signature: RegExp;
   /**
    * Called for each start of a node and each of its streams. The returned function gets every
    * complete line in order, and may keep state between lines.
