@@ -26,6 +26,8 @@ export interface NodesDraft extends Draft {
   readonly usesDocker: boolean;
   /** Undefined for a server that dsp does not know. */
   readonly product: Product | undefined;
+  /** The commands, variables and configuration files of the members, where these are known. */
+  readonly settings?: string;
   readonly stockClient: StockDraft | undefined;
 }
 

@@ -23,6 +23,8 @@ export interface Product {
   readonly backEnd?: RegExp;
   /** The user that it has without any setting, if the stock client assumes another. */
   readonly user?: string;
+  /** The shipped mapping for the log that it writes by default. */
+  readonly logs?: string;
 }
 
 const beforePort = String.raw`(?:--|^\s*|-c |["'])port["']?\s*[= :]\s*`;
@@ -34,6 +36,7 @@ const products: readonly Product[] = [
     images: 'etcd',
     programs: 'etcd',
     variables: /^ETCD_(INITIAL_CLUSTER|LISTEN_)/,
+    logs: 'etcd-raft',
     port: 2379,
     portSetting: /listen.client.urls[=: ]+\S*?:(\d+)/i,
   },
@@ -60,6 +63,7 @@ const products: readonly Product[] = [
     images: 'zookeeper',
     programs: String.raw`zkServer\.sh zookeeper-server-start(\.sh)?`,
     variables: /^(ZOO_MY_ID|ZOO_SERVERS|ZOOKEEPER_SERVER_ID)$/,
+    logs: 'zookeeper',
     port: 2181,
     portSetting: /^(?:ZOOKEEPER_CLIENT_PORT|ZOO_PORT(?:_NUMBER)?|clientPort)=(\d+)/m,
   },

@@ -11,6 +11,7 @@ import { findGrpcApi, servesGrpc } from './clients/grpc-api.ts';
 import { composeNodes } from './compose/nodes.ts';
 import { imageNodes } from './image-nodes.ts';
 import { localNodes, skeletonNodes } from './local/nodes.ts';
+import { withLogs } from './log-mapping.ts';
 import type { Draft, NodesDraft } from './nodes-draft.ts';
 import type { ClusterSource } from './recognise.ts';
 
@@ -25,7 +26,7 @@ export function writeCluster(
   const configPath = newConfigPath(folder, surveyed.isModule);
   const api = findGrpcApi(surveyed.tree);
   const ownKind = chosen ?? (servesGrpc(api, surveyed.tree) ? 'grpc' : 'http');
-  const nodes = nodesOf(source, surveyed, ownKind === 'grpc');
+  const nodes = withLogs(nodesOf(source, surveyed, ownKind === 'grpc'), surveyed.tree);
   const kind = chosen ?? nodes.stockClient?.name ?? nodes.product?.client ?? ownKind;
   const client = clientDraft(kind, nodes, api);
   const text = configText(surveyed.name, nodes, client);

@@ -67,6 +67,7 @@ export function localNodes(
     rows,
     usesDocker: false,
     product,
+    settings: settings.flat().join(' '),
     stockClient: stockName && { name: stockName, settings: new Map() },
   };
 }
