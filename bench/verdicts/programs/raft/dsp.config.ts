@@ -46,6 +46,10 @@ const raft = defineSystem({
   }),
   ports: ONE_PORT ? { client: 8080 } : { client: 8080, peers: [8080, 9000] },
   ...(!NO_STATUS && { status }),
+  ...(PATTERNS && {
+    patterns: ['leader-and-followers', 'generation-clock', 'high-water-mark'],
+    events: { 'leader-elected': { log: /leads term (?<generation>\d+)/ } },
+  }),
   offers: ['get', 'put'],
   connect(home, { options: { clients = 'follow' }, nodes }) {
     const addresses = clients === 'search' ? [home, ...Object.values(nodes)] : [home];
