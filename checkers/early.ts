@@ -10,6 +10,8 @@ import type { Checker, CheckerSpec } from '../src/core/seams/checker.ts';
 import type { CheckResult, Finding } from '../src/core/findings/verdict.ts';
 import { invariantsOf, patternNames } from '../nodes/patterns/registry.ts';
 import type { Invariant } from '../src/core/seams/invariant.ts';
+import { invariantCheckers } from './invariants.ts';
+import { declaredIn, declaredInvariants } from './observed/declared.ts';
 import { makeChecker } from './registry.ts';
 
 export interface EarlyCheck {
@@ -77,10 +79,16 @@ export function earlyCheck({ checker: name, options = {} }: CheckerSpec): EarlyC
  * events that nodes trace. It qualifies if it can be fed incrementally (`begin`), and if events of
  * other nodes that arrive later cannot explain a violation.
  */
-export const earlyInvariants = (checks: readonly CheckerSpec[]): readonly Invariant[] =>
-  invariantsOf(patternNames).filter(
+export function earlyInvariants(checks: readonly CheckerSpec[]): readonly Invariant[] {
+  const declared = checks
+    .filter(({ checker }) => invariantCheckers.some(({ name }) => name === checker))
+    .map(({ options }) => declaredIn(options))
+    .find((each) => each !== undefined);
+  const invariants = declared ? declaredInvariants(declared, []) : invariantsOf(patternNames);
+  return invariants.filter(
     (invariant) =>
       checks.some(({ checker }) => checker === invariant.name) &&
       invariant.provedByItsEvents === true &&
       invariant.begin !== undefined,
   );
+}

@@ -1,24 +1,35 @@
 /**
  * Wraps the invariant of each pattern as a checker. A pattern (`nodes/patterns`) is one of dsp's
  * demo implementations of a distributed algorithm. Its invariants are checked against the traces,
- * the internal events that the nodes record, and not against what clients saw.
+ * the internal events that the nodes record, and not against what clients saw. A user's system
+ * has traces that dsp wrote from what it observed, and `observed/` judges those.
  */
-import { patternNames, invariantsOf } from '../nodes/patterns/registry.ts';
+import { invariantsOf, observedInvariantsOf, patternNames } from '../nodes/patterns/registry.ts';
 import { phaseProcess, type History } from '../src/core/history/entry.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import type { CheckInput } from '../src/core/seams/checker.ts';
-import type { Invariant, InvariantResult } from '../src/core/seams/invariant.ts';
+import { type Invariant, type InvariantResult, vacuous } from '../src/core/seams/invariant.ts';
+import type { DeclaredPatterns } from '../src/core/seams/observed-invariant.ts';
+import { isObserved } from '../src/core/model/observed.ts';
 import type { TrueTimeNs } from '../src/core/time.ts';
 import { TornTrace, type Trace } from '../src/core/model/trace.ts';
 import { type CheckResult, invalid, unknown, valid } from '../src/core/findings/verdict.ts';
+import { allPatterns, declaredInvariants, declaredPatternOf } from './observed/declared.ts';
+import { discontinuitiesIn } from './observed/discontinuities.ts';
 import type { NamedChecker } from './spec.ts';
 import { judgeTraces, type InvariantOutcome } from './trace-pass.ts';
 import { present } from '../src/core/data/present.ts';
 
 export { clueFinders } from '../nodes/patterns/registry.ts';
 
-export const invariantCheckers: readonly NamedChecker[] =
-  invariantsOf(patternNames).map(invariantChecker);
+export const invariantCheckers: readonly NamedChecker[] = [
+  ...new Map(
+    [...invariantsOf(patternNames), ...observedInvariantsOf(patternNames)].map((invariant) => [
+      invariant.name,
+      invariantChecker(invariant),
+    ]),
+  ).values(),
+];
 
 /** Returns when all faults were healed, which is the start of `recover`, in the traces' time. */
 function healedNs(history: History): TrueTimeNs | undefined {
@@ -28,19 +39,25 @@ function healedNs(history: History): TrueTimeNs | undefined {
   return mark && ((history.header.originNs + mark.timeNs) as TrueTimeNs);
 }
 
-/** A violated invariant is a violation of safety. */
-function invariantChecker(invariant: Invariant): NamedChecker {
-  const { name, description } = invariant;
+/** A violated invariant is a violation of safety. `declared` is given for a user's system. */
+export function invariantChecker(
+  { name, description }: Pick<Invariant, 'name' | 'description'>,
+  declared?: DeclaredPatterns,
+): NamedChecker {
+  const pattern = declared && declaredPatternOf(name, declared);
   return {
     name,
     description,
-    spec: { checker: name },
+    spec: { checker: name, ...(declared && { options: { patterns: declared } }) },
     check(input) {
-      const outcome = outcomesOf(input).get(name)!;
+      const outcome = outcomesOf(input).get(name) ?? vacuous('it does not apply to these traces');
       if (outcome instanceof TornTrace)
         return { checker: name, verdict: unknown('torn'), summary: outcome.message, findings: [] };
       if (outcome instanceof Error) throw outcome;
-      return toResult(name, outcome);
+      const result = toResult(name, outcome);
+      if (pattern === undefined) return result;
+      // Only a whole pattern that was not judged makes a user's run unknown.
+      return { ...result, pattern, ...(outcome.kind === 'vacuous' && { notApplicable: true }) };
     },
   };
 
@@ -48,11 +65,22 @@ function invariantChecker(invariant: Invariant): NamedChecker {
   function outcomesOf({ trace, history, checkers = [name] }: CheckInput) {
     const cached = outcomesByTrace.get(trace);
     if (cached?.has(name) === true) return cached;
-    const wanted = invariantsOf(patternNames).filter((each) => checkers.includes(each.name));
+    const invariants =
+      declared !== undefined || isObservedTrace(trace)
+        ? declaredInvariants(declared ?? allPatterns, discontinuitiesIn(history))
+        : invariantsOf(patternNames);
+    const wanted = invariants.filter((each) => checkers.includes(each.name));
     const outcomes = judgeTraces(wanted, { trace, healedNs: () => healedNs(history) });
     outcomesByTrace.set(trace, outcomes);
     return outcomes;
   }
+}
+
+/** Whether dsp wrote the trace. Each of those begins with `started`. */
+function isObservedTrace(trace: Trace): boolean {
+  for (const event of trace.withErrors?.(new Set(['started'])) ?? trace.of('started'))
+    if (!(event instanceof Error)) return isObserved(event);
+  return false;
 }
 
 const outcomesByTrace = new WeakMap<Trace, ReadonlyMap<string, InvariantOutcome>>();
@@ -66,10 +94,16 @@ function toResult(checker: string, judgement: InvariantResult): CheckResult {
         verdict: valid,
         summary,
         findings: [],
-        ...present({ judged: judgement.judged }),
+        ...present({ judged: judgement.judged, idleRoles: judgement.idleRoles }),
       };
     case 'vacuous':
-      return { checker, verdict: unknown('vacuous'), summary, findings: [] };
+      return {
+        checker,
+        verdict: unknown('vacuous'),
+        summary,
+        findings: [],
+        ...present({ lacked: judgement.lacked }),
+      };
     case 'violated':
       return {
         checker,

@@ -23,7 +23,8 @@ import { echo } from './echo.ts';
 import { effectsFrom } from './effects/checker.ts';
 import { explore } from './explore/checker.ts';
 import { externalTimesFrom } from './external/external-times.ts';
-import { invariantCheckers } from './invariants.ts';
+import { invariantChecker, invariantCheckers } from './invariants.ts';
+import { declaredIn } from './observed/declared.ts';
 import { leaks } from './leaks.ts';
 import { listAppendFrom } from './isolation/list-append/checker.ts';
 import { rwRegisterFrom } from './isolation/rw-register/checker.ts';
@@ -75,6 +76,15 @@ const fixed = (checker: NamedChecker): CheckerEntry => ({
     if (option !== undefined)
       throw usageError(`the checker ${checker.name} has no option ${option}; it takes none`);
     return checker;
+  },
+});
+
+/** An entry for an invariant. The run of a user's system passes it the declared `patterns`. */
+const invariant = (checker: NamedChecker): CheckerEntry => ({
+  description: checker.description,
+  make(options) {
+    const declared = declaredIn(options);
+    return declared ? invariantChecker(checker, declared) : fixed(checker).make(options);
   },
 });
 
@@ -153,7 +163,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   leaks: fixed(leaks),
   assertions: fixed(assertions),
   calm: fixed(calm),
-  ...Object.fromEntries(invariantCheckers.map((checker) => [checker.name, fixed(checker)])),
+  ...Object.fromEntries(invariantCheckers.map((checker) => [checker.name, invariant(checker)])),
 };
 
 export const checkerNames = Object.keys(checkers);

@@ -6,6 +6,7 @@
  */
 import type { ClueFinder } from '../../src/core/seams/clue.ts';
 import type { Invariant } from '../../src/core/seams/invariant.ts';
+import type { ObservedInvariant } from '../../src/core/seams/observed-invariant.ts';
 import type { Pattern } from '../../src/core/seams/pattern.ts';
 import { nodeEvents, type EventLabel, type TraceEventName } from '../../src/core/model/trace.ts';
 import { clockBoundWaitPattern } from './clock-bound-wait/pattern.ts';
@@ -87,6 +88,11 @@ export const invariantsOf = (names: readonly string[]): readonly Invariant[] =>
 /** The names of these invariants, by which a run's plan lists them as checkers. */
 export const invariantNamesOf = (names: readonly string[]): readonly string[] =>
   invariantsOf(names).map(({ name }) => name);
+
+/** The invariants that judge a user's system with these patterns, each once. */
+export const observedInvariantsOf = (names: readonly string[]): readonly ObservedInvariant[] => [
+  ...new Set(names.flatMap((name) => patternNamed(name)?.observed ?? [])),
+];
 
 export const clueFinders: readonly ClueFinder[] = Object.values(all).flatMap(
   ({ clues = [] }) => clues,

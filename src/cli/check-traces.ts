@@ -3,7 +3,7 @@
  */
 import { existsSync } from 'node:fs';
 import { makeChecker } from '../../checkers/registry.ts';
-import { invariantsOf, patternNames } from '../../nodes/patterns/registry.ts';
+import { invariantCheckers } from '../../checkers/invariants.ts';
 import { dataError, DspError } from '../core/errors.ts';
 import type { Budget } from '../core/seams/checker.ts';
 import { errorRow, type CheckRow } from '../judge/check-files.ts';
@@ -11,7 +11,7 @@ import { readTraceFiles } from '../store/traces.ts';
 
 /** Whether the name is that of a pattern's invariant, which checks traces instead of a history. */
 export const judgesTraces = (checker: string | undefined): checker is string =>
-  invariantsOf(patternNames).some(({ name }) => name === checker);
+  invariantCheckers.some(({ name }) => name === checker);
 
 /** Returns one row for all files together. Each file has the events of one node. */
 export async function checkTraces(

@@ -102,6 +102,7 @@ const plan = object({
   invariants: stringList.exactOptional(),
   patterns: stringList.exactOptional(),
   checks: checksSchema.exactOptional(),
+  patternsByRole: z.record(z.string(), stringList, 'an object').exactOptional(),
   schedule: schedule.exactOptional(),
   given: object({
     config: text.exactOptional(),

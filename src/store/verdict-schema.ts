@@ -93,6 +93,7 @@ const check = object({
   notApplicable: z.literal(true, 'true').exactOptional(),
   judged: count.exactOptional(),
   pattern: text.exactOptional(),
+  idleRoles: stringList.exactOptional(),
   lacked: stringList.exactOptional(),
   isolation: object({
     anomalyTypes: stringList,

@@ -5,7 +5,7 @@ import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams
  * A node traces `time-told` when it responds to a transaction. `leftMs` is how much longer it
  * should have waited, so it must be 0.
  */
-export const toldTimesAreOver = eventInvariant<'started' | 'time-told'>({
+export const reportedTimesAreOver = eventInvariant<'started' | 'time-told'>({
   name: 'told-times-are-over',
   description:
     'no transaction is acknowledged or takes effect before its time has passed on every clock',

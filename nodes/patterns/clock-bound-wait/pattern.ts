@@ -3,7 +3,8 @@ import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { clockBoundWaitBugs, uncertainClockBugs } from './bugs.ts';
 import { clockBoundWaitClues } from './clues.ts';
 import { clockBoundWaitEvents } from './events.ts';
-import { toldTimesAreOver } from './invariants.ts';
+import { reportedTimesAreOver } from './invariants.ts';
+import { observedReportedTimesAreOver } from './observed.ts';
 
 export const clockBoundWaitPattern = {
   description:
@@ -15,6 +16,7 @@ export const clockBoundWaitPattern = {
   options: { clock: 'bounded', 'clock.target': 'minority' },
   bugs: { ...clockBoundWaitBugs, ...uncertainClockBugs },
   events: clockBoundWaitEvents,
-  invariants: [toldTimesAreOver],
+  invariants: [reportedTimesAreOver],
+  observed: [observedReportedTimesAreOver],
   clues: clockBoundWaitClues,
 } satisfies Pattern;

@@ -4,6 +4,12 @@ import { permissionBugs, reconnectionBugs } from './bugs.ts';
 import { consistentCoreClues } from './clues.ts';
 import { consistentCoreEvents } from './events.ts';
 import { mapIsReadOnce, moversHaveLeases, ownersServe } from './invariants.ts';
+import {
+  observedMapIsReadOnce,
+  observedMoversHaveLeases,
+  observedOwnersServe,
+} from './observed.ts';
+import { observedOnePartitionOwner } from '../fixed-partitions/observed.ts';
 
 export const consistentCorePattern = {
   description: 'a few nodes with a replicated log decide which of many other nodes owns what',
@@ -14,5 +20,11 @@ export const consistentCorePattern = {
   bugs: { ...permissionBugs, ...reconnectionBugs },
   events: consistentCoreEvents,
   invariants: [moversHaveLeases, ownersServe, mapIsReadOnce],
+  observed: [
+    observedMoversHaveLeases,
+    observedOwnersServe,
+    observedMapIsReadOnce,
+    observedOnePartitionOwner,
+  ],
   clues: consistentCoreClues,
 } satisfies Pattern;

@@ -4,6 +4,11 @@ import { drainBugs, ownerBugs, positionBugs } from './bugs.ts';
 import { fixedPartitionsClues } from './clues.ts';
 import { fixedPartitionsEvents } from './events.ts';
 import { joinsMoveTheirShare, keysKeepTheirPartition, onePartitionOwner } from './invariants.ts';
+import {
+  observedJoinsMoveTheirShare,
+  observedKeysKeepTheirPartition,
+  observedOnePartitionOwner,
+} from './observed.ts';
 
 export const fixedPartitionsPattern = {
   description:
@@ -15,5 +20,10 @@ export const fixedPartitionsPattern = {
   bugs: { ...positionBugs, ...ownerBugs, ...drainBugs },
   events: fixedPartitionsEvents,
   invariants: [onePartitionOwner, keysKeepTheirPartition, joinsMoveTheirShare],
+  observed: [
+    observedOnePartitionOwner,
+    observedKeysKeepTheirPartition,
+    observedJoinsMoveTheirShare,
+  ],
   clues: fixedPartitionsClues,
 } satisfies Pattern;

@@ -12,5 +12,6 @@ export const followerReadsPattern = {
   bugs: { ...followerReadsBugs, ...visibleStateBugs },
   events: {},
   invariants: [],
+  judgedBy: { checkers: ['session-guarantees', 'linearizable'] },
   clues: followerReadsClues,
 } satisfies Pattern;

@@ -4,6 +4,9 @@ import { generationClockBugs, synchronisationBugs } from './bugs.ts';
 import { generationClockClues } from './clues.ts';
 import { generationClockEvents } from './events.ts';
 import { generationNeverGoesBack } from './invariants.ts';
+import { observedGenerationNeverGoesBack } from './observed.ts';
+import { oneVotePerGeneration } from './one-vote.ts';
+import { observedOneLeader } from '../leader-and-followers/observed.ts';
 
 export const generationClockPattern = {
   description:
@@ -14,5 +17,6 @@ export const generationClockPattern = {
   bugs: { ...generationClockBugs, ...synchronisationBugs },
   events: generationClockEvents,
   invariants: [generationNeverGoesBack],
+  observed: [observedGenerationNeverGoesBack, oneVotePerGeneration, observedOneLeader],
   clues: generationClockClues,
 } satisfies Pattern;

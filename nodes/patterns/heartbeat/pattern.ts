@@ -12,5 +12,6 @@ export const heartbeatPattern = {
   bugs: heartbeatBugs,
   events: heartbeatEvents,
   invariants: [],
+  judgedBy: { checkers: ['detection'] },
   clues: heartbeatClues,
 } satisfies Pattern;

@@ -5,6 +5,11 @@ import { highWaterMarkClues } from './clues.ts';
 import { committedEntriesStay } from './committed-entries-stay.ts';
 import { highWaterMarkEvents } from './events.ts';
 import { committedEntriesAgree, highWaterMarkNeverGoesBack } from './invariants.ts';
+import {
+  observedEntriesAgree,
+  observedEntriesStay,
+  observedMarkNeverGoesBack,
+} from './observed.ts';
 
 export const highWaterMarkPattern = {
   description: 'clients see only the part of the log that a quorum has on disk',
@@ -14,5 +19,6 @@ export const highWaterMarkPattern = {
   bugs: { ...highWaterMarkBugs, ...conflictingSuffixBugs, ...truncationBugs },
   events: highWaterMarkEvents,
   invariants: [committedEntriesAgree, committedEntriesStay, highWaterMarkNeverGoesBack],
+  observed: [observedEntriesAgree, observedMarkNeverGoesBack, observedEntriesStay],
   clues: highWaterMarkClues,
 } satisfies Pattern;

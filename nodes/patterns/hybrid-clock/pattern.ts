@@ -5,6 +5,8 @@ import { clientTimeBugs, hybridClockBugs } from './bugs.ts';
 import { hybridClockClues } from './clues.ts';
 import { hybridClockEvents } from './events.ts';
 import { timesComeFromDates } from './invariants.ts';
+import { observedTimesFollowCauses } from '../lamport-clock/observed.ts';
+import { observedTimesComeFromDates } from './observed.ts';
 
 export const hybridClockPattern = {
   description: "times that follow cause and effect, and stay close to the hosts' clocks",
@@ -14,5 +16,6 @@ export const hybridClockPattern = {
   bugs: { ...hybridClockBugs, ...clientTimeBugs },
   events: hybridClockEvents,
   invariants: [timesFollowCauses, timesComeFromDates],
+  observed: [observedTimesFollowCauses, observedTimesComeFromDates],
   clues: hybridClockClues,
 } satisfies Pattern;

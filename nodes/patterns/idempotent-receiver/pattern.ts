@@ -14,5 +14,9 @@ export const idempotentReceiverPattern = {
   bugs: idempotentReceiverBugs,
   events: idempotentReceiverEvents,
   invariants: [],
+  judgedBy: {
+    checkers: ['counter', 'list-append', 'once'],
+    under: ['lost-reply', 'duplicate-request', 'flaky-link', 'partition', 'kill', 'pause'],
+  },
   clues: idempotentReceiverClues,
 } satisfies Pattern;

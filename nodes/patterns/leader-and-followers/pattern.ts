@@ -4,6 +4,12 @@ import { electionBugs, leadershipBugs, votingBugs } from './bugs.ts';
 import { leaderAndFollowersClues } from './clues.ts';
 import { leaderAndFollowersEvents } from './events.ts';
 import { followedLeadersStay, oneLeaderPerGeneration } from './invariants.ts';
+import {
+  followersNameOneLeader,
+  observedFollowedLeadersStay,
+  observedOneLeader,
+} from './observed.ts';
+import { leadersHoldCommittedEntries } from './leader-completeness.ts';
 
 export const leaderAndFollowersPattern = {
   description: 'one elected node decides the order of changes, and is replaced when it fails',
@@ -13,5 +19,11 @@ export const leaderAndFollowersPattern = {
   bugs: { ...votingBugs, ...electionBugs, ...leadershipBugs },
   events: leaderAndFollowersEvents,
   invariants: [oneLeaderPerGeneration, followedLeadersStay],
+  observed: [
+    observedOneLeader,
+    followersNameOneLeader,
+    observedFollowedLeadersStay,
+    leadersHoldCommittedEntries,
+  ],
   clues: leaderAndFollowersClues,
 } satisfies Pattern;

@@ -13,5 +13,6 @@ export const leaderlessQuorumPattern = {
   bugs: { ...quorumReadBugs, ...quorumsBugs },
   events: leaderlessQuorumEvents,
   invariants: [],
+  judgedBy: { checkers: ['linearizable', 'converged'] },
   clues: leaderlessQuorumClues,
 } satisfies Pattern;

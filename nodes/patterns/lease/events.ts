@@ -17,6 +17,17 @@ export const leaseEvents = {
     description: 'took a lease for expired, and asked to revoke it',
     shown: 'diagrams',
   },
+  // For a user's nodes, whose lines have no exact times.
+  'lease-timer-set': {
+    fields: { lease: 'string', durationMs: 'number', clockMs: 'number' },
+    description: 'began to count the time of a lease, when its monotonic clock showed `clockMs`',
+    shown: 'evidence',
+  },
+  'lease-timer-fired': {
+    fields: { lease: 'string', clockMs: 'number' },
+    description: 'took a lease for expired, when its monotonic clock showed `clockMs`',
+    shown: 'evidence',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/model/trace.ts' {

@@ -15,7 +15,7 @@ const leaseEventNames = ['started', 'lease-renewed', 'lease-revoked'] as const;
  * The share of a lease's time that must have passed: a leader's clock may run up to 1.3 times as
  * fast as true time. Holders rely on no larger share.
  */
-const shareMin = 0.75;
+export const shareMin = 0.75;
 
 /**
  * The time counts from when the first node applied the last renewal. A leader starts counting when

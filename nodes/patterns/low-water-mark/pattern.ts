@@ -4,6 +4,7 @@ import { lowWaterMarkBugs } from './bugs.ts';
 import { lowWaterMarkClues } from './clues.ts';
 import { lowWaterMarkEvents } from './events.ts';
 import { discardedEntriesAreCovered, snapshotsAgree } from './invariants.ts';
+import { observedDiscardsAreCovered, observedSnapshotsAgree } from './observed.ts';
 
 export const lowWaterMarkPattern = {
   description: 'old entries are discarded once a snapshot includes them, so the log stays bounded',
@@ -18,5 +19,6 @@ export const lowWaterMarkPattern = {
   bugs: lowWaterMarkBugs,
   events: lowWaterMarkEvents,
   invariants: [discardedEntriesAreCovered, snapshotsAgree],
+  observed: [observedDiscardsAreCovered, observedSnapshotsAgree],
   clues: lowWaterMarkClues,
 } satisfies Pattern;

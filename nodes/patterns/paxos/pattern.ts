@@ -4,6 +4,11 @@ import { acceptorBugs, ballotBugs, proposerBugs } from './bugs.ts';
 import { paxosClues } from './clues.ts';
 import { paxosEvents } from './events.ts';
 import { chosenValuesStay, learnedValuesAreChosen, oneValuePerSlot } from './invariants.ts';
+import {
+  observedChosenValuesStay,
+  observedLearnedValuesAreChosen,
+  observedOneValuePerSlot,
+} from './observed.ts';
 
 export const paxosPattern = {
   description:
@@ -14,5 +19,6 @@ export const paxosPattern = {
   bugs: { ...ballotBugs, ...acceptorBugs, ...proposerBugs },
   events: paxosEvents,
   invariants: [oneValuePerSlot, learnedValuesAreChosen, chosenValuesStay],
+  observed: [observedOneValuePerSlot, observedLearnedValuesAreChosen, observedChosenValuesStay],
   clues: paxosClues,
 } satisfies Pattern;

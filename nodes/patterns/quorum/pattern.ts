@@ -2,7 +2,11 @@
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { amnesiaBugs, electionQuorumBugs, quorumBugs } from './bugs.ts';
 import { quorumClues } from './clues.ts';
+import { quorumEvents } from './events.ts';
 import { appliedEntriesAreOnAMajority } from './invariants.ts';
+import { observedEntriesOnAMajority } from './observed.ts';
+import { observedOneLeader } from '../leader-and-followers/observed.ts';
+import { leadersHoldCommittedEntries } from '../leader-and-followers/leader-completeness.ts';
 
 export const quorumPattern = {
   description:
@@ -11,7 +15,8 @@ export const quorumPattern = {
   workload: 'register',
   nemeses: ['partition', 'kill'],
   bugs: { ...quorumBugs, ...electionQuorumBugs, ...amnesiaBugs },
-  events: {},
+  events: quorumEvents,
   invariants: [appliedEntriesAreOnAMajority],
+  observed: [observedEntriesOnAMajority, observedOneLeader, leadersHoldCommittedEntries],
   clues: quorumClues,
 } satisfies Pattern;

@@ -12,5 +12,6 @@ export const requestBatchPattern = {
   bugs: requestBatchBugs,
   events: requestBatchEvents,
   invariants: [],
+  judgedBy: { checkers: ['linearizable', 'counter', 'list-append'] },
   clues: requestBatchClues,
 } satisfies Pattern;

@@ -4,6 +4,7 @@ import { requestPipelineBugs } from './bugs.ts';
 import { requestPipelineClues } from './clues.ts';
 import { requestPipelineEvents } from './events.ts';
 import { requestsInFlightAreBounded } from './invariants.ts';
+import { observedRequestsInFlightAreBounded } from './observed.ts';
 
 export const requestPipelinePattern = {
   description:
@@ -14,5 +15,6 @@ export const requestPipelinePattern = {
   bugs: requestPipelineBugs,
   events: requestPipelineEvents,
   invariants: [requestsInFlightAreBounded],
+  observed: [observedRequestsInFlightAreBounded],
   clues: requestPipelineClues,
 } satisfies Pattern;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { event, traceFrom } from '../trace.fixture.ts';
-import { answeredOnce } from './invariants.ts';
+import { oneResponse } from './invariants.ts';
 
 const answered = (node: string, request: string, index: number) =>
   event(node, 'request-answered', { request, index });
@@ -8,7 +8,7 @@ const answered = (node: string, request: string, index: number) =>
 describe('answered-once', () => {
   test('holds when a request is sent again and both get a reply', () => {
     const trace = traceFrom(answered('n1', 'a#1', 5), answered('n1', 'a#1', 7));
-    expect(answeredOnce.check(trace).kind).toBe('held');
+    expect(oneResponse.check(trace).kind).toBe('held');
   });
 
   test('is violated by a second reply for the same entry', () => {
@@ -17,7 +17,7 @@ describe('answered-once', () => {
       answered('n1', 'b#1', 6),
       answered('n1', 'a#1', 5),
     );
-    expect(answeredOnce.check(trace)).toMatchObject({
+    expect(oneResponse.check(trace)).toMatchObject({
       kind: 'violated',
       summary: expect.stringMatching(/^n1 responded to request a#1 twice, .* ms apart$/) as string,
       events: [{ number: 0 }, { number: 2 }],
@@ -25,6 +25,6 @@ describe('answered-once', () => {
   });
 
   test('says nothing where no request waited', () => {
-    expect(answeredOnce.check(traceFrom()).kind).toBe('vacuous');
+    expect(oneResponse.check(traceFrom()).kind).toBe('vacuous');
   });
 });

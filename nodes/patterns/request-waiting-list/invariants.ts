@@ -4,7 +4,7 @@ import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams
 import type { Traced } from '../../../src/core/model/trace.ts';
 
 /** A retried request gets a separate entry, so it may get a second response for that entry. */
-export const answeredOnce = eventInvariant<'request-answered'>({
+export const oneResponse = eventInvariant<'request-answered'>({
   name: 'answered-once',
   description: 'no waiting request gets two responses',
   reads: ['request-answered'],

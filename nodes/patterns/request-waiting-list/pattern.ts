@@ -3,7 +3,8 @@ import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { correlationBugs, requestWaitingListBugs } from './bugs.ts';
 import { requestWaitingListClues } from './clues.ts';
 import { requestWaitingListEvents } from './events.ts';
-import { answeredOnce } from './invariants.ts';
+import { oneResponse } from './invariants.ts';
+import { observedOneResponse } from './observed.ts';
 
 export const requestWaitingListPattern = {
   description: 'a request waits until enough nodes have replied, and gets one response or expires',
@@ -12,6 +13,7 @@ export const requestWaitingListPattern = {
   nemeses: ['succession', 'kill', 'partition'],
   bugs: { ...requestWaitingListBugs, ...correlationBugs },
   events: requestWaitingListEvents,
-  invariants: [answeredOnce],
+  invariants: [oneResponse],
+  observed: [observedOneResponse],
   clues: requestWaitingListClues,
 } satisfies Pattern;

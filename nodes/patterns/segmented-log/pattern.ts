@@ -3,6 +3,7 @@ import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { segmentedLogBugs } from './bugs.ts';
 import { segmentedLogEvents } from './events.ts';
 import { segmentsAreContiguous } from './invariants.ts';
+import { observedSegmentsAreContiguous } from './observed.ts';
 
 export const segmentedLogPattern = {
   description:
@@ -14,4 +15,5 @@ export const segmentedLogPattern = {
   bugs: segmentedLogBugs,
   events: segmentedLogEvents,
   invariants: [segmentsAreContiguous],
+  observed: [observedSegmentsAreContiguous],
 } satisfies Pattern;

@@ -4,6 +4,7 @@ import { singleSocketChannelBugs } from './bugs.ts';
 import { singleSocketChannelClues } from './clues.ts';
 import { singleSocketChannelEvents } from './events.ts';
 import { appendsArriveInOrder, oneConnectionToEachPeer } from './invariants.ts';
+import { observedAppendsArriveInOrder, observedOneConnection } from './observed.ts';
 
 export const singleSocketChannelPattern = {
   description: 'one connection to each peer keeps messages in order, over reconnects too',
@@ -13,5 +14,6 @@ export const singleSocketChannelPattern = {
   bugs: singleSocketChannelBugs,
   events: singleSocketChannelEvents,
   invariants: [oneConnectionToEachPeer, appendsArriveInOrder],
+  observed: [observedOneConnection, observedAppendsArriveInOrder],
   clues: singleSocketChannelClues,
 } satisfies Pattern;

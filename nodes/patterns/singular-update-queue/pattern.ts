@@ -4,6 +4,11 @@ import { singularUpdateQueueBugs } from './bugs.ts';
 import { singularUpdateQueueClues } from './clues.ts';
 import { singularUpdateQueueEvents } from './events.ts';
 import { updateQueuesAreBounded, updatesKeepTheirTurn, updatesRunAlone } from './invariants.ts';
+import {
+  observedUpdateQueuesAreBounded,
+  observedUpdatesKeepTheirTurn,
+  observedUpdatesRunAlone,
+} from './observed.ts';
 
 export const singularUpdateQueuePattern = {
   description: 'one consumer makes all changes, one after the other, from a bounded queue',
@@ -13,5 +18,6 @@ export const singularUpdateQueuePattern = {
   bugs: singularUpdateQueueBugs,
   events: singularUpdateQueueEvents,
   invariants: [updatesRunAlone, updatesKeepTheirTurn, updateQueuesAreBounded],
+  observed: [observedUpdatesRunAlone, observedUpdatesKeepTheirTurn, observedUpdateQueuesAreBounded],
   clues: singularUpdateQueueClues,
 } satisfies Pattern;

@@ -10,4 +10,5 @@ export const stateWatchPattern = {
   bugs: stateWatchBugs,
   events: {},
   invariants: [],
+  judgedBy: { checkers: ['watch', 'watch-delivery'] },
 } satisfies Pattern;

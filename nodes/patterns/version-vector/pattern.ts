@@ -12,4 +12,5 @@ export const versionVectorPattern = {
   bugs: versionVectorBugs,
   events: {},
   invariants: [],
+  judgedBy: { checkers: ['siblings'] },
 } satisfies Pattern;

@@ -11,4 +11,5 @@ export const versionedValuePattern = {
   bugs: versionedValueBugs,
   events: {},
   invariants: [],
+  judgedBy: { checkers: ['snapshots', 'revisions'] },
 } satisfies Pattern;

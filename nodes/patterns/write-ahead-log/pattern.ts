@@ -12,5 +12,9 @@ export const writeAheadLogPattern = {
   bugs: { ...writeAheadLogBugs, ...appliedIndexBugs },
   events: writeAheadLogEvents,
   invariants: [],
+  judgedBy: {
+    checkers: ['linearizable', 'set', 'set-full', 'list-append', 'counter', 'log', 'total-queue'],
+    under: ['kill', 'power-loss', 'crash-point'],
+  },
   clues: writeAheadLogClues,
 } satisfies Pattern;

@@ -170,6 +170,8 @@ export interface CheckResult {
   readonly pattern?: string;
   /** What such an invariant would need to judge anything, as phrases: `the event vote-granted`. */
   readonly lacked?: readonly string[];
+  /** The roles that declare its pattern and in which it judged nothing, if it held in others. */
+  readonly idleRoles?: readonly string[];
   /** A checker of isolation reports all levels here, besides the one that it judges. */
   readonly isolation?: IsolationSummary;
   /** Figures for the report, each with its unit in its name. */

@@ -121,6 +121,8 @@ export interface Plan {
    * invariants and by the checks that every run has. Absent in plans of older versions.
    */
   readonly checks?: readonly CheckerSpec[];
+  /** The patterns of servers, by the role or event group that declares them; `''` for others. */
+  readonly patternsByRole?: Readonly<Record<string, readonly string[]>>;
   /**
    * The exact load, instead of what workload and nemeses would generate. The time limit still
    * applies.

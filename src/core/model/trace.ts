@@ -54,6 +54,11 @@ export const nodeEvents = {
     description: 'refused to start or to continue, and ends',
     shown: 'timeline',
   },
+  'invariant-promised': {
+    fields: { name: 'string' },
+    description: 'promises an invariant that correct designs may lack',
+    shown: 'evidence',
+  },
 } satisfies EventLabels;
 
 /**

@@ -64,8 +64,15 @@ export const eventInvariant = <Name extends TraceEventName>(
 });
 
 export type InvariantResult =
-  | { readonly kind: 'held'; readonly summary: string; readonly judged?: number }
-  | { readonly kind: 'vacuous'; readonly summary: string }
+  | {
+      readonly kind: 'held';
+      readonly summary: string;
+      readonly judged?: number;
+      /** The roles of a user's system in which it judged nothing. */
+      readonly idleRoles?: readonly string[];
+    }
+  /** `lacked` has the unmet needs of an invariant of a user's system. */
+  | { readonly kind: 'vacuous'; readonly summary: string; readonly lacked?: readonly string[] }
   /** The events are the evidence, the earliest first. */
   | { readonly kind: 'violated'; readonly summary: string; readonly events: readonly Traced[] };
 

@@ -6,6 +6,7 @@
 import type { EventLabels } from '../model/trace.ts';
 import type { ClueFinder } from './clue.ts';
 import type { Invariant } from './invariant.ts';
+import type { ObservedInvariant } from './observed-invariant.ts';
 import type { BugTrigger } from './system.ts';
 
 export interface Pattern {
@@ -25,6 +26,13 @@ export interface Pattern {
   readonly events: EventLabels;
   /** Invariants over these events, for any system that runs the pattern. */
   readonly invariants: readonly Invariant[];
+  /** The invariants that judge a user's system, from the events that dsp observes there. */
+  readonly observed?: readonly ObservedInvariant[];
+  /**
+   * For a pattern without invariants, whose bugs clients can see: one of these checkers judges it
+   * in a user's system, provided that one of the faults in `under`, if given, has taken effect.
+   */
+  readonly judgedBy?: { readonly checkers: readonly string[]; readonly under?: readonly string[] };
   /** What its events can add to the story of a finding. */
   readonly clues?: readonly ClueFinder[];
 }

@@ -8,7 +8,9 @@
  * process stamps and writes those of all nodes.
  */
 import { earlyInvariants } from '../../../checkers/early.ts';
+import { startsDiscontinuity } from '../../../checkers/observed/discontinuities.ts';
 import { openPass } from '../../../checkers/trace-pass.ts';
+import type { Entry } from '../../core/history/entry.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import type { Traced, TraceEventName } from '../../core/model/trace.ts';
 import { TraceReader } from '../../store/trace-events.ts';
@@ -20,6 +22,8 @@ import type { LiveRequest, Violation } from './messages.ts';
 export interface GrowingTraces extends Disposable {
   /** Judges the events up to this true time; returns new violations. */
   judge(untilNs: number): readonly Violation[];
+  /** After a fault such as disk damage, only the final check can judge observed events. */
+  noteEntry(entry: Entry): void;
 }
 
 export function growingTraces(request: LiveRequest): GrowingTraces {
@@ -39,6 +43,7 @@ export function growingTraces(request: LiveRequest): GrowingTraces {
   });
   // All events up to this time have been judged.
   let judgedNs = Number.NEGATIVE_INFINITY;
+  let isContinuous = true;
 
   /**
    * The state of one node's trace. `waiting` has the events that are still too recent to judge.
@@ -56,6 +61,9 @@ export function growingTraces(request: LiveRequest): GrowingTraces {
   }
 
   return {
+    noteEntry(entry) {
+      if (startsDiscontinuity(entry)) isContinuous = false;
+    },
     judge(untilNs) {
       const due: Traced[][] = [];
       for (const source of sources) {
@@ -66,7 +74,8 @@ export function growingTraces(request: LiveRequest): GrowingTraces {
         due.push(waiting.splice(0, firstLaterIndex < 0 ? waiting.length : firstLaterIndex));
       }
       judgedNs = untilNs;
-      for (const event of due.flat().toSorted((a, b) => a.timeNs - b.timeNs)) pass.read(event);
+      for (const event of due.flat().toSorted((a, b) => a.timeNs - b.timeNs))
+        if (isContinuous || event.seen === undefined) pass.read(event);
       return violations.splice(0);
     },
     [Symbol.dispose]: () => sources.forEach(({ file }) => file[Symbol.dispose]()),

@@ -45,7 +45,10 @@ async function follow(request: LiveRequest): Promise<void> {
   const traces = growingTraces(request);
   for (let isLoad = true; isLoad;) {
     const startMs = performance.now();
-    isLoad = readEntries(file, (entry) => history.add(entry));
+    isLoad = readEntries(file, (entry) => {
+      history.add(entry);
+      traces.noteEntry(entry);
+    });
     traces.judge(trueTimeNow() - writeDelayNs).forEach(report);
     for await (const violation of history.judge()) report(violation);
     await after(Math.max(sleepMsMin, sleepPerWork * (performance.now() - startMs)));

@@ -1,6 +1,6 @@
 /** Combines what a system, its roles and `--pattern` declare about patterns and their events. */
 import { logMappings } from '../../../nodes/log-mappings/registry.ts';
-import { eventLabels, invariantsOf } from '../../../nodes/patterns/registry.ts';
+import { eventLabels, observedInvariantsOf } from '../../../nodes/patterns/registry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import type { EventMatcher, EventSources } from '../../core/model/system-events.ts';
@@ -70,7 +70,7 @@ const mappingNamed = (name: string | undefined): LogMapping | undefined =>
 
 /** The events that the invariants of these patterns read. */
 export const eventsReadBy = (patterns: readonly string[]): readonly string[] =>
-  invariantsOf(patterns).flatMap(({ reads }) => reads);
+  observedInvariantsOf(patterns).flatMap(({ needs }) => Object.keys(needs.fields));
 
 /** Any name may be used for something to reach, so a pattern's event must also supply fields. */
 function isTraced(

@@ -28,6 +28,7 @@ import { observedPatternsOf } from '../events/declarations.ts';
 import { validateEventSources } from '../events/validate.ts';
 import { withinReach } from '../external/reach.ts';
 import { validateExternal } from '../external/refusals.ts';
+import { patternChecksOf } from './pattern-checks.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import { faultTargets } from '../phases/generators.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
@@ -70,7 +71,8 @@ function planWith(roles: Plan['roles'], settings: Settings, definitions: Definit
     ...plan,
     ...(patterns.length > 0 && { patterns }),
     leaderFirst: resolved.system.leaderless !== true,
-    invariants: invariantNamesOf(usesEnv(resolved.system) ? resolved.system.patterns : patterns),
+    invariants: invariantNamesOf(usesEnv(resolved.system) ? resolved.system.patterns : []),
+    ...(patterns.length > 0 && patternChecksOf(resolved.system, plan)),
     checks: planning.checks(plan, resolved),
   };
 }

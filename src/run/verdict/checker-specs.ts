@@ -22,7 +22,10 @@ export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
   const general = modeOf(plan)
     .judging.generalCheckers(plan)
     .filter((name) => !checks.some(({ checker }) => checker === name));
-  return [...checks, ...general.map((checker) => ({ checker }))];
+  const { patternsByRole: patterns, invariants } = plan;
+  const specOf = (checker: string): CheckerSpec =>
+    patterns && invariants?.includes(checker) ? { checker, options: { patterns } } : { checker };
+  return [...checks, ...general.map(specOf)];
 }
 
 /** Looks up an own property only, because a damaged plan may contain any name, even `toString`. */

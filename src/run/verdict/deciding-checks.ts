@@ -10,6 +10,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
 import { modeOf } from '../modes/registry.ts';
+import { patternsChecker } from './pattern-check.ts';
 
 export function decidingChecks(
   plan: Plan,
@@ -21,11 +22,15 @@ export function decidingChecks(
   const generalCheckers = new Set([
     ...modeOf(plan).judging.generalCheckers(plan),
     ...bookkeepingCheckers,
+    patternsChecker,
   ]);
   const isWorkloadJudged = checks.some(
     (check) => !generalCheckers.has(check.checker) && !isVacuous(check),
   );
-  return isWorkloadJudged ? checks.filter(({ notApplicable }) => notApplicable !== true) : checks;
+  // The check of the declared patterns speaks for their invariants that judged nothing.
+  return checks.filter(
+    ({ notApplicable, pattern }) => !notApplicable || (!isWorkloadJudged && pattern === undefined),
+  );
 }
 
 /**

@@ -32,6 +32,7 @@ import { headlineOf } from './headline.ts';
 import { clientsWaited, slowClientProgram } from '../clients/client-admission.ts';
 import { hostLate } from '../phases/host-lateness.ts';
 import { withOverload } from './overload.ts';
+import { patternsCheck } from './pattern-check.ts';
 import { replayCommand } from '../plan/replay.ts';
 import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts';
 import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
@@ -72,7 +73,7 @@ export function verdictFrom(
   // A finding's story is the text below its headline. `withInsideStory` adds the invariant that
   // broke first.
   const explained = withInsideStory(results).map(withShortLines);
-  const allResults = [...explained, ...recorded];
+  const allResults = [...explained, ...recorded, ...patternsCheck(plan, results, outline.marks)];
 
   // Weaken liveness violations that a late host, a slow client program or an early end may explain.
   const withHostAllowance = withOverload(allResults, marks, hostLateness);

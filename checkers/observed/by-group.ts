@@ -1,0 +1,151 @@
+/**
+ * Judges an invariant of a user's system: each group of nodes separately, and only from events that
+ * meet the invariant's needs. The result is an ordinary `Invariant`, so it shares the pass over the
+ * traces with all others.
+ */
+import { getOrAdd } from '../../src/core/data/get-or-add.ts';
+import { isObserved, type Observed } from '../../src/core/model/observed.ts';
+import type { Traced, TraceEventName } from '../../src/core/model/trace.ts';
+import {
+  eventInvariant,
+  type EventJudge,
+  type Invariant,
+  type InvariantResult,
+} from '../../src/core/seams/invariant.ts';
+import type { ObservedInvariant, ObservedJudge } from '../../src/core/seams/observed-invariant.ts';
+import { type Continuity, continuityOf } from './continuity.ts';
+import type { Discontinuity } from './discontinuities.ts';
+import { NeedsCheck } from './needs-check.ts';
+
+export interface InvariantScope {
+  /** The roles that declare the invariant's pattern; `''` stands for those not in `listedRoles`. */
+  readonly roles: readonly string[];
+  readonly listedRoles: readonly string[];
+  readonly discontinuities: readonly Discontinuity[];
+}
+
+export function judgedByGroup(invariant: ObservedInvariant, scope: InvariantScope): Invariant {
+  const { name, description, needs } = invariant;
+  const events = Object.keys(needs.fields) as TraceEventName[];
+  return eventInvariant({
+    name,
+    description,
+    reads: [...new Set<TraceEventName>(['started', 'invariant-promised', ...events])],
+    ...(!needs.complete && { provedByItsEvents: true }),
+    begin: () => new GroupsJudge(invariant, scope),
+  });
+}
+
+interface Group {
+  readonly name: string;
+  readonly role: string;
+  readonly judge: ObservedJudge;
+  readonly needsCheck: NeedsCheck;
+  cases: number;
+  violation?: InvariantResult | undefined;
+}
+
+class GroupsJudge implements EventJudge {
+  readonly #invariant: ObservedInvariant;
+  readonly #scope: InvariantScope;
+  /** Whether its judgement counts only if the whole trace meets its needs. */
+  readonly #isConditional: boolean;
+  readonly #groups = new Map<string, Group>();
+  readonly #continuities = new Map<string, Continuity>();
+  readonly #promisingRoles = new Set<string>();
+
+  constructor(invariant: ObservedInvariant, scope: InvariantScope) {
+    this.#invariant = invariant;
+    this.#scope = scope;
+    this.#isConditional = invariant.needs.complete === true || invariant.needs.promised === true;
+  }
+
+  onEvent(event: Traced): InvariantResult | undefined {
+    if (!isObserved(event)) return undefined;
+    const address = this.#addressOf(event);
+    if (address === undefined) return undefined;
+    const { role, name } = address;
+    if (event.event === 'started') this.#continuityOf(role).noteStart(event);
+    if (event.event === 'invariant-promised' && event.name === this.#invariant.name)
+      this.#promisingRoles.add(role);
+    if (!(event.event in this.#invariant.needs.fields)) return undefined;
+    const group = getOrAdd(this.#groups, name, () => this.#newGroup(name, role));
+    if (!group.needsCheck.admit(event)) return undefined;
+    group.violation ??= group.judge.onEvent(event);
+    return this.#isConditional ? undefined : violationIn(group);
+  }
+
+  atEnd(): InvariantResult {
+    const groups = [...this.#groups.values()].filter(
+      (group) => !this.#isConditional || this.#lackedBy(group).length === 0,
+    );
+    for (const group of groups) {
+      group.violation ??= group.judge.atEnd?.();
+      if (group.violation !== undefined) return violationIn(group)!;
+    }
+    const judgedGroups = groups.filter(({ cases }) => cases > 0);
+    if (judgedGroups.length === 0) return this.#nothingJudged();
+    const judged = judgedGroups.reduce((sum, { cases }) => sum + cases, 0);
+    const { situation, acrossRoles } = this.#invariant.needs;
+    const idleRoles = this.#scope.roles.filter(
+      (role) => !acrossRoles && !judgedGroups.some((each) => this.#listedAs(each.role) === role),
+    );
+    const idle = idleRoles.map((role) => `; none in ${role || 'the other roles'}`).join('');
+    return {
+      kind: 'held',
+      summary: `held in ${judged} ${judged === 1 ? 'case' : 'cases'} of ${situation}${idle}`,
+      judged,
+      ...(idleRoles.length > 0 && { idleRoles }),
+    };
+  }
+
+  /** Undefined for an event of a role that does not declare the pattern. */
+  #addressOf({ seen: { group = '' } }: Observed): Pick<Group, 'name' | 'role'> | undefined {
+    const role = group.split('/', 1)[0]!;
+    if (!this.#scope.roles.includes(this.#listedAs(role))) return undefined;
+    return this.#invariant.needs.acrossRoles
+      ? { role: '', name: group.slice(role.length) }
+      : { role, name: group };
+  }
+
+  #listedAs(role: string): string {
+    return this.#scope.listedRoles.includes(role) ? role : '';
+  }
+
+  #continuityOf(role: string): Continuity {
+    return getOrAdd(this.#continuities, role, () => continuityOf(this.#scope.discontinuities));
+  }
+
+  #newGroup(name: string, role: string): Group {
+    const countCase = (): void => void group.cases++;
+    const judge = this.#invariant.begin({ ...this.#continuityOf(role), countCase });
+    const needsCheck = new NeedsCheck(this.#invariant.needs);
+    const group: Group = { name, role, judge, needsCheck, cases: 0 };
+    return group;
+  }
+
+  #lackedBy({ role, needsCheck }: Group): string[] {
+    if (this.#invariant.needs.promised && !this.#promisingRoles.has(role))
+      return ['the event invariant-promised, because a correct design may lack it'];
+    const hasGaps = this.#scope.discontinuities.some(({ kind }) => kind === 'unread');
+    if (this.#invariant.needs.complete && hasGaps) return ['a log without malformed events'];
+    return needsCheck.lacked();
+  }
+
+  /** Names what the group that came closest lacked. */
+  #nothingJudged(): InvariantResult {
+    const [promisingRole = ''] = this.#promisingRoles;
+    const groups = [...this.#groups.values(), this.#newGroup('', promisingRole)];
+    const [unmet = []] = groups
+      .map((group) => this.#lackedBy(group))
+      .toSorted((a, b) => a.length - b.length);
+    const lacked = unmet.length > 0 ? unmet : [this.#invariant.needs.situation];
+    return { kind: 'vacuous', summary: `needs ${lacked.join(', ')}`, lacked };
+  }
+}
+
+/** The nodes' names show their role, but not their shard. */
+function violationIn({ name, role, violation }: Group): InvariantResult | undefined {
+  if (violation === undefined || name === role) return violation;
+  return { ...violation, summary: `in group ${name.slice(role.length + 1)}, ${violation.summary}` };
+}

@@ -1,0 +1,9 @@
+/** Returns a map's value for a key, after adding one if there is none. */
+export function getOrAdd<Key, Value>(
+  map: Map<Key, Value>,
+  key: Key,
+  create: () => NoInfer<Value>,
+): Value {
+  if (!map.has(key)) map.set(key, create());
+  return map.get(key)!;
+}

@@ -1,0 +1,106 @@
+/**
+ * Decides whether each pattern that a user's system declares was judged at all. An invariant that
+ * judged nothing is only listed, but a whole pattern without a judgement makes the run unknown.
+ */
+import { patternNamed } from '../../../nodes/patterns/registry.ts';
+import { faultTimeline } from '../../core/faults/timeline.ts';
+import { type CheckResult, type Finding, unknown, valid } from '../../core/findings/verdict.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { Pattern } from '../../core/seams/pattern.ts';
+
+export const patternsChecker = 'patterns';
+
+/** The checks that judged a pattern, and what it would take if there are none. */
+interface Coverage {
+  readonly checkers: readonly string[];
+  readonly advice: string;
+}
+
+/** `marks` include the faults. */
+export function patternsCheck(
+  { patternsByRole }: Pick<Plan, 'patternsByRole'>,
+  results: readonly CheckResult[],
+  marks: readonly Entry[],
+): CheckResult[] {
+  if (patternsByRole === undefined) return [];
+  const declared = Object.entries(patternsByRole).flatMap(([role, names]) =>
+    names.map((name) => {
+      const pattern = patternNamed(name);
+      const { checkers, advice } = pattern?.judgedBy
+        ? historyCoverage(pattern, results, marks)
+        : invariantCoverage(pattern, role, results);
+      return { label: role === '' ? name : `${name} of ${role}`, checkers, advice };
+    }),
+  );
+  const unjudged = declared.filter(({ checkers }) => checkers.length === 0);
+  const sentences =
+    unjudged.length > 0
+      ? unjudged.map(({ label, advice }) => `nothing judged the pattern ${label}: ${advice}`)
+      : declared.map(({ label, checkers }) => `${label} was judged by ${checkers.join(', ')}`);
+  return [
+    {
+      checker: patternsChecker,
+      verdict: unjudged.length > 0 ? unknown('vacuous') : valid,
+      summary: sentences.join('; '),
+      findings: [...new Set(Object.values(patternsByRole).flat())].flatMap(unobservableNotes),
+    },
+  ];
+}
+
+const hasJudged = ({ verdict, judged }: CheckResult): boolean =>
+  verdict.verdict !== 'unknown' && judged !== 0;
+
+function invariantCoverage(
+  pattern: Pattern | undefined,
+  role: string,
+  results: readonly CheckResult[],
+): Coverage {
+  const own = (pattern?.observed ?? []).flatMap(({ name }) =>
+    results.filter(({ checker }) => checker === name),
+  );
+  const judging = own.filter((each) => hasJudged(each) && !each.idleRoles?.includes(role));
+  const [closest] = own
+    .filter(({ lacked }) => lacked !== undefined)
+    .toSorted((a, b) => a.lacked!.length - b.lacked!.length);
+  return {
+    checkers: judging.map(({ checker }) => checker),
+    advice: closest ? `${closest.checker} ${closest.summary}` : 'its nodes gave no usable events',
+  };
+}
+
+function historyCoverage(
+  { judgedBy, workload }: Pattern,
+  results: readonly CheckResult[],
+  marks: readonly Entry[],
+): Coverage {
+  const { checkers, under } = judgedBy!;
+  const judging = results.filter((each) => checkers.includes(each.checker) && hasJudged(each));
+  if (judging.length === 0)
+    return {
+      checkers: [],
+      advice: `it is judged from what clients see; use --workload ${workload}`,
+    };
+  const isStressed =
+    under === undefined ||
+    faultTimeline(marks).some(
+      ({ family, outcome, miss }) => under.includes(family) && outcome === 'installed' && !miss,
+    );
+  return {
+    checkers: isStressed ? judging.map(({ checker }) => checker) : [],
+    advice: `it matters only under a fault; use --nemesis ${under?.[0]}`,
+  };
+}
+
+/** Names the pattern's invariants that only the traces of demos can judge. */
+function unobservableNotes(pattern: string): Finding[] {
+  const { invariants = [], observed = [] } = patternNamed(pattern) ?? {};
+  return invariants
+    .filter(({ name }) => !observed.some((each) => each.name === name))
+    .map(({ name }) => ({
+      type: 'invariant-not-judged',
+      kind: 'note',
+      summary: `${name} judged nothing: it needs exact times, which no log or status has`,
+      entries: [],
+    }));
+}
