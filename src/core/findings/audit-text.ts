@@ -28,11 +28,11 @@ export function auditsText(steps: readonly StepResult[]): string | undefined {
   ];
   const promoting = steps.filter(({ audit }) => audit?.promoted !== undefined);
   if (promoting.length > 0)
-    parts.push(`the crashed node was made the leader after ${listOf(promoting)}`);
+    parts.push(`the affected node was made the leader after ${listOf(promoting)}`);
   const failing = steps.filter(({ audit }) => audit !== undefined && audit.failedReads > 0);
   if (failing.length > 0) parts.push(`some reads failed after ${listOf(failing)}`);
   const partial = steps.filter(({ audit }) => audit !== undefined && audit.unreadNodes.length > 0);
-  if (partial.length > 0) parts.push(`a crashed node was not read after ${listOf(partial)}`);
+  if (partial.length > 0) parts.push(`an affected node was not read after ${listOf(partial)}`);
   return parts.join('; ');
 }
 

@@ -122,7 +122,7 @@ export interface SweepMarks {
     readonly isInspected: boolean;
     /** What the step did not reach, although one of its faults may have hit something. */
     readonly missed?: string;
-    /** The step is a scenario that a correct design may rule out, so `missed` is no warning. */
+    /** The step is a scenario that a correct design may rule out, so `missed` does not warn. */
     readonly isUnreached?: boolean;
     /** The evidence that the step's condition was met. */
     readonly observed?: string;

@@ -37,7 +37,7 @@ interface StepRecord {
   /** Why it has not tested what it is meant to. */
   missed?: string;
   isUnreached?: true;
-  /** What the audit should look at: keys that a scenario wrote, and a node that may have diverged. */
+  /** For the audit: keys that a scenario wrote, and a node that may have diverged. */
   readonly keys: Key[];
   suspect?: NodeId;
 }

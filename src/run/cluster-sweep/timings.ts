@@ -8,6 +8,8 @@ const outageSecondsMin = 2;
 const electionMargin = 1.5;
 
 export class Timings {
+  /** The roles whose followers were seen to refuse all votes while they have a leader. */
+  readonly loyalRoles = new Set<string>();
   readonly #environment: StepEnvironment;
   /** By role, the seconds from each loss of a leader until the nodes named another. */
   readonly #elections = new Map<string, number[]>();
@@ -23,7 +25,7 @@ export class Timings {
       this.#elections.set(name, [...(this.#elections.get(name) ?? []), seconds]);
   }
 
-  /** A scenario measures from before its cut, unlike other steps, which first wait for probes. */
+  /** Only scenarios measure this. Other steps begin to count after the probes of their cut. */
   noteStagedElection({ name }: RoleNodes, seconds: number): void {
     this.#quickestElections.set(
       name,

@@ -68,21 +68,23 @@ export class Auditor {
     const { seed } = controls.environment;
     const sample = this.#written.sample(seededRandom(seed).fork(`audit/${id}`));
     const keys = [...new Set([...controls.record.keys.toReversed(), ...sample])];
-    const writtenKeys = this.#written.count;
+    const writtenKeys = Math.max(this.#written.count, keys.length);
     const reads = await this.#read(keys);
     if (step === undefined && nodesOf(reads).length > 1) this.#usualNodes = nodesOf(reads);
-    const candidate = step && (await this.#nodeToPromote(step, nodesOf(reads)));
     let promoted: NodeId | undefined;
-    if (candidate !== undefined) {
+    // A scenario's damage may be only at its suspect, so a lost election is worth repeating.
+    const attemptsMax = controls.record.suspect === undefined ? 1 : 3;
+    for (let attempt = 0; attempt < attemptsMax && promoted === undefined; attempt++) {
+      const candidate = step && (await this.#nodeToPromote(step, nodesOf(reads)));
+      if (candidate === undefined) break;
       const { role, node } = candidate;
       await promote(controls, role, node);
-      if (await this.#options.awaitRecovery()) {
-        if ((await controls.environment.leaderOf(role)) === node) promoted = node;
-        reads.push(...(await this.#read(keys)));
-      }
+      if (!(await this.#options.awaitRecovery())) break;
+      if ((await controls.environment.leaderOf(role)) === node) promoted = node;
+      reads.push(...(await this.#read(keys)));
     }
     const nodes = nodesOf(reads);
-    const crashed = this.#options.nodes.filter((node) => controls.record.crashed.has(node));
+    const crashed = this.#options.nodes.filter((node) => this.#crashed.has(node));
     return {
       keys: keysOf(served(reads)).length,
       writtenKeys,
@@ -95,22 +97,26 @@ export class Auditor {
     };
   }
 
+  /** The suspect of a scenario counts as its only crashed node. */
+  get #crashed(): ReadonlySet<NodeId> {
+    const { suspect, crashed } = this.#controls.record;
+    return suspect === undefined ? crashed : new Set([suspect]);
+  }
+
   /**
    * A crashed node is promoted if none has served a read. A follower may also pass its reads on to
-   * the leader unnoticed, so the two plain crashes of a follower always promote it. The suspect of a
-   * scenario counts as the only crashed node.
+   * the leader unnoticed, so the two plain crashes of a follower always promote it.
    */
   async #nodeToPromote(
     step: ClusterStep,
     serving: readonly NodeId[],
   ): Promise<{ role: RoleNodes; node: NodeId } | undefined> {
-    const { environment, record, timings } = this.#controls;
+    const { environment, timings } = this.#controls;
     const role = step.fault === 'crash-point' ? step.source?.role : step.role;
     if (role === undefined || !timings.mayFailOver(role) || !mayPromote(environment, role))
       return undefined;
-    const suspects = record.suspect === undefined ? record.crashed : new Set([record.suspect]);
     const crashed = role.nodes.filter(
-      (node) => suspects.has(node) && !environment.withoutClients.includes(node),
+      (node) => this.#crashed.has(node) && !environment.withoutClients.includes(node),
     );
     const isPlainCrash = step.fault === 'kill' || step.fault === 'power-loss';
     const isAlwaysPromoted = isPlainCrash && step.target === 'follower';

@@ -40,7 +40,7 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
     ]),
   );
   expect(new Set(ids).size).toBe(ids.length);
-  expect(notTried).toEqual([]);
+  expect(notTried).toMatchObject([{ fault: 'double-lag', why: 'it needs 5 nodes' }]);
 });
 
 test('a single node has no leader, follower or partition to test', () => {
@@ -101,7 +101,7 @@ test.each([
   };
   const { ids, notTried } = planned({}, { callersOf });
   expect(nameStepsIn(ids)).toHaveLength(count);
-  expect(notTried[0]?.why).toBe(why);
+  expect(notTried.find(({ id }) => nameStepsIn([id]).length > 0)?.why).toBe(why);
 });
 
 test('a crash point can be named before the sweep has seen it', () => {
@@ -123,4 +123,17 @@ test.each([
 test('a mistyped step gets the nearest one as its hint, and not all', () => {
   const mistyped = () => planned({ option: { 'sweep.only': 'kill:leadre' } });
   expect(mistyped).toThrow(expect.objectContaining({ hint: 'did you mean kill:leader?' }));
+});
+
+test('a scenario is left out with a fault that it uses, or without generations', () => {
+  const { ids } = planned({ 'sweep.skip': 'kill:majority,pause:leader' });
+  expect(ids).toContain('old-entry:leader');
+  expect(ids).not.toContain('voter-restart:leader');
+  expect(ids).not.toContain('stale-lease:leader');
+  expect(planned({}, { hasGenerations: () => false }).notTried).toContainEqual(
+    expect.objectContaining({
+      fault: 'old-entry, late-votes, voter-restart',
+      why: '`status` reports no `generation`',
+    }),
+  );
 });

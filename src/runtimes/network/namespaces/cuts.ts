@@ -9,7 +9,7 @@
 import { clientsHost, type HostPair } from '../../../core/model/ids.ts';
 import type { LinkFaultKind } from '../../../core/seams/runtime.ts';
 import type { OpenLinks } from '../../../network/links/links.ts';
-import { createMutex } from '../../../network/links/mutex.ts';
+import { batchedChanges } from './batched-changes.ts';
 import { inNetwork } from './namespaces.ts';
 import type { Network } from './network.ts';
 import { nodeTrafficIn } from './node-traffic.ts';
@@ -23,9 +23,7 @@ const setFor: Partial<Record<LinkFaultKind, FirewallSet>> = {
 
 export function withCuts(links: OpenLinks, network: Network): OpenLinks {
   const { namespaces, addresses, gateway } = network;
-  const exclusively = createMutex();
-  const change = (rules: string): Promise<unknown> =>
-    exclusively(() => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
+  const change = batchedChanges((rules) => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
   const setsOf = (kinds: readonly LinkFaultKind[] = ['blackhole', 'disconnect']): FirewallSet[] =>
     kinds.flatMap((kind) => setFor[kind] ?? []);
   // Without root, clients connect through a gateway on this host, which must refuse them too.

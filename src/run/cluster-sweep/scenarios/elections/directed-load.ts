@@ -54,7 +54,7 @@ export class DirectedLoad {
     return accepted.length;
   }
 
-  /** Leaves writes in the log of a leader without a majority. Counts those that it did not refuse. */
+  /** Leaves writes in the log of a leader without a majority, and resolves with their number. */
   async strand(node: NodeId, count: number): Promise<number> {
     const { environment, record } = this.#controls;
     if (!this.#hasFreshKeys)
@@ -65,6 +65,8 @@ export class DirectedLoad {
     let stranded = 0;
     using _ = environment.shortenTimeout(impatientMs);
     while (stranded < count && seconds() < strandSecondsMax) {
+      // A leader that has resigned may hold requests without a response too.
+      if ((await environment.statusOf(node))?.role !== 'leader') break;
       const length = Math.min(count - stranded, environment.threads);
       const writes = Array.from({ length }, (__, n) => this.#writeOf(keys[n % keys.length]!));
       const taken = (await this.#send(node, writes)).filter(({ type }) => type !== 'fail');

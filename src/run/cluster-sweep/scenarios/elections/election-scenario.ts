@@ -1,6 +1,6 @@
 /**
  * Turns the script of an election into a scenario. Timeouts are random, so a script may need
- * several attempts. Some designs rule a situation out, so one that is not reached is no warning.
+ * several attempts. Some designs rule a situation out, so the run only lists one not reached.
  */
 import { backingOf, hasSilentPeers } from '../../../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../../../core/model/topology.ts';

@@ -47,7 +47,7 @@ export const shorterLog = electionScenario({
 
 /**
  * Connects the favourites to the followers, but not to the leader, whose heartbeats keep those from
- * standing themselves. Followers may refuse all votes while they hear a leader, so it then goes.
+ * standing themselves. Followers may refuse all votes while they have a leader, so it then goes.
  */
 async function offerElection(
   stage: Stage,
@@ -63,6 +63,8 @@ async function offerElection(
     (statuses) => statuses.find(({ generation }) => generation > leader.generation),
     3 * stage.electionSeconds,
   );
+  if (asked === undefined) stage.controls.timings.loyalRoles.add(stage.role.name);
+  else stage.controls.timings.loyalRoles.delete(stage.role.name);
   await stage.connect([others]);
   const next = await stage.commit(others, 2, leader);
   const chance = asked

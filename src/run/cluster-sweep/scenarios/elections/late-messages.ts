@@ -75,7 +75,7 @@ export const lateVotes = electionScenario({
     await messages.hold(inbound);
     const voter = await laterThan(voters, first.generation, 3);
     if (voter === undefined)
-      throw new Unreached('no follower votes while it hears the leader', { isFinal: true });
+      throw new Unreached('no follower votes while it has a leader', { isFinal: true });
     await messages.hold([...inbound, ...linksFrom([candidate], voters)]);
     const next = await stage.commit(others, 3, voter);
     const standing = await laterThan([candidate], next.generation, 6);

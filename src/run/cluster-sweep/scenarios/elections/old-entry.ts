@@ -3,7 +3,7 @@
  * of the new one. It can still be overwritten then, so it must not count as committed.
  *
  * n1 is cut off with writes that only it has. n3 wins the next generation and takes a write, but n2
- * hears nothing of that. n1 wins the one after, and passes its old entries to n2. At that moment n2
+ * learns nothing of that. n1 wins the one after, and passes its old entries to n2. At that moment n2
  * is handed to n3, whose last entry is newer than any that n2 has.
  *
  * Many leaders begin with an empty entry, which arrives together with a short backlog. So later
@@ -37,13 +37,13 @@ export const oldEntry = electionScenario({
   async play(stage, attempt) {
     const { first, majority, minority, load } = stage;
     const delays = slowElection(stage, attempt);
+    await stage.connect([stage.role.nodes], delays);
     await stage.connect([minority, majority], delays);
     const [stranded, { leader: rival, voters }] = await bothOf(
       load.strand(first.node, backlogs[attempt]!),
       electUnheard(stage, delays),
     );
-    if (stranded === 0)
-      throw new Unreached(`${first.node} took no write once it was cut off`, { isFinal: true });
+    if (stranded === 0) throw new Unreached(`${first.node} took no write once it was cut off`);
     await load.strand(rival.node, 2);
 
     const marks = (await stage.statusesOf(minority)).map(({ highWaterMark }) => highWaterMark ?? 0);

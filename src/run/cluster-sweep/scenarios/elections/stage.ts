@@ -169,9 +169,11 @@ export class Stage {
   async replaceLeader<Result>(meanwhile: () => Promise<Result>): Promise<Result> {
     const seconds = this.controls.stopwatch();
     await this.connect([this.minority, this.majority]);
+    // The links were cut at some moment of that call.
+    const cutSeconds = seconds() / 2;
     const elect = async (): Promise<void> => {
       await this.elected(this.majority, this.first);
-      this.controls.timings.noteStagedElection(this.role, seconds());
+      this.controls.timings.noteStagedElection(this.role, seconds() - cutSeconds);
     };
     return (await bothOf(meanwhile(), elect()))[0];
   }

@@ -34,13 +34,15 @@ export const slowElection = ({ majority, electionSeconds }: Stage, attempt: numb
 export async function electUnheard(
   stage: Stage,
   delays: Delays,
-  lateSeconds = 0,
+  { lateSeconds = 0, generationMax = Infinity } = {},
 ): Promise<UnheardLeader> {
   const { controls, majority, first } = stage;
   const seconds = controls.stopwatch();
   // The leader was elected after the poll before the last one began.
   let pollEnds = [0, 0];
   const find = (statuses: readonly NodeStatus[]): NodeStatus | undefined => {
+    if (statuses.some(({ generation }) => generation > generationMax))
+      throw new Unreached('the first election took more than one generation');
     const found = statuses.find(
       ({ role, generation }) => role === 'leader' && generation > first.generation,
     );

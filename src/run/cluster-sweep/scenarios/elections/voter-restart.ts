@@ -3,12 +3,12 @@
  * generation, both win.
  *
  * n1 leads generation 4 and is killed. n2 wins generation 5 with the vote of n3, which is killed
- * before it hears more. n2 is cut off. n1 restarts, still in generation 4, and n3 a little later.
+ * before it learns more. n2 is cut off. n1 restarts, still in generation 4, and n3 a little later.
  * So n1 times out first, and asks n3 for its vote in generation 5.
  */
 import type { NodeStatus } from '../../../../core/seams/system.ts';
 import { delaysMessages, electionScenario } from './election-scenario.ts';
-import { exceptNodes, groupText, type Stage, Unreached } from './stage.ts';
+import { bothOf, exceptNodes, groupText, type Stage, Unreached } from './stage.ts';
 import { electUnheard, slowElection, type UnheardLeader } from './unheard-leader.ts';
 
 /** As shares of an election. The voter must be listening when the candidate times out. */
@@ -23,7 +23,7 @@ export const voterRestart = electionScenario({
     ...['leader', 'follower', 'majority'].map((target) => ({ family: 'kill', target })),
   ],
   needs: { generations: true },
-  attemptsMax: 5,
+  attemptsMax: 8,
   async play(stage, attempt) {
     const { controls, minority, load } = stage;
     const election = await electFirstCandidate(stage, attempt);
@@ -45,16 +45,15 @@ export const voterRestart = electionScenario({
 async function electFirstCandidate(stage: Stage, attempt: number): Promise<UnheardLeader> {
   const { controls, role, first, majority, minority } = stage;
   const delays = slowElection(stage, attempt);
-  // One follower loses the leader early, because a split vote would use up the generation.
-  const seconds = controls.stopwatch();
-  await stage.connect([majority, exceptNodes(role.nodes, majority[0]!)], delays);
-  await controls.wait(0.6 * stage.electionSeconds - seconds());
+  await stage.connect([role.nodes], delays);
+  // One follower loses the leader early, because a split vote would use up the generation. But a
+  // loyal voter would refuse a candidate that is much too early.
+  const isLoyal = controls.timings.loyalRoles.has(role.name) || attempt % 3 === 2;
+  const cutting = stage.connect([majority, exceptNodes(role.nodes, majority[0]!)], delays);
+  await bothOf(cutting, controls.wait((isLoyal ? 0.35 : 0.7) * stage.electionSeconds));
   await stage.kill(minority);
-  const headStart = stage.electionSeconds * headStarts[attempt % headStarts.length]!;
-  const election = await electUnheard(stage, delays, headStart);
-  if (election.leader.generation !== first.generation + 1)
-    throw new Unreached('the first election took more than one generation');
-  return election;
+  const lateSeconds = stage.electionSeconds * headStarts[attempt % headStarts.length]!;
+  return electUnheard(stage, delays, { lateSeconds, generationMax: first.generation + 1 });
 }
 
 /**

@@ -1,0 +1,25 @@
+/**
+ * Joins the changes of a firewall that are requested together. Each call of `nft` starts a process
+ * and waits for the kernel, so a partition would otherwise take effect link by link.
+ */
+import { createMutex } from '../../../network/links/mutex.ts';
+
+type Change = (rules: string) => Promise<unknown>;
+
+/** Changes keep their order. Those of one batch succeed or fail together. */
+export function batchedChanges(apply: Change): Change {
+  const exclusively = createMutex();
+  let waiting: string[] = [];
+  let applied: Promise<unknown> | undefined;
+  const applyWaiting = (): Promise<unknown> => {
+    const rules = waiting.join('');
+    waiting = [];
+    applied = undefined;
+    return apply(rules);
+  };
+  return (rules) => {
+    waiting.push(rules);
+    applied ??= Promise.resolve().then(() => exclusively(applyWaiting));
+    return applied;
+  };
+}
