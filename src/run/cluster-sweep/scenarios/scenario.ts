@@ -21,12 +21,12 @@ export interface ScenarioSpec {
   /** The nemeses that it uses. If the user skips one with this target, the scenario is skipped. */
   readonly faults: readonly { readonly family: string; readonly target: string }[];
   /** False if it means nothing for the role. It is then neither run nor listed. */
-  appliesTo(role: RoleNodes, run: PlannedRun): boolean;
+  appliesTo(role: RoleNodes, run: ScenarioContext): boolean;
   /** Why it cannot run although it applies, such as `it needs 5 nodes`. The run prints that. */
-  whyNot?(role: RoleNodes, run: PlannedRun): string | undefined;
+  whyNot?(role: RoleNodes, run: ScenarioContext): string | undefined;
 }
 
-export interface PlannedRun {
+export interface ScenarioContext {
   readonly plan: Plan;
   readonly resolved: ResolvedPlan;
   /** Whether a status has reported a generation; absent before the cluster runs. */

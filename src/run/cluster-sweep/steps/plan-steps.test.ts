@@ -40,7 +40,10 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
     ]),
   );
   expect(new Set(ids).size).toBe(ids.length);
-  expect(notTried).toMatchObject([{ fault: 'double-lag', why: 'it needs 5 nodes' }]);
+  expect(notTried).toMatchObject([
+    { fault: 'double-lag', why: 'it needs 5 nodes' },
+    { fault: 'member-change' },
+  ]);
 });
 
 test('a single node has no leader, follower or partition to test', () => {
@@ -126,7 +129,7 @@ test('a mistyped step gets the nearest one as its hint, and not all', () => {
 });
 
 test('a scenario is left out with a fault that it uses, or without generations', () => {
-  const { ids } = planned({ 'sweep.skip': 'kill:majority,pause:leader' });
+  const { ids } = planned({ option: { 'sweep.skip': 'kill:majority,pause:leader' } });
   expect(ids).toContain('old-entry:leader');
   expect(ids).not.toContain('voter-restart:leader');
   expect(ids).not.toContain('stale-lease:leader');
