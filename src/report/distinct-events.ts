@@ -2,7 +2,8 @@
  * Drops the second report of an event that dsp observed in two streams, such as a status reply and
  * a log. The first report stays, because its time is closer to the event's.
  */
-import { ownFieldsOf, wasObserved } from '../core/findings/event-evidence.ts';
+import { ownFieldsOf } from '../core/findings/event-evidence.ts';
+import { isObserved } from '../core/model/observed.ts';
 import type { Traced } from '../core/model/trace.ts';
 
 /** An event that one stream reports twice has happened twice. */
@@ -12,7 +13,7 @@ export function* distinctEvents(events: Iterable<Traced>): Generator<Traced> {
   /** By member and stream, the generation that it leads according to that stream. */
   const leading = new Map<string, number>();
   for (const event of events) {
-    if (!wasObserved(event)) {
+    if (!isObserved(event)) {
       yield event;
       continue;
     }

@@ -9,7 +9,7 @@ import type { Entry } from '../core/history/entry.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
 import type { BackgroundFaults } from '../core/model/simulated-record.ts';
 import type { Traced } from '../core/model/trace.ts';
-import { type Finding, isWarning } from '../core/findings/verdict.ts';
+import { type CheckResult, type Finding, isWarning } from '../core/findings/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { counterexampleOf, drawnCounterexample } from './drawn-counterexample.ts';
 import { drawnInterleaving } from './drawn-interleaving.ts';
@@ -32,6 +32,7 @@ import {
 import { textOfLine, textOfValue } from './text-table.ts';
 import { shownTrial } from './text/exploration.ts';
 import { shownDeclarations } from './text/intent-lines.ts';
+import { withViolatedPattern } from './patterns.ts';
 
 export const findingsMax = 200;
 /** Only the most severe findings have a diagram, so that a report stays at a few megabytes. */
@@ -61,17 +62,17 @@ type Judged = Pick<VerdictFile, 'checks' | 'findings'>;
 
 /** The verdict's findings, in order, each with the checker that reported it. */
 export function reportFindingsOf(verdict: Judged, context: FindingContext): ReportFinding[] {
-  const checkers = new Map(
-    verdict.checks.flatMap(({ checker, findings }) =>
-      findings.map((finding) => [identityOf(finding), checker] as const),
-    ),
+  const checks = new Map(
+    verdict.checks
+      .map(withViolatedPattern)
+      .flatMap((check) => check.findings.map((finding) => [identityOf(finding), check] as const)),
   );
   return verdict.findings
     .slice(0, findingsMax)
     .map((finding, i) =>
       toReportFinding(
         finding,
-        checkers.get(identityOf(finding)),
+        checks.get(identityOf(finding)),
         i < diagramsMax ? context : { ...context, spaceTime: undefined, logs: undefined },
       ),
     );
@@ -93,9 +94,10 @@ const entriesOf = (finding: Finding): readonly number[] => [
 
 function toReportFinding(
   finding: Finding,
-  checker: string | undefined,
+  check: CheckResult | undefined,
   context: FindingContext,
 ): ReportFinding {
+  const { checker, pattern } = check ?? {};
   const entries = entriesOf(finding);
   const operationIndexes = new Set(
     entries
@@ -114,6 +116,7 @@ function toReportFinding(
     type: textOfLine(finding.type, 120),
     kind: finding.kind,
     ...(isWarning(finding) && { warning: true }),
+    ...(pattern !== undefined && { pattern: textOfLine(pattern, 80) }),
     ...(finding.step !== undefined && { step: textOfLine(finding.step, 2000) }),
     summary: textOfLine(finding.summary, 2000),
     ...(finding.declarations && { declarations: shownDeclarations(finding) }),

@@ -10,7 +10,7 @@ import { toUs } from './micros.ts';
 import type { Leadership } from './node-model.ts';
 import { nodesDownIn } from './space-time/outages.ts';
 import { type NodeDeath, observedLeaders } from './observed-leaders.ts';
-import { wasObserved } from '../core/findings/event-evidence.ts';
+import { isObserved } from '../core/model/observed.ts';
 import { only } from '../core/seams/clue.ts';
 
 const changeEvents = ['leader-elected', 'leader-stepped-down', 'started'] as const;
@@ -30,10 +30,10 @@ export function leadersOf(
       .filter(([, state]) => state === 'dead')
       .map(([node]) => ({ node, timeUs: toUs(entry.timeNs) })),
   );
-  const exact = events.filter((each) => !wasObserved(each));
+  const exact = events.filter((each) => !isObserved(each));
   return [
     ...tracedLeaders(only(exact, ...changeEvents), deaths, originNs, endUs),
-    ...observedLeaders(events.filter(wasObserved), deaths, originNs, endUs),
+    ...observedLeaders(events.filter(isObserved), deaths, originNs, endUs),
   ].toSorted((a, b) => a.startUs - b.startUs);
 }
 

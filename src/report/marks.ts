@@ -11,7 +11,8 @@ import type { Seen, Traced } from '../core/model/trace.ts';
 import { toUs } from './micros.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
 import type { Mark, MarkSource } from './time-model.ts';
-import { ownFieldsOf, sourceText, wasObserved } from '../core/findings/event-evidence.ts';
+import { ownFieldsOf, sourceText } from '../core/findings/event-evidence.ts';
+import { isObserved } from '../core/model/observed.ts';
 
 const marksMax = 3000;
 
@@ -51,7 +52,7 @@ export function markOfTraceEvent(
     node: textOfLine(String(node), 40),
     event: textOfLine(event, 80),
     description: withRunTimes(textOfFields(ownFieldsOf(traced)), timestampOriginUs),
-    ...(wasObserved(traced) && { seen: markSource(traced.seen) }),
+    ...(isObserved(traced) && { seen: markSource(traced.seen) }),
     ...(label?.role === undefined
       ? {}
       : { role: { change: label.role, description: label.description } }),

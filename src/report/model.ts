@@ -202,6 +202,8 @@ export interface ReportFinding {
   readonly type: string;
   readonly kind: 'safety' | 'liveness' | 'note';
   readonly warning?: true;
+  /** For a violated invariant, the name of its pattern. */
+  readonly pattern?: string;
   /** The id of its step in `sweep`. */
   readonly step?: string;
   readonly summary: string;

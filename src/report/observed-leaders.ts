@@ -5,13 +5,13 @@
  *   1.0 s  status: n1 leads generation 4
  *   1.2 s  log:    n1 stepped down in generation 2     (does not end generation 4)
  */
-import type { Seen, Traced } from '../core/model/trace.ts';
+import type { Traced } from '../core/model/trace.ts';
 import { markOfTraceEvent } from './marks.ts';
 import { toUs } from './micros.ts';
 import type { Leadership } from './node-model.ts';
+import type { Observed } from '../core/model/observed.ts';
 
-type Observed = Traced & { readonly seen: Seen };
-type Election = Traced<'leader-elected'> & { readonly seen: Seen };
+type Election = Observed<'leader-elected'>;
 
 export interface NodeDeath {
   readonly node: string;

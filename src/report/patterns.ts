@@ -1,5 +1,5 @@
 /** Lists the patterns that a report shows: those that the user declared, and any violated one. */
-import { invariantsOf, patternNames } from '../../nodes/patterns/registry.ts';
+import { invariantsOf, observedInvariantsOf, patternNames } from '../../nodes/patterns/registry.ts';
 import type { CheckResult } from '../core/findings/verdict.ts';
 import type { ReportPattern } from './pattern-model.ts';
 import { patternPageOf } from './pattern-page.ts';
@@ -7,7 +7,8 @@ import { textOfLine } from './text-table.ts';
 import { patternResults } from './text/pattern-results.ts';
 
 export function reportPatterns(checks: readonly CheckResult[]): ReportPattern[] {
-  const claims = new Map(invariantsOf(patternNames).map((each) => [each.name, each.description]));
+  const all = [...invariantsOf(patternNames), ...observedInvariantsOf(patternNames)];
+  const claims = new Map(all.map((each) => [each.name, each.description]));
   return patternResults(checks.map(withViolatedPattern)).map(({ name, invariants }) => ({
     name: textOfLine(name, 80),
     invariants: invariants.map((invariant) => ({
@@ -21,7 +22,7 @@ export function reportPatterns(checks: readonly CheckResult[]): ReportPattern[] 
 }
 
 /** The results of a demo system do not name their patterns. */
-function withViolatedPattern(check: CheckResult): CheckResult {
+export function withViolatedPattern(check: CheckResult): CheckResult {
   if (check.pattern !== undefined || check.verdict.verdict !== 'invalid') return check;
   const pattern = patternNames.find((each) =>
     invariantsOf([each]).some(({ name }) => name === check.checker),

@@ -95,6 +95,9 @@ const check = object({
   pattern: text.exactOptional(),
   idleRoles: stringList.exactOptional(),
   lacked: stringList.exactOptional(),
+  declared: z
+    .array(object({ pattern: text, checkers: stringList, advice: text.exactOptional() }), 'a list')
+    .exactOptional(),
   isolation: object({
     anomalyTypes: stringList,
     not: stringList,
@@ -118,6 +121,7 @@ const sweepStep = object({
   fault: text,
   target: text,
   group: text.exactOptional(),
+  isScenario: z.boolean('true or false').exactOptional(),
   outcome: oneOf(...stepOutcomes),
   why: text.exactOptional(),
   requests: count.exactOptional(),

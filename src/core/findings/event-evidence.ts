@@ -21,10 +21,6 @@ export function brokenAtNs(finding: Finding): number | undefined {
   return times.length === 0 ? undefined : Math.max(...times);
 }
 
-/** Whether dsp observed the event from outside, so that its time is only an upper bound. */
-export const wasObserved = <Event extends Traced>(event: Event): event is Event & { seen: Seen } =>
-  typeof event.seen?.stream === 'string';
-
 /** The event without its stamp, and with its shard if it has one. */
 export function ownFieldsOf(traced: Traced): Record<string, unknown> {
   const { node: _node, number: _number, timeNs: _timeNs, event: _event, seen, ...own } = traced;

@@ -68,7 +68,9 @@ export interface StepGrid {
  * clients' links, which have different faults.
  */
 export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
-  const planned = steps.filter((step) => !isCalm(step) && step.outcome !== 'not-tried');
+  const planned = steps.filter(
+    (step) => !isCalm(step) && !step.isScenario && step.outcome !== 'not-tried',
+  );
   // The kind is `clients` for the clients' links, `→` for other links, and undefined for a role.
   const kindOf = ({ target, group }: StepResult) => group ?? /^clients(?= |$)|→/.exec(target)?.[0];
   return Array.from(Map.groupBy(planned, kindOf).values(), (group) => {
@@ -92,6 +94,17 @@ const asColumn = ({ title, faults, rows: [row] }: StepGrid): StepGrid => ({
   faults: [row!.target],
   rows: faults.map((fault, index) => ({ target: fault, cells: [row!.cells[index]] })),
 });
+
+/** Scenarios by group. They are listed, because no two of them would share a column of a grid. */
+export const scenarioGroupsOf = (steps: readonly StepResult[]): [string, StepResult[]][] => [
+  ...Map.groupBy(
+    steps.filter(({ isScenario, outcome }) => isScenario && outcome !== 'not-tried'),
+    ({ group = '' }) => group,
+  ),
+];
+
+/** Why a scenario proves nothing, or else the evidence that it was reached. */
+export const scenarioText = ({ why, observed }: StepResult): string => why ?? observed ?? '';
 
 export const notTriedOf = (steps: readonly StepResult[]): StepResult[] =>
   steps.filter(({ outcome }) => outcome === 'not-tried');

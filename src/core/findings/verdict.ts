@@ -172,6 +172,15 @@ export interface CheckResult {
   readonly lacked?: readonly string[];
   /** The roles that declare its pattern and in which it judged nothing, if it held in others. */
   readonly idleRoles?: readonly string[];
+  /**
+   * Only in the check `patterns`: the checkers of each declared pattern, or what it would take to
+   * have one. Patterns share invariants, and some are judged by the workload's checkers.
+   */
+  readonly declared?: readonly {
+    readonly pattern: string;
+    readonly checkers: readonly string[];
+    readonly advice?: string;
+  }[];
   /** A checker of isolation reports all levels here, besides the one that it judges. */
   readonly isolation?: IsolationSummary;
   /** Figures for the report, each with its unit in its name. */

@@ -55,9 +55,11 @@ export const sweepMarks = <Name extends keyof SweepMarks>(
     );
 
 export function stepIn(value: unknown): SweepStep {
-  const { id, fault, target, group } = fields(value);
+  const { id, fault, target, group, isScenario } = fields(value);
   const step = { id: String(id), fault: String(fault), target: String(target) };
-  return typeof group === 'string' ? { ...step, group } : step;
+  return typeof group === 'string'
+    ? { ...step, group, ...(isScenario === true && { isScenario }) }
+    : step;
 }
 
 /** The step's audit, if it had one. Fields of another type count as empty. */

@@ -8,7 +8,9 @@ export type Observed<Name extends TraceEventName = TraceEventName> = Traced<Name
 /** The part of an observed event that says where and when it was seen. */
 export type ObservedStamp = Pick<Observed, 'node' | 'number' | 'timeNs' | 'seen'>;
 
-export const isObserved = (event: Traced): event is Observed => event.seen !== undefined;
+/** The events in the details of a user's finding may have any value as `seen`. */
+export const isObserved = (event: Traced): event is Observed =>
+  typeof event.seen?.stream === 'string';
 
 export const isFromStatus = ({ seen }: ObservedStamp): boolean => seen.source === 'status';
 

@@ -30,6 +30,8 @@ export interface SweepStep {
   readonly target: string;
   /** In a sweep of a cluster, the table that it belongs to: `nodes`, `partitions`. */
   readonly group?: string;
+  /** It combines several faults, so results list it with what it observed. */
+  readonly isScenario?: boolean;
 }
 
 export const leftoverTypes = [

@@ -10,7 +10,8 @@ import { eachEntry, type HistoryEntries, marksIn } from '../../core/history/entr
 import { type Entry, isClient } from '../../core/history/entry.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
-import { brokenAtNs, tracedEvidence, wasObserved } from '../../core/findings/event-evidence.ts';
+import { brokenAtNs, tracedEvidence } from '../../core/findings/event-evidence.ts';
+import { isObserved } from '../../core/model/observed.ts';
 
 export function withCircumstances(
   result: CheckResult,
@@ -41,7 +42,7 @@ export function withCircumstances(
   function circumstancesOf(finding: Finding): string[] {
     const { type, entries } = finding;
     const brokenNs = brokenAtNs(finding);
-    if (brokenNs !== undefined && tracedEvidence(finding).some(wasObserved))
+    if (brokenNs !== undefined && tracedEvidence(finding).some(isObserved))
       return seenDuring(brokenNs - history.header.originNs, faults, nodes);
     // The entries of a lost element are the read and then the write. The node that acknowledged the
     // write and the faults at that time are more informative than those of the read.

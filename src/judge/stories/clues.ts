@@ -9,7 +9,7 @@ import type { Trace, Traced } from '../../core/model/trace.ts';
 import type { Clue, Finding } from '../../core/findings/verdict.ts';
 import { relayedFrom, roleEvents } from './leadership.ts';
 import type { Occurrence } from './occurrence.ts';
-import { wasObserved } from '../../core/findings/event-evidence.ts';
+import { isObserved } from '../../core/model/observed.ts';
 
 /**
  * The most trace events that are read: about ten minutes of an ordinary run. More could exhaust the
@@ -98,13 +98,13 @@ function usableGroups(
   events: readonly Traced[],
   { evidence }: ClueSubject,
 ): Traced[][] {
-  if (!acceptsObserved && evidence.some(wasObserved)) return [];
+  if (!acceptsObserved && evidence.some(isObserved)) return [];
   const isInGroupOfEvidence = ({ event, seen }: Traced): boolean =>
     event === 'started' ||
     evidence.length === 0 ||
     evidence.some((each) => each.seen?.group === seen?.group);
   const usable = only(events, ...reads).filter(
-    (event) => !wasObserved(event) || (acceptsObserved && isInGroupOfEvidence(event)),
+    (event) => !isObserved(event) || (acceptsObserved && isInGroupOfEvidence(event)),
   );
   return [...Map.groupBy(usable, ({ seen }) => seen?.group).values()];
 }

@@ -8,7 +8,7 @@ import { effectsIn, effectText, lossText } from '../../core/faults/fault-effect.
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { faultInWords } from './circumstances.ts';
 import type { CompletedCall, Occurrence } from './occurrence.ts';
-import { wasObserved } from '../../core/findings/event-evidence.ts';
+import { isObserved } from '../../core/model/observed.ts';
 
 /** The most faults that a sentence names. */
 const faultsMax = 3;
@@ -46,7 +46,7 @@ export function faultStory(
     const named = (relevant.length > 0 ? relevant.slice(-faultsMax) : started.slice(-1)).map(
       (fault) => `${name(fault)}, ${progressAt(toNs, fault)}`,
     );
-    const end = occurrence.evidence.some(wasObserved) ? 'dsp saw it' : 'then';
+    const end = occurrence.evidence.some(isObserved) ? 'dsp saw it' : 'then';
     return [`Faults until ${end}: ${named.join('; ')}.`];
   }
   const period =

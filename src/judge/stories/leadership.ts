@@ -7,7 +7,7 @@ import { firstWhere } from '../../core/data/sorted.ts';
 import type { Traced } from '../../core/model/trace.ts';
 import type { CompletedCall } from './occurrence.ts';
 import { observedRole } from './observed-role.ts';
-import { wasObserved } from '../../core/findings/event-evidence.ts';
+import { isObserved } from '../../core/model/observed.ts';
 
 export const roleEvents = [
   'started',
@@ -48,7 +48,7 @@ export function servingNodeStory(
   const toNs = originNs + completion.timeNs;
   const observed = observedRole(events, servedBy, fromNs, toNs);
   if (observed !== undefined) return [`${intro}, ${observed}.`];
-  const exact = only(events, ...roleEvents).filter((event) => !wasObserved(event));
+  const exact = only(events, ...roleEvents).filter((event) => !isObserved(event));
   const leadership = leadershipAt(exact, servedBy, fromNs, toNs);
   if (leadership === undefined) return [`${intro}.`];
   const { leader, successor } = leadership;

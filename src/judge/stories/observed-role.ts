@@ -2,7 +2,7 @@
  * Says what dsp had observed of the role of a node that served an operation. Observed events may
  * be late or missing, so this never claims what the node believed at that time.
  */
-import { wasObserved } from '../../core/findings/event-evidence.ts';
+import { isObserved } from '../../core/model/observed.ts';
 import type { Traced } from '../../core/model/trace.ts';
 import { only } from '../../core/seams/clue.ts';
 import { durationText } from '../../core/text/duration.ts';
@@ -17,7 +17,7 @@ export function observedRole(
   fromNs: number,
   toNs: number,
 ): string | undefined {
-  const known = events.filter(wasObserved).filter(({ timeNs }) => timeNs <= toNs);
+  const known = events.filter(isObserved).filter(({ timeNs }) => timeNs <= toNs);
   const role = latestRole(known.filter((event) => event.node === node));
   if (role === undefined || role.timeNs > fromNs) return undefined;
   const leader = role.event === 'leader-elected' ? node : role.leader;

@@ -18,16 +18,19 @@ export const patternList = ({ patterns = [], findings }: Report): HTMLElement[] 
 /** Names the invariant that a finding violates, with a link to its pattern. */
 export function patternLink(
   { patterns = [] }: Report,
-  { checker, kind }: ReportFinding,
+  { checker, kind, pattern }: ReportFinding,
 ): HTMLElement | undefined {
-  for (const { name, invariants } of patterns) {
-    const invariant = invariants.find((each) => each.name === checker);
-    if (invariant === undefined || kind === 'note') continue;
-    const link = el('a', { href: `#${idOf(name)}` }, name);
-    const claim = invariant.claim === '' ? checker : invariant.claim;
-    return el('p', { class: 'pattern-link' }, 'Violates the pattern ', link, `: ${claim}.`);
-  }
-  return undefined;
+  const invariants = patterns.find(({ name }) => name === pattern)?.invariants;
+  const claim = invariants?.find(({ name }) => name === checker)?.claim;
+  if (pattern === undefined || !claim || kind === 'note') return undefined;
+  const link = el('a', { href: `#${idOf(pattern)}` }, pattern);
+  return el(
+    'p',
+    { class: 'pattern-link' },
+    'Violates the pattern ',
+    link,
+    `, which requires that ${claim}.`,
+  );
 }
 
 /** Opens the page of the pattern in the URL's fragment, if there is one. */
@@ -67,11 +70,17 @@ const blockOf = ({ kind, text }: PageBlock): HTMLElement =>
 const inlineParts = (text: string): DomChild[] =>
   text.split(/(`[^`]+`|\*\*[^*]+\*\*|\b_[^_]+_\b)/).map((part, i) => {
     if (i % 2 === 0) return part;
-    if (part.startsWith('**')) return el('b', {}, part.slice(2, -2));
+    if (part.startsWith('**')) return el('strong', {}, part.slice(2, -2));
     return el(part.startsWith('`') ? 'code' : 'i', {}, part.slice(1, -1));
   });
 
-const signs = { violated: '✗', undecided: '?', held: '✓', 'not judged': '–' } as const;
+const signs = {
+  violated: '✗',
+  undecided: '?',
+  held: '✓',
+  'partly judged': '✓',
+  'not judged': '–',
+} as const;
 
 function invariantItem(
   { name, outcome, detail, claim }: ReportPattern['invariants'][number],
@@ -81,7 +90,7 @@ function invariantItem(
   return el(
     'li',
     { 'data-outcome': outcome },
-    el('b', {}, `${signs[outcome]} ${outcome}`),
+    el('strong', {}, `${signs[outcome]} ${outcome}`),
     el('span', { title: claim }, name),
     index < 0 ? el('span', {}, detail) : el('a', { href: `#finding-${index + 1}` }, detail),
   );

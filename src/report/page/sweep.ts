@@ -11,6 +11,8 @@ import {
   notTriedOf,
   notTriedText,
   outcomeText,
+  scenarioGroupsOf,
+  scenarioText,
   type StepGrid,
   type StepResult,
   stepSigns,
@@ -54,6 +56,7 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
       'div',
       { class: 'step-grid' },
       el('table', {}, ...[calm, ...gridsOf(steps)].map((grid) => bodyOf(grid, cell))),
+      scenarioTable(steps, cell),
     ),
     el(
       'p',
@@ -71,6 +74,30 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
 
 const labelled = (label: string, text: string | undefined): DomChild =>
   text === undefined ? undefined : el('p', {}, el('b', {}, `${label}: `), text);
+
+/** A row for each scenario, with what it observed or why it was not reached. */
+function scenarioTable(
+  steps: readonly StepResult[],
+  cell: (step: StepResult) => DomChild,
+): DomChild {
+  const rowOf = (step: StepResult): HTMLElement =>
+    el(
+      'tr',
+      {},
+      el('th', { scope: 'row' }, step.id),
+      el('td', {}, cell(step)),
+      el('td', { class: 'observation' }, scenarioText(step)),
+    );
+  const bodies = scenarioGroupsOf(steps).map(([title, group]) =>
+    el(
+      'tbody',
+      {},
+      el('tr', {}, el('td', { class: 'hint', colspan: 3 }, title)),
+      ...group.map(rowOf),
+    ),
+  );
+  return bodies.length === 0 ? undefined : el('table', { class: 'scenarios' }, ...bodies);
+}
 
 const bodyOf = (
   { title, faults, rows }: StepGrid,

@@ -160,9 +160,16 @@ function drawMarks({ pen, theme, geometry }: TimelineCanvas, report: Report): vo
   pen.fillStyle = theme.ink;
   pen.strokeStyle = theme.ink;
   const xs = report.marks.map((mark) => geometry.x(mark.timeUs));
+  // Hundreds of diamonds would merge into one bar, so they become ticks until the reader zooms in.
+  const isCrowded =
+    xs.filter((x) => x >= gutter && x <= geometry.width).length > geometry.width / 6;
   for (const [i, mark] of report.marks.entries()) {
     const x = xs[i]!;
     if (x < gutter - 6 || x > geometry.width + 6) continue;
+    if (isCrowded) {
+      pen.fillRect(x, middle - 3, 0.5, 6);
+      continue;
+    }
     pen.beginPath();
     if (mark.role !== undefined) diamond(pen, x, middle);
     else pen.arc(x, middle, 1.5, 0, 2 * Math.PI);

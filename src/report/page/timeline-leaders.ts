@@ -25,7 +25,8 @@ export function drawLeaders({ pen, theme, geometry }: TimelineCanvas, { leaders 
     if (lane < 0 || to < from) continue;
     const top = geometry.leadersTop + lane * geometry.nodeHeight;
     pen.fillStyle = theme.valid;
-    pen.globalAlpha = 0.35;
+    // A band that is too narrow for a label would be hard to see in a pale colour.
+    pen.globalAlpha = to - from < 6 ? 0.9 : 0.35;
     pen.fillRect(from, top + 1, Math.max(1, to - from - 1), geometry.nodeHeight - 2);
     pen.globalAlpha = 1;
     // A label is never cut, because a shortened number would name another generation.

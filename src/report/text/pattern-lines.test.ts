@@ -43,6 +43,21 @@ test('every output says by pattern what was judged, and which event was missing'
   );
 });
 
+test('a pattern is listed with shared invariants, with other checkers, or with none', () => {
+  const [linearizable] = judgedRun().verdict.checks;
+  const declared = [
+    { pattern: 'quorum', checkers: ['generation-never-goes-back'] },
+    { pattern: 'write-ahead-log', checkers: ['linearizable'] },
+    { pattern: 'heartbeat', checkers: [], advice: 'use another workload' },
+  ];
+  const partly = { ...generationChecks[1]!, idleRoles: ['db'], summary: 'none in db' };
+  const checks = [linearizable!, partly, { ...linearizable!, checker: 'patterns', declared }];
+  const text = terminal(judgedRun({ checks })).replaceAll(/\s+/g, ' ');
+  expect(text).toContain('quorum · partly judged: generation-never-goes-back (none in db)');
+  expect(text).toContain('write-ahead-log · held: linearizable');
+  expect(text).toContain('heartbeat · not judged: the whole pattern (use another workload)');
+});
+
 test('a run without patterns mentions none', () => {
   expect(outputsOf(judgedRun()).join()).not.toContain('pattern');
 });

@@ -1,11 +1,7 @@
 /** The text about a user's patterns: what was judged, and the events that violate an invariant. */
 import { relative } from 'node:path';
-import {
-  ownFieldsOf,
-  sourceText,
-  tracedEvidence,
-  wasObserved,
-} from '../../core/findings/event-evidence.ts';
+import { ownFieldsOf, sourceText, tracedEvidence } from '../../core/findings/event-evidence.ts';
+import { isObserved } from '../../core/model/observed.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { installedPath } from '../../core/host/origin.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
@@ -23,7 +19,7 @@ export const patternText = ({ invariants }: JudgedPattern): string =>
   Array.from(
     Map.groupBy(invariants, ({ outcome }) => outcome),
     ([outcome, group]) => {
-      const needsReason = outcome === 'not judged' || outcome === 'undecided';
+      const needsReason = outcome !== 'held' && outcome !== 'violated';
       const names = group.map(({ name, detail }) => (needsReason ? `${name} (${detail})` : name));
       return `${outcome}: ${names.join(', ')}`;
     },
@@ -52,7 +48,7 @@ export function violatedInvariantLines({ checks, findings }: VerdictFile): strin
 
 /** Each observed event of the finding with its source, and below it the node's own line. */
 export function eventLines(finding: Finding): string[] {
-  const events = tracedEvidence(finding).filter(wasObserved);
+  const events = tracedEvidence(finding).filter(isObserved);
   const lines = events.slice(-eventsMax).flatMap((traced) => {
     const { node, event, seen } = traced;
     const values = Object.entries(ownFieldsOf(traced)).map((field) => field.join('='));

@@ -14,37 +14,40 @@ export interface JudgedInvariant {
 }
 
 /** In the order in which they are shown. */
-const outcomes = ['violated', 'undecided', 'held', 'not judged'] as const;
+const outcomes = ['violated', 'undecided', 'held', 'partly judged', 'not judged'] as const;
 
 /** Relative to the package. */
 export const patternPagePath = (pattern: string): string => `docs/patterns/${pattern}.md`;
 
 export function patternResults(checks: readonly CheckResult[]): JudgedPattern[] {
-  const declared = checks.filter(({ pattern }) => pattern !== undefined);
-  return Array.from(
-    Map.groupBy(declared, ({ pattern }) => pattern!),
-    ([name, ofPattern]) => ({
-      name,
-      invariants: ofPattern
-        .map(judgedInvariant)
-        .toSorted((a, b) => outcomes.indexOf(a.outcome) - outcomes.indexOf(b.outcome)),
-    }),
-  );
+  const declared = checks.flatMap((check) => check.declared ?? []);
+  const names = new Set([...declared, ...checks].flatMap(({ pattern }) => pattern ?? []));
+  return Array.from(names, (name): JudgedPattern => {
+    const { checkers = [], advice = 'none of its checks ran' } =
+      declared.find(({ pattern }) => pattern === name) ?? {};
+    const invariants = checks
+      .filter(({ checker, pattern }) => pattern === name || checkers.includes(checker))
+      .map(judgedInvariant)
+      .toSorted((a, b) => outcomes.indexOf(a.outcome) - outcomes.indexOf(b.outcome));
+    const unjudged = { name: 'the whole pattern', outcome: 'not judged', detail: advice } as const;
+    return { name, invariants: invariants.length > 0 ? invariants : [unjudged] };
+  });
 }
 
 export function judgedInvariant(check: CheckResult): JudgedInvariant {
   const { checker: name, summary, lacked = [] } = check;
   const outcome = outcomeOf(check);
   const hasNeeds = outcome === 'not judged' && lacked.length > 0;
-  return { name, outcome, detail: hasNeeds ? `needs ${lacked.join(' and ')}` : summary };
+  return { name, outcome, detail: hasNeeds ? `needs ${lacked.join(', ')}` : summary };
 }
 
-function outcomeOf({ verdict, judged }: CheckResult): JudgedInvariant['outcome'] {
+function outcomeOf({ verdict, judged, idleRoles }: CheckResult): JudgedInvariant['outcome'] {
   switch (verdict.verdict) {
     case 'invalid':
       return 'violated';
     case 'valid':
-      return judged === 0 ? 'not judged' : 'held';
+      if (judged === 0) return 'not judged';
+      return idleRoles === undefined ? 'held' : 'partly judged';
     case 'unknown':
       return verdict.reason === 'vacuous' ? 'not judged' : 'undecided';
   }

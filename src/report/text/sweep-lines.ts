@@ -10,6 +10,8 @@ import {
   notTriedOf,
   notTriedText,
   outcomeText,
+  scenarioGroupsOf,
+  scenarioText,
   type StepGrid,
   type StepResult,
   stepSigns,
@@ -17,7 +19,7 @@ import {
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
-import { cutToWidth, widthOf } from './wrap.ts';
+import { cutToWidth, widthOf, wrapAtWords } from './wrap.ts';
 
 type Paint = (style: 'dim' | 'green' | 'red' | 'yellow', text: string) => string;
 
@@ -46,6 +48,7 @@ export function sweepLines(
   const grids = gridsOf(steps).flatMap((grid) =>
     gridLines(grid, grid.title === '' ? common : layoutOf(cellsOf(grid), width), paint),
   );
+  grids.push(...scenarioLines(steps, width, paint));
   const notRun = steps.filter(({ outcome }) => outcome === 'not-run').length;
   const notes = [
     grids.length > 0 &&
@@ -60,6 +63,24 @@ export function sweepLines(
     ...notes.filter((note) => note !== false).map((note) => `  ${paint('dim', note)}`),
     '',
   ];
+}
+
+/** One line for each scenario that ran. Only a violation has its observation below it. */
+function scenarioLines(steps: readonly StepResult[], width: number, paint: Paint): string[] {
+  const groups = scenarioGroupsOf(steps.filter(({ outcome }) => outcome !== 'not-run'));
+  const scenarios = groups.flatMap(([, group]) => group);
+  if (scenarios.length === 0) return [];
+  const idWidth = Math.max(...scenarios.map(({ id }) => widthOf(id)));
+  const indent = '      ';
+  const linesOf = (step: StepResult): string[] => [
+    `    ${padded(step.id, idWidth)}   ${paint(colourOf(step), cellText(step))}`,
+    ...(step.outcome === 'violation' && step.observed !== undefined
+      ? wrapAtWords(indent + step.observed, width, indent)
+      : []),
+  ];
+  return [''].concat(
+    groups.flatMap(([title, group]) => [`  ${title}`].concat(group.flatMap(linesOf))),
+  );
 }
 
 /** The steps of a grid, named by their row and column. */
@@ -146,10 +167,21 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
         ),
       ),
     ),
+    ...scenarioMarkdown(steps),
     ...steps
-      .filter(({ outcome }) => /^(violation|warning|hit-nothing)$/.test(outcome))
+      .filter(
+        ({ outcome, isUnreached }) =>
+          /^(violation|warning|hit-nothing)$/.test(outcome) && !isUnreached,
+      )
       .flatMap((step) => withCommand(`Step ${step.id} (${outcomeText(step)})`, step)),
     ...(audits === undefined ? [] : [markdownText(`Audit: ${audits}`)]),
     ...notTriedOf(steps).flatMap((step) => withCommand(`Not tried: ${notTriedText(step)}`, step)),
   ];
+}
+
+function scenarioMarkdown(steps: readonly StepResult[]): string[] {
+  const rows = scenarioGroupsOf(steps).flatMap(([title, group]) =>
+    group.map((step, i) => [i === 0 ? title : '', step.id, longText(step), scenarioText(step)]),
+  );
+  return rows.length === 0 ? [] : [markdownTable(['', 'scenario', 'result', 'observation'], rows)];
 }

@@ -30,7 +30,7 @@ export function patternsCheck(
       const { checkers, advice } = pattern?.judgedBy
         ? historyCoverage(pattern, results, marks)
         : invariantCoverage(pattern, role, results);
-      return { label: role === '' ? name : `${name} of ${role}`, checkers, advice };
+      return { name, label: role === '' ? name : `${name} of ${role}`, checkers, advice };
     }),
   );
   const unjudged = declared.filter(({ checkers }) => checkers.length === 0);
@@ -43,6 +43,11 @@ export function patternsCheck(
       checker: patternsChecker,
       verdict: unjudged.length > 0 ? unknown('vacuous') : valid,
       summary: sentences.join('; '),
+      declared: declared.map(({ name: pattern, checkers: judging, advice }) => {
+        const own = patternNamed(pattern)?.observed?.map(({ name }) => name) ?? [];
+        const checkers = [...new Set([...own, ...judging])];
+        return checkers.length > 0 ? { pattern, checkers } : { pattern, checkers, advice };
+      }),
       findings: [...new Set(Object.values(patternsByRole).flat())].flatMap(unobservableNotes),
     },
   ];

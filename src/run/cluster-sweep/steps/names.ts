@@ -42,7 +42,13 @@ export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepS
     return { id, fault: actionColumns[variant], target: family, group: 'actions' };
   }
   if (step.fault === 'storm')
-    return { id: 'storm:all', fault: 'storm', target: 'all', group: 'overlapping faults' };
+    return {
+      id: 'storm:all',
+      fault: 'storm',
+      target: 'all',
+      group: 'overlapping faults',
+      isScenario: true,
+    };
   if (step.fault === 'crash-point') {
     const { point } = step;
     const source = step.source && stepNameOf(step.source, plan).id;
@@ -57,7 +63,7 @@ export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepS
   if (step.fault === 'scenario') {
     const { name, target, group } = step.scenario;
     const id = [name, ...role, target].join(':');
-    return { id, fault: name, target: [...role, target].join(' '), group };
+    return { id, fault: name, target: [...role, target].join(' '), group, isScenario: true };
   }
   if (step.fault === 'role-cut') {
     const { target, from } = step;
