@@ -30,7 +30,9 @@ export function judgedByGroup(invariant: ObservedInvariant, scope: InvariantScop
   return eventInvariant({
     name,
     description,
-    reads: [...new Set<TraceEventName>(['started', 'invariant-promised', ...events])],
+    reads: [
+      ...new Set<TraceEventName>(['started', 'line-skipped', 'invariant-promised', ...events]),
+    ],
     ...(!needs.complete && { provedByItsEvents: true }),
     begin: () => new GroupsJudge(invariant, scope),
   });
@@ -53,6 +55,7 @@ class GroupsJudge implements EventJudge {
   readonly #groups = new Map<string, Group>();
   readonly #continuities = new Map<string, Continuity>();
   readonly #promisingRoles = new Set<string>();
+  readonly #rolesWithGaps = new Set<string>();
 
   constructor(invariant: ObservedInvariant, scope: InvariantScope) {
     this.#invariant = invariant;
@@ -66,6 +69,7 @@ class GroupsJudge implements EventJudge {
     if (address === undefined) return undefined;
     const { role, name } = address;
     if (event.event === 'started') this.#continuityOf(role).noteStart(event);
+    if (event.event === 'line-skipped') this.#rolesWithGaps.add(role);
     if (event.event === 'invariant-promised' && event.name === this.#invariant.name)
       this.#promisingRoles.add(role);
     if (!(event.event in this.#invariant.needs.fields)) return undefined;
@@ -127,7 +131,9 @@ class GroupsJudge implements EventJudge {
   #lackedBy({ role, needsCheck }: Group): string[] {
     if (this.#invariant.needs.promised && !this.#promisingRoles.has(role))
       return ['the event invariant-promised, because a correct design may lack it'];
-    const hasGaps = this.#scope.discontinuities.some(({ kind }) => kind === 'unread');
+    const hasGaps =
+      this.#rolesWithGaps.has(role) ||
+      this.#scope.discontinuities.some(({ kind }) => kind === 'unread');
     if (this.#invariant.needs.complete && hasGaps) return ['a log without malformed events'];
     return needsCheck.lacked();
   }

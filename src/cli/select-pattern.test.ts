@@ -3,7 +3,7 @@ import { patternNames } from '../../nodes/patterns/registry.ts';
 import { configSchema } from '../config/schema.ts';
 import { builtIn } from '../run/plan/definitions.ts';
 import { commands, loadCommands } from './commands/index.ts';
-import { withSelection } from './select-pattern.ts';
+import { withAddedPattern, withSelection } from './select-pattern.ts';
 
 /** The resulting configuration if the file names another system and other faults. */
 const selected = (flags: object, config: object = {}) => {
@@ -17,7 +17,7 @@ const selected = (flags: object, config: object = {}) => {
 };
 
 describe('--pattern', () => {
-  test('overrules the configuration file', () => {
+  test('selects a demo with its workload and faults', () => {
     expect(selected({ pattern: 'quorum' })).toEqual({
       system: 'replicated-log',
       workload: 'register',
@@ -53,11 +53,11 @@ describe('--pattern', () => {
   });
 
   test('is refused with a system that does not use the pattern', () => {
-    const flags = { pattern: 'quorum', system: ['etcd'] };
-    expect(() => selected(flags, { system: 'etcd' })).toThrowError(
+    const flags = { pattern: 'quorum', system: ['gossip'] };
+    expect(() => selected(flags, { system: 'gossip' })).toThrowError(
       expect.objectContaining({
         code: 'usage',
-        message: '--pattern quorum: the system etcd does not use it',
+        message: '--pattern quorum: the system gossip does not use it',
         hint: '--system replicated-log',
       }),
     );
@@ -68,6 +68,19 @@ describe('--pattern', () => {
     const { flags } = commands[id]!;
     expect(flags['pattern']).toMatchObject({ options: patternNames });
   });
+});
+
+test.each([
+  ['a configured server', { system: 'etcd' }, {}, 'quorum'],
+  ["a campaign's servers", {}, { system: ['etcd', 'maelstrom'] }, 'quorum'],
+  ['no configuration', {}, {}, undefined],
+  ['a demo by flag', { system: 'etcd' }, { system: ['replicated-log'] }, undefined],
+  ['a planted bug', { system: 'etcd', bug: ['quorum/half-is-enough'] }, {}, undefined],
+])('--pattern is added only to servers: %s', (_title, config, flags, added) => {
+  const resolved = { config: configSchema.parse(config), file: undefined, given: { settings: [] } };
+  const selection = withAddedPattern(resolved, { ...flags, pattern: 'quorum' }, builtIn);
+  expect(selection.resolved.given.pattern).toBe(added);
+  expect('pattern' in selection.flags).toBe(added === undefined);
 });
 
 describe('a system with a default workload', () => {

@@ -31,7 +31,7 @@ test.each([
   [['test', '--runtime', 'proces'], /--runtime: .*\n.*did you mean process\?/],
   [['test', '--bug', 'quorum/half'], /--bug: quorum\/half .*\n.*quorum\/half-is-enough/],
   [['test', '--pattern', 'quorums'], /--pattern: quorums is .*\n.*did you mean quorum\?/],
-  [['test', '--pattern', 'quorum', '--system', 'etcd'], /quorum: .*etcd does not use it/],
+  [['test', '--pattern', 'quorum', '--system', 'gossip'], /quorum: .*gossip does not use it/],
   [['test', '--pattern', 'quorum', '--system', 'etdc'], /--system: etdc .*\n.*mean etcd\?/],
   [['test', '--nodes', '0'], /--nodes is 0; it must be at least 1\n.*is 1$/],
   [['test', '--rate', '0'], /--rate is 0; it must be more than 0/],

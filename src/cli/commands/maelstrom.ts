@@ -30,6 +30,11 @@ const dspFlags = {
     helpValue: '42',
     summary: 'seed of all random choices [a new one]',
   }),
+  pattern: Flags.string({
+    ...dspGroup,
+    helpValue: 'generation-clock',
+    summary: "judge this pattern's invariants from the JSON events on stderr",
+  }),
   seeds: Flags.string({ ...dspGroup, helpValue: '100', summary: 'with campaign: how many seeds' }),
   workers: Flags.string({
     ...dspGroup,

@@ -49,6 +49,11 @@ export const nodeEvents = {
     description: 'started; `incarnation` counts its starts on this disk',
     shown: 'timeline',
   },
+  'line-skipped': {
+    fields: {},
+    description: 'printed a line that may have been an event, and that dsp could not read',
+    shown: 'evidence',
+  },
   refused: {
     fields: { reason: 'string' },
     description: 'refused to start or to continue, and ends',

@@ -46,6 +46,8 @@ export class ObservedNode {
   #disk = 0;
   #isEmptied = false;
   #nextNumber = 0;
+  /** A JSON line was lost. The trace must say so, or the gap could look like a violation. */
+  #gap: 'seen' | 'recorded' | undefined;
 
   constructor(id: NodeId, declaration: RoleDeclaration, run: RecordingContext) {
     this.id = id;
@@ -97,6 +99,7 @@ export class ObservedNode {
     const { problems, clock } = this.#run;
     this.counts.lines += 1;
     if (raw === undefined || raw.length > eventLineBytesMax) {
+      this.#gap ??= 'seen';
       const reason = `lines over ${eventLineBytesMax / 1024} KiB are not searched for events`;
       return problems.add({
         reason,
@@ -111,6 +114,7 @@ export class ObservedNode {
       const position = { stream, sinceNs: this.#startNs, line };
       this.counts.lineEvents += 1;
       if ('problem' in reading) {
+        if (origin === 'json') this.#gap ??= 'seen';
         const location = this.#locationOf(position);
         problems.add({
           reason: reading.problem,
@@ -130,12 +134,14 @@ export class ObservedNode {
 
   /** With `ready`, an event that waits for an id holds back the later ones, to keep their order. */
   writePending(which: 'ready' | 'all'): void {
-    if (this.#pending.length === 0) return;
     const expiredNs = which === 'all' ? Infinity : this.#run.clock.now() - idWaitNs;
     const firstWaiting = this.#pending.findIndex(
       ({ event, readNs }) => readNs > expiredNs && 'unknownId' in this.#withNodes(event),
     );
     this.#write(this.#pending.splice(0, firstWaiting < 0 ? Infinity : firstWaiting));
+    if (this.#gap !== 'seen') return;
+    this.#gap = 'recorded';
+    this.record({ event: 'line-skipped' }, { source: 'dsp', sinceNs: this.#startNs });
   }
 
   #readerOf(stream: string): ReturnType<typeof eventFinder> {
@@ -200,6 +206,7 @@ export class ObservedNode {
   }
 
   #reportUnknownId(id: string, { event, seen, origin }: Pending): void {
+    if (origin === 'json') this.#gap ??= 'seen';
     const isFromUser = origin === 'json' || origin === 'matcher';
     this.#run.problems.add({
       reason: `${event.name} names "${id}", which identifies no node; \`memberId\` in the system definition declares the nodes' ids`,

@@ -11,6 +11,7 @@ import { type Entry, isClient } from '../../core/history/entry.ts';
 import { trafficOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { redactLogs } from '../../store/redact-logs.ts';
+import { redactTraces } from '../../store/redact-traces.ts';
 import { rewriteLines, type Rewritten } from '../../store/rewrite-lines.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
@@ -49,6 +50,7 @@ export async function judgeAndRedact(
   redactPlanAgain(folder, plan);
   const original = await judge(true).catch((error: unknown) => {
     for (const file of redactLogs(folder)) file.commit();
+    if (plan.patterns) for (const file of redactTraces(folder)) file.commit();
     throw error;
   });
   const areValuesJudged = checkersMayReadUserData(plan, definitions);
@@ -74,6 +76,7 @@ export async function judgeAndRedact(
   if (areValuesJudged) await keepIfSame(runFiles.history, redactResults(folder, warn));
   const areLogsJudged = areValuesJudged || quotesLogs(original);
   await keepIfSame("the nodes' logs", [...redactLogs(folder)], areLogsJudged);
+  if (plan.patterns) await keepIfSame("the nodes' traces", [...redactTraces(folder)]);
   const hasUserData = operationsMayHoldUserData(plan, definitions) || trafficOf(plan) !== undefined;
   if (hasUserData && !withSecrets.has(runFiles.history))
     await keepIfSame(runFiles.history, redactHistoryAgain(folder));
