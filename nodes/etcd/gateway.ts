@@ -72,7 +72,7 @@ function errorOf(response: HttpTextResponse, fields: GatewayJson | undefined): S
   return new SessionError(known?.[1] ?? 'node-failed', description);
 }
 
-function fieldsOf({ text }: HttpTextResponse): GatewayJson | undefined {
+export function fieldsOf({ text }: HttpTextResponse): GatewayJson | undefined {
   try {
     const value: unknown = JSON.parse(text);
     return isGatewayJson(value) ? value : undefined;

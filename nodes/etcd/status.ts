@@ -1,29 +1,36 @@
 /** The status of an etcd node: its term, and the leader that it follows, by the member's name. */
 import type { NodeId } from '../../src/core/model/ids.ts';
-import type { Address, NodeStatus } from '../../src/core/seams/system.ts';
+import type { Address, DigestRequest, NodeStatus } from '../../src/core/seams/system.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
 import { callGateway, isGatewayJson } from './gateway.ts';
+import { askRaftStatus } from './raft-status.ts';
+import { askStateDigest } from './state-digest.ts';
 
 /**
- * The node serves both requests without asking the others. Rejects if it does not respond in time.
+ * The node serves all requests without asking the others. Rejects if it does not respond in time.
  */
 export async function askEtcdStatus(
   address: Address,
   timeoutMs: number,
   node: NodeId,
+  digest?: DigestRequest,
 ): Promise<NodeStatus> {
   const signal = AbortSignal.timeout(timeoutMs);
   const connection = await HttpConnection.open(address, signal);
   try {
-    const status = await callGateway(connection, 'maintenance/status', {}, signal);
     const { members } = await callGateway(connection, 'cluster/member/list', {}, signal);
-    const leader = memberNamed(members, status['leader']);
+    const raft = await askRaftStatus(connection, signal);
+    if (raft === undefined) throw new Error('/debug/vars shows no running Raft node');
+    const state = digest && (await askStateDigest(address, connection, digest, signal));
+    const leader = memberNamed(members, raft.leaderId);
     return {
       node,
       role: leader === node ? 'leader' : 'follower',
       leader,
-      generation: Number(status['raftTerm'] ?? 0),
-      highWaterMark: Number(status['raftIndex'] ?? 0),
+      generation: raft.term,
+      hasGeneration: true,
+      highWaterMark: raft.commitIndex,
+      ...(state && { state }),
     };
   } finally {
     connection.close();

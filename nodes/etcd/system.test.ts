@@ -53,8 +53,8 @@ describe('the command of a node', () => {
 });
 
 describe('the status of a node', () => {
-  const status = (leader?: string): Reply => ({
-    json: { header: { member_id: '22' }, raftTerm: '5', ...(leader && { leader }) },
+  const status = (leader = '0'): Reply => ({
+    json: { 'raft.status': { id: '16', term: 5, commit: 9, lead: Number(leader).toString(16) } },
   });
   const list: Reply = {
     json: {
@@ -78,15 +78,19 @@ describe('the status of a node', () => {
     ['whose leader has no name yet', '33', { role: 'follower', leader: undefined }],
     ['whose leader is no member', '44', { role: 'follower', leader: undefined }],
   ])('%s', async (_, leader, expected) => {
-    expect(await asked([status(leader), list])).toMatchObject({
+    expect(await asked([list, status(leader)])).toEqual({
       node: n2,
       generation: 5,
+      hasGeneration: true,
+      highWaterMark: 9,
       ...expected,
     });
   });
 
   test('is not known where the node refuses, or does not respond', async () => {
     await expect(asked([{ status: 503, json: { message: 'no' } }])).rejects.toThrow('no');
+    const stopped = { json: { 'raft.status': { id: '0', term: 0, commit: 0, lead: '0' } } };
+    await expect(asked([list, stopped])).rejects.toThrow('no running Raft node');
     await expect(asked([() => {}], 50)).rejects.toThrow();
   });
 });

@@ -27,7 +27,9 @@ const server: Role = {
       'GET /version HTTP/1.1\r\nHost: dsp\r\nConnection: close\r\n\r\n',
     ),
   },
-  status: askEtcdStatus,
+  status: (address, timeoutMs, node, _options, _checkPort, digest) =>
+    askEtcdStatus(address, timeoutMs, node, digest),
+  reportsStatus: true,
 };
 
 export const etcd: System<EtcdSession> = {
@@ -46,7 +48,8 @@ export const etcd: System<EtcdSession> = {
   ],
   promises: () => ({ deletes: 'true' }),
   bugs: [],
-  patterns: [],
+  patterns: ['leader-and-followers', 'generation-clock', 'high-water-mark'],
+  logs: 'etcd-raft',
   options: optionsHelp,
   samples: optionSamples,
   checkOptions: readOptions,

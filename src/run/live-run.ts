@@ -37,6 +37,7 @@ import type { ResolvedPlan } from './plan/resolved-plan.ts';
 import { realHoldShare } from './plan/wire-options.ts';
 import { WireRecording } from './recording/record-wire.ts';
 import { isFailedStart, suggestProcesses } from './simulated-start.ts';
+import { watchStatuses } from './status-events/watch-statuses.ts';
 import { checkerSpecsOf } from './verdict/checker-specs.ts';
 
 export interface LiveRun extends Pick<
@@ -129,14 +130,15 @@ async function startAndRun(
     });
   await using cluster = await startWithLedger(spec, { plan, resolved, runtime, log, signal });
   loadWatch?.prepare();
-  log(`${cluster.nodes.ids.length} nodes are ready; links by ${cluster.toxiproxy}`);
-  if (cluster.network !== undefined) log(cluster.network);
+  logReady(cluster, log);
   const holdShare = realHoldShare(plan, resolved, calm);
   await using wire =
     spec.readsLinks && !mode.running.controlsCluster
       ? new WireRecording(cluster.links, { ...plan, holdShare, runFolder, originNs })
       : undefined;
-  const losses = [cluster.lost, program?.failed, wire?.failed].filter((each) => each !== undefined);
+  using statuses = recorder && watchStatuses(plan, system, cluster, recorder);
+  const failures = [program, wire, statuses].flatMap((part) => part?.failed ?? []);
+  const losses = [cluster.lost, ...failures];
   const untilLost = AbortSignal.any([signal, ...losses]);
 
   // Wait until it can be tested.
@@ -156,8 +158,10 @@ async function startAndRun(
   if (!isVirtual && !hasBuiltInClients(plan))
     for (const line of suggestedLogs(system, cluster.topology, runFolder)) spec.warn?.(line);
 
+  if (!mode.running.controlsCluster) statuses?.start();
   using events = watchEvents(system, cluster, { runFolder, isVirtual, given: plan.given });
   const context: RunContext = {
+    ...passedToPhases(run),
     plan,
     resolved,
     cluster,
@@ -165,21 +169,16 @@ async function startAndRun(
     calm,
     checks: checkerSpecsOf(plan),
     isVirtual,
-    originNs,
     neverSettled: unsettled && { boundSeconds, ...unsettled },
     logLines: isVirtual ? undefined : countLogLines(runFolder),
     userCode,
     host,
     events,
+    statuses,
     recorder,
-    loadWatch,
-    program,
     wire,
     guard: spec.guard,
     warn: spec.warn,
-    explorationWatch: run.explorationWatch,
-    deadline: run.deadline,
-    portSearch: run.portSearch,
     record(entry) {
       if (isNemesis(entry.process)) cluster.nodes.supervision?.endStartup();
       wire?.note(entry);
@@ -191,6 +190,17 @@ async function startAndRun(
   };
   await runPhases(context, withTest(mode, run));
   for (const loss of losses) loss.throwIfAborted();
+}
+
+function logReady({ nodes, toxiproxy, network }: Cluster, log: LiveRun['log']): void {
+  log(`${nodes.ids.length} nodes are ready; links by ${toxiproxy}`);
+  if (network !== undefined) log(network);
+}
+
+/** The caller's inputs that the phases get unchanged. */
+function passedToPhases(run: LiveRun) {
+  const { originNs, loadWatch, program, explorationWatch, deadline, portSearch } = run;
+  return { originNs, loadWatch, program, explorationWatch, deadline, portSearch };
 }
 
 const withTest = (mode: Mode, { test }: LiveRun): Mode => ({

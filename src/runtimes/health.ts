@@ -6,10 +6,19 @@ import type { NodeId } from '../core/model/ids.ts';
 import { roleAt } from '../core/model/roles.ts';
 import type { HealthRequest, Role } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
-import type { DigestRequest, NodeAddress, NodeStatus } from '../core/seams/system.ts';
+import type {
+  DigestRequest,
+  NodeAddress,
+  NodeStatus,
+  StatusOutcome,
+} from '../core/seams/system.ts';
 import { type Clock, hostClock } from '../core/time.ts';
 import { portCheck, type PortView } from './port-check.ts';
 import type { RunningNode } from './running-node.ts';
+import { StatusReplies } from './status-replies.ts';
+
+/** A digest may take a scan of all data. */
+const digestTimeoutFactor = 3;
 
 type NodeRequest<Result> = (
   running: RunningNode,
@@ -57,6 +66,7 @@ export function directHealthChecks(
 /** A request that fails resolves with undefined. */
 export interface NodeHealth {
   readonly status: (node: NodeId, digest?: DigestRequest) => Promise<NodeStatus | undefined>;
+  readonly onStatusReply: (listener: (reply: StatusOutcome) => void) => void;
   /** The request that decides whether a node of a new cluster is ready. */
   readonly firstRequest: (node: NodeId) => Promise<unknown>;
   /** The error of the last request to the node that failed. */
@@ -67,11 +77,12 @@ export interface NodeHealth {
 /** `running` has each node's latest process. `onStatus` is called after each successful status. */
 export function nodeHealth(
   spec: ClusterSpec,
-  { status: requestStatus, canBeSetUp }: HealthChecks,
+  { status: requestStatus, canBeSetUp, clock }: HealthChecks,
   running: ReadonlyMap<NodeId, RunningNode>,
   onStatus: (node: NodeId, instance: RunningNode) => void,
 ): NodeHealth {
   const errors = new Map<NodeId, unknown>();
+  const replies = new StatusReplies(clock);
   // The processes that have returned a status at least once.
   const healthy = new WeakSet<RunningNode>();
   // The leader of the highest generation that any node has reported.
@@ -89,18 +100,22 @@ export function nodeHealth(
   const status = async (node: NodeId, digest?: DigestRequest): Promise<NodeStatus | undefined> => {
     const instance = running.get(node);
     if (instance === undefined) return undefined;
+    const timeoutMs = spec.statusTimeoutMs * (digest ? digestTimeoutFactor : 1);
+    const report = replies.begin(node, instance);
     try {
       const isWorker = roleAt(spec, node).ports === undefined;
       if (isWorker || (instance.checkHealth && !healthy.has(instance))) await check(instance);
-      const result = await requestStatus(instance, spec.statusTimeoutMs, node, digest);
+      const result = await requestStatus(instance, timeoutMs, node, digest);
       healthy.add(instance);
       onStatus(node, instance);
       const { leader, generation } = result;
       if (leader !== undefined && generation >= (lastLeader?.generation ?? generation))
         lastLeader = { leader, generation };
+      report?.(result);
       return result;
     } catch (error) {
       errors.set(node, error);
+      report?.(undefined);
       return undefined;
     }
   };
@@ -119,6 +134,7 @@ export function nodeHealth(
 
   return {
     status,
+    onStatusReply: (listener) => replies.listen(listener),
     firstRequest: canBeSetUp ? beforeSetUp : status,
     lastError: (node) => errors.get(node),
     lastKnownLeader: () => lastLeader?.leader,

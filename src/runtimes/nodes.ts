@@ -246,8 +246,7 @@ export function launchedNodes(
         spec.observer?.onDiskEmptied(node);
         return emptyDisk(node, readyAt.get(node) ?? hostDate());
       }),
-    status: health.status,
-    lastKnownLeader: health.lastKnownLeader,
+    ...statusMethodsOf(health),
     address: (node) => checks.addressOf?.(node) ?? running.get(node)!.address,
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
     pause: (node) => withLock(node, async () => running.get(node)?.pause()),
@@ -306,6 +305,12 @@ export function launchedNodes(
     },
   };
 }
+
+const statusMethodsOf = ({ status, onStatusReply, lastKnownLeader }: NodeHealth) => ({
+  status,
+  onStatusReply,
+  lastKnownLeader,
+});
 
 /** Resolves with the exit status, or at once with undefined if the node is still running. */
 const exitStatusOf = ({ ended }: RunningNode): Promise<string | undefined> =>

@@ -1,7 +1,9 @@
 /** The stock client for etcd: the sessions of the built-in system, at the user's own members. */
 import { callGateway, type GatewayJson, logIn } from '../../nodes/etcd/gateway.ts';
+import { askRaftStatus } from '../../nodes/etcd/raft-status.ts';
 import { rangeRequestOf } from '../../nodes/etcd/requests.ts';
 import { openSession } from '../../nodes/etcd/session.ts';
+import { askStateDigest } from '../../nodes/etcd/state-digest.ts';
 import { HttpConnection } from '../../nodes/sdk/host/http-connection.ts';
 import { environmentError, messageOf } from '../core/errors.ts';
 import type { StockClientSettings } from '../core/model/stock-clients.ts';
@@ -34,8 +36,7 @@ function load({ user = 'root', password }: StockClientSettings): LoadedClient {
 
   /** Logs in only if the server demands it, because a login needs a quorum. */
   async function ask(server: Server, lifetime: AbortSignal, path: string, body: GatewayJson = {}) {
-    const connection = await HttpConnection.open(server.address, lifetime);
-    closeWith(lifetime, () => connection.close());
+    const connection = await open(server, lifetime);
     try {
       return await callGateway(connection, path, body, lifetime);
     } catch (error) {
@@ -57,18 +58,29 @@ function load({ user = 'root', password }: StockClientSettings): LoadedClient {
     }
   }
 
+  async function idsFromGateway(server: Server, lifetime: AbortSignal) {
+    const { header, leader } = await ask(server, lifetime, 'maintenance/status');
+    return { id: (header as GatewayJson)['member_id'], leaderId: leader };
+  }
+
   return {
     async setUp(servers, lifetime) {
       const members = await askEach(servers, lifetime, describe);
       requireOneCluster(members.filter(({ server }) => server.servesClients));
       for (const { id, server } of members) nodesById.set(id, server.node);
     },
-    async status(server, lifetime) {
-      const { header, leader, raftTerm } = await ask(server, lifetime, 'maintenance/status');
+    async status(server, lifetime, digest) {
+      const connection = await open(server, lifetime);
+      const raft = await askRaftStatus(connection, lifetime);
+      const { id, leaderId } = raft ?? (await idsFromGateway(server, lifetime));
       // A member that has lost its disk may join again with another id.
-      const id = (header as GatewayJson)['member_id'];
       if (!nodesById.has(id)) nodesById.set(id, server.node);
-      return { leader: nodesById.get(leader), generation: Number(raftTerm ?? 0) };
+      const leader = nodesById.get(leaderId);
+      // A proxy passes each request on to any member.
+      if (raft === undefined || nodesById.get(id) !== server.node) return { leader };
+      if (digest && login) await logIn(connection, login, lifetime);
+      const state = digest && (await askStateDigest(server.address, connection, digest, lifetime));
+      return { leader, generation: raft.term, highWaterMark: raft.commitIndex, state };
     },
     async connect({ address }, { options, lifetime }) {
       const serializableReads = options['serializable-reads'] === 'true';
@@ -77,6 +89,12 @@ function load({ user = 'root', password }: StockClientSettings): LoadedClient {
       return session;
     },
   };
+}
+
+async function open({ address }: Server, lifetime: AbortSignal): Promise<HttpConnection> {
+  const connection = await HttpConnection.open(address, lifetime);
+  closeWith(lifetime, () => connection.close());
+  return connection;
 }
 
 interface Member {

@@ -8,6 +8,7 @@
  */
 import type { KnownCalls } from '../../workloads/registry.ts';
 import type { StockClientSettings } from '../core/model/stock-clients.ts';
+import type { DigestRequest, StateDigest } from '../core/seams/node.ts';
 import type { NodeAddress, OptionValues, SessionFields } from '../core/seams/system.ts';
 import type { ProbeName } from '../network/links/probes-by-name.ts';
 
@@ -36,7 +37,7 @@ export interface LoadedClient {
    */
   setUp(servers: readonly Server[], lifetime: AbortSignal): Promise<void>;
   /** Rejects only if the server itself does not work. */
-  status(server: Server, lifetime: AbortSignal): Promise<KnownLeader>;
+  status(server: Server, lifetime: AbortSignal, digest?: DigestRequest): Promise<StockStatus>;
   connect(home: Server, context: StockContext): Promise<StockSession>;
 }
 
@@ -50,9 +51,12 @@ export interface Server {
   readonly servesClients: boolean;
 }
 
-export interface KnownLeader {
+/** Invariants judge these fields, so one that the server does not report is left out. */
+export interface StockStatus {
   readonly leader?: string | undefined;
   readonly generation?: number;
+  readonly highWaterMark?: number;
+  readonly state?: StateDigest | undefined;
 }
 
 export interface StockContext {

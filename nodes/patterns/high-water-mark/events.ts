@@ -12,6 +12,11 @@ export const highWaterMarkEvents = {
     description: 'applied an entry; `digest` is the checksum of its command',
     shown: 'evidence',
   },
+  'state-digested': {
+    fields: { index: 'number', digest: 'string', scope: 'string' },
+    description: 'had data with the checksum `digest` after entry `index`; `scope` is optional',
+    shown: 'evidence',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/model/trace.ts' {

@@ -10,6 +10,7 @@ import {
   observedEntriesStay,
   observedMarkNeverGoesBack,
 } from './observed.ts';
+import { replicaStatesAgree } from './replica-states-agree.ts';
 
 export const highWaterMarkPattern = {
   description: 'clients see only the part of the log that a quorum has on disk',
@@ -19,6 +20,11 @@ export const highWaterMarkPattern = {
   bugs: { ...highWaterMarkBugs, ...conflictingSuffixBugs, ...truncationBugs },
   events: highWaterMarkEvents,
   invariants: [committedEntriesAgree, committedEntriesStay, highWaterMarkNeverGoesBack],
-  observed: [observedEntriesAgree, observedMarkNeverGoesBack, observedEntriesStay],
+  observed: [
+    observedEntriesAgree,
+    observedMarkNeverGoesBack,
+    observedEntriesStay,
+    replicaStatesAgree,
+  ],
   clues: highWaterMarkClues,
 } satisfies Pattern;

@@ -31,8 +31,9 @@ export interface StatusContext<Option extends string = string> {
   /**
    * Present when dsp compares replicas, so compute a costly `state` only then. A store that keeps
    * old versions should return its state at `index`, if that is given. Others ignore `index`.
+   * `isIdle` says that the clients begin no operation meanwhile.
    */
-  readonly digest?: { readonly index?: number };
+  readonly digest?: { readonly index?: number; readonly isIdle: boolean };
 }
 
 /** What `status` returns: one node's view of the cluster. */

@@ -192,6 +192,7 @@ function roleFrom(
     probe,
     ...((definition.probe ?? clientProbe) === undefined && { isProbeGuessed: true }),
     status: statusCallOf(definition, readinessProbe, surroundings),
+    ...(definition.status && { reportsStatus: true }),
     // The readiness check without the user's `status`, which may only work after `setUp`.
     canBeSetUp: statusCallOf({ ...definition, status: undefined }, readinessProbe, surroundings),
     settled: settledOf(definition),

@@ -142,10 +142,10 @@ function pairedRole(name: string, role: Role, own: ServerDefinition, pairing: Pa
   };
   if (!serverRoles.includes(name)) return { ...role, ...withFoundPorts };
 
-  const status: ServerDefinition['status'] = async (address, { node, signal }) => {
+  const status: ServerDefinition['status'] = async (address, { node, signal, digest }) => {
     const loaded = await load();
     const server = serverRoles.serverAt(node, address);
-    return await withLifetime(signal, (lifetime) => loaded.status(server, lifetime));
+    return await withLifetime(signal, (lifetime) => loaded.status(server, lifetime, digest));
   };
   const statusCall = statusCallOf({ status, ...own }, undefined);
   const clientProbe = probesByName[client.probe];
@@ -155,6 +155,7 @@ function pairedRole(name: string, role: Role, own: ServerDefinition, pairing: Pa
   const probed: Role = {
     ...role,
     ...withFoundPorts,
+    reportsStatus: true,
     ...(needsProbe && { clientProbe, isProbeGuessed: false, canBeSetUp: readiness }),
   };
   if (!serverRoles.servesClients(name)) {

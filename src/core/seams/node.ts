@@ -2,6 +2,7 @@
  * The types that systems and their roles share: the addresses, options, status and probe of a node.
  */
 import type { NodeId } from '../model/ids.ts';
+import type { TrueTimeNs } from '../time.ts';
 
 /** A host and a port. */
 export interface Address {
@@ -55,8 +56,21 @@ export interface StateDigest {
 
 /** Asks for a status with a digest of the state, which may be costly. */
 export interface DigestRequest {
-  /** An index that the replicas have reached. Absent for the node's latest. */
+  /** An index that another replica has reached. Absent for the node's latest. */
   readonly index?: number;
+  /** The clients begin no operation meanwhile. */
+  readonly isIdle: boolean;
+}
+
+/** The outcome of a status request to a process that was still running when it came. */
+export interface StatusOutcome {
+  readonly node: NodeId;
+  /** The same object for all replies of one start of the node. */
+  readonly process: object;
+  /** Undefined if the request failed. */
+  readonly status: NodeStatus | undefined;
+  readonly sentNs: TrueTimeNs;
+  readonly receivedNs: TrueTimeNs;
 }
 
 /** How many resources of one kind a node holds. */

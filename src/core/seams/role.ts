@@ -89,6 +89,8 @@ export interface Role extends Program, EventSources {
   readonly isProbeGuessed?: boolean;
   /** Requests a node's status without a link; rejects when it has not responded in time. */
   readonly status: HealthRequest<NodeStatus>;
+  /** Its status says more than that it is ready, so it is a source of events. */
+  readonly reportsStatus?: boolean;
   /**
    * The readiness check for a new node, because `status` may only work after the system's `setUp`.
    */

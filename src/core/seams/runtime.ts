@@ -35,6 +35,7 @@ import type {
   DigestRequest,
   NodeStatus,
   Session,
+  StatusOutcome,
   System,
 } from './system.ts';
 import type { SeenTraffic } from './traffic.ts';
@@ -269,6 +270,8 @@ export interface Nodes {
   state(node: NodeId): Promise<NodeState>;
   /** Asks the node directly, without a link; undefined if it does not respond in time. */
   status(node: NodeId, digest?: DigestRequest): Promise<NodeStatus | undefined>;
+  /** Reports the outcome of every later status request, including those for readiness. */
+  readonly onStatusReply?: (listener: (reply: StatusOutcome) => void) => void;
   /** Where the controller reaches the node, without a link. */
   readonly address?: (node: NodeId) => NodeAddress;
   /** Whether every node responds and the system's `settled` accepts their statuses. */

@@ -25,6 +25,7 @@ export type {
   NodeStatus,
   Held,
   ProbeScript,
+  StatusOutcome,
 } from './node.ts';
 
 /** The configuration of one of dsp's own nodes at its start, as JSON. */

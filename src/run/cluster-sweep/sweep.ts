@@ -14,6 +14,7 @@ import { snapshotInstalled } from '../../core/model/system-events.ts';
 import { clientNodes, type RoleNodes } from '../../core/model/topology.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
+import type { StatusWatch } from '../status-events/status-watch.ts';
 import { calmStep } from '../sweep/steps.ts';
 import { type Problem, problemIn } from '../sweep/violations.ts';
 import { Auditor } from './audit/audit.ts';
@@ -133,10 +134,19 @@ export class ClusterSweep {
     const { missed, isUnreached } = controls.record;
     const { provesSteps } = controls.environment;
     const observed = provesSteps ? controls.record.observed.get(condition) : undefined;
+    if (this.#run.statuses) await this.#compareReplicas(this.#run.statuses);
     const audit = await this.#audit(name.id, step);
     const recoverySeconds = this.#hasRecovered ? seconds : undefined;
     const results = present({ recoverySeconds, missed, isUnreached, observed, audit });
     this.#note('sweep-step-ended', { id: name.id, ...results, isInspected: true });
+  }
+
+  /** Comes before the audit, whose restarts may repair a replica. */
+  async #compareReplicas(statuses: StatusWatch): Promise<void> {
+    const { driver } = this.#controls;
+    driver.isHeld = true;
+    if (await statuses.compareIdle()) this.#problems.add('violation');
+    driver.isHeld = false;
   }
 
   async #audit(id: string, step: ClusterStep | undefined): Promise<StepAudit | undefined> {

@@ -16,8 +16,11 @@ export type FieldValues = (field: string) => unknown;
 /** The field that names an event's shard. */
 export const groupField = 'group';
 
-/** Fields that are only shown, so that a source may leave them out. */
-export const fieldDefaults: Readonly<Record<string, string>> = { reason: 'no reason given' };
+/** Fields that a source may leave out. */
+export const fieldDefaults: Readonly<Record<string, string>> = {
+  reason: 'no reason given',
+  scope: '',
+};
 
 export const eventNameHint = (name: string): string =>
   briefHint(name.slice(0, 100), [...eventLabels.keys()], 'docs/guides/patterns.md');

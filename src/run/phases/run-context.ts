@@ -18,6 +18,7 @@ import type { LoadWatch } from './load-watch.ts';
 import type { NeverSettled } from './never-settled.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import type { WireRecording } from '../recording/record-wire.ts';
+import type { StatusWatch } from '../status-events/status-watch.ts';
 import type { UserCode } from '../clients/user-system.ts';
 
 export interface RunContext {
@@ -53,6 +54,8 @@ export interface RunContext {
   readonly events?: EventWatch | undefined;
   /** Present if the system's servers follow patterns. */
   readonly recorder?: TraceRecorder | undefined;
+  /** Present if their `status` is a source of events. */
+  readonly statuses?: StatusWatch | undefined;
   /** Watches for violations while the load lasts. */
   readonly loadWatch?: LoadWatch | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */

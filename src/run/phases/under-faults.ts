@@ -55,6 +55,7 @@ export async function testUnderFaults(
 
   const recovery = { deadlineNs, isResponding, hadRecoverPhase: !load.includesRecovery };
   const isSettled = !signal.aborted && (await settleAfterHealing(run, recovery));
+  if (run.statuses && !signal.aborted) await run.statuses.compareIdle();
   if (!isSettled) {
     // Final reads would prove nothing, because the state may still change. The user's invariants
     // are still checked: they retry until the bound, and may need none of the nodes that are down.

@@ -7,7 +7,7 @@ import type { StockClientSettings } from '../../core/model/stock-clients.ts';
 import { closeWith, withLifetime } from '../lifetime.ts';
 import { askEach, leaderNamed, listNodes, notJoined, replicasDefault } from '../servers.ts';
 import {
-  type KnownLeader,
+  type StockStatus,
   type LoadedClient,
   mayServeStaleReads,
   type Server,
@@ -81,13 +81,14 @@ async function load(settings: StockClientSettings, folder: string): Promise<Load
     });
   }
 
-  async function leadershipAt(connection: KafkaConnection): Promise<Required<KnownLeader>> {
+  async function leadershipAt(connection: KafkaConnection): Promise<StockStatus> {
     const metadata = await despiteErrors(metadataV7.api.async(connection, [topic], false));
-    const { leaderId, leaderEpoch = 0 } = metadata.topics[0]?.partitions[0] ?? {};
-    return { leader: nodesById.get(`${metadata.clusterId}/${leaderId}`), generation: leaderEpoch };
+    const { leaderId, leaderEpoch } = metadata.topics[0]?.partitions[0] ?? {};
+    const leader = nodesById.get(`${metadata.clusterId}/${leaderId}`);
+    return { leader, ...(leaderEpoch !== undefined && { generation: leaderEpoch }) };
   }
 
-  const status = async (server: Server, lifetime: AbortSignal): Promise<KnownLeader> =>
+  const status = async (server: Server, lifetime: AbortSignal): Promise<StockStatus> =>
     await leadershipAt(await open(server, lifetime));
 
   return {
@@ -106,7 +107,7 @@ async function load(settings: StockClientSettings, folder: string): Promise<Load
       const { leader } = await withLifetime(lifetime, (own) => status(home, own));
       const connection = await open(leaderNamed(servers, leader), lifetime);
       // This also shows that there is a broker behind the link, before any write is sent.
-      const { generation: leaderEpoch } = await leadershipAt(connection);
+      const { generation: leaderEpoch = 0 } = await leadershipAt(connection);
       const acks = options['acks'] === '1' ? 1 : -1;
       return { ...kafkaSession(driver, connection, { acks, leaderEpoch }), node: leader };
     },

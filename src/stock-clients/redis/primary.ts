@@ -10,7 +10,7 @@ import type { StockClientSettings } from '../../core/model/stock-clients.ts';
 import { withLifetime } from '../lifetime.ts';
 import { askEach, findLeading, leaderNamed, listNodes, notJoined } from '../servers.ts';
 import {
-  type KnownLeader,
+  type StockStatus,
   type LoadedClient,
   mayServeStaleReads,
   type Server,
@@ -35,7 +35,7 @@ interface View {
   readonly isDisconnected: boolean;
   /** The run id or the replication id of the primary. */
   readonly primaryId: string | undefined;
-  readonly generation: number;
+  readonly generation?: number;
   /** The replicas that a Sentinel knows. */
   readonly replicas?: readonly Fields[];
 }
@@ -73,9 +73,11 @@ class PrimaryClient implements LoadedClient {
     this.#sentinelNodes = new Set(sentinels.map(({ server }) => server.node));
   }
 
-  async status(server: Server, lifetime: AbortSignal): Promise<KnownLeader> {
+  async status(server: Server, lifetime: AbortSignal): Promise<StockStatus> {
     const { primaryId, isDisconnected, generation } = await this.#viewOf(server, lifetime);
-    return isDisconnected ? {} : { leader: this.#nodesById.get(primaryId), generation };
+    if (isDisconnected) return {};
+    const leader = this.#nodesById.get(primaryId);
+    return { leader, ...(generation !== undefined && { generation }) };
   }
 
   async connect(home: Server, { servers, lifetime }: StockContext): Promise<StockSession> {
@@ -119,7 +121,7 @@ class PrimaryClient implements LoadedClient {
       if (info['run_id']) this.#nodesById.set(info['run_id'], server.node);
       if (info['role'] === 'master') this.#nodesById.set(primaryId, server.node);
       const isDisconnected = isDisconnectedReplica(info);
-      return { isSentinel: false, isDisconnected, primaryId, generation: 0 };
+      return { isSentinel: false, isDisconnected, primaryId };
     }
     const { primary, replicas } = await monitoredBy(connection, this.#settings.masterName);
     // After a failover, a Sentinel shows no run ids until it has asked the servers again.

@@ -40,7 +40,8 @@ function load(dialect: SqlDialect, settings: StockClientSettings): LoadedClient 
       const connection = await open(server, lifetime);
       const mayLead = !layout.hasSeveralPrimaries && !layout.proxies.has(server.node);
       if (!(await acceptsWrites(connection)) || !mayLead) return {};
-      return { leader: server.node, generation: await connection.generation() };
+      const generation = await connection.generation();
+      return { leader: server.node, ...(generation !== undefined && { generation }) };
     },
     async connect(home, { servers, lifetime }) {
       const others = clientServers(servers).filter(({ node }) => node !== home.node);

@@ -29,8 +29,8 @@ export interface SqlServerConnection {
   /** Selects the database of the settings. */
   useDatabase(options?: { readonly creates: boolean }): Promise<void>;
   role(): Promise<SqlRole>;
-  /** Rises with each failover, or is 0. Only for a server that accepts writes. */
-  generation(): Promise<number>;
+  /** Rises with each failover, if there is one. Only for a server that accepts writes. */
+  generation(): Promise<number | undefined>;
   /** The server that runs the statements, which may be behind a proxy. Empty if it does not say. */
   instance(): Promise<{ readonly id?: string; readonly port?: number }>;
 }

@@ -77,7 +77,7 @@ function connectionOf(query: SqlQuery, database: string): SqlServerConnection {
       if (!['0', 'OFF'].includes(String(row!['setting']))) return 'read-only';
       return (await hasSource()) ? 'writable-replica' : 'primary';
     },
-    generation: () => Promise.resolve(0),
+    generation: () => Promise.resolve(undefined),
     async instance() {
       const id = "CONCAT_WS(' ', @@hostname, @@datadir, @@server_id)";
       return (await readAtPrimary(`SELECT ${id} AS id, @@port AS port`))[0]!;

@@ -84,7 +84,7 @@ function connectionOf(client: Client): SqlServerConnection {
     async generation() {
       const row = await rowIfSupported('SELECT pg_walfile_name(pg_current_wal_lsn()) AS file');
       // The name begins with the timeline.
-      return row ? Number.parseInt(String(row['file']).slice(0, 8), 16) : 0;
+      return row ? Number.parseInt(String(row['file']).slice(0, 8), 16) : undefined;
     },
     instance: async () =>
       (await rowIfSupported(

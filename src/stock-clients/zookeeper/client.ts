@@ -5,20 +5,20 @@
  * no quorum, so a deposed leader may confirm it ("ZooKeeper Internals", Consistency Guarantees).
  */
 import { randomUUID } from 'node:crypto';
-import { connect } from 'node:net';
-import { text } from 'node:stream/consumers';
 import { asRead } from '../../core/model/error-registry.ts';
 import { fail } from '../../core/seams/client.ts';
-import type { Value } from '../../core/seams/system.ts';
+import type { DigestRequest, Value } from '../../core/seams/system.ts';
 import { askEach, clientServers, listNodes, notJoined } from '../servers.ts';
 import type {
-  KnownLeader,
+  StockStatus,
   Server,
   StockContext,
   StockClient,
   StockSession,
 } from '../stock-client.ts';
 import { openZooKeeper } from './connection.ts';
+import { readStateDigest } from './state-digest.ts';
+import { askSrvr } from './status.ts';
 
 export const zookeeperClient: StockClient = {
   probe: 'zookeeper',
@@ -56,15 +56,18 @@ async function setUp(servers: readonly Server[], lifetime: AbortSignal): Promise
     );
 }
 
-async function status({ node, address }: Server, lifetime: AbortSignal): Promise<KnownLeader> {
-  const socket = connect({ host: address.host, port: address.port, signal: lifetime });
-  socket.write('srvr');
-  const reply = await text(socket);
-  if (reply === '') throw new Error('the connection was closed without a reply to srvr');
-  if (!/^Mode: (leader|standalone)$/m.test(reply)) return {};
-  // The upper half of a transaction id is the leader's epoch.
-  const zxid = BigInt(/^Zxid: (0x[\da-f]+)$/m.exec(reply)?.[1] ?? 0);
-  return { leader: node, generation: Number(zxid >> 32n) };
+async function status(
+  server: Server,
+  lifetime: AbortSignal,
+  digest?: DigestRequest,
+): Promise<StockStatus> {
+  const reported = await askSrvr(server, lifetime);
+  if (digest?.isIdle !== true) return reported;
+  const connection = await openZooKeeper(server.address, lifetime);
+  const state = await readStateDigest(connection, root);
+  // The expiry of the session would be a write in the middle of a later step.
+  await connection.end().catch(() => {});
+  return { ...reported, state };
 }
 
 async function openSession(

@@ -8,20 +8,31 @@ import { info } from '../../core/seams/client.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { closeWith } from '../lifetime.ts';
 
+interface Znode {
+  readonly data: string;
+  readonly version: number;
+  /** The transaction that last changed its data. */
+  readonly modifiedZxid: number;
+}
+
 export interface ZooKeeperConnection {
   /** Undefined if there is no such znode. */
-  get(path: string): Promise<{ readonly data: string; readonly version: number } | undefined>;
+  get(path: string): Promise<Znode | undefined>;
+  /** Their names; none if there is no such znode. */
+  children(path: string): Promise<string[]>;
   /** False if there is no such znode, or if it has another version than the given one. */
   set(path: string, data: string, version?: number): Promise<boolean>;
   /** False if the znode exists. */
   create(path: string, data: string): Promise<boolean>;
   /** The server catches up with its leader. */
   sync(path: string): Promise<void>;
+  /** Closes the session. */
+  end(): Promise<void>;
   readonly isOpen: () => boolean;
 }
 
 /** `ZooDefs.OpCode` and `KeeperException.Code`. */
-const opCodes = { create: 1, getData: 4, setData: 5, sync: 9 };
+const opCodes = { create: 1, getData: 4, setData: 5, getChildren: 8, sync: 9, closeSession: -11 };
 const errors = { noNode: -101, badVersion: -103, nodeExists: -110 };
 
 const sessionTimeoutMs = 10_000;
@@ -31,6 +42,8 @@ const errorOffset = 12;
 const payloadOffset = 16;
 /** In a `Stat`, two transaction ids and two times come first. */
 const versionOffset = 32;
+const modifiedZxidOffset = 8;
+const noWatch = Buffer.of(0);
 
 export async function openZooKeeper(
   address: Address,
@@ -55,12 +68,16 @@ export async function openZooKeeper(
 
   return {
     async get(path) {
-      const noWatch = Buffer.of(0);
       const reply = await call(opCodes.getData, [text(path), noWatch], [errors.noNode]);
       if (reply === undefined) return undefined;
       const statOffset = 4 + reply.readInt32BE();
       const version = reply.readInt32BE(statOffset + versionOffset);
-      return { data: reply.toString('utf8', 4, statOffset), version };
+      const modifiedZxid = Number(reply.readBigInt64BE(statOffset + modifiedZxidOffset));
+      return { data: reply.toString('utf8', 4, statOffset), version, modifiedZxid };
+    },
+    async children(path) {
+      const reply = await call(opCodes.getChildren, [text(path), noWatch], [errors.noNode]);
+      return reply === undefined ? [] : stringsIn(reply);
     },
     async set(path, data, version = anyVersion) {
       const fields = [text(path), text(data), int(version)];
@@ -74,8 +91,20 @@ export async function openZooKeeper(
       return (await call(opCodes.create, fields, [errors.nodeExists])) !== undefined;
     },
     sync: async (path) => void (await call(opCodes.sync, [text(path)], [])),
+    end: async () => void (await call(opCodes.closeSession, [], [])),
     isOpen,
   };
+}
+
+/** A vector of strings: their number, and then each with its length in front. */
+function stringsIn(reply: Buffer): string[] {
+  const strings: string[] = [];
+  for (let offset = 4; strings.length < reply.readInt32BE();) {
+    const end = offset + 4 + reply.readUInt32BE(offset);
+    strings.push(reply.toString('utf8', offset + 4, end));
+    offset = end;
+  }
+  return strings;
 }
 
 /** Messages with their length in front. Replies come in the order of the requests. */

@@ -1,0 +1,35 @@
+/**
+ * The state of a member's Raft node, which etcd publishes in one piece at `/debug/vars`.
+ *
+ * `maintenance/status` cannot say who leads a term. Its `raftTerm` is the term of the last applied
+ * entry (`setTerm` in etcd's server.go), so a new leader shows its predecessor's term at first.
+ */
+import type { HttpConnection } from '../sdk/host/http-connection.ts';
+import { fieldsOf, isGatewayJson } from './gateway.ts';
+
+/** Ids are decimal, as in the gateway's responses. */
+export interface RaftStatus {
+  readonly id: string;
+  /** `0` if it knows none. */
+  readonly leaderId: string;
+  readonly term: number;
+  readonly commitIndex: number;
+}
+
+/** Undefined for a server without a running Raft node, such as a proxy. */
+export async function askRaftStatus(
+  connection: HttpConnection,
+  signal: AbortSignal,
+): Promise<RaftStatus | undefined> {
+  const response = await connection.ask({ method: 'GET', path: '/debug/vars' }, signal);
+  const status = fieldsOf(response)?.['raft.status'];
+  if (!isGatewayJson(status) || status['id'] === '0') return undefined;
+  return {
+    id: decimalOf(status['id']),
+    leaderId: decimalOf(status['lead']),
+    term: Number(status['term']),
+    commitIndex: Number(status['commit']),
+  };
+}
+
+const decimalOf = (hexadecimal: unknown): string => String(BigInt(`0x${String(hexadecimal)}`));
