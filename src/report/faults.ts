@@ -45,10 +45,12 @@ function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFa
   const lastUs = toUs((last.completion ?? last.invoke).timeNs);
   const bandEndUs = next === undefined ? Math.max(endUs, lastUs) : lastUs;
   const cut = cutOf(result);
+  // The partitions of a scenario differ only in their links.
+  const label = fault.evidence.isStaged && cut !== '' ? cut : labelOf(request, result);
   const effects = faultEffectsOf(result);
   return {
     family: textOfLine(fault.family, 40),
-    label: textOfLine(firedNames(next?.completion?.value), 80) || labelOf(request, result),
+    label: textOfLine(firedNames(next?.completion?.value), 80) || label,
     ...(cut === '' ? {} : { cut }),
     ...(effects.length === 0 ? {} : { effects }),
     outcome,

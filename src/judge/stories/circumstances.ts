@@ -18,7 +18,7 @@ export function withCircumstances(
   { history, nodes }: Pick<CheckInput, 'history' | 'nodes'>,
 ): CheckResult {
   if (!result.findings.some(isViolation)) return result;
-  const faults = faultImpactsIn(marksIn(history), nodes);
+  const faults = storyFaults({ history, nodes });
   const [first] = result.findings as [Finding];
   // The headline of an isolation check begins with the level.
   const level = /^not [^:]+: /.exec(result.summary)?.[0] ?? '';
@@ -65,6 +65,19 @@ export function withCircumstances(
       ...(activeFaults.length === 0 ? [] : [`during ${activeFaults.join(', ')}`]),
     ];
   }
+}
+
+/** Checkers assume that a scenario's partition affects every node. A story names what it cut. */
+export function storyFaults({
+  history,
+  nodes,
+}: Pick<CheckInput, 'history' | 'nodes'>): FaultImpact[] {
+  return faultImpactsIn(marksIn(history), nodes).map(withStagedCut);
+}
+
+function withStagedCut(fault: FaultImpact): FaultImpact {
+  const { isStaged, cut } = fault.source?.evidence ?? {};
+  return isStaged && cut ? { ...fault, touched: new Set(cut) } : fault;
 }
 
 /** An observed event may be older than the faults that were active when dsp saw it. */

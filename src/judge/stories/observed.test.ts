@@ -7,7 +7,7 @@ import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import { nodeIds } from '../../core/model/ids.ts';
 import { type Seen, type Traced, traceOf } from '../../core/model/trace.ts';
 import { withSteps } from '../finding-steps.ts';
-import { withCircumstances } from './circumstances.ts';
+import { faultInWords, storyFaults, withCircumstances } from './circumstances.ts';
 import { observedRole } from './observed-role.ts';
 import { withStories } from './stories.ts';
 
@@ -30,8 +30,9 @@ const entries = [
     ({ index, timeNs: index * 1e9, process, type, f, value }) as Entry,
 );
 
+const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
+
 function explained(evidence: readonly Traced[], others: readonly Traced[] = []): CheckResult {
-  const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
   const history = { header, entries, torn: false };
   const input = { history, trace: traceOf([...evidence, ...others]), nodes: nodeIds(3) };
   return withStories(withCircumstances(withSteps(twoLeaders(evidence), input), input), input);
@@ -50,7 +51,19 @@ test('a violation names the step and the fault in which dsp saw its last event',
   });
 });
 
-test('its fingerprint depends on no node, generation, source or step', () => {
+test('the partition of a scenario is named by its sides', () => {
+  const evidence = { cut: ['n1→n2', 'n1→n3', 'n2→n1', 'n3→n1'], isStaged: true };
+  const start = { process: 'nemesis:partition', f: 'start', timeNs: 0 } as const;
+  const cut: Entry[] = [
+    { ...start, index: 0, type: 'invoke', value: { shape: 'chosen-links' } },
+    { ...start, index: 1, type: 'ok', value: { evidence } },
+  ];
+  const nodes = nodeIds(3);
+  const [fault] = storyFaults({ history: { header, entries: cut, torn: false }, nodes });
+  expect(faultInWords(fault!, nodes)).toBe('partition n1 | n2 n3');
+});
+
+test('a fingerprint depends on no node, generation, source or step', () => {
   for (const evidence of [leaders, [elected(6, 'n3', 9, inStatus), elected(7, 'n1', 9)]]) {
     const kinds = failureKindsOf({
       verdict: 'invalid',

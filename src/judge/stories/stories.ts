@@ -3,11 +3,11 @@
  * which node served the client, and which faults were active. Stories state recorded facts, and
  * never claim a cause.
  */
-import { faultImpactsIn } from '../../../checkers/availability/disturbances.ts';
-import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
+import { entryCount } from '../../core/history/entry-columns.ts';
 import { sampleFindings } from '../../core/findings/finding-title.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { actionExplainer, updatedSummary } from './actions/action-story.ts';
+import { storyFaults } from './circumstances.ts';
 import { cluesOf, storyEvents } from './clues.ts';
 import { faultStory } from './fault-story.ts';
 import { withInjected } from './injected-story.ts';
@@ -30,7 +30,7 @@ const tracedEntriesMax = 200_000;
 export function withStories(result: CheckResult, input: StoryInput): CheckResult {
   const { history, trace, nodes } = input;
   if (nodes.length === 0 || result.findings.every(({ kind }) => kind === 'note')) return result;
-  const faults = faultImpactsIn(marksIn(history), nodes);
+  const faults = storyFaults(input);
   const events = entryCount(history) > tracedEntriesMax ? [] : storyEvents(trace);
   const explainActions = actionExplainer(input);
   const violations = result.findings.filter(({ kind }) => kind !== 'note');

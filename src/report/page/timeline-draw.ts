@@ -132,7 +132,9 @@ function drawFaultBands({ pen, theme, geometry }: TimelineCanvas, report: Report
 
 function drawFaultLabels({ pen, theme, geometry }: TimelineCanvas, report: Report): void {
   pen.textAlign = 'left';
-  for (const fault of report.faults) {
+  // Faults of a family may overlap, so a label ends where the next one begins.
+  const nextStarts = new Map<string, number>();
+  for (const fault of report.faults.toReversed()) {
     const from = geometry.x(fault.startUs);
     const to = geometry.x(fault.endUs);
     if (to < gutter || from > geometry.width) continue;
@@ -143,9 +145,11 @@ function drawFaultLabels({ pen, theme, geometry }: TimelineCanvas, report: Repor
     pen.setLineDash(fault.outcome === 'installed' ? [] : [3, 3]);
     pen.strokeRect(from + 0.5, top + 3.5, Math.max(2, to - from - 1), geometry.rowHeight - 7);
     pen.setLineDash([]);
+    const right = Math.min(to, nextStarts.get(fault.family) ?? to);
+    nextStarts.set(fault.family, from);
     const outcomeSuffix = fault.outcome === 'installed' ? '' : ` (${fault.outcome})`;
     pen.fillText(
-      fitText(pen, `${fault.label}${outcomeSuffix}`, to - left - 10),
+      fitText(pen, `${fault.label}${outcomeSuffix}`, right - left - 10),
       left + 5,
       top + geometry.rowHeight / 2,
     );

@@ -37,6 +37,11 @@ export function explanationOf({
     )
   )
     return ['Next: fix the assertion, and repeat the run.'];
+  const patterns = checks.find(({ checker }) => checker === 'patterns');
+  if (reason === 'vacuous' && patterns?.summary === summary)
+    return [
+      'Next: supply what the pattern needs, or remove it from `patterns` (more in docs/guides/patterns.md).',
+    ];
   // This summary gets no general advice.
   if (reason === 'undecided' && summary.includes('the sweep was cut off')) return [];
   const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];

@@ -32,7 +32,7 @@ test('every output says by pattern what was judged, and which event was missing'
   const [closing, summary, junit] = outputsOf(judgedRun({ checks: generationChecks }));
   const line =
     'held: generation-never-goes-back; not judged: one-vote-per-generation (needs the event vote-received)';
-  expect(closing).toContain(`generation-clock · ${line}`);
+  expect(closing).toContain(`generation-clock\n    ${line.replace('; ', '\n    ')}`);
   expect(junit).toContain(`<property name="pattern.generation-clock" value="${line}"/>`);
   expect(junit).toContain('<system-out>not judged: needs the event vote-received</system-out>');
   expect(summary).toContain(
@@ -53,9 +53,20 @@ test('a pattern is listed with shared invariants, with other checkers, or with n
   const partly = { ...generationChecks[1]!, idleRoles: ['db'], summary: 'none in db' };
   const checks = [linearizable!, partly, { ...linearizable!, checker: 'patterns', declared }];
   const text = terminal(judgedRun({ checks })).replaceAll(/\s+/g, ' ');
-  expect(text).toContain('quorum · partly judged: generation-never-goes-back (none in db)');
-  expect(text).toContain('write-ahead-log · held: linearizable');
-  expect(text).toContain('heartbeat · not judged: the whole pattern (use another workload)');
+  expect(text).toContain('quorum partly judged: generation-never-goes-back (none in db)');
+  expect(text).toContain('write-ahead-log held: linearizable');
+  expect(text).toContain('heartbeat not judged: the whole pattern (use another workload)');
+});
+
+test('a run that is unknown for lack of events says how to supply them', () => {
+  const check = { ...generationChecks[0]!, checker: 'patterns' };
+  const run = judgedRun({
+    verdict: 'unknown',
+    reason: 'vacuous',
+    summary: check.summary,
+    checks: [check],
+  });
+  expect(terminal(run)).toContain('Next: supply what the pattern needs');
 });
 
 test('a run without patterns mentions none', () => {

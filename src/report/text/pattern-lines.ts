@@ -15,20 +15,22 @@ const eventsMax = 6;
 const lineLengthMax = 400;
 
 /** `held: a, b; not judged: c (needs the event vote-received)` */
-export const patternText = ({ invariants }: JudgedPattern): string =>
-  Array.from(
-    Map.groupBy(invariants, ({ outcome }) => outcome),
-    ([outcome, group]) => {
-      const needsReason = outcome !== 'held' && outcome !== 'violated';
-      const names = group.map(({ name, detail }) => (needsReason ? `${name} (${detail})` : name));
-      return `${outcome}: ${names.join(', ')}`;
-    },
-  ).join('; ');
+export const patternText = (pattern: JudgedPattern): string => clausesOf(pattern).join('; ');
 
-/** For terminals: one paragraph for each pattern. */
+/** For terminals: each pattern, with a line for each clause. */
 export const patternLines = ({ checks }: VerdictFile, columns: number): string[] =>
   patternResults(checks).flatMap((pattern) =>
-    wrapAtWords(`  pattern    ${pattern.name} · ${patternText(pattern)}`, columns),
+    [`  pattern    ${pattern.name}`].concat(
+      clausesOf(pattern).flatMap((clause) => wrapAtWords(`    ${clause}`, columns, '      ')),
+    ),
+  );
+
+/** Invariants that held or were violated share a clause. Any other has one with its reason. */
+const clausesOf = ({ invariants }: JudgedPattern): string[] =>
+  [...Map.groupBy(invariants, ({ outcome }) => outcome)].flatMap(([outcome, group]) =>
+    outcome === 'held' || outcome === 'violated'
+      ? `${outcome}: ${group.map(({ name }) => name).join(', ')}`
+      : group.map(({ name, detail }) => `${outcome}: ${name} (${detail})`),
   );
 
 /** For terminals: the events of the first violated invariant, and the path of its page. */
