@@ -16,6 +16,7 @@ const locks = defineSystem({
     `--initial-cluster=${members.map((each) => `${each}=http://${each}:2380`).join()}`,
     '--snapshot-count=100',
   ],
+  logs: 'etcd-raft',
   events: {
     'snapshot-taken': { log: 'saved snapshot' },
     election: { log: 'became leader at term' },

@@ -15,6 +15,7 @@ const watched = defineSystem({
     '--auto-compaction-retention=200ms', // So short that watches often have to start over.
     '--snapshot-count=100',
   ],
+  logs: 'etcd-raft',
   events: {
     'snapshot-taken': { log: 'saved snapshot' },
     election: { log: 'became leader at term' },

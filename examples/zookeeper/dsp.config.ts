@@ -23,6 +23,7 @@ const zookeeper = defineSystem({
     DATA: dataFolder,
   }),
   ports: { client: 2181, peers: [2888, 3888] },
+  logs: 'zookeeper',
   events: { 'snapshot-taken': { file: 'version-2/snapshot.*' } },
   stockClient: 'zookeeper',
 });

@@ -37,6 +37,20 @@ test('a working configuration gets each stage and the next command, but no verdi
 });
 
 test.each([
+  ['no-logs', 'process', /add `logs: 'zookeeper'` to the system/],
+  ['silent-logs', 'process', /! events +none seen.*log level.*nothing judged the pattern/s],
+  [
+    'few-events',
+    'sim',
+    /4 leader-elected.*enough for one-leader.*nothing: one-vote.*vote-granted/s,
+  ],
+])('with %s in the %s runtime, it says which events are missing', async (name, runtime, text) => {
+  const { exitCode, stdout, stderr } = await tryWith(name, `--runtime ${runtime}`);
+  expect(stdout + stderr).toMatch(text);
+  expect(exitCode).toBe(0);
+});
+
+test.each([
   ['a single node', `${config} --nodes 1`],
   ['a simulated store', `${config} --runtime sim`],
   ['a service', '--config test/fixtures/warnings/dsp.config.ts --runtime process'],
@@ -67,6 +81,7 @@ test.each([
   ['always-swaps', /✗ calls +compare-and-set .* returned true/],
   ['not-joined', /✗ calls +the nodes seem not to be joined.*`ports.peers`/s],
   ['bootstrap', /✗ restart .*n1 \| error: cannot bootstrap.*flag that bootstraps/s],
+  ['bad-event', /✗ events .*vote-granted lacks the field generation/],
   ['data-outside', /✗ data +a value survived.*`dataFolder`/s],
 ])('names the error %s', async (mistake, expected) => {
   const { exitCode, stdout } = await tryWith(mistake);

@@ -8,6 +8,7 @@ import { notSettled } from '../../../checkers/availability/settlement.ts';
 import { DspError, firstFailure } from '../../core/errors.ts';
 import { phaseProcess } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { type EventProblem, eventsMissed } from '../../core/model/system-events.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import { redactor } from '../../core/redaction/current.ts';
 import { removeLeftovers } from '../../runtimes/leftovers/leftovers.ts';
@@ -21,6 +22,7 @@ import { definitionsIn } from '../plan/definitions.ts';
 import { resolvePlan, runtimeOf } from '../plan/plan.ts';
 import { beginRedaction } from '../recording/redaction.ts';
 import type { RunOptions } from '../run-options.ts';
+import { checkEvents } from './events.ts';
 import { describeFailure, type TryoutFailure } from './failure.ts';
 import type { StageName } from './stage.ts';
 import { runStages, type StageListener } from './stages.ts';
@@ -59,6 +61,7 @@ async function attempt(
   const { definitions, signal, stopNow, onWarning } = options;
   let stage: StageName = 'start';
   let unsettled: Unsettled | undefined;
+  const eventProblems: EventProblem[] = [];
   const listener: StageListener = {
     onBegin: (name) => void (stage = name),
     onResult: (name, { notes = [], ...result }) =>
@@ -74,6 +77,8 @@ async function attempt(
       // A cluster that does not settle gets no test, only this mark.
       record({ process, f, value }) {
         if (process === phaseProcess && f === notSettled) unsettled = value as Unsettled;
+        if (process === phaseProcess && f === eventsMissed)
+          eventProblems.push(value as EventProblem);
       },
       onStart() {},
       log,
@@ -84,6 +89,10 @@ async function attempt(
       test: (run) => runStages(run, listener),
     });
     if (unsettled !== undefined) throw neverSettledProblem(unsettled);
+    if (signal.aborted || portSearch?.needsRestart() === true) return undefined;
+    stage = 'events';
+    const events = checkEvents(plan, folder, eventProblems);
+    if (events !== undefined) listener.onResult(stage, events);
     return undefined;
   } catch (thrown) {
     const error = firstFailure(thrown);
