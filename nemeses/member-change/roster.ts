@@ -50,8 +50,8 @@ export class Roster {
     this.#returnsEmpty = definition.disk === 'empty';
   }
 
-  async claimsToLead(node: NodeId): Promise<boolean> {
-    return (await this.#nodes.status(node))?.leader === node;
+  async leaderAt(node: NodeId): Promise<NodeId | undefined> {
+    return (await this.#nodes.status(node))?.leader;
   }
 
   /** Asks one node once, and leaves the call open if it takes long. */
@@ -136,7 +136,7 @@ export class Roster {
     if (!(await this.#allList('add', member, others)))
       return errors.add ?? errors.list ?? 'not every node lists it';
     await this.#launch(member);
-    const hasJoined = (await this.#nodes.status(member))?.leader !== undefined;
+    const hasJoined = (await this.leaderAt(member)) !== undefined;
     return hasJoined ? undefined : 'it was added, but does not run or knows no leader';
   }
 

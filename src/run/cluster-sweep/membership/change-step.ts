@@ -92,12 +92,15 @@ export class ChangeStep {
         return difference === undefined;
       };
       if (await this.controls.waitFor(isResolved, recoveryBoundSeconds, listPollMs)) continue;
+      const isCertain = traffic.writes > writesBefore;
       return environment.membership!.report({
         type: 'members-differ',
         from: node,
         to: leader,
         summary: `the nodes disagree about the members ${recoveryBoundSeconds} s after ${situation}: ${difference}`,
-        isCertain: traffic.writes > writesBefore,
+        isCertain,
+        // A busy host does not excuse a node that responded throughout, and is in touch.
+        othersServed: isCertain && (await this.roster.leaderAt(node)) === leader,
       });
     }
   }

@@ -37,7 +37,7 @@ const responseTexts: Readonly<Record<RemovalResponse, string>> = {
 export async function shrinkAtLoneLeader(step: ChangeStep, { order }: RoleMembers): Promise<void> {
   const { controls, role, roster } = step;
   const leader = order.at(-1)!;
-  if (!(await step.cutOff([leader])) || !(await roster.claimsToLead(leader))) {
+  if (!(await step.cutOff([leader])) || (await roster.leaderAt(leader)) !== leader) {
     controls.miss(`${leader} stepped down before it could be asked`);
     return controls.stop('partition');
   }
