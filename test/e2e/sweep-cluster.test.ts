@@ -137,3 +137,24 @@ test.runIf(hasDisks && hasProgram('etcd', 'etcd'))(
     );
   },
 );
+
+const members = '--config test/fixtures/changing-members/dsp.config.ts --rate 50';
+
+test('a node may refuse to start while the storm cuts it off', { tags: 'full' }, async () => {
+  const steps = '--option sweep.only=storm:all --option sweep.skip=kill:majority';
+  const verdict = await sweep(`${members} --system needs-peer ${steps}`, 0);
+  expect(stepsWith(verdict, 'passed')).toContain('storm:all');
+});
+
+test.each([
+  ['remove', 2],
+  ['add', 69],
+])(
+  'a membership.%s that fails is quoted, and is not a violation',
+  { tags: 'full', timeout: 180_000 },
+  async (name, status) => {
+    const step = '--option sweep.only=member-change:follower';
+    const verdict = await sweep(`${members} --system broken-${name} ${step}`, status);
+    expect(JSON.stringify(verdict)).toContain(`membership.${name} failed at n`);
+  },
+);

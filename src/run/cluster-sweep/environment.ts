@@ -6,6 +6,7 @@ import { callersIn, type CallersOf } from '../../../nemeses/name-use.ts';
 import { restrictToRole } from '../../../nemeses/roles.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import { usesEnv } from '../../core/model/roles.ts';
 import type { Leftover } from '../../core/model/sweep.ts';
 import { faultNodes, type RoleNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -72,6 +73,7 @@ export interface StepEnvironment {
   faultOf(family: string): { readonly order: readonly NodeId[] };
   /** Absent if the run has no faults of names or addresses. */
   readonly naming?: NamingEnvironment | undefined;
+  readonly holdExits?: Nodes['holdExits'] | undefined;
   readonly membership?: MembershipEnvironment;
 }
 
@@ -165,6 +167,8 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
       callers: () => callersIn(cluster),
       report,
     },
+    // dsp's own programs never need a peer to start.
+    holdExits: usesEnv(resolved.system) ? undefined : cluster.nodes.holdExits,
     membership: { rosters: openRosters(cluster, resolved.system, plan.options), report },
   };
 }

@@ -13,7 +13,7 @@ async function stateOf({ host, port }: Address, signal: AbortSignal): Promise<St
   return (await response.json()) as State;
 }
 
-const store = defineSystem({
+export const store = defineSystem({
   options: { bug: { description: 'the planted bug [none]', values: bugs } },
   command: ['node', 'server.ts'],
   environment: ({ id, members, listenHost, dataFolder, options }) => ({

@@ -6,6 +6,8 @@ import type { RoleMembers } from '../controls.ts';
 import { awaitNewLeader, awaitRequestsAt, awaitWritesElsewhere } from '../scripts/failover.ts';
 import type { ChangeStep } from './change-step.ts';
 
+const cutAttemptsMax = 3;
+
 /** Removes and adds a follower that is cut off. The leader must remember both across a kill. */
 export async function replaceFollower(step: ChangeStep, { order }: RoleMembers): Promise<void> {
   const { controls } = step;
@@ -34,13 +36,11 @@ const responseTexts: Readonly<Record<RemovalResponse, string>> = {
  * Asks a leader that is cut off to remove all others. If it does not wait for each change to be
  * committed, it ends up as its own majority. If it does, it must roll the first one back later.
  */
-export async function shrinkAtLoneLeader(step: ChangeStep, { order }: RoleMembers): Promise<void> {
+export async function shrinkAtLoneLeader(step: ChangeStep): Promise<void> {
   const { controls, role, roster } = step;
+  const order = await cutOffLeader(step);
+  if (order === undefined) return controls.miss('the leader stepped down before it could be asked');
   const leader = order.at(-1)!;
-  if (!(await step.cutOff([leader])) || (await roster.leaderAt(leader)) !== leader) {
-    controls.miss(`${leader} stepped down before it could be asked`);
-    return controls.stop('partition');
-  }
   const requests = async (): Promise<string> => {
     const first = order[0]!;
     const { value } = await step.change({ kind: 'request-removal', member: first, at: leader });
@@ -70,6 +70,23 @@ export async function shrinkAtLoneLeader(step: ChangeStep, { order }: RoleMember
   if (successor === undefined) return;
   const evidence = `while cut off, ${leader} ${response}; ${successor} took over, and ${leader} was killed`;
   controls.observe('scenario', evidence);
+}
+
+/** Resolves with the nodes, of which the last is cut off and still claims to lead. */
+async function cutOffLeader(step: ChangeStep): Promise<readonly NodeId[] | undefined> {
+  const { controls, role, roster } = step;
+  for (let attempt = 0; attempt < cutAttemptsMax; attempt++) {
+    const { order } = await controls.membersOf(role);
+    const leader = order.at(-1)!;
+    // The load would slow down the cut, which must be confirmed within the leader's lease.
+    controls.lull();
+    const stillLeads = (await step.cutOff([leader])) && (await roster.leaderAt(leader)) === leader;
+    controls.calmDown();
+    if (stillLeads) return order;
+    await controls.stop('partition');
+    await step.awaitWrites();
+  }
+  return undefined;
 }
 
 /**

@@ -12,6 +12,8 @@ export interface StormRound {
   readonly crashed: StormRole;
   readonly beginsWithLeader: boolean;
   readonly background: readonly BackgroundFault[];
+  /** A node that starts during the round may be unable to reach its peers. */
+  readonly hidesPeers: boolean;
   /** A one-shot action that begins just before the first crash. */
   readonly action: string | undefined;
   /** The time before the first crash, as a share of the time that an election may take. */
@@ -39,6 +41,7 @@ export interface StormCrash {
   readonly downSeconds: number;
 }
 
+const hidingFamilies = new Set(['partition', 'pause', 'flaky-link']);
 const partitionChance = 0.7;
 const clockJumpMs = 60_000;
 
@@ -61,8 +64,10 @@ export function* drawStormRounds(storm: StormFault, random: Random): Generator<S
       ...(cuts ? [drawPartition(crashed, random)] : drawAt(crashed)),
       ...drawAt(second),
     ];
+    const hidesPeers = drawn.some(({ family }) => hidingFamilies.has(family));
     yield {
       crashed,
+      hidesPeers,
       beginsWithLeader: random.chance(0.5),
       // A nemesis heals all its faults together.
       background: [...new Map(drawn.map((each) => [each.family, each])).values()],
@@ -70,7 +75,7 @@ export function* drawStormRounds(storm: StormFault, random: Random): Generator<S
         storm.actions.length > 0 && random.chance(0.3) ? random.pick(storm.actions) : undefined,
       leadShare: logUniform(random, 0.1, 1),
       crashes: Array.from({ length: random.integer(2, 3) }, (_, index) =>
-        drawCrash(crashed, index, random),
+        drawCrash(hidesPeers ? { ...crashed, killsStarts: false } : crashed, index, random),
       ),
     };
   }
@@ -125,7 +130,7 @@ function drawCrash(at: StormRole, index: number, random: Random): StormCrash {
   return {
     family,
     target: random.pick(targetsOf(at, index)),
-    again: family === 'kill' && at.killsStarts && random.chance(0.15),
+    again: family === 'kill' && at.killsStarts && random.chance(0.3),
     upSeconds: logUniform(random, 0.05, index === 0 ? 0.3 : 1.5),
     downSeconds: logUniform(random, 0.02, 0.5),
   };

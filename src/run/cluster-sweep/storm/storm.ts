@@ -4,6 +4,7 @@
  * that NATS lost after a handful of kills (nats-io/nats-server#6888).
  */
 import { leaderFirst, targets } from '../../../../nemeses/targets.ts';
+import { evidenceOf } from '../../../core/faults/evidence.ts';
 import type { Entry } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import { type Random, seededRandom } from '../../../core/random.ts';
@@ -113,7 +114,8 @@ class RoundRunner {
     await this.#controls.attempt(family, { ...fields, ...this.#aimAt(at, hitsVictims) });
   }
 
-  async #crashRepeatedly({ crashed, crashes }: StormRound, onCrash: () => void): Promise<void> {
+  async #crashRepeatedly(round: StormRound, onCrash: () => void): Promise<void> {
+    const { crashed, crashes, hidesPeers } = round;
     const controls = this.#controls;
     controls.surge();
     controls.crashWrites.beforeCrash('half');
@@ -123,8 +125,18 @@ class RoundRunner {
       controls.calmDown();
       onCrash();
       await controls.wait(crash.downSeconds);
-      await this.#heal(crash.family);
+      await this.#restart(crash.family, hidesPeers ? crashed.role.nodes : []);
     }
+  }
+
+  /**
+   * A node may rightly refuse to start without its peers. So the failed start of a `tolerated` node
+   * is not a crash, unless it fails again when the round has healed its other faults.
+   */
+  async #restart(family: string, tolerated: readonly NodeId[]): Promise<void> {
+    const releases = tolerated.map((node) => this.#controls.environment.holdExits?.(node));
+    const { after = {} } = evidenceOf((await this.#heal(family)).value);
+    for (const [index, node] of tolerated.entries()) releases[index]?.(after[node] === 'dead');
   }
 
   async #crash(at: StormRole, { family, target, again }: StormCrash): Promise<void> {
@@ -140,9 +152,10 @@ class RoundRunner {
     await this.#heal(family);
   }
 
-  async #heal(family: string): Promise<void> {
-    const { type } = await this.#controls.heal(family);
-    if (type === 'ok') this.#unhealed.delete(family);
+  async #heal(family: string): Promise<Entry> {
+    const completion = await this.#controls.heal(family);
+    if (completion.type === 'ok') this.#unhealed.delete(family);
     else this.#unhealed.add(family);
+    return completion;
   }
 }
