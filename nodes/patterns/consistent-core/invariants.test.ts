@@ -16,6 +16,12 @@ describe('a node that moves partitions', () => {
     expect(judge(consulted, revoked(8), reassigned).kind).toBe('held');
   });
 
+  test('may not do so while it waits for its next lease', () => {
+    const waiting = event('n4', 'lease-consulted', { lease: 'data/n4.2', token: 0 });
+    expect(judge(waiting, consulted, reassigned).kind).toBe('held');
+    expect(judge(consulted, waiting, reassigned).kind).toBe('violated');
+  });
+
   test('may not do so when its lease is over', () => {
     expect(judge(revoked(8), consulted, reassigned)).toMatchObject({
       kind: 'violated',

@@ -34,6 +34,12 @@ export const moversHaveLeases = eventInvariant<(typeof leaseEvents)[number]>({
           moves++;
           // The lease was alive when the node checked it; the node may have been paused after that.
           const check = consulted.get(event.node);
+          // A demo node has the token 0 while it waits for a new lease.
+          if (check?.token === 0 && check.seen === undefined)
+            return violated(
+              `${event.node} took part in moving partition ${partitionName(event.partition)} without a lease`,
+              [check, event],
+            );
           const revocation = check && revoked.get(leaseIdOf(check));
           if (revocation !== undefined && revocation.timeNs < check!.timeNs)
             return violated(
