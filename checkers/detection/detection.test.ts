@@ -143,6 +143,22 @@ describe('a simulated network', () => {
     expect(verdict).toBe(expected);
   });
 
+  test.each([
+    [5, 14, 'invalid (safety)'],
+    [12, 14, 'unknown (assumption-broken)'],
+    [5, 12, 'unknown (assumption-broken)'],
+  ])('without resets from %i to %i s makes one at 13 s %s', async (from, to, expected) => {
+    const marks = [from, to].map((atSeconds): Timed => ({
+      atSeconds,
+      process: 'phase',
+      type: 'info',
+      f: 'random-resets',
+      value: { areAllowed: atSeconds === to },
+    }));
+    const [verdict] = await checkWith(detector, lossy, ...marks, ...answer(13, ['n3']));
+    expect(verdict).toBe(expected);
+  });
+
   test('does not excuse a detector with a long or an unknown timeout', async () => {
     for (const options of [{ ...detector, timeoutMs: 1000 }, {}])
       expect(await checkWith(options, lossy, ...answer(13, ['n3']))).toContain('invalid (safety)');

@@ -23,7 +23,7 @@ import { rolesIn } from '../availability/roles.ts';
 import { numberOption, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
-import { silenceMsMax } from './network.ts';
+import { silenceMsMax, steadyPeriodsIn } from './network.ts';
 import { type NodeOutage, type Outages, outagesIn } from './outages.ts';
 
 const withinMsDefault = 2000;
@@ -56,13 +56,19 @@ export function detectionFrom(options: RawCheckerOptions): NamedChecker {
       const roles = rolesIn(marks, nodes);
       const peersOf = (node: string) =>
         roles.find((role) => role.nodes.includes(node))?.nodes ?? nodes;
-      const judged = reportsIn(eachEntry(history)).map((report) =>
-        judge(report, peersOf(report.node), outages, withinMs * nsPerMs),
-      );
+      const withinNs = withinMs * nsPerMs;
       // If the network alone can delay heartbeats beyond the timeout, false suspicions are excused.
       const silenceMs = silenceMsMax(marks, heartbeatMs) ?? 0;
+      const steadySilenceMs = silenceMsMax(marks, heartbeatMs, { mayReset: false }) ?? 0;
+      const wasSteady = steadyPeriodsIn(marks);
+      const judged = reportsIn(eachEntry(history)).map((report): Judged => {
+        const { opinions, findings } = judge(report, peersOf(report.node), outages, withinNs);
+        const sinceNs = report.fromNs - withinNs - silenceMs * nsPerMs;
+        const possibleMs = wasSteady(sinceNs, report.toNs) ? steadySilenceMs : silenceMs;
+        return { opinions, findings: possibleMs >= timeoutMs ? findings.map(excused) : findings };
+      });
       const excuse = `the timeout of ${timeoutMs} ms is too short for the simulated network, which can hold back heartbeats for ${silenceMs} ms`;
-      return resultOf(judged, silenceMs >= timeoutMs ? excuse : undefined, stepLocator(history));
+      return resultOf(judged, excuse, stepLocator(history));
     },
   };
 }
@@ -179,17 +185,14 @@ const suspectedLiveNode = ({ node, toNs, entries }: SuspicionReport, peer: strin
   entries,
 });
 
-/** `excuse`: why the detector cannot be blamed for suspecting live nodes. */
-function resultOf(
-  judged: readonly Judged[],
-  excuse: string | undefined,
-  stepAt: StepLocator,
-): CheckResult {
+/** `excuse`: why the detector cannot be blamed for the findings that are notes. */
+function resultOf(judged: readonly Judged[], excuse: string, stepAt: StepLocator): CheckResult {
   const all = judged.flatMap((each) => each.findings);
   const opinions = judged.reduce((sum, each) => sum + each.opinions, 0);
   const figures = { answers: judged.length, opinions, wrong: all.length };
-  const sample = sampleFindings(all, findingsMax, ({ entries }) => stepAt(entries[0]));
-  const findings = excuse === undefined ? sample : sample.map(excused);
+  // A note must not crowd out a violation of the same step.
+  const groupOf = ({ kind, entries }: Finding): string => `${kind} ${stepAt(entries[0])}`;
+  const findings = sampleFindings(all, findingsMax, groupOf);
   const shared = { checker: 'detection', findings, figures };
   const violation = findings.find(({ kind }) => kind !== 'note');
   if (violation !== undefined)

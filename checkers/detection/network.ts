@@ -3,6 +3,7 @@
  * No detector with a shorter timeout can avoid suspecting that node.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { randomResets } from '../../src/core/model/simulated-record.ts';
 import { fieldOf } from '../availability/marks.ts';
 
 /** A slow frame takes up to this many times the highest latency. */
@@ -16,7 +17,11 @@ const reconnectFrames = 4;
  * Reads the conditions from the mark `set-up` (`describeConditions` of the simulator). Undefined
  * for a real network, whose conditions are not known.
  */
-export function silenceMsMax(marks: readonly Entry[], heartbeatMs: number): number | undefined {
+export function silenceMsMax(
+  marks: readonly Entry[],
+  heartbeatMs: number,
+  { mayReset = true } = {},
+): number | undefined {
   const setUp = marks.find(({ process, f }) => process === phaseProcess && f === 'set-up');
   // The field `toxiproxy` describes the network. In a simulation it is a text that names the range
   // of latencies, and the slow frames and connection losses if there are any.
@@ -25,8 +30,20 @@ export function silenceMsMax(marks: readonly Entry[], heartbeatMs: number): numb
   const latencyMsMax = /latency [\d.]+–([\d.]+) ms/.exec(conditions)?.[1];
   if (latencyMsMax === undefined) return undefined;
   const delayMs = Number(latencyMsMax) * (conditions.includes('% slow') ? slowFactor : 1);
-  const lossMs = conditions.includes('losses an hour')
-    ? heartbeatsLostMax * heartbeatMs + reconnectFrames * delayMs
-    : 0;
+  const lossMs =
+    mayReset && conditions.includes('losses an hour')
+      ? heartbeatsLostMax * heartbeatMs + reconnectFrames * delayMs
+      : 0;
   return Math.ceil(heartbeatMs + delayMs + lossMs);
+}
+
+/** Returns a function that says whether a sweep had suspended the resets for a whole period. */
+export function steadyPeriodsIn(
+  marks: readonly Entry[],
+): (fromNs: number, toNs: number) => boolean {
+  const switches = marks.filter(({ process, f }) => process === phaseProcess && f === randomResets);
+  return (fromNs, toNs) => {
+    const last = switches.findLast(({ timeNs }) => timeNs <= toNs);
+    return last !== undefined && last.timeNs <= fromNs && fieldOf(last, 'areAllowed') === false;
+  };
 }

@@ -43,3 +43,6 @@ export interface SentCall {
 export interface SimulatedRecord {
   readonly injected?: BackgroundFaults | undefined;
 }
+
+/** The mark `{ areAllowed }`, with which a sweep suspends and resumes the random resets. */
+export const randomResets = 'random-resets';
