@@ -96,7 +96,7 @@ const dialect: readonly (readonly [words: string, instead: string, counts: Count
   ['answer(s|ed|ing)?', 'response, reply, result', [61, 21, 28]],
   ['told|said|heard', 'reported, received', [3, 8, 15]],
   ['texts', 'strings', [39, 3, 2]],
-  ['strikes?|struck', 'hit, target', [28, 3, 4]],
+  ['strikes?|struck', 'hit, target', [30, 3, 4]],
   ['mend(s|ed)?|mistakes?', 'fix, bug, error', [123, 16, 14]],
   ['doubts?', 'inconclusive', [20, 7, 12]],
   ['begun', 'started', [8, 21, 4]],

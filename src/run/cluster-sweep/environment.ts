@@ -1,4 +1,5 @@
 /** What the steps of a sweep know about their run. Tests supply one without a cluster. */
+import { disksOf } from '../../../nemeses/clocks-and-disks.ts';
 import { findLeader } from '../../../nemeses/leader.ts';
 import { openRosters } from '../../../nemeses/member-change/nemesis.ts';
 import type { Roster } from '../../../nemeses/member-change/roster.ts';
@@ -10,6 +11,7 @@ import { usesEnv } from '../../core/model/roles.ts';
 import type { Leftover } from '../../core/model/sweep.ts';
 import { faultNodes, type RoleNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
+import type { DiskActivity } from '../../core/seams/host-faults.ts';
 import type { Names } from '../../core/seams/names.ts';
 import type { Nodes } from '../../core/seams/runtime.ts';
 import type { NodeStatus } from '../../core/seams/system.ts';
@@ -47,6 +49,8 @@ export interface StepEnvironment {
   readonly operationTimeoutSeconds: number;
   /** How long a node must stay down for the workload to judge that. */
   readonly outageSecondsMin: number;
+  /** How long a client's lease lasts, if the workload's options say so. */
+  readonly leaseSeconds?: number | undefined;
   /** How long the system may stall, if it declares that. */
   readonly stallSecondsMax: number | undefined;
   /** The storm begins no round after this time. */
@@ -65,6 +69,7 @@ export interface StepEnvironment {
   areSettled(): Promise<boolean>;
   /** Clients give up this soon on the operations that begin until it is disposed. */
   shortenTimeout(timeoutMs: number): Disposable;
+  diskHitsOf(node: NodeId): Promise<DiskActivity['hits']>;
   /** The longest time that a restarted node has taken to start. */
   startSeconds(): number;
   /** How often an event has happened at these nodes; undefined if the run does not observe it. */
@@ -120,6 +125,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     recoveryBoundSeconds: plan.recoveryBoundSeconds,
     operationTimeoutSeconds: plan.operationTimeoutMs / 1000,
     outageSecondsMin: resolved.workload.outageSecondsMin?.(options) ?? 0,
+    leaseSeconds: Number(options['lease-ms']) / 1000 || undefined,
     stallSecondsMax: resolved.system.stallSecondsMax?.(plan.options),
     stormSeconds: stormSecondsOf(plan.options, run.isVirtual),
     faultNodes: targets,
@@ -143,6 +149,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
       interpreter.setOperationTimeout(Math.min(timeoutMs, plan.operationTimeoutMs));
       return { [Symbol.dispose]: () => interpreter.setOperationTimeout(plan.operationTimeoutMs) };
     },
+    diskHitsOf: async (node) => (await disksOf(cluster).activity(node)).hits,
     startSeconds() {
       const durationsNs = (cluster.nodes.restarts?.() ?? []).map((each) =>
         each.readyNs === undefined ? each.firstStartNs : each.readyNs - each.launchedNs,

@@ -27,6 +27,8 @@ export const clusterSweepLoadOf = (run: ActiveRun): Load => ({
       )
       .finally(() => controls.driver.end());
     await interpreter.interpret(controls.driver, until).finally(() => loadEnded.abort());
+    // A random reset would reopen a watch or a session that the faults have left stuck.
+    if (run.rules.patternScenarios) run.cluster.allowResets?.(false);
     const failed = await failure;
     if (failed !== undefined) throw failed.error;
     await run.loadWatch?.end();

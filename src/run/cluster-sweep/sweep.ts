@@ -23,6 +23,7 @@ import type { StepControls } from './controls.ts';
 import { RecoveryWatch } from './recovery.ts';
 import { performStep, requireCondition, triggerOf } from './scripts/perform.ts';
 import { runTrigger } from './scripts/triggers.ts';
+import { needsSteadyLinks, withSteadyLinks } from './steady-links.ts';
 import { blindSpots } from './steps/blind-spots.ts';
 import { CrashPointSteps, stepsForCalls } from './steps/crash-point-steps.ts';
 import { stepNameOf } from './steps/names.ts';
@@ -240,6 +241,8 @@ export class ClusterSweep {
 
   /** Runs the step. If it has a trigger, adds steps for the crash points that this shows. */
   async #runFaults(step: ClusterStep): Promise<void> {
+    if (needsSteadyLinks(this.#run, step))
+      return withSteadyLinks(this.#run, this.#controls, () => performStep(this.#controls, step));
     if (this.#crashPoints === undefined || !showsCrashPoints(step))
       return performStep(this.#controls, step);
     const trigger = await triggerOf(this.#controls, step);

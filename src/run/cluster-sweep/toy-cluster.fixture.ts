@@ -115,6 +115,7 @@ export class ToyCluster {
       statusOf: async () => undefined,
       areSettled: async () => true,
       shortenTimeout: () => new DisposableStack(),
+      diskHitsOf: () => Promise.reject(new Error('a toy node has no disk')),
       startSeconds: () => 0,
       countEvent: () => undefined,
       faultOf: () => ({ order: nodes }),

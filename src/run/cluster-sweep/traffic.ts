@@ -26,7 +26,8 @@ export class ClientTraffic {
   #windows: readonly TrafficWindow[] = [];
   /** For each open operation, the windows that were open when it began. */
   readonly #open = new Map<number, readonly TrafficWindow[]>();
-  readonly #writing = new Set<number>();
+  /** The node of each open write. */
+  readonly #writing = new Map<number, NodeId>();
 
   /** `nodeOf` locates a process that has no session yet. */
   constructor(nodeOf: (process: number) => NodeId) {
@@ -35,6 +36,13 @@ export class ClientTraffic {
 
   get hasOpenWrites(): boolean {
     return this.#writing.size > 0;
+  }
+
+  /** Counts the writes of the window that still wait for the node's response. */
+  openWritesAt(node: NodeId, window: TrafficWindow): number {
+    return [...this.#writing].filter(
+      ([process, at]) => at === node && this.#open.get(process)!.includes(window),
+    ).length;
   }
 
   fromNow(): TrafficWindow {
@@ -64,7 +72,7 @@ export class ClientTraffic {
   #noteRequest(process: number, node: NodeId, isWrite: boolean): void {
     this.#open.set(process, this.#windows);
     this.hasSentWrites ||= isWrite;
-    if (isWrite) this.#writing.add(process);
+    if (isWrite) this.#writing.set(process, node);
     else this.hasReads = true;
     for (const window of this.#windows) {
       increment(window.requestsAt, node);

@@ -103,7 +103,7 @@ export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
 
 type PlanNames = Pick<
   Plan,
-  'system' | 'workload' | 'nemeses' | 'runtime' | 'roles' | 'explore' | 'rules'
+  'system' | 'workload' | 'nemeses' | 'runtime' | 'roles' | 'explore' | 'rules' | 'given'
 >;
 
 /** Looks up all names of the plan. `none` in the list of nemeses means no nemesis. */
@@ -115,7 +115,7 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
     const swept = { system, workload, runtime, sweep: sweepSettingsOf(plan) };
-    return { ...swept, ...sweepNemeses(swept, definitions, rulesOf(plan)) };
+    return { ...swept, ...sweepNemeses(swept, definitions, plan) };
   }
   return {
     system,

@@ -1,9 +1,11 @@
 /** Selects the nemeses that the steps of a sweep may use: all of its catalogue that work here. */
 import { memberChangeNemesis } from '../../../nemeses/member-change/nemesis.ts';
-import { nemeses as builtInNemeses } from '../../../nemeses/registry.ts';
-import type { Rules } from '../../core/model/rules.ts';
+import { nemeses as builtInNemeses, type NemesisName } from '../../../nemeses/registry.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { rulesOf } from '../../core/model/rules.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import { hasNameFaults, missingCapabilities } from '../../runtimes/capabilities.ts';
+import { familiesOfPatterns } from '../cluster-sweep/scenarios/patterns/families.ts';
 import { clusterFamilies } from '../cluster-sweep/steps/catalogue.ts';
 import { unreachable, withinReach } from '../external/reach.ts';
 import { sweepFamilies } from '../sweep/steps-faults.ts';
@@ -17,14 +19,19 @@ type Swept = Omit<ResolvedPlan, 'nemeses'>;
 export function sweepNemeses(
   swept: Swept,
   definitions: Definitions,
-  rules: Rules,
+  plan: Pick<Plan, 'rules' | 'given'>,
 ): Pick<ResolvedPlan, 'nemeses' | 'unsweptNemeses'> {
   const { system, workload, runtime } = swept;
+  const rules = rulesOf(plan);
   // Custom nemeses run the user's commands, which are not written for the built-in systems.
   const isBuiltIn = builtIn.systems[system.name] === definitions.systems[system.name];
   const ofSystem = isBuiltIn ? builtIn : definitions;
   const catalogue: readonly Nemesis[] = sweepsCluster(workload)
-    ? clusterNemeses(swept, ofSystem)
+    ? clusterNemeses(
+        swept,
+        ofSystem,
+        rules.patternScenarios ? familiesOfPatterns(system, plan) : [],
+      )
     : sweepFamilies.map((family) => builtInNemeses[family]);
   const nemeses = catalogue
     .filter(({ family }) => family !== 'upgrade' || rules.provesSteps)
@@ -51,12 +58,16 @@ const changesMembers = (
   others.every(({ family }) => family !== memberChangeNemesis.family);
 
 /** dsp's faults for a cluster, the system's maintenance tasks, and the user's own nemeses. */
-function clusterNemeses({ runtime, sweep }: Swept, definitions: Definitions): Nemesis[] {
+function clusterNemeses(
+  { runtime, sweep }: Swept,
+  definitions: Definitions,
+  ofPatterns: readonly NemesisName[],
+): Nemesis[] {
   const all = Object.values(allNemesesOf(definitions));
   // Configurations that predate dsp's faults of names may have their own under the same names.
   const isReplaced = (nemesis: Nemesis): boolean =>
     hasNameFaults(nemesis) && all.some(({ family, custom }) => custom && family === nemesis.family);
-  const catalogue = clusterFamilies
+  const catalogue = [...clusterFamilies, ...ofPatterns]
     .map((family): Nemesis => builtInNemeses[family])
     .filter((nemesis) => !isReplaced(nemesis));
   const ofSystem = all

@@ -20,7 +20,9 @@ export function unsweptFaults(plan: Plan, resolved: ResolvedPlan): UntriedSteps 
     else list('upgrade', 'an upgrade');
   }
   if (system.failpoints === true) list('failpoint', 'failpoints');
-  if (system.offers.includes('leave-cluster')) list('membership', 'nodes that leave');
+  const triesLeaving = resolved.nemeses.some(({ family }) => family === 'membership');
+  if (system.offers.includes('leave-cluster') && !triesLeaving)
+    list('membership', 'nodes that leave');
   for (const family of unsweptNemeses) {
     if (runtime.isVirtual)
       faults.push({ id: family, fault: family, target: '', why: 'it needs real nodes' });

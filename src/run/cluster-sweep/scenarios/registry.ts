@@ -5,6 +5,7 @@ import { lateVotes, staleLease } from './elections/late-messages.ts';
 import { oldEntry } from './elections/old-entry.ts';
 import { doubleLag, unequalLag } from './elections/unequal-lag.ts';
 import { voterRestart } from './elections/voter-restart.ts';
+import { patternScenarios } from './patterns/registry.ts';
 import type { Scenario } from './script.ts';
 
 export const scenarios: readonly Scenario[] = [
@@ -16,5 +17,6 @@ export const scenarios: readonly Scenario[] = [
   staleLease,
   lateVotes,
   voterRestart,
+  ...patternScenarios,
   ...membershipScenarios,
 ];

@@ -14,7 +14,7 @@ const leadSeconds = 0.3;
 /** Long enough for a crash between any two syncs, and well below common election timeouts. */
 export const slowSyncMs = 150;
 /** Longer than common leases and lock timeouts. */
-const clockJumpMs = 60_000;
+export const clockJumpMs = 60_000;
 /** A crash must follow its last writes closely, before a timer can flush them. */
 const lastWrites = { count: 4, secondsMax: 0.5, pollMs: 2 };
 

@@ -44,7 +44,11 @@ export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps
   spots.push(...declaredButUntried(cluster));
   if (whyNotInjectable('power-loss', undefined, cluster) === undefined) {
     const badDisks = untriedStep('bad-disks', 'bad disks', 'a node may refuse to run on one');
-    spots.push({ ...badDisks, flags: '--nemesis disk-damage,disk-error,disk-full' });
+    const untried = ['disk-damage', 'disk-error', 'disk-full'].filter((name) =>
+      resolved.nemeses.every(({ family }) => family !== name),
+    );
+    const fault = untried.length === 1 ? 'full disks' : badDisks.fault;
+    spots.push({ ...badDisks, fault, flags: `--nemesis ${untried.join()}` });
   }
   return spots;
 }

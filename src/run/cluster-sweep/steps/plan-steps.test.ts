@@ -41,7 +41,7 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
   );
   expect(new Set(ids).size).toBe(ids.length);
   expect(notTried).toMatchObject([
-    { fault: 'double-lag', why: 'it needs 5 nodes' },
+    { fault: 'double-lag, missed-elections', why: 'it needs 5 nodes' },
     { fault: 'member-change' },
   ]);
 });

@@ -55,7 +55,7 @@ export class DirectedLoad {
   }
 
   /** Leaves writes in the log of a leader without a majority, and resolves with their number. */
-  async strand(node: NodeId, count: number): Promise<number> {
+  async strand(node: NodeId, count: number, { mustLead = true } = {}): Promise<number> {
     const { environment, record } = this.#controls;
     if (!this.#hasFreshKeys)
       return this.#runWorkload(node, 'writesAt', Math.min(count, environment.threads >> 1));
@@ -66,7 +66,7 @@ export class DirectedLoad {
     using _ = environment.shortenTimeout(impatientMs);
     while (stranded < count && seconds() < strandSecondsMax) {
       // A leader that has resigned may hold requests without a response too.
-      if ((await environment.statusOf(node))?.role !== 'leader') break;
+      if (mustLead && (await environment.statusOf(node))?.role !== 'leader') break;
       const length = Math.min(count - stranded, environment.threads);
       const writes = Array.from({ length }, (__, n) => this.#writeOf(keys[n % keys.length]!));
       const taken = (await this.#send(node, writes)).filter(({ type }) => type !== 'fail');
