@@ -18,7 +18,7 @@ export function compare(
   rounds: number,
   cwd: string,
 ): void {
-  const round = () => contenders.map(({ command }) => measure(command, cwd));
+  const round = () => contenders.map(({ command }) => measureProcess(command, cwd));
   const [warmUp, ...results] = Array.from({ length: rounds + 1 }, round);
   const medians = contenders.map((_, i) => median(results.map((each) => each[i]!.seconds)));
   console.log(title);
@@ -38,7 +38,10 @@ export function compare(
 
 const median = (all: readonly number[]): number => all.toSorted((a, b) => a - b)[all.length >> 1]!;
 
-function measure(command: readonly string[], cwd: string): { stdout: string; seconds: number } {
+export function measureProcess(
+  command: readonly string[],
+  cwd: string,
+): { stdout: string; seconds: number } {
   // Extra certificates would slow down a bare Node, and so flatter dsp.
   const { NODE_EXTRA_CA_CERTS: _, NODE_OPTIONS: __, ...env } = process.env;
   const { stdout, stderr } = spawnSync('bash', ['-c', '"$@"; times >&2', 'bash', ...command], {
