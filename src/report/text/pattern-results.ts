@@ -38,7 +38,11 @@ export function judgedInvariant(check: CheckResult): JudgedInvariant {
   const { checker: name, summary, lacked = [] } = check;
   const outcome = outcomeOf(check);
   const hasNeeds = outcome === 'not judged' && lacked.length > 0;
-  return { name, outcome, detail: hasNeeds ? `needs ${lacked.join(', ')}` : summary };
+  return {
+    name,
+    outcome,
+    detail: hasNeeds ? `needs ${lacked.join(', ')}` : summary.replace(/^held in /, ''),
+  };
 }
 
 function outcomeOf({ verdict, judged, idleRoles }: CheckResult): JudgedInvariant['outcome'] {
