@@ -6,7 +6,7 @@
  * which the node enters only if it wins the pre-vote and does not crash. A voter logs no vote. The
  * candidate logs those that it receives, at the library's default level, debug.
  */
-import type { LogLine, LogMapping, MappingOutput } from '../../src/core/seams/events.ts';
+import type { LoggedLine, LogMapping, MappingOutput } from '../../src/core/seams/events.ts';
 import { LoggedLeadership, type LineRule, ruleReader, severalGroupsError } from './line-rules.ts';
 
 export const hashicorpRaft: LogMapping = {
@@ -89,14 +89,14 @@ function electionRules(output: MappingOutput): LineRule[] {
 }
 
 /** Reads a JSON member, `name=value` or `name="a value"`, or else the word after `name`. */
-function valueIn({ text, json }: LogLine, name: string): string | undefined {
+function valueIn({ text, json }: LoggedLine, name: string): string | undefined {
   const member = json?.[name];
   if (typeof member === 'string' || typeof member === 'number') return String(member);
   const pair = new RegExp(String.raw`[\s(]${name}=(?:\\?"([^"\\]+)|([^\s"\\)]+))`).exec(text);
   return pair?.[1] ?? pair?.[2] ?? new RegExp(String.raw` ${name} ([^\s"\\]+)`).exec(text)?.[1];
 }
 
-function numberIn(line: LogLine, name: string): number | undefined {
+function numberIn(line: LoggedLine, name: string): number | undefined {
   const digits = /^(\d+)\.?$/.exec(valueIn(line, name) ?? '')?.[1];
   return digits === undefined ? undefined : Number(digits);
 }

@@ -1,17 +1,17 @@
 /** What the mappings share: a table of line patterns, and the memory of a node's leadership. */
-import type { LogLine, MappingOutput } from '../../src/core/seams/events.ts';
+import type { LoggedLine, MappingOutput } from '../../src/core/seams/events.ts';
 
 /** `found` holds the pattern's capture groups, in order. */
 export type LineRule = readonly [
   pattern: RegExp,
-  apply: (found: readonly string[], line: LogLine) => void,
+  apply: (found: readonly string[], line: LoggedLine) => void,
 ];
 
 /**
  * Applies the first rule that matches. Lines that fail the quick test `filter` match none. A rule
  * throws if the rest of the log cannot be trusted: the run prints why, and no later line is mapped.
  */
-export function ruleReader(filter: RegExp, rules: readonly LineRule[]): (line: LogLine) => void {
+export function ruleReader(filter: RegExp, rules: readonly LineRule[]): (line: LoggedLine) => void {
   let hasGivenUp = false;
   return (line) => {
     if (hasGivenUp || !filter.test(line.text)) return;

@@ -1,7 +1,7 @@
 /** Feeds lines to a mapping as one start of the node n1, and lists what it reports. */
 import { messageOf } from '../../src/core/errors.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
-import type { LogLine, LogMapping } from '../../src/core/seams/events.ts';
+import type { LoggedLine, LogMapping } from '../../src/core/seams/events.ts';
 
 export function mappedEvents(mapping: LogMapping, lines: readonly string[]): string[] {
   const reports: string[] = [];
@@ -11,7 +11,7 @@ export function mappedEvents(mapping: LogMapping, lines: readonly string[]): str
     identify: (id, node = 'n1') => reports.push(`${id} is ${node}`),
   });
   for (const text of lines) {
-    const json = text.startsWith('{') ? (JSON.parse(text) as LogLine['json']) : undefined;
+    const json = text.startsWith('{') ? (JSON.parse(text) as LoggedLine['json']) : undefined;
     try {
       read({ text, json });
     } catch (error) {

@@ -44,10 +44,10 @@ export interface LogMapping {
    * Called for each start of a node and each of its streams. The returned function gets every
    * complete line in order, and may keep state between lines.
    */
-  begin(output: MappingOutput): (line: LogLine) => void;
+  begin(output: MappingOutput): (line: LoggedLine) => void;
 }
 
-export interface LogLine {
+export interface LoggedLine {
   /** Without its line end and colour codes. */
   readonly text: string;
   /**

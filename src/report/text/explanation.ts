@@ -42,6 +42,8 @@ export function explanationOf({
     return [
       'Next: supply what the pattern needs, or remove it from `patterns` (more in docs/guides/patterns.md).',
     ];
+  if (checks.some((check) => check.checker === 'event-sources' && check.summary === summary))
+    return ['Next: fix that line or its entry in `events` (more in docs/guides/patterns.md).'];
   // This summary gets no general advice.
   if (reason === 'undecided' && summary.includes('the sweep was cut off')) return [];
   const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];

@@ -2,7 +2,7 @@
 import { types } from 'node:util';
 import { messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import type { LogLine, MappingOutput } from '../../core/seams/events.ts';
+import type { LoggedLine, MappingOutput } from '../../core/seams/events.ts';
 import type { RoleDeclaration } from './declarations.ts';
 import { type FieldValues, groupField, type ParsedEvent, parseEvent } from './event-fields.ts';
 import { jsonMember, primitiveText } from './log-line.ts';
@@ -21,7 +21,7 @@ export function eventFinder(
   { mapping, traced, memberId }: Pick<RoleDeclaration, 'mapping' | 'traced' | 'memberId'>,
   node: NodeId,
   identify: MappingOutput['identify'],
-): (line: LogLine) => readonly LineReading[] {
+): (line: LoggedLine) => readonly LineReading[] {
   let readings: LineReading[] = [];
   const map = mapping?.begin({
     node,
@@ -60,7 +60,7 @@ export function eventFinder(
 const marker = /[{,] ?["']?dsp["']? ?: ?["']|"dsp"\s*:\s*"/;
 
 /** Reads `{"dsp":"leader-elected","generation":3}`. Other members, such as a time, are ignored. */
-function jsonReadings(line: LogLine): LineReading[] {
+function jsonReadings(line: LoggedLine): LineReading[] {
   if (!line.text.includes('dsp') || !marker.test(line.text)) return [];
   const { json } = line;
   if (json === undefined)

@@ -1,10 +1,10 @@
 /** One line of a node's output, as matchers and mappings see it. */
 import { stripVTControlCharacters } from 'node:util';
-import type { LogLine } from '../../core/seams/events.ts';
+import type { LoggedLine } from '../../core/seams/events.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-export class OutputLine implements LogLine {
+export class OutputLine implements LoggedLine {
   readonly text: string;
   #json: JsonObject | undefined;
   #isParsed = false;

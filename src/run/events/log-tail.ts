@@ -21,6 +21,7 @@ type OnLine = (text: string | undefined, number: number) => void;
 export class LogTail implements Disposable {
   readonly #path: string;
   readonly #onLine: OnLine;
+  readonly #onTruncated: () => void;
   #file: number | undefined;
   #offset = 0;
   #lineCount = 0;
@@ -30,9 +31,10 @@ export class LogTail implements Disposable {
   #unfinished: Buffer | undefined = noBytes;
 
   /** The file need not exist yet. */
-  constructor(path: string, onLine: OnLine) {
+  constructor(path: string, onLine: OnLine, onTruncated: () => void) {
     this.#path = path;
     this.#onLine = onLine;
+    this.#onTruncated = onTruncated;
   }
 
   /** Reads what the file has gained, up to `bytesMax`. */
@@ -70,6 +72,7 @@ export class LogTail implements Disposable {
   }
 
   #rewind(): void {
+    this.#onTruncated();
     this.#offset = 0;
     this.#lineCount = 0;
     this.#lastBytes = noBytes;

@@ -1,7 +1,7 @@
 /** Applies one matcher of a system's `events` to lines, as text or as JSON. */
 import { types } from 'node:util';
 import type { EventFields, EventMatcher } from '../../core/model/system-events.ts';
-import type { LogLine } from '../../core/seams/events.ts';
+import type { LoggedLine } from '../../core/seams/events.ts';
 import type { FieldValues } from './event-fields.ts';
 import { jsonMember, primitiveText } from './log-line.ts';
 
@@ -10,7 +10,7 @@ export type LineMatcher = Exclude<EventMatcher, { readonly file: string }>;
 type Groups = Readonly<Record<string, string>>;
 
 /** The values of the event's fields; undefined if the line does not match. */
-export function matchLine(matcher: LineMatcher, line: LogLine): FieldValues | undefined {
+export function matchLine(matcher: LineMatcher, line: LoggedLine): FieldValues | undefined {
   const groups =
     'log' in matcher ? matchText(matcher.log, line.text) : matchJson(matcher.json, line);
   if (groups === undefined) return undefined;
@@ -39,7 +39,7 @@ function matchText(pattern: RegExp | string, text: string): Groups | undefined {
 
 function matchJson(
   members: Readonly<Record<string, unknown>>,
-  { json }: LogLine,
+  { json }: LoggedLine,
 ): Groups | undefined {
   if (json === undefined) return undefined;
   const groups = {};
@@ -55,7 +55,7 @@ function matchJson(
   return groups;
 }
 
-function valueOf(rule: EventFields[string], groups: Groups, json: LogLine['json']): unknown {
+function valueOf(rule: EventFields[string], groups: Groups, json: LoggedLine['json']): unknown {
   if (typeof rule === 'function') return rule({ ...membersAsText(json), ...groups });
   if (typeof rule !== 'object') return rule;
   const value = jsonMember(groups, rule.from) ?? jsonMember(json, rule.from);
@@ -63,7 +63,7 @@ function valueOf(rule: EventFields[string], groups: Groups, json: LogLine['json'
   return rule.radix === undefined || text === undefined ? value : wholeNumberFrom(text, rule.radix);
 }
 
-const membersAsText = (json: LogLine['json'] = {}): Groups =>
+const membersAsText = (json: LoggedLine['json'] = {}): Groups =>
   Object.fromEntries(
     Object.entries(json).map(([name, value]) => [
       name,

@@ -77,6 +77,15 @@ export class ObservedNode {
     this.#isEmptied = true;
   }
 
+  markTruncated(stream: string): void {
+    this.#gap ??= 'seen';
+    this.#run.problems.add({
+      reason: 'the node overwrote its log; it should open it for appending',
+      location: `a part of nodes/${this.id}/${stream}.log`,
+      mustBeFixed: false,
+    });
+  }
+
   record(observed: ObservedEvent, { source, sinceNs }: Pick<Seen, 'source' | 'sinceNs'>): void {
     // Either process may have sent the reply to a request from before a restart.
     if (this.#start === 0 || sinceNs < this.#startNs) return;

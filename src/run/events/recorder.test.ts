@@ -51,6 +51,7 @@ describe('lines', () => {
     truncateSync(join(nodes.runFolder, 'nodes/n1/stderr.log'));
     nodes.log('leads term 200\n');
     expect(nodes.events()).toMatchObject([{ generation: 1 }, { generation: 200 }]);
+    expect(nodes.recorder.problems()[0]!.summary).toContain('overwrote its log');
   });
 
   test('a log without events is reported', () => {

@@ -144,10 +144,14 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
     mkdirSync(folder, { recursive: true });
     if (roleAt(this.#cluster, node.id).external) return;
     const tailOf = (stream: string): LogTail =>
-      new LogTail(join(folder, `${stream}.log`), (text, line) => {
-        node.readLine(stream, text, line);
-        if (line % batchLinesMax === 0) node.writePending('ready');
-      });
+      new LogTail(
+        join(folder, `${stream}.log`),
+        (text, line) => {
+          node.readLine(stream, text, line);
+          if (line % batchLinesMax === 0) node.writePending('ready');
+        },
+        () => node.markTruncated(stream),
+      );
     this.#tails.set(node.id, [tailOf('stdout'), tailOf('stderr')]);
   }
 

@@ -7,7 +7,7 @@ import { join, matchesGlob } from 'node:path';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { eventReached, eventsDeclared, snapshotInstalled } from '../../core/model/system-events.ts';
-import type { LogLine } from '../../core/seams/events.ts';
+import type { LoggedLine } from '../../core/seams/events.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { GrowingFile } from '../../judge/live/growing-file.ts';
 import { nodeFolder } from '../../runtimes/nodes.ts';
@@ -162,10 +162,10 @@ export class EventWatch implements Disposable {
 }
 
 /** A pattern may be written for the line with its colour codes, or without them. */
-function formsOf(raw: string): readonly LogLine[] {
+function formsOf(raw: string): readonly LoggedLine[] {
   const plain = new OutputLine(raw);
   return plain.text === raw ? [plain] : [plain, { text: raw, json: undefined }];
 }
 
-const countMatches = (lines: readonly (readonly LogLine[])[], matcher: LineMatcher): number =>
+const countMatches = (lines: readonly (readonly LoggedLine[])[], matcher: LineMatcher): number =>
   lines.filter((forms) => forms.some((line) => matchLine(matcher, line))).length;
