@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { clientsHost, type Link, nodeIds } from '../../core/model/ids.ts';
 import type { LinkFault } from '../../core/seams/runtime.ts';
@@ -36,6 +37,20 @@ describe.each(servers)('faults that do not cut a link, through the $name server'
     opened.send('later\n');
     const all = `${greeting}late\nlater\n`;
     expect((await opened.receive(all.length)).toString()).toBe(all);
+  });
+
+  test('delay: it can end while it holds many messages of a closed connection', async () => {
+    const opened = await connectTo(links.address(forth));
+    await opened.receive(greeting.length);
+    await links.install(forth, { kind: 'delay', latencyMs: 3_600_000, jitterMs: 0 });
+    for (let count = 0; count < 10; count++) {
+      opened.send('held\n');
+      await setTimeout(20);
+    }
+    await links.install(forth, disconnect);
+    await links.heal(forth);
+    expect(await shownToxics(forth)).toEqual([]);
+    expect(await seen(forth)).toBe('open/open');
   });
 
   test('reset: data in the forward direction resets the connection', async () => {

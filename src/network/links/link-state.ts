@@ -84,6 +84,7 @@ export async function undoFaults(
 ): Promise<void> {
   const states = await toxiproxy.proxies();
   const isUndone = toxicsOf(link, kinds);
+  if (kinds.includes('delay')) await drainDelays(toxiproxy, link, lanes, states);
   for (const lane of lanes) {
     const { toxics = [] } = states.get(lane.proxy) ?? {};
     await changeChain(toxiproxy, lane, toxics, (chain) =>
@@ -95,6 +96,26 @@ export async function undoFaults(
     if (states.has(refusingProxy(proxy))) await toxiproxy.removeProxy(refusingProxy(proxy));
     if (states.get(proxy)?.enabled !== true) await enable(toxiproxy, proxy);
   }
+}
+
+const drainMs = 100;
+
+/**
+ * Sets the link's delay to zero, and lets what it holds flow out. When Toxiproxy removes a toxic,
+ * it waits 5 s for each held chunk whose receiver has gone, and blocks the whole proxy meanwhile.
+ */
+async function drainDelays(
+  toxiproxy: Toxiproxy,
+  link: HostPair,
+  lanes: readonly Lane[],
+  states: ProxyStates,
+): Promise<void> {
+  const isDelay = toxicsOf(link, ['delay']);
+  const delayed = lanes.filter(({ proxy }) => states.get(proxy)?.toxics.some(isDelay));
+  if (delayed.length === 0) return;
+  const none = { kind: 'delay', latencyMs: 0, jitterMs: 0 } as const;
+  for (const lane of delayed) await toxiproxy.updateToxic(lane.proxy, toxicFor(link, none, lane));
+  await sleep(hostClock, drainMs * nsPerMs);
 }
 
 /**

@@ -32,6 +32,7 @@ export interface Toxiproxy extends Disposable {
   setEnabled(name: string, enabled: boolean): Promise<void>;
   removeProxy(name: string): Promise<void>;
   addToxic(proxy: string, toxic: ToxicSpec): Promise<void>;
+  updateToxic(proxy: string, toxic: ToxicSpec): Promise<void>;
   removeToxic(proxy: string, toxic: string): Promise<void>;
 }
 
@@ -80,6 +81,11 @@ export function toxiproxyAt(apiUrl: string, timeoutMs = requestMsMax): Toxiproxy
     removeProxy: (name) => handle(name).remove(),
     async addToxic(name, toxic) {
       await handle(name).addToxic<ToxicSpec['attributes']>(toxic);
+      verifyToxic(name, toxic, await proxy(name));
+    },
+    async updateToxic(name, toxic) {
+      const path = `${handle(name).getPath()}/toxics/${encodeURIComponent(toxic.name)}`;
+      await client.api.post(path, toxic);
       verifyToxic(name, toxic, await proxy(name));
     },
     async removeToxic(name, toxic) {

@@ -11,7 +11,7 @@ import type { Scenario } from '../script.ts';
 import { Stage, Unreached } from './stage.ts';
 
 export interface ElectionScript extends Pick<Scenario, 'name' | 'group' | 'condition'> {
-  /** Besides cutting the leader off. */
+  /** Besides those of the links. */
   readonly faults?: Scenario['faults'];
   readonly needs?: {
     readonly nodesMin?: number;
@@ -28,14 +28,17 @@ export interface ElectionScript extends Pick<Scenario, 'name' | 'group' | 'condi
 /** No further attempt begins after this long. */
 const retrySecondsMax = 30;
 
-export const delaysMessages = { family: 'slow-link', target: 'peers' };
+const linkFaults = [
+  { family: 'partition', target: 'leader-alone' },
+  { family: 'slow-link', target: 'peers' },
+];
 
 export const electionScenario = (script: ElectionScript): Scenario => ({
   name: script.name,
   target: 'leader',
   group: script.group,
   condition: script.condition,
-  faults: [{ family: 'partition', target: 'leader-alone' }, ...(script.faults ?? [])],
+  faults: [...linkFaults, ...(script.faults ?? [])],
   appliesTo: (role, { resolved }) =>
     survivesOneLoss(role) &&
     role.hasPeers &&

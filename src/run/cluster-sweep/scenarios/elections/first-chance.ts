@@ -7,8 +7,8 @@ import type { NodeStatus } from '../../../../core/seams/system.ts';
 import { electionScenario } from './election-scenario.ts';
 import { exceptNodes, groupText, type NodeGroup, type Stage, Unreached } from './stage.ts';
 
-/** A new leader may write an entry of its own, besides the two of the scenario. */
-const strandedWrites = { wanted: 12, min: 4 };
+/** A new leader may write an entry of its own, besides that of the scenario. */
+const strandedWrites = { wanted: 12, min: 3 };
 
 export const longerLog = electionScenario({
   name: 'longer-log',
@@ -21,7 +21,7 @@ export const longerLog = electionScenario({
     const stranded = await stage.replaceLeader(() =>
       load.strand(first.node, strandedWrites.wanted),
     );
-    const leader = await stage.commit(majority, 2, first);
+    const leader = await stage.commit(majority, 1, first);
     stage.controls.record.suspect = first.node;
     const outcome = await offerElection(stage, minority, leader);
     if (stranded < strandedWrites.min)

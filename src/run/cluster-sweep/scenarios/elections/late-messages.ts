@@ -4,7 +4,7 @@
  */
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import type { Link } from '../../../../core/model/ids.ts';
-import { delaysMessages, electionScenario } from './election-scenario.ts';
+import { electionScenario } from './election-scenario.ts';
 import {
   bothOf,
   exceptNodes,
@@ -26,7 +26,7 @@ export const staleLease = electionScenario({
   name: 'stale-lease',
   group: 'votes',
   condition: 'a leader wakes to reads after an election, and its old messages arrive',
-  faults: [delaysMessages, { family: 'pause', target: 'leader' }],
+  faults: [{ family: 'pause', target: 'leader' }],
   attemptsMax: 2,
   async play(stage) {
     const { controls, first, load } = stage;
@@ -56,7 +56,6 @@ export const lateVotes = electionScenario({
   name: 'late-votes',
   group: 'votes',
   condition: 'votes reach a candidate in a later generation',
-  faults: [delaysMessages],
   needs: { generations: true },
   attemptsMax: 2,
   async play(stage) {
@@ -90,23 +89,20 @@ class HeldMessages {
   readonly #stage: Stage;
   readonly #groups: readonly NodeGroup[];
   readonly #seconds: () => number;
-  readonly #secondsMax: number;
 
   constructor(stage: Stage, groups: readonly NodeGroup[]) {
-    const { controls, electionSeconds } = stage;
     this.#stage = stage;
     this.#groups = groups;
-    this.#seconds = controls.stopwatch();
-    this.#secondsMax = 10 * electionSeconds + controls.environment.recoveryBoundSeconds;
+    this.#seconds = stage.controls.stopwatch();
   }
 
   /** Holds these links, and releases any others. */
   hold(links: readonly Link[]): Promise<void> {
-    return this.#stage.connect(this.#groups, { links, seconds: this.#secondsMax });
+    return this.#stage.connect(this.#groups, { links, seconds: this.#stage.holdSeconds });
   }
 
   requireHeld(): void {
-    if (this.#seconds() > this.#secondsMax)
+    if (this.#seconds() > this.#stage.holdSeconds)
       throw new Unreached('the election took longer than the messages were held');
   }
 

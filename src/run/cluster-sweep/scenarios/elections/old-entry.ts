@@ -11,7 +11,7 @@
  */
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import type { NodeStatus } from '../../../../core/seams/system.ts';
-import { delaysMessages, electionScenario } from './election-scenario.ts';
+import { electionScenario } from './election-scenario.ts';
 import {
   bothOf,
   groupText,
@@ -31,7 +31,7 @@ export const oldEntry = electionScenario({
   name: 'old-entry',
   group: 'logs',
   condition: "an older generation's entry reaches a majority before any of the new one",
-  faults: [delaysMessages, { family: 'kill', target: 'follower' }],
+  faults: [{ family: 'kill', target: 'follower' }],
   needs: { generations: true },
   attemptsMax: backlogs.length,
   async play(stage, attempt) {

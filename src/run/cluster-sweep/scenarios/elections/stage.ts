@@ -165,17 +165,32 @@ export class Stage {
     throw new Unreached(`${leader.node} led, but accepted no write`, { isFinal: true });
   }
 
+  /** Longer than any scenario holds messages. */
+  get holdSeconds(): number {
+    return 2 * this.controls.environment.recoveryBoundSeconds;
+  }
+
+  /**
+   * Holds all messages between two groups. A leader that would resign as soon as its connections
+   * close goes on taking writes. A later cut discards the messages.
+   */
+  silence(some: NodeGroup, others: NodeGroup): Promise<void> {
+    const links = [...linksFrom(some, others), ...linksFrom(others, some)];
+    return this.connect([[...some, ...others]], { links, seconds: this.holdSeconds });
+  }
+
   /** Cuts the first leader's side off, and measures how long the others take to replace it. */
   async replaceLeader<Result>(meanwhile: () => Promise<Result>): Promise<Result> {
     const seconds = this.controls.stopwatch();
-    await this.connect([this.minority, this.majority]);
-    // The links were cut at some moment of that call.
-    const cutSeconds = seconds() / 2;
+    await this.silence(this.minority, this.majority);
+    // The links fell silent at some moment of that call.
+    const silentSince = seconds() / 2;
     const elect = async (): Promise<void> => {
       await this.elected(this.majority, this.first);
-      this.controls.timings.noteStagedElection(this.role, seconds() - cutSeconds);
+      this.controls.timings.noteStagedElection(this.role, seconds() - silentSince);
     };
-    return (await bothOf(meanwhile(), elect()))[0];
+    const cut = (): Promise<void> => this.connect([this.minority, this.majority]);
+    return (await bothOf(meanwhile().finally(cut), elect()))[0];
   }
 
   /** Heals every fault, and lets the load go on. */

@@ -39,11 +39,12 @@ async function lagAndLead(stage: Stage, farthest: NodeGroup): Promise<string> {
   const leader = await stage.commit(withNear, writes);
 
   const rest = exceptNodes(withNear, near);
-  await stage.connect([rest]);
+  await stage.silence(rest, [near]);
   const canCommit = rest.length >= majority.length;
   const missed = await (canCommit
     ? load.write(leader.node, writes)
     : load.strand(leader.node, writes));
+  await stage.connect([rest]);
   await stage.connect([[...minority, near]]);
   const third = await stage.commit([...minority, near], writes);
   // Once a client has read the unanswered writes, they may no longer be lost.

@@ -7,7 +7,7 @@
  * So n1 times out first, and asks n3 for its vote in generation 5.
  */
 import type { NodeStatus } from '../../../../core/seams/system.ts';
-import { delaysMessages, electionScenario } from './election-scenario.ts';
+import { electionScenario } from './election-scenario.ts';
 import { bothOf, exceptNodes, groupText, type Stage, Unreached } from './stage.ts';
 import { electUnheard, slowElection, type UnheardLeader } from './unheard-leader.ts';
 
@@ -18,10 +18,7 @@ export const voterRestart = electionScenario({
   name: 'voter-restart',
   group: 'votes',
   condition: 'a voter restarts between two candidates of one generation',
-  faults: [
-    delaysMessages,
-    ...['leader', 'follower', 'majority'].map((target) => ({ family: 'kill', target })),
-  ],
+  faults: ['leader', 'follower', 'majority'].map((target) => ({ family: 'kill', target })),
   needs: { generations: true },
   attemptsMax: 8,
   async play(stage, attempt) {
