@@ -24,6 +24,7 @@ const zookeeper = defineSystem({
   }),
   ports: { client: 2181, peers: [2888, 3888] },
   logs: 'zookeeper',
+  patterns: ['leader-and-followers', 'generation-clock', 'high-water-mark'],
   events: { 'snapshot-taken': { file: 'version-2/snapshot.*' } },
   stockClient: 'zookeeper',
 });

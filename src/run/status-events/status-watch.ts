@@ -15,7 +15,7 @@ import { StateComparison } from './state-comparison.ts';
 const pollMs = { usual: 100, confirming: 30, afterFailure: 200, max: 1000 };
 const comparisonMs = { usual: 2000, max: 20_000 };
 /** The pause after a comparison under load, as a multiple of its duration. */
-const comparisonPauseFactor = 10;
+const comparisonPauseFactor = 5;
 
 interface WatchedCluster {
   readonly nodes: Pick<Nodes, 'status' | 'onStatusReply'>;
@@ -103,14 +103,15 @@ export class StatusWatch implements Disposable {
 
   async #compareUnderLoad({ nodes, comparison }: WatchedGroup): Promise<void> {
     const { clock } = this.#cluster;
-    let tookMs = 0;
+    // A single slow comparison says more about a fault than about the cost of a digest.
+    let recentMs = [0];
     while (!comparison.hasDiverged) {
-      const waitMs = within(comparisonMs, comparisonPauseFactor * tookMs);
+      const waitMs = within(comparisonMs, comparisonPauseFactor * Math.min(...recentMs));
       await sleep(clock, waitMs * nsPerMs, this.#ended.signal);
       const beganMs = clockMs(clock);
       const responding = nodes.filter((node) => this.#responding.has(node));
       await comparison.compare(responding, false);
-      tookMs = clockMs(clock) - beganMs;
+      recentMs = [...recentMs.slice(-2), clockMs(clock) - beganMs];
     }
   }
 

@@ -1,12 +1,14 @@
 /**
  * `ONE_PORT=1` serves peers on the client port, and `NO_STATUS=1` leaves out `status`.
  * `PATTERNS=1` lets dsp check the nodes' own reports. Without it, a bug must show to clients.
+ * With `TORN_STATUS=1` these come only from a `status` that mixes two replies.
  */
 import {
   type Address,
   defineConfig,
   defineSystem,
   fail,
+  type ReportedState,
   type ReportedStatus,
   SessionError,
   type StatusContext,
@@ -15,12 +17,19 @@ import {
 import { post } from '../shared/client.ts';
 import { bugs, readModes } from './settings.ts';
 
-const { ONE_PORT, NO_STATUS, PATTERNS } = process.env;
+const { ONE_PORT, NO_STATUS, PATTERNS, TORN_STATUS } = process.env;
 
 async function status({ host, port }: Address, { signal }: StatusContext): Promise<ReportedStatus> {
   const response = await fetch(`http://${host}:${port}/`, { signal });
   const reported = (await response.json()) as Required<ReportedStatus>;
   return PATTERNS ? reported : { leader: reported.leader, generation: reported.generation };
+}
+
+async function tornStatus(address: Address, context: StatusContext): Promise<ReportedStatus> {
+  const earlier = await status(address, context);
+  const later = await status(address, context);
+  const { index } = earlier.state as ReportedState;
+  return { ...later, leader: earlier.leader, state: { ...(later.state as ReportedState), index } };
 }
 
 const raft = defineSystem({
@@ -50,6 +59,7 @@ const raft = defineSystem({
     patterns: ['leader-and-followers', 'generation-clock', 'high-water-mark'],
     events: { 'leader-elected': { log: /leads term (?<generation>\d+)/ } },
   }),
+  ...(TORN_STATUS && { status: tornStatus, events: {} }),
   offers: ['get', 'put'],
   connect(home, { options: { clients = 'follow' }, nodes }) {
     const addresses = clients === 'search' ? [home, ...Object.values(nodes)] : [home];
