@@ -18,6 +18,7 @@ import { allPatterns, declaredInvariants, declaredPatternOf } from './observed/d
 import { discontinuitiesIn } from './observed/discontinuities.ts';
 import type { NamedChecker } from './spec.ts';
 import { judgeTraces, type InvariantOutcome } from './trace-pass.ts';
+import { getOrAdd } from '../src/core/data/get-or-add.ts';
 import { present } from '../src/core/data/present.ts';
 
 export { clueFinders } from '../nodes/patterns/registry.ts';
@@ -66,7 +67,7 @@ export function invariantChecker(
     const cached = outcomesByTrace.get(trace);
     if (cached?.has(name) === true) return cached;
     const invariants =
-      declared !== undefined || isObservedTrace(trace)
+      declared !== undefined || getOrAdd(observedTraces, trace, () => isObservedTrace(trace))
         ? declaredInvariants(declared ?? allPatterns, discontinuitiesIn(history))
         : invariantsOf(patternNames);
     const wanted = invariants.filter((each) => checkers.includes(each.name));
@@ -83,6 +84,7 @@ function isObservedTrace(trace: Trace): boolean {
   return false;
 }
 
+const observedTraces = new WeakMap<Trace, boolean>();
 const outcomesByTrace = new WeakMap<Trace, ReadonlyMap<string, InvariantOutcome>>();
 
 function toResult(checker: string, judgement: InvariantResult): CheckResult {

@@ -16,6 +16,12 @@ import { shippedPages } from './reference/pages.ts';
 import { callsTable } from './tables/calls.ts';
 import { code, codes, codesOrDash, type Row } from './tables/cells.ts';
 import { nemesesTable, nemesisLimitsTable, partitionShapesTable } from './tables/nemeses.ts';
+import {
+  historyPatternsTable,
+  observedEventsTable,
+  observedInvariantsTable,
+  observedPatternsTable,
+} from './tables/observed.ts';
 
 type Entries = readonly (readonly [string, Pattern])[];
 
@@ -55,6 +61,10 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
     ...eventRows('every node', nodeEvents),
     ...entries.flatMap(([name, { events }]) => eventRows(code(name), events)),
   ],
+  observedPatterns: observedPatternsTable,
+  historyPatterns: historyPatternsTable,
+  observedInvariants: observedInvariantsTable,
+  observedEvents: observedEventsTable,
   nemeses: nemesesTable,
   nemesisLimits: nemesisLimitsTable,
   partitionShapes: partitionShapesTable,

@@ -131,9 +131,7 @@ class GroupsJudge implements EventJudge {
   #lackedBy({ role, needsCheck }: Group): string[] {
     if (this.#invariant.needs.promised && !this.#promisingRoles.has(role))
       return ['the event invariant-promised, because a correct design may lack it'];
-    const hasGaps =
-      this.#rolesWithGaps.has(role) ||
-      this.#scope.discontinuities.some(({ kind }) => kind === 'unread');
+    const hasGaps = this.#rolesWithGaps.has(role);
     if (this.#invariant.needs.complete && hasGaps) return ['a log without malformed events'];
     return needsCheck.lacked();
   }

@@ -21,7 +21,7 @@ export function continuityOf(discontinuities: readonly Discontinuity[]): Continu
   /** The starts on an emptied or damaged disk. */
   const losses: ObservedStamp[] = [];
   // After a failed write, a node's own supervisor may restart it without dsp's knowledge.
-  const resets = discontinuities.filter(({ kind }) => kind !== 'damage' && kind !== 'unread');
+  const resets = discontinuities.filter(({ kind }) => kind !== 'damage');
   const overlaps = (kind: Discontinuity['kind'], fromNs: number, untilNs: number): boolean =>
     discontinuities.some(
       (each) => each.kind === kind && each.fromNs <= untilNs && each.untilNs >= fromNs,

@@ -1,18 +1,16 @@
 /** Finds the faults of a run after which a correct node may have forgotten something. */
-import { fields } from '../../src/core/data/fields.ts';
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
 import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, type History, isNemesis } from '../../src/core/history/entry.ts';
-import { eventsMissed } from '../../src/core/model/system-events.ts';
 
 export interface Discontinuity {
   /**
    * `damage`: a node that starts meanwhile may have lost data. `write-errors`: writes may fail.
    * `leaving`: a node may reset itself as it leaves the cluster. `opaque`: a user's code may have
-   * restarted or emptied any node without dsp's knowledge. `unread`: some events were malformed.
+   * restarted or emptied any node without dsp's knowledge.
    */
-  readonly kind: 'damage' | 'write-errors' | 'leaving' | 'opaque' | 'unread';
+  readonly kind: 'damage' | 'write-errors' | 'leaving' | 'opaque';
   /** In the traces' time. */
   readonly fromNs: number;
   readonly untilNs: number;
@@ -28,19 +26,12 @@ const kindsByFamily = new Map<string, Discontinuity['kind']>([
 
 export function discontinuitiesIn(history: History): readonly Discontinuity[] {
   const { originNs } = history.header;
-  const marks = marksIn(history);
-  const ofFaults = faultTimeline(marks).flatMap((fault) => {
+  return faultTimeline(marksIn(history)).flatMap((fault) => {
     const kind = kindOf(fault);
     if (kind === undefined || fault.outcome === 'skipped') return [];
     const fromNs = originNs + fault.start.invoke.timeNs;
     return [{ kind, fromNs, untilNs: originNs + fault.healedNs }];
   });
-  const hasUnread = marks.some(
-    ({ f, value }) => f === eventsMissed && fields(value)['mustBeFixed'] === true,
-  );
-  return hasUnread
-    ? [...ofFaults, { kind: 'unread', fromNs: -Infinity, untilNs: Infinity }]
-    : ofFaults;
 }
 
 /** Whether an entry of a growing history belongs to such a fault. */

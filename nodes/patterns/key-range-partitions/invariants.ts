@@ -70,5 +70,5 @@ export const oneOwnerForAKey = eventInvariant<'key-used'>({
  * Whether use `a` comes from a later state of the map than `b`. `partition` is the start of the
  * key's range, which splits only raise. Within one range, `change` numbers the states.
  */
-const isLater = (a: Traced<'key-used'>, b: Traced<'key-used'>): boolean =>
+export const isLater = (a: Traced<'key-used'>, b: Traced<'key-used'>): boolean =>
   a.partition === b.partition ? a.change > b.change : a.partition > b.partition;

@@ -3,7 +3,7 @@ import type { Observed } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
 import { claimOf, observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
 import { oneOwner } from '../fixed-partitions/observed.ts';
-import { oneOwnerForAKey, rangesDoNotOverlap } from './invariants.ts';
+import { isLater, oneOwnerForAKey, rangesDoNotOverlap } from './invariants.ts';
 
 type Split = Observed<'range-split'>;
 
@@ -44,18 +44,27 @@ export const observedRangesDoNotOverlap = observedInvariant({
 const cannotFollow = (split: Split, earlier: Split): boolean =>
   [earlier.range, earlier.at].some((boundary) => boundary > split.range && boundary <= split.at);
 
-/** Different ranges of a key are not ordered, because a merge lowers the start of its range. */
+/** A higher start shows a later range only in a system that promises not to merge ranges. */
 export const observedOneOwnerForAKey = observedInvariant({
   ...claimOf(oneOwnerForAKey),
   needs: {
-    fields: { 'key-used': ['key', 'partition', 'change'] },
+    fields: { 'key-used': ['key', 'partition', 'change'], 'invariant-promised': ['name'] },
     events: [['key-used']],
     situation: 'a key that is used again',
     order: 'nodes',
   },
-  begin: (group) =>
-    oneOwner(group, {
+  begin(group) {
+    let onlySplits = false;
+    const judge = oneOwner(group, {
       subjectOf: ({ key }) => `key ${key}`,
-      isLater: (a, b) => a.partition === b.partition && a.change > b.change,
-    }),
+      isLater: (a, b) => (onlySplits || a.partition === b.partition) && isLater(a, b),
+    });
+    return {
+      onEvent(event) {
+        if (event.event === 'key-used') return judge.onEvent(event);
+        onlySplits ||= event.name === rangesDoNotOverlap.name;
+        return undefined;
+      },
+    };
+  },
 });

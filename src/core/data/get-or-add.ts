@@ -1,6 +1,6 @@
 /** Returns a map's value for a key, after adding one if there is none. */
 export function getOrAdd<Key, Value>(
-  map: Map<Key, Value>,
+  map: Pick<Map<Key, Value>, 'has' | 'get'> & { set(key: Key, value: NoInfer<Value>): unknown },
   key: Key,
   create: () => NoInfer<Value>,
 ): Value {
