@@ -70,10 +70,13 @@ export function verdictFrom(
   // A history with steps is that of a sweep, whether or not its plan says so.
   const { judging } = modeOfRun(plan, { sweep: outline.steps.length > 0 });
   const recorded = judging.recordedChecks?.(marks) ?? [];
+  // Nodes whose set-up failed may never have been joined, and then each leads its own cluster.
+  const hasFailedSetUp = error !== undefined && !phases.some(({ f }) => f === 'load');
+  const usable = hasFailedSetUp ? results.filter(({ pattern }) => pattern === undefined) : results;
   // A finding's story is the text below its headline. `withInsideStory` adds the invariant that
   // broke first.
-  const explained = withInsideStory(results).map(withShortLines);
-  const allResults = [...explained, ...recorded, ...patternsCheck(plan, results, outline.marks)];
+  const explained = withInsideStory(usable).map(withShortLines);
+  const allResults = [...explained, ...recorded, ...patternsCheck(plan, usable, outline.marks)];
 
   // Weaken liveness violations that a late host, a slow client program or an early end may explain.
   const withHostAllowance = withOverload(allResults, marks, hostLateness);
