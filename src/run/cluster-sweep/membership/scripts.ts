@@ -44,10 +44,13 @@ export async function shrinkAtLoneLeader(step: ChangeStep): Promise<void> {
   const requests = async (): Promise<string> => {
     const first = order[0]!;
     const { value } = await step.change({ kind: 'request-removal', member: first, at: leader });
+    const stillLeads = (await roster.leaderAt(leader)) === leader;
     for (const member of order.slice(1, -1))
       await step.change({ kind: 'request-removal', member, at: leader });
     const { after, why } = evidenceOf(value);
     const response = (after?.[first] ?? 'refused') as RemovalResponse;
+    if (response === 'refused' && !stillLeads)
+      controls.miss(`${leader} stepped down before it began a change`);
     // A function that is broken, or does nothing, looks the same.
     if (!roster.hasRemoved && (response === 'refused' || response === 'accepted'))
       controls.miss(why ?? `${leader} still listed ${first} after membership.remove`);
