@@ -14,7 +14,7 @@ export const writeAheadLogPattern = {
   invariants: [],
   judgedBy: {
     checkers: ['linearizable', 'set', 'set-full', 'list-append', 'counter', 'log', 'total-queue'],
-    under: ['kill', 'power-loss', 'crash-point'],
+    under: ['kill', 'power-loss', 'crash-point', 'disk-error', 'disk-damage'],
   },
   clues: writeAheadLogClues,
 } satisfies Pattern;
