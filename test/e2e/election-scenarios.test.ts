@@ -29,6 +29,8 @@ async function sweep(
 test.each([
   ['longer-log', 'bug=votes-by-length'],
   ['shorter-log', 'bug=votes-by-term'],
+  ['unequal-lag', 'bug=catch-up-hole'],
+  ['double-lag', 'bug=catch-up-hole --nodes 5'],
   ['old-entry', 'bug=commits-old-term'],
   ['stale-lease', 'bug=lease-counts-ticks --option reads=lease'],
   ['stale-lease', 'bug=obeys-old-leader'],

@@ -3,6 +3,7 @@
  * is cut off keeps leading until it sees a later term.
  */
 import { randomInt } from 'node:crypto';
+import { ResendCache } from './resend-cache.ts';
 import {
   firstNewOffset,
   isOutdated,
@@ -46,6 +47,7 @@ export class Raft {
   readonly #storage: Storage;
   readonly #machine: StateMachine;
   readonly #followers = new Map<string, Follower>();
+  readonly #cache = new ResendCache();
   /** Set while this node is a candidate. */
   #votes: Set<string> | undefined;
   #commitIndex = 0;
@@ -148,7 +150,7 @@ export class Raft {
     const { log } = this.#storage;
     const follower = this.#followers.get(peer)!;
     const index = follower.nextIndex;
-    const entries = log.slice(index, index + batchLengthMax);
+    const entries = this.#cache.lookUp(log.slice(index, index + batchLengthMax));
     follower.nextIndex += entries.length;
     const previousTerm = log[index - 1]!.term;
     this.#send(peer, {
@@ -171,9 +173,11 @@ export class Raft {
     // The bug: before the consistency check, the log may still end with a deposed leader's entries.
     if (bug === 'commits-unmatched') this.#commit(Math.min(commitIndex, log.length - 1));
     if (!matchesPrevious(append, log)) {
+      this.#cache.beginCatchUp();
       const retryIndex = Math.max(1, Math.min(index - batchLengthMax / 2, log.length));
       return this.#send(from, { type: 'refused', index: retryIndex });
     }
+    this.#cache.add(entries);
     const firstNew = firstNewOffset(append, log);
     if (firstNew >= 0)
       this.#storage.save({ index: index + firstNew, entries: entries.slice(firstNew) });

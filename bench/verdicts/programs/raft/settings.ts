@@ -11,6 +11,7 @@ export const bugs = [
   'skips-previous-term',
   'lease-counts-ticks',
   'keeps-conflicts',
+  'catch-up-hole',
   'stuck-keys',
   'no-disk',
   'follower-forgets',

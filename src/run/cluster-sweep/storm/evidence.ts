@@ -17,7 +17,7 @@ export function stormEvidence(marks: readonly Entry[], hasBackground: boolean): 
   const victims = Map.groupBy(crashes.flatMap(victimsOf), (node) => node);
   const [most = []] = [...victims.values()].toSorted((a, b) => b.length - a.length);
   if (most.length < 2) return { isReached: false, text: 'no node crashed twice' };
-  const repeated = `${crashes.length} crashes, of which ${most[0]} had ${most.length}`;
+  const repeated = `${crashes.length} crashes, of which ${most.length} hit ${most[0]}`;
   if (!hasBackground) return { isReached: true, text: `${repeated}; no other fault was possible` };
 
   const overlapping = withCrashes(faults).filter(({ miss }) => miss === undefined);

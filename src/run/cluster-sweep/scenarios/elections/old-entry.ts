@@ -3,8 +3,8 @@
  * of the new one. It can still be overwritten then, so it must not count as committed.
  *
  * n1 is cut off with writes that only it has. n3 wins the next generation and takes a write, but n2
- * learns nothing of that. n1 wins the one after, and passes its old entries to n2. At that moment n2
- * is handed to n3, whose last entry is newer than any that n2 has.
+ * learns nothing of that. n1 wins the one after, and passes its old entries to n2. At that moment
+ * n2 is handed to n3, whose last entry is newer than any that n2 has.
  *
  * Many leaders begin with an empty entry, which arrives together with a short backlog. So later
  * attempts leave a backlog that takes several messages.
