@@ -33,7 +33,7 @@ test.each([
   ['double-lag', 'bug=catch-up-hole --nodes 5'],
   ['old-entry', 'bug=commits-old-term'],
   ['stale-lease', 'bug=lease-counts-ticks --option reads=lease'],
-  ['stale-lease', 'bug=obeys-old-leader'],
+  ['late-appends', 'bug=obeys-old-leader'],
   ['late-votes', 'bug=counts-old-votes'],
   ['voter-restart', 'bug=forgets-vote'],
 ])('%s finds %s', async (name, option) => {
@@ -42,11 +42,18 @@ test.each([
 });
 
 test.each([
-  [3, ['unequal-lag']],
+  [3, ['unequal-lag', 'old-entry', 'late-appends']],
   [4, []],
   [5, ['double-lag']],
-])('%i correct nodes pass, and each step has its evidence', async (nodes, lag) => {
-  const names = ['longer-log', 'shorter-log', 'stale-lease', 'late-votes', 'voter-restart', ...lag];
+])('%i correct nodes pass, and each step has its evidence', async (nodes, more) => {
+  const names = [
+    'longer-log',
+    'shorter-log',
+    'stale-lease',
+    'late-votes',
+    'voter-restart',
+    ...more,
+  ];
   const verdict = await sweep(names, `--nodes ${nodes}`, 0);
   expect(verdict.sweep!.slice(1)).toMatchObject(
     names.map(() => ({ outcome: 'passed', observed: expect.stringMatching(/^n\d/) })),

@@ -1,7 +1,7 @@
 /** The scenarios of a cluster's sweep, in their order. */
 import { membershipScenarios } from '../membership/scenarios.ts';
 import { longerLog, shorterLog } from './elections/first-chance.ts';
-import { lateVotes, staleLease } from './elections/late-messages.ts';
+import { lateAppends, lateVotes, staleLease } from './elections/late-messages.ts';
 import { oldEntry } from './elections/old-entry.ts';
 import { doubleLag, unequalLag } from './elections/unequal-lag.ts';
 import { voterRestart } from './elections/voter-restart.ts';
@@ -15,6 +15,7 @@ export const scenarios: readonly Scenario[] = [
   doubleLag,
   oldEntry,
   staleLease,
+  lateAppends,
   lateVotes,
   voterRestart,
   ...patternScenarios,

@@ -51,6 +51,34 @@ export const staleLease = electionScenario({
   },
 });
 
+/**
+ * An old leader's entries arrive where its successor has committed others. The successor's messages
+ * to it are discarded, so that it later catches up from the logs that it may have damaged.
+ */
+export const lateAppends = electionScenario({
+  name: 'late-appends',
+  group: 'votes',
+  condition: "an old leader's writes arrive after its successor has committed others",
+  attemptsMax: 2,
+  async play(stage) {
+    const { controls, role, first, load } = stage;
+    const old = first.node;
+    const others = exceptNodes(role.nodes, old);
+    const inbound = linksFrom(others, [old]);
+    const messages = new HeldMessages(stage, [role.nodes]);
+    await messages.hold([...inbound, ...linksFrom([old], others)]);
+    const stranded = await load.strand(old, 6);
+    if (stranded === 0) throw new Unreached(`${old} took no write while its messages were held`);
+    const next = await stage.commit(others, 3, first);
+    messages.requireHeld();
+    await messages.hold(inbound);
+    await controls.wait(deliverySeconds);
+    await stage.connect([others]);
+    controls.record.suspect = old;
+    return `${old} took ${counted(stranded, 'write')}; its messages were released after ${next.node} had accepted others`;
+  },
+});
+
 /** A candidate gets its votes when it stands in a later generation, and has missed writes. */
 export const lateVotes = electionScenario({
   name: 'late-votes',
