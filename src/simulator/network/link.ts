@@ -20,6 +20,8 @@ type FaultOf<Kind> = Extract<LinkFault, { readonly kind: Kind }>;
 
 /** A slow frame takes up to this many times the normal latency. */
 const slowFactor = 10;
+/** A longer delay is meant to hold messages until it is removed. */
+const dialDelayMsMax = 1000;
 const usPerMs = 1000;
 
 /**
@@ -120,6 +122,12 @@ export class SimulatedLink {
       transitMs += ((slices - 1) * slice.delayUs) / usPerMs;
     }
     return transitMs;
+  }
+
+  /** A link that holds messages still accepts connections, as a proxy does. */
+  dialMs(nowMs: number): number {
+    const isHeld = (this.#faults.delay?.latencyMs ?? 0) > dialDelayMsMax;
+    return isHeld ? this.#latencyMs(Math.round(nowMs * usPerMs)) : this.transitMs(nowMs, 0);
   }
 
   /** How long a frame of this size occupies a link with limited bandwidth; 0 without a limit. */

@@ -162,7 +162,7 @@ export class SimulatedNetwork {
       forward.wasUsed = true;
       this.traffic.add(process.host, to, 'tcp', port);
     }
-    this.time.soon(forward.transitMs(this.time.nowMs, 0), () => {
+    this.time.soon(forward.dialMs(this.time.nowMs), () => {
       const listener = this.#listeners.get(to)?.get(port);
       const isRefused =
         forward.faults.disconnect !== undefined ||

@@ -14,6 +14,8 @@ export interface ScenarioSpec {
   readonly target: string;
   /** It needs a leader although its target is another. */
   readonly needsLeader?: boolean;
+  /** It races with the nodes' timers, so it works best while logs are short and restarts quick. */
+  readonly isTimed?: boolean;
   /** Its table in the results. */
   readonly group: string;
   /** What it must observe, as a clause: `a voter restarts between two candidates`. */

@@ -190,7 +190,16 @@ function allSteps(cluster: SweptCluster): ClusterStep[] {
     ...(rulesOf(plan).provesSteps ? upgradable.map(upgradeStep) : []),
   ];
   if (!rulesOf(plan).patternScenarios) return steps;
-  return withStorm(steps, (step) => whyNotRunnable(step, cluster));
+  const ordered = plan.patternsByRole === undefined ? steps : withElectionsEarly(steps);
+  return withStorm(ordered, (step) => whyNotRunnable(step, cluster));
+}
+
+/** The first step stays, because its crash shows whether the system fails over at all. */
+function withElectionsEarly(steps: readonly ClusterStep[]): ClusterStep[] {
+  const early = steps.filter(
+    (step, index) => index === 0 || (step.fault === 'scenario' && step.scenario.isTimed),
+  );
+  return [...new Set([...early, ...steps])];
 }
 
 function stepsOfScenarios(cluster: SweptCluster, roles: readonly RoleNodes[]): ClusterStep[] {

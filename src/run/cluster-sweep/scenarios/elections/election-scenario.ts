@@ -36,6 +36,7 @@ const linkFaults = [
 export const electionScenario = (script: ElectionScript): Scenario => ({
   name: script.name,
   target: 'leader',
+  isTimed: true,
   group: script.group,
   condition: script.condition,
   faults: [...linkFaults, ...(script.faults ?? [])],

@@ -186,8 +186,10 @@ export class Stage {
     // The links fell silent at some moment of that call.
     const silentSince = seconds() / 2;
     const elect = async (): Promise<void> => {
-      await this.elected(this.majority, this.first);
-      this.controls.timings.noteStagedElection(this.role, seconds() - silentSince);
+      const { generation } = await this.elected(this.majority, this.first);
+      // Each split vote has taken a timeout of its own.
+      const rounds = Math.min(3, Math.max(1, generation - this.first.generation));
+      this.controls.timings.noteStagedElection(this.role, (seconds() - silentSince) / rounds);
     };
     const cut = (): Promise<void> => this.connect([this.minority, this.majority]);
     return (await bothOf(meanwhile().finally(cut), elect()))[0];
