@@ -35,6 +35,7 @@ test.each([
   ['stale-lease', 'bug=lease-counts-ticks --option reads=lease'],
   ['late-appends', 'bug=obeys-old-leader'],
   ['late-votes', 'bug=counts-old-votes'],
+  ['late-votes', 'bug=counts-old-votes --option reads=lease'],
   ['voter-restart', 'bug=forgets-vote'],
 ])('%s finds %s', async (name, option) => {
   const verdict = await sweep([name], `--option ${option}`, 1);
@@ -61,12 +62,13 @@ test.each([
 });
 
 test('a scenario that the design rules out is listed, and cannot pass by itself', async () => {
-  const flags = '--option reads=lease';
+  // The demo has pre-votes.
+  const flags = '--system replicated-log';
   const { checks } = await sweep(['shorter-log', 'late-votes'], `${flags} --fail-on warning`, 0);
   expect(checks.flatMap(({ findings }) => findings)).toContainEqual(
     expect.objectContaining({
       type: 'not-tested',
-      summary: expect.stringContaining('late-votes:leader was not reached: no follower votes'),
+      summary: expect.stringMatching(/late-votes:leader was not reached: n. began no generation/),
     }),
   );
   const alone = await sweep(['late-votes'], flags, 2);

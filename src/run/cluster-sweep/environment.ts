@@ -66,6 +66,8 @@ export interface StepEnvironment {
   rateOf(pace: LoadPace, isFaultActive: boolean): number;
   leaderOf(role: RoleNodes): Promise<NodeId | undefined>;
   readonly statusOf: (node: NodeId) => Promise<NodeStatus | undefined>;
+  /** Records the replicas' digests, if they have any. The load must be held. */
+  readonly compareReplicas?: () => Promise<unknown>;
   areSettled(): Promise<boolean>;
   /** Clients give up this soon on the operations that begin until it is disposed. */
   shortenTimeout(timeoutMs: number): Disposable;
@@ -143,6 +145,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
       return isKnown ? leader : undefined;
     },
     statusOf: (node) => cluster.nodes.status(node),
+    compareReplicas: async () => run.statuses?.compareIdle(),
     areSettled: () => cluster.nodes.areSettled(),
     shortenTimeout(timeoutMs) {
       const { interpreter } = run;

@@ -26,7 +26,7 @@ export interface ElectionScript extends Pick<Scenario, 'name' | 'group' | 'condi
 }
 
 /** No further attempt begins after this long. */
-const retrySecondsMax = 40;
+const retrySecondsMax = 60;
 
 const linkFaults = [
   { family: 'partition', target: 'leader-alone' },

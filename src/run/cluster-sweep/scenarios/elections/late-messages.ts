@@ -100,9 +100,20 @@ export const lateVotes = electionScenario({
       );
     const messages = new HeldMessages(stage, [majority, others]);
     await messages.hold(inbound);
-    const voter = await laterThan(voters, first.generation, 3);
-    if (voter === undefined)
-      throw new Unreached('no follower votes while it has a leader', { isFinal: true });
+    const asking = await laterThan([candidate], first.generation, 3);
+    if (asking === undefined)
+      throw new Unreached(`${candidate} began no generation without the support of others`, {
+        isFinal: true,
+      });
+    let voter = await laterThan(voters, first.generation, 0.5);
+    if (voter === undefined) {
+      // These voters refuse while they have a leader, and without it they stand themselves. So the
+      // candidate first gets so far ahead that only its request can bring them to its generation.
+      const ahead = (await laterThan([candidate], first.generation + 2, 6)) ?? asking;
+      await messages.hold(inbound, [majority]);
+      voter = await laterThan(voters, ahead.generation, 5);
+    }
+    if (voter === undefined) throw new Unreached(`no voter entered the generation of ${candidate}`);
     await messages.hold([...inbound, ...linksFrom([candidate], voters)]);
     const next = await stage.commit(others, 3, voter);
     const standing = await laterThan([candidate], next.generation, 6);
@@ -125,8 +136,8 @@ class HeldMessages {
   }
 
   /** Holds these links, and releases any others. */
-  hold(links: readonly Link[]): Promise<void> {
-    return this.#stage.connect(this.#groups, { links, seconds: this.#stage.holdSeconds });
+  hold(links: readonly Link[], groups = this.#groups): Promise<void> {
+    return this.#stage.connect(groups, { links, seconds: this.#stage.holdSeconds });
   }
 
   requireHeld(): void {

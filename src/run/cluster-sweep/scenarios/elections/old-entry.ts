@@ -25,9 +25,9 @@ import {
 } from './stage.ts';
 import { electUnheard, slowElection } from './unheard-leader.ts';
 
-const backlog = { short: 2, long: 240 };
+const backlog = { short: 4, long: 240 };
 /** Without a mark to watch: how many round trips the returned leader gets in each attempt. */
-const blindRoundTrips = [6, 2, 1.2, 1.2];
+const blindRoundTrips = [10, 2, 1.2, 1.2];
 /** A long backlog that takes this much longer than a short one needs several messages. */
 const severalMessagesSeconds = 0.15;
 
@@ -69,7 +69,9 @@ export const oldEntry = electionScenario({
     await stage.connect([minority, majority]);
     const [afterKill] = await stage.statusesOf([leader.node]);
     stage.restart();
-    const last = await stage.commit(majority, 4, leader);
+    const last = await stage.commit(majority, 1, leader);
+    if (mark !== undefined && last.node === rival.node)
+      await compareAt(stage, last, afterKill?.highWaterMark ?? mark);
     const story = `${leader.node} led again with ${counted(stranded, 'write')} of generation ${first.generation}`;
     if (last.node === rival.node && (hasMark || size === 'short'))
       return `${story}; ${groupText(voters)} followed it, got no newer entry, and elected ${rival.node}`;
@@ -98,7 +100,7 @@ async function returnWithBacklog(stage: Stage, writes: number, delays: Delays): 
     electUnheard(stage, delays),
   );
   if (stranded === 0) throw new Unreached(`${first.node} took no write once it was cut off`);
-  await load.strand(rival.node, 2);
+  await load.strand(rival.node, 1);
 
   const marks = (await stage.statusesOf(minority)).map(({ highWaterMark }) => highWaterMark ?? 0);
   const connected = [...minority, ...voters];
@@ -109,6 +111,14 @@ async function returnWithBacklog(stage: Stage, writes: number, delays: Delays): 
     throw new Unreached(`${first.node} was not elected again after ${rival.node}`);
   controls.record.suspect = leader.node;
   return { leader, rival, voters, stranded, markBefore: Math.max(...marks) };
+}
+
+/** Brings the new leader to the index at which the old one has stopped, to compare their data. */
+async function compareAt(stage: Stage, { node }: NodeStatus, mark: number): Promise<void> {
+  const [status] = await stage.statusesOf([node]);
+  const lacking = mark - (status?.highWaterMark ?? mark);
+  if (lacking > 0 && lacking <= backlog.long) await stage.load.write(node, lacking);
+  await stage.controls.environment.compareReplicas?.();
 }
 
 /** When the first message of a long backlog has arrived and its last has not, if that is known. */

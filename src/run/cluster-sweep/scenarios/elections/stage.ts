@@ -28,6 +28,7 @@ export interface Delays {
   readonly seconds: number;
 }
 
+const suspectReads = 8;
 const usualPollMs = 40;
 /** For a moment that must be met before the next message arrives. */
 export const quickPollMs = 5;
@@ -105,8 +106,8 @@ export class Stage {
     this.#restarting.catch(() => {});
   }
 
-  async pause(node: NodeId): Promise<void> {
-    await this.#start('pause', { target: 'one', order: [node] });
+  async pause(...nodes: NodeGroup): Promise<void> {
+    await this.#start('pause', { target: nodes.length === 1 ? 'one' : 'all', order: nodes });
   }
 
   async resume(): Promise<void> {
@@ -200,7 +201,17 @@ export class Stage {
     for (const family of ['partition', 'pause', 'kill'] as const)
       if (this.#active.delete(family)) await this.controls.stop(family);
     await this.#restarting;
+    await this.#inspectSuspect();
     this.load.release();
+  }
+
+  /** Under load the suspect would fall further behind, and a snapshot would repair it unseen. */
+  async #inspectSuspect(): Promise<void> {
+    const { environment, record, timings } = this.controls;
+    if (record.suspect === undefined) return;
+    await this.controls.waitFor(() => environment.areSettled(), timings.outageSeconds(this.role));
+    await environment.compareReplicas?.();
+    await this.load.read(record.suspect, suspectReads);
   }
 
   async #start(family: 'partition' | 'pause' | 'kill', aim: object): Promise<void> {

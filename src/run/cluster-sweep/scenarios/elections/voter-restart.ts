@@ -12,7 +12,7 @@ import { bothOf, exceptNodes, groupText, type Stage, Unreached } from './stage.t
 import { electUnheard, slowElection, type UnheardLeader } from './unheard-leader.ts';
 
 /** As shares of an election. The voter must be listening when the candidate times out. */
-const headStarts = [0.5, 0.25, 0.65, 0];
+const headStarts = [0.5, 0, 0.35, 0.65, 0];
 
 export const voterRestart = electionScenario({
   name: 'voter-restart',
@@ -29,6 +29,7 @@ export const voterRestart = electionScenario({
     await load.strand(leader.node, 4);
     await stage.connect([others]);
     stage.restart();
+    if (headStarts[attempt % headStarts.length] === 0) await freezeVoters(stage, election);
     const second = await awaitSecondCandidate(stage, election);
     controls.record.suspect = leader.node;
     const next = await stage.commit(others, 4, stage.first);
@@ -51,6 +52,27 @@ async function electFirstCandidate(stage: Stage, attempt: number): Promise<Unhea
   await stage.kill(minority);
   const lateSeconds = stage.electionSeconds * headStarts[attempt % headStarts.length]!;
   return electUnheard(stage, delays, { lateSeconds, generationMax: first.generation + 1 });
+}
+
+/**
+ * Pauses the voters from their start until the candidate stands. Where a timeout counts ticks, that
+ * gives the candidate its head start however long each node takes to start.
+ */
+async function freezeVoters(stage: Stage, { leader, voters }: UnheardLeader): Promise<void> {
+  const { controls, role, minority, electionSeconds } = stage;
+  const { environment, timings } = controls;
+  const allowed = environment.nodesAllowing({ family: 'pause', target: 'follower', role });
+  if (allowed.length === 0 || !environment.canInject('pause')) return;
+  const areUp = async (): Promise<boolean> =>
+    (await stage.statusesOf(voters)).length === voters.length;
+  if (!(await controls.waitFor(areUp, timings.restartSecondsMax()))) return;
+  await stage.pause(...voters);
+  await stage.watch(
+    minority,
+    (statuses) => statuses.find(({ generation }) => generation >= leader.generation),
+    3 * electionSeconds,
+  );
+  await stage.resume();
 }
 
 /**
