@@ -8,12 +8,24 @@ import { invariantsOf, observedInvariantsOf, patternNames } from '../nodes/patte
 import { phaseProcess, type History } from '../src/core/history/entry.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import type { CheckInput } from '../src/core/seams/checker.ts';
-import { type Invariant, type InvariantResult, vacuous } from '../src/core/seams/invariant.ts';
+import {
+  type Caveat,
+  type Invariant,
+  type InvariantResult,
+  vacuous,
+} from '../src/core/seams/invariant.ts';
 import type { DeclaredPatterns } from '../src/core/seams/observed-invariant.ts';
 import { isObserved } from '../src/core/model/observed.ts';
 import type { TrueTimeNs } from '../src/core/time.ts';
 import { TornTrace, type Trace } from '../src/core/model/trace.ts';
-import { type CheckResult, invalid, unknown, valid } from '../src/core/findings/verdict.ts';
+import { invariantCaveat } from '../src/core/findings/event-evidence.ts';
+import {
+  type CheckResult,
+  type Finding,
+  invalid,
+  unknown,
+  valid,
+} from '../src/core/findings/verdict.ts';
 import { allPatterns, declaredInvariants, declaredPatternOf } from './observed/declared.ts';
 import { discontinuitiesIn } from './observed/discontinuities.ts';
 import type { NamedChecker } from './spec.ts';
@@ -55,10 +67,12 @@ export function invariantChecker(
       if (outcome instanceof TornTrace)
         return { checker: name, verdict: unknown('torn'), summary: outcome.message, findings: [] };
       if (outcome instanceof Error) throw outcome;
-      const result = toResult(name, outcome);
+      const caveats = (outcome.kind !== 'violated' && outcome.caveats) || [];
+      const result = withCaveats(toResult(name, outcome), caveats);
       if (pattern === undefined) return result;
       // Only a whole pattern that was not judged makes a user's run unknown.
-      return { ...result, pattern, ...(outcome.kind === 'vacuous' && { notApplicable: true }) };
+      const isUnjudged = outcome.kind === 'vacuous' && !caveats[0]?.isUndecided;
+      return { ...result, pattern, ...(isUnjudged && { notApplicable: true }) };
     },
   };
 
@@ -86,6 +100,23 @@ function isObservedTrace(trace: Trace): boolean {
 
 const observedTraces = new WeakMap<Trace, boolean>();
 const outcomesByTrace = new WeakMap<Trace, ReadonlyMap<string, InvariantOutcome>>();
+
+function withCaveats(result: CheckResult, caveats: readonly Caveat[]): CheckResult {
+  const [first] = caveats;
+  if (first === undefined) return result;
+  const { checker } = result;
+  const findings = caveats.map(({ summary, events }): Finding => ({
+    type: invariantCaveat,
+    kind: 'note',
+    summary,
+    entries: [],
+    details: { events },
+  }));
+  if (first.isUndecided)
+    return { checker, verdict: unknown('undecided'), summary: first.summary, findings };
+  const summary = [result, ...caveats].map((each) => each.summary).join('; ');
+  return { ...result, summary, findings };
+}
 
 function toResult(checker: string, judgement: InvariantResult): CheckResult {
   const { kind, summary } = judgement;

@@ -71,7 +71,11 @@ async function perform(
     }
   };
   // `custom` says that the task may affect more nodes than its target.
-  const evidence = { ...leaderEvidence(leadership, target === 'leader'), custom: true };
+  const evidence = {
+    ...leaderEvidence(leadership, target === 'leader'),
+    custom: true,
+    keepsState: true,
+  };
   try {
     const result = await task.perform({
       node,

@@ -3,18 +3,21 @@
  * meet the invariant's needs. The result is an ordinary `Invariant`, so it shares the pass over the
  * traces with all others.
  */
+import { firstViolation } from '../../nodes/patterns/observed-judges.ts';
 import { getOrAdd } from '../../src/core/data/get-or-add.ts';
 import { isObserved, type Observed } from '../../src/core/model/observed.ts';
-import type { Traced, TraceEventName } from '../../src/core/model/trace.ts';
+import type { Trace, Traced, TraceEventName } from '../../src/core/model/trace.ts';
 import {
+  type Caveat,
   eventInvariant,
   type EventJudge,
   type Invariant,
   type InvariantResult,
 } from '../../src/core/seams/invariant.ts';
 import type { ObservedInvariant, ObservedJudge } from '../../src/core/seams/observed-invariant.ts';
-import { type Continuity, continuityOf } from './continuity.ts';
+import { type Continuity, continuityOf, type Excuses } from './continuity.ts';
 import type { Discontinuity } from './discontinuities.ts';
+import { excusedConflict } from './excused-conflicts.ts';
 import { NeedsCheck } from './needs-check.ts';
 
 export interface InvariantScope {
@@ -24,17 +27,39 @@ export interface InvariantScope {
   readonly discontinuities: readonly Discontinuity[];
 }
 
+const contextEvents = [
+  'started',
+  'line-skipped',
+  'invariant-promised',
+  'generation-entered',
+] as const;
+
 export function judgedByGroup(invariant: ObservedInvariant, scope: InvariantScope): Invariant {
   const { name, description, needs } = invariant;
   const events = Object.keys(needs.fields) as TraceEventName[];
+  const reads = [...new Set([...contextEvents, ...events])];
+  const judgeAgain = (trace: Trace, excuses: Excuses): InvariantResult => {
+    const judge = new GroupsJudge(invariant, scope, excuses);
+    const traced = (trace.remains ?? trace).of(...reads);
+    return firstViolation(traced, (event) => judge.onEvent(event)) ?? judge.atEnd();
+  };
   return eventInvariant({
     name,
     description,
-    reads: [
-      ...new Set<TraceEventName>(['started', 'line-skipped', 'invariant-promised', ...events]),
-    ],
+    reads,
     ...(!needs.complete && { provedByItsEvents: true }),
-    begin: () => new GroupsJudge(invariant, scope),
+    begin({ trace }) {
+      const judge = new GroupsJudge(invariant, scope, 'possible');
+      return {
+        onEvent: (event) => judge.onEvent(event),
+        atEnd() {
+          const result = judge.atEnd();
+          if (result.kind === 'violated') return result;
+          const caveats = judge.caveats((excuses) => judgeAgain(trace, excuses));
+          return caveats.length > 0 ? { ...result, caveats } : result;
+        },
+      };
+    },
   });
 }
 
@@ -50,6 +75,7 @@ interface Group {
 class GroupsJudge implements EventJudge {
   readonly #invariant: ObservedInvariant;
   readonly #scope: InvariantScope;
+  readonly #excuses: Excuses;
   /** Whether its judgement counts only if the whole trace meets its needs. */
   readonly #isConditional: boolean;
   readonly #groups = new Map<string, Group>();
@@ -57,9 +83,10 @@ class GroupsJudge implements EventJudge {
   readonly #promisingRoles = new Set<string>();
   readonly #rolesWithGaps = new Set<string>();
 
-  constructor(invariant: ObservedInvariant, scope: InvariantScope) {
+  constructor(invariant: ObservedInvariant, scope: InvariantScope, excuses: Excuses) {
     this.#invariant = invariant;
     this.#scope = scope;
+    this.#excuses = excuses;
     this.#isConditional = invariant.needs.complete === true || invariant.needs.promised === true;
   }
 
@@ -68,7 +95,7 @@ class GroupsJudge implements EventJudge {
     const address = this.#addressOf(event);
     if (address === undefined) return undefined;
     const { role, name } = address;
-    if (event.event === 'started') this.#continuityOf(role).noteStart(event);
+    this.#continuityOf(role).note(event);
     if (event.event === 'line-skipped') this.#rolesWithGaps.add(role);
     if (event.event === 'invariant-promised' && event.name === this.#invariant.name)
       this.#promisingRoles.add(role);
@@ -80,9 +107,7 @@ class GroupsJudge implements EventJudge {
   }
 
   atEnd(): InvariantResult {
-    const groups = [...this.#groups.values()].filter(
-      (group) => !this.#isConditional || this.#lackedBy(group).length === 0,
-    );
+    const groups = this.#usableGroups();
     for (const group of groups) {
       group.violation ??= group.judge.atEnd?.();
       if (group.violation !== undefined) return violationIn(group)!;
@@ -103,6 +128,23 @@ class GroupsJudge implements EventJudge {
     };
   }
 
+  /** The undecided ones come first. */
+  caveats(judgeWith: (excuses: Excuses) => InvariantResult): Caveat[] {
+    const groups = this.#usableGroups();
+    if (groups.length === 0) return [];
+    const losses = [...this.#continuities.values()].flatMap((each) => each.losses);
+    const excused = excusedConflict(judgeWith, this.#scope.discontinuities, losses);
+    return [excused, ...groups.map(({ judge }) => judge.caveat?.())]
+      .filter((caveat) => caveat !== undefined)
+      .toSorted((a, b) => Number(b.isUndecided ?? false) - Number(a.isUndecided ?? false));
+  }
+
+  #usableGroups(): Group[] {
+    return [...this.#groups.values()].filter(
+      (group) => !this.#isConditional || this.#lackedBy(group).length === 0,
+    );
+  }
+
   /** Undefined for an event of a role that does not declare the pattern. */
   #addressOf({ seen: { group = '' } }: Observed): Pick<Group, 'name' | 'role'> | undefined {
     const role = group.split('/', 1)[0]!;
@@ -117,7 +159,9 @@ class GroupsJudge implements EventJudge {
   }
 
   #continuityOf(role: string): Continuity {
-    return getOrAdd(this.#continuities, role, () => continuityOf(this.#scope.discontinuities));
+    return getOrAdd(this.#continuities, role, () =>
+      continuityOf(this.#scope.discontinuities, this.#excuses),
+    );
   }
 
   #newGroup(name: string, role: string): Group {
@@ -130,7 +174,9 @@ class GroupsJudge implements EventJudge {
 
   #lackedBy({ role, needsCheck }: Group): string[] {
     if (this.#invariant.needs.promised && !this.#promisingRoles.has(role))
-      return ['the event invariant-promised, because a correct design may lack it'];
+      return [
+        `a node to print {"dsp":"invariant-promised","name":"${this.#invariant.name}"} if your design guarantees it`,
+      ];
     const hasGaps = this.#rolesWithGaps.has(role);
     if (this.#invariant.needs.complete && hasGaps) return ['a log without malformed events'];
     return needsCheck.lacked();

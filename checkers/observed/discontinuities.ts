@@ -8,13 +8,18 @@ export interface Discontinuity {
   /**
    * `damage`: a node that starts meanwhile may have lost data. `write-errors`: writes may fail.
    * `leaving`: a node may reset itself as it leaves the cluster. `opaque`: a user's code may have
-   * restarted or emptied any node without dsp's knowledge.
+   * restarted or emptied any node without dsp's knowledge. `reset`: the user declares that it does.
    */
-  readonly kind: 'damage' | 'write-errors' | 'leaving' | 'opaque';
+  readonly kind: 'damage' | 'write-errors' | 'leaving' | 'opaque' | 'reset';
+  readonly family: string;
+  /** For a declared change of members, the node that it removes or adds. */
+  readonly member?: string | undefined;
   /** In the traces' time. */
   readonly fromNs: number;
   readonly untilNs: number;
 }
+
+const memberChange = 'member-change';
 
 const kindsByFamily = new Map<string, Discontinuity['kind']>([
   ['disk-damage', 'damage'],
@@ -30,7 +35,9 @@ export function discontinuitiesIn(history: History): readonly Discontinuity[] {
     const kind = kindOf(fault);
     if (kind === undefined || fault.outcome === 'skipped') return [];
     const fromNs = originNs + fault.start.invoke.timeNs;
-    return [{ kind, fromNs, untilNs: originNs + fault.healedNs }];
+    const { family, evidence } = fault;
+    const [member] = family === memberChange ? Object.keys(evidence.after ?? {}) : [];
+    return [{ kind, family, member, fromNs, untilNs: originNs + fault.healedNs }];
   });
 }
 
@@ -40,8 +47,11 @@ export const startsDiscontinuity = ({ process, f, value }: Entry): boolean =>
   f === 'start' &&
   kindOf({ family: process.slice('nemesis:'.length), evidence: evidenceOf(value) }) !== undefined;
 
-const kindOf = ({
+function kindOf({
   family,
   evidence,
-}: Pick<Fault, 'family' | 'evidence'>): Discontinuity['kind'] | undefined =>
-  evidence.custom === true ? 'opaque' : kindsByFamily.get(family);
+}: Pick<Fault, 'family' | 'evidence'>): Discontinuity['kind'] | undefined {
+  if (evidence.keepsState !== undefined) return evidence.keepsState ? undefined : 'reset';
+  if (family === memberChange) return 'leaving';
+  return evidence.custom === true ? 'opaque' : kindsByFamily.get(family);
+}

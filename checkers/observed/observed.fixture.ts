@@ -23,13 +23,15 @@ interface Setting {
   readonly patterns?: DeclaredPatterns;
   /** It lasts for the whole run. */
   readonly fault?: Discontinuity['kind'];
+  /** Changes that fault. */
+  readonly details?: Partial<Discontinuity>;
 }
 
 /** n1, n2 and n3 are started first. */
 export function judge(
   name: string,
   steps: readonly Step[],
-  { patterns = allPatterns, fault }: Setting = {},
+  { patterns = allPatterns, fault, details }: Setting = {},
 ): InvariantResult {
   const processes = new Map<string, { start: number; sinceNs: number }>();
   const all = [start('n1'), start('n2'), start('n3'), ...steps];
@@ -50,7 +52,9 @@ export function judge(
     };
     return { ...event, number, timeNs, seen } as Traced;
   });
-  const faults = fault ? [{ kind: fault, fromNs: 0, untilNs: Infinity }] : [];
+  const faults = fault
+    ? [{ kind: fault, family: 'compact', fromNs: 0, untilNs: Infinity, ...details }]
+    : [];
   return declaredInvariants(patterns, faults)
     .find((each) => each.name === name)!
     .check(traceOf(events));

@@ -294,7 +294,10 @@ describe('an invariant that judges nothing names', () => {
     ['entry-applied as a JSON line', judge(name, via({ source: 'log' }, ...steps))],
     ['on one stream', judge(name, [...steps, ...via({ stream: 'stderr' }, last)])],
     ['without malformed events', judge(name, [...steps, event('n2', 'line-skipped', {})])],
-    ['the event invariant-promised', judge('followed-leaders-stay', steps)],
+    [
+      'print {"dsp":"invariant-promised","name":"followed-leaders-stay"}',
+      judge('followed-leaders-stay', steps),
+    ],
     ['an index that is applied again', judge('committed-entries-agree', steps)],
   ])('"%s"', (lack, { kind, summary }) => {
     expect(kind).toBe('vacuous');

@@ -17,6 +17,11 @@ export const highWaterMarkEvents = {
     description: 'had data with the checksum `digest` after entry `index`; `scope` is optional',
     shown: 'evidence',
   },
+  'state-left-out': {
+    fields: { reason: 'string' },
+    description: 'was left out of a comparison of idle replicas; dsp records this itself',
+    shown: 'evidence',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/model/trace.ts' {

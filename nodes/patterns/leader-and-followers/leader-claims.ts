@@ -47,15 +47,16 @@ export class LeaderClaims {
   trusted(): LeaderClaim[] {
     const lines = this.all().filter((claim) => !isFromStatus(claim));
     const logged = new Set(lines.map(({ event }) => event));
-    const statuses = [...this.#streams.values()].flatMap((claims) =>
+    const statuses = this.unmixedStatuses().filter(({ event }) => !logged.has(event));
+    return [...lines, ...statuses].toSorted((a, b) => a.timeNs - b.timeNs);
+  }
+
+  unmixedStatuses(): LeaderClaim[] {
+    return [...this.#streams.values()].flatMap((claims) =>
       claims.filter(
-        (claim, i) =>
-          isFromStatus(claim) &&
-          !logged.has(claim.event) &&
-          !mayBeMixed(claims[i - 1], claim, claims[i + 1]),
+        (claim, i) => isFromStatus(claim) && !mayBeMixed(claims[i - 1], claim, claims[i + 1]),
       ),
     );
-    return [...lines, ...statuses].toSorted((a, b) => a.timeNs - b.timeNs);
   }
 }
 

@@ -7,6 +7,7 @@ import { claimOf, observedInvariant } from '../../../src/core/seams/observed-inv
 import { firstViolation } from '../observed-judges.ts';
 import { followedLeadersStay, oneLeaderPerGeneration } from './invariants.ts';
 import { claimFields, type LeaderClaim, LeaderClaims, claimedLeader } from './leader-claims.ts';
+import { claimText, unprovedFollowers, unprovedLeaders } from './unproved-claims.ts';
 
 /** A leader may announce itself again, even after a restart: some resume without an election. */
 export const observedOneLeader = observedInvariant({
@@ -40,6 +41,7 @@ export const observedOneLeader = observedInvariant({
             group.countCase();
         return firstViolation(claims.trusted().filter(isFromStatus), judge);
       },
+      caveat: () => unprovedLeaders(claims, group),
     };
   },
 });
@@ -84,12 +86,10 @@ export const followersNameOneLeader = observedInvariant({
         }
         return firstViolation(byGeneration(withoutStaleLeaders(claims)), judge);
       },
+      caveat: () => unprovedFollowers(claims),
     };
   },
 });
-
-const claimText = (claim: LeaderClaim): string =>
-  claim.event === 'leader-elected' ? `${claim.node} led` : `${claim.node} followed ${claim.leader}`;
 
 /**
  * A follower's status may keep a leader for many generations. So it accuses only if that node has

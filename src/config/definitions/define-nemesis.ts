@@ -50,6 +50,11 @@ export interface NemesisDefinition {
   readonly target?: string;
   /** The time limit of each call, and again of the wait for its effect [30]. */
   readonly timeoutSeconds?: number;
+  /**
+   * It restarts no node and removes no data that a node relies on. Events that break a pattern's
+   * invariant across it are a violation if true, and a note if false [the run is `unknown`].
+   */
+  readonly keepsState?: boolean;
   readonly start: FaultStep;
   /** Also called after a `start` that failed, and again if the fault is still active. */
   readonly stop: FaultStep;

@@ -43,9 +43,9 @@ export interface ReportedStatus {
   /** If two nodes claim to lead, the one with the higher generation counts as the leader [0]. */
   readonly generation?: number;
   /** The index up to which the node knows its log to be committed: Raft's commit index. */
-  readonly highWaterMark?: number | bigint | string | undefined;
-  /** A checksum of its data. A string, such as the role in a server's own reply, is ignored. */
-  readonly state?: ReportedState | string | undefined;
+  readonly highWaterMark?: number | bigint | string | null | undefined;
+  /** A checksum of its data. A server's own reply may have anything else under this name. */
+  readonly state?: ReportedState | NonNullable<unknown> | null | undefined;
   /**
    * The node's backlogs, such as `{ watches: { count: 3, max: 100 } }`. `max` is the limit once it
    * gets no more requests.

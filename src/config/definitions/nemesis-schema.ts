@@ -25,6 +25,7 @@ const schema = z.strictObject(
     target: optionalString("targets in one string, such as 'one,leader'"),
     timeoutSeconds,
     runsAlone: is('true or false', (value) => typeof value === 'boolean').optional(),
+    keepsState: is('true or false', (value) => typeof value === 'boolean').optional(),
     start: step,
     stop: step.optional(),
     verify: func('a function that returns whether the fault is active').optional(),

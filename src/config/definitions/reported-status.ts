@@ -2,6 +2,7 @@
  * Converts what a user's `status` returns. A field of the wrong type does not fail the call, since
  * the node would then look dead. It is left out, and `typeError` describes it.
  */
+import { fields } from '../../core/data/fields.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { NodeStatus, StateDigest } from '../../core/seams/node.ts';
 import type { ReportedStatus } from './define-server.ts';
@@ -55,9 +56,9 @@ function counterOf(field: string, value: unknown, errors: string[]): number | un
 function stateOf(state: ReportedStatus['state'], errors: string[]): StateDigest | undefined {
   // A reply that is passed on as it is often has the node's role under this name.
   if (typeof state !== 'object' || state === null) return undefined;
-  const index = counterOf('state.index', state.index, errors);
-  const digest = labelOf('state.digest', state.digest, errors);
-  const scope = labelOf('state.scope', state.scope, errors);
+  const index = counterOf('state.index', fields(state)['index'], errors);
+  const digest = labelOf('state.digest', fields(state)['digest'], errors);
+  const scope = labelOf('state.scope', fields(state)['scope'], errors);
   if (!('index' in state && 'digest' in state))
     errors.push('state must have the fields index and digest');
   if (index === undefined || digest === undefined) return undefined;

@@ -28,6 +28,7 @@ const schema = {
   hitsLeader: isBoolean, // Only if it targets the leader.
   duringStart: isBoolean, // It was active before its `start` completed, as a rolling restart is.
   custom: isBoolean, // From a user's nemesis, which may affect more than its targets.
+  keepsState: isBoolean, // With `custom`: no node restarts or loses data without dsp's knowledge.
   isStaged: isBoolean, // Part of a scenario, which holds the load. The next `start` replaces it.
   cut: isListOf(isString), // Links such as `n1→n2`.
   links: isListOf(isString), // Links that are affected but not cut.

@@ -70,11 +70,25 @@ export type InvariantResult =
       readonly judged?: number;
       /** The roles of a user's system in which it judged nothing. */
       readonly idleRoles?: readonly string[];
+      readonly caveats?: readonly Caveat[];
     }
   /** `lacked` has the unmet needs of an invariant of a user's system. */
-  | { readonly kind: 'vacuous'; readonly summary: string; readonly lacked?: readonly string[] }
+  | {
+      readonly kind: 'vacuous';
+      readonly summary: string;
+      readonly lacked?: readonly string[];
+      readonly caveats?: readonly Caveat[];
+    }
   /** The events are the evidence, the earliest first. */
   | { readonly kind: 'violated'; readonly summary: string; readonly events: readonly Traced[] };
+
+/** What keeps an invariant of a user's system from simply holding, and proves no violation. */
+export interface Caveat {
+  readonly summary: string;
+  readonly events: readonly Traced[];
+  /** Nothing that dsp observed explains the events, so the run is `unknown`. */
+  readonly isUndecided?: true;
+}
 
 /** `judged` counts the cases of an invariant that also holds in a run without any. */
 export const held = (summary: string, judged?: number): InvariantResult => ({

@@ -8,7 +8,7 @@
 import type { NodeId } from '../model/ids.ts';
 import type { ObservedStamp, Observed } from '../model/observed.ts';
 import type { TraceEventName, TraceEvents } from '../model/trace.ts';
-import type { InvariantResult } from './invariant.ts';
+import type { Caveat, InvariantResult } from './invariant.ts';
 
 export interface ObservedInvariant<Name extends TraceEventName = TraceEventName> {
   /** The same as that of the demos' invariant with this claim, if there is one. */
@@ -46,6 +46,8 @@ export interface ObservedJudge<Name extends TraceEventName = TraceEventName> {
   onEvent(event: Observed<Name>): InvariantResult | undefined;
   /** For violations that a later event might have explained. */
   atEnd?(): InvariantResult | undefined;
+  /** Called last, if there is no violation. Conflicts that a fault excuses are found without it. */
+  caveat?(): Caveat | undefined;
 }
 
 /** What dsp itself knows about the nodes of a group. */

@@ -87,3 +87,9 @@ test.each(hostileTexts)('the log line %j stays one line of text', (text) => {
   expect(eventLines(run.verdict.findings[0]!).join('')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
   expect(junitXml([run])).not.toMatch(/<img|<b>|]]>/);
 });
+
+test('an invariant with a caveat does not read as held', () => {
+  const caveat = { type: 'invariant-caveat', kind: 'note', summary: 'n3', entries: [] } as const;
+  const checks = [{ ...generationChecks[1]!, findings: [caveat] }];
+  expect(terminal(judgedRun({ checks }))).toContain('partly judged: generation-never-goes-back');
+});

@@ -18,12 +18,24 @@ const lineLengthMax = 400;
 export const patternText = (pattern: JudgedPattern): string => clausesOf(pattern).join('; ');
 
 /** For terminals: each pattern, with a line for each clause. */
-export const patternLines = ({ checks }: VerdictFile, columns: number): string[] =>
-  patternResults(checks).flatMap((pattern) =>
+export function patternLines({ checks }: VerdictFile, columns: number): string[] {
+  const lines = patternResults(checks).flatMap((pattern) =>
     [`  pattern    ${pattern.name}`].concat(
       clausesOf(pattern).flatMap((clause) => wrapAtWords(`    ${clause}`, columns, '      ')),
     ),
   );
+  if (checks.every(({ lacked }) => lacked === undefined)) return lines;
+  return [
+    ...lines,
+    `  events     their fields are in ${shownPath('docs/reference/invariants.md')}`,
+  ];
+}
+
+function shownPath(pathInPackage: string): string {
+  const path = installedPath(pathInPackage);
+  const fromHere = relative(process.cwd(), path);
+  return fromHere.startsWith('..') ? path : fromHere;
+}
 
 /** Invariants that held or were violated share a clause. Any other has one with its reason. */
 const clausesOf = ({ invariants }: JudgedPattern): string[] =>
@@ -33,17 +45,25 @@ const clausesOf = ({ invariants }: JudgedPattern): string[] =>
       : group.map(({ name, detail }) => `${outcome}: ${name} (${detail})`),
   );
 
-/** For terminals: the events of the first violated invariant, and the path of its page. */
+/** For terminals: the events of the first violated invariant, or else of an undecided one. */
 export function violatedInvariantLines({ checks, findings }: VerdictFile): string[] {
   for (const finding of findings) {
     const pattern = checks.find(({ checker }) => checker === finding.type)?.pattern;
     if (pattern === undefined || finding.kind === 'note') continue;
-    const path = installedPath(patternPagePath(pattern));
-    const fromHere = relative(process.cwd(), path);
     return [
-      `  violated   ${finding.type}, see ${fromHere.startsWith('..') ? path : fromHere}`,
+      `  violated   ${finding.type}, see ${shownPath(patternPagePath(pattern))}`,
       ...eventLines(finding).map((line) => `    ${line}`),
     ];
+  }
+  for (const {
+    checker,
+    pattern,
+    verdict,
+    findings: [caveat],
+  } of checks) {
+    const isUndecided = verdict.verdict === 'unknown' && verdict.reason === 'undecided';
+    if (pattern !== undefined && isUndecided && caveat !== undefined)
+      return [`  undecided  ${checker}`, ...eventLines(caveat).map((line) => `    ${line}`)];
   }
   return [];
 }

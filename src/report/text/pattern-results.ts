@@ -1,4 +1,5 @@
 /** Groups the results of invariants by their declared pattern, for all outputs. */
+import { invariantCaveat } from '../../core/findings/event-evidence.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 
 export interface JudgedPattern {
@@ -37,7 +38,7 @@ export function patternResults(checks: readonly CheckResult[]): JudgedPattern[] 
 export function judgedInvariant(check: CheckResult): JudgedInvariant {
   const { checker: name, summary, lacked = [] } = check;
   const outcome = outcomeOf(check);
-  const hasNeeds = outcome === 'not judged' && lacked.length > 0;
+  const hasNeeds = outcome === 'not judged' && lacked.length > 0 && !hasCaveat(check);
   return {
     name,
     outcome,
@@ -45,13 +46,17 @@ export function judgedInvariant(check: CheckResult): JudgedInvariant {
   };
 }
 
-function outcomeOf({ verdict, judged, idleRoles }: CheckResult): JudgedInvariant['outcome'] {
+const hasCaveat = ({ findings }: CheckResult): boolean =>
+  findings.some(({ type }) => type === invariantCaveat);
+
+function outcomeOf(check: CheckResult): JudgedInvariant['outcome'] {
+  const { verdict, judged, idleRoles } = check;
   switch (verdict.verdict) {
     case 'invalid':
       return 'violated';
     case 'valid':
       if (judged === 0) return 'not judged';
-      return idleRoles === undefined ? 'held' : 'partly judged';
+      return idleRoles === undefined && !hasCaveat(check) ? 'held' : 'partly judged';
     case 'unknown':
       return verdict.reason === 'vacuous' ? 'not judged' : 'undecided';
   }

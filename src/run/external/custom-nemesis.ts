@@ -124,7 +124,8 @@ async function apply(
     after[node] = isOneShot ? 'done' : 'active';
   });
   const why = isOneShot ? present({ why: failures[0] }) : {};
-  const evidence = { ...targetEvidence, custom: true, after, failures, ...why };
+  const declared = present({ keepsState: defined.definition.keepsState });
+  const evidence = { ...targetEvidence, custom: true, ...declared, after, failures, ...why };
   const states = Object.values(after);
   if (states.length === 0)
     return { outcome: 'skipped', evidence: { ...evidence, why: failures[0] ?? whySkipped } };

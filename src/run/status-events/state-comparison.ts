@@ -54,13 +54,22 @@ export class StateComparison {
   async #compareNow(nodes: readonly NodeId[], isIdle: boolean): Promise<void> {
     if (this.hasDiverged || nodes.length < 2) return;
     const samples = await this.#collect(nodes, isIdle);
+    const confirmed = new Set<NodeId>();
     for (const [position, found] of Map.groupBy(samples, positionOf)) {
       const lasting = await this.#confirm(found, isIdle);
+      for (const { node } of lasting) confirmed.add(node);
       if (lasting.length < 2) continue;
       if (differ(lasting)) this.hasDiverged = true;
       else if (!this.#noteAgreement(position, lasting[0]!.digest)) continue;
       for (const { node, index, digest, scope = '', sentNs } of majorityFirst(lasting))
         this.#context.record(node, { event: 'state-digested', index, digest, scope }, sentNs);
+    }
+    // Under load, replicas are expected to be at different indexes.
+    if (!isIdle || samples.length === 0) return;
+    const { record, clock } = this.#context;
+    for (const node of nodes) {
+      const reason = whyLeftOut(node, samples, confirmed);
+      if (reason !== undefined) record(node, { event: 'state-left-out', reason }, clock.now());
     }
   }
 
@@ -116,6 +125,21 @@ export class StateComparison {
     for (const { node } of samples) this.#withState.add(node);
     return samples;
   }
+}
+
+/** Completes "it …". Undefined for a replica that gave a lasting digest at the highest index. */
+function whyLeftOut(
+  node: NodeId,
+  samples: readonly Sample[],
+  confirmed: ReadonlySet<NodeId>,
+): string | undefined {
+  const own = samples.find((sample) => sample.node === node);
+  if (own === undefined) return 'gave no digest';
+  const peers = samples.filter(({ scope = '' }) => scope === (own.scope ?? ''));
+  if (peers.length === 1 && samples.length > 1) return 'was alone in its scope';
+  const highest = Math.max(...peers.map(({ index }) => index));
+  if (own.index < highest) return `stayed at index ${own.index} of ${highest}`;
+  return confirmed.has(node) ? undefined : `did not repeat its digest at index ${own.index}`;
 }
 
 const positionOf = ({ index, scope = '' }: Sample): string => `${index} ${scope}`;

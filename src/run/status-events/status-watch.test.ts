@@ -157,16 +157,25 @@ describe('replicas', () => {
     ]);
   });
 
-  test.each<[string, (ms: number) => ReportedStatus]>([
-    ['a digest lags behind its index', (ms) => at(7, ms < 1000 ? 'old' : 'new')],
-    ['a digest has another scope', () => at(7, 'other', 'v2')],
-    ['one stays behind', () => at(6, 'old')],
-  ])('do not differ if %s', async (_, statusOfN1) => {
+  test.each<[string, (ms: number) => ReportedStatus, string]>([
+    [
+      'a digest lags behind its index',
+      (ms) => at(7, ms < 1000 ? 'old' : 'new'),
+      'did not repeat its digest at index 7',
+    ],
+    ['a digest has another scope', () => at(7, 'other', 'v2'), 'was alone in its scope'],
+    ['one stays behind', () => at(6, 'old'), 'stayed at index 6 of 7'],
+    ['one has no digest', () => ({}), 'gave no digest'],
+  ])('do not differ if %s, but that is recorded', async (_, statusOfN1, reason) => {
     const { compareIdle, events } = watching((node, ms) =>
       node === n1 ? statusOfN1(ms) : at(7, 'new'),
     );
     expect(await compareIdle()).toBe(false);
-    expect(events).toEqual(['n2 state-digested 7 new', 'n3 state-digested 7 new']);
+    expect(events).toEqual([
+      'n2 state-digested 7 new',
+      'n3 state-digested 7 new',
+      `n1 state-left-out ${reason}`,
+    ]);
   });
 });
 

@@ -57,3 +57,10 @@ test.each(patternNames)('%s names checkers that can judge it', (name) => {
   expect(names).not.toEqual([]);
   expect(checkerNames).toEqual(expect.arrayContaining([...names]));
 });
+
+test('the built-in etcd needs a judgement only of a pattern that the user asked for', () => {
+  const plan = { system: 'etcd', patternsByRole: { '': ['high-water-mark'] } };
+  const given = { settings: [], pattern: 'high-water-mark' };
+  expect(patternsCheck(plan, [idle], [])[0]!.verdict).toEqual(valid);
+  expect(patternsCheck({ ...plan, given }, [idle], [])[0]!.verdict).toEqual(unknown('vacuous'));
+});

@@ -2,6 +2,7 @@
  * Decides whether each pattern that a user's system declares was judged at all. An invariant that
  * judged nothing is only listed, but a whole pattern without a judgement makes the run unknown.
  */
+import { etcd } from '../../../nodes/etcd/system.ts';
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
 import { type CheckResult, type Finding, unknown, valid } from '../../core/findings/verdict.ts';
@@ -19,7 +20,7 @@ interface Coverage {
 
 /** `marks` include the faults. */
 export function patternsCheck(
-  { patternsByRole }: Pick<Plan, 'patternsByRole'>,
+  { patternsByRole, system, given }: Partial<Pick<Plan, 'patternsByRole' | 'system' | 'given'>>,
   results: readonly CheckResult[],
   marks: readonly Entry[],
 ): CheckResult[] {
@@ -34,6 +35,8 @@ export function patternsCheck(
     }),
   );
   const unjudged = declared.filter(({ checkers }) => checkers.length === 0);
+  // dsp itself declares the patterns of its etcd, so a run need not be one that exercises them.
+  const isRequired = unjudged.some(({ name }) => system !== etcd.name || name === given?.pattern);
   const sentences =
     unjudged.length > 0
       ? unjudged.map(({ label, advice }) => `nothing judged the pattern ${label}: ${advice}`)
@@ -41,7 +44,7 @@ export function patternsCheck(
   return [
     {
       checker: patternsChecker,
-      verdict: unjudged.length > 0 ? unknown('vacuous') : valid,
+      verdict: isRequired ? unknown('vacuous') : valid,
       summary: sentences.join('; '),
       declared: declared.map(({ name: pattern, checkers: judging, advice }) => {
         const own = patternNamed(pattern)?.observed?.map(({ name }) => name) ?? [];
@@ -56,6 +59,9 @@ export function patternsCheck(
 const hasJudged = ({ verdict, judged }: CheckResult): boolean =>
   verdict.verdict !== 'unknown' && judged !== 0;
 
+const isUndecided = ({ verdict }: CheckResult): boolean =>
+  verdict.verdict === 'unknown' && verdict.reason === 'undecided';
+
 function invariantCoverage(
   pattern: Pattern | undefined,
   role: string,
@@ -64,7 +70,9 @@ function invariantCoverage(
   const own = (pattern?.observed ?? []).flatMap(({ name }) =>
     results.filter(({ checker }) => checker === name),
   );
-  const judging = own.filter((each) => hasJudged(each) && !each.idleRoles?.includes(role));
+  const judging = own.filter(
+    (each) => (hasJudged(each) || isUndecided(each)) && !each.idleRoles?.includes(role),
+  );
   const [closest] = own
     .filter(({ lacked }) => lacked !== undefined)
     .toSorted((a, b) => a.lacked!.length - b.lacked!.length);
