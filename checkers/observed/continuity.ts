@@ -10,7 +10,7 @@ import { EarliestTimes, likelyEarliestNs } from './earliest-times.ts';
 
 /**
  * Which losses excuse a conflict. `possible`: all that dsp cannot rule out, so that any other
- * conflict is proved. `known`: those that dsp caused or the user declared, near the events' arrival.
+ * conflict is proved. `known`: those that dsp caused or the user declared, near the events.
  */
 export type Excuses = 'possible' | 'known' | 'none';
 

@@ -91,6 +91,8 @@ describe.each(patternNames.filter((name) => patternNamed(name)!.observed))('%s',
     const nemesis = [...new Set([...settings.nemesis, 'kill', 'partition'])];
     const results = await resultsOf(pattern, { ...settings, nemesis, seed }, allSources);
     expect(results.filter(({ kind }) => kind === 'violated')).toEqual([]);
+    const caveats = results.flatMap((each) => (each.kind !== 'violated' && each.caveats) || []);
+    expect(caveats.filter(({ isUndecided }) => isUndecided)).toEqual([]);
     expect(results.map(({ kind }) => kind)).toContain('held');
   });
 });

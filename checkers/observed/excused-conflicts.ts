@@ -33,7 +33,7 @@ export function excusedConflict(
   const causes = causesText(nearFaults, nearLosses);
   if (conflict === first)
     return { summary: `${conflict.summary}, which is excused by ${causes}`, events };
-  const summary = `${conflict.summary}, which is a violation unless ${doubtText(nearFaults, causes)}`;
+  const summary = `${conflict.summary}, which is a violation unless ${conditionText(nearFaults, causes)}`;
   return { summary, events, isUndecided: true };
 }
 
@@ -48,7 +48,7 @@ function causesText(faults: readonly Discontinuity[], losses: readonly ObservedS
 }
 
 /** What dsp cannot know, and how the user can settle it. */
-function doubtText(faults: readonly Discontinuity[], causes: string): string {
+function conditionText(faults: readonly Discontinuity[], causes: string): string {
   const custom = new Set(
     faults.filter(({ kind }) => kind === 'opaque').map(({ family }) => family),
   );

@@ -28,7 +28,7 @@ export const unprovedFollowers = (claims: LeaderClaims): Caveat | undefined =>
 
 const tornStatusCaveat = (events: Conflict | undefined): Caveat | undefined =>
   events && {
-    summary: `${conflictText(events)}, which is no proof, because a status may read the leader and the generation at different times; log lines would prove it`,
+    summary: `${conflictText(events)}, which proves nothing, because a status may read the leader and the generation at different times`,
     events,
   };
 

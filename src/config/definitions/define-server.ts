@@ -45,7 +45,7 @@ export interface ReportedStatus {
   /** The index up to which the node knows its log to be committed: Raft's commit index. */
   readonly highWaterMark?: number | bigint | string | null | undefined;
   /** A checksum of its data. A server's own reply may have anything else under this name. */
-  readonly state?: ReportedState | NonNullable<unknown> | null | undefined;
+  readonly state?: ReportedState | object | string | number | boolean | null | undefined;
   /**
    * The node's backlogs, such as `{ watches: { count: 3, max: 100 } }`. `max` is the limit once it
    * gets no more requests.

@@ -11,6 +11,7 @@ export function unusedSourcesOf(deployment: Deployment, nodes: readonly Observed
     ...externalNodes(external),
     ...silentLogs(started),
     ...loneNodes(nodes),
+    ...loneShards(nodes),
     ...matchersWithoutFields(nodes),
   ];
 }
@@ -44,6 +45,16 @@ function loneNodes(nodes: readonly ObservedNode[]): string[] {
   if (lone.length === 0 || active.length === 1) return [];
   return [
     `the events of ${namesOf(lone)} were compared with no other node's, because each role is judged separately; give the roles of one cluster the same \`eventGroup\``,
+  ];
+}
+
+/** A structured logger may use `group` for something else, such as the node's own name. */
+function loneShards(nodes: readonly ObservedNode[]): string[] {
+  const sharded = nodes.filter(({ shards }) => shards.size > 0);
+  const names = sharded.flatMap(({ shards }) => Array.from(shards));
+  if (sharded.length < 2 || new Set(names).size < names.length) return [];
+  return [
+    `no two of ${namesOf(sharded)} gave the same \`group\`, so these events were not compared between nodes; it must name a shard`,
   ];
 }
 

@@ -36,6 +36,8 @@ export class ObservedNode {
   readonly id: NodeId;
   readonly declaration: RoleDeclaration;
   readonly counts = { lines: 0, lineEvents: 0, statusEvents: 0 };
+  /** The values of `group` in its events. */
+  readonly shards = new Set<string>();
   readonly #run: RecordingContext;
   /** By stream, for the current start. */
   readonly #readers = new Map<string, ReturnType<typeof eventFinder>>();
@@ -192,6 +194,7 @@ export class ObservedNode {
         this.#reportUnknownId(resolved.unknownId, pending);
         continue;
       }
+      if (pending.event.shard !== undefined) this.shards.add(pending.event.shard);
       const stamp = {
         node: this.id,
         number: this.#nextNumber++,

@@ -170,3 +170,14 @@ test('redaction keeps equal fields equal, different ones different, and the trac
     '[secret-1]',
   ]);
 });
+
+test('groups that no two nodes share are a blind spot', () => {
+  using nodes = recordedNodes();
+  const lead = (node: string, group: string): void =>
+    nodes.log(`{"dsp":"leader-elected","generation":1,"group":"${group}"}\n`, `${node}/stderr.log`);
+  lead('n1', 'a');
+  lead('n2', 'b');
+  expect(nodes.recorder.problems()[0]!.summary).toContain('no two of n1, n2 gave the same `group`');
+  lead('n2', 'a');
+  expect(nodes.recorder.problems()).toEqual([]);
+});
