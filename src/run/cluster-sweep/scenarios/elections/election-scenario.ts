@@ -94,11 +94,15 @@ async function onStage<Result>(
   const stage = await setStage(controls, role);
   if (stage === undefined) return new Unreached('the nodes agreed on no leader', { isFinal: true });
   await stage.load.hold();
+  const seconds = controls.stopwatch();
   const result = await play(stage).catch((error: unknown) => {
     if (error instanceof Unreached) return error;
     throw error;
   });
   await stage.clear();
+  // A node that doubles its pause after each failed attempt, as ZooKeeper does, may stay away for
+  // as long again as it was cut off. That does not count against the recovery bound.
+  await controls.waitFor(() => controls.mustStop() || controls.environment.areSettled(), seconds());
   return result;
 }
 

@@ -66,7 +66,12 @@ export class Stage {
 
   /** Close to the shortest election timeout. Every wait of a scenario is a multiple of it. */
   get electionSeconds(): number {
-    return this.controls.timings.quickestElectionSeconds(this.role)!;
+    const { timings, environment } = this.controls;
+    // One slow election must not make every later cut last longer than the recovery bound.
+    return Math.min(
+      timings.quickestElectionSeconds(this.role)!,
+      environment.recoveryBoundSeconds / 6,
+    );
   }
 
   /** From now on, two nodes reach each other only if one of the groups has both. */
