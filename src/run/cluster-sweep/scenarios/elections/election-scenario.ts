@@ -74,7 +74,10 @@ async function attemptInTurn(
   if (traffic.writes === 0) return controls.notReached('no write has succeeded');
   if (!timings.mayFailOver(role)) return controls.notReached('no leader has ever been replaced');
   if (!script.measuresElection && timings.quickestElectionSeconds(role) === undefined) {
-    const failure = await onStage(controls, role, (stage) => stage.replaceLeader(async () => {}));
+    const failure = await onStage(controls, role, async (stage) => {
+      await stage.replaceLeader(async () => {});
+      await stage.elected(stage.majority, stage.first);
+    });
     if (failure) return controls.notReached(failure.message);
   }
   const seconds = controls.stopwatch();

@@ -185,17 +185,21 @@ export class Stage {
     return this.connect([[...some, ...others]], { links, seconds: this.holdSeconds });
   }
 
-  /** Cuts the first leader's side off, and measures how long the others take to replace it. */
+  /** Cuts the first leader's side off, and measures how long the others take to react. */
   async replaceLeader<Result>(meanwhile: () => Promise<Result>): Promise<Result> {
     const seconds = this.controls.stopwatch();
     await this.silence(this.minority, this.majority);
     // The links fell silent at some moment of that call.
     const silentSince = seconds() / 2;
     const elect = async (): Promise<void> => {
-      const { generation } = await this.elected(this.majority, this.first);
-      // Each split vote has taken a timeout of its own.
-      const rounds = Math.min(3, Math.max(1, generation - this.first.generation));
-      this.controls.timings.noteStagedElection(this.role, (seconds() - silentSince) / rounds);
+      const { timings } = this.controls;
+      // The first candidate shows the timeout, however many split votes follow.
+      const hasStood = ({ role, generation }: NodeStatus): boolean =>
+        role === 'leader' || generation > this.first.generation;
+      const find = (statuses: readonly NodeStatus[]) => statuses.find(hasStood);
+      if ((await this.watch(this.majority, find, timings.restartSecondsMax())) === undefined)
+        throw new Unreached(`${groupText(this.majority)} elected no leader`);
+      timings.noteStagedElection(this.role, seconds() - silentSince);
     };
     const cut = (): Promise<void> => this.connect([this.minority, this.majority]);
     return (await bothOf(meanwhile().finally(cut), elect()))[0];
