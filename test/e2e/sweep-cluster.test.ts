@@ -29,6 +29,8 @@ test('a correct cluster passes, and the sweep says what it has not tried', async
     expect.arrayContaining(['kill:leader', 'partition:leader-alone', 'catch-up:follower']),
   );
   expect(stepsWith(verdict, 'not-tried')).toEqual([
+    'double-lag:leader',
+    'member-change:follower',
     'crash-point',
     'snapshot',
     'other-workloads',
@@ -73,7 +75,9 @@ test('--dry-run lists the steps beside the plan', async () => {
   );
   expect(JSON.parse(stdout)).toMatchObject({ nemeses: ['sweep'] });
   expect(stderr).toMatch(/pause:leader +a new leader accepts a write while the old one is still/);
-  expect(stderr).toContain('Not tried: kill:all, slow-kill:all, kill-again:all: sweep.skip');
+  expect(stderr).toContain(
+    'Not tried: kill:all, slow-kill:all, kill-again:all, flipped-bit: sweep.skip',
+  );
 });
 
 test('a time limit that cuts off steps makes the verdict unknown', async () => {
