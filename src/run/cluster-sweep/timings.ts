@@ -10,6 +10,8 @@ const electionMargin = 1.5;
 export class Timings {
   /** The roles whose followers were seen to refuse all votes while they have a leader. */
   readonly loyalRoles = new Set<string>();
+  /** The roles that replaced their leader neither in an earlier step nor for a scenario. */
+  readonly rolesWithoutElection = new Set<string>();
   readonly #environment: StepEnvironment;
   /** By role, the seconds from each loss of a leader until the nodes named another. */
   readonly #elections = new Map<string, number[]>();

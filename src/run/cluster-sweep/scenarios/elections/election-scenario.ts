@@ -72,13 +72,10 @@ async function attemptInTurn(
 ): Promise<void> {
   const { timings, traffic } = controls;
   if (traffic.writes === 0) return controls.notReached('no write has succeeded');
-  if (!timings.mayFailOver(role)) return controls.notReached('no leader has ever been replaced');
-  if (!script.measuresElection && timings.quickestElectionSeconds(role) === undefined) {
-    const failure = await onStage(controls, role, async (stage) => {
-      await stage.replaceLeader(async () => {});
-      await stage.elected(stage.majority, stage.first);
-    });
-    if (failure) return controls.notReached(failure.message);
+  const isMeasured = timings.quickestElectionSeconds(role) !== undefined;
+  if (!timings.mayFailOver(role) || (!script.measuresElection && !isMeasured)) {
+    const why = await whyNoElection(controls, role);
+    if (why !== undefined) return controls.notReached(why);
   }
   const seconds = controls.stopwatch();
   for (let attempt = 0; ; attempt++) {
@@ -87,6 +84,20 @@ async function attemptInTurn(
     const isLast = attempt + 1 === script.attemptsMax || seconds() > retrySecondsMax;
     if (result.isFinal || isLast || controls.mustStop()) return controls.notReached(result.message);
   }
+}
+
+/** One slow failover must not rule out every scenario, so a role gets a second chance. */
+async function whyNoElection(controls: StepControls, role: RoleNodes): Promise<string | undefined> {
+  const { timings } = controls;
+  if (timings.rolesWithoutElection.has(role.name)) return 'no leader has ever been replaced';
+  const failure = await onStage(controls, role, async (stage) => {
+    const seconds = controls.stopwatch();
+    await stage.replaceLeader(async () => {});
+    await stage.elected(stage.majority, stage.first);
+    if (!timings.mayFailOver(role)) timings.noteElection(role, seconds());
+  });
+  if (!timings.mayFailOver(role)) timings.rolesWithoutElection.add(role.name);
+  return failure ? failure.message : undefined;
 }
 
 async function onStage<Result>(
