@@ -18,7 +18,7 @@ import type { DeclaredPatterns } from '../src/core/seams/observed-invariant.ts';
 import { isObserved } from '../src/core/model/observed.ts';
 import type { TrueTimeNs } from '../src/core/time.ts';
 import { TornTrace, type Trace } from '../src/core/model/trace.ts';
-import { invariantCaveat } from '../src/core/findings/event-evidence.ts';
+import { invariantCaveat } from '../src/core/findings/effect-notes.ts';
 import {
   type CheckResult,
   type Finding,

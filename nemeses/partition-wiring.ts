@@ -47,8 +47,8 @@ export async function rewire(cluster: Cluster, next: Wiring): Promise<FaultRepor
     ...(await attemptAll(named(last.delayed, next.delayed), (pair) => links.heal(pair, ['delay']))),
     ...(await attemptAll(named(last.cut, next.cut), (pair) => links.heal(pair, ['disconnect']))),
   ];
-  const affected = named([...next.cut, ...next.delayed]).map(linkName);
-  const hit = links.all.filter((link) => affected.includes(linkName(link)));
+  const affected = new Set([...next.cut, ...next.delayed]);
+  const hit = links.all.filter((link) => affected.has(linkName(link)));
   return {
     outcome: failures.length === 0 ? cutting.outcome : 'indeterminate',
     evidence: { ...cutting.evidence, cut: next.cut, links: next.delayed, failures, isStaged: true },

@@ -6,6 +6,9 @@ export const effectNotes = { checked: 'effects-checked', untested: 'effects-not-
 /** The type of a note about any other blind spot of a run. It is printed with these notes. */
 export const notTested = 'not-tested';
 
+/** The type of a note about a conflict that is not proved, or a replica that was not compared. */
+export const invariantCaveat = 'invariant-caveat';
+
 /** What a run has taken as intended, by a conventional name or by a declaration. */
 export const intentNotes = { assumed: 'assumed', declared: 'declared' } as const;
 

@@ -3,9 +3,6 @@ import { fields } from '../data/fields.ts';
 import type { Seen, Traced } from '../model/trace.ts';
 import type { Finding } from './verdict.ts';
 
-/** The type of a note about a conflict that is not proved, or a replica that was not compared. */
-export const invariantCaveat = 'invariant-caveat';
-
 const evidenceMax = 20;
 
 /** The events of a broken invariant. The details of a user's finding may be anything. */

@@ -1,5 +1,5 @@
 /** Groups the results of invariants by their declared pattern, for all outputs. */
-import { invariantCaveat } from '../../core/findings/event-evidence.ts';
+import { invariantCaveat } from '../../core/findings/effect-notes.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 
 export interface JudgedPattern {

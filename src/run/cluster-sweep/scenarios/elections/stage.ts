@@ -201,8 +201,12 @@ export class Stage {
         throw new Unreached(`${groupText(this.majority)} elected no leader`);
       timings.noteStagedElection(this.role, seconds() - silentSince);
     };
-    const cut = (): Promise<void> => this.connect([this.minority, this.majority]);
-    return (await bothOf(meanwhile().finally(cut), elect()))[0];
+    const actAndCut = async (): Promise<Result> => {
+      const result = await meanwhile();
+      await this.connect([this.minority, this.majority]);
+      return result;
+    };
+    return (await bothOf(actAndCut(), elect()))[0];
   }
 
   /** Heals every fault, and lets the load go on. */
