@@ -2,8 +2,8 @@
  * The `leaks` checker: once clients are idle, no node holds more resources than its limits allow.
  *
  * It reads the mark `nodes-hold`, which a run records after its final reads if the nodes report
- * what they hold. A leak loses no data, but it eventually crashes the node, so it counts as a
- * violation of liveness.
+ * what they hold. A sweep may record one earlier. A leak loses no data, but it eventually crashes
+ * the node, so it counts as a violation of liveness.
  */
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../src/core/history/entry.ts';

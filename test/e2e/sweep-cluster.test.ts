@@ -162,3 +162,12 @@ test.each([
     expect(JSON.stringify(verdict)).toContain(`membership.${name} failed at n`);
   },
 );
+
+test("the storm's restarts do not hide what an earlier step has leaked", async () => {
+  const steps =
+    '--option sweep.only=partition:leader-alone,storm:all --option sweep.storm-seconds=10';
+  const flags = `--runtime sim --nodes 3 --rate 30 ${steps}`;
+  const { summary } = await sweep(`${flags} --bug request-waiting-list/never-expire`, 1);
+  expect(summary).toMatch(/still held \d+/);
+  await sweep(flags, 0);
+});

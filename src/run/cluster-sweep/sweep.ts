@@ -15,6 +15,7 @@ import { clientNodes, type RoleNodes } from '../../core/model/topology.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import type { StatusWatch } from '../status-events/status-watch.ts';
+import { recordEarlyLeak } from '../phases/held.ts';
 import { calmStep } from '../sweep/steps.ts';
 import { type Problem, problemIn } from '../sweep/violations.ts';
 import { Auditor } from './audit/audit.ts';
@@ -137,9 +138,26 @@ export class ClusterSweep {
     const observed = provesSteps ? controls.record.observed.get(condition) : undefined;
     if (this.#run.statuses) await this.#compareReplicas(this.#run.statuses);
     const audit = await this.#audit(name.id, step);
+    if (this.#hasRecovered && step && this.#endsSingleFaults(step)) await this.#lookForLeaks();
     const recoverySeconds = this.#hasRecovered ? seconds : undefined;
     const results = present({ recoverySeconds, missed, isUnreached, observed, audit });
     this.#note('sweep-step-ended', { id: name.id, ...results, isInspected: true });
+  }
+
+  /** The scenarios and the storm restart nodes, and so clear what earlier steps have leaked. */
+  #endsSingleFaults(step: ClusterStep): boolean {
+    const next = this.#steps[this.#steps.indexOf(step) + 1]?.fault;
+    return next === 'storm' || (next === 'scenario' && step.fault !== 'scenario');
+  }
+
+  async #lookForLeaks(): Promise<void> {
+    const { driver, environment } = this.#controls;
+    driver.isHeld = true;
+    // These limits are meant for after the final reads, which drain a queue but not a keyed store.
+    const counts = this.#auditor.canRead ? this.#run.resolved.system.held : undefined;
+    if (await recordEarlyLeak(this.#run, counts, environment.signal))
+      this.#problems.add('violation');
+    driver.isHeld = false;
   }
 
   /** Comes before the audit, whose restarts may repair a replica. */

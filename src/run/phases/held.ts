@@ -32,6 +32,24 @@ export async function recordHeldResources({
   if (Object.keys(held).length > 0 && !signal.aborted) interpreter.note(nodesHold, held);
 }
 
+/**
+ * Records the counts only if they show a leak, and says whether they do. A sweep calls it with its
+ * load held, before restarts that would clear the leak.
+ */
+export async function recordEarlyLeak(
+  run: ActiveRun,
+  counts: System['held'],
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { plan, cluster, interpreter } = run;
+  const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
+  const held = await pollHeldResources(cluster, deadlineNs, signal, counts);
+  signal.throwIfAborted();
+  const leaks = Object.values(held).some((ofNode) => Object.values(ofNode).some(isLeak));
+  if (leaks) interpreter.note(nodesHold, held);
+  return leaks;
+}
+
 const pollMs = 250;
 /** A node that misses one poll may be the one that leaks. */
 const repollsMax = 4;
