@@ -98,6 +98,8 @@ export const lateVotes = electionScenario({
         (statuses) => statuses.find(({ generation }) => generation > earlier),
         elections * electionSeconds,
       );
+    // A candidate that lacks the last entries of the load would get no vote.
+    await stage.controls.wait(deliverySeconds);
     const messages = new HeldMessages(stage, [majority, others]);
     await messages.hold(inbound);
     const asking = await laterThan([candidate], first.generation, 3);
