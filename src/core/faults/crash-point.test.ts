@@ -3,19 +3,8 @@ import {
   crashPointName,
   crashPointsAround,
   describeCrashPoint,
-  filePatternOf,
   parseCrashPoint,
 } from './crash-point.ts';
-
-test.each([
-  ['member/wal/0000000000000000-00000000000003ab.wal', 'member/wal/*.wal'],
-  ['member/snap/db.tmp.381245', 'member/snap/db.tmp.*'],
-  ['member/snap/db', 'member/snap/db'],
-  ['base/16384/1259', 'base/*/*'],
-  ['my log, part 2', 'my*log*part*'],
-])('the pattern of %s is %s', (path, pattern) => {
-  expect(filePatternOf(path)).toBe(pattern);
-});
 
 test('the name of a point is parsed back, and other names are rejected', () => {
   for (const point of crashPointsAround([{ call: 'rename', files: 'snap/*.tmp' }]))

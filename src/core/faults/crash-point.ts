@@ -25,13 +25,6 @@ export interface CrashPoint extends DiskCall {
   readonly moment: CrashMoment;
 }
 
-/**
- * Replaces the parts of a path that vary with `*`: numbers and hashes. Unusual characters go too,
- * so that the pattern can be part of an option.
- */
-export const filePatternOf = (path: string): string =>
-  path.replaceAll(/[\da-f]{8,}|\d+|[^\w./-]+/gi, '*').replaceAll(/\*(?:[-_.]?\*)+/g, '*');
-
 export const diskCallName = ({ call, files }: DiskCall): string => `${call}:${files}`;
 
 /** `after-rename:snap/*.tmp`, as options name a point. */

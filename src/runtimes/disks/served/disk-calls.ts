@@ -1,9 +1,6 @@
 /** Names the FUSE requests that change a disk, as a call and a file pattern (`DiskCall`). */
-import {
-  type DiskCall,
-  type DiskCallName,
-  filePatternOf,
-} from '../../../core/faults/crash-point.ts';
+import { type DiskCall, type DiskCallName } from '../../../core/faults/crash-point.ts';
+import { filePatternOf } from '../../../core/faults/file-pattern.ts';
 import type { FileTree } from '../model/file-tree.ts';
 import type { FolderInode } from '../model/inodes.ts';
 import { type FuseRequest, isMappedWrite, type OperationName, stringsAt } from './fuse/protocol.ts';
