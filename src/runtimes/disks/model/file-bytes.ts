@@ -1,5 +1,8 @@
 /** The storage for the current content of a simulated file. The default keeps it in memory. */
 
+/** Includes `start` and excludes `end`. */
+export type ByteRange = readonly [start: number, end: number];
+
 export interface FileBytes {
   readonly length: number;
   /** At most `length` bytes from `position`, valid until the next change. */
@@ -8,6 +11,8 @@ export interface FileBytes {
   write(position: number, bytes: Uint8Array): void;
   /** Truncates the file, or extends it with zeros. */
   resize(length: number): void;
+  /** The parts of this range that may hold other bytes than zeros, in ascending order. */
+  dataRanges(start: number, end: number): ByteRange[];
 }
 
 export class BytesInMemory implements FileBytes {
@@ -35,6 +40,11 @@ export class BytesInMemory implements FileBytes {
     this.#reserve(length);
     if (length > this.#length) this.#bytes.fill(0, this.#length, length);
     this.#length = length;
+  }
+
+  dataRanges(start: number, end: number): ByteRange[] {
+    const last = Math.min(end, this.#length);
+    return start < last ? [[start, last]] : [];
   }
 
   #reserve(length: number): void {

@@ -34,6 +34,14 @@ export class BlockSet {
     this.#ranges.splice(index, touching.length, ...remainders.filter(([from, to]) => from < to));
   }
 
+  /** The parts of this range that are in the set, in ascending order. */
+  within([start, end]: BlockRange): BlockRange[] {
+    const [, touching] = this.#touching([start, end]);
+    return touching
+      .map(([from, to]): BlockRange => [Math.max(from, start), Math.min(to, end)])
+      .filter(([from, to]) => from < to);
+  }
+
   /** Returns the ranges that overlap or adjoin this one, and the index of the first. */
   #touching([start, end]: BlockRange): [index: number, ranges: readonly BlockRange[]] {
     const first = this.#firstEndingFrom(start);

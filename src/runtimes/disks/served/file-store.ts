@@ -14,7 +14,9 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import type { FileBytes } from '../model/file-bytes.ts';
+import type { ByteRange, FileBytes } from '../model/file-bytes.ts';
+import { type BlockRange, BlockSet } from './block-set.ts';
+import { blockBytes } from './file-space.ts';
 
 /**
  * How many descriptors are kept open. The limit of open files may be low, and a database has
@@ -78,6 +80,8 @@ export class FileStore {
 export class StoredBytes implements FileBytes {
   readonly #store: FileStore;
   readonly #inode: number;
+  /** The blocks that were written. All others are holes. */
+  readonly #blocks = new BlockSet();
   #length = 0;
 
   constructor(store: FileStore, inode: number) {
@@ -100,11 +104,26 @@ export class StoredBytes implements FileBytes {
     const fd = this.#store.open(this.#inode);
     for (let written = 0; written < bytes.length;)
       written += writeSync(fd, bytes, written, bytes.length - written, position + written);
+    this.#blocks.add(blocksOf(position, position + bytes.length));
     this.#length = Math.max(this.#length, position + bytes.length);
   }
 
   resize(length: number): void {
     if (length !== this.#length) ftruncateSync(this.#store.open(this.#inode), length);
+    this.#blocks.delete([Math.ceil(length / blockBytes), Infinity]);
     this.#length = length;
   }
+
+  dataRanges(start: number, end: number): ByteRange[] {
+    const last = Math.min(end, this.#length);
+    if (start >= last) return [];
+    return this.#blocks
+      .within(blocksOf(start, last))
+      .map(([from, to]) => [Math.max(start, from * blockBytes), Math.min(last, to * blockBytes)]);
+  }
 }
+
+const blocksOf = (start: number, end: number): BlockRange => [
+  Math.floor(start / blockBytes),
+  Math.ceil(end / blockBytes),
+];
