@@ -6,6 +6,7 @@
  * Which calls a server makes is known only once it runs. So unless a fault names its point, it
  * takes one of those that have been tried least often.
  */
+import { present } from '../src/core/data/present.ts';
 import { usageError } from '../src/core/errors.ts';
 import {
   type CrashKind,
@@ -15,22 +16,26 @@ import {
   crashPointName,
   crashPointsAround,
   describeCrashPoint,
-  type DiskCall,
+  type CountedDiskCall,
   diskCallName,
   parseCrashPoint,
 } from '../src/core/faults/crash-point.ts';
+import { allKept } from '../src/core/faults/crash-state.ts';
+import type { StateChoice } from '../src/core/faults/point-states.ts';
+import { roleOf } from '../src/core/model/topology.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import { type Random, seededRandom } from '../src/core/random.ts';
 import type { CrashPoints } from '../src/core/seams/host-faults.ts';
 import type { FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { nsPerMs, sleep } from '../src/core/time.ts';
 import { attemptAll } from './attempt.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { faultCycle } from './cycle.ts';
 import { healingAfterApply } from './heal-after-apply.ts';
+import { nodeStates } from './node-states.ts';
 import { choice } from './options.ts';
 import { powerLoss } from './power-loss.ts';
+import { crashPointsOf, type PointApproach, reachPoint, unreachedReport } from './reach-point.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -41,21 +46,21 @@ import {
 } from './targets.ts';
 
 /** The fields of a `start`. */
-export type CrashPointFault = TargetedFault & {
-  /** The name of its point. Without one, `seed` chooses. */
-  readonly at?: string;
-  readonly seed?: string;
-  /** By default, the one that suits the point. */
-  readonly crash?: CrashKind;
-  /** The length of the action that leads to the point, by which the time limit grows. */
-  readonly actionMs?: number;
-};
+export type CrashPointFault = TargetedFault &
+  PointApproach & {
+    /** The name of its point. Without one, `seed` chooses. */
+    readonly at?: string;
+    readonly seed?: string;
+    /** By default, the one that suits the point. */
+    readonly crash?: CrashKind;
+    /** By default, a power loss draws its state. */
+    readonly state?: StateChoice;
+    /** Targets that do not reach the point lose power too, or they would repair the others. */
+    readonly withReplicas?: boolean;
+  };
 
 const family = 'crash-point';
-/** How long the targets may take to reach the point. */
-const waitMsMax = 5000;
-/** Once one target has crashed, the others get this long to reach the point too. */
-const othersMsMax = 100;
+const phaseClauses = { start: 'during a start', stop: 'during a shutdown' };
 
 export const crashPoint: Nemesis = healingAfterApply({
   family,
@@ -110,13 +115,11 @@ function checkedPointName(name: string): string {
   );
 }
 
-const crashPointsOf = (cluster: Cluster): CrashPoints => disksOf(cluster).crashPoints!;
-
 /** How often the nodes together have made each call to their disks, in the order of the names. */
 export async function diskCallsOf(
   cluster: Cluster,
   nodes: readonly NodeId[],
-): Promise<ReadonlyMap<string, DiskCall & { readonly count: number }>> {
+): Promise<ReadonlyMap<string, CountedDiskCall>> {
   const calls = await Promise.all(nodes.map((node) => crashPointsOf(cluster).calls(node)));
   const byName = [...Map.groupBy(calls.flat(), diskCallName)];
   return new Map(
@@ -124,7 +127,8 @@ export async function diskCallsOf(
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(([name, same]) => {
         const count = same.reduce((sum, each) => sum + each.count, 0);
-        return [name, { ...same[0]!, count }] as const;
+        const startCount = same.reduce((sum, each) => sum + each.startCount, 0);
+        return [name, { ...same[0]!, count, startCount }] as const;
       }),
   );
 }
@@ -137,7 +141,9 @@ async function leastTriedPoint(
   nodes: readonly NodeId[],
   random: Random,
 ): Promise<CrashPoint | undefined> {
-  const points = crashPointsAround([...(await diskCallsOf(cluster, nodes)).values()]);
+  const calls = (await diskCallsOf(cluster, nodes)).values();
+  // A running server would not reach the points of its start again.
+  const points = crashPointsAround([...calls].filter(({ count }) => count > 0));
   const tried = attempts.get(crashPointsOf(cluster)) ?? new Map<string, number>();
   attempts.set(crashPointsOf(cluster), tried);
   const timesOf = (point: CrashPoint): number => tried.get(crashPointName(point)) ?? 0;
@@ -151,39 +157,50 @@ async function crashAll(
   cluster: Cluster,
   targets: readonly NodeId[],
   point: CrashPoint,
-  { crash = crashKindAt(point), actionMs = 0 }: CrashPointFault,
+  fault: CrashPointFault,
 ): Promise<FaultReport<Readonly<Record<string, unknown>>>> {
-  const { clock, nodes } = cluster;
-  const crashPoints = crashPointsOf(cluster);
-  const losses: Record<string, object> = {};
-  const firstCrash = new AbortController();
-  const crashing = attemptAll(targets, async (node) => {
-    const loss = await crashPoints.crashAt(node, point, crash);
-    if (loss === undefined) return;
-    losses[node] = loss;
-    firstCrash.abort();
-  });
-  await sleep(clock, (waitMsMax + actionMs) * nsPerMs, firstCrash.signal).catch(() => {});
-  if (Object.keys(losses).length < targets.length) await sleep(clock, othersMsMax * nsPerMs);
-  const cancelFailures = await attemptAll(targets, (node) => crashPoints.cancel(node));
-  const failures = [...cancelFailures, ...(await crashing)];
+  const { crash = crashKindAt(point), during } = fault;
+  const reached = await reachPoint(cluster, targets, fault, (node) =>
+    crashPointsOf(cluster).crashAt(node, point, crash, fault.state),
+  );
+  const description = `${describeCrashPoint(point)}${during ? `, ${phaseClauses[during]}` : ''}`;
+  if (reached.results.size === 0 && reached.failures.length === 0)
+    return unreachedReport(cluster, targets, fault, description);
 
-  const crashed = targets.filter((node) => node in losses);
-  const description = describeCrashPoint(point);
-  if (crashed.length === 0 && failures.length === 0)
-    return { outcome: 'skipped', evidence: { why: `no node reached the point ${description}` } };
-  const states = await Promise.all(crashed.map((node) => nodes.state(node)));
-  const after = Object.fromEntries(crashed.map((node, i) => [node, states[i]]));
-  const isInstalled = failures.length === 0 && states.every((state) => state === 'dead');
+  const reachedBy = [...reached.results.keys()];
+  const results = [...reached.results.values()];
+  const state = results[0]?.state;
+  const losses = new Map(reached.results);
+  const takesReplicas = fault.withReplicas === true && crash === 'power-loss' && state !== allKept;
+  const replicas = takesReplicas ? replicasOf(cluster, reachedBy, targets) : [];
+  const replicaFailures = await attemptAll(replicas, async (node) => {
+    losses.set(node, await disksOf(cluster).losePower(node, state));
+  });
+  const failures = [...reached.failures, ...replicaFailures];
+  const after = await nodeStates(cluster, during === 'stop' ? targets : [...losses.keys()]);
+  const isInstalled =
+    failures.length === 0 && losses.keys().every((node) => after[node] === 'dead');
   return {
     outcome: isInstalled ? 'installed' : 'indeterminate',
     evidence: {
       at: crashPointName(point),
       point: description,
       crash,
+      reachedBy,
+      ...present({ state, stateKeys: fault.state && results.flatMap(({ key }) => key ?? []) }),
       after,
-      ...(crash === 'power-loss' && { struck: losses }),
+      ...(crash === 'power-loss' && { struck: Object.fromEntries(losses) }),
       failures,
     },
   };
+}
+
+/** The other targets in the roles of the crashed nodes. */
+function replicasOf(
+  { topology }: Cluster,
+  crashed: readonly NodeId[],
+  targets: readonly NodeId[],
+): NodeId[] {
+  const roles = new Set(crashed.map((node) => roleOf(topology, node)));
+  return targets.filter((node) => !crashed.includes(node) && roles.has(roleOf(topology, node)));
 }

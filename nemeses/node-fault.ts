@@ -17,6 +17,7 @@ import type { RoleNodes } from '../src/core/model/topology.ts';
 import type { Clock } from '../src/core/time.ts';
 import { attemptAll } from './attempt.ts';
 import { faultCycle } from './cycle.ts';
+import { nodeStates } from './node-states.ts';
 import { faultableNodes } from './roles.ts';
 import type { ClusterLayout } from './scopes.ts';
 import {
@@ -120,7 +121,7 @@ async function applyToAll(
   targets: readonly NodeId[],
   start: object,
 ): Promise<FaultReport<FaultEvidence>> {
-  const before = await statesOf(cluster.nodes, targets);
+  const before = await nodeStates(cluster, targets);
   const running = targets.filter((node) => before[node] === 'running');
   const results: Record<string, object> = {};
   const effects: FaultEffect[] = [];
@@ -128,7 +129,7 @@ async function applyToAll(
     const result = await fault.apply(cluster, node, start, (effect) => effects.push(effect));
     if (result !== undefined) results[node] = result;
   });
-  const after = await statesOf(cluster.nodes, targets);
+  const after = await nodeStates(cluster, targets);
   const resultEvidence = Object.keys(results).length === 0 ? {} : { struck: results };
   const evidence = { before, after, ...resultEvidence, failures };
   // The effect is what `apply` reported, preferably a hit, or else what `fault.effect` measures.
@@ -148,19 +149,13 @@ async function applyToAll(
 async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport> {
   const { nodes } = cluster;
   const faultable = faultableNodes(cluster);
-  const before = await statesOf(nodes, faultable);
+  const before = await nodeStates(cluster, faultable);
   const affected = faultable.filter((node) => before[node] === fault.stateAfter);
   const failures = await attemptAll(affected, (node) => fault.undo(nodes, node, cluster.clock));
-  const after = await statesOf(nodes, affected);
+  const after = await nodeStates(cluster, affected);
   const isUndone = affected.every((node) => after[node] !== fault.stateAfter);
   return {
     outcome: isUndone && failures.length === 0 ? 'installed' : 'indeterminate',
     evidence: { before, after, failures },
   };
-}
-
-async function statesOf(nodes: Nodes, ids: readonly NodeId[]): Promise<Record<string, NodeState>> {
-  return Object.fromEntries(
-    await Promise.all(ids.map(async (node) => [node, await nodes.state(node)] as const)),
-  );
 }

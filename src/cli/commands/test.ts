@@ -13,6 +13,7 @@ import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { sweepDepths } from '../../core/model/sweep.ts';
 import { summaries } from './summaries.ts';
 
 export class Test extends DspCommand {
@@ -41,6 +42,12 @@ export class Test extends DspCommand {
       helpValue: 'dsp.config.ts',
       summary: 'the configuration file [the one in the working folder, if any]',
     }),
+    depth: Flags.option({
+      options: sweepDepths,
+      helpValue: 'all',
+      summary:
+        "the disk and log points of a cluster's sweep: first (a few), reduced (the likeliest) or all [reduced]",
+    })(),
     'check-determinism': Flags.boolean({
       summary: 'run twice and compare history and traces byte for byte (with --runtime sim)',
     }),
@@ -67,11 +74,18 @@ export class Test extends DspCommand {
     const definitions = definitionsWith(resolved.file);
     const selection = withAddedPattern(resolved, flags, definitions);
     const config = withSelection(resolved, selection.flags, definitions);
-    const { isSweep, pastKnownFailures } = await import('../../run/plan/sweep-settings.ts');
+    const { isSweep, pastKnownFailures, sweepDepth } =
+      await import('../../run/plan/sweep-settings.ts');
+    if (flags.depth && !isSweep(config.nemesis, definitions))
+      throw usageError('--depth: only a sweep has a depth', '--nemesis sweep');
     // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
     // that the later faults are still tried.
     const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
-    const option = { ...(continuesPastKnown && pastKnownFailures), ...config.option };
+    const option = {
+      ...(continuesPastKnown && pastKnownFailures),
+      ...config.option,
+      ...(flags.depth && { [sweepDepth]: flags.depth }),
+    };
     const demoWarning = demoWarningOf(resolved, flags);
     const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
     const plans = plansOf({ ...config, option }, definitions, given);

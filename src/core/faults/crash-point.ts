@@ -3,7 +3,9 @@
  * call and a file pattern, such as the rename of `snap/*.tmp`, so all nodes and runs share it.
  */
 
-export const diskCalls = ['write', 'sync', 'rename', 'unlink'] as const;
+const changingCalls = ['write', 'sync', 'rename', 'unlink', 'truncate', 'create'] as const;
+/** `line` is not a call to the disk, but a kind of line in the node's log. */
+export const diskCalls = [...changingCalls, 'open', 'stat', 'read', 'line'] as const;
 export const crashMoments = ['before', 'after'] as const;
 export const crashKinds = ['kill', 'power-loss'] as const;
 
@@ -18,7 +20,9 @@ export interface DiskCall {
 }
 
 export interface CountedDiskCall extends DiskCall {
+  /** How often the node has made it while it was ready, and how often during its starts. */
   readonly count: number;
+  readonly startCount: number;
 }
 
 export interface CrashPoint extends DiskCall {
@@ -31,18 +35,29 @@ export const diskCallName = ({ call, files }: DiskCall): string => `${call}:${fi
 export const crashPointName = (point: CrashPoint): string =>
   `${point.moment}-${diskCallName(point)}`;
 
-/** The inverse of `crashPointName`; undefined for any other string. */
-export function parseCrashPoint(name: string): CrashPoint | undefined {
-  const [, momentName, callName, files] = /^(\w+)-(\w+):([\w./*-]+)$/.exec(name) ?? [];
-  const moment = crashMoments.find((each) => each === momentName);
+export const changesDisk = ({ call }: DiskCall): boolean =>
+  changingCalls.some((each) => each === call);
+
+/** The inverse of `diskCallName`; undefined for any other string. */
+export function parseDiskCall(name: string): DiskCall | undefined {
+  const [, callName, files] = /^(\w+):([\w./*-]+)$/.exec(name) ?? [];
   const call = diskCalls.find((each) => each === callName);
-  if (moment === undefined || call === undefined || files === undefined) return undefined;
-  return { moment, call, files };
+  return call === undefined || files === undefined ? undefined : { call, files };
 }
 
-/** The points before and after each of these calls. */
+/** The inverse of `crashPointName`; undefined for any other string. */
+export function parseCrashPoint(name: string): CrashPoint | undefined {
+  const call = parseDiskCall(name.slice(name.indexOf('-') + 1));
+  return call && crashPointsAround([call]).find((point) => crashPointName(point) === name);
+}
+
+/** The points before and after each change, and after each line. A read has none. */
 export const crashPointsAround = (calls: readonly DiskCall[]): CrashPoint[] =>
-  calls.flatMap(({ call, files }) => crashMoments.map((moment) => ({ moment, call, files })));
+  calls.flatMap(({ call, files }) =>
+    crashMoments
+      .filter((moment) => changesDisk({ call, files }) || (call === 'line' && moment === 'after'))
+      .map((moment) => ({ moment, call, files })),
+  );
 
 /**
  * The crash that tells the most at this point. A kill certainly keeps the last change, such as the
@@ -52,11 +67,26 @@ export const crashPointsAround = (calls: readonly DiskCall[]): CrashPoint[] =>
 export const crashKindAt = ({ moment, call }: CrashPoint): CrashKind =>
   call === 'write' || (moment === 'after' && call !== 'sync') ? 'kill' : 'power-loss';
 
+const nouns: Readonly<Record<DiskCallName, string>> = {
+  write: 'a write to',
+  sync: 'the sync of',
+  rename: 'the rename of',
+  unlink: 'the removal of',
+  truncate: 'the truncation of',
+  create: 'the creation of',
+  open: 'the opening of',
+  stat: 'a stat of',
+  read: 'a read of',
+  line: 'the log line',
+};
+
+/** `the sync of wal/*.wal`. */
+export const describeDiskCall = ({ call, files }: DiskCall): string =>
+  `${nouns[call]} ${files === '/' ? 'the data folder' : files}`;
+
 /** `after the rename of snap/*.tmp, before the folder was synced`. */
 export function describeCrashPoint({ moment, call, files }: CrashPoint): string {
-  const nouns = { write: 'a write to', sync: 'the sync of', rename: 'the rename of' };
-  const noun = call === 'unlink' ? 'the removal of' : nouns[call];
-  const point = `${moment} ${noun} ${files === '/' ? 'the data folder' : files}`;
+  const point = `${moment} ${describeDiskCall({ call, files })}`;
   const changesName = call === 'rename' || call === 'unlink';
   return moment === 'after' && changesName ? `${point}, before the folder was synced` : point;
 }

@@ -25,6 +25,9 @@ const schema = {
   why: isString, // Why it was skipped.
   leader: isString, // A node, or `unknown`.
   point: isString, // The crash point at which its nodes ended, in words.
+  reachedBy: isListOf(isString), // The nodes that reached the point, in that order.
+  state: isString, // The crash state in which the first of them was left.
+  stateKeys: isListOf(isString), // The `SeenState.key` of each.
   hitsLeader: isBoolean, // Only if it targets the leader.
   duringStart: isBoolean, // It was active before its `start` completed, as a rolling restart is.
   custom: isBoolean, // From a user's nemesis, which may affect more than its targets.

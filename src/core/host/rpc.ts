@@ -19,12 +19,16 @@ export interface RpcRequest {
   readonly args: readonly unknown[];
 }
 
+/** JSON would turn an optional argument that is passed as undefined into null. */
+const withoutOmitted = (args: readonly unknown[]): unknown[] =>
+  args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1);
+
 export const remote = <Api>(send: (request: RpcRequest) => Promise<unknown>): Remote<Api> =>
   new Proxy({} as Remote<Api>, {
     // With a `then`, `await` would take the proxy for a promise.
     get: (_, method) =>
       typeof method === 'string' && method !== 'then'
-        ? (...args: unknown[]) => send({ method, args })
+        ? (...args: unknown[]) => send({ method, args: withoutOmitted(args) })
         : undefined,
   });
 

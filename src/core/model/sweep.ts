@@ -75,6 +75,24 @@ export interface StepAudit {
   readonly promoted?: string;
 }
 
+/** The crash states of one step, by their names. */
+export interface StepStates {
+  /** In the order of the crashes. A name recurs if the point was met in several situations. */
+  readonly tried: readonly string[];
+  /** Left out because another step has tried the same. */
+  readonly equal: readonly string[];
+  readonly left: readonly string[];
+}
+
+export interface TriedCounts {
+  readonly tried: number;
+  readonly equal: number;
+  readonly left: number;
+}
+
+export const sweepDepths = ['first', 'reduced', 'all'] as const;
+export type SweepDepth = (typeof sweepDepths)[number];
+
 export const damageTypes = ['unreadable-key', 'not-converged'] as const;
 
 /** What an audit has found wrong with some keys throughout the recovery bound. */
@@ -110,6 +128,13 @@ export interface SweepMarks {
   };
   /** Further steps, for crash points or traffic that a step has shown. */
   'sweep-extended': Pick<SweepMarks['sweep-planned'], 'steps' | 'notTried'>;
+  /** What was tried of the points that were seen. Several marks of one run add up. */
+  'sweep-points': {
+    readonly depth: SweepDepth;
+    /** A crash, a failure and a hang at one call count as separate points. */
+    readonly points: TriedCounts;
+    readonly states: TriedCounts;
+  };
   'sweep-leftover': Leftover;
   /** The step's own faults have ended. Any that follow change the leader for its audit. */
   'sweep-audit': null;
@@ -129,5 +154,6 @@ export interface SweepMarks {
     /** The evidence that the step's condition was met. */
     readonly observed?: string;
     readonly audit?: StepAudit;
+    readonly states?: StepStates;
   };
 }

@@ -1,6 +1,7 @@
 /** The runtime's interfaces for faults of clocks and disks. */
 import type { NodeId } from '../model/ids.ts';
 import type { CountedDiskCall, CrashKind, CrashPoint } from '../faults/crash-point.ts';
+import type { PointStates, StateChoice } from '../faults/point-states.ts';
 import type { PowerLoss } from '../faults/power-loss.ts';
 import type { MonotonicTimeMs, WallTimeMs } from '../time.ts';
 
@@ -88,7 +89,7 @@ export interface Disks {
    * Ends the node as a power failure does: any part of the data that it had not synced is lost, and
    * the last write may be torn.
    */
-  losePower(node: NodeId): Promise<PowerLoss>;
+  losePower(node: NodeId, state?: string): Promise<PowerLoss>;
   /**
    * Ends the node and flips one bit of its disk. Returns a description of the bit, or undefined if
    * the disk has too little data. No program can mistake the damage for a write that a crash
@@ -117,10 +118,15 @@ export interface Disks {
   readonly crashPoints?: CrashPoints;
 }
 
+/** With a `StateChoice`, it names the state that was chosen, and that state's key. */
+export type PointLoss = Partial<PowerLoss> & { readonly state?: string; readonly key?: string };
+
 /** Crashes of nodes at chosen calls to their disks. */
 export interface CrashPoints {
-  /** The calls with which the node has changed its files so far, except during its starts. */
+  /** The calls that the node has made so far. */
   calls(node: NodeId): Promise<readonly CountedDiskCall[]>;
+  /** The states that its disk has offered at each point. */
+  states(node: NodeId): Promise<readonly PointStates[]>;
   /**
    * Ends the node when it next reaches the point, and resolves with what a power loss destroyed.
    * Nothing changes on its disk after that point. Resolves with undefined if it is cancelled first.
@@ -129,7 +135,8 @@ export interface CrashPoints {
     node: NodeId,
     point: CrashPoint,
     kind: CrashKind,
-  ): Promise<Partial<PowerLoss> | undefined>;
+    choice?: StateChoice,
+  ): Promise<PointLoss | undefined>;
   /** Has no effect once the node has reached the point. */
   cancel(node: NodeId): Promise<void>;
 }

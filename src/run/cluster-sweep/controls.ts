@@ -6,6 +6,7 @@
 import { evidenceOf } from '../../core/faults/evidence.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import type { StepStates } from '../../core/model/sweep.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { type Random, seededRandom } from '../../core/random.ts';
 import type { Generator } from '../../core/seams/generator.ts';
@@ -40,6 +41,7 @@ interface StepRecord {
   /** For the audit: keys that a scenario wrote, and a node that may have diverged. */
   readonly keys: Key[];
   suspect?: NodeId;
+  states?: StepStates;
 }
 
 export class StepControls {

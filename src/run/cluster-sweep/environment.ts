@@ -57,6 +57,7 @@ export interface StepEnvironment {
   readonly stormSeconds: number;
   /** The nodes that faults may target. */
   readonly faultNodes: readonly NodeId[];
+  readonly faultRoles: readonly RoleNodes[];
   /** Members of a role with clients that serve none themselves, even as the leader. */
   readonly withoutClients: readonly NodeId[];
   /** The nodes that the fault would hit, and for which the user has not skipped it. */
@@ -131,6 +132,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     stallSecondsMax: resolved.system.stallSecondsMax?.(plan.options),
     stormSeconds: stormSecondsOf(plan.options, run.isVirtual),
     faultNodes: targets,
+    faultRoles: cluster.topology.roles.filter(({ job, faults }) => !job && faults),
     withoutClients: resolved.system.withoutClients ?? [],
     nodesAllowing: (fault) =>
       rolesAllowing(fault, skip, cluster.topology.roles)

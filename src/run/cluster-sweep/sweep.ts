@@ -21,8 +21,9 @@ import { type Problem, problemIn } from '../sweep/violations.ts';
 import { Auditor } from './audit/audit.ts';
 import { WriteProbe } from './audit/write-probe.ts';
 import type { StepControls } from './controls.ts';
+import { triggerOfStep } from './points/occasions.ts';
 import { RecoveryWatch } from './recovery.ts';
-import { performStep, requireCondition, triggerOf } from './scripts/perform.ts';
+import { performStep, requireCondition } from './scripts/perform.ts';
 import { runTrigger } from './scripts/triggers.ts';
 import { needsSteadyLinks, withSteadyLinks } from './steady-links.ts';
 import { blindSpots } from './steps/blind-spots.ts';
@@ -133,14 +134,14 @@ export class ClusterSweep {
       await requireCondition(controls, step);
     }
     // Taken before the audit, whose faults neither prove nor spoil the step.
-    const { missed, isUnreached } = controls.record;
+    const { missed, isUnreached, states } = controls.record;
     const { provesSteps } = controls.environment;
     const observed = provesSteps ? controls.record.observed.get(condition) : undefined;
     if (this.#run.statuses) await this.#compareReplicas(this.#run.statuses);
     const audit = await this.#audit(name.id, step);
     if (this.#hasRecovered && step && this.#endsSingleFaults(step)) await this.#lookForLeaks();
     const recoverySeconds = this.#hasRecovered ? seconds : undefined;
-    const results = present({ recoverySeconds, missed, isUnreached, observed, audit });
+    const results = present({ recoverySeconds, missed, isUnreached, observed, audit, states });
     this.#note('sweep-step-ended', { id: name.id, ...results, isInspected: true });
   }
 
@@ -263,7 +264,7 @@ export class ClusterSweep {
       return withSteadyLinks(this.#run, this.#controls, () => performStep(this.#controls, step));
     if (this.#crashPoints === undefined || !showsCrashPoints(step))
       return performStep(this.#controls, step);
-    const trigger = await triggerOf(this.#controls, step);
+    const trigger = await triggerOfStep(this.#controls, step);
     const work = (): Promise<void> => runTrigger(trigger);
     const calls = await this.#crashPoints.newCallsDuring(trigger.nodes, work, trigger.mayRepeat);
     if (calls.length === 0) return;

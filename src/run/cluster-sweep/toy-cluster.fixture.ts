@@ -106,6 +106,7 @@ export class ToyCluster {
       outageSecondsMin: 0,
       stallSecondsMax: undefined,
       stormSeconds: 30,
+      faultRoles: [],
       faultNodes: nodes,
       withoutClients: [],
       nodesAllowing: () => nodes,

@@ -10,6 +10,8 @@ import type { Plan } from '../../core/model/plan.ts';
 import {
   type DerivedSetting,
   derivedSettings,
+  type SweepDepth,
+  sweepDepths,
   sweepKeepGoing,
   sweepName,
 } from '../../core/model/sweep.ts';
@@ -26,10 +28,13 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly skip?: readonly string[] | undefined;
   /** Whether to continue after a violation. */
   readonly keepsGoing: boolean;
+  /** How many of a cluster's points and states are tried. */
+  readonly depth: SweepDepth;
 }
 
 export const sweepOnly = 'sweep.only';
 export const sweepSkip = 'sweep.skip';
+export const sweepDepth = 'sweep.depth';
 const sweepStormSeconds = 'sweep.storm-seconds';
 const defaultStormSeconds = { real: 15, virtual: 90 };
 const stormSecondsMax = 86_400;
@@ -50,6 +55,7 @@ export const sweepEntry = {
     [sweepOnly]: 'the steps to run after the calm one, such as kill:db,slow:api:db [all]',
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
     [sweepKeepGoing]: 'true: continue after a violation [false]',
+    [sweepDepth]: `how many of a cluster's points and states to try: ${sweepDepths.join(', ')} [reduced]`,
     [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [${defaultStormSeconds.real}; simulated: ${defaultStormSeconds.virtual}]`,
   },
 };
@@ -76,6 +82,7 @@ export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
   only: plan.options?.[sweepOnly]?.split(','),
   skip: plan.options?.[sweepSkip]?.split(','),
   keepsGoing: plan.options?.[sweepKeepGoing] === 'true',
+  depth: sweepDepths.find((depth) => depth === plan.options?.[sweepDepth]) ?? 'reduced',
 });
 
 export function validateSweep({ nemeses, options }: Plan): void {
@@ -87,6 +94,9 @@ export function validateSweep({ nemeses, options }: Plan): void {
     );
   choice(options, sweepKeepGoing, ['true', 'false']);
   stormSecondsOf(options, false);
+  const depth = options[sweepDepth];
+  if (depth !== undefined && !sweepDepths.some((each) => each === depth))
+    throw usageError(`option ${sweepDepth} is "${depth}"`, `one of ${sweepDepths.join(', ')}`);
 }
 
 /** Throws if the option is invalid. */

@@ -33,6 +33,7 @@ export const prepareAction = (
   { family, isOneShot }: ActionFault,
 ): Trigger => ({
   nodes: controls.environment.faultNodes,
+  approach: { actionMs: Math.ceil((controls.secondsOfStart(family) ?? 0) * 1000) },
   mayRepeat: true,
   async fire(mayFail) {
     await controls.start(family, controls.environment.faultOf(family), mayFail);

@@ -1,9 +1,11 @@
 /** Runs the script of a step, and decides whether the step has shown what it claims. */
 import type { StepControls } from '../controls.ts';
+import { triggerOf } from '../points/occasions.ts';
+import { pointScripts } from '../points/scripts.ts';
 import { scenarios } from '../scenarios/registry.ts';
 import { type ClusterStep, conditionTextOf } from '../steps/step.ts';
 import { runStorm } from '../storm/storm.ts';
-import { prepareAction, runAction } from './actions.ts';
+import { runAction } from './actions.ts';
 import { killDuringCatchUp, lagFollower } from './catch-up.ts';
 import { cutShape, cutSuccessiveLeaders, degradeLinks } from './link-faults.ts';
 import { moveNeededNode, startWithoutNames } from './name-faults.ts';
@@ -16,7 +18,7 @@ import {
   restartNodes,
   upgradeNodes,
 } from './node-faults.ts';
-import { crashAtPoint, prepareLoad, runTrigger, type Trigger } from './triggers.ts';
+import { runTrigger } from './triggers.ts';
 import { cutRoles } from './role-cuts.ts';
 
 const lateWriteSeconds = 2;
@@ -66,14 +68,8 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
     case 'action':
       return runAction(controls, step);
     case 'crash-point':
-      return crashAtPoint(controls, step, await triggerOf(controls, step.source));
+      return pointScripts[step.way]!(controls, step, await triggerOf(controls, step));
   }
-}
-
-/** Prepares what makes the nodes change their files in this step, or without one in the load. */
-export async function triggerOf(controls: StepControls, step?: ClusterStep): Promise<Trigger> {
-  if (step?.fault === 'catch-up') return lagFollower(controls, step.role);
-  return step?.fault === 'action' ? prepareAction(controls, step) : prepareLoad(controls);
 }
 
 /**

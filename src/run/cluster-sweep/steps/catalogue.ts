@@ -10,10 +10,17 @@ import {
 } from '../../../../nemeses/partition-shapes.ts';
 import type { NemesisName } from '../../../../nemeses/registry.ts';
 import { isReplicated } from '../../../../nemeses/roles.ts';
-import { crashKinds, type CrashPoint } from '../../../core/faults/crash-point.ts';
+import { crashKinds } from '../../../core/faults/crash-point.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { Nemesis } from '../../../core/seams/nemesis.ts';
-import type { ClusterStep, Condition, NodeTarget, RoleFault } from './step.ts';
+import type {
+  ClusterStep,
+  Condition,
+  NodeTarget,
+  PointFault,
+  PointStep,
+  RoleFault,
+} from './step.ts';
 import { backingOf, hasSilentPeers } from '../../../core/model/seen-traffic.ts';
 
 /** The nemeses that these steps use. */
@@ -77,11 +84,10 @@ export const upgradeStep = (role: RoleNodes): ClusterStep => ({
   observes: 'upgraded',
 });
 
-export const crashPointStep = (point: CrashPoint, source?: ClusterStep): ClusterStep => ({
+export const pointStep = (fault: Omit<PointFault, 'fault'>): PointStep => ({
+  ...fault,
   fault: 'crash-point',
-  point,
-  source,
-  observes: source?.observes ?? 'write-accepted',
+  observes: fault.source?.observes ?? 'write-accepted',
 });
 
 /** Whether a majority is left to elect a leader and accept writes while one node is away. */

@@ -3,7 +3,7 @@ import { diskCallsOf } from '../../../../nemeses/crash-point.ts';
 import { crashPointsAround, type DiskCall } from '../../../core/faults/crash-point.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
-import { crashPointStep } from './catalogue.ts';
+import { pointStep } from './catalogue.ts';
 import {
   type SelectedSteps,
   selectRunnable,
@@ -81,7 +81,7 @@ export function stepsForCalls(
   const ranked = calls.toSorted((a, b) => Number(a.call === 'write') - Number(b.call === 'write'));
   const points = crashPointsAround(ranked.slice(0, callsMax));
   const { steps, notTried } = selectRunnable(
-    points.map((point) => crashPointStep(point, source)),
+    points.map((point) => pointStep({ way: 'crash', point, source })),
     swept,
   );
   const left = 2 * Math.max(0, calls.length - callsMax);

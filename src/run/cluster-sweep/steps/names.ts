@@ -1,8 +1,7 @@
 /** Derives a step's id, and its cell in the table of results. */
-import { crashPointName } from '../../../core/faults/crash-point.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import type { SweepStep } from '../../../core/model/sweep.ts';
-import type { ClusterStep, RoleFault } from './step.ts';
+import type { ClusterStep, PointStep, RoleFault } from './step.ts';
 
 const groups: Readonly<Record<RoleFault['fault'], string>> = {
   kill: 'nodes',
@@ -49,16 +48,7 @@ export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepS
       group: 'overlapping faults',
       isScenario: true,
     };
-  if (step.fault === 'crash-point') {
-    const { point } = step;
-    const source = step.source && stepNameOf(step.source, plan).id;
-    return {
-      id: source === undefined ? crashPointName(point) : `${source}+${crashPointName(point)}`,
-      fault: `${point.moment}-${point.call}`,
-      target: point.files,
-      group: `crash points of ${source ?? 'the load'}`,
-    };
-  }
+  if (step.fault === 'crash-point') return pointNameOf(step, plan);
   const role = plan.roles === undefined ? [] : [step.role.name];
   if (step.fault === 'scenario') {
     const { name, target, group } = step.scenario;
@@ -84,5 +74,21 @@ export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepS
     fault: column,
     target: [...role, row].join(' '),
     group: groups[step.fault],
+  };
+}
+
+const occasionNouns = { start: 'a start', stop: 'a shutdown', election: 'an election' };
+
+function pointNameOf(step: PointStep, plan: Pick<Plan, 'roles'>): SweepStep {
+  const { way, point, occasion, state } = step;
+  const source = step.source && stepNameOf(step.source, plan).id;
+  const fault = `${way === 'crash' ? point.moment : way}-${point.call}`;
+  const target = state === undefined ? point.files : `${point.files}@${state}`;
+  const causes = [occasion && occasionNouns[occasion], source].filter(Boolean);
+  return {
+    id: [source, occasion, `${fault}:${target}`].filter(Boolean).join('+'),
+    fault,
+    target,
+    group: `crash points of ${causes.join(' that follows ') || 'the load'}`,
   };
 }

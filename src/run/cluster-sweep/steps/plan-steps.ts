@@ -1,7 +1,6 @@
 /** Decides which steps a cluster's sweep runs, and says why it leaves out the others. */
 import type { CallersOf } from '../../../../nemeses/name-use.ts';
 import { usageError } from '../../../core/errors.ts';
-import { parseCrashPoint } from '../../../core/faults/crash-point.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { usesEnv } from '../../../core/model/roles.ts';
 import { rulesOf } from '../../../core/model/rules.ts';
@@ -12,11 +11,11 @@ import { reachOf } from '../../external/reach.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
 import { skippedByOption, stepHint, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
 import { calmStep } from '../../sweep/steps.ts';
+import { parsePointStep } from '../points/point-names.ts';
 import { scenarios } from '../scenarios/registry.ts';
 import { withStorm } from '../storm/allowance.ts';
 import {
   clusterFamilies,
-  crashPointStep,
   type LeaderKnowledge,
   stepsOfNemesis,
   stepsOfRole,
@@ -242,15 +241,10 @@ function crashStepNamed(
   all: readonly ClusterStep[],
   plan: Plan,
 ): ClusterStep | undefined {
-  const plusIndex = id.lastIndexOf('+');
-  const point = parseCrashPoint(id.slice(plusIndex + 1));
-  if (point === undefined) return undefined;
-  if (plusIndex < 0) return crashPointStep(point);
-  const sourceId = id.slice(0, plusIndex);
-  const source = all
-    .filter(showsCrashPoints)
-    .find((step) => stepNameOf(step, plan).id === sourceId);
-  return source && crashPointStep(point, source);
+  const sources = all.filter(showsCrashPoints);
+  return parsePointStep(id, (source) =>
+    sources.find((step) => stepNameOf(step, plan).id === source),
+  );
 }
 
 function whyNotRunnable(step: ClusterStep, cluster: SweptCluster): string | undefined {

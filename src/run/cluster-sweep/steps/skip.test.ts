@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseCrashPoint } from '../../../core/faults/crash-point.ts';
 import { topologyOf } from '../../../core/model/topology.ts';
-import { crashPointStep, stepsOfRole } from './catalogue.ts';
+import { pointStep, stepsOfRole } from './catalogue.ts';
 import { stepNameOf } from './names.ts';
 import { isSkipped } from './skip.ts';
 
@@ -12,7 +12,7 @@ const roles = [
 ];
 const steps = [
   ...roles.flatMap((role) => stepsOfRole(role, 'none')),
-  crashPointStep(parseCrashPoint('after-write:log')!),
+  pointStep({ way: 'crash', point: parseCrashPoint('after-write:log')! }),
 ];
 
 const skippedBy = (...skip: string[]): string[] =>

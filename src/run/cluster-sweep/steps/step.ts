@@ -37,7 +37,7 @@ export type ClusterStep = (
   | RoleFault
   | RoleCut
   | ActionFault
-  | CrashAtPoint
+  | PointFault
   | ScenarioFault
   | StormFault
 ) & {
@@ -84,13 +84,29 @@ interface ScenarioFault {
   readonly target: string;
 }
 
-export interface CrashAtPoint {
+export const occasions = ['start', 'stop', 'election'] as const;
+export type Occasion = (typeof occasions)[number];
+
+const familiesOfWays = { crash: 'crash-point', fail: 'failed-call', hold: 'hung-call' } as const;
+const familiesOfOccasions = { start: 'kill', stop: 'restart', election: 'pause' } as const;
+export type PointWay = keyof typeof familiesOfWays;
+
+/** The load leads to its point, unless it has a `source` or an `occasion`. */
+export interface PointFault {
   readonly fault: 'crash-point';
+  readonly way: PointWay;
   readonly point: CrashPoint;
-  /** The step that makes the nodes reach the point; undefined if the load does. */
-  readonly source: ClusterStep | undefined;
+  /** The step that leads to the point. With a `start`, the crash from which the nodes recover. */
+  readonly source?: ClusterStep | undefined;
+  readonly occasion?: Occasion | undefined;
+  /** The only crash state to try. */
+  readonly state?: string | undefined;
+  /** How much longer than usual the load may need to get there. */
+  readonly waitSeconds?: number | undefined;
   readonly role?: undefined;
 }
+
+export type PointStep = PointFault & { readonly observes: Condition };
 
 /** Whether the nodes may change their files in ways that the calm step does not show. */
 export const showsCrashPoints = (step: ClusterStep): boolean =>
@@ -127,7 +143,12 @@ export function familiesUsedBy(step: ClusterStep): readonly string[] {
     case 'action':
       return [step.family, ...familiesOfVariant[step.variant]];
     case 'crash-point':
-      return ['crash-point', ...(step.source ? familiesUsedBy(step.source) : [])];
+      return [
+        'crash-point',
+        ...(step.way === 'crash' ? [] : [familiesOfWays[step.way]]),
+        ...(step.occasion ? [familiesOfOccasions[step.occasion]] : []),
+        ...(step.source ? familiesUsedBy(step.source) : []),
+      ];
     case 'kill':
     case 'power-loss':
     case 'pause':
@@ -169,7 +190,14 @@ export function crashIn(step: ClusterStep): BasicFault | undefined {
   // An upgrade kills one node after the other.
   if (step.fault === 'upgrade') return kill(isReplicated(step.role) ? 'leader' : 'all');
   if (step.fault === 'action' && step.variant === 'kill') return kill('all');
-  if (step.fault !== 'crash-point') return undefined;
+  if (step.fault !== 'crash-point' || step.way === 'hold') return undefined;
+  const needsKill = step.occasion === 'start' || step.way === 'fail';
+  return crashAtPointOf(step, needsKill ? 'kill' : crashKindAt(step.point));
+}
+
+/** The plain crash that one of this kind at the step's point amounts to. */
+export function crashAtPointOf(step: PointFault, family: CrashKind): BasicFault {
+  if (step.source?.fault === 'crash-point') return crashAtPointOf(step.source, family);
   const lagging = step.source?.role;
-  return { family: crashKindAt(step.point), target: lagging ? 'follower' : 'all', role: lagging };
+  return { family, target: lagging ? 'follower' : 'all', role: lagging };
 }

@@ -1,5 +1,5 @@
 /**
- * Counts the calls to a served disk, and freezes the disk when a chosen crash point is reached. A
+ * Freezes a served disk when a chosen crash point is reached, and the disk offers a chosen state. A
  * frozen disk holds every change without a reply, so the node is killed with its files exactly as
  * they were at that point.
  *
@@ -7,16 +7,16 @@
  * request fails as soon as its thread has a pending SIGKILL, and the program never sees the error.
  */
 import {
-  type CountedDiskCall,
   type CrashMoment,
   type CrashPoint,
   type DiskCall,
   diskCallName,
 } from '../../../core/faults/crash-point.ts';
+import { allKept } from '../../../core/faults/crash-state.ts';
+import { harshestState, type StateChoice } from '../../../core/faults/point-states.ts';
+import type { CallRecord, KeyedState } from './call-record.ts';
 import { isBeingKilled, killPollMs } from './pending-kill.ts';
 
-/** Bounds the memory for a server whose files have random names. */
-const callsMax = 200;
 /** A request is held no longer than this, in case its thread cannot be seen in /proc. */
 const holdMsMax = 5000;
 
@@ -26,29 +26,30 @@ interface HeldRequest {
   readonly fail: () => void;
 }
 
+interface Arming {
+  readonly point: CrashPoint;
+  readonly choice: StateChoice | undefined;
+  readonly end: (isReached: boolean) => void;
+}
+
 export class CrashTrap {
-  readonly #calls = new Map<string, CountedDiskCall>();
-  #armed: { readonly point: CrashPoint; readonly end: (isReached: boolean) => void } | undefined;
+  /** The state that was chosen when the disk last froze; undefined if it is left to chance. */
+  chosen: KeyedState | undefined;
+  readonly #record: CallRecord;
+  #armed: Arming | undefined;
   /** Present while the disk is frozen. */
   #timer: NodeJS.Timeout | undefined;
   readonly #held = new Set<HeldRequest>();
 
-  get calls(): readonly CountedDiskCall[] {
-    return [...this.#calls.values()];
-  }
-
-  count(call: DiskCall): void {
-    const name = diskCallName(call);
-    const earlier = this.#calls.get(name)?.count ?? 0;
-    if (earlier > 0 || this.#calls.size < callsMax)
-      this.#calls.set(name, { ...call, count: earlier + 1 });
+  constructor(record: CallRecord) {
+    this.#record = record;
   }
 
   /** Resolves with true when the disk has frozen at the point, or with false after `disarm`. */
-  arm(point: CrashPoint): Promise<boolean> {
+  arm(point: CrashPoint, choice?: StateChoice): Promise<boolean> {
     this.disarm();
     return new Promise((end) => {
-      this.#armed = { point, end };
+      this.#armed = { point, choice, end };
     });
   }
 
@@ -57,24 +58,31 @@ export class CrashTrap {
     this.#armed = undefined;
   }
 
-  /** When a request that changes the disk must be held; undefined if it proceeds as usual. */
-  momentToHold(call: DiskCall | undefined): CrashMoment | undefined {
-    if (this.#timer !== undefined) return 'before';
-    const point = this.#armed?.point;
-    if (point === undefined || call === undefined) return undefined;
-    return diskCallName(call) === diskCallName(point) ? point.moment : undefined;
+  /**
+   * Called before and after each request that changes the disk. If it returns true, the request
+   * gets no reply except through `fail`.
+   */
+  holds(moment: CrashMoment, call: DiskCall | undefined, pid: number, fail: () => void): boolean {
+    if (this.#timer === undefined) {
+      if (call === undefined || !this.#freezesAt({ ...call, moment })) return false;
+      // The call returns if data is to be lost, so that the node can acknowledge that data.
+      if (moment === 'after' && (this.chosen?.name ?? allKept) !== allKept) return false;
+    }
+    this.#held.add({ pid, sinceMs: performance.now(), fail });
+    return true;
   }
 
-  /**
-   * Freezes the disk and holds the request. Returns false, and does neither, if the trap was
-   * disarmed while a slow request was carried out.
-   */
-  hold(pid: number, fail: () => void): boolean {
-    if (this.#armed === undefined && this.#timer === undefined) return false;
-    this.#armed?.end(true);
+  #freezesAt(point: CrashPoint): boolean {
+    this.#record.visit(point);
+    const armed = this.#armed;
+    if (armed?.point.moment !== point.moment) return false;
+    if (diskCallName(armed.point) !== diskCallName(point)) return false;
+    const { choice } = armed;
+    this.chosen = choice && this.#record.statesNow().find((state) => isChosen(state, choice));
+    if (choice !== undefined && this.chosen === undefined) return false;
     this.#armed = undefined;
-    this.#timer ??= setInterval(() => this.#releaseKilled(), killPollMs);
-    this.#held.add({ pid, sinceMs: performance.now(), fail });
+    this.#timer = setInterval(() => this.#releaseKilled(), killPollMs);
+    armed.end(true);
     return true;
   }
 
@@ -95,3 +103,6 @@ export class CrashTrap {
     }
   }
 }
+
+const isChosen = ({ name, key }: KeyedState, choice: StateChoice): boolean =>
+  (choice.name === harshestState || choice.name === name) && choice.except?.includes(key) !== true;

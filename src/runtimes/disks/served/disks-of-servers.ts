@@ -121,7 +121,7 @@ export function serveDisks(
     // `whileDead` runs an action while the node is down. `mayExit` marks an exit of the node as
     // expected.
     disks: ({ whileDead, mayExit }) => ({
-      losePower: (node) => whileDead(node, () => of(node).disk.losePower()),
+      losePower: (node, state) => whileDead(node, () => of(node).disk.losePower(state)),
       damage: (node, request = {}) =>
         whileDead(node, async () => {
           faulty.add(node);
@@ -151,9 +151,10 @@ export function serveDisks(
       activity: (node) => of(node).disk.activity(),
       crashPoints: {
         calls: (node) => of(node).disk.calls(),
-        async crashAt(node, point, kind) {
+        states: (node) => of(node).disk.states(),
+        async crashAt(node, point, kind, choice) {
           const { disk } = of(node);
-          if (!(await disk.freezeAt(point))) return undefined;
+          if (!(await disk.freezeAt(point, choice))) return undefined;
           await sleep(frozenMs);
           return whileDead(node, () => disk.endFreeze(kind));
         },

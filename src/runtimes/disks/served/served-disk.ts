@@ -10,10 +10,13 @@ import type {
   DiskActivity,
   DiskErrors,
   DiskReading,
+  PointLoss,
 } from '../../../core/seams/host-faults.ts';
 import type { CountedDiskCall, CrashKind, CrashPoint } from '../../../core/faults/crash-point.ts';
+import type { PointStates, StateChoice } from '../../../core/faults/point-states.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { hostDate } from '../../../core/time.ts';
+import { CallRecord } from './call-record.ts';
 import { CrashTrap } from './crash-trap.ts';
 import { DiskCallNames, isChange } from './disk-calls.ts';
 import { FileDamage } from './file-damage.ts';
@@ -31,7 +34,8 @@ export class ServedDisk {
   readonly #volume: Volume;
   readonly #random: Random;
   readonly #onLost: (() => void) | undefined;
-  readonly #crashTrap = new CrashTrap();
+  readonly #record = new CallRecord(() => this.#volume.crashStates());
+  readonly #crashTrap = new CrashTrap(this.#record);
   readonly #damage: FileDamage;
   #isDamageLasting = false;
   #mount: Mount | undefined;
@@ -55,14 +59,14 @@ export class ServedDisk {
   async open(): Promise<void> {
     this.#isUsed = this.activity().isUsed;
     this.#writesAtReady = undefined;
+    this.#record.beginStart();
     if (this.#mount !== undefined) {
       if (!hasNewFiles(this.#hostFolder)) return;
       await this.#unmount();
     }
     importFiles(this.#volume, this.#hostFolder);
     this.#syncWatch = new SyncWatch(this.#folder, () => this.settle());
-    const isReady = (): boolean => this.#writesAtReady !== undefined;
-    const served = servedFrom(this.#volume, this.#syncWatch, this.#crashTrap, isReady);
+    const served = servedFrom(this.#volume, this.#syncWatch, this.#crashTrap, this.#record);
     this.#mount = await mount(this.#folder, served, this.#onLost);
     await this.#syncWatch.start();
   }
@@ -88,13 +92,14 @@ export class ServedDisk {
   /** Marks the end of the server's startup. Only later writes count as use of the disk. */
   ready(): void {
     this.#writesAtReady ??= this.#volume.disk.writes;
+    this.#record.endStart();
   }
 
-  async losePower(): Promise<PowerLoss> {
+  async losePower(state?: string): Promise<PowerLoss> {
     await this.#syncWatch?.stop();
     await this.#mount?.abandon();
     this.#mount = undefined;
-    const loss = this.#volume.losePower(this.#random);
+    const loss = this.#volume.losePower(this.#random, state);
     return this.#syncWatch?.hasFailed === true ? { ...loss, missesSyncfs: true } : loss;
   }
 
@@ -104,12 +109,16 @@ export class ServedDisk {
   }
 
   calls(): readonly CountedDiskCall[] {
-    return this.#crashTrap.calls;
+    return this.#record.calls;
+  }
+
+  states(): readonly PointStates[] {
+    return this.#record.states;
   }
 
   /** Resolves with true when the disk has frozen at the point, or with false if it is cancelled. */
-  freezeAt(point: CrashPoint): Promise<boolean> {
-    return this.#crashTrap.arm(point);
+  freezeAt(point: CrashPoint, choice?: StateChoice): Promise<boolean> {
+    return this.#crashTrap.arm(point, choice);
   }
 
   cancelFreeze(): void {
@@ -117,12 +126,14 @@ export class ServedDisk {
   }
 
   /** Completes the crash of a node that was killed while its disk was frozen. */
-  async endFreeze(kind: CrashKind): Promise<Partial<PowerLoss>> {
+  async endFreeze(kind: CrashKind): Promise<PointLoss> {
     this.#crashTrap.thaw();
-    if (kind === 'power-loss') return this.losePower();
+    const { chosen } = this.#crashTrap;
+    const named = chosen && { state: chosen.name, key: chosen.key };
+    if (kind === 'power-loss') return { ...named, ...(await this.losePower(chosen?.name)) };
     // The kernel's cache does not match the disk after the held requests have failed.
     await this.#unmount();
-    return {};
+    return { ...named };
   }
 
   async damage(request: DamageRequest = {}): Promise<string | undefined> {
@@ -187,15 +198,12 @@ export class ServedDisk {
   }
 }
 
-/**
- * Builds the state that the FUSE handlers of one mount share. Calls are counted only while
- * `isReady`, because a running server would not reach the points of its startup again.
- */
+/** Builds the state that the FUSE handlers of one mount share. */
 function servedFrom(
   volume: Volume,
   syncWatch: SyncWatch,
   crashTrap: CrashTrap,
-  isReady: () => boolean,
+  record: CallRecord,
 ): FuseContext {
   const names = new DiskCallNames(volume.disk.tree);
   const slowSyncs = new SlowSyncs();
@@ -206,8 +214,8 @@ function servedFrom(
     observe(request) {
       if (!isChange(request)) return undefined;
       const call = names.callOf(request);
-      if (call !== undefined && isReady()) crashTrap.count(call);
-      return crashTrap.momentToHold(call);
+      if (call !== undefined) record.count(call);
+      return call;
     },
     openFolders: new Map(),
     nowMs: () => hostDate().getTime(),

@@ -5,6 +5,7 @@
  * A removed file is kept while a process has it open, which the kernel reports, and while a power
  * failure may bring back its name.
  */
+import { allKept, type CrashState } from '../../../core/faults/crash-state.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
 import { FileTree } from '../model/file-tree.ts';
@@ -83,8 +84,13 @@ export class Volume {
     this.commit();
   }
 
+  /** The harshest first. */
+  crashStates(): CrashState[] {
+    return [{ name: allKept, signature: '' }];
+  }
+
   /** The disk must not be mounted. */
-  losePower(random: Random): PowerLoss {
+  losePower(random: Random, _state?: string): PowerLoss {
     const { loss } = this.disk.losePower(random);
     for (const [inode, space] of this.#spaces) {
       if (inode.links === 0) this.#spaces.delete(inode);

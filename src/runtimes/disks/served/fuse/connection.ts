@@ -1,6 +1,8 @@
 /** The FUSE request loop: reads requests from `/dev/fuse` and handles them in order of arrival. */
 import { read, writevSync } from 'node:fs';
+import type { CrashMoment } from '../../../../core/faults/crash-point.ts';
 import { DiskError } from '../../model/disk.ts';
+import { isChange } from '../disk-calls.ts';
 import { CachedPages } from './cached-pages.ts';
 import type { Operation, FuseContext } from './handler.ts';
 import { allOperations, withoutReply, writeBytesMax } from './operations.ts';
@@ -60,11 +62,13 @@ function handleRequest(
   };
   const run = operation && allOperations[operation];
   if (run === undefined) return reply(undefined, 'ENOSYS');
-  const holdMoment = served.observe(request);
-  const hold = (): boolean => served.crashTrap.hold(request.pid, () => reply(undefined, 'EIO'));
-  if (holdMoment === 'before' && hold()) return;
+  const call = served.observe(request);
+  const isHeld = (moment: CrashMoment): boolean =>
+    isChange(request) &&
+    served.crashTrap.holds(moment, call, request.pid, () => reply(undefined, 'EIO'));
+  if (isHeld('before')) return;
   const succeed = (body: Uint8Array | void): void => {
-    if (holdMoment !== 'after' || !hold()) reply(body);
+    if (!isHeld('after')) reply(body);
   };
   try {
     cached.note(request);

@@ -1,5 +1,5 @@
 /** The signature of a handler of FUSE requests, and the state that handlers share. */
-import type { CrashMoment } from '../../../../core/faults/crash-point.ts';
+import type { DiskCall } from '../../../../core/faults/crash-point.ts';
 import type { CrashTrap } from '../crash-trap.ts';
 import type { SyncWatch } from '../sync-watch.ts';
 import type { Volume } from '../volume.ts';
@@ -17,8 +17,8 @@ export interface FuseContext {
   readonly volume: Volume;
   readonly syncWatch: SyncWatch;
   readonly crashTrap: CrashTrap;
-  /** Counts the request, and returns when `crashTrap` must hold it, if at all. */
-  readonly observe: (request: FuseRequest) => CrashMoment | undefined;
+  /** Counts the request, and returns its name if it is a call that points refer to. */
+  readonly observe: (request: FuseRequest) => DiskCall | undefined;
   /** The names in each open folder, by its handle. */
   readonly openFolders: Map<number, readonly string[]>;
   readonly nowMs: () => number;

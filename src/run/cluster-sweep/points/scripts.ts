@@ -1,0 +1,12 @@
+/** The script of each way in which a sweep tries a point. */
+import type { StepControls } from '../controls.ts';
+import type { Trigger } from '../scripts/triggers.ts';
+import type { PointStep, PointWay } from '../steps/step.ts';
+import { crashInEachState } from './crash-states.ts';
+
+/** It heals its faults, and then finishes the trigger. */
+type PointScript = (controls: StepControls, step: PointStep, trigger: Trigger) => Promise<void>;
+
+export const pointScripts: Partial<Record<PointWay, PointScript>> = {
+  crash: crashInEachState,
+};
