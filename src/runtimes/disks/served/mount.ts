@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError } from '../../../core/errors.ts';
+import { liftDirtyLimit } from './dirty-limit.ts';
 import { serveFuseRequests } from './fuse/connection.ts';
 import type { FuseContext } from './fuse/handler.ts';
 
@@ -41,6 +42,7 @@ export async function mount(
   const unmounted = serveFuseRequests(device, served).finally(() => closeSync(device));
   const mountArguments = ['-t', 'fuse', '-o', mountOptions, 'dsp', folder];
   await run(device, 'mount', '--internal-only', ...mountArguments);
+  await liftDirtyLimit(folder);
   let isEnding = false;
   void unmounted.then(() => isEnding || onLost?.());
   const end = async (...options: readonly string[]): Promise<void> => {
