@@ -33,7 +33,10 @@ export interface HostFault<Fault extends object, Reading> {
   /** The options besides `FAMILY.target`. */
   readonly options: Readonly<Record<string, string>>;
   /** Returns a function that draws a fault as the options allow. Throws on invalid options. */
-  drawFaults(options: Readonly<Record<string, string>>): (random: Random) => Fault;
+  drawFaults(
+    options: Readonly<Record<string, string>>,
+    isReal?: boolean,
+  ): (random: Random) => Fault;
   /** A returned string is recorded as evidence, in `struck`. */
   install(cluster: Cluster, node: NodeId, fault: Fault): Promise<string | void>;
   heal(cluster: Cluster, node: NodeId): Promise<void>;
@@ -73,7 +76,7 @@ export function hostFaultNemesis<Fault extends object, Reading>(
     asksForLeader: (userOptions) => asksForLeader(family, userOptions),
     generator(context: NemesisContext) {
       const { random, stability, options: userOptions } = context;
-      const drawFault = host.drawFaults(userOptions);
+      const drawFault = host.drawFaults(userOptions, context.isReal);
       const drawTarget = drawTargets(family, userOptions, context, {
         needsData: affectsDisks(needs),
       });

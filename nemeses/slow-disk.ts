@@ -8,6 +8,8 @@ import { diskEffect } from './disk-effect.ts';
 /** The fields of a `start`, besides its target. */
 interface SlowDiskFault {
   readonly syncMs: number;
+  /** On a server's disk, writes to a file can finish in the second half of its sync. */
+  readonly overlaps?: true;
 }
 
 const syncMsMin = 20;
@@ -18,10 +20,12 @@ export const slowDisk = hostFaultNemesis<SlowDiskFault, DiskReading>({
   description: `makes every sync of nodes' disks take ${syncMsMin} to ${syncMsMax} ms`,
   needs: ['disks.slow'],
   options: {},
-  drawFaults: () => (random) => ({
+  drawFaults: (_, isReal) => (random) => ({
     syncMs: Math.round(logUniform(random.fork('sync'), syncMsMin, syncMsMax)),
+    // Not always: such a sync takes effect sooner, so a crash loses fewer early acknowledgements.
+    ...(isReal === true && random.fork('overlaps').chance(0.5) && { overlaps: true }),
   }),
-  install: (cluster, node, { syncMs }) => disksOf(cluster).slow(node, syncMs),
+  install: (cluster, node, { syncMs, overlaps }) => disksOf(cluster).slow(node, syncMs, overlaps),
   heal: (cluster, node) => disksOf(cluster).heal(node),
   read: (cluster, node) => disksOf(cluster).read(node),
   isInstalled: (reading, { syncMs }) => reading.syncMs === syncMs,

@@ -59,6 +59,17 @@ export interface DiskReading {
   readonly damage: readonly string[];
   /** The damage is to stay as long as the node runs on it. */
   readonly isDamageLasting?: true;
+  /** Present if the latest slow disk was to let writes finish during its syncs. */
+  readonly overlap?: SyncOverlap;
+}
+
+export interface SyncOverlap {
+  /** The syncs during which other threads could write to the same file. */
+  readonly syncs: number;
+  /** The changes to files that finished during them, too late to be covered. */
+  readonly changes: number;
+  /** Why a sync kept its file locked until it returned. */
+  readonly whyNot?: string;
 }
 
 /** What to damage, and how. Only runtimes with `disks.aim-damage` follow it. */
@@ -107,8 +118,8 @@ export interface Disks {
   fill(node: NodeId): Promise<void>;
   /** Gives the disk free space again; the node keeps running. */
   free(node: NodeId): Promise<void>;
-  /** Makes every sync take this long. */
-  slow(node: NodeId, syncMs: number): Promise<void>;
+  /** Makes every sync take this long. With `overlaps`, a served disk takes writes meanwhile. */
+  slow(node: NodeId, syncMs: number, overlaps?: boolean): Promise<void>;
   /** Restores the usual sync time. */
   heal(node: NodeId): Promise<void>;
   /** Works for dead nodes, too. */

@@ -16,13 +16,14 @@ import { clockCapabilities } from '../capabilities.ts';
 import { hasLeakSanitizer } from './leak-sanitizer.ts';
 import { refuseUnchangeable } from './refuse.ts';
 import { decodeSettings, encodeSettings } from './settings.ts';
-import { startTracer } from './start-tracer.ts';
+import { startTracer, type TracerProcess } from './start-tracer.ts';
 
 export interface ProcessClocks extends Clocks, AsyncDisposable {
   /** A prefix for the command of a node on this host. It delays the program until `started`. */
   readonly launcher: readonly string[];
   /** Aborted when the skew can no longer be maintained. The run must then end without a verdict. */
   readonly lost: AbortSignal;
+  readonly tracer: TracerProcess['api'];
   /** Must be called right after a node's process was spawned, with or without the launcher. */
   started(node: NodeId, leader: number): void;
   /**
@@ -77,6 +78,7 @@ export async function processClocks(nodes: readonly NodeId[]): Promise<ProcessCl
   return {
     launcher: tracer.launcher,
     lost: tracer.lost,
+    tracer: tracer.api,
     // The rejection is ignored here, because `lost` reports the same failure.
     started: (node, leader) => void tracer.api.attach(node, leader).catch(() => {}),
     check,

@@ -10,6 +10,11 @@ export interface TracerApi {
   set(node: NodeId, settings: Buffer): void;
   attach(node: NodeId, leader: number): Promise<void>;
   read(): Promise<readonly ProcessClock[]>;
+  /**
+   * Makes the thread's current system call return late, or says why it cannot. The caller must keep
+   * the thread in that call until then: in another one, the interruption could cause EINTR.
+   */
+  delayReturn(thread: number, delayMs: number): string | undefined;
 }
 
 /**

@@ -143,6 +143,7 @@ async function openBackend(
   if (spec.keepDisks) resources.defer(() => containers.keepDisks());
   resources.use(disks);
   const clocks = resources.use(await clocksOfServers(run.spec));
+  if (clocks !== undefined) disks?.useTracer(clocks.tracer);
   return {
     async launch(node) {
       await files.beforeStart(node);

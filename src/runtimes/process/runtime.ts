@@ -142,6 +142,7 @@ async function openBackend(
   const programFaults = hostFaultsOfPrograms(spec);
   const clocks = resources.use(await clocksOfServers(spec));
   const { files, disks } = await openStorage(spec, supervisor, addressPlan, resources, signal);
+  if (clocks !== undefined) disks?.useTracer(clocks.tracer);
   const versions = nodeVersions();
   const assertions = resources.use(new AssertionFiles(spec));
   const isolated = network !== undefined;

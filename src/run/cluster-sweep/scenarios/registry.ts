@@ -7,6 +7,7 @@ import { doubleLag, unequalLag } from './elections/unequal-lag.ts';
 import { voterRestart } from './elections/voter-restart.ts';
 import { patternScenarios } from './patterns/registry.ts';
 import type { Scenario } from './script.ts';
+import { writeDuringSync } from './write-during-sync.ts';
 
 export const scenarios: readonly Scenario[] = [
   longerLog,
@@ -18,6 +19,7 @@ export const scenarios: readonly Scenario[] = [
   lateAppends,
   lateVotes,
   voterRestart,
+  writeDuringSync,
   ...patternScenarios,
   ...membershipScenarios,
 ];

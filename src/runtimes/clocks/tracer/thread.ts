@@ -8,6 +8,7 @@ const requests = {
   continue: 7,
   getRegisters: 12,
   setRegisters: 13,
+  detach: 17,
   systemCall: 24,
   getEventMessage: 0x4201,
   seize: 0x4206,
@@ -82,6 +83,16 @@ export class Thread {
   /** Attaches, and returns whether that worked. Future threads and children are traced too. */
   seize(): boolean {
     return this.#try(requests.seize, 0, options) === 0;
+  }
+
+  /** Attaches to this thread alone, until `detach`. Returns whether that worked. */
+  seizeAlone(): boolean {
+    return this.#try(requests.seize) === 0;
+  }
+
+  /** Ends the tracing in this stop. A signal is delivered, and a paused process stays paused. */
+  detach({ kind, signal }: Stop): void {
+    this.#try(requests.detach, 0, kind === 'signal' ? signal : 0);
   }
 
   /** Requests a trap. If another stop comes first, it replaces the trap. */

@@ -9,6 +9,7 @@ import { messageOf } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import { groupMembersOf } from '../../supervisor/group.ts';
 import { launcherName, type ProcessClock, waitingName } from '../messages.ts';
+import { DelayedReturns } from './delayed-returns.ts';
 import { Killed, nextStop, type Stop, Thread } from './thread.ts';
 import {
   readProcFile,
@@ -33,6 +34,7 @@ export class ClockTracer {
   readonly #earlyStops = new Map<number, Stop>();
   /** The processes that this user may not trace, by pid. */
   readonly #denied = new Map<number, NodeId>();
+  readonly #returns = new DelayedReturns();
 
   constructor(onFailure: (why: string, hint?: string) => void) {
     this.#onFailure = onFailure;
@@ -81,12 +83,28 @@ export class ClockTracer {
     ];
   }
 
+  delayReturn(id: number, delayMs: number): string | undefined {
+    // One call may sync several times, as `msync` does for several mappings.
+    if (this.#returns.has(id)) return undefined;
+    // Such a worker reports its result before it would stop.
+    if (processName(id).startsWith('iou-')) return 'the node syncs through io_uring';
+    const traced = this.#threads.get(id)?.thread;
+    const thread = traced ?? new Thread(id);
+    // With clocks to skew, a thread that is seized here could be missed by a concurrent `attach`.
+    if (traced === undefined && (this.#settings.size > 0 || !thread.seizeAlone()))
+      return `dsp may not trace ${processName(id)}`;
+    this.#returns.add(thread, delayMs, (stop) =>
+      traced === undefined ? thread.detach(stop) : this.#onStop(stop),
+    );
+    return undefined;
+  }
+
   /** Handles the stops that are waiting. */
   drain(): void {
     for (let count = 0; count < stopsPerTurn; count++) {
       const stop = nextStop();
       if (stop === undefined) return;
-      this.#onStop(stop);
+      if (!this.#returns.defer(stop)) this.#onStop(stop);
     }
     setImmediate(() => this.drain());
   }

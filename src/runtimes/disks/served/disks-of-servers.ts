@@ -17,10 +17,13 @@ import type { NodeCommand } from '../../process/node-process.ts';
 import type { Supervisor } from '../../supervisor/supervisor.ts';
 import { type DiskProcess, startDiskProcess } from './disk-process.ts';
 import { noServedDisks } from './no-disks.ts';
+import { type ReturnTracer, SyncReturns } from './sync-returns.ts';
 
 /** The served disks of a run's nodes. */
 export interface ServedDisks extends Required<DiskInjector>, AsyncDisposable {
   of(node: NodeId): DiskProcess;
+  /** Must be called if the nodes are traced already. */
+  useTracer(tracer: ReturnTracer): void;
 }
 
 export interface DisksOfServers extends ServedDisks {
@@ -96,8 +99,10 @@ export function serveDisks(
   /** The nodes whose disks have injected errors or damage. */
   const faulty = new Set<NodeId>();
   const full = new Set<NodeId>();
+  const syncReturns = new SyncReturns();
   return {
     of,
+    useTracer: (tracer) => syncReturns.useTracer(tracer),
     hasFaultyDisk: (node) => faulty.has(node) || full.has(node),
     async emptyDisk(node) {
       const { disk, prefix } = of(node);
@@ -145,7 +150,10 @@ export function serveDisks(
         await of(node).disk.fill(false);
         full.delete(node);
       },
-      slow: (node, syncMs) => of(node).disk.slow(syncMs),
+      async slow(node, syncMs, overlaps = false) {
+        if (overlaps) await syncReturns.serve(of(node).disk);
+        await of(node).disk.slow(syncMs, overlaps);
+      },
       heal: (node) => of(node).disk.heal(),
       read: (node) => of(node).disk.read(),
       activity: (node) => of(node).disk.activity(),
@@ -163,6 +171,7 @@ export function serveDisks(
     }),
     async [Symbol.asyncDispose]() {
       isClosed = true;
+      await syncReturns[Symbol.asyncDispose]();
       for (const { pid, disk } of processes.values()) {
         if (keepDisks) await disk.keep();
         signalNode(pid, 'SIGKILL');

@@ -23,6 +23,7 @@ import { FileDamage } from './file-damage.ts';
 import type { FuseContext } from './fuse/handler.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
 import { mount, type Mount } from './mount.ts';
+import type { ReturnDelay, ReturnDelayResult } from './return-delays.ts';
 import { SlowSyncs } from './slow-syncs.ts';
 import { SyncWatch } from './sync-watch.ts';
 import { Volume } from './volume.ts';
@@ -36,6 +37,7 @@ export class ServedDisk {
   readonly #onLost: (() => void) | undefined;
   readonly #record = new CallRecord(() => this.#volume.crashStates());
   readonly #crashTrap = new CrashTrap(this.#record);
+  readonly #slowSyncs = new SlowSyncs();
   readonly #damage: FileDamage;
   #isDamageLasting = false;
   #mount: Mount | undefined;
@@ -66,7 +68,13 @@ export class ServedDisk {
     }
     importFiles(this.#volume, this.#hostFolder);
     this.#syncWatch = new SyncWatch(this.#folder, () => this.settle());
-    const served = servedFrom(this.#volume, this.#syncWatch, this.#crashTrap, this.#record);
+    const served = servedFrom(
+      this.#volume,
+      this.#syncWatch,
+      this.#slowSyncs,
+      this.#crashTrap,
+      this.#record,
+    );
     this.#mount = await mount(this.#folder, served, this.#onLost);
     await this.#syncWatch.start();
   }
@@ -157,8 +165,17 @@ export class ServedDisk {
     else this.#volume.disk.isFull = false;
   }
 
-  slow(syncMs: number): void {
+  slow(syncMs: number, overlaps = false): void {
     this.#volume.disk.slow(syncMs);
+    this.#slowSyncs.begin(overlaps);
+  }
+
+  nextReturnDelay(): Promise<ReturnDelay> {
+    return this.#slowSyncs.returns.next();
+  }
+
+  confirmReturnDelay(result: ReturnDelayResult): void {
+    this.#slowSyncs.returns.confirm(result);
   }
 
   heal(): void {
@@ -172,6 +189,7 @@ export class ServedDisk {
       usualSyncMs: normalSyncMs,
       errors,
       isFull,
+      ...(this.#slowSyncs.overlap && { overlap: this.#slowSyncs.overlap }),
       damage: [...damage, ...this.#damage.truncations],
       ...(this.#isDamageLasting && { isDamageLasting: true }),
     };
@@ -202,14 +220,15 @@ export class ServedDisk {
 function servedFrom(
   volume: Volume,
   syncWatch: SyncWatch,
+  slowSyncs: SlowSyncs,
   crashTrap: CrashTrap,
   record: CallRecord,
 ): FuseContext {
   const names = new DiskCallNames(volume.disk.tree);
-  const slowSyncs = new SlowSyncs();
   return {
     volume,
     syncWatch,
+    slowSyncs,
     crashTrap,
     observe(request) {
       if (!isChange(request)) return undefined;

@@ -92,13 +92,14 @@ function handleRequest(
  * page is dirty.
  */
 function runWatched(
-  { volume: { disk }, syncWatch }: FuseContext,
+  { volume: { disk }, syncWatch, slowSyncs }: FuseContext,
   request: FuseRequest,
   run: () => ReturnType<Operation>,
 ): ReturnType<Operation> {
   const { writes } = disk;
   const result = run();
   if (disk.writes === writes) return result;
+  slowSyncs.noteChange();
   const watching = syncWatch.afterChange();
   // The write-back of memory-mapped pages must not wait, because the kernel may block dirtying the
   // marker until that write-back has finished.

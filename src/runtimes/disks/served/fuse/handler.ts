@@ -1,6 +1,7 @@
 /** The signature of a handler of FUSE requests, and the state that handlers share. */
 import type { DiskCall } from '../../../../core/faults/crash-point.ts';
 import type { CrashTrap } from '../crash-trap.ts';
+import type { SlowSyncs } from '../slow-syncs.ts';
 import type { SyncWatch } from '../sync-watch.ts';
 import type { Volume } from '../volume.ts';
 import type { OperationName, FuseRequest } from './protocol.ts';
@@ -16,6 +17,7 @@ type Reply = Uint8Array | void;
 export interface FuseContext {
   readonly volume: Volume;
   readonly syncWatch: SyncWatch;
+  readonly slowSyncs: SlowSyncs;
   readonly crashTrap: CrashTrap;
   /** Counts the request, and returns its name if it is a call that points refer to. */
   readonly observe: (request: FuseRequest) => DiskCall | undefined;
