@@ -6,6 +6,7 @@
  * compared by its creation revision being 0, because comparing the value of a missing key is always
  * false.
  */
+import { parseStoredJson } from '../../src/core/data/padded-value.ts';
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Value } from '../../src/core/seams/system.ts';
 import { isGatewayJson, type GatewayJson } from './gateway.ts';
@@ -63,7 +64,7 @@ export function valueIn({ kvs }: GatewayJson): Value {
   const text = isGatewayJson(first) ? first['value'] : undefined;
   if (typeof text !== 'string') throw noValue(kvs);
   try {
-    const value: unknown = JSON.parse(Buffer.from(text, 'base64').toString('utf8'));
+    const value = parseStoredJson(Buffer.from(text, 'base64').toString('utf8'));
     if (typeof value === 'number' || typeof value === 'string') return value;
   } catch {
     // The value was not written by this client.

@@ -5,10 +5,11 @@
  * A link accepts connections even if there is no node behind it. So the session first asks the node
  * for its version, which changes nothing, and sends other requests only after the response.
  */
+import { storedNumber } from '../../src/core/data/padded-value.ts';
 import { asRead, SessionError } from '../../src/core/model/error-registry.ts';
 import { messageOf } from '../../src/core/errors.ts';
 import { fail } from '../../src/core/seams/client.ts';
-import type { Address } from '../../src/core/seams/system.ts';
+import type { Address, PadValue } from '../../src/core/seams/system.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import type { RevisionCalls } from '../../workloads/revisions.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
@@ -27,6 +28,10 @@ import { EtcdWatch } from './watch.ts';
 
 export type EtcdSession = RegisterSession & RevisionCalls;
 
+interface SessionOptions extends Pick<EtcdOptions, 'serializableReads'> {
+  readonly pad?: PadValue | undefined;
+}
+
 const openMsMax = 2000;
 /**
  * A client that writes opens its watch anew after this many writes. etcd serves a watch that starts
@@ -37,7 +42,7 @@ const writesPerWatch = 20;
 /** Resolves when the node has responded for the first time; rejects with `not-connected`. */
 export async function openSession(
   address: Address,
-  { serializableReads }: Pick<EtcdOptions, 'serializableReads'>,
+  { serializableReads, pad }: SessionOptions,
   login?: EtcdLogin,
 ): Promise<EtcdSession> {
   const connection = await openConnection(address, login, AbortSignal.timeout(openMsMax));
@@ -64,7 +69,8 @@ export async function openSession(
     async 'write-key'(key, value, signal) {
       writesSinceOpen += 1;
       if (writesSinceOpen === writesPerWatch) watch?.close();
-      const response = await ask(putOf(key, value), signal);
+      const stored = pad && value !== null ? pad(key, value) : value;
+      const response = await ask(putOf(key, stored), signal);
       if (value === null && response['deleted'] === undefined) throw fail('no such key');
       return revisionIn(response);
     },
@@ -77,7 +83,10 @@ export async function openSession(
       }
       return watch.read().catch(throwAsRead);
     },
-    'read-key': (key, signal) => read(key, signal) as ReturnType<RevisionCalls['read-key']>,
+    async 'read-key'(key, signal) {
+      const { value, revision } = await read(key, signal);
+      return { value: typeof value === 'string' ? storedNumber(key, value) : value, revision };
+    },
     'read-progress': (fromRevision) => readProgress(address, fromRevision).catch(throwAsRead),
     isOpen: () => connection.isOpen,
     close() {

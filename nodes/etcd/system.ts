@@ -2,6 +2,7 @@
  * The system `etcd`: an unmodified third-party server. Its members address each other by name and
  * port; each client uses the JSON gateway of one node. See docs/guides/your-own-system.md.
  */
+import { paddedBytes } from '../../src/core/data/padded-value.ts';
 import { snapshotInstalled, snapshotTaken } from '../../src/core/model/system-events.ts';
 import type { Role } from '../../src/core/seams/role.ts';
 import type { System } from '../../src/core/seams/system.ts';
@@ -47,6 +48,7 @@ export const etcd: System<EtcdSession> = {
     'read-progress',
   ],
   promises: () => ({ deletes: 'true' }),
+  paddedBytesMax: paddedBytes.max,
   bugs: [],
   patterns: ['leader-and-followers', 'generation-clock', 'high-water-mark'],
   logs: 'etcd-raft',
@@ -63,5 +65,6 @@ export const etcd: System<EtcdSession> = {
   maintenance: etcdMaintenance,
   roles: { [soleRole]: server },
   sessions: { followLeader: true, pooled: true },
-  connect: async (address, { options }) => openSession(address, readOptions(options)),
+  connect: async (address, { options, pad }) =>
+    openSession(address, { ...readOptions(options), pad }),
 };

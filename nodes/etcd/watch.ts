@@ -2,6 +2,7 @@
  * A watch of all keys through etcd's gateway. Its stream stays open between the client's calls, as
  * that of a Kubernetes informer does, and has a separate connection.
  */
+import { storedNumber } from '../../src/core/data/padded-value.ts';
 import { messageOf } from '../../src/core/errors.ts';
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Address } from '../../src/core/seams/system.ts';
@@ -105,7 +106,7 @@ interface GatewayEvent {
 const eventOf = ({ type, kv }: GatewayEvent): WatchedEvent => [
   Number(kv.mod_revision),
   decoded(kv.key),
-  type === 'DELETE' ? null : Number(decoded(kv.value)),
+  type === 'DELETE' ? null : storedNumber(decoded(kv.key), decoded(kv.value)),
 ];
 
 const decoded = (base64: string): string => Buffer.from(base64, 'base64').toString();

@@ -82,9 +82,9 @@ function load({ user = 'root', password }: StockClientSettings): LoadedClient {
       const state = digest && (await askStateDigest(server.address, connection, digest, lifetime));
       return { leader, generation: raft.term, highWaterMark: raft.commitIndex, state };
     },
-    async connect({ address }, { options, lifetime }) {
+    async connect({ address }, { options, pad, lifetime }) {
       const serializableReads = options['serializable-reads'] === 'true';
-      const session = await openSession(address, { serializableReads }, login);
+      const session = await openSession(address, { serializableReads, pad }, login);
       closeWith(lifetime, () => void session.close());
       return session;
     },

@@ -9,7 +9,7 @@
 import type { KnownCalls } from '../../workloads/registry.ts';
 import type { StockClientSettings } from '../core/model/stock-clients.ts';
 import type { DigestRequest, StateDigest } from '../core/seams/node.ts';
-import type { NodeAddress, OptionValues, SessionFields } from '../core/seams/system.ts';
+import type { NodeAddress, OptionValues, PadValue, SessionFields } from '../core/seams/system.ts';
 import type { ProbeName } from '../network/links/probes-by-name.ts';
 
 export interface StockClient {
@@ -18,6 +18,8 @@ export interface StockClient {
   readonly options?: Readonly<Record<string, StockOption>>;
   /** The workload options that describe what these servers guarantee. */
   readonly promises?: OptionValues;
+  /** The length of its longest padded value, if that must be less than usual. */
+  readonly paddedBytesMax?: number;
   /** A server reports only whether it leads itself, and not whom it follows. */
   readonly reportsOnlyItself?: true;
   /** `folder` is that of the configuration file, where the user's packages are found. */
@@ -62,6 +64,8 @@ export interface StockStatus {
 export interface StockContext {
   readonly servers: readonly Server[];
   readonly options: OptionValues;
+  /** For the numbers that a session stores. The values of registers arrive padded. */
+  readonly pad?: PadValue | undefined;
   readonly lifetime: AbortSignal;
 }
 

@@ -45,7 +45,7 @@ export interface SystemDefinition<
   readonly varied?: Readonly<Record<string, readonly string[]>>;
   /** Workloads that a campaign draws from, unless `--workload` names one [none]. */
   readonly variedWorkloads?: readonly string[];
-  /** `put` stores strings up to this length, so a campaign also tries large values [none]. */
+  /** `put` stores strings up to this length, so sweeps and campaigns try large values [none]. */
   readonly valueBytesMax?: number;
   /** Its code calls `failpoint()`, so `--nemesis all` includes `failpoint` [false]. */
   readonly failpoints?: boolean;

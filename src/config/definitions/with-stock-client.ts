@@ -2,6 +2,7 @@
  * Completes a system with its stock client. The user's own fields win, except that their `setUp`
  * runs before the client's: it may form the cluster that the client then checks.
  */
+import { paddedBytes } from '../../core/data/padded-value.ts';
 import { messageOf, usageError } from '../../core/errors.ts';
 import { isDefinite, SessionError } from '../../core/model/error-registry.ts';
 import { type StockClientSettings, stockClients } from '../../core/model/stock-clients.ts';
@@ -72,7 +73,10 @@ export function withStockClient(
     roles: Object.fromEntries(roles),
     ...(plannedRoles && { plannedRoles }),
     setUpClient: setUpOf(pairing),
-    ...(definition.connect === undefined && { connect: connectOf(pairing) }),
+    ...(definition.connect === undefined && {
+      connect: connectOf(pairing),
+      paddedBytesMax: client.paddedBytesMax ?? paddedBytes.max,
+    }),
   };
 }
 
@@ -105,12 +109,13 @@ const connectMsMax = 10_000;
 
 const connectOf =
   ({ serverRoles, load }: Pairing): System['connect'] =>
-  async (address, { node, nodes, options }) => {
+  async (address, { node, nodes, options, pad }) => {
     const client = await load();
     const lifetime = newLifetime();
     const context = {
       servers: serverRoles.serversAmong(nodes),
       options,
+      pad,
       lifetime: lifetime.signal,
     };
     const timer = setTimeout(() => lifetime.abort(new SessionError('not-connected')), connectMsMax);

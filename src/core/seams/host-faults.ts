@@ -94,6 +94,12 @@ export interface DiskActivity {
 
 export type DiskHits = Readonly<Record<'error' | 'full' | 'slow', number>>;
 
+/** The writes to a disk so far. */
+export interface WriteCounts {
+  readonly all: number;
+  readonly longerThanSector: number;
+}
+
 /** Faults of the nodes' disks. */
 export interface Disks {
   /**
@@ -125,6 +131,8 @@ export interface Disks {
   /** Works for dead nodes, too. */
   read(node: NodeId): Promise<DiskReading>;
   activity(node: NodeId): Promise<DiskActivity>;
+  /** Present where dsp serves the disks of servers. */
+  readonly writeCounts?: (node: NodeId) => Promise<WriteCounts>;
   /** Present where dsp serves the disks of servers, and so sees their calls. */
   readonly crashPoints?: CrashPoints;
 }

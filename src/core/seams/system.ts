@@ -60,6 +60,9 @@ export interface NodeConfig {
 /** One value in a register, set or list: JSON that is compared by its text. */
 export type Value = number | string | null;
 
+/** Returns the value, or a long string that stands for it (`padded-value.ts`). */
+export type PadValue = NonNullable<ClientIdentity['pad']>;
+
 /**
  * A client's session with the system. Its calls are further members of the same object, under the
  * names that the workloads declare (see `calls.ts`).
@@ -141,6 +144,8 @@ export interface System<Opened extends Session = Session> extends EventSources {
   readonly variedWorkloads?: readonly string[];
   /** The length of the longest string that `put` stores; absent if it may not store any. */
   readonly valueBytesMax?: number;
+  /** Its sessions are dsp's own: they use `pad`, and store strings up to this length. */
+  readonly paddedBytesMax?: number;
   /** Its code calls `failpoint()`. */
   readonly failpoints?: boolean;
   /** What an operator does to it, by name. Only built-in systems have this. */
@@ -238,6 +243,8 @@ export interface ClientIdentity<Option extends string = string> {
   readonly client: string;
   readonly node: NodeId;
   readonly options: OptionValues<Option>;
+  /** Only dsp's own clients get it, in a sweep that pads values. */
+  readonly pad?: (key: string, value: number | string) => number | string;
 }
 
 /** What a system's `connect` receives besides the address. */

@@ -19,11 +19,13 @@ import { ClientPlacement } from './placement.ts';
 import { replayPausesOf } from './replay-pauses.ts';
 import { sessionAges } from './session-ages.ts';
 import { sessionClients } from './session-client.ts';
+import { type ValuePadding, valuePaddingOf } from './value-padding.ts';
 
 export interface Clients {
   /** The controls of faults that clients inject themselves: duplicated requests. */
   readonly faults: ClientFaults;
   readonly placement: ClientPlacement;
+  readonly padding?: ValuePadding | undefined;
   /** Opens the client of a process that runs on the thread. */
   open(process: ProcessId, thread: number): Promise<Client>;
   /** Makes thread t use node t + `offset`, whichever node leads: for reads that compare nodes. */
@@ -46,12 +48,13 @@ export interface Clients {
 /** `ClientPlacement` chooses the node of each thread, unless a phase pins the threads to nodes. */
 export function clientsOf(
   cluster: Cluster,
-  { system, workload, nemeses }: ResolvedPlan,
+  resolved: ResolvedPlan,
   { seed, options, concurrency, rules = 1 }: Plan,
   sink?: ErrorSink,
   note: NoteMark = () => {},
   workloadRun?: WorkloadRun,
 ): Clients {
+  const { system, workload, nemeses } = resolved;
   const ids = clientNodes(cluster.topology);
   const ages = sessionAges(seed);
   // Sessions are replaced after faults only if both the system and the workload allow that.
@@ -73,7 +76,8 @@ export function clientsOf(
       : ids[(thread + fixedOffset) % ids.length]!;
   const failures = new Map<NodeId, unknown>();
   const lastNodes = new Map<number, NodeId>();
-  const settings = { cluster, system, workload, seed, options, rules };
+  const padding = valuePaddingOf(cluster, resolved, { seed, options });
+  const settings = { cluster, system, workload, seed, options, rules, padding };
   const openAt = sessionClients({ ...settings, workloadRun, sink, note, failures });
   const { idempotent = [] } = workload;
   const duplicates = duplicatesOf(seed, idempotent, ids);
@@ -93,6 +97,7 @@ export function clientsOf(
       replay: replayPausesOf(cluster, system),
     },
     placement,
+    padding,
     failures,
     lastNodes,
     pinToNodes: (offset) => void (fixedOffset = offset),

@@ -30,11 +30,24 @@ export function withLargeValues(session: Session<KeyValueCalls>, bytes: number):
       return stored;
     }
   };
+  return withStoredValues(session, { encode: padded, decode: unpadded });
+}
+
+interface ValueCodec {
+  readonly encode: (value: Value, key: string) => Value;
+  readonly decode: (stored: Value, key: string) => Value;
+}
+
+/** Converts the values of registers on their way to the store and back. */
+export function withStoredValues(
+  session: Session<KeyValueCalls>,
+  { encode, decode }: ValueCodec,
+): Session {
   const large: Required<KeyValueCalls> = {
-    get: async (key, signal) => unpadded(await session.get!(key, signal)),
-    put: (key, value, signal) => session.put!(key, padded(value), signal),
+    get: async (key, signal) => decode(await session.get!(key, signal), key),
+    put: (key, value, signal) => session.put!(key, encode(value, key), signal),
     'compare-and-set': (key, from, to, signal) =>
-      session['compare-and-set']!(key, padded(from), padded(to), signal),
+      session['compare-and-set']!(key, encode(from, key), encode(to, key), signal),
   };
   return { ...session, ...Object.fromEntries(Object.entries(large).filter(([f]) => f in session)) };
 }

@@ -17,6 +17,7 @@ import { withLargeValues } from './large-values.ts';
 import { valueBytes } from '../plan/load-options.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { checkedCalls, bindCalls } from './session-calls.ts';
+import type { ValuePadding } from './value-padding.ts';
 
 interface SessionClientOptions
   extends Pick<ResolvedPlan, 'system' | 'workload'>, Pick<Plan, 'seed' | 'options' | 'rules'> {
@@ -24,6 +25,7 @@ interface SessionClientOptions
   readonly sink: ErrorSink | undefined;
   readonly workloadRun: WorkloadRun | undefined;
   readonly note: NoteMark;
+  readonly padding?: ValuePadding | undefined;
   /** Receives the error of the last failed call at each node. */
   readonly failures: Map<NodeId, unknown>;
 }
@@ -40,16 +42,16 @@ interface Owner {
 type OpenClient = (node: NodeId, thread: number, name: string, owner?: Owner) => Promise<Client>;
 
 export function sessionClients(clientOptions: SessionClientOptions): OpenClient {
-  const { cluster, system, workload, seed, options, sink, note, failures } = clientOptions;
+  const { cluster, system, workload, seed, options, sink, note, failures, padding } = clientOptions;
   const binding = bindCalls(workload, system)!;
-  const bytes = Number(options[valueBytes] ?? 0);
+  const shared = { options, ...(padding && system.paddedBytesMax && { pad: padding.pad }) };
   const { clientAddresses: nodes = {}, keyPrefix } = cluster;
   // The sink receives the errors that the user's code leaves uncaught.
   const asUser = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
   return async (node, thread, name, owner) => {
     let session: Session;
     try {
-      session = await asUser(() => cluster.connect({ client: `${seed}/${name}`, node, options }));
+      session = await asUser(() => cluster.connect({ client: `${seed}/${name}`, node, ...shared }));
     } catch (thrown) {
       failures.set(node, thrown);
       owner?.isRefused(thrown);
@@ -62,7 +64,7 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
     // calls that the workload builds from those that the system offers.
     const plain = checkedCalls(system.name, session, binding.calls);
     const checked = keyPrefix === undefined ? plain : withKeyPrefix(plain, keyPrefix);
-    const calls = binding.build(bytes > 0 ? withLargeValues(checked, bytes) : checked);
+    const calls = binding.build(withPadding(checked, clientOptions));
     const handlers = workload.client(calls, session, {
       seed,
       options,
@@ -107,6 +109,11 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
       },
     } satisfies Client);
   };
+}
+
+function withPadding(calls: Session, { options, padding }: SessionClientOptions): Session {
+  const bytes = Number(options[valueBytes] ?? 0);
+  return bytes > 0 ? withLargeValues(calls, bytes) : (padding?.wrap(calls) ?? calls);
 }
 
 /**

@@ -4,6 +4,7 @@ import { workloadContext } from '../phases/generators.ts';
 import { beginLoad, type Load } from '../phases/load.ts';
 import { StepControls } from './controls.ts';
 import { environmentOf } from './environment.ts';
+import { noteSmallWrites, padValuesAtDiskFaults } from './large-writes.ts';
 import { ClusterSweep } from './sweep.ts';
 
 export const clusterSweepLoadOf = (run: ActiveRun): Load => ({
@@ -17,10 +18,12 @@ export const clusterSweepLoadOf = (run: ActiveRun): Load => ({
     const signal = AbortSignal.any([until, loadEnded.signal]);
     const controls = new StepControls(environmentOf(run, signal), operations);
     const sweep = new ClusterSweep(run, controls);
+    padValuesAtDiskFaults(run);
     interpreter.markPhase('load', mark);
     // An interruption rejects the step that is running, which is not a failure.
     const failure = sweep
       .runSteps()
+      .then(() => noteSmallWrites(run, controls.environment))
       .then(
         () => undefined,
         (error: unknown) => (signal.aborted ? undefined : { error }),

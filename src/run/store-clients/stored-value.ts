@@ -2,6 +2,7 @@
  * Converts a workload's values to strings that any store can keep, and back. The strings need no
  * escaping in a URL, a form or JSON, and a number is stored as its digits.
  */
+import { looksPadded } from '../../core/data/padded-value.ts';
 import { clientBug } from '../../core/seams/client-bug.ts';
 import type { Value } from '../../core/seams/system.ts';
 import { shortened } from '../../core/text/visible-text.ts';
@@ -35,6 +36,8 @@ export function decodeValue(stored: unknown, expectsValue = false): Value {
       .slice(stringPrefix.length)
       .replaceAll(/_([\da-f]+)_/g, (_, code: string) => String.fromCharCode(parseInt(code, 16)));
   if (expectsValue && typeof stored === 'string' && !message.test(text)) return text;
+  // Random letters may spell any word, but have no spaces.
+  if (typeof stored === 'string' && looksPadded(text) && !/[ :]/.test(text)) return text;
   // As a value it would accuse the store, and as a failed read it could hide damaged data.
   throw clientBug(
     `get returned ${shortened(JSON.stringify(stored), 200)}, which no put has written`,

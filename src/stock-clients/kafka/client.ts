@@ -19,6 +19,8 @@ import { kafkaSession, topic } from './session.ts';
 export const kafkaClient: StockClient = {
   probe: 'kafka',
   offers: () => ['add-to-set', 'read-set', 'append-to-log', 'read-log'],
+  // Each new session fetches the whole partition.
+  paddedBytesMax: 2000,
   options: {
     acks: {
       description: 'who has a record when it is acknowledged: its leader (1), or all in sync [all]',
@@ -103,13 +105,13 @@ async function load(settings: StockClientSettings, folder: string): Promise<Load
       if (leader === undefined) throw new Error(`the topic ${topic} has no leader`);
     },
     status,
-    async connect(home, { servers, options, lifetime }) {
+    async connect(home, { servers, options, lifetime, pad }) {
       const { leader } = await withLifetime(lifetime, (own) => status(home, own));
       const connection = await open(leaderNamed(servers, leader), lifetime);
       // This also shows that there is a broker behind the link, before any write is sent.
       const { generation: leaderEpoch = 0 } = await leadershipAt(connection);
       const acks = options['acks'] === '1' ? 1 : -1;
-      return { ...kafkaSession(driver, connection, { acks, leaderEpoch }), node: leader };
+      return { ...kafkaSession(driver, connection, { acks, leaderEpoch }, pad), node: leader };
     },
   };
 }

@@ -1,7 +1,9 @@
 /** A session with the leader of the partition that holds all logs. A record's key is its log. */
 import type { LogRecord } from '../../../workloads/log.ts';
+import { storedNumber } from '../../core/data/padded-value.ts';
 import { SessionError } from '../../core/model/error-registry.ts';
 import { info } from '../../core/seams/client.ts';
+import type { PadValue } from '../../core/seams/system.ts';
 import type { StockSession } from '../stock-client.ts';
 import { brokerErrorOf, type KafkaConnection, type KafkaDriver } from './driver.ts';
 
@@ -18,6 +20,7 @@ export function kafkaSession(
   { produceV7, fetchV10 }: KafkaDriver,
   connection: KafkaConnection,
   { acks, leaderEpoch }: { readonly acks: 1 | -1; readonly leaderEpoch: number },
+  pad?: PadValue,
 ): StockSession {
   const logs = new Map<string, LogRecord[]>();
   let nextOffset = 0;
@@ -28,7 +31,8 @@ export function kafkaSession(
   }
 
   async function append(log: string, record: number): Promise<number> {
-    const message = { topic, partition, key: Buffer.from(log), value: Buffer.from(`${record}`) };
+    const value = Buffer.from(String(pad?.(log, record) ?? record));
+    const message = { topic, partition, key: Buffer.from(log), value };
     const { responses } = await send(() =>
       produceV7.api.async(connection, acks, replicationMsMax, [message]),
     );
@@ -53,7 +57,7 @@ export function kafkaSession(
       for (const { offsetDelta, key, value } of records) {
         const offset = Number(firstOffset) + offsetDelta;
         const log = logs.get(String(key)) ?? [];
-        log.push([offset, Number(String(value))]);
+        log.push([offset, storedNumber(String(key), String(value))]);
         logs.set(String(key), log);
         nextOffset = offset + 1;
       }

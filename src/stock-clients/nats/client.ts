@@ -3,10 +3,12 @@
  * session stays with its node, which routes requests to the stream's leader.
  */
 import type { LogRecord } from '../../../workloads/log.ts';
+import { storedNumber } from '../../core/data/padded-value.ts';
 import { environmentError } from '../../core/errors.ts';
 import { SessionError } from '../../core/model/error-registry.ts';
 import type { StockClientSettings } from '../../core/model/stock-clients.ts';
 import { info } from '../../core/seams/client.ts';
+import type { PadValue } from '../../core/seams/system.ts';
 import { askEach, clientServers, listNodes, notJoined, replicasDefault } from '../servers.ts';
 import {
   type LoadedClient,
@@ -79,7 +81,7 @@ async function load(settings: StockClientSettings, folder: string): Promise<Load
       return { leader: reply.cluster ? nodesByName.get(reply.cluster.leader) : server.node };
     },
 
-    connect: async (home, { lifetime }) => sessionOn(await open(home, lifetime)),
+    connect: async (home, { lifetime, pad }) => sessionOn(await open(home, lifetime), pad),
   };
 }
 
@@ -92,12 +94,13 @@ interface StoredMessage {
   readonly message: { readonly subject: string; readonly seq: number; readonly data: string };
 }
 
-function sessionOn({ request, isOpen }: NatsConnection): StockSession {
+function sessionOn({ request, isOpen }: NatsConnection, pad: PadValue | undefined): StockSession {
   // Dots, spaces and wildcards have a meaning in a subject.
   const subjectOf = (log: string): string => `${stream}.${Buffer.from(log).toString('hex')}`;
 
   async function append(log: string, record: number): Promise<number> {
-    const { seq, error } = await request<{ readonly seq: number }>(subjectOf(log), record);
+    const stored = pad?.(log, record) ?? record;
+    const { seq, error } = await request<{ readonly seq: number }>(subjectOf(log), stored);
     // The leader may fail to store a message that its followers have.
     if (error) throw info(error.description);
     return seq;
@@ -114,7 +117,7 @@ function sessionOn({ request, isOpen }: NatsConnection): StockSession {
       if (error) throw new Error(error.description);
       // Before version 2.9, a server ignores `next_by_subj`.
       if (message.subject === subjectOf(log))
-        records.push([message.seq, Number(atob(message.data))]);
+        records.push([message.seq, storedNumber(log, atob(message.data))]);
       seq = message.seq + 1;
     }
     return records;

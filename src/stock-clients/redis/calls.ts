@@ -1,10 +1,11 @@
 /** The calls of both Redis clients. Each is one command on one key. */
 import type { RegisterCalls } from '../../../workloads/register-calls.ts';
 import type { SetCalls } from '../../../workloads/set.ts';
+import { parseStoredJson, storedNumber } from '../../core/data/padded-value.ts';
 import { messageOf } from '../../core/errors.ts';
 import { SessionError, type SessionErrorCode } from '../../core/model/error-registry.ts';
 import { fail, info } from '../../core/seams/client.ts';
-import type { Value } from '../../core/seams/system.ts';
+import type { PadValue, Value } from '../../core/seams/system.ts';
 import type { RedisCommand } from './connection.ts';
 
 export const redisOffers = ['add-to-set', 'read-set', 'get', 'put', 'compare-and-set'] as const;
@@ -16,6 +17,7 @@ return 1`;
 /** `route` returns the connection to the primary of a key. */
 export function redisCalls(
   route: (key: string) => Promise<RedisCommand> | RedisCommand,
+  pad: PadValue | undefined,
 ): SetCalls & RegisterCalls {
   /** `command` has the words before the key, and `args` those after it. */
   async function call(command: readonly [string, ...string[]], name: string, ...args: string[]) {
@@ -28,9 +30,11 @@ export function redisCalls(
     }
   }
   return {
-    'add-to-set': async (set, element) => void (await call(['SADD'], set, String(element))),
-    'read-set': async (set) => ((await call(['SMEMBERS'], set)) as string[]).map(Number),
-    get: async (key) => JSON.parse(((await call(['GET'], key)) as string) ?? 'null') as Value,
+    'add-to-set': async (set, element) =>
+      void (await call(['SADD'], set, String(pad?.(set, element) ?? element))),
+    'read-set': async (set) =>
+      ((await call(['SMEMBERS'], set)) as string[]).map((stored) => storedNumber(set, stored)),
+    get: async (key) => parseStoredJson(((await call(['GET'], key)) as string) ?? 'null') as Value,
     put: async (key, value) => void (await call(['SET'], key, JSON.stringify(value))),
     async 'compare-and-set'(key, from, to) {
       const values = [JSON.stringify(from), JSON.stringify(to)];

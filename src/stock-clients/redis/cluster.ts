@@ -68,7 +68,7 @@ function load(settings: StockClientSettings): LoadedClient {
       return owner && isHealthy ? { leader: nodesById.get(owner.id), generation: owner.epoch } : {};
     },
 
-    async connect(home, { servers, lifetime }) {
+    async connect(home, { servers, lifetime, pad }) {
       const { send, members } = await viewOf(home, lifetime);
       const connections = new Map([[home.node, send]]);
       async function route(key: string): Promise<RedisCommand> {
@@ -82,7 +82,7 @@ function load(settings: StockClientSettings): LoadedClient {
         return connections.get(owner.node)!;
       }
       // Operations are recorded at the home node. Final reads expect a node to serve every key.
-      return redisCalls(route);
+      return redisCalls(route, pad);
     },
   };
 }

@@ -80,7 +80,7 @@ class PrimaryClient implements LoadedClient {
     return { leader, ...(generation !== undefined && { generation }) };
   }
 
-  async connect(home: Server, { servers, lifetime }: StockContext): Promise<StockSession> {
+  async connect(home: Server, { servers, lifetime, pad }: StockContext): Promise<StockSession> {
     const primaryId = await withLifetime(lifetime, (own) => this.#primaryIdFor(home, servers, own));
     // A server gets new ids when it restarts or is promoted.
     const hasPrimaryId = async (server: Server, own: AbortSignal): Promise<boolean> => {
@@ -92,7 +92,7 @@ class PrimaryClient implements LoadedClient {
       : await findLeading(servers, lifetime, hasPrimaryId);
     const { send, info } = await openRedis(primary, this.#settings, lifetime);
     if (info['role'] !== 'master') throw new SessionError('no-leader');
-    return { ...redisCalls(() => send), node: primary.node };
+    return { ...redisCalls(() => send, pad), node: primary.node };
   }
 
   async #primaryIdFor(

@@ -43,7 +43,7 @@ function load(dialect: SqlDialect, settings: StockClientSettings): LoadedClient 
       const generation = await connection.generation();
       return { leader: server.node, ...(generation !== undefined && { generation }) };
     },
-    async connect(home, { servers, lifetime }) {
+    async connect(home, { servers, lifetime, pad }) {
       const others = clientServers(servers).filter(({ node }) => node !== home.node);
       const staysHome =
         others.length === 0 || (await withLifetime(lifetime, (own) => isPrimary(home, own)));
@@ -52,7 +52,7 @@ function load(dialect: SqlDialect, settings: StockClientSettings): LoadedClient 
       // A proxy may choose another server for each connection.
       if (!(await acceptsWrites(connection))) throw new SessionError('no-leader');
       await connection.useDatabase();
-      return { ...sqlSession(dialect, connection), node: primary.node };
+      return { ...sqlSession(dialect, connection, pad), node: primary.node };
     },
   };
 }

@@ -5,6 +5,7 @@
  * no quorum, so a deposed leader may confirm it ("ZooKeeper Internals", Consistency Guarantees).
  */
 import { randomUUID } from 'node:crypto';
+import { parseStoredJson } from '../../core/data/padded-value.ts';
 import { asRead } from '../../core/model/error-registry.ts';
 import { fail } from '../../core/seams/client.ts';
 import type { DigestRequest, Value } from '../../core/seams/system.ts';
@@ -81,7 +82,7 @@ async function openSession(
       if (reads === 'quorum') await connection.set(root, '');
       if (reads === 'synced') await connection.sync(pathOf(key));
       const { data = 'null', version } = (await connection.get(pathOf(key))) ?? {};
-      return { value: JSON.parse(data) as Value, version };
+      return { value: parseStoredJson(data) as Value, version };
     } catch (error) {
       throw asRead(error);
     }

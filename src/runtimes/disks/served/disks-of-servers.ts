@@ -156,6 +156,7 @@ export function serveDisks(
       },
       heal: (node) => of(node).disk.heal(),
       read: (node) => of(node).disk.read(),
+      writeCounts: (node) => of(node).disk.writeCounts(),
       activity: (node) => of(node).disk.activity(),
       crashPoints: {
         calls: (node) => of(node).disk.calls(),

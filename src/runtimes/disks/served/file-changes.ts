@@ -4,6 +4,7 @@
  * (`volume.transaction`), which decides what a later sync makes durable.
  */
 import type { FileInode } from '../model/inodes.ts';
+import { sectorBytes } from '../model/overwritten-sectors.ts';
 import type { Volume } from './volume.ts';
 
 /**
@@ -15,6 +16,8 @@ export function writeFile(
   inode: FileInode,
   { start, bytes, isMapped }: { start: number; bytes: Uint8Array; isMapped: boolean },
 ): void {
+  volume.writeCounts.all += 1;
+  if (bytes.length > sectorBytes) volume.writeCounts.longerThanSector += 1;
   const space = volume.spaceOf(inode);
   const end = start + bytes.length;
   const isInPlace = end <= inode.size && space.isWritten(start, end);

@@ -11,6 +11,7 @@ import type {
   DiskErrors,
   DiskReading,
   PointLoss,
+  WriteCounts,
 } from '../../../core/seams/host-faults.ts';
 import type { CountedDiskCall, CrashKind, CrashPoint } from '../../../core/faults/crash-point.ts';
 import type { PointStates, StateChoice } from '../../../core/faults/point-states.ts';
@@ -198,6 +199,10 @@ export class ServedDisk {
   activity(): DiskActivity {
     const { writes, hits } = this.#volume.disk;
     return { isUsed: this.#isUsed || writes > (this.#writesAtReady ?? writes), hits };
+  }
+
+  writeCounts(): WriteCounts {
+    return this.#volume.writeCounts;
   }
 
   /** Leaves the files in the folder that the disk was mounted over. */

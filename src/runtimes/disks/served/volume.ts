@@ -18,6 +18,7 @@ import { OperationError } from './fuse/protocol.ts';
 import { JournalTransaction } from './transaction.ts';
 
 export class Volume {
+  readonly writeCounts = { all: 0, longerThanSector: 0 };
   readonly store: FileStore;
   readonly disk: SimulatedDisk;
   /** Models ext4's journal, to decide whether a file's sync also makes names durable. */
