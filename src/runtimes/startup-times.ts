@@ -16,6 +16,7 @@ export const startupTimesOf = (spec: ClusterSpec, clock: Clock): StartupTimes | 
 class StartupTimes {
   readonly #clock: Clock;
   readonly #firstStartNs = new Map<NodeId, number>();
+  readonly #lastRestartNs = new Map<NodeId, number>();
   readonly #restarts = new Map<RunningNode, Restart>();
 
   constructor(clock: Clock) {
@@ -35,6 +36,10 @@ class StartupTimes {
     return (this.#firstStartNs.get(node) ?? 0) / nsPerMs;
   }
 
+  lastStartMs(node: NodeId): number {
+    return (this.#lastRestartNs.get(node) ?? this.#firstStartNs.get(node) ?? 0) / nsPerMs;
+  }
+
   restarted(node: NodeId, started: RunningNode): void {
     const firstStartNs = this.#firstStartNs.get(node) ?? 0;
     this.#restarts.set(started, { node, launchedNs: this.#clock.now(), firstStartNs });
@@ -43,8 +48,10 @@ class StartupTimes {
 
   ready(started: RunningNode): void {
     const restart = this.#restarts.get(started);
-    // The spread comes last, so an earlier `readyNs` is kept.
-    if (restart) this.#restarts.set(started, { readyNs: this.#clock.now(), ...restart });
+    if (restart === undefined || restart.readyNs !== undefined) return;
+    const readyNs = this.#clock.now();
+    this.#restarts.set(started, { ...restart, readyNs });
+    this.#lastRestartNs.set(restart.node, readyNs - restart.launchedNs);
   }
 
   isStarting(started: RunningNode): boolean {

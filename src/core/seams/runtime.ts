@@ -266,6 +266,8 @@ export interface Nodes {
   restart(node: NodeId): Promise<void>;
   /** The restarted nodes that are alive. Absent for dsp's own programs, which start at once. */
   readonly restarts?: () => readonly Restart[];
+  /** How long its latest complete start took. Absent without `restarts`, and below rules 18. */
+  readonly lastStartMs?: (node: NodeId) => number;
   /** Looked up at each call, never cached. */
   state(node: NodeId): Promise<NodeState>;
   /** Asks the node directly, without a link; undefined if it does not respond in time. */
