@@ -51,7 +51,7 @@ export function lateKillsMs(startMs: number): number[] {
   return killsMs;
 }
 
-/** `restart` cannot tell, because it waits only briefly for a slow or dependent node. */
+/** `restart` does not show this, because it waits only briefly for a slow or dependent node. */
 async function becomesReady(
   { nodes, clock }: Cluster,
   node: NodeId,

@@ -57,6 +57,8 @@ export interface LiveRun extends Pick<
   readonly log: (line: string) => void;
   /** Called when the nodes are ready and the set-up phase begins. */
   readonly onStart: (interpreter: Interpreter, cluster: Cluster) => void;
+  /** The roles' `prepare` has run, for an earlier cluster of this run. */
+  readonly isPrepared?: true;
   /** Uses the settled cluster instead of the mode's test, as `dsp record` does. */
   readonly test?: Mode['running']['test'];
 }
@@ -122,7 +124,7 @@ async function startAndRun(
   using host = isVirtual ? undefined : watchHost(clock, originNs, occupiedMs);
   const nodeFolders = spec.topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _logTimes = isVirtual ? undefined : stampLogs(nodeFolders, () => clock.now());
-  if (plan.roles !== undefined)
+  if (plan.roles !== undefined && !run.isPrepared)
     await prepareRoles(spec, {
       runtime: runtime.name as RuntimeName,
       options: plan.options,

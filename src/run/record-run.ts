@@ -13,7 +13,8 @@ import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import { startClientProgram } from './clients/client-program.ts';
 import { historyWithoutCluster } from './exploration/deadline.ts';
-import { historyHeader, liveRun } from './live-run.ts';
+import { runWithFirstStarts } from './first-start/after-sweep.ts';
+import { historyHeader } from './live-run.ts';
 import { modeOf } from './modes/registry.ts';
 import type { PortSearch } from './phases/listening-roles.ts';
 import { watchLoad } from './phases/load-watch.ts';
@@ -72,7 +73,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
   const { deadline } = options;
   let hasEntries = false;
 
-  await liveRun(plan, resolved, runtime, {
+  await runWithFirstStarts(plan, resolved, runtime, {
     originNs: header.originNs,
     clusterOptions: {
       runFolder: folder,

@@ -60,7 +60,8 @@ export function watchRun(
     const step = stopping ? 'stop' : ((progress?.phase ?? 'set-up') as RunSnapshot['step']);
     const elapsedSeconds = (clock.now() - originNs) / nsPerSecond;
     onProgress?.({ step, elapsedSeconds, progress, leader });
-    if (cluster !== undefined && !stopping && !isVirtual) void pollLeader(cluster);
+    const isUp = !stopping && progress?.phase !== 'done';
+    if (cluster !== undefined && isUp && !isVirtual) void pollLeader(cluster);
   };
   const timer = onProgress === undefined ? undefined : setInterval(report, watchIntervalMs);
   return {

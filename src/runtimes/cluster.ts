@@ -56,8 +56,9 @@ export async function startCluster<Started extends Cluster>(
   const backend = await open(starting);
   if (backend.addresses && !usesEnv(spec.system))
     starting.use(redirectUserCode(directoryOf(spec, backend.addresses)));
-  const launch = observedLaunch(spec, backend);
+  const observed = observedLaunch(spec, backend);
   const { health, emptyDisk, clocks, disks, cluster } = backend;
+  const launch = disks?.firstStarts?.withCrash(observed, disks.emptyDisk, signal) ?? observed;
   const { explain, lost: backendLost, links, foreignPathOf } = cluster as Omit<Cluster, Common>;
   const losses = [clocks?.lost, spec.storage?.lost].filter((each) => each !== undefined);
   const lost = losses.length === 0 ? backendLost : AbortSignal.any([backendLost, ...losses]);
@@ -65,7 +66,10 @@ export async function startCluster<Started extends Cluster>(
     starting.use(spec.storage?.watch(nodeFolder(spec.runFolder, node), `the folder of ${node}`));
   const storageWatch = starting.use(watchNodeStorage(spec, launch, backend.foldersOf));
   const nodes = starting.use(
-    launchedNodes(spec, storageWatch.launch, health, disks ?? { emptyDisk }, storageWatch.onReady),
+    launchedNodes(spec, storageWatch.launch, health, disks ?? { emptyDisk }, (node) => {
+      storageWatch.onReady(node);
+      disks?.firstStarts?.onReady(node);
+    }),
   );
   const checkGuarded = (node: NodeId): Promise<void> =>
     spec.guard!.check(

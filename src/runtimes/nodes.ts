@@ -361,6 +361,14 @@ export interface DiskInjector {
   readonly emptyDisk: (node: NodeId, readyAt: Date) => Promise<boolean>;
   /** Called when a restarted node has finished its startup. */
   readonly onRestarted?: (node: NodeId) => void;
-  /** Ends the set-up: makes everything on all disks durable. */
+  /** Ends the set-up: see `Cluster.afterSetUp`. */
   settle?(): Promise<void>;
+  readonly firstStarts?: FirstStartHooks;
+}
+
+export interface FirstStartHooks {
+  /** Adds the spec's `firstStartCrash` to the launch, if it has one. */
+  withCrash(launch: Launch, emptyDisk: DiskInjector['emptyDisk'], signal: AbortSignal): Launch;
+  /** Called whenever a node has become ready. */
+  onReady(node: NodeId): void;
 }

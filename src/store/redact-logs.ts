@@ -10,7 +10,12 @@ import { timesPathOf } from './log-times.ts';
 import { linesToRewrite, rewriteLines, type Rewritten } from './rewrite-lines.ts';
 import { readStamps } from './stamped-log.ts';
 
-const outputs = ['{nodes,clients}/*/std{out,err}.log', 'nodes/*/assertions/*.jsonl', 'docker.log'];
+const outputs = [
+  '{nodes,clients}/*/std{out,err}.log',
+  'nodes/*/first-start.log',
+  'nodes/*/assertions/*.jsonl',
+  'docker.log',
+];
 
 /** Yields the files that have changed. Every line keeps its number and its time. */
 export function* redactLogs(folder: string): Generator<Rewritten, void> {

@@ -4,6 +4,7 @@ import type { CountedDiskCall, CrashKind, CrashPoint } from '../faults/crash-poi
 import type { PointStates, StateChoice } from '../faults/point-states.ts';
 import type { PowerLoss } from '../faults/power-loss.ts';
 import type { MonotonicTimeMs, WallTimeMs } from '../time.ts';
+import type { FirstStart } from './first-start.ts';
 
 /** A node's clocks, read at one moment of true time. */
 export interface ClockReading {
@@ -135,6 +136,8 @@ export interface Disks {
   readonly writeCounts?: (node: NodeId) => Promise<WriteCounts>;
   /** Present where dsp serves the disks of servers, and so sees their calls. */
   readonly crashPoints?: CrashPoints;
+  /** Present with `crashPoints`. Known after the set-up, even once the cluster has stopped. */
+  readonly firstStartOf?: (node: NodeId) => FirstStart | undefined;
 }
 
 /** With a `StateChoice`, it names the state that was chosen, and that state's key. */

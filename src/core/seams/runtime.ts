@@ -24,6 +24,7 @@ import type { Names } from './names.ts';
 import type { StatementScheduler } from './statement-scheduler.ts';
 import type { EventRecorder, NodeObserver } from './events.ts';
 import type { FaultLedger } from './external.ts';
+import type { FirstStartCrash } from './first-start.ts';
 import type { Clocks, Disks } from './host-faults.ts';
 import type { ForeignPath, StartGuard } from './start-guard.ts';
 import type { MessageCounts, MessageFaults } from './stdio.ts';
@@ -106,6 +107,8 @@ export interface ClusterSpec {
   readonly ledger?: FaultLedger;
   /** A check that some roles' nodes must pass before the others may use them. */
   readonly guard?: StartGuard | undefined;
+  /** Needs served disks. */
+  readonly firstStartCrash?: FirstStartCrash;
   /** Called if the cluster does not become ready, while its nodes still run. */
   readonly onFailedStart?: (view: ClusterPorts) => Promise<void>;
 }
@@ -164,7 +167,8 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   readonly foreignPathOf?: (node: NodeId) => ForeignPath;
   /**
    * Called once the system is set up, before any fault. What the nodes have written until then
-   * counts as durable, because an installation is usually old when the power fails.
+   * counts as durable, because an installation is usually old when the power fails. The exception
+   * is what a server itself wrote before it was ready, which it must sync as in any later start.
    */
   afterSetUp?(): Promise<void>;
   /** The proxy behind the links, for the report: `toxiproxy 2.12.0` or `embedded`. */

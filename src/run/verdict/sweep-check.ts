@@ -27,6 +27,7 @@ import { type StepSpan, stepSpans, sweepMarks } from '../../core/history/sweep-s
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
+import { firstStartFindings } from '../first-start/findings.ts';
 import { auditFindings } from './audit-findings.ts';
 import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
@@ -42,7 +43,11 @@ type Gap = [reason: UnknownReason, description: string];
 export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {
   const spans = stepSpans(marks);
   if (spans.length === 0) return [];
-  const findings = [...spans.flatMap(leftoversOf), ...spans.flatMap(auditFindings)];
+  const findings = [
+    ...spans.flatMap(leftoversOf),
+    ...spans.flatMap(auditFindings),
+    ...firstStartFindings(marks),
+  ];
   const certain = findings.find(({ kind }) => kind !== 'note');
   const verdict = certain ? invalid('liveness') : valid;
   return [{ checker: sweepName, verdict, summary: certain?.summary ?? '', findings }];

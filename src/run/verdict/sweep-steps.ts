@@ -25,6 +25,7 @@ import { actionMarks } from '../../core/model/action-marks.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { damageTypes } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
+import { firstStartResults } from '../first-start/findings.ts';
 import { otherFaultCommand, testCommand } from '../plan/test-command.ts';
 
 type Outcome = Pick<StepResult, 'outcome' | 'why' | 'isUnreached'>;
@@ -91,7 +92,11 @@ export function stepResults(
   const notTried = planned
     .flatMap((each) => each.notTried ?? [])
     .map((step) => notTriedResult(plan, step));
-  return [...ran.concat(skipped).map(withCommand), ...notTried];
+  return [
+    ...ran.concat(skipped).map(withCommand),
+    ...firstStartResults(plan, marks, findings),
+    ...notTried,
+  ];
 }
 
 /**

@@ -8,6 +8,7 @@ import type { SweepMarks, SweepStep } from '../../../core/model/sweep.ts';
 import { type RoleNodes, roleOf, type Topology, topologyOf } from '../../../core/model/topology.ts';
 import type { Unavailable } from '../../../core/seams/runtime.ts';
 import { reachOf } from '../../external/reach.ts';
+import { namesFirstStart } from '../../first-start/marks.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
 import { skippedByOption, stepHint, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
 import { calmStep } from '../../sweep/steps.ts';
@@ -94,7 +95,9 @@ export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
   const cluster = assumedCluster(plan, resolved);
   const all = nameableSteps(cluster);
   const { only = [], skip = [] } = resolved.sweep ?? {};
-  const skipped = skip.filter((word) => crashStepNamed(word, all, plan) === undefined);
+  const skipped = skip.filter(
+    (word) => !namesFirstStart(word) && crashStepNamed(word, all, plan) === undefined,
+  );
   validateSkip(skipped, [...clusterFamilies, ...all.flatMap((step) => wordsFor(step, plan))]);
   const { steps, notTried } = selectRunnable(all, cluster);
   if (steps.length === 0 && whyNotInjectable('crash-point', undefined, cluster) !== undefined)
@@ -104,8 +107,10 @@ export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
     );
   for (const id of only.filter((each) => each !== calmStep.id)) {
     const step = stepNamed(id, all, plan);
-    const why = step && whyNotRunnable(step, cluster);
-    if (step !== undefined && why === undefined) continue;
+    const why = namesFirstStart(id)
+      ? whyNotInjectable('crash-point', undefined, cluster)
+      : step && whyNotRunnable(step, cluster);
+    if ((step !== undefined || namesFirstStart(id)) && why === undefined) continue;
     throw unknownStep(
       id,
       `option ${sweepOnly}: "${id}" ${why === undefined ? 'is not a step' : `cannot run: ${why}`}`,

@@ -16,6 +16,7 @@ import { signalNode } from '../../supervisor/group.ts';
 import type { NodeCommand } from '../../process/node-process.ts';
 import type { Supervisor } from '../../supervisor/supervisor.ts';
 import { type DiskProcess, startDiskProcess } from './disk-process.ts';
+import { FirstStarts } from './first-starts.ts';
 import { noServedDisks } from './no-disks.ts';
 import { type ReturnTracer, SyncReturns } from './sync-returns.ts';
 
@@ -79,14 +80,15 @@ const frozenMs = 100;
 
 /** Starts the processes that serve the disks; each is to be mounted over its node's folder. */
 export function serveDisks(
-  { topology: { nodes }, seed, keepDisks, storage }: ClusterSpec,
+  spec: ClusterSpec,
   supervisor: Supervisor,
   folderOf: (node: NodeId) => string,
   networkPrefix: readonly string[] = [],
 ): ServedDisks {
+  const { topology, seed, keepDisks, storage } = spec;
   let isClosed = false;
   const processes = new Map(
-    nodes.map((node) => {
+    topology.nodes.map((node) => {
       const folder = folderOf(node);
       mkdirSync(folder, { recursive: true });
       const started = startDiskProcess(folder, `${seed}/disk/${node}`, networkPrefix);
@@ -99,10 +101,12 @@ export function serveDisks(
   /** The nodes whose disks have injected errors or damage. */
   const faulty = new Set<NodeId>();
   const full = new Set<NodeId>();
+  const firstStarts = new FirstStarts(spec, of);
   const syncReturns = new SyncReturns();
   return {
     of,
     useTracer: (tracer) => syncReturns.useTracer(tracer),
+    firstStarts,
     hasFaultyDisk: (node) => faulty.has(node) || full.has(node),
     async emptyDisk(node) {
       const { disk, prefix } = of(node);
@@ -113,11 +117,7 @@ export function serveDisks(
       await disk.settle();
       return (await disk.activity()).isUsed;
     },
-    async settle() {
-      await Promise.all(
-        [...processes.values()].flatMap(({ disk }) => [disk.settle(), disk.ready()]),
-      );
-    },
+    settle: () => firstStarts.endSetUp(),
     // If the disk's process has failed, its next call reports that.
     onRestarted: (node) =>
       void of(node)
@@ -158,6 +158,7 @@ export function serveDisks(
       read: (node) => of(node).disk.read(),
       writeCounts: (node) => of(node).disk.writeCounts(),
       activity: (node) => of(node).disk.activity(),
+      firstStartOf: (node) => firstStarts.of(node),
       crashPoints: {
         calls: (node) => of(node).disk.calls(),
         states: (node) => of(node).disk.states(),

@@ -28,6 +28,9 @@ import type { ReturnDelay, ReturnDelayResult } from './return-delays.ts';
 import { SlowSyncs } from './slow-syncs.ts';
 import { SyncWatch } from './sync-watch.ts';
 import { Volume } from './volume.ts';
+import { allKept } from '../../../core/faults/crash-state.ts';
+import type { FirstStart } from '../../../core/seams/first-start.ts';
+import { FirstStartWatch } from './first-start-watch.ts';
 
 export class ServedDisk {
   readonly #folder: string;
@@ -39,6 +42,7 @@ export class ServedDisk {
   readonly #record = new CallRecord(() => this.#volume.crashStates());
   readonly #crashTrap = new CrashTrap(this.#record);
   readonly #slowSyncs = new SlowSyncs();
+  readonly #firstStart: FirstStartWatch;
   readonly #damage: FileDamage;
   #isDamageLasting = false;
   #mount: Mount | undefined;
@@ -54,6 +58,7 @@ export class ServedDisk {
     this.#folder = folder;
     this.#onLost = onLost;
     this.#volume = new Volume(join(this.#hostFolder, storeName));
+    this.#firstStart = new FirstStartWatch(this.#volume);
     this.#damage = new FileDamage(this.#volume.disk.tree);
     this.#random = seededRandom(seed);
   }
@@ -76,7 +81,7 @@ export class ServedDisk {
       this.#crashTrap,
       this.#record,
     );
-    this.#mount = await mount(this.#folder, served, this.#onLost);
+    this.#mount = await mount(this.#folder, this.#firstStart.watching(served), this.#onLost);
     await this.#syncWatch.start();
   }
 
@@ -96,6 +101,23 @@ export class ServedDisk {
   /** Makes everything durable, as an operating system does by itself after a while. */
   settle(): void {
     this.#volume.settle();
+  }
+
+  endFirstStart(): FirstStart {
+    return this.#firstStart.endStart();
+  }
+
+  endSetUp(): void {
+    this.#firstStart.endSetUp();
+  }
+
+  /** Like `endFreeze`, for a point of the first start. Returns the state that it has left. */
+  async crashFirstStart(point: CrashPoint, state: string): Promise<string> {
+    if (state === allKept) return this.endFreeze('kill').then(() => state);
+    this.#crashTrap.thaw();
+    this.#firstStart.spareScripts(point);
+    const loss: PointLoss = await this.losePower(state);
+    return loss.state ?? state;
   }
 
   /** Marks the end of the server's startup. Only later writes count as use of the disk. */
