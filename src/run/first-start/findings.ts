@@ -2,7 +2,7 @@
  * Judges the crashes of the first start from their marks.
  *
  * Nothing had been acknowledged, so no data is at stake. A violation therefore needs proof that the
- * server's own files stop it for good. Any other failure is a warning that states what is uncertain.
+ * server's own files stop it for good. Any other failure is a warning, with its reason.
  */
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
