@@ -6,6 +6,7 @@
  * Which calls a server makes is known only once it runs. So unless a fault names its point, it
  * takes one of those that have been tried least often.
  */
+import { diskModelOption } from '../src/core/faults/disk-model.ts';
 import { present } from '../src/core/data/present.ts';
 import { usageError } from '../src/core/errors.ts';
 import {
@@ -70,6 +71,7 @@ export const crashPoint: Nemesis = healingAfterApply({
   options: {
     'crash-point.at': 'the points to draw from, such as after-rename:snap/*.tmp [all, in turn]',
     'crash-point.crash': `${crashKinds.join(' or ')} [kill around a write and after a rename or removal, and otherwise power-loss]`,
+    ...diskModelOption,
     ...targetOption(family),
   },
   asksForLeader: (options) => asksForLeader(family, options),

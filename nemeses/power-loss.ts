@@ -4,9 +4,27 @@
  * affected. Together with `kill`, the first of the two to heal restarts all dead nodes: a dead node
  * does not show which fault ended it.
  */
+import { usageError } from '../src/core/errors.ts';
+import {
+  allKept,
+  linuxStates,
+  onlyLostPrefix,
+  posixStates,
+  randomState,
+} from '../src/core/faults/crash-state.ts';
+import { diskModelOf, diskModelOption } from '../src/core/faults/disk-model.ts';
+import { nearestHint } from '../src/core/text/nearest.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
+
+/** The fields of a `start`, besides its targets. */
+interface PowerLossFields {
+  /** The name of a crash state. Without one, the disk draws what becomes of each file. */
+  readonly state?: string;
+}
+
+const stateOption = 'power-loss.state';
 
 export const powerLoss = nodeFaultNemesis({
   family: 'power-loss',
@@ -14,9 +32,30 @@ export const powerLoss = nodeFaultNemesis({
     'stops nodes as a power failure does, losing what they had not synced, and later restarts them on what is left',
   needs: ['nodes.kill', 'disks.lose-power'],
   stateAfter: 'dead',
-  apply: (cluster, node) => disksOf(cluster).losePower(node),
+  variants: {
+    options: {
+      [stateOption]: `what is left of unsynced changes, such as data-lost, zeros or torn; the demo systems ignore it [${randomState}]`,
+      ...diskModelOption,
+    },
+    choose: (options) => ({ fields: fieldsOf(options), options }),
+  },
+  apply: (cluster, node, { state }: PowerLossFields) => disksOf(cluster).losePower(node, state),
   // The fault is a hit if the disk was in use, even if no bytes were lost: a server that syncs
   // every write loses nothing, and has passed the test.
   effect: (cluster, targets) => diskEffect(cluster, targets),
   undo: (nodes, node) => nodes.restart(node),
 });
+
+function fieldsOf(options: Readonly<Record<string, string>>): PowerLossFields {
+  const state = options[stateOption];
+  if (state === undefined) return {};
+  const names = [...linuxStates, ...posixStates, allKept, randomState];
+  if (!names.includes(state) && !state.startsWith(onlyLostPrefix))
+    throw usageError(`option ${stateOption}: ${state} is not known`, nearestHint(state, names));
+  if (posixStates.some((each) => each === state) && diskModelOf(options) !== 'posix')
+    throw usageError(
+      `option ${stateOption}: ext4 and XFS do not leave ${state}`,
+      '--option disk.model=posix',
+    );
+  return { state };
+}

@@ -17,7 +17,8 @@ import { nsPerMs, type MonotonicTimeMs } from '../core/time.ts';
 import type { Traced } from '../core/model/trace.ts';
 import { virtualEpochMs, VirtualTime } from './clock/virtual-time.ts';
 import { quietConditions, type Conditions } from './conditions.ts';
-import { type DiskLoss, SimulatedDisk } from '../runtimes/disks/model/disk.ts';
+import type { DiskLoss, SimulatedDisk } from '../runtimes/disks/model/disk.ts';
+import { newDisk } from './disk/new-disk.ts';
 import type { SimulatedHostId } from './network/link.ts';
 import type { NetworkProcess } from './network/medium.ts';
 import { SimulatedNetwork } from './network/network.ts';
@@ -77,7 +78,7 @@ export class Simulation {
         node,
         {
           clock: new NodeClock(correctClock(virtualEpochMs), () => this.time.nowMs),
-          disk: new SimulatedDisk(conditions.syncMs),
+          disk: newDisk(conditions.syncMs, options.settings, () => this.time.nowMs),
           powerLosses: this.#random.fork(node).fork('power-losses'),
           starts: 0,
           process: undefined,
@@ -147,10 +148,10 @@ export class Simulation {
   }
 
   /** Kills the node and loses some or all unsynced data of its disk. */
-  losePower(node: NodeId): DiskLoss {
+  losePower(node: NodeId, state?: string): DiskLoss {
     this.kill(node);
     const { disk, powerLosses } = this.#host(node);
-    return disk.losePower(powerLosses);
+    return disk.losePower(powerLosses, state);
   }
 
   /**
@@ -160,7 +161,7 @@ export class Simulation {
   replaceDisk(node: NodeId): boolean {
     const host = this.#host(node);
     const { normalSyncMs, syncMs, writes } = host.disk;
-    host.disk = new SimulatedDisk(normalSyncMs);
+    host.disk = newDisk(normalSyncMs, this.#options.settings, () => this.time.nowMs);
     host.disk.syncMs = syncMs;
     return writes > 0;
   }

@@ -9,3 +9,30 @@ export interface CrashState {
 
 /** The state in which nothing is lost, as after a kill. */
 export const allKept = 'all-kept';
+
+/** The state of a power loss that draws what becomes of each file. */
+export const randomState = 'random';
+
+/** What ext4 or XFS can leave, the harshest first. */
+export const linuxStates = [
+  'data-lost',
+  'names-lost',
+  'all-lost',
+  'zeros',
+  'torn',
+  'reordered',
+  'holes',
+  'torn-zeros',
+  'older-files-lost',
+] as const;
+
+/** With a file pattern: these files lose their unsynced data, and the others keep it. */
+export const onlyLostPrefix = 'only-lost:';
+
+/** What only POSIX allows. */
+export const posixStates = ['unsynced-folders-lost', 'names-reordered', 'torn-at-byte'] as const;
+
+export type CrashStateName =
+  | (typeof linuxStates)[number]
+  | (typeof posixStates)[number]
+  | typeof allKept;

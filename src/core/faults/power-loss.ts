@@ -11,4 +11,34 @@ export interface PowerLoss {
   readonly filesRestored?: readonly string[];
   /** Present if the disk could not notice `sync` and `syncfs`, and lost data in spite of them. */
   readonly missesSyncfs?: true;
+  /** The crash state that was made. The demo programs' disks have none of the fields from here. */
+  readonly state?: string;
+  readonly model?: LossModel;
+  /** At most 100, among them one of each changed file if that is possible. */
+  readonly changes?: readonly DiskChange[];
+  /** How many more changes there were; absent if none. */
+  readonly changesLeftOut?: number;
+  /** The age of the oldest lost change, listed or not; absent if nothing was lost. */
+  readonly ageMsMax?: number;
 }
+
+/** Where a loss can happen: on ext4 and XFS, on one of them, or only by the rules of POSIX. */
+export type LossModel = 'both' | 'ext4' | 'xfs' | 'posix';
+
+/** `cut`: the file ends at the range's start. `reverted`: the range has older content. */
+export type RangeChangeKind =
+  | 'cut'
+  | 'zeroed'
+  | 'reverted'
+  | 'truncation-undone'
+  | 'extension-undone';
+
+export type DiskChange = {
+  /** The path in the data folder. In the simulator, it is relative to the root. */
+  readonly file: string;
+  /** How long before the power failure the lost change was made. */
+  readonly ageMs: number;
+} & (
+  | { readonly kind: 'name-lost' | 'name-restored' }
+  | { readonly kind: RangeChangeKind; readonly start: number; readonly end: number }
+);

@@ -65,6 +65,7 @@ const introducedIn = {
   marksFollowerErrors: 16, // A plain error such as "not the leader" counts like `no-leader`.
   retriesJoins: 16, // A member that exits while its cluster forms is started again.
   patternScenarios: 17, // A cluster's sweep has scenarios, and ends with overlapping faults.
+  realisticFiles: 18, // Simulated `node:fs` files keep after a fault what ext4 or XFS would.
   allPoints: 18, // A cluster's sweep also cuts the power of a quiet store, and after a kill.
 };
 

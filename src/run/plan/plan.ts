@@ -4,6 +4,7 @@
  * started when a plan is rejected.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { diskModelOf } from '../../core/faults/disk-model.ts';
 import { makeChecker } from '../../../checkers/registry.ts';
 import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
 import type { Settings } from '../../config/settings.ts';
@@ -343,6 +344,7 @@ function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Defini
   system.checkOptions?.(options, plan.nodes);
   checkLoadOptions(options, system);
   checkWireOptions(options);
+  diskModelOf(options);
   for (const spec of workload.checks(options)) if (!needsConfig([spec])) makeChecker(spec);
   for (const nemesis of modeOfRun(plan, resolved).planning.requiredNemeses(resolved))
     nemesis.generator({ ...faultTargets(plan), random, stability, options, leaderFirst: true });

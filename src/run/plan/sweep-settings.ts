@@ -2,6 +2,7 @@
  * The settings of `--nemesis sweep`, which tries one fault at a time. A sweep chooses its own load,
  * except for the settings that the user has set, which are called fixed.
  */
+import { diskModelOption } from '../../core/faults/disk-model.ts';
 import { choice } from '../../../nemeses/options.ts';
 import { configSchema } from '../../config/schema.ts';
 import { type Settings, settingsFromConfig } from '../../config/settings.ts';
@@ -57,6 +58,7 @@ export const sweepEntry = {
     [sweepKeepGoing]: 'true: continue after a violation [false]',
     [sweepDepth]: `how many of a cluster's points and states to try: ${sweepDepths.join(', ')} [reduced]`,
     [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [${defaultStormSeconds.real}; simulated: ${defaultStormSeconds.virtual}]`,
+    ...diskModelOption,
   },
 };
 

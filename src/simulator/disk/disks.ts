@@ -18,9 +18,9 @@ export function simulatedDisks(
   const damageRandom = seededRandom(spec.seed).fork('disk-damage');
   const errorsRandom = seededRandom(spec.seed).fork('disk-errors');
   return {
-    losePower: (node) =>
+    losePower: (node, state) =>
       whileDead(node, async () => {
-        const { loss, bytesShrunk } = simulation.losePower(node);
+        const { loss, bytesShrunk } = simulation.losePower(node, state);
         // Plans recorded by older versions lack this rule. To replay unchanged, they record only
         // how much the disk shrank.
         return rulesOf(spec).detailedPowerLoss ? loss : { bytesLost: bytesShrunk };

@@ -9,11 +9,13 @@
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
 import type { DiskErrors, DiskHits } from '../../../core/seams/host-faults.ts';
-import { SimulatedFile } from './file.ts';
+import { ByteTornFile, type FileLoss } from './byte-torn-file.ts';
+import type { SimulatedFile } from './file.ts';
 import { FileTree } from './file-tree.ts';
 import type { FolderInode } from './inodes.ts';
+import { MetadataJournal } from './linux/metadata-journal.ts';
+import { failPower } from './linux/power-failure.ts';
 import { nameChanges } from './name-changes.ts';
-import { sectorBytes } from './overwritten-sectors.ts';
 import { applyNames, type NameOfFile, UnsyncedNames } from './unsynced-names.ts';
 
 /** An injected error. */
@@ -49,8 +51,8 @@ export class SimulatedDisk {
   readonly #hits = { full: 0, slow: 0 };
   /** The files of programs that use `node:fs`. dsp's own programs use the flat `#files` instead. */
   readonly tree: FileTree;
-  readonly #isHarsh: boolean;
-  #files = new Map<string, SimulatedFile>();
+  #files = new Map<string, ByteTornFile>();
+  #usesFlatFiles = false;
   /** Tracks which names of `#files` are durable. */
   readonly #names = new UnsyncedNames();
   /**
@@ -59,14 +61,8 @@ export class SimulatedDisk {
    */
   #errors: (DiskErrors & { readonly random: Random; met: number }) | undefined;
 
-  /**
-   * `isHarsh` adds two effects that only some file systems have. A power failure may leave zeros
-   * where appended bytes were lost, as when a file's length is stored before its data. And data
-   * that a failed sync has lost from a file of `tree` may stay readable until the power fails.
-   */
-  constructor(syncMs: number, tree: FileTree = new FileTree(), isHarsh = true) {
+  constructor(syncMs: number, tree: FileTree = new FileTree()) {
     this.tree = tree;
-    this.#isHarsh = isHarsh;
     this.normalSyncMs = syncMs;
     this.syncMs = syncMs;
   }
@@ -122,26 +118,25 @@ export class SimulatedDisk {
   ): void {
     this.#writes += 1;
     if (needsSpace) this.allocate();
-    this.#throwIfFailing('write', (random) =>
-      file.write(position, bytes.subarray(0, tornLength(file, position, bytes.length, random))),
-    );
+    this.#throwIfFailing('write', (random) => file.failWrite(position, bytes, random));
     file.write(position, bytes);
   }
 
   resize(file: SimulatedFile, length: number): void {
-    this.#writes += 1;
-    this.#throwIfFailing('write');
-    file.resize(length);
+    this.modify(() => file.resize(length));
   }
 
-  /** Syncs a file of `tree`. */
-  sync(file: SimulatedFile): void {
-    this.#throwIfFailing('sync', (random) => {
-      const staysCached = this.#isHarsh && random.fork('cached').chance(0.5);
-      if (staysCached) file.failSyncInCache(random, file.intactLength);
-      else file.failSync(random, file.intactLength);
-    });
+  /** Syncs a file of `tree`, or a part of one. */
+  sync(file: Pick<SimulatedFile, 'sync' | 'failSync'>): void {
+    this.#throwIfFailing('sync', (random) => file.failSync(random));
     file.sync();
+  }
+
+  /** Makes a change that counts as a write, and fails like one. */
+  modify(change: () => void): void {
+    this.#writes += 1;
+    this.#throwIfFailing('write');
+    change();
   }
 
   /** Syncs the names in a folder of `tree`. */
@@ -171,7 +166,7 @@ export class SimulatedDisk {
   }
 
   syncFile(name: string): void {
-    this.#throwIfFailing('sync', (random) => this.#file(name).failSync(random));
+    this.#throwIfFailing('sync', (random) => this.#file(name).dropUnsynced(random));
     this.#file(name).sync();
   }
 
@@ -180,17 +175,26 @@ export class SimulatedDisk {
     this.#names.sync();
   }
 
-  /** Discards unsynced names and data at random, and reports what was lost. */
-  losePower(random: Random): DiskLoss {
+  /**
+   * Discards unsynced names and data, and reports what was lost. Only a tree that behaves as on
+   * Linux has named states.
+   */
+  losePower(random: Random, state?: string): DiskLoss {
+    const { tree } = this;
+    const isLinux = tree.journal instanceof MetadataJournal;
+    // A program uses either the flat files or the tree.
+    if (isLinux && !this.#usesFlatFiles) {
+      const loss = failPower(tree, random, state);
+      return { loss, bytesShrunk: loss.bytesLost };
+    }
     const before = new Map(this.#allFiles());
     const bytesBefore = this.#bytes();
     this.#files = this.#names.losePower(random);
-    const zeros = this.#isHarsh;
-    const losses = new Map([
+    const losses = new Map<SimulatedFile, FileLoss>([
       ...[...this.#files.values()].map(
-        (file) => [file, file.losePower(random, { zeros })] as const,
+        (file) => [file, file.losePower(random, { zeros: true })] as const,
       ),
-      ...this.tree.losePower(random, zeros),
+      ...(isLinux ? [] : tree.losePower(random, true)),
     ]);
     const after = new Map(this.#allFiles());
     const surviving = new Set(after.values());
@@ -277,16 +281,17 @@ export class SimulatedDisk {
   }
 
   /** Returns the flat file with this name, and creates it if needed. */
-  #file(name: string): SimulatedFile {
+  #file(name: string): ByteTornFile {
     const found = this.#files.get(name);
     if (found !== undefined) return found;
-    const file = new SimulatedFile();
+    const file = new ByteTornFile();
     this.#changeNames([name, file]);
     return file;
   }
 
   #changeNames(...changes: readonly NameOfFile[]): void {
     this.#writes += 1;
+    this.#usesFlatFiles = true;
     applyNames(this.#files, changes);
     this.#names.change(changes);
   }
@@ -296,10 +301,3 @@ const describeBitIn =
   (name: string) =>
   (bit: number): string =>
     `bit ${bit} of ${name}`;
-
-/** How much of a failed write takes effect. Existing sectors are written as a whole. */
-function tornLength(file: SimulatedFile, position: number, length: number, random: Random): number {
-  const end = position + random.integer(0, length);
-  const whole = end < file.size ? Math.floor(end / sectorBytes) * sectorBytes : end;
-  return Math.max(0, whole - position);
-}

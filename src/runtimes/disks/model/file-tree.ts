@@ -1,9 +1,11 @@
 /** The folders and files of a simulated host, for programs that use `node:fs`. */
+import assert from 'node:assert';
 import { constants } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../../core/random.ts';
-import type { FileBytes } from './file-bytes.ts';
-import type { FileLoss, SimulatedFile } from './file.ts';
+import { ByteTornFile, type FileLoss } from './byte-torn-file.ts';
+import { BytesInMemory, type FileBytes } from './file-bytes.ts';
+import type { SimulatedFile } from './file.ts';
 import {
   type Attributes,
   type FileInode,
@@ -12,6 +14,8 @@ import {
   newFile,
   newFolder,
 } from './inodes.ts';
+import { CachedFile } from './linux/cached-file.ts';
+import { MetadataJournal } from './linux/metadata-journal.ts';
 import { type NameChange, NameJournal } from './name-journal.ts';
 import { realInode, realNames } from './real-files.ts';
 
@@ -23,14 +27,16 @@ export class FileTree {
   /** This host's mount points in shared folders, which the other hosts must not see. */
   readonly #mounts = new Map<FolderInode, Map<string, Inode>>();
   /** The changes of names that are not durable yet. */
-  readonly #journal = new NameJournal();
+  readonly journal: NameJournal | MetadataJournal;
   readonly #bytesOf: ((inode: number) => FileBytes) | undefined;
 
   /**
    * By default, the tree is an overlay on the real file system of this host. With `bytesOf`, which
-   * supplies the storage for each new file, the tree starts empty.
+   * supplies the storage for each new file, the tree starts empty. With `journal`, its files behave
+   * as on Linux.
    */
-  constructor(bytesOf?: (inode: number) => FileBytes) {
+  constructor(bytesOf?: (inode: number) => FileBytes, journal?: MetadataJournal) {
+    this.journal = journal ?? new NameJournal();
     this.#bytesOf = bytesOf;
     const real = bytesOf === undefined ? '/' : undefined;
     this.root = newFolder(1, attributesAt(0, 0o040_755), real);
@@ -40,7 +46,23 @@ export class FileTree {
   newFile(nowMs: number, mode: number): FileInode {
     const number = (this.#lastInodeNumber += 1);
     const type = (mode & constants.S_IFMT) === 0 ? constants.S_IFREG : 0;
-    return newFile(number, attributesAt(nowMs, type | mode), this.#bytesOf?.(number));
+    const bytes = this.#bytesOf?.(number) ?? new BytesInMemory();
+    return newFile(number, attributesAt(nowMs, type | mode), this.#fileOver(bytes));
+  }
+
+  #fileOver(bytes: FileBytes): SimulatedFile {
+    const { journal } = this;
+    return journal instanceof MetadataJournal
+      ? new CachedFile(bytes, journal)
+      : new ByteTornFile(bytes);
+  }
+
+  #durableFile(content: Uint8Array): SimulatedFile {
+    const bytes = new BytesInMemory();
+    bytes.write(0, content);
+    const file = this.#fileOver(bytes);
+    file.sync();
+    return file;
   }
 
   newFolder(nowMs: number, mode: number): FolderInode {
@@ -56,7 +78,9 @@ export class FileTree {
     if (mounted !== undefined) return mounted;
     const { entries, real } = folder;
     if (real !== undefined && !entries.has(name)) {
-      const inode = realInode(join(real, name), this.#lastInodeNumber + 1);
+      const inode = realInode(join(real, name), this.#lastInodeNumber + 1, (content) =>
+        this.#durableFile(content),
+      );
       if (inode !== undefined) this.#lastInodeNumber += 1;
       entries.set(name, inode);
     }
@@ -103,7 +127,7 @@ export class FileTree {
    */
   change(...changes: readonly NameChange[]): void {
     this.#changes += 1;
-    this.#journal.change(changes);
+    this.journal.change(changes);
   }
 
   /** How often names were changed. */
@@ -112,12 +136,12 @@ export class FileTree {
   }
 
   syncFolder(folder: FolderInode): void {
-    this.#journal.sync(folder);
+    this.journal.sync(folder);
   }
 
   /** Makes all names durable. */
   syncNames(): void {
-    this.#journal.syncAll();
+    this.journal.syncAll();
   }
 
   /** Makes all names and all content durable. */
@@ -128,18 +152,19 @@ export class FileTree {
 
   /** Whether the inode has a name, or may get one again in a power failure. */
   isNeeded(inode: Inode): boolean {
-    return inode.links > 0 || this.#journal.mayRestore(inode);
+    return inode.links > 0 || this.journal.mayRestore(inode);
   }
 
   /**
    * Undoes unsynced names and data at random. With `zeros`, lost bytes at the end of a file may
-   * remain as zeros.
+   * remain as zeros. A tree with a `MetadataJournal` needs `failPower` instead.
    */
   losePower(random: Random, zeros: boolean): Map<SimulatedFile, FileLoss> {
-    this.#journal.losePower(random);
+    assert(this.journal instanceof NameJournal);
+    this.journal.losePower(random);
     const losses = new Map<SimulatedFile, FileLoss>();
     for (const file of this.files().values())
-      if (!file.isSynced)
+      if (file instanceof ByteTornFile && !file.isSynced)
         losses.set(file, file.losePower(random, { kept: file.intactLength, zeros }));
     return losses;
   }
@@ -147,23 +172,27 @@ export class FileTree {
   /** The unshared files that programs have opened, by path. A hard-linked file appears once. */
   files(): ReadonlyMap<string, SimulatedFile> {
     const found = new Map<SimulatedFile, string>();
+    this.walk((path, inode, folder) => {
+      if (inode.kind !== 'file' || !inode.isLoaded || (inode.isShared ?? folder.isShared)) return;
+      if (!found.has(inode.content())) found.set(inode.content(), path);
+    });
+    return new Map([...found].map(([file, path]) => [path, file]));
+  }
+
+  /** Visits each name that has been created or looked up. Paths begin with a slash. */
+  walk(onName: (path: string, inode: Inode, folder: FolderInode) => void): void {
     // A folder may be mounted below itself.
     const visited = new Set<FolderInode>();
     const visit = (folder: FolderInode, path: string): void => {
       if (visited.has(folder)) return;
       visited.add(folder);
       for (const [name, inode] of [...folder.entries, ...(this.#mounts.get(folder) ?? [])]) {
-        if (inode?.kind === 'folder') visit(inode, `${path}/${name}`);
-        else if (
-          inode?.isLoaded === true &&
-          !(inode.isShared ?? folder.isShared) &&
-          !found.has(inode.content())
-        )
-          found.set(inode.content(), `${path}/${name}`);
+        if (inode === undefined) continue;
+        onName(`${path}/${name}`, inode, folder);
+        if (inode.kind === 'folder') visit(inode, `${path}/${name}`);
       }
     };
     visit(this.root, '');
-    return new Map([...found].map(([file, path]) => [path, file]));
   }
 }
 

@@ -1,6 +1,6 @@
 /** The inodes of a `FileTree`: its files and folders, independent of their names. */
-import type { FileBytes } from './file-bytes.ts';
-import { SimulatedFile } from './file.ts';
+import { ByteTornFile } from './byte-torn-file.ts';
+import type { SimulatedFile } from './file.ts';
 
 /** What `stat` reports, besides the size. */
 export interface Attributes {
@@ -45,8 +45,11 @@ export interface FileInode extends InodeBase {
 
 export type Inode = FileInode | FolderInode;
 
-export function newFile(number: number, attributes: Attributes, bytes?: FileBytes): FileInode {
-  const file = new SimulatedFile(bytes);
+export function newFile(
+  number: number,
+  attributes: Attributes,
+  file: SimulatedFile = new ByteTornFile(),
+): FileInode {
   return {
     kind: 'file',
     number,

@@ -25,32 +25,16 @@ export class NameJournal {
 
   /** Applies these changes as one atomic step. */
   change(changes: readonly NameChange[]): void {
-    const undo = changes.map(({ folder, name }) => ({
-      folder,
-      name,
-      inode: folder.entries.get(name),
-    }));
-    for (const each of changes) apply(each);
+    const undo = applyNameChanges(changes);
     // One host's power failure does not affect a shared folder, so its changes need no undo record.
     if (changes.some(({ folder }) => folder.isShared)) return;
-    this.#unsynced.push(undo.toReversed());
+    this.#unsynced.push(undo);
     if (this.#unsynced.length > unsyncedMax) this.#unsynced.shift();
   }
 
-  /**
-   * Makes the folder's names durable. A change that affects two folders is synced in both, with
-   * everything that came before it in either.
-   */
+  /** Makes the folder's names durable. */
   sync(folder: FolderInode): void {
-    const synced = new Set([folder]);
-    // Go from the newest change to the oldest. A change in a synced folder leaves the log, and its
-    // other folder then counts as synced for all older changes.
-    const remaining = this.#unsynced.toReversed().filter((changes) => {
-      if (!changes.some((each) => synced.has(each.folder))) return true;
-      for (const each of changes) synced.add(each.folder);
-      return false;
-    });
-    this.#unsynced = remaining.toReversed();
+    this.#unsynced = leftAfterSync(folder, this.#unsynced, (changes) => changes);
   }
 
   /** Makes all names durable. */
@@ -70,6 +54,38 @@ export class NameJournal {
       for (const each of undo) apply(each);
     this.#unsynced = [];
   }
+}
+
+/** Returns the changes that undo these. */
+export function applyNameChanges(changes: readonly NameChange[]): readonly NameChange[] {
+  const undo = changes.map(({ folder, name }) => ({
+    folder,
+    name,
+    inode: folder.entries.get(name),
+  }));
+  for (const each of changes) apply(each);
+  return undo.toReversed();
+}
+
+/**
+ * The entries that a sync of the folder does not cover. A change that affects two folders is synced
+ * in both, with everything that came before it in either.
+ */
+export function leftAfterSync<Entry>(
+  folder: FolderInode,
+  entries: readonly Entry[],
+  changesOf: (entry: Entry) => readonly NameChange[],
+): Entry[] {
+  const synced = new Set([folder]);
+  // Go from the newest change to the oldest. A change in a synced folder leaves the log, and its
+  // other folder then counts as synced for all older changes.
+  const remaining = entries.toReversed().filter((entry) => {
+    const changes = changesOf(entry);
+    if (!changes.some((each) => synced.has(each.folder))) return true;
+    for (const each of changes) synced.add(each.folder);
+    return false;
+  });
+  return remaining.toReversed();
 }
 
 function apply({ folder, name, inode }: NameChange): void {

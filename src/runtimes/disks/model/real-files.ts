@@ -5,16 +5,19 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
-import { SimulatedFile } from './file.ts';
+import type { SimulatedFile } from './file.ts';
 import { type Attributes, type FileInode, type Inode, newFolder } from './inodes.ts';
 
+/** Creates a file in which this content is durable. */
+type FileLoader = (content: Uint8Array) => SimulatedFile;
+
 /** The file or folder at this path; undefined if there is none that a program may see. */
-export function realInode(path: string, number: number): Inode | undefined {
+export function realInode(path: string, number: number, load: FileLoader): Inode | undefined {
   if (!isVisible(path)) return undefined;
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return undefined;
   if (stats.isDirectory()) return newFolder(number, attributesOf(stats), realpathSync(path));
-  return realFile(path, number, stats);
+  return realFile(path, number, stats, load);
 }
 
 export const realNames = (folder: string): string[] =>
@@ -42,7 +45,7 @@ function firstNameBelow(folder: string, path: string): [name: string, isOutside:
   return [name, name === '' || name === '..'];
 }
 
-function realFile(path: string, number: number, stats: Stats): FileInode {
+function realFile(path: string, number: number, stats: Stats, load: FileLoader): FileInode {
   let file: SimulatedFile | undefined;
   return {
     kind: 'file',
@@ -51,11 +54,7 @@ function realFile(path: string, number: number, stats: Stats): FileInode {
     links: 1,
     real: realpathSync(path),
     content() {
-      if (file === undefined) {
-        file = new SimulatedFile();
-        if (stats.isFile()) file.append(readFileSync(path));
-        file.sync();
-      }
+      file ??= load(stats.isFile() ? readFileSync(path) : new Uint8Array());
       return file;
     },
     get isLoaded() {

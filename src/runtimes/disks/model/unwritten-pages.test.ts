@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../core/random.ts';
 import { SimulatedDisk } from './disk.ts';
-import { SimulatedFile } from './file.ts';
+import { ByteTornFile } from './byte-torn-file.ts';
 import { pageBytes } from './unwritten-pages.ts';
 
 const written = Buffer.alloc(2 * pageBytes, 'x');
-const isWhole = (file: SimulatedFile): boolean => written.equals(file.slice(0, written.length));
+const isWhole = (file: ByteTornFile): boolean => written.equals(file.slice(0, written.length));
 
 /** One file for each seed, whose first sync has failed and whose second has succeeded. */
-const failedFiles = (): SimulatedFile[] =>
+const failedFiles = (): ByteTornFile[] =>
   Array.from({ length: 20 }, (_, seed) => {
     const disk = new SimulatedDisk(0);
-    const file = new SimulatedFile();
+    const file = new ByteTornFile();
     disk.write(file, 0, written);
     disk.fail({ of: 'sync', lasting: false }, seededRandom(seed));
     expect(() => disk.sync(file)).toThrow('EIO');
@@ -20,7 +20,7 @@ const failedFiles = (): SimulatedFile[] =>
   });
 
 /** The files that could still be read whole, after a synced change and a power failure. */
-function afterPowerFailure(change: (file: SimulatedFile) => void): SimulatedFile[] {
+function afterPowerFailure(change: (file: ByteTornFile) => void): ByteTornFile[] {
   const files = failedFiles().filter(isWhole);
   for (const file of files) {
     change(file);

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { extname, resolve as resolvePath } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { DiskModel } from '../../../core/faults/disk-model.ts';
 import { joinUserNamespace, userNamespaceFlags } from '../../../core/host/privileges.ts';
 import { environmentError } from '../../../core/errors.ts';
 import { connectChild, type Remote } from '../../../core/host/rpc.ts';
@@ -27,11 +28,12 @@ export function startDiskProcess(
   folder: string,
   seed: string,
   networkPrefix: readonly string[] = [],
+  model: DiskModel = 'linux',
 ): DiskProcess {
   const main = fileURLToPath(new URL(`./disk-main${extname(import.meta.url)}`, import.meta.url));
   const namespaces = ['--mount', ...userNamespaceFlags];
   const [file, ...args] = [...networkPrefix, 'unshare', ...namespaces, process.execPath, main];
-  const child = spawn(file, [...args, folder, seed], {
+  const child = spawn(file, [...args, folder, seed, model], {
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     detached: true,
   });

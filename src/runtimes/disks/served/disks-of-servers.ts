@@ -6,6 +6,7 @@
 import { mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
+import { diskModelOf } from '../../../core/faults/disk-model.ts';
 import { environmentError } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import { usesEnv } from '../../../core/model/roles.ts';
@@ -91,7 +92,12 @@ export function serveDisks(
     topology.nodes.map((node) => {
       const folder = folderOf(node);
       mkdirSync(folder, { recursive: true });
-      const started = startDiskProcess(folder, `${seed}/disk/${node}`, networkPrefix);
+      const started = startDiskProcess(
+        folder,
+        `${seed}/disk/${node}`,
+        networkPrefix,
+        diskModelOf(spec.options),
+      );
       supervisor.started(started.pid, `disk of ${node}`);
       void started.ended.then((why) => isClosed || storage?.report(`the disk of ${node}`, why));
       return [node, started];

@@ -23,6 +23,7 @@ export function writeFile(
   const isInPlace = end <= inode.size && space.isWritten(start, end);
   const needsSpace = !isMapped && !space.fits(start, end, inode.size);
   const isRefused = needsSpace && volume.disk.isFull;
+  if (isMapped) volume.contentOf(inode).isMapped = true;
   try {
     volume.disk.write(inode.content(), start, bytes, needsSpace);
   } finally {
@@ -59,11 +60,10 @@ export function allocateFile(
 ): void {
   const { disk } = volume;
   const space = volume.spaceOf(inode);
-  const content = inode.content();
+  const content = volume.contentOf(inode);
   // `disk.allocate` throws if the disk is full.
   if (kind !== 'punch-hole' && !space.isAllocated(start, end)) disk.allocate();
-  if (kind !== 'reserve' && start < content.size)
-    disk.write(content, start, Buffer.alloc(Math.min(end, content.size) - start));
+  if (kind !== 'reserve' && start < content.size) disk.modify(() => content.clear([start, end]));
   if (!keepsSize && end > content.size) disk.resize(content, end);
   if (kind === 'punch-hole') space.punchHole(start, end);
   else space.reserve(start, end);

@@ -35,11 +35,14 @@ export function importFiles(volume: Volume, folder: string): void {
   const { tree } = volume.disk;
   // The root's attributes are copied only once, because the server may change them later.
   if (volume.store.create()) Object.assign(tree.root.attributes, attributesOf(lstatSync(folder)));
+  // A mere restart must not make the server's unsynced names durable.
+  if (!hasNewFiles(folder)) return;
   for (const name of readdirSync(folder)) {
     if (name === storeName) continue;
     importFile(volume, tree.root, name, join(folder, name));
     rmSync(join(folder, name), { recursive: true });
   }
+  tree.syncNames();
   volume.commit();
 }
 

@@ -33,8 +33,8 @@ describe.runIf(canServeDisks())('a served disk', () => {
     write('log', 'x'.repeat(100_000), { flags: 'a' });
     await losePower();
     const left = fs.readFileSync(at('log'), 'utf8');
-    expect(left).toMatch(/^syncedx*$/);
-    expect(left.length).toBeLessThan(100_006);
+    expect(left.replaceAll('\0', '')).toMatch(/^syncedx*$/);
+    expect(left.replaceAll('\0', '').length).toBeLessThan(100_006);
   });
 
   test('is in use once a server writes to it after its startup', async () => {

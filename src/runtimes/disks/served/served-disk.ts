@@ -4,6 +4,7 @@
  * otherwise keep serving its cached content.
  */
 import { join } from 'node:path';
+import type { DiskModel } from '../../../core/faults/disk-model.ts';
 import { type Random, seededRandom } from '../../../core/random.ts';
 import type {
   DamageRequest,
@@ -54,10 +55,10 @@ export class ServedDisk {
   #isUsed = false;
 
   /** The working folder of this process must be `folder`, and must not change. */
-  constructor(folder: string, seed: string, onLost?: () => void) {
+  constructor(folder: string, seed: string, model: DiskModel, onLost?: () => void) {
     this.#folder = folder;
     this.#onLost = onLost;
-    this.#volume = new Volume(join(this.#hostFolder, storeName));
+    this.#volume = new Volume(join(this.#hostFolder, storeName), model);
     this.#firstStart = new FirstStartWatch(this.#volume);
     this.#damage = new FileDamage(this.#volume.disk.tree);
     this.#random = seededRandom(seed);

@@ -5,12 +5,18 @@
  * A removed file is kept while a process has it open, which the kernel reports, and while a power
  * failure may bring back its name.
  */
-import { allKept, type CrashState } from '../../../core/faults/crash-state.ts';
+import type { CrashState } from '../../../core/faults/crash-state.ts';
+import type { DiskModel } from '../../../core/faults/disk-model.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
 import { FileTree } from '../model/file-tree.ts';
 import { SimulatedDisk } from '../model/disk.ts';
 import type { FileInode, FolderInode, Inode } from '../model/inodes.ts';
+import type { ByteRange } from '../model/file-bytes.ts';
+import type { CachedFile } from '../model/linux/cached-file.ts';
+import { crashStatesOf } from '../model/linux/crash-states.ts';
+import { MetadataJournal } from '../model/linux/metadata-journal.ts';
+import { TreePaths } from '../model/linux/tree-paths.ts';
 import type { NameChange } from '../model/name-journal.ts';
 import { FileSpace } from './file-space.ts';
 import { FileStore, StoredBytes } from './file-store.ts';
@@ -29,12 +35,15 @@ export class Volume {
   readonly #referenced = new Map<number, { readonly inode: Inode; lookUps: number }>();
   /** Unlinked files that are still kept. */
   readonly #unlinked = new Set<Inode>();
+  readonly #journal: MetadataJournal;
+  /** Kept until a name changes. */
+  #paths: TreePaths | undefined;
 
-  constructor(folder: string) {
+  constructor(folder: string, model: DiskModel = 'linux') {
     this.store = new FileStore(folder);
-    const tree = new FileTree((inode) => new StoredBytes(this.store, inode));
-    // Syncs take no time, and the effects that only some file systems have are off.
-    this.disk = new SimulatedDisk(0, tree, false);
+    this.#journal = new MetadataJournal(() => performance.now(), model);
+    const tree = new FileTree((inode) => new StoredBytes(this.store, inode), this.#journal);
+    this.disk = new SimulatedDisk(0, tree);
   }
 
   inode(number: number): Inode {
@@ -56,6 +65,10 @@ export class Volume {
     return inode;
   }
 
+  contentOf(inode: FileInode): CachedFile {
+    return inode.content() as CachedFile;
+  }
+
   /** Must be called before the file changes. Its content until then counts as written. */
   spaceOf(inode: FileInode): FileSpace {
     const space = this.#spaces.get(inode) ?? new FileSpace(inode.size);
@@ -63,17 +76,21 @@ export class Volume {
     return space;
   }
 
-  /** `isDataOnly` is `fdatasync`. */
-  syncFile(inode: FileInode, isDataOnly: boolean): void {
-    this.disk.sync(inode.content());
+  /** `isDataOnly` is `fdatasync`. With `range`, only its pages are written, as for `O_DSYNC`. */
+  syncFile(inode: FileInode, isDataOnly: boolean, range?: ByteRange): void {
+    const file = this.contentOf(inode);
+    this.disk.sync({
+      sync: () => file.sync(range),
+      failSync: (random) => file.failSync(random, range),
+    });
     this.#spaces.get(inode)?.sync();
     if (this.transaction.sync(inode, isDataOnly)) this.commit();
   }
 
-  /** Makes all names durable. */
+  /** Commits the journal, which on ext4 and XFS makes all names and truncations durable. */
   commit(): void {
     this.transaction.commit();
-    this.disk.tree.syncNames();
+    this.#journal.commit();
     this.removeUnneeded();
   }
 
@@ -87,12 +104,14 @@ export class Volume {
 
   /** The harshest first. */
   crashStates(): CrashState[] {
-    return [{ name: allKept, signature: '' }];
+    this.#paths ??= new TreePaths(this.disk.tree);
+    return crashStatesOf(this.#journal, this.#paths);
   }
 
   /** The disk must not be mounted. */
-  losePower(random: Random, _state?: string): PowerLoss {
-    const { loss } = this.disk.losePower(random);
+  losePower(random: Random, state?: string): PowerLoss {
+    const { loss } = this.disk.losePower(random, state);
+    this.#paths = undefined;
     for (const [inode, space] of this.#spaces) {
       if (inode.links === 0) this.#spaces.delete(inode);
       else space.losePower(inode.size);
@@ -138,6 +157,7 @@ export class Volume {
   change(nowMs: number, ...changes: readonly NameChange[]): void {
     const replaced = changes.map(({ folder, name }) => folder.entries.get(name));
     this.disk.tree.change(...changes);
+    this.#paths = undefined;
     for (const { folder, inode } of changes) {
       folder.attributes.modifiedMs = nowMs;
       folder.attributes.changedMs = nowMs;
