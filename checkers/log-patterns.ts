@@ -49,6 +49,7 @@ import { rolesIn } from './availability/roles.ts';
 import { asCaught, mayHaveRefused, reportsUncaught } from './caught-assertions.ts';
 import { type RawCheckerOptions, type OptionReader, readCheckerOptions } from './claims/options.ts';
 import { counted } from './claims/shown.ts';
+import { type IsExcusedLine, linesOfCallFaults } from './log-excuses.ts';
 import {
   defaultPatterns,
   isAssertionError,
@@ -84,6 +85,10 @@ export function logPatternsFrom(options: RawCheckerOptions): NamedChecker {
       const result = judgeLogs(logs(), patterns, {
         stepOf: logSteps(logs(), stepSpans(marks), history.header.originNs),
         isExcusedByDisk: (node) => excused.has(node),
+        isExcusedLine: linesOfCallFaults(
+          patterns === defaultPatterns ? allMarks : [],
+          history.header.originNs,
+        ),
         linesBeforeLoad: (log) => linesBefore(load, log),
         isGivingUpAllowed: (node) => mayGiveUp(marks, node),
         mayHaveCaught: (node) => mayHaveRefused(input, allMarks, node),
@@ -151,6 +156,7 @@ const neverLoaded: CheckResult = {
 interface LogContext {
   readonly stepOf: StepOfFinding;
   readonly isExcusedByDisk: (node: string) => boolean;
+  readonly isExcusedLine: IsExcusedLine;
   readonly linesBeforeLoad: (log: NodeLog) => number;
   readonly isGivingUpAllowed: (node: string) => boolean;
   /** Whether the node may have caught an assertion error to refuse a request. */
@@ -187,6 +193,7 @@ function judgeLogs(
       // A frame such as `zap.(*Logger).Panic(…)` belongs to the crash that was just reported.
       if (hasMatched && patterns === defaultPatterns && isStackTrace(line.text)) continue;
       if (!patterns.some((pattern) => pattern.test(line.text))) continue;
+      if (context.isExcusedLine(log, line.number)) continue;
       const kind = patterns === defaultPatterns ? kindOfLine(line.text) : 'safety';
       // The kind `liveness` means a plain `FATAL` line.
       if (kind === 'liveness' && mayLogFatal) continue;
@@ -230,12 +237,13 @@ function judgeLogs(
 function judgeReports(
   logs: readonly NodeLog[],
   patterns: readonly RegExp[],
-  { linesBeforeLoad, isExcusedByDisk, stepOf }: LogContext,
+  { linesBeforeLoad, isExcusedByDisk, isExcusedLine, stepOf }: LogContext,
 ): Record<'violations' | 'threadExceptions', FindingList> {
   const violations = findingList(stepOf);
   const threadExceptions = findingList();
   for (const log of logs) {
-    const isJudged = (line: number) => !isExcusedByDisk(log.node) && line > linesBeforeLoad(log);
+    const isJudged = (line: number) =>
+      !isExcusedByDisk(log.node) && line > linesBeforeLoad(log) && !isExcusedLine(log, line);
     // A line that a pattern matches has a finding already, which `--known` files may list.
     const isMatched = (text: string, line: number) =>
       isJudged(line) && patterns.some((pattern) => pattern.test(text));

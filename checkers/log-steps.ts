@@ -26,7 +26,7 @@ export function logSteps(
 }
 
 /** The number of the first line from each of the ascending byte offsets that the log reaches. */
-function linesAt({ lines }: NodeLog, offsets: readonly number[]): number[] {
+export function linesAt({ lines }: NodeLog, offsets: readonly number[]): number[] {
   const numbers: number[] = [];
   let number = 0;
   let bytes = 0;

@@ -11,9 +11,11 @@ import { diskFull } from './disk-full.ts';
 import { duplicateRequest } from './duplicate-request.ts';
 import { errorReply } from './error-reply.ts';
 import { expiredLease } from './expired-lease.ts';
+import { failedCall } from './failed-call.ts';
 import { failover } from './failover.ts';
 import { failpoint } from './failpoint.ts';
 import { flakyLink } from './flaky-link.ts';
+import { hungCall } from './hung-call.ts';
 import { kill } from './kill.ts';
 import { lateMessage } from './late-message.ts';
 import { lostReply } from './lost-reply.ts';
@@ -64,6 +66,8 @@ export const nemeses = {
   'expired-lease': expiredLease,
   'unresolved-name': unresolvedName,
   'new-address': newAddress,
+  'failed-call': failedCall,
+  'hung-call': hungCall,
 } satisfies Record<string, Nemesis>;
 
 export type NemesisName = keyof typeof nemeses;

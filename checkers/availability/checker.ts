@@ -20,6 +20,7 @@ import { countOutcomes, type OperationCounts, mostOften, type OutcomeCounts } fr
 import { failedFinalReads } from './failed-final-reads.ts';
 import { failoverNotes } from './failover.ts';
 import { faultCoverage, type FaultCoverage } from './fault-coverage.ts';
+import { hungCallNotes } from './hung-calls.ts';
 import { idleNotes } from './idle-nemeses.ts';
 import { keptConnection } from './kept-connection.ts';
 import { livenessOf } from './liveness.ts';
@@ -74,6 +75,7 @@ export const availability: NamedChecker = {
     const finalReads = failedFinalReads(marks, history);
     const notes = [
       ...failoverNotes(marks, nodes),
+      ...hungCallNotes(marks, history, nodes),
       ...missedDatagramNotes(marks),
       ...idleNotes(isSweep ? [] : faults.idle),
     ];

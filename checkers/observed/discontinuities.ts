@@ -25,6 +25,7 @@ const kindsByFamily = new Map<string, Discontinuity['kind']>([
   ['disk-damage', 'damage'],
   ['disk-error', 'write-errors'],
   ['disk-full', 'write-errors'],
+  ['failed-call', 'write-errors'],
   ['failpoint', 'write-errors'],
   ['membership', 'leaving'],
 ]);

@@ -25,9 +25,13 @@ export interface DiskForTests extends AsyncDisposable {
   readonly below: string;
 }
 
-export async function mountedDisk(seed: string): Promise<DiskForTests> {
+export async function mountedDisk(
+  seed: string,
+  { watchesReads = false } = {},
+): Promise<DiskForTests> {
   const below = mkdtempSync(join(tmpdir(), 'dsp-disk-'));
   const { disk, pid, prefix } = startDiskProcess(below, seed);
+  if (watchesReads) await disk.watchReads();
   await disk.open();
   return {
     disk,

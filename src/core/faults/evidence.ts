@@ -25,6 +25,7 @@ const schema = {
   why: isString, // Why it was skipped.
   leader: isString, // A node, or `unknown`.
   point: isString, // The crash point at which its nodes ended, in words.
+  call: isString, // The call that failed or hung, in words.
   reachedBy: isListOf(isString), // The nodes that reached the point, in that order.
   state: isString, // The crash state in which the first of them was left.
   stateKeys: isListOf(isString), // The `SeenState.key` of each.
@@ -40,6 +41,7 @@ const schema = {
   order: isListOf(isString), // The members of a role that is partitioned within itself.
   after: isByNode, // A state such as `dead`, or a reading of a clock or disk.
   struck: isByNode, // The damage, such as a `PowerLoss`.
+  diskCalls: isByNode, // The call that failed or hung there, such as a `FailedCall`.
   versions: isByNode, // The version of its program that each node runs.
   shutdowns: isByNode, // How each node ended in a rolling restart.
 };

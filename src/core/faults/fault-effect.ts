@@ -43,8 +43,8 @@ export function missedFaults(marks: Iterable<Entry>): ReadonlyMap<number, FaultM
 
 /** A fault's effects by node, from the value of the entry that confirms the fault. */
 export function effectsIn(value: unknown): Record<string, unknown> {
-  const { after, struck } = evidenceOf(value);
-  return { ...after, ...struck };
+  const { after, struck, diskCalls } = evidenceOf(value);
+  return diskCalls ?? { ...after, ...struck };
 }
 
 /**
@@ -67,6 +67,12 @@ export function effectText(effect: unknown): string | undefined {
     oldAddress,
     newAddress,
   } = fields(effect);
+  const { failedCall, hungCall, path, bytesDropped } = fields(effect);
+  if (typeof hungCall === 'string') return `${hungCall} hangs`;
+  if (typeof failedCall === 'string') {
+    const dropped = bytesDropped ? `, and dropped ${grouped(Number(bytesDropped))} bytes` : '';
+    return `one ${failedCall} of ${String(path)} failed with EIO${dropped}`;
+  }
   const { of, lasting } = fields(errors);
   if (typeof bytesLost === 'number') return lossText([effect]);
   if (typeof of === 'string') return `${lasting === true ? 'every' : 'one'} ${of} fails`;

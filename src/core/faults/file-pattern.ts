@@ -6,7 +6,7 @@
  * where it has a `*` for a doubtful word, which this module would have kept.
  */
 
-/** The length of the suffix of mkstemp(3). Shorter strings cannot be told from abbreviations. */
+/** The length of the suffix of mkstemp(3). Shorter strings may be abbreviations. */
 const randomLengthMin = 6;
 
 /** `wal/000012.log` gives `wal/*.log`. A pattern is its own pattern. */

@@ -1,6 +1,12 @@
 /** The runtime's interfaces for faults of clocks and disks. */
 import type { NodeId } from '../model/ids.ts';
-import type { CountedDiskCall, CrashKind, CrashPoint } from '../faults/crash-point.ts';
+import type {
+  CountedDiskCall,
+  CrashKind,
+  CrashPoint,
+  DiskCall,
+  DiskCallName,
+} from '../faults/crash-point.ts';
 import type { PointStates, StateChoice } from '../faults/point-states.ts';
 import type { PowerLoss } from '../faults/power-loss.ts';
 import type { MonotonicTimeMs, WallTimeMs } from '../time.ts';
@@ -138,6 +144,28 @@ export interface Disks {
   readonly crashPoints?: CrashPoints;
   /** Present with `crashPoints`. Known after the set-up, even once the cluster has stopped. */
   readonly firstStartOf?: (node: NodeId) => FirstStart | undefined;
+  readonly callFaults?: CallFaults;
+}
+
+export interface FailedCall {
+  readonly failedCall: DiskCallName;
+  readonly path: string;
+  /** What a sync did not store. It can be read until the node's next start. */
+  readonly bytesDropped: number;
+}
+
+export type CallFaultWay = 'fail' | 'hold';
+
+/** Faults of chosen calls to the nodes' disks. `CrashPoints.cancel` ends the wait for a call. */
+export interface CallFaults {
+  /** Fails the node's next such call. Resolves with undefined if it is cancelled first. */
+  failAt(node: NodeId, call: DiskCall, dropsWrites: boolean): Promise<FailedCall | undefined>;
+  /** Holds all such calls until `release` or a restart. Resolves with whether one was made. */
+  holdAt(node: NodeId, call: DiskCall): Promise<boolean>;
+  release(node: NodeId): Promise<void>;
+  /** The nodes that wait for such a fault or have met it. Until `forget`, they may exit. */
+  affected(way: CallFaultWay): readonly NodeId[];
+  forget(way: CallFaultWay, node: NodeId): void;
 }
 
 /** With a `StateChoice`, it names the state that was chosen, and that state's key. */

@@ -13,6 +13,7 @@ import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { WorkloadRun } from '../../core/seams/workload.ts';
 import { asUserCode, type ErrorSink } from '../../core/host/user-code.ts';
 import { withKeyPrefix } from '../external/key-prefix.ts';
+import { unknownAfterFailedCall } from './disk-errors.ts';
 import { withLargeValues } from './large-values.ts';
 import { valueBytes } from '../plan/load-options.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
@@ -94,12 +95,12 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
           const value = await asUser(() => perform(operation, signal));
           if (!isOperationError(value)) return ok(value);
           failures.set(node, value);
-          return value;
+          return unknownAfterFailedCall(cluster, operation, value) ?? value;
         } catch (thrown) {
           failures.set(node, thrown);
           // A session that cannot report whether it is open is not trusted after an error.
           isBroken = owner?.isRefused(thrown) === true || session.isOpen === undefined;
-          throw thrown;
+          throw unknownAfterFailedCall(cluster, operation, thrown) ?? thrown;
         }
       },
       isOpen: () => !isBroken && owner?.isWanted() !== false && isOpen(session),

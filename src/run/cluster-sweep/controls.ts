@@ -53,6 +53,8 @@ export class StepControls {
   record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set(), keys: [] };
   /** Whether the sweep has seen a problem at which it stops. */
   mustStop = (): boolean => false;
+  /** Written keys, as an audit would choose them; none if the workload cannot read them. */
+  sampleKeys = (): readonly Key[] => [];
   /** Rejects when the load ends. */
   readonly #interrupted: Promise<never>;
   #random: Random;

@@ -81,6 +81,7 @@ export interface StepEnvironment {
   faultOf(family: string): { readonly order: readonly NodeId[] };
   /** Absent if the run has no faults of names or addresses. */
   readonly naming?: NamingEnvironment | undefined;
+  readonly stateOf: Nodes['state'];
   readonly holdExits?: Nodes['holdExits'] | undefined;
   readonly membership?: MembershipEnvironment;
 }
@@ -146,6 +147,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
       const { leader, isKnown } = await findLeader(restrictToRole(cluster, role.name).nodes);
       return isKnown ? leader : undefined;
     },
+    stateOf: (node) => cluster.nodes.state(node),
     statusOf: (node) => cluster.nodes.status(node),
     compareReplicas: async () => run.statuses?.compareIdle(),
     areSettled: () => cluster.nodes.areSettled(),

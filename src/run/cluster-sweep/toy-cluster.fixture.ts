@@ -104,6 +104,7 @@ export class ToyCluster {
       recoveryBoundSeconds: 10,
       operationTimeoutSeconds: 2,
       outageSecondsMin: 0,
+      stateOf: async () => 'running',
       stallSecondsMax: undefined,
       stormSeconds: 30,
       faultRoles: [],

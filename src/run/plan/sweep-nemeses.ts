@@ -73,8 +73,12 @@ function clusterNemeses(
   const ofSystem = all
     .filter((nemesis) => nemesis.drawFault !== undefined && !runtime.isVirtual)
     .filter(({ family }) => !catalogue.some((each) => each.family === family));
+  const skipped = sweep?.skip ?? [];
   const faults = catalogue
     // A skipped nemesis is left out so that the nodes run without its tracer or its disks.
-    .filter(({ family }) => sweep?.skip?.includes(family) !== true);
+    .filter(({ family }) => !skipped.includes(family))
+    .filter(
+      ({ needs }) => !(needs.includes('disks.crash-points') && skipped.includes('crash-point')),
+    );
   return [...faults, ...ofSystem];
 }

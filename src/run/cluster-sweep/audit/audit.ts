@@ -49,6 +49,8 @@ export class Auditor {
     this.#options = options;
     this.#written = new WrittenKeys(controls.environment.workload);
     controls.environment.listeners.add((entry) => this.#written.note(entry));
+    const random = seededRandom(controls.environment.seed).fork('sample');
+    controls.sampleKeys = () => (this.canRead ? this.#written.sample(random) : []);
   }
 
   /** A read that the load never makes may be one that a custom checker takes for a final read. */

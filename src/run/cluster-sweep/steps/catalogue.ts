@@ -36,6 +36,8 @@ export const clusterFamilies: readonly NemesisName[] = [
   'slow-link',
   'flaky-link',
   'crash-point',
+  'failed-call',
+  'hung-call',
   'unresolved-name',
   'new-address',
   'upgrade',

@@ -10,11 +10,11 @@ import {
   type CrashMoment,
   type CrashPoint,
   type DiskCall,
-  diskCallName,
 } from '../../../core/faults/crash-point.ts';
 import { allKept } from '../../../core/faults/crash-state.ts';
 import { harshestState, type StateChoice } from '../../../core/faults/point-states.ts';
 import type { CallRecord, KeyedState } from './call-record.ts';
+import { isCallAt } from './disk-calls.ts';
 import { isBeingKilled, killPollMs } from './pending-kill.ts';
 
 /** A request is held no longer than this, in case its thread cannot be seen in /proc. */
@@ -76,7 +76,7 @@ export class CrashTrap {
     this.#record.visit(point);
     const armed = this.#armed;
     if (armed?.point.moment !== point.moment) return false;
-    if (diskCallName(armed.point) !== diskCallName(point)) return false;
+    if (!isCallAt(point, armed.point)) return false;
     const { choice } = armed;
     this.chosen = choice && this.#record.statesNow().find((state) => isChosen(state, choice));
     if (choice !== undefined && this.chosen === undefined) return false;

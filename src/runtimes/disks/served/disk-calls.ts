@@ -1,35 +1,60 @@
-/** Names the FUSE requests that change a disk, as a call and a file pattern (`DiskCall`). */
-import { type DiskCall, type DiskCallName } from '../../../core/faults/crash-point.ts';
-import { filePatternOf } from '../../../core/faults/file-pattern.ts';
-import type { FileTree } from '../model/file-tree.ts';
-import type { FolderInode } from '../model/inodes.ts';
-import { type FuseRequest, isMappedWrite, type OperationName, stringsAt } from './fuse/protocol.ts';
+/** Names FUSE requests as a call and a file pattern (`DiskCall`). */
+import type { DiskCall, DiskCallName } from '../../../core/faults/crash-point.ts';
+import { matchesFilePattern } from '../../../core/faults/file-pattern.ts';
+import type { Inode } from '../model/inodes.ts';
+import { InodePaths } from './calls/inode-paths.ts';
+import { decodeChanges } from './fuse/attributes.ts';
+import {
+  type FuseRequest,
+  isMappedWrite,
+  type OperationName,
+  stringsAt,
+  uint64,
+} from './fuse/protocol.ts';
+import type { Volume } from './volume.ts';
 
-interface CallLayout {
-  readonly call: DiskCallName;
-  /** For a request to a folder: the offset of the name in its body. */
-  readonly nameAt?: number;
+/** A call that a node makes, with the real path of its file. */
+export interface MadeCall extends DiskCall {
+  readonly path?: string;
 }
 
-const layouts: Partial<Record<OperationName, CallLayout>> = {
-  write: { call: 'write' },
-  fsync: { call: 'sync' },
-  fsyncdir: { call: 'sync' },
-  unlink: { call: 'unlink', nameAt: 0 },
-  rename: { call: 'rename', nameAt: 8 },
-  rename2: { call: 'rename', nameAt: 16 },
+const changes: Partial<Record<OperationName, DiskCallName>> = {
+  write: 'write',
+  fsync: 'sync',
+  fsyncdir: 'sync',
+  unlink: 'unlink',
+  rmdir: 'unlink',
+  rename: 'rename',
+  rename2: 'rename',
+  mknod: 'create',
+  mkdir: 'create',
+  link: 'create',
+  symlink: 'create',
+  // Both set the length of a file.
+  setattr: 'truncate',
+  fallocate: 'truncate',
 };
 
-/** These change the disk too, but are not crash points. */
-const otherChanges: ReadonlySet<OperationName> = new Set<OperationName>([
-  'setattr',
-  'fallocate',
-  'mknod',
-  'mkdir',
-  'rmdir',
-  'link',
-  'symlink',
-]);
+const reads: Partial<Record<OperationName, DiskCallName>> = {
+  open: 'open',
+  opendir: 'open',
+  getattr: 'stat',
+  read: 'read',
+  readdir: 'read',
+};
+
+/** For a request to a folder: the offset of the name in its body. */
+const nameOffsets: Partial<Record<OperationName, number>> = {
+  lookup: 0,
+  unlink: 0,
+  rmdir: 0,
+  symlink: 0,
+  rename: 8,
+  mkdir: 8,
+  link: 8,
+  rename2: 16,
+  mknod: 16,
+};
 
 /**
  * Whether a program waits for this request to change the disk. Write-backs of mapped pages do not
@@ -37,48 +62,43 @@ const otherChanges: ReadonlySet<OperationName> = new Set<OperationName>([
  */
 export function isChange(request: FuseRequest): boolean {
   const { operation } = request;
-  if (operation === undefined || isMappedWrite(request)) return false;
-  return layouts[operation] !== undefined || otherChanges.has(operation);
+  return operation !== undefined && operation in changes && !isMappedWrite(request);
 }
 
-/** Has caches, so each mount needs a new one: a power failure changes names without a trace. */
+export const isCallAt = ({ call, files, path }: MadeCall, point: DiskCall): boolean =>
+  call === point.call &&
+  (files === point.files || (path !== undefined && matchesFilePattern(path, point.files)));
+
 export class DiskCallNames {
-  readonly #tree: FileTree;
-  /** The pattern of each inode, by its number. */
-  #patterns = new Map<number, string>();
-  /** The tree's number of name changes when `#patterns` was built. */
-  #changes = -1;
+  readonly paths: InodePaths;
+  readonly #volume: Volume;
 
-  constructor(tree: FileTree) {
-    this.#tree = tree;
+  constructor(volume: Volume) {
+    this.#volume = volume;
+    this.paths = new InodePaths(volume.disk.tree.root);
   }
 
-  /** Undefined for other requests, and for a file that has no name any more. */
-  callOf({ operation, inode, body }: FuseRequest): DiskCall | undefined {
-    const layout = operation && layouts[operation];
-    if (layout === undefined) return undefined;
-    const pattern = this.#patternOf(inode);
-    if (pattern === undefined) return undefined;
-    const { call, nameAt } = layout;
-    const name = nameAt === undefined ? '' : filePatternOf(stringsAt(body, nameAt)[0]!);
-    return { call, files: `${pattern}${name}` || '/' };
+  /** Undefined for other requests, and for a file that has no name. */
+  callOf(request: FuseRequest): MadeCall | undefined {
+    const { operation, body } = request;
+    const call = operation && (changes[operation] ?? reads[operation]);
+    if (operation === undefined || call === undefined || isMappedWrite(request)) return undefined;
+    if (operation === 'setattr' && decodeChanges(body, 0).size === undefined) return undefined;
+    const inode = this.#volume.find(request.inode);
+    const offset = nameOffsets[operation];
+    const slash = operation === 'mkdir' || operation === 'rmdir' ? '/' : '';
+    const name = offset === undefined ? '' : `${stringsAt(body, offset)[0]!}${slash}`;
+    const named = inode && this.paths.of(inode, name);
+    return named && { call, ...named };
   }
 
-  #patternOf(inode: number): string | undefined {
-    if (this.#changes !== this.#tree.changes) {
-      this.#changes = this.#tree.changes;
-      this.#patterns = new Map();
-      this.#addFolder(this.#tree.root, '');
-    }
-    return this.#patterns.get(inode);
-  }
-
-  #addFolder(folder: FolderInode, pattern: string): void {
-    this.#patterns.set(folder.number, pattern);
-    for (const [name, inode] of folder.entries) {
-      const childPattern = `${pattern}${filePatternOf(name)}`;
-      if (inode?.kind === 'folder') this.#addFolder(inode, `${childPattern}/`);
-      else if (inode !== undefined) this.#patterns.set(inode.number, childPattern);
-    }
+  /** Must see each request that was carried out. Returns the inode that now has its name. */
+  learn({ operation, inode, body }: FuseRequest): Inode | undefined {
+    const offset = operation && nameOffsets[operation];
+    if (offset === undefined) return undefined;
+    const [name, newName] = stringsAt(body, offset);
+    if (operation === 'rename' || operation === 'rename2')
+      this.paths.learn(this.#volume.folder(uint64(body, 0)), newName!);
+    return this.paths.learn(this.#volume.folder(inode), name!);
   }
 }

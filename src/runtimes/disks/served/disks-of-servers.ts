@@ -16,6 +16,7 @@ import { dataFolderOf } from '../../process/commands.ts';
 import { signalNode } from '../../supervisor/group.ts';
 import type { NodeCommand } from '../../process/node-process.ts';
 import type { Supervisor } from '../../supervisor/supervisor.ts';
+import { trackedCallFaults } from './calls/call-faults.ts';
 import { type DiskProcess, startDiskProcess } from './disk-process.ts';
 import { FirstStarts } from './first-starts.ts';
 import { noServedDisks } from './no-disks.ts';
@@ -100,6 +101,8 @@ export function serveDisks(
       );
       supervisor.started(started.pid, `disk of ${node}`);
       void started.ended.then((why) => isClosed || storage?.report(`the disk of ${node}`, why));
+      // If the disk's process has failed, its next call reports that.
+      if (spec.needs.includes('disks.crash-points')) started.disk.watchReads().catch(() => {});
       return [node, started];
     }),
   );
@@ -108,12 +111,13 @@ export function serveDisks(
   const faulty = new Set<NodeId>();
   const full = new Set<NodeId>();
   const firstStarts = new FirstStarts(spec, of);
+  const callFaults = trackedCallFaults((node) => of(node).disk);
   const syncReturns = new SyncReturns();
   return {
     of,
     useTracer: (tracer) => syncReturns.useTracer(tracer),
     firstStarts,
-    hasFaultyDisk: (node) => faulty.has(node) || full.has(node),
+    hasFaultyDisk: (node) => faulty.has(node) || full.has(node) || callFaults.affects(node),
     async emptyDisk(node) {
       const { disk, prefix } = of(node);
       await disk.open();
@@ -165,6 +169,7 @@ export function serveDisks(
       writeCounts: (node) => of(node).disk.writeCounts(),
       activity: (node) => of(node).disk.activity(),
       firstStartOf: (node) => firstStarts.of(node),
+      callFaults,
       crashPoints: {
         calls: (node) => of(node).disk.calls(),
         states: (node) => of(node).disk.states(),

@@ -11,16 +11,22 @@ import type {
   DiskActivity,
   DiskErrors,
   DiskReading,
+  FailedCall,
   PointLoss,
   WriteCounts,
 } from '../../../core/seams/host-faults.ts';
-import type { CountedDiskCall, CrashKind, CrashPoint } from '../../../core/faults/crash-point.ts';
+import type {
+  CountedDiskCall,
+  CrashKind,
+  CrashPoint,
+  DiskCall,
+} from '../../../core/faults/crash-point.ts';
 import type { PointStates, StateChoice } from '../../../core/faults/point-states.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { hostDate } from '../../../core/time.ts';
 import { CallRecord } from './call-record.ts';
+import { CallWatch } from './calls/call-watch.ts';
 import { CrashTrap } from './crash-trap.ts';
-import { DiskCallNames, isChange } from './disk-calls.ts';
 import { FileDamage } from './file-damage.ts';
 import type { FuseContext } from './fuse/handler.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
@@ -44,6 +50,7 @@ export class ServedDisk {
   readonly #crashTrap = new CrashTrap(this.#record);
   readonly #slowSyncs = new SlowSyncs();
   readonly #firstStart: FirstStartWatch;
+  readonly #calls: CallWatch;
   readonly #damage: FileDamage;
   #isDamageLasting = false;
   #mount: Mount | undefined;
@@ -60,6 +67,7 @@ export class ServedDisk {
     this.#onLost = onLost;
     this.#volume = new Volume(join(this.#hostFolder, storeName), model);
     this.#firstStart = new FirstStartWatch(this.#volume);
+    this.#calls = new CallWatch(this.#volume);
     this.#damage = new FileDamage(this.#volume.disk.tree);
     this.#random = seededRandom(seed);
   }
@@ -69,10 +77,12 @@ export class ServedDisk {
     this.#isUsed = this.activity().isUsed;
     this.#writesAtReady = undefined;
     this.#record.beginStart();
+    await this.#calls.beginStart();
     if (this.#mount !== undefined) {
-      if (!hasNewFiles(this.#hostFolder)) return;
+      if (!hasNewFiles(this.#hostFolder) && !this.#calls.needsNewMount) return;
       await this.#unmount();
     }
+    this.#calls.failure.dropped.evict();
     importFiles(this.#volume, this.#hostFolder);
     this.#syncWatch = new SyncWatch(this.#folder, () => this.settle());
     const served = servedFrom(
@@ -81,6 +91,7 @@ export class ServedDisk {
       this.#slowSyncs,
       this.#crashTrap,
       this.#record,
+      this.#calls,
     );
     this.#mount = await mount(this.#folder, this.#firstStart.watching(served), this.#onLost);
     await this.#syncWatch.start();
@@ -125,6 +136,7 @@ export class ServedDisk {
   ready(): void {
     this.#writesAtReady ??= this.#volume.disk.writes;
     this.#record.endStart();
+    this.#calls.endStart();
   }
 
   async losePower(state?: string): Promise<PowerLoss> {
@@ -155,6 +167,24 @@ export class ServedDisk {
 
   cancelFreeze(): void {
     this.#crashTrap.disarm();
+    this.#calls.disarm();
+  }
+
+  /** Also counts `open`, `stat` and `read`. It must be called before the disk is used. */
+  watchReads(): void {
+    this.#calls.watchesReads = true;
+  }
+
+  failAt(call: DiskCall, dropsWrites: boolean): Promise<FailedCall | undefined> {
+    return this.#calls.failAt(call, dropsWrites);
+  }
+
+  holdAt(call: DiskCall): Promise<boolean> {
+    return this.#calls.holdAt(call);
+  }
+
+  releaseCalls(): void {
+    this.#calls.hold.release();
   }
 
   /** Completes the crash of a node that was killed while its disk was frozen. */
@@ -251,16 +281,16 @@ function servedFrom(
   slowSyncs: SlowSyncs,
   crashTrap: CrashTrap,
   record: CallRecord,
+  calls: CallWatch,
 ): FuseContext {
-  const names = new DiskCallNames(volume.disk.tree);
   return {
     volume,
     syncWatch,
     slowSyncs,
     crashTrap,
+    calls,
     observe(request) {
-      if (!isChange(request)) return undefined;
-      const call = names.callOf(request);
+      const call = calls.callOf(request);
       if (call !== undefined) record.count(call);
       return call;
     },

@@ -46,9 +46,18 @@ export class Volume {
     this.disk = new SimulatedDisk(0, tree);
   }
 
-  inode(number: number): Inode {
+  find(number: number): Inode | undefined {
     const { root } = this.disk.tree;
-    const inode = number === root.number ? root : this.#referenced.get(number)?.inode;
+    return number === root.number ? root : this.#referenced.get(number)?.inode;
+  }
+
+  /** The inodes that the kernel references, the oldest first. */
+  cachedInodes(): Inode[] {
+    return Array.from(this.#referenced.values(), ({ inode }) => inode);
+  }
+
+  inode(number: number): Inode {
+    const inode = this.find(number);
     if (inode === undefined) throw new OperationError('ESTALE');
     return inode;
   }

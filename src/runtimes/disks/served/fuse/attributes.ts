@@ -58,6 +58,11 @@ export function entryReply(inode: Inode | undefined): Buffer {
   return reply;
 }
 
+/** Changes one of those two replies, so that the next `stat` reaches the disk. */
+export function expireAttributes(reply: Buffer, kind: 'attributes' | 'entry'): void {
+  writeUint64(reply, 0, kind === 'entry' ? 24 : 0);
+}
+
 /** The FATTR_* bits, which say what a `setattr` request changes. */
 const sets = { mode: 1, uid: 2, gid: 4, size: 8, accessed: 16, modified: 32 } as const;
 const setsNow = { accessed: 128, modified: 256 } as const;

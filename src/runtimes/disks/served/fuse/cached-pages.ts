@@ -1,6 +1,6 @@
 /**
  * Removes the bytes of a failed write from the kernel's cache. Since Linux 7.3 they stay there, so
- * a program would read what the disk has refused.
+ * a program would read what the disk has refused. Also evicts files whose reads must be seen.
  *
  * The kernel copies the bytes into pages that are already cached, or that the write covers
  * entirely. It keeps any other page locked until the write has its reply, so invalidating that page
@@ -25,6 +25,7 @@ export class CachedPages {
   readonly #pages = new WeakMap<Inode, BlockSet>();
   /** Invalidations run one at a time: each takes a pool thread, and reading requests needs one. */
   #dropping: Promise<void> = Promise.resolve();
+  #evictions = 0;
 
   constructor(device: number, volume: Volume) {
     this.#device = device;
@@ -49,16 +50,36 @@ export class CachedPages {
     if (end <= first) return;
     pages.delete([first, end]);
     const message = encodeInvalidation(request.inode, first * pageBytes, (end - first) * pageBytes);
-    // The write fails if the kernel has already forgotten the file and its pages, which is fine.
-    this.#dropping = this.#dropping.then(
-      () => new Promise((resolve) => write(this.#device, message, () => resolve())),
-    );
+    this.#send(message);
     await Promise.race([this.#dropping, sleep(dropMsMax)]);
+  }
+
+  get isEvicting(): boolean {
+    return this.#evictions > 0;
+  }
+
+  /** Drops the attributes of the inodes, and the first `bytes` of each file. */
+  async evict(inodes: readonly Inode[], bytes: number): Promise<void> {
+    for (const inode of inodes) {
+      const pages = inode.kind === 'file' ? Math.ceil(Math.min(bytes, inode.size) / pageBytes) : 0;
+      if (pages > 0) this.#pages.get(inode)?.delete([0, pages]);
+      this.#send(encodeInvalidation(inode.number, pages > 0 ? 0 : -1, pages * pageBytes));
+    }
+    this.#evictions += 1;
+    await this.#dropping;
+    this.#evictions -= 1;
   }
 
   /** Resolves when the device is no longer used. */
   idle(): Promise<void> {
     return this.#dropping;
+  }
+
+  /** The write fails if the kernel has already forgotten the file and its pages, which is fine. */
+  #send(message: Buffer): void {
+    this.#dropping = this.#dropping.then(
+      () => new Promise((resolve) => write(this.#device, message, () => resolve())),
+    );
   }
 
   #pagesOf(number: number): BlockSet {

@@ -25,11 +25,14 @@ const mountPollMs = 1;
 export async function serveFuseRequests(device: number, served: FuseContext): Promise<void> {
   const buffer = Buffer.allocUnsafeSlow(bufferBytes);
   const cached = new CachedPages(device, served.volume);
+  served.calls.cache = cached;
   for (;;) {
     const length = await nextRequest(device, buffer);
-    if (length === 'unmounted') return cached.idle();
+    if (length === 'unmounted') break;
     if (length > 0) handleRequest(device, served, cached, decodeRequest(buffer));
   }
+  served.calls.unmounted(cached);
+  return cached.idle();
 }
 
 /**
@@ -63,6 +66,12 @@ function handleRequest(
   const run = operation && allOperations[operation];
   if (run === undefined) return reply(undefined, 'ENOSYS');
   const call = served.observe(request);
+  if (call !== undefined && served.calls.mustHold(call)) {
+    const copy = { ...request, body: Buffer.from(request.body) };
+    const resume = (): void => handleRequest(device, served, cached, copy);
+    const abort = (): void => reply(undefined, 'EIO');
+    return served.calls.hold.hold({ pid: request.pid, resume, abort });
+  }
   const isHeld = (moment: CrashMoment): boolean =>
     isChange(request) &&
     served.crashTrap.holds(moment, call, request.pid, () => reply(undefined, 'EIO'));
@@ -72,7 +81,9 @@ function handleRequest(
   };
   try {
     cached.note(request);
-    const result = runWatched(served, request, () => run(served, request));
+    const result = runWatched(served, request, () =>
+      served.calls.carryOut(request, call, () => run(served, request)),
+    );
     if (result instanceof Promise)
       result.then(succeed, (error: unknown) => reply(undefined, errorNameOf(error)));
     else succeed(result);

@@ -39,6 +39,8 @@ export const fileOperations = {
     return attributesReply(inode);
   },
 
+  open: ({ calls }, request) => calls.open(request),
+
   read: ({ volume }, { inode, body }) =>
     volume.file(inode).content().slice(uint64(body, 8), body.readUInt32LE(16)),
 

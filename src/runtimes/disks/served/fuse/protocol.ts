@@ -17,6 +17,7 @@ export const operations = {
   rmdir: 11,
   rename: 12,
   link: 13,
+  open: 14,
   read: 15,
   write: 16,
   statfs: 17,
@@ -81,14 +82,17 @@ export function encodeReplyHeader(id: bigint, bodyBytes: number, error?: ErrorNa
   return header;
 }
 
-/** `FUSE_NOTIFY_INVAL_INODE`: makes the kernel drop these bytes of a file from its cache. */
+/**
+ * `FUSE_NOTIFY_INVAL_INODE`: makes the kernel drop a file's attributes and these bytes from its
+ * cache. A `start` of -1 means no bytes, and a `length` of 0 all from there.
+ */
 export function encodeInvalidation(inode: number, start: number, length: number): Buffer {
   const message = Buffer.alloc(replyHeaderBytes + 24);
   message.writeUInt32LE(message.length, 0);
   // A notification has the id 0, and its code where a reply has the error.
   message.writeInt32LE(2, 4);
   for (const [i, value] of [inode, start, length].entries())
-    writeUint64(message, value, replyHeaderBytes + 8 * i);
+    message.writeBigInt64LE(BigInt(value), replyHeaderBytes + 8 * i);
   return message;
 }
 

@@ -1,0 +1,54 @@
+/** Reads from /proc who has made a request to a served disk, and with which system call. */
+import { readFileSync, readlinkSync } from 'node:fs';
+import { basename } from 'node:path';
+
+/** Shells, the tools of start scripts, and the programs that start containers. */
+const launchers: ReadonlySet<string> = new Set(
+  [
+    'sh ash dash bash ksh zsh busybox coreutils test [ ls cat stat find grep sed head wc',
+    'mkdir touch cp mv rm ln tee chmod chown install readlink realpath sync mount umount',
+    'dockerd containerd runc crun podman',
+  ].flatMap((line) => line.split(' ')),
+);
+
+/** The variants of `stat` and `access`, from the kernel's tables of system calls. */
+const statCallsByArchitecture: Partial<Record<string, readonly number[]>> = {
+  x64: [4, 5, 6, 21, 262, 269, 332, 439],
+  arm64: [48, 79, 80, 291, 439],
+};
+const statCalls = statCallsByArchitecture[process.arch];
+
+/** A thread shows its call only once it sleeps, which may be just after its request has arrived. */
+const asleep = { attemptsMax: 50, pauseMs: 0.05 };
+const neverSignalled = new Int32Array(new SharedArrayBuffer(4));
+
+/**
+ * Whether the thread belongs to what starts the server. `test -d data || init` cannot tell an error
+ * from a missing folder, and what it then destroys says nothing about the server.
+ */
+export function isLauncher(pid: number): boolean {
+  // runc calls itself `runc:[2:INIT]`, and a shell takes the name of its script.
+  const name = orEmpty(() => readFileSync(`/proc/${pid}/comm`, 'utf8'));
+  const program = basename(orEmpty(() => readlinkSync(`/proc/${pid}/exe`)));
+  return name.startsWith('runc:') || launchers.has(program || name.trim());
+}
+
+/** The kernel also asks for attributes to check permissions. True if the call cannot be seen. */
+export function mayBeInStat(pid: number): boolean {
+  if (statCalls === undefined) return true;
+  for (let attempt = 0; attempt < asleep.attemptsMax; attempt++) {
+    const call = orEmpty(() => readFileSync(`/proc/${pid}/syscall`, 'utf8'));
+    if (!call.startsWith('running'))
+      return call === '' || statCalls.includes(Number.parseInt(call, 10));
+    Atomics.wait(neverSignalled, 0, 0, asleep.pauseMs);
+  }
+  return true;
+}
+
+function orEmpty(read: () => string): string {
+  try {
+    return read();
+  } catch {
+    return '';
+  }
+}
