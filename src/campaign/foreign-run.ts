@@ -9,16 +9,19 @@ import { dataError } from '../core/errors.ts';
 import { shown } from '../core/text/shown.ts';
 import { writeGateFiles } from '../report/text/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
+import { withoutKeptDisks } from '../run/recording/kept-disks.ts';
 import { recheckCommand } from '../store/run-commands.ts';
 import { readVerdict } from '../store/read-run.ts';
-import { writeVerdict } from '../store/run-folder.ts';
+import { runFiles, writeVerdict } from '../store/run-folder.ts';
 import type { CampaignRow } from './row.ts';
 
 /**
  * Whether a path, relative to the run's folder, may be copied: a `.json`, `.jsonl`, `.log`,
- * `.times` or `hosts` file at most four folders deep. No part may begin with a dot.
+ * `.times` or `hosts` file at most four folders deep. No part may begin with a dot. Kept disks stay
+ * behind, because they may be far larger than the limits.
  */
 export const isDataFile = (path: string): boolean =>
+  !path.startsWith(`${runFiles.disks}/`) &&
   /^([\w-]+\/){0,4}([\w-][\w.-]*\.(json|jsonl|log|times)|hosts)$/.test(path);
 
 /** Lists the data files as relative paths. Unlike a recursive `readdirSync`, it skips symlinks. */
@@ -50,7 +53,9 @@ export async function adoptRun(
   const path = join(campaignFolder, folder);
   try {
     await fill(path);
-    writeVerdict(path, { ...readVerdict(path), replay: row.replay, recheck: recheckCommand(path) });
+    const verdict = readVerdict(path);
+    const findings = verdict.findings.map(withoutKeptDisks);
+    writeVerdict(path, { ...verdict, findings, replay: row.replay, recheck: recheckCommand(path) });
     writeGateFiles(path);
   } catch (thrown) {
     rmSync(path, { recursive: true, force: true });

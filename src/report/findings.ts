@@ -5,6 +5,7 @@
  */
 import { sentencesOf } from '../core/text/sentences.ts';
 import { fields } from '../core/data/fields.ts';
+import { diskSections } from '../core/findings/disk-text.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
 import type { BackgroundFaults } from '../core/model/simulated-record.ts';
@@ -40,6 +41,7 @@ export const diagramsMax = 10;
 const operationsMax = 500;
 const sentencesMax = 12;
 const momentsMax = 4;
+const changesMax = 300;
 const eventsMax = 100;
 const jsonLengthMax = 4000;
 
@@ -123,6 +125,7 @@ function toReportFinding(
     story: sentencesOf(finding.story ?? [])
       .slice(0, sentencesMax)
       .map((sentence) => textOfLine(sentence)),
+    ...(finding.disks && { disks: diskSections(finding.disks, { rowsMax: changesMax }) }),
     moments: [
       ...storyMoments(finding),
       ...injectedMoments(context.injected, moments.momentsUs.slice(0, operationsMax)),

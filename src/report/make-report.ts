@@ -68,6 +68,7 @@ export function makeReport(run: RunOnDisk): Report {
     shrink: shrinkOf(verdict, plan),
     counts: verdict.counts,
     ...(verdict.sweep && { sweep: verdict.sweep.map(reportStep) }),
+    ...(verdict.sweepPoints && { sweepPoints: verdict.sweepPoints }),
     ...(verdict.exploration && { exploration: shownExploration(verdict) }),
     range,
     phases,

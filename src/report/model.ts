@@ -14,6 +14,8 @@ import type { FaultEffect, Leadership, LogLine, StoryMoment } from './node-model
 import type { DrawnSequence } from './sequence-model.ts';
 import type { SpaceTime } from './space-time/model.ts';
 import type { TimeRange, Mark } from './time-model.ts';
+import type { DiskSection } from '../core/findings/disk-text.ts';
+import type { PointCounts } from '../core/findings/point-counts.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
 import type { ShownExploration, ShownTrial } from './text/exploration.ts';
 import type { ReportPattern } from './pattern-model.ts';
@@ -39,6 +41,8 @@ export interface Report {
   readonly counts: RunCounts;
   /** Only for a sweep, a run that tests one fault after another: the result of each step. */
   readonly sweep?: readonly StepResult[];
+  /** How many of the points and crash states that a cluster's sweep saw it has tried. */
+  readonly sweepPoints?: PointCounts;
   /** Only for a run of `dsp explore`. */
   readonly exploration?: ShownExploration | undefined;
   /**
@@ -211,6 +215,8 @@ export interface ReportFinding {
   readonly declarations?: readonly string[];
   /** The sentences under the summary. */
   readonly story: readonly string[];
+  /** What the faults before it did to the disks, the likeliest cause first. */
+  readonly disks?: readonly DiskSection[];
   /**
    * Extra rows for its picture: the moments of its clues (hints at the cause), or the period of a
    * stall.

@@ -12,7 +12,14 @@ import { readsLinks } from './plan/wire-options.ts';
 /** The settings of a cluster that depend on the caller, not on the plan. */
 export type ClusterOptions = Pick<
   ClusterSpec,
-  'runFolder' | 'keepDisks' | 'snapshots' | 'coverage' | 'storage' | 'warn' | 'firstStartCrash'
+  | 'runFolder'
+  | 'keepDisks'
+  | 'imageFolderOf'
+  | 'snapshots'
+  | 'coverage'
+  | 'storage'
+  | 'warn'
+  | 'firstStartCrash'
 >;
 
 /** `calm` has the bounds that the system declares for times without a fault. */

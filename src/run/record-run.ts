@@ -44,6 +44,7 @@ interface RecordingHooks {
   readonly onDelivery: (delivery: Delivery) => void;
   /** Called when the clients have recovered: the host is idle until the final reads. */
   readonly onSettle: () => void;
+  readonly imageFolderOf: (node: string) => string;
 }
 
 /** Resolves when the cluster has stopped. If it rejects, the history up to there is on disk. */
@@ -78,6 +79,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
     clusterOptions: {
       runFolder: folder,
       keepDisks: options.keep,
+      imageFolderOf: hooks.imageFolderOf,
       snapshots: options.snapshots,
       coverage: options.coverage,
       storage,

@@ -24,6 +24,7 @@ import { startDeadline } from './exploration/deadline.ts';
 import { withFoundPorts } from './found-ports.ts';
 import type { PortSearch } from './phases/listening-roles.ts';
 import { recordRun, type RunInFolder } from './record-run.ts';
+import { DiskKeeper } from './recording/kept-disks.ts';
 import { bufferDeliveries, recordMessages } from './recording/record-messages.ts';
 import { judgeAndRedact } from './recording/redact-folder.ts';
 import { beginRedaction, mayHaveSecrets } from './recording/redaction.ts';
@@ -86,7 +87,13 @@ async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
   // Record the history.
   const deliveries = bufferDeliveries(isVirtual);
   await using judge = openJudge(budgetOf(plan));
-  const hooks = { log, onDelivery: deliveries.keep, onSettle: () => judge.prepare() };
+  using disks = new DiskKeeper(folder, options.keep);
+  const hooks = {
+    log,
+    onDelivery: deliveries.keep,
+    onSettle: () => judge.prepare(),
+    imageFolderOf: (node: string) => disks.imageFolderOf(node),
+  };
   const recordingError = await recordRun(run, hooks).then(() => undefined, firstFailure);
   storage.check();
   // Why the run ended early: lost storage, another failure, or an interruption. It is undefined if
@@ -110,6 +117,7 @@ async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
   }
 
   if (mayHaveSecrets(plan)) verdict = redactRecord(verdict);
+  verdict = disks.keepFor(verdict);
   writeVerdict(folder, verdict);
   return verdict;
 }

@@ -33,6 +33,8 @@ export const runFiles = {
   shrunk: 'shrunk.json',
   log: 'dsp.log',
   nodes: 'nodes',
+  /** Only after a violation that followed a crash or a fault of a served disk. */
+  disks: 'disks',
   /** Only where `connect` is a program. */
   clients: 'clients',
   toxiproxyLog: 'toxiproxy.log',

@@ -4,6 +4,7 @@
  */
 import type { Goal } from '../core/model/assertions.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
+import type { PointCounts } from '../core/findings/point-counts.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
 import type { Coverage, TrafficCoverage, UntestedSubject } from '../core/model/explore.ts';
 
@@ -39,6 +40,8 @@ export interface VerdictFile {
   readonly counts: RunCounts;
   /** The steps of `--nemesis sweep`, in their order; absent for other runs. */
   readonly sweep?: readonly StepResult[];
+  /** How many of the points and crash states that a cluster's sweep saw it has tried. */
+  readonly sweepPoints?: PointCounts;
   /** The coverage of `dsp explore`; absent for other runs. */
   readonly exploration?: ExplorationSummary;
   /** The nodes' assertions that should hold at least once in a campaign; absent for none. */

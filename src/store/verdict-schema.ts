@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { currentFindingName } from '../core/findings/finding-names.ts';
 import { amount, count, flag, object, oneOf, text, stringList } from './read-json.ts';
 import type { VerdictFile } from './verdict-file.ts';
+import { sweepDepths } from '../core/model/sweep.ts';
 import { stepOutcomes } from '../core/findings/sweep-table.ts';
 
 /** Reads names of earlier versions as current ones, so that old runs compare with new ones. */
@@ -47,6 +48,44 @@ const interleaving = object({
   rows: z.array(row, 'a list of rows'),
   guesses: stringList.exactOptional(),
 });
+const changedRange = object({
+  file: text,
+  kind: text,
+  start: count.exactOptional(),
+  end: count.exactOptional(),
+  ageMs: amount.exactOptional(),
+});
+const keptDisk = z.union(
+  [object({ folder: text, leftOut: stringList.exactOptional() }), object({ why: text })],
+  'a folder, or why there is none',
+);
+const affectedDisk = object({
+  node: text,
+  isDown: z.boolean('true or false'),
+  state: text.exactOptional(),
+  model: text.exactOptional(),
+  changes: z.array(changedRange, 'a list of changes').exactOptional(),
+  changesLeftOut: count.exactOptional(),
+  effect: text.exactOptional(),
+  kept: keptDisk.exactOptional(),
+});
+const diskFault = object({
+  entry: count,
+  fromNs: z.number('a number'),
+  toNs: z.number('a number'),
+  healedNs: z.number('a number').exactOptional(),
+  fault: text,
+  step: text.exactOptional(),
+  at: text.exactOptional(),
+  point: text.exactOptional(),
+  nodes: z.array(affectedDisk, 'a list of nodes'),
+});
+const diskEvidence = object({
+  relation: oneOf('between', 'before'),
+  candidates: count,
+  faults: z.array(diskFault, 'a list of faults'),
+});
+
 const finding = object({
   type: findingName,
   title: text.exactOptional(),
@@ -61,6 +100,7 @@ const finding = object({
   clues: z.array(clue, 'a list of clues').exactOptional(),
   sequence: z.array(step, 'a list of steps').exactOptional(),
   interleaving: interleaving.exactOptional(),
+  disks: diskEvidence.exactOptional(),
   entries: z.array(count, 'a list of indexes'),
   details: z.unknown().exactOptional(),
 });
@@ -129,7 +169,15 @@ const sweepStep = object({
   recoverySeconds: z.number('a number').exactOptional(),
   observed: text.exactOptional(),
   audit: stepAudit.exactOptional(),
+  states: object({ tried: stringList, equal: stringList, left: stringList }).exactOptional(),
   replay: text.exactOptional(),
+});
+
+const triedCounts = object({ tried: count, equal: count, left: count });
+const pointCounts = object({
+  depth: oneOf(...sweepDepths),
+  points: triedCounts,
+  states: triedCounts,
 });
 
 const coverage = object({
@@ -206,6 +254,7 @@ export const verdictSchema: z.ZodType<VerdictFile> = object({
   findings,
   counts: countsSchema,
   sweep: z.array(sweepStep, 'a list of steps').exactOptional(),
+  sweepPoints: pointCounts.exactOptional(),
   exploration: explorationSchema.exactOptional(),
   goals: goalsSchema.exactOptional(),
   phases: z.array(object({ name: text, startNs: z.number('a number') }), 'a list of phases'),

@@ -2,8 +2,10 @@
  * The results of a sweep (a run that tries one fault per step), and the wording that all outputs
  * share for them.
  */
-import type { StepAudit, SweepStep } from '../model/sweep.ts';
+import { diskCalls } from '../faults/crash-point.ts';
+import type { StepAudit, StepStates, SweepStep } from '../model/sweep.ts';
 import { grouped } from '../text/numbers.ts';
+import { stateShareText } from './point-counts.ts';
 
 export const stepOutcomes = [
   'passed',
@@ -31,6 +33,8 @@ export interface StepResult extends SweepStep {
   /** In a cluster's sweep, the evidence that its condition was met, and what was read after it. */
   readonly observed?: string;
   readonly audit?: StepAudit;
+  /** For a step at a crash point. */
+  readonly states?: StepStates;
   /** The command that runs only this step. */
   readonly replay?: string;
 }
@@ -40,6 +44,10 @@ export const isCalm = ({ id }: Pick<SweepStep, 'id'>): boolean => id === 'calm';
 
 export const outcomeText = ({ outcome, isUnreached }: StepResult): string =>
   isUnreached ? 'not reached' : outcome.replace('-', ' ');
+
+/** `passed`, or at a crash point `passed, 2 of 5 states`. */
+export const resultText = (step: StepResult): string =>
+  `${outcomeText(step)}${step.states ? `, ${stateShareText(step.states)} states` : ''}`;
 
 /** Only these outcomes are shown with figures. */
 export const stepSigns: Partial<Record<StepResult['outcome'], string>> = {
@@ -74,6 +82,7 @@ export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
   // The kind is `clients` for the clients' links, `→` for other links, and undefined for a role.
   const kindOf = ({ target, group }: StepResult) => group ?? /^clients(?= |$)|→/.exec(target)?.[0];
   return Array.from(Map.groupBy(planned, kindOf).values(), (group) => {
+    if (group.every(isAtPoint)) return pointGridOf(group);
     const faults = [...new Set(group.map(({ fault }) => fault))];
     const targets = Map.groupBy(group, ({ target }) => target);
     const rows = Array.from(targets, ([target, targetSteps]) => ({
@@ -87,6 +96,24 @@ export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
 }
 
 const faultsInRowMax = 5;
+
+const pointWays = ['before', 'after', 'fail', 'hold'];
+const pointFaults = new Set(pointWays.flatMap((way) => diskCalls.map((call) => `${way}-${call}`)));
+
+const isAtPoint = ({ fault }: StepResult): boolean => pointFaults.has(fault);
+
+/** A row for each call and file. With a column for each call, most of twenty would be empty. */
+function pointGridOf(steps: readonly StepResult[]): StepGrid {
+  const wayOf = ({ fault }: StepResult): string => fault.split('-')[0]!;
+  const callOf = ({ fault, target }: StepResult): string => `${fault.split('-')[1]}:${target}`;
+  const faults = pointWays.filter((way) => steps.some((step) => wayOf(step) === way));
+  const byFile = [...Map.groupBy(steps, ({ target }) => target).values()].flat();
+  const rows = Array.from(Map.groupBy(byFile, callOf), ([target, ofCall]) => ({
+    target,
+    cells: faults.map((way) => ofCall.find((step) => wayOf(step) === way)),
+  }));
+  return { title: steps[0]!.group ?? '', faults, rows };
+}
 
 /** Turns a grid of one row, such as the shapes of partitions, so that it fits a page. */
 const asColumn = ({ title, faults, rows: [row] }: StepGrid): StepGrid => ({

@@ -5,6 +5,7 @@
  * failure is not a verdict and is outside of this lattice.
  */
 
+import type { DiskEvidence } from './disk-evidence.ts';
 import type { IsolationSummary } from './isolation.ts';
 import type { SequenceStep } from './sequence.ts';
 import type { Interleaving } from './statements.ts';
@@ -119,6 +120,8 @@ export interface Finding {
   readonly sequence?: readonly SequenceStep[];
   /** The statements of its actions, if dsp could parse their connections. */
   readonly interleaving?: Interleaving;
+  /** The crashes and faults of disks that came before it. */
+  readonly disks?: DiskEvidence;
   /**
    * Indexes of the history's entries that are the evidence, the most important one first. An
    * operation is identified by the index of its invocation, which is its number in all output.

@@ -3,7 +3,14 @@
  * per step. Its steps are delimited by marks: entries that are not a client's operation.
  */
 import { fields } from '../data/fields.ts';
-import type { StepAudit, SweepMarks, SweepStep } from '../model/sweep.ts';
+import {
+  type StepAudit,
+  type StepStates,
+  sweepDepths,
+  type SweepMarks,
+  type SweepStep,
+  type TriedCounts,
+} from '../model/sweep.ts';
 import { type Entry, phaseProcess } from './entry.ts';
 
 export interface StepSpan extends SweepStep {
@@ -77,6 +84,28 @@ export function auditIn({ ended }: StepSpan): StepAudit | undefined {
     unreadNodes: namesIn(unreadNodes),
     ...(typeof promoted === 'string' && { promoted }),
   };
+}
+
+/** The crash states of the step, if it had any. */
+export function statesIn({ ended }: StepSpan): StepStates | undefined {
+  const { tried, equal, left } = fields(ended?.states);
+  const states = { tried: namesIn(tried), equal: namesIn(equal), left: namesIn(left) };
+  return Object.values(states).some(({ length }) => length > 0) ? states : undefined;
+}
+
+/** The sum of the `sweep-points` marks; undefined if the sweep saw no point. */
+export function pointCountsIn(marks: readonly Entry[]): SweepMarks['sweep-points'] | undefined {
+  const all = sweepMarks(marks, 'sweep-points');
+  const points = sumOf(all.map((mark) => mark.points));
+  const depth = sweepDepths.find((each) => each === all[0]?.depth);
+  if (depth === undefined || points.tried + points.equal + points.left === 0) return undefined;
+  return { depth, points, states: sumOf(all.map((mark) => mark.states)) };
+}
+
+function sumOf(counts: readonly unknown[]): TriedCounts {
+  const total = (name: keyof TriedCounts): number =>
+    counts.reduce<number>((sum, each) => sum + countIn(fields(each)[name]), 0);
+  return { tried: total('tried'), equal: total('equal'), left: total('left') };
 }
 
 const countIn = (value: unknown): number =>

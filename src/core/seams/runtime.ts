@@ -93,6 +93,8 @@ export interface ClusterSpec {
   readonly coverage?: boolean | undefined;
   /** Keep the nodes' disks in the run's folder after the run. */
   readonly keepDisks: boolean;
+  /** Where a served disk saves its image before each start of its node. */
+  readonly imageFolderOf?: ((node: NodeId) => string) | undefined;
   /** A folder for migrated databases, which consecutive runs of one command share. */
   readonly snapshots?: string | undefined;
   /** Writes a line to the terminal and to the run's log. */

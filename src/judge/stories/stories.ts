@@ -3,12 +3,14 @@
  * which node served the client, and which faults were active. Stories state recorded facts, and
  * never claim a cause.
  */
-import { entryCount } from '../../core/history/entry-columns.ts';
+import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
 import { sampleFindings } from '../../core/findings/finding-title.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { actionExplainer, updatedSummary } from './actions/action-story.ts';
 import { storyFaults } from './circumstances.ts';
 import { cluesOf, storyEvents } from './clues.ts';
+import { diskFaultsIn } from './disk-faults.ts';
+import { diskEvidenceOf } from './disk-suspects.ts';
 import { faultStory } from './fault-story.ts';
 import { withInjected } from './injected-story.ts';
 import { lastLines } from './last-lines.ts';
@@ -31,6 +33,7 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
   const { history, trace, nodes } = input;
   if (nodes.length === 0 || result.findings.every(({ kind }) => kind === 'note')) return result;
   const faults = storyFaults(input);
+  const diskFaults = diskFaultsIn(marksIn(history));
   const events = entryCount(history) > tracedEntriesMax ? [] : storyEvents(trace);
   const explainActions = actionExplainer(input);
   const violations = result.findings.filter(({ kind }) => kind !== 'note');
@@ -39,14 +42,22 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
     if (!chosen.has(finding)) return finding;
     // Findings about actions (operations in the user's terms) have their own kind of story.
     const ofActions = explainActions(finding);
-    if (ofActions !== undefined) return ofActions;
     const occurrence = occurrenceOf(finding, history);
+    const disks = occurrence && diskEvidenceOf(finding, occurrence, diskFaults, history);
+    if (ofActions !== undefined) return { ...ofActions, ...(disks && { disks }) };
     if (occurrence === undefined) return finding;
     // Clues are facts from the nodes' traces. Only the first finding of each type gets them.
     const isFirstOfType = result.findings.find(({ type }) => type === finding.type) === finding;
     const clues = isFirstOfType ? cluesOf(finding, occurrence, events, input) : [];
     const clueNodes = clues.flatMap(({ moments }) => moments.map(({ node }) => node));
     const [observer] = occurrence.calls;
+    // Of a step's many crashes at its point, the story names only the suspects.
+    const named = faults.filter(
+      ({ source }) =>
+        disks === undefined ||
+        source?.evidence.point === undefined ||
+        disks.faults.some(({ entry }) => entry === source.start.invoke.index),
+    );
     // In order: a crashed node's last log lines, the clues, the checker's own sentences, the node
     // that served the client and its log, and the faults of nemeses and of the simulator.
     const story = [
@@ -61,14 +72,19 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
         faultStory(
           { ...occurrence, nodes: [...occurrence.nodes, ...clueNodes] },
           // The earlier events of a broken invariant may lie in other steps.
-          occurrence.evidence.length > 0 ? faults : inStep(faults, finding, input),
+          occurrence.evidence.length > 0 ? faults : inStep(named, finding, input),
           input,
         ),
         occurrence,
         input.injected,
       ),
     ];
-    return { ...finding, ...(story.length > 0 && { story }), ...(clues.length > 0 && { clues }) };
+    return {
+      ...finding,
+      ...(story.length > 0 && { story }),
+      ...(clues.length > 0 && { clues }),
+      ...(disks && { disks }),
+    };
   };
   const findings = result.findings.map(withStory);
   return {

@@ -3,6 +3,7 @@ import { linesOf } from '../../core/text/sentences.ts';
 import { lineBreak } from '../../core/text/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
+import { diskParts } from './disks.ts';
 import { el } from './dom.ts';
 import { countWithNoun, formatTime } from './format.ts';
 import { anomalyMeaning } from './glossary.ts';
@@ -34,6 +35,7 @@ export function story(
     patternLink(context.report, finding),
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
     ...(finding.interleaving === undefined ? [aside, ...pictures] : [...pictures, aside]),
+    ...diskParts(finding),
     ...trialParts(finding),
     ...intentParts(finding),
   ];

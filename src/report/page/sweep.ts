@@ -5,12 +5,18 @@
  */
 import { auditsText, auditText } from '../../core/findings/audit-text.ts';
 import {
+  pointCountsText,
+  stateNamesText,
+  stateShareLegend,
+} from '../../core/findings/point-counts.ts';
+import {
   figuresText,
   gridsOf,
   isCalm,
   notTriedOf,
   notTriedText,
   outcomeText,
+  resultText,
   scenarioGroupsOf,
   scenarioText,
   type StepGrid,
@@ -22,7 +28,11 @@ import { commandRow } from './copy.ts';
 import { type DomChild, el, fill } from './dom.ts';
 import './styles/sweep.css';
 
-export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | undefined {
+export function sweepTable({
+  sweep: steps,
+  sweepPoints,
+  findings,
+}: Report): HTMLElement | undefined {
   if (steps === undefined) return undefined;
   const detail = el('div', { class: 'step-detail', 'aria-live': 'polite' });
   const select = (step: StepResult): void => {
@@ -34,6 +44,7 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
       findingIndex < 0
         ? el('p', {}, `Step ${step.id}: ${step.why ?? outcomeText(step)}`)
         : el('a', { href: `#finding-${findingIndex + 1}` }, findings[findingIndex]!.summary),
+      labelled('States', step.states && stateNamesText(step.states)),
       labelled('Observed', step.observed),
       labelled('Read', step.audit && auditText(step.audit)),
       commandRow('This step', step.replay),
@@ -43,7 +54,7 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
     el(
       'button',
       { type: 'button', class: `step-${step.outcome}`, title: step.id, click: () => select(step) },
-      el('b', {}, `${stepSigns[step.outcome] ?? ''} ${outcomeText(step)}`),
+      el('b', {}, `${stepSigns[step.outcome] ?? ''} ${resultText(step)}`),
       step.requests === undefined ? undefined : el('span', { class: 'hint' }, figuresText(step)),
     );
   // The step without a fault comes first, as a grid of one cell.
@@ -62,8 +73,10 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
       'p',
       { class: 'hint' },
       'Each step has its failed requests and the time to recover. Select one for its command.',
+      steps.some(({ states }) => states) ? ` ${stateShareLegend}.` : undefined,
     ),
     detail,
+    labelled('Points', sweepPoints && pointCountsText(sweepPoints)),
     labelled('Audit', auditsText(steps)),
     ...notTriedOf(steps).flatMap((step) => [
       labelled('Not tried', notTriedText(step)),

@@ -2,6 +2,7 @@
  * `summary.md`: a run on one screen, for the summary of a job in continuous integration or a
  * comment on a change.
  */
+import { pointCountsText } from '../../core/findings/point-counts.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { linesOf } from '../../core/text/sentences.ts';
 import { describeClients, describeCluster } from '../../core/model/cluster-size.ts';
@@ -9,6 +10,7 @@ import { sampleFindings } from '../../core/findings/finding-title.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { describeVerdict, severityOf } from '../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import { diskMarkdown } from './disk-lines.ts';
 import { explanationOf } from './explanation.ts';
 import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
@@ -29,6 +31,7 @@ export function summaryMarkdown(run: JudgedRun): string {
     ...headlineLines(verdict.summary, verdict).map(markdownText),
     ...failure(verdict),
     ...explanationOf(verdict).flatMap(linesOf).map(line),
+    ...diskMarkdown(run),
     ...(verdict.exploration ? explorationMarkdown(verdict) : loadMarkdown(run)),
     'Repeat the run, or judge it again:',
     codeBlock(`${verdict.replay}\n${verdict.recheck}`, 'sh'),
@@ -46,6 +49,7 @@ function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
     ...findings(verdict),
     ...violatedInvariantsMarkdown(verdict.checks),
     ...sweepMarkdown(verdict.sweep ?? []),
+    ...(verdict.sweepPoints ? [line(`Points: ${pointCountsText(verdict.sweepPoints)}`)] : []),
     markdownTable(
       ['run', ''],
       [

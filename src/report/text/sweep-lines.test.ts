@@ -38,3 +38,25 @@ test('the summary says what each scenario observed, or why it was not reached', 
   expect(markdown).toContain('| ✓ passed, 2 of 9 failed, 0.5 s | n1 got 3 reads |');
   expect(markdown).toContain('| not reached | no node stood |');
 });
+
+test('twenty kinds of points and a long log line fit into 100 columns', () => {
+  const slug = 'finished-scheduled-compaction-of-the-key-value-store-and-released-its-snapshot';
+  const states = { tried: ['data-lost', 'zeros'], equal: ['all-kept'], left: ['torn', 'holes'] };
+  const point = (fault: string, target: string): StepResult => ({
+    id: `${fault}:${target}`,
+    fault,
+    target,
+    group: 'crash points of the load',
+    outcome: 'passed',
+    ...figures,
+    ...(/before|after/.test(fault) && { states }),
+  });
+  const points = ['hold', 'fail', 'after', 'before'].flatMap((way) =>
+    ['write', 'sync', 'rename', 'unlink', 'create'].map((call) => point(`${way}-${call}`, 'wal')),
+  );
+  const lines = sweepLines([steps[0]!, ...points, point('after-line', slug)], {}, plain, 100);
+  expect(lines.filter(({ length }) => length > 100)).toEqual([]);
+  expect(lines[3]).toMatch(/of the load +before +after +fail +hold$/);
+  expect(lines[4]).toMatch(/write:wal +✓ 2\+1 of 5 +✓ 2\+1 of 5 +✓ 2 \/ 0.5 +✓ 2 \/ 0.5$/);
+  expect(lines[9]).toBe(`  line:${slug}`);
+});

@@ -3,6 +3,7 @@
  * another. Each step is one fault on one target, except for the calm step, which has no fault.
  */
 import { auditsText } from '../../core/findings/audit-text.ts';
+import { stateShareLegend, stateShareText } from '../../core/findings/point-counts.ts';
 import {
   figuresText,
   gridsOf,
@@ -10,6 +11,7 @@ import {
   notTriedOf,
   notTriedText,
   outcomeText,
+  resultText,
   scenarioGroupsOf,
   scenarioText,
   type StepGrid,
@@ -53,6 +55,7 @@ export function sweepLines(
   const notes = [
     grids.length > 0 &&
       '✓ passed  ✗ violation  ! warning; then failed requests / seconds to recover',
+    steps.some(({ states }) => states) && stateShareLegend,
     notRun > 0 && `${notRun} not run; ${notRunHint(steps, options)}`,
   ];
   return [
@@ -90,6 +93,7 @@ const cellsOf = ({ faults, rows }: StepGrid): StepResult[] =>
   );
 
 interface Layout {
+  readonly width: number;
   readonly labelWidth: number;
   readonly cellWidth: number;
   readonly cellsPerLine: number;
@@ -97,11 +101,15 @@ interface Layout {
 
 function layoutOf(steps: readonly StepResult[], width: number): Layout {
   const labels = steps.flatMap(({ target, group = '' }) => [target, group]);
-  const labelWidth = Math.min(width >> 1, Math.max(8, ...labels.map(widthOf)));
   const cells = steps.flatMap((step) => [step.fault, cellText(step)]);
   const cellWidth = 2 + Math.max(0, ...cells.map(widthOf));
+  // The four columns of a grid of points should stay together.
+  const columns = Math.min(4, new Set(steps.map(({ fault }) => fault)).size);
+  const isTitled = steps.some(({ group }) => group !== undefined);
+  const room = isTitled ? Math.max(width >> 2, width - 3 - columns * cellWidth) : width >> 1;
+  const labelWidth = Math.min(room, Math.max(8, ...labels.map(widthOf)));
   const cellsPerLine = Math.max(1, Math.floor((width - labelWidth - 3) / cellWidth));
-  return { labelWidth, cellWidth, cellsPerLine };
+  return { width, labelWidth, cellWidth, cellsPerLine };
 }
 
 const rowLine = (label: string, cells: readonly string[], { labelWidth }: Layout): string =>
@@ -119,16 +127,21 @@ function gridLines(grid: StepGrid, layout: Layout, paint: Paint, from = 0): stri
   const cell = (text: string, colour: Parameters<Paint>[0]): string =>
     padded(text, layout.cellWidth).replace(text, () => paint(colour, text));
   const head = faults.slice(from, to).map((fault) => cell(fault, 'dim'));
+  // Paths and log lines often differ only at their end, so a long one gets a separate line.
+  const rowLines = (label: string, cells: readonly string[]): string[] =>
+    title !== '' && widthOf(label) > layout.labelWidth
+      ? [cutToWidth(`  ${label}`, layout.width), rowLine('', cells, layout)]
+      : [rowLine(label, cells, layout)];
   const body = rows.flatMap(({ target, cells }) => {
     const shown = cells.slice(from, to);
     if (!shown.some((step) => step && step.outcome !== 'not-run')) return [];
     const line = shown.map((step) =>
       step ? cell(cellText(step), colourOf(step)) : cell('', 'dim'),
     );
-    return rowLine(target, line, layout);
+    return rowLines(target, line);
   });
   const rest = gridLines(grid, layout, paint, to);
-  return body.length === 0 ? rest : ['', rowLine(title, head, layout), ...body, ...rest];
+  return body.length === 0 ? rest : ['', ...rowLines(title, head), ...body, ...rest];
 }
 
 const notRunHint = (steps: readonly StepResult[], options: Plan['options']): string =>
@@ -142,12 +155,13 @@ const padded = (text: string, width: number): string => text + ' '.repeat(width 
 function cellText(step: StepResult): string {
   const sign = stepSigns[step.outcome];
   if (sign === undefined) return outcomeText(step);
+  if (step.states) return `${sign} ${stateShareText(step.states)}`;
   return `${sign} ${step.failed} / ${step.recoverySeconds?.toFixed(1) ?? '–'}`;
 }
 
 function longText(step: StepResult): string {
   const sign = stepSigns[step.outcome];
-  return sign ? `${sign} ${outcomeText(step)}, ${figuresText(step)}` : outcomeText(step);
+  return sign ? `${sign} ${resultText(step)}, ${figuresText(step)}` : outcomeText(step);
 }
 
 /** The sweep as Markdown paragraphs; empty for a run that is not a sweep. */

@@ -3,6 +3,7 @@
  * Callers must escape control characters (`src/cli/output.ts`).
  */
 import { auditsText } from '../../core/findings/audit-text.ts';
+import { pointCountsText } from '../../core/findings/point-counts.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
 import { isUnreadNote, unreadNotes } from '../../core/findings/unread-notes.ts';
@@ -20,6 +21,7 @@ import {
 } from '../../core/findings/verdict.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import { diskLines } from './disk-lines.ts';
 import { explanationOf } from './explanation.ts';
 import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, verdictWords } from './judged-run.ts';
@@ -143,6 +145,9 @@ function auditLines({ sweep = [] }: VerdictFile, columns: number): string[] {
   return text === undefined ? [] : wrapAtWords(field('audit', text, plain), columns);
 }
 
+const pointLines = ({ sweepPoints }: VerdictFile, columns: number): string[] =>
+  sweepPoints ? wrapAtWords(field('points', pointCountsText(sweepPoints), plain), columns) : [];
+
 const notTriedLines = ({ sweep = [] }: VerdictFile, paint: Paint, columns: number): string[] =>
   notTriedOf(sweep).flatMap((step) =>
     wrapAtWords(field('not tried', notTriedText(step), plain), columns).concat(
@@ -167,11 +172,12 @@ const aboutFaults = /^(Faults |The simulator had|Meanwhile the simulator)/;
 
 /** The verdict and its headline, then the given sentences, any tables, and the warnings. */
 function openingLines(
-  { plan, verdict }: JudgedRun,
+  run: JudgedRun,
   paint: Paint,
   columns: number,
   sentences: readonly string[],
 ): string[] {
+  const { plan, verdict } = run;
   const words = verdictWords(verdict);
   // An error message stays whole, so that it can be searched for.
   const [headline, ...details] =
@@ -190,9 +196,11 @@ function openingLines(
   return [
     ...head,
     ...violatedInvariantLines(verdict),
+    ...diskLines(run, columns),
     ...interleavingLines(verdict, columns),
     ...(intent.length > 0 ? ['', ...intent.map((text) => `  ${text}`)] : []),
     ...sweepLines(verdict.sweep ?? [], plan.options, paint, columns),
+    ...pointLines(verdict, columns),
     ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
       ? [
           field(

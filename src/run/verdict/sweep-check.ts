@@ -23,11 +23,17 @@ import {
   valid,
 } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
-import { type StepSpan, stepSpans, sweepMarks } from '../../core/history/sweep-spans.ts';
+import {
+  pointCountsIn,
+  type StepSpan,
+  stepSpans,
+  sweepMarks,
+} from '../../core/history/sweep-spans.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
 import { firstStartFindings } from '../first-start/findings.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
 import { auditFindings } from './audit-findings.ts';
 import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
@@ -80,7 +86,7 @@ export function withSweep(
   plan: Plan,
   outline: Outline,
   checks: readonly CheckResult[],
-): { checks: readonly CheckResult[]; sweep?: readonly StepResult[] } {
+): Pick<VerdictFile, 'checks' | 'sweep' | 'sweepPoints'> {
   if (outline.steps.length === 0) return { checks };
   const hangs = hangWarnings(outline);
   const findings = [...checks.flatMap((check) => check.findings), ...hangs];
@@ -96,7 +102,8 @@ export function withSweep(
     check.checker === sweepName
       ? withCoverage({ ...check, findings: [...check.findings, ...hangs, ...notes] }, steps, gap)
       : check;
-  return { checks: checks.map(withStepNames).map(complete), sweep };
+  const sweepPoints = pointCountsIn(outline.marks);
+  return { checks: checks.map(withStepNames).map(complete), sweep, ...present({ sweepPoints }) };
 }
 
 /** Only the steps of a cluster's sweep are in groups. */

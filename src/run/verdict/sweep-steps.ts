@@ -16,6 +16,7 @@ import { type Finding, isWarning } from '../../core/findings/verdict.ts';
 import {
   auditIn,
   marksBeforeAudit,
+  statesIn,
   stepIn,
   type StepSpan,
   stepSpans,
@@ -66,6 +67,7 @@ export function stepResults(
     const evidence = present({
       observed: typeof observed === 'string' ? observed : undefined,
       audit: auditIn(span),
+      states: statesIn(span),
     });
     return Object.assign(stepIn(span), outcome, { requests, failed, ...evidence }, recovery);
   });

@@ -37,7 +37,7 @@ export function withLostStorage<Judged extends RunVerdict>(
   thrown: unknown,
   ending: Pick<RunVerdict, 'interrupted'>,
 ): Judged {
-  const { sweep: _, exploration: __, ...rest } = judged;
+  const { sweep: _sweep, sweepPoints: _points, exploration: _exploration, ...rest } = judged;
   const unjudged = { ...rest, verdict: 'unknown', checks: [], findings: [], storageLost: true };
   return withFailure(unjudged as unknown as Judged, thrown, ending);
 }

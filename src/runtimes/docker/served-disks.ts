@@ -10,7 +10,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { type ServedDisks, serveDisks } from '../disks/served/disks-of-servers.ts';
+import { type ServedDisks, saveDiskImage, serveDisks } from '../disks/served/disks-of-servers.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { RunningContainer } from './container.ts';
 import { diskName } from './disks.ts';
@@ -47,6 +47,7 @@ export async function disksOfContainers(
       const { disk } = served.of(node);
       // The disk is opened only now, after Docker has filled the volume from the image's data
       // folder.
+      await saveDiskImage(run.spec, node, served.of(node));
       await disk.open();
       mountedOnHost.add(node);
       await disk.show(process.pid);

@@ -11,6 +11,7 @@ import { environmentError } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import { usesEnv } from '../../../core/model/roles.ts';
 import type { ClusterSpec } from '../../../core/seams/runtime.ts';
+import { trueTimeNow } from '../../../core/time.ts';
 import type { DiskInjector } from '../../nodes.ts';
 import { dataFolderOf } from '../../process/commands.ts';
 import { signalNode } from '../../supervisor/group.ts';
@@ -59,12 +60,22 @@ export async function disksOfServers(
     ...served,
     async mounted(command) {
       const diskProcess = served.of(command.node);
+      await saveDiskImage(spec, command.node, diskProcess);
       await diskProcess.disk.open();
       const prefix = diskProcess.prefixIn(command.workingFolder ?? '.');
       const mounts = [...prefix, ...command.confinement.mounts];
       return { ...command, confinement: { ...command.confinement, mounts } };
     },
   };
+}
+
+/** Must come before each start of a node, whose recovery changes what a crash has left. */
+export async function saveDiskImage(
+  { imageFolderOf }: ClusterSpec,
+  node: NodeId,
+  { disk }: DiskProcess,
+): Promise<void> {
+  if (imageFolderOf) await disk.saveImage(imageFolderOf(node), trueTimeNow());
 }
 
 function refuseWithoutDisks(why: string | undefined): void {

@@ -24,8 +24,13 @@ import { blockBytes } from './file-space.ts';
  */
 const openMax = 100;
 
+/** The unit in which changes are tracked for `DiskImages`. */
+export const chunkBytes = 65_536;
+
 export class FileStore {
   readonly folder: string;
+  /** By inode number, for the files that have been written. */
+  readonly contents = new Map<number, StoredBytes>();
   /** File descriptors by inode number, least recently used first. */
   readonly #descriptors = new Map<number, number>();
 
@@ -61,6 +66,7 @@ export class FileStore {
 
   remove(inode: number): void {
     this.#close(inode);
+    this.contents.delete(inode);
     rmSync(this.pathOf(inode), { force: true });
   }
 
@@ -82,6 +88,7 @@ export class StoredBytes implements FileBytes {
   readonly #inode: number;
   /** The blocks that were written. All others are holes. */
   readonly #blocks = new BlockSet();
+  #changedChunks = new BlockSet();
   #length = 0;
 
   constructor(store: FileStore, inode: number) {
@@ -105,13 +112,23 @@ export class StoredBytes implements FileBytes {
     for (let written = 0; written < bytes.length;)
       written += writeSync(fd, bytes, written, bytes.length - written, position + written);
     this.#blocks.add(blocksOf(position, position + bytes.length));
+    this.#changedChunks.add(blocksOf(position, position + bytes.length, chunkBytes));
+    this.#store.contents.set(this.#inode, this);
     this.#length = Math.max(this.#length, position + bytes.length);
   }
 
   resize(length: number): void {
     if (length !== this.#length) ftruncateSync(this.#store.open(this.#inode), length);
     this.#blocks.delete([Math.ceil(length / blockBytes), Infinity]);
+    if (length < this.#length) this.#changedChunks.add(blocksOf(length, this.#length, chunkBytes));
     this.#length = length;
+  }
+
+  /** The chunks that were written or truncated since the last call. */
+  takeChangedChunks(): BlockSet {
+    const changed = this.#changedChunks;
+    this.#changedChunks = new BlockSet();
+    return changed;
   }
 
   dataRanges(start: number, end: number): ByteRange[] {
@@ -123,7 +140,7 @@ export class StoredBytes implements FileBytes {
   }
 }
 
-const blocksOf = (start: number, end: number): BlockRange => [
-  Math.floor(start / blockBytes),
-  Math.ceil(end / blockBytes),
+const blocksOf = (start: number, end: number, unitBytes = blockBytes): BlockRange => [
+  Math.floor(start / unitBytes),
+  Math.ceil(end / unitBytes),
 ];

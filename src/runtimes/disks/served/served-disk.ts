@@ -27,6 +27,7 @@ import { hostDate } from '../../../core/time.ts';
 import { CallRecord } from './call-record.ts';
 import { CallWatch } from './calls/call-watch.ts';
 import { CrashTrap } from './crash-trap.ts';
+import { DiskImages } from './disk-images.ts';
 import { FileDamage } from './file-damage.ts';
 import type { FuseContext } from './fuse/handler.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
@@ -53,6 +54,7 @@ export class ServedDisk {
   readonly #calls: CallWatch;
   readonly #damage: FileDamage;
   #isDamageLasting = false;
+  #images: DiskImages | undefined;
   #mount: Mount | undefined;
   /** Detects `sync` and `syncfs` calls on the most recent mount. */
   #syncWatch: SyncWatch | undefined;
@@ -256,6 +258,12 @@ export class ServedDisk {
 
   writeCounts(): WriteCounts {
     return this.#volume.writeCounts;
+  }
+
+  /** Saves the disk as it is, in `folder`, which must be the same in every call. */
+  saveImage(folder: string, timeNs: number): void {
+    this.#images ??= new DiskImages(this.#volume.store, folder);
+    this.#images.save(this.#volume.disk.tree.root, timeNs);
   }
 
   /** Leaves the files in the folder that the disk was mounted over. */

@@ -1,0 +1,23 @@
+/** Renders what happened to the disks before a finding. Only the likeliest fault is expanded. */
+import { changeColumns, type DiskSection } from '../../core/findings/disk-text.ts';
+import type { ReportFinding } from '../model.ts';
+import { el } from './dom.ts';
+import './styles/disks.css';
+
+export const diskParts = ({ disks = [] }: ReportFinding): HTMLElement[] =>
+  disks.map(({ heading, rows, notes }, index) =>
+    el(
+      'details',
+      { class: 'disk-fault', open: index === 0 },
+      el('summary', {}, heading),
+      rows.length === 0 ? undefined : changeTable(rows),
+      ...notes.map((note) => el('p', {}, note)),
+    ),
+  );
+
+function changeTable(rows: DiskSection['rows']): HTMLElement {
+  const head = el('tr', {}, ...changeColumns.map((name) => el('th', { scope: 'col' }, name)));
+  const body = rows.map((row) => el('tr', {}, ...row.map((cell) => el('td', {}, cell))));
+  const table = el('table', {}, el('thead', {}, head), el('tbody', {}, ...body));
+  return el('div', { class: 'disk-changes', tabindex: 0 }, table);
+}

@@ -1,0 +1,107 @@
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { seededRandom } from '../../../core/random.ts';
+import { holdsSecret } from '../../../core/redaction/binary.ts';
+import { Redactor } from '../../../core/redaction/redactor.ts';
+import type { FileInode } from '../model/inodes.ts';
+import { type DiskImage, DiskImages } from './disk-images.ts';
+import { chunkBytes } from './file-store.ts';
+import { importFiles, storeName } from './host-files.ts';
+import { readImage, restoreImage, type SecretTest } from './restore-image.ts';
+import { Volume } from './volume.ts';
+
+/** A disk with the empty file `log`, and whatever `fill` writes. */
+function setUp(bytesMax?: number, fill?: (folder: string) => void) {
+  const scratch = mkdtempSync(join(tmpdir(), 'dsp-images-'));
+  const data = join(scratch, 'data');
+  const folder = join(scratch, 'images');
+  const volume = new Volume(join(data, storeName));
+  onTestFinished(() => {
+    volume.store.keepOnly(new Set());
+    rmSync(scratch, { recursive: true });
+  });
+  mkdirSync(data);
+  writeFileSync(join(data, 'log'), '');
+  fill?.(data);
+  importFiles(volume, data);
+  const { root } = volume.disk.tree;
+  const images = new DiskImages(volume.store, folder, bytesMax);
+  return {
+    folder,
+    log: (root.entries.get('log') as FileInode).content(),
+    save: (timeNs: number) => images.save(root, timeNs),
+    restore: (timeNs: number, hasSecret?: SecretTest) => {
+      const path = join(scratch, String(timeNs));
+      return {
+        path,
+        leftOut: restoreImage(readImage(folder, timeNs) as DiskImage, path, hasSecret),
+      };
+    },
+  };
+}
+
+test('each image has the content of its time, whatever was written or truncated later', () => {
+  const { log, save, restore } = setUp();
+  const random = seededRandom('images');
+  const contents = Array.from({ length: 40 }, (_, time) => {
+    for (let change = 0; change < 3; change++) {
+      const position = random.integer(0, 4 * chunkBytes);
+      if (random.chance(0.4)) log.resize(position);
+      else log.write(position, Buffer.alloc(random.integer(1, chunkBytes), random.integer(0, 3)));
+    }
+    save(time);
+    return log.content();
+  });
+  for (const [time, content] of contents.entries())
+    expect(readFileSync(join(restore(time).path, 'log')).equals(content)).toBe(true);
+});
+
+test('holes, zeros and unchanged data take no space', () => {
+  const { log, save, restore, folder } = setUp();
+  log.write(0, Buffer.alloc(10 * chunkBytes).fill(1, 0, 10));
+  log.resize(2 ** 31);
+  for (const time of [1, 2, 3]) save(time);
+  expect(statSync(join(folder, '0.pool')).size).toBe(chunkBytes);
+  const { size, blocks } = statSync(join(restore(3).path, 'log'));
+  expect(size).toBe(2 ** 31);
+  expect(blocks * 512).toBeLessThan(4 * chunkBytes);
+});
+
+test('says why an image is too large or too old', () => {
+  const { log, save, folder } = setUp(100_000);
+  for (let time = 1; time <= 8; time++) {
+    log.write(0, Buffer.alloc(time < 8 ? 90_000 : 200_000, time));
+    save(time);
+  }
+  expect(readImage(folder, 1)).toEqual({ why: 'later crashes needed its space' });
+  expect(readImage(folder, 7)).toMatchObject({ dataBytes: 90_000 });
+  expect(readImage(folder, 8)).toEqual({ why: 'it had more than 0.1 MB of data' });
+});
+
+test('leaves out files with secrets, and links that lead outside', () => {
+  const { log, save, restore } = setUp(undefined, (data) => {
+    writeFileSync(join(data, 'settings'), '\0password=Zx81kQp0aa\n');
+    writeFileSync(join(data, 'tls'), '-----BEGIN EC PRIVATE KEY-----\n');
+    writeFileSync(join(data, 'values'), '{"key":7,"value":12}\n');
+    symlinkSync('values', join(data, 'current'));
+    symlinkSync('../elsewhere', join(data, 'outside'));
+  });
+  const redactor = new Redactor();
+  redactor.addSecret('hT7q2LmX9w');
+  log.write(chunkBytes - 5, Buffer.from('hT7q2LmX9w'));
+  save(1);
+  const { path, leftOut } = restore(1, (bytes) => holdsSecret(bytes, redactor));
+  expect(leftOut.toSorted()).toEqual(['log', 'outside', 'settings', 'tls']);
+  expect(readdirSync(path).toSorted()).toEqual(['current', 'values']);
+});
