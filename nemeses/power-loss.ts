@@ -7,8 +7,8 @@
 import { usageError } from '../src/core/errors.ts';
 import {
   allKept,
+  isCrashState,
   linuxStates,
-  onlyLostPrefix,
   posixStates,
   randomState,
 } from '../src/core/faults/crash-state.ts';
@@ -50,7 +50,7 @@ function fieldsOf(options: Readonly<Record<string, string>>): PowerLossFields {
   const state = options[stateOption];
   if (state === undefined) return {};
   const names = [...linuxStates, ...posixStates, allKept, randomState];
-  if (!names.includes(state) && !state.startsWith(onlyLostPrefix))
+  if (state !== randomState && !isCrashState(state))
     throw usageError(`option ${stateOption}: ${state} is not known`, nearestHint(state, names));
   if (posixStates.some((each) => each === state) && diskModelOf(options) !== 'posix')
     throw usageError(

@@ -36,3 +36,6 @@ export type CrashStateName =
   | (typeof linuxStates)[number]
   | (typeof posixStates)[number]
   | typeof allKept;
+
+export const isCrashState = (name: string): boolean =>
+  [...linuxStates, ...posixStates, allKept].includes(name) || name.startsWith(onlyLostPrefix);

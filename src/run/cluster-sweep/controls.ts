@@ -14,7 +14,8 @@ import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import { CrashWrites } from './audit/crash-writes.ts';
 import { SweepDriver } from './driver.ts';
 import type { LoadPace, StepEnvironment } from './environment.ts';
-import type { Condition } from './steps/step.ts';
+import { TriedStates } from './points/tried-states.ts';
+import type { Condition, PointStep } from './steps/step.ts';
 import { Timings } from './timings.ts';
 import { ClientTraffic } from './traffic.ts';
 
@@ -50,11 +51,17 @@ export class StepControls {
   readonly traffic: ClientTraffic;
   readonly timings: Timings;
   readonly crashWrites: CrashWrites;
+  readonly triedStates: TriedStates;
   record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set(), keys: [] };
   /** Whether the sweep has seen a problem at which it stops. */
   mustStop = (): boolean => false;
   /** Written keys, as an audit would choose them; none if the workload cannot read them. */
   sampleKeys = (): readonly Key[] => [];
+  /** Between the faults of one step: waits for recovery, and resolves with whether to go on. */
+  checkpoint: (upTo: 'recovery' | 'audit') => Promise<boolean> = async () => true;
+  /** These teach the sweep its points. `onSurge` resolves with whether it wants a longer one. */
+  onSurge: (seconds: number) => Promise<boolean> = async () => false;
+  onRecovery: (crash: PointStep) => Promise<void> = async () => {};
   /** Rejects when the load ends. */
   readonly #interrupted: Promise<never>;
   #random: Random;
@@ -69,6 +76,7 @@ export class StepControls {
     const { seed, signal, placement, threads, listeners, provesSteps, workload } = environment;
     this.environment = environment;
     this.#random = seededRandom(seed);
+    this.triedStates = new TriedStates(environment.depth);
     this.timings = new Timings(environment);
     this.traffic = new ClientTraffic((process) => placement.nodeOf(process % threads));
     this.crashWrites = new CrashWrites(provesSteps ? workload : {});

@@ -1,14 +1,18 @@
 /** What the steps of a sweep know about their run. Tests supply one without a cluster. */
 import { disksOf } from '../../../nemeses/clocks-and-disks.ts';
+import { diskCallsOf } from '../../../nemeses/crash-point.ts';
 import { findLeader } from '../../../nemeses/leader.ts';
 import { openRosters } from '../../../nemeses/member-change/nemesis.ts';
 import type { Roster } from '../../../nemeses/member-change/roster.ts';
 import { callersIn, type CallersOf } from '../../../nemeses/name-use.ts';
+import { crashPointsOf } from '../../../nemeses/reach-point.ts';
 import { restrictToRole } from '../../../nemeses/roles.ts';
+import type { CountedDiskCall } from '../../core/faults/crash-point.ts';
+import type { PointStates } from '../../core/faults/point-states.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { usesEnv } from '../../core/model/roles.ts';
-import type { Leftover } from '../../core/model/sweep.ts';
+import type { Leftover, SweepDepth } from '../../core/model/sweep.ts';
 import { faultNodes, type RoleNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { DiskActivity } from '../../core/seams/host-faults.ts';
@@ -72,6 +76,10 @@ export interface StepEnvironment {
   areSettled(): Promise<boolean>;
   /** Clients give up this soon on the operations that begin until it is disposed. */
   shortenTimeout(timeoutMs: number): Disposable;
+  readonly depth: SweepDepth;
+  /** These two need the nemesis `crash-point`. */
+  diskCalls(nodes: readonly NodeId[]): Promise<readonly CountedDiskCall[]>;
+  pointStates(): Promise<readonly PointStates[]>;
   diskHitsOf(node: NodeId): Promise<DiskActivity['hits']>;
   /** The longest time that a restarted node has taken to start. */
   startSeconds(): number;
@@ -156,7 +164,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
       interpreter.setOperationTimeout(Math.min(timeoutMs, plan.operationTimeoutMs));
       return { [Symbol.dispose]: () => interpreter.setOperationTimeout(plan.operationTimeoutMs) };
     },
-    diskHitsOf: async (node) => (await disksOf(cluster).activity(node)).hits,
+    ...diskEnvironmentOf(run),
     startSeconds() {
       const durationsNs = (cluster.nodes.restarts?.() ?? []).map((each) =>
         each.readyNs === undefined ? each.firstStartNs : each.readyNs - each.launchedNs,
@@ -186,6 +194,18 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     membership: { rosters: openRosters(cluster, resolved.system, plan.options), report },
   };
 }
+
+type DiskEnvironment = Pick<StepEnvironment, 'depth' | 'diskCalls' | 'pointStates' | 'diskHitsOf'>;
+
+const diskEnvironmentOf = ({ cluster, resolved }: ActiveRun): DiskEnvironment => ({
+  depth: resolved.sweep!.depth,
+  diskCalls: async (nodes) => [...(await diskCallsOf(cluster, nodes)).values()],
+  async pointStates() {
+    const nodes = faultNodes(cluster.topology);
+    return (await Promise.all(nodes.map((node) => crashPointsOf(cluster).states(node)))).flat();
+  },
+  diskHitsOf: async (node) => (await disksOf(cluster).activity(node)).hits,
+});
 
 /**
  * The load never exceeds a rate that the user has set. A system's bounds for calm times are meant

@@ -21,13 +21,11 @@ import { type Problem, problemIn } from '../sweep/violations.ts';
 import { Auditor } from './audit/audit.ts';
 import { WriteProbe } from './audit/write-probe.ts';
 import type { StepControls } from './controls.ts';
-import { triggerOfStep } from './points/occasions.ts';
+import { LearnedPoints } from './points/learned-points.ts';
 import { RecoveryWatch } from './recovery.ts';
 import { performStep, requireCondition } from './scripts/perform.ts';
-import { runTrigger } from './scripts/triggers.ts';
 import { needsSteadyLinks, withSteadyLinks } from './steady-links.ts';
 import { blindSpots } from './steps/blind-spots.ts';
-import { CrashPointSteps, stepsForCalls } from './steps/crash-point-steps.ts';
 import { stepNameOf } from './steps/names.ts';
 import { learnsCrashPoints, plannedSteps, type SweptCluster } from './steps/plan-steps.ts';
 import { type ClusterStep, showsCrashPoints } from './steps/step.ts';
@@ -43,6 +41,14 @@ const afterRecoverySeconds = 0.2;
 const electionSecondsMax = 3;
 const auditThreadsPerNode = 4;
 
+/** Only steps that leave the nodes at a new address or version come after the storm. */
+const rankOf = ({ fault }: ClusterStep): number =>
+  ['storm', 'new-address', 'upgrade'].indexOf(fault);
+
+/** The sweep has inferred what leads to such a point, so a miss does not call for a warning. */
+const isGuess = (step: ClusterStep | undefined): boolean =>
+  step?.fault === 'crash-point' && step.statesMax !== undefined;
+
 export class ClusterSweep {
   readonly #run: ActiveRun;
   readonly #controls: StepControls;
@@ -55,7 +61,7 @@ export class ClusterSweep {
   readonly #withGenerations = new Set<string>();
   #swept: SweptCluster;
   /** Absent if crash points cannot be tried, or `sweep.only` has selected the steps. */
-  readonly #crashPoints: CrashPointSteps | undefined;
+  readonly #points: LearnedPoints | undefined;
   /** The steps after the calm one. It grows when a step shows new crash points or traffic. */
   readonly #steps: ClusterStep[] = [];
   #hasRecovered = true;
@@ -74,7 +80,9 @@ export class ClusterSweep {
       hasGenerations: ({ nodes }) => nodes.some((node) => this.#withGenerations.has(node)),
     };
     controls.mustStop = () => this.#mustStop();
-    this.#crashPoints = learnsCrashPoints(this.#swept) ? new CrashPointSteps(cluster) : undefined;
+    this.#points = learnsCrashPoints(this.#swept)
+      ? new LearnedPoints(cluster, controls)
+      : undefined;
     const { withoutClients } = controls.environment;
     this.#auditor = new Auditor(controls, {
       nodes: clientNodes(cluster.topology).filter((node) => !withoutClients.includes(node)),
@@ -103,17 +111,26 @@ export class ClusterSweep {
     const { timeLimitSeconds = Infinity } = resolved.sweep!;
     const deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
     await this.#runStep(undefined);
+    if (this.#points) await this.#addStepAtPoint(0);
     for (const [index, step] of this.#steps.entries()) {
-      if (!this.#hasRecovered || this.#mustStop() || cluster.clock.now() >= deadlineNs) return;
+      if (!this.#hasRecovered || this.#mustStop() || cluster.clock.now() >= deadlineNs)
+        return this.#notePoints();
       const position = ` (${index + 2}/${this.#steps.length + 1})`;
       await this.#runStep(step, position);
+      if (this.#points) await this.#addStepAtPoint(index + 1);
       const next = this.#steps[index + 1];
       const isLastFault = step.fault !== 'upgrade' && (next?.fault ?? 'upgrade') === 'upgrade';
       if (isLastFault && this.#swept.used) await this.#addStepsForNewTraffic(index + 1);
     }
     if (this.#swept.used) await noteUsedLinks(this.#run);
-    const notTried = await this.#crashPoints?.leftOut(this.#controls.environment.faultNodes);
-    if (notTried !== undefined) this.#note('sweep-extended', { steps: [], notTried });
+    return this.#notePoints();
+  }
+
+  async #notePoints(): Promise<void> {
+    if (this.#points === undefined) return;
+    const { totals, notTried } = await this.#points.summary(this.#swept);
+    this.#note('sweep-extended', { steps: [], notTried });
+    this.#note('sweep-points', totals);
   }
 
   /** `step` is undefined for the calm one. */
@@ -124,17 +141,20 @@ export class ClusterSweep {
     this.#note('sweep-step', name);
     this.#run.interpreter.showStep(`${name.id}${position}`);
     controls.beginStep(name.id);
+    controls.checkpoint = (upTo) => this.#checkpoint(upTo, name.id, step);
     this.#auditor.beginStep();
     await (step ? this.#runFaults(step) : this.#runCalm());
     controls.calmDown();
-    const seconds = await this.#awaitRecovery();
+    const seconds = this.#hasRecovered ? await this.#awaitRecovery() : undefined;
     this.#hasRecovered = seconds !== undefined;
     if (this.#hasRecovered) {
       if (!this.#auditor.canRead) await controls.wait(afterRecoverySeconds);
       await requireCondition(controls, step);
     }
     // Taken before the audit, whose faults neither prove nor spoil the step.
-    const { missed, isUnreached, states } = controls.record;
+    const { missed, states } = controls.record;
+    const isUnreached = controls.record.isUnreached ?? (missed && isGuess(step) ? true : undefined);
+    if (step && this.#points) await this.#points.afterStep(step);
     const { provesSteps } = controls.environment;
     const observed = provesSteps ? controls.record.observed.get(condition) : undefined;
     if (this.#run.statuses) await this.#compareReplicas(this.#run.statuses);
@@ -143,6 +163,26 @@ export class ClusterSweep {
     const recoverySeconds = this.#hasRecovered ? seconds : undefined;
     const results = present({ recoverySeconds, missed, isUnreached, observed, audit, states });
     this.#note('sweep-step-ended', { id: name.id, ...results, isInspected: true });
+  }
+
+  async #checkpoint(upTo: 'recovery' | 'audit', id: string, step?: ClusterStep): Promise<boolean> {
+    this.#controls.calmDown();
+    this.#hasRecovered &&= (await this.#awaitRecovery()) !== undefined;
+    if (this.#hasRecovered && upTo === 'audit')
+      await (this.#auditor.canRead
+        ? this.#auditor.audit(id, step)
+        : this.#controls.wait(afterRecoverySeconds));
+    return this.#hasRecovered && !this.#mustStop();
+  }
+
+  /** Steps at points follow all others but the closing ones, so that most calls are known. */
+  async #addStepAtPoint(position: number): Promise<void> {
+    const [previous, next] = [this.#steps[position - 1], this.#steps[position]];
+    if ((previous && rankOf(previous) >= 0) || (next && rankOf(next) < 0)) return;
+    const step = await this.#points?.nextStep(this.#swept);
+    if (step === undefined) return;
+    this.#steps.splice(position, 0, step);
+    this.#note('sweep-extended', { steps: [this.#stepNameOf(step)], notTried: [] });
   }
 
   /** The scenarios and the storm restart nodes, and so clear what earlier steps have leaked. */
@@ -192,24 +232,19 @@ export class ClusterSweep {
       controls.surge();
       await controls.wait(calmSeconds.surge);
     };
-    const calls = this.#crashPoints
-      ? await this.#crashPoints.newCallsDuring(controls.environment.faultNodes, load)
-      : await load().then(() => []);
+    const hasDiskCalls = await (this.#points?.watchCalm(load, calmSeconds.surge) ??
+      load().then(() => false));
     if (followsTraffic(this.#run)) await this.#lookAtTraffic();
     for (const role of cluster.topology.roles.filter(isReplicated))
       this.#hasLeader.set(role.name, await this.#namesLeader(role));
     const { naming } = controls.environment;
     if (naming) this.#swept = { ...this.#swept, callersOf: await naming.callers() };
     const planned = plannedSteps(this.#swept);
-    const ofCalls = stepsForCalls(calls, this.#swept);
-    // Only steps that leave the nodes at a new address or version come after the storm.
-    const rankOf = ({ fault }: ClusterStep): number =>
-      ['storm', 'new-address', 'upgrade'].indexOf(fault);
-    this.#steps.push(...planned.steps, ...ofCalls.steps);
-    if (this.#crashPoints) this.#steps.sort((a, b) => rankOf(a) - rankOf(b));
+    this.#steps.push(...planned.steps);
+    if (this.#points) this.#steps.sort((a, b) => rankOf(a) - rankOf(b));
     const mayLag = this.#steps.some(({ fault }) => fault === 'catch-up');
     const spots = blindSpots(this.#swept, {
-      hasDiskCalls: calls.length > 0,
+      hasDiskCalls,
       mayMissSnapshots: mayLag && events?.isObserved(snapshotInstalled) !== true,
       canAudit: this.#auditor.canRead,
     });
@@ -218,7 +253,7 @@ export class ClusterSweep {
       rateOpsPerSec: plan.rateOpsPerSec,
       timeoutMs: plan.operationTimeoutMs,
       steps: this.#steps.map((step) => this.#stepNameOf(step)),
-      notTried: [...planned.notTried, ...ofCalls.notTried, ...spots],
+      notTried: [...planned.notTried, ...spots],
       ...present({ withoutPartition: adviceWithoutPartition(this.#swept) }),
     });
   }
@@ -258,19 +293,11 @@ export class ClusterSweep {
     return true;
   }
 
-  /** Runs the step. If it has a trigger, adds steps for the crash points that this shows. */
   async #runFaults(step: ClusterStep): Promise<void> {
     if (needsSteadyLinks(this.#run, step))
       return withSteadyLinks(this.#run, this.#controls, () => performStep(this.#controls, step));
-    if (this.#crashPoints === undefined || !showsCrashPoints(step))
-      return performStep(this.#controls, step);
-    const trigger = await triggerOfStep(this.#controls, step);
-    const work = (): Promise<void> => runTrigger(trigger);
-    const calls = await this.#crashPoints.newCallsDuring(trigger.nodes, work, trigger.mayRepeat);
-    if (calls.length === 0) return;
-    const { steps, notTried } = stepsForCalls(calls, this.#swept, step);
-    this.#steps.splice(this.#steps.indexOf(step) + 1, 0, ...steps);
-    this.#note('sweep-extended', { steps: steps.map((each) => this.#stepNameOf(each)), notTried });
+    if (this.#points && showsCrashPoints(step)) return this.#points.watchTrigger(step);
+    return performStep(this.#controls, step);
   }
 
   #awaitRecovery(): Promise<number | undefined> {

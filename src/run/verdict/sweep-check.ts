@@ -244,10 +244,10 @@ function tallyOf(steps: readonly StepResult[]): string {
   ].join(', ');
 }
 
-const unreachedNote = ({ id, why }: StepResult): Finding => ({
+const unreachedNote = ({ id, why, isScenario }: StepResult): Finding => ({
   type: notTested,
   kind: 'note',
-  summary: `the scenario ${id} was not reached: ${why}`,
+  summary: `the ${isScenario ? 'scenario' : 'step'} ${id} was not reached: ${why}`,
   entries: [],
 });
 

@@ -8,8 +8,10 @@ import { survivesOneLoss } from '../steps/catalogue.ts';
 import type { ClusterStep, PointStep } from '../steps/step.ts';
 import { crashAtPoint } from './crash-at-point.ts';
 
-/** A recovery or a shutdown has work to do only after some writes. */
-const leadingWrites = { count: 8, secondsMax: 1 };
+/** A recovery has work to do, and a crash something to lose, only after some writes. */
+const leadingWrites = { count: 4, secondsMax: 1 };
+/** For a point that the user has named, the sweep does not know how often the load gets there. */
+const unknownWaitSeconds = 15;
 
 const nothing = async (): Promise<void> => {};
 
@@ -21,7 +23,9 @@ async function prepare(controls: StepControls, step: PointStep): Promise<Trigger
   if (occasion === 'start') return prepareStart(controls, source);
   if (occasion === 'stop') return prepareStop(controls);
   if (occasion === 'election') return prepareElection(controls);
-  return source ? triggerOfStep(controls, source) : prepareLoad(controls, step.waitSeconds);
+  if (source) return triggerOfStep(controls, source);
+  await writeFreshKeys(controls);
+  return prepareLoad(controls, step.waitSeconds ?? unknownWaitSeconds);
 }
 
 /** For a step of which `showsCrashPoints` is true. */
@@ -31,7 +35,7 @@ export async function triggerOfStep(controls: StepControls, step: ClusterStep): 
     : lagFollower(controls, step.role!);
 }
 
-async function writeFreshKeys(controls: StepControls): Promise<void> {
+export async function writeFreshKeys(controls: StepControls): Promise<void> {
   controls.crashWrites.beforeCrash('half');
   await controls.waitForWrites(leadingWrites.count, leadingWrites.secondsMax);
 }

@@ -3,6 +3,7 @@
  * point, the point with what happens there, and optionally a single state.
  */
 import { parseCrashPoint, parseDiskCall } from '../../../core/faults/crash-point.ts';
+import { isCrashState } from '../../../core/faults/crash-state.ts';
 import { pointStep } from '../steps/catalogue.ts';
 import { type ClusterStep, occasions, type PointStep } from '../steps/step.ts';
 
@@ -28,6 +29,7 @@ export function parsePointStep(
 
 function parseFault(text: string): Pick<PointStep, 'way' | 'point' | 'state'> | undefined {
   const [name = '', state] = text.split('@');
+  if (state !== undefined && !isCrashState(state)) return undefined;
   const point = parseCrashPoint(name);
   if (point !== undefined) return { way: 'crash', point, state };
   const way = (['fail', 'hold'] as const).find((each) => text.startsWith(`${each}-`));

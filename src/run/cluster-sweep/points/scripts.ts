@@ -9,7 +9,7 @@ import { holdAtPoint } from './hold-at-point.ts';
 /** It heals its faults, and then finishes the trigger. */
 type PointScript = (controls: StepControls, step: PointStep, trigger: Trigger) => Promise<void>;
 
-export const pointScripts: Partial<Record<PointWay, PointScript>> = {
+export const pointScripts: Readonly<Record<PointWay, PointScript>> = {
   crash: crashInEachState,
   fail: failAtPoint,
   hold: holdAtPoint,

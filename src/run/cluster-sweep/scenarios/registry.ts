@@ -1,5 +1,8 @@
 /** The scenarios of a cluster's sweep, in their order. */
 import { membershipScenarios } from '../membership/scenarios.ts';
+import { killAndPowerLoss, killReadAndPowerLoss } from './crashes/kill-and-power-loss.ts';
+import { quietPowerLoss } from './crashes/quiet-power-loss.ts';
+import { surgeAndKill } from './crashes/surge-and-kill.ts';
 import { longerLog, shorterLog } from './elections/first-chance.ts';
 import { lateAppends, lateVotes, staleLease } from './elections/late-messages.ts';
 import { oldEntry } from './elections/old-entry.ts';
@@ -20,6 +23,10 @@ export const scenarios: readonly Scenario[] = [
   lateVotes,
   voterRestart,
   writeDuringSync,
+  quietPowerLoss,
+  killAndPowerLoss,
+  killReadAndPowerLoss,
+  surgeAndKill,
   ...patternScenarios,
   ...membershipScenarios,
 ];

@@ -57,7 +57,7 @@ async function writeOnce(controls: StepControls, share: 'half' | 'all'): Promise
  * Holds the load until its writes have their responses. Under load the last record of a log is
  * often one that was never acknowledged, so a recovery that drops it would go unnoticed.
  */
-async function finishWrites(controls: StepControls): Promise<void> {
+export async function finishWrites(controls: StepControls): Promise<void> {
   if (!controls.environment.provesSteps) return;
   await writeOnce(controls, 'all');
   controls.driver.isHeld = true;

@@ -68,7 +68,7 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
     case 'action':
       return runAction(controls, step);
     case 'crash-point':
-      return pointScripts[step.way]!(controls, step, await triggerOf(controls, step));
+      return pointScripts[step.way](controls, step, await triggerOf(controls, step));
   }
 }
 

@@ -26,7 +26,7 @@ export function listClusterSteps(plan: Plan, resolved: ResolvedPlan): string[] {
       (each) => `Not tried: ${notTriedText(each)}`,
     ),
     ...(learnsCrashPoints(cluster)
-      ? ['The run adds a step for each crash point that it sees.']
+      ? ['The run adds steps at the points that it sees: crashes, failed calls and hung calls.']
       : []),
     ...(plan.roles
       ? ['The run adds steps for the traffic that it sees within and between roles.']

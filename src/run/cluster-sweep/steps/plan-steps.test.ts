@@ -42,6 +42,7 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
   expect(new Set(ids).size).toBe(ids.length);
   expect(notTried).toMatchObject([
     { fault: 'double-lag, missed-elections', why: 'it needs 5 nodes' },
+    { fault: 'kill+read+power-loss' },
     { fault: 'member-change' },
   ]);
 });
@@ -60,6 +61,7 @@ test('the steps that cannot run are listed once for each reason', () => {
   );
   expect(ids.join()).not.toMatch(/clock|pause|:leader/);
   expect(notTried.map(({ why }) => why).toSorted()).toEqual([
+    expect.stringContaining('--depth all'),
     'no node names a leader',
     'no ptrace',
     'sweep.skip leaves it out',

@@ -101,6 +101,8 @@ export interface PointFault {
   readonly occasion?: Occasion | undefined;
   /** The only crash state to try. */
   readonly state?: string | undefined;
+  /** Present if the sweep has chosen the step. One that the user has named tries every state. */
+  readonly statesMax?: number;
   /** How much longer than usual the load may need to get there. */
   readonly waitSeconds?: number | undefined;
   readonly role?: undefined;

@@ -1,0 +1,128 @@
+/**
+ * Chooses the steps at points one at a time, since each may show new calls or make others
+ * redundant. It takes the likeliest within a budget, and counts the rest.
+ */
+import { diskCallName } from '../../../core/faults/crash-point.ts';
+import type { StepStates, SweepDepth, SweepMarks } from '../../../core/model/sweep.ts';
+import { stepNameOf } from '../steps/names.ts';
+import type { PointStep } from '../steps/step.ts';
+import type { PointCandidate } from './candidates.ts';
+import type { TriedStates } from './tried-states.ts';
+
+/**
+ * In a candidate's `cost`, and not in measured time, so that a busy host tries the same
+ * points. Each task and catch-up with points of its own adds `perSource`.
+ */
+const budgets = {
+  first: { base: 20, perSource: 8, perPoint: 2 },
+  reduced: { base: 80, perSource: 30, perPoint: 7 },
+  all: { base: Infinity, perSource: 0, perPoint: Infinity },
+} satisfies Record<SweepDepth, object>;
+/** A system that is this many times slower than estimated gets fewer points. */
+const slownessMax = 4;
+/** A step is worth half once this much was spent on steps of its way and occasion. */
+const halvingCost = 30;
+
+export interface PointOutcome {
+  readonly isReached: boolean;
+  readonly states?: StepStates | undefined;
+  readonly seconds: number;
+}
+
+export class PointQueue {
+  readonly #depth: SweepDepth;
+  readonly #states: TriedStates;
+  readonly #outcomes = new Map<string, PointOutcome>();
+  readonly #spentByKind = new Map<string, number>();
+  /** Calls that the nodes did not reach, so that their other steps would wait in vain too. */
+  readonly #unreached = new Set<string>();
+  #spent = 0;
+  #seconds = 0;
+
+  constructor(depth: SweepDepth, states: TriedStates) {
+    this.#depth = depth;
+    this.#states = states;
+  }
+
+  next(candidates: readonly PointCandidate[]): PointCandidate | undefined {
+    const { base, perSource } = budgets[this.#depth];
+    const sources = new Set(
+      candidates.flatMap(({ step }) => (step.occasion ? [] : (step.source ?? []))),
+    );
+    const budget = base + perSource * sources.size;
+    if (this.#spent >= budget || this.#seconds >= slownessMax * budget) return undefined;
+    const scoreOf = ({ step, worth, cost }: PointCandidate): number =>
+      worth / cost ** 0.25 / (1 + (this.#spentByKind.get(kindOf(step)) ?? 0) / halvingCost);
+    return this.#untried(candidates)
+      .filter(({ step }) => !this.#unreached.has(callOf(step)))
+      .map((candidate) => ({ candidate, score: scoreOf(candidate) }))
+      .toSorted((a, b) => b.score - a.score)
+      .find(({ candidate }) => this.#statesOf(candidate.step)?.due.length !== 0)?.candidate;
+  }
+
+  done({ step, cost }: PointCandidate, outcome: PointOutcome): void {
+    this.#outcomes.set(idOf(step), outcome);
+    if (!outcome.isReached && step.way === 'crash') this.#unreached.add(callOf(step));
+    const spent = cost * (outcome.states?.tried.length ?? 1);
+    this.#spent += spent;
+    this.#seconds += outcome.seconds;
+    this.#spentByKind.set(kindOf(step), (this.#spentByKind.get(kindOf(step)) ?? 0) + spent);
+  }
+
+  /** A point that was not reached counts as left. */
+  totals(candidates: readonly PointCandidate[]): SweepMarks['sweep-points'] {
+    const points = { tried: 0, equal: 0, left: 0 };
+    const states = { tried: 0, equal: 0, left: 0 };
+    for (const outcome of this.#outcomes.values()) {
+      points[outcome.isReached ? 'tried' : 'left'] += 1;
+      for (const count of ['tried', 'equal', 'left'] as const)
+        states[count] += outcome.states?.[count].length ?? 0;
+    }
+    for (const { step } of this.#untried(candidates)) {
+      const options = this.#statesOf(step);
+      const left = options && options.due.length + options.rare.length;
+      points[left === 0 ? 'equal' : 'left'] += 1;
+      states.equal += options?.equal.length ?? 0;
+      states.left += left ?? 0;
+    }
+    return { depth: this.#depth, points, states };
+  }
+
+  #untried(candidates: readonly PointCandidate[]): PointCandidate[] {
+    const { perPoint } = budgets[this.#depth];
+    const temporary = new Set(
+      candidates.flatMap(({ step: { point } }) => (point.call === 'rename' ? point.files : [])),
+    );
+    return candidates
+      .filter(({ step }) => !this.#outcomes.has(idOf(step)))
+      .map(({ step, worth, cost }) => {
+        const statesMax = Math.ceil((perPoint * shareOfStates(step, temporary)) / Math.sqrt(cost));
+        return { step: { ...step, statesMax }, worth, cost };
+      });
+  }
+
+  #statesOf(step: PointStep): ReturnType<TriedStates['optionsAt']> {
+    return step.way === 'crash' ? this.#states.optionsAt(step) : undefined;
+  }
+}
+
+/**
+ * The many ways to tear data matter most before a sync under load. A file that is still to be
+ * renamed is usually ignored by a recovery, whatever it holds.
+ */
+function shareOfStates(
+  { point, occasion, source }: PointStep,
+  temporary: ReadonlySet<string>,
+): number {
+  const isRenamed = point.call === 'rename' && point.moment === 'after';
+  if (temporary.has(point.files) && !isRenamed) return 0.1;
+  return point.call === 'sync' && point.moment === 'before' && !occasion && !source ? 1 : 0.4;
+}
+
+const idOf = (step: PointStep): string => stepNameOf(step, {}).id;
+
+const callOf = (step: PointStep): string =>
+  `${stepNameOf(step, {}).group} ${diskCallName(step.point)}`;
+
+const kindOf = (step: PointStep): string =>
+  [step.way, step.point.call === 'line', step.occasion ?? stepNameOf(step, {}).group].join();
