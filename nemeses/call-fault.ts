@@ -17,6 +17,7 @@ import { disksOf } from './clocks-and-disks.ts';
 import { diskCallsOf } from './crash-point.ts';
 import { faultCycle } from './cycle.ts';
 import { healingAfterApply } from './heal-after-apply.ts';
+import { lineNote } from './line-notes.ts';
 import { nodeStates } from './node-states.ts';
 import { type PointApproach, type Reached, unreachedReport } from './reach-point.ts';
 import {
@@ -124,7 +125,8 @@ async function reportOf(
   { results, failures }: Reached<object>,
 ): Promise<FaultReport<FaultEvidence>> {
   const { during } = fault;
-  const description = `${describeDiskCall(call)}${during ? phaseNames[during] : ''}`;
+  const note = await lineNote(cluster, call);
+  const description = `${describeDiskCall(call)}${note}${during ? phaseNames[during] : ''}`;
   if (results.size === 0 && failures.length === 0)
     return unreachedReport(cluster, targets, fault, `at ${description}`);
   const reachedBy = [...results.keys()];

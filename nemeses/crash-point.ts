@@ -33,6 +33,7 @@ import { attemptAll } from './attempt.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { faultCycle } from './cycle.ts';
 import { healingAfterApply } from './heal-after-apply.ts';
+import { lineNote } from './line-notes.ts';
 import { nodeStates } from './node-states.ts';
 import { choice } from './options.ts';
 import { powerLoss } from './power-loss.ts';
@@ -113,7 +114,7 @@ function checkedPointName(name: string): string {
   if (parseCrashPoint(name) !== undefined) return name;
   throw usageError(
     `option crash-point.at: ${name} is not a crash point`,
-    'write before or after; write, sync, rename or unlink; and a file: before-sync:wal/*.wal',
+    'write before or after; write, sync, rename or unlink; and a file: before-sync:wal/*.wal; or after-line:KIND',
   );
 }
 
@@ -144,8 +145,10 @@ async function leastTriedPoint(
   random: Random,
 ): Promise<CrashPoint | undefined> {
   const calls = (await diskCallsOf(cluster, nodes)).values();
-  // A running server would not reach the points of its start again.
-  const points = crashPointsAround([...calls].filter(({ count }) => count > 0));
+  // A running server would not reach the points of its start again, nor most of its lines.
+  const points = crashPointsAround(
+    [...calls].filter(({ call, count }) => count > 0 && call !== 'line'),
+  );
   const tried = attempts.get(crashPointsOf(cluster)) ?? new Map<string, number>();
   attempts.set(crashPointsOf(cluster), tried);
   const timesOf = (point: CrashPoint): number => tried.get(crashPointName(point)) ?? 0;
@@ -165,7 +168,8 @@ async function crashAll(
   const reached = await reachPoint(cluster, targets, fault, (node) =>
     crashPointsOf(cluster).crashAt(node, point, crash, fault.state),
   );
-  const description = `${describeCrashPoint(point)}${during ? `, ${phaseClauses[during]}` : ''}`;
+  const note = await lineNote(cluster, point);
+  const description = `${describeCrashPoint(point)}${note}${during ? `, ${phaseClauses[during]}` : ''}`;
   if (reached.results.size === 0 && reached.failures.length === 0)
     return unreachedReport(cluster, targets, fault, description);
 

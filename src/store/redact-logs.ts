@@ -15,6 +15,7 @@ const outputs = [
   'nodes/*/first-start.log',
   'nodes/*/assertions/*.jsonl',
   'docker.log',
+  'line-kinds.txt',
 ];
 
 /** Yields the files that have changed. Every line keeps its number and its time. */

@@ -37,6 +37,8 @@ export const runFiles = {
   disks: 'disks',
   /** Only where `connect` is a program. */
   clients: 'clients',
+  /** Only for a run with faults at points. */
+  lineKinds: 'line-kinds.txt',
   toxiproxyLog: 'toxiproxy.log',
   messages: 'messages.jsonl',
   injected: 'injected.json',

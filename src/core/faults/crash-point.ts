@@ -23,7 +23,11 @@ export interface CountedDiskCall extends DiskCall {
   /** How often the node has made it while it was ready, and how often during its starts. */
   readonly count: number;
   readonly startCount: number;
+  readonly late?: LateLine;
 }
+
+/** Why the thread that logged a line has moved on by the time that dsp sees the line. */
+export type LateLine = 'container' | 'buffered' | 'verbose';
 
 export interface CrashPoint extends DiskCall {
   readonly moment: CrashMoment;

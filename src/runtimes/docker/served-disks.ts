@@ -49,6 +49,7 @@ export async function disksOfContainers(
       // folder.
       await saveDiskImage(run.spec, node, served.of(node));
       await disk.open();
+      await served.lines.watch(node);
       mountedOnHost.add(node);
       await disk.show(process.pid);
     },

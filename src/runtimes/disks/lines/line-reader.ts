@@ -14,12 +14,14 @@ const lineFeed = 10;
 
 export class LineReader {
   readonly #nodeNames: ReadonlySet<string> | undefined;
+  readonly #accepts: ((line: string) => boolean) | undefined;
   /** The start of the current line. Some programs write a line in several pieces. */
   readonly #line = Buffer.alloc(lineBytesMax);
   #length = 0;
 
-  constructor(nodeNames?: ReadonlySet<string>) {
+  constructor(nodeNames?: ReadonlySet<string>, accepts?: (line: string) => boolean) {
     this.#nodeNames = nodeNames;
+    this.#accepts = accepts;
   }
 
   /** The lines that these bytes complete, except those without a kind. */
@@ -28,6 +30,7 @@ export class LineReader {
     // The last line that began a message. If it leaves a quote open, a user's text follows.
     let messageStart = '';
     for (const text of this.#split(bytes)) {
+      if (this.#accepts?.(text) === false) continue;
       if (!hasLogHeader(text) && tokensOf(messageStart).isOpen) continue;
       messageStart = text.endsWith('…') ? '' : text;
       const kind = slugOfLine(text, this.#nodeNames);

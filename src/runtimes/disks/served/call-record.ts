@@ -37,6 +37,8 @@ export class CallRecord {
   #phase: NodePhase = 'first-start';
   /** The latest changes. They stand for what is durable, which a signature leaves out. */
   #trail: readonly string[] = [];
+  /** At a log line, its kind. It sets a rare moment apart from others after the same calls. */
+  #line = '';
 
   constructor(statesNow: () => readonly CrashState[]) {
     this.#statesNow = statesNow;
@@ -80,7 +82,8 @@ export class CallRecord {
 
   /** Called before and after each counted call that changes the disk. */
   visit(point: CrashPoint): void {
-    if (point.moment === 'after') this.#extendTrail(diskCallName(point));
+    this.#line = point.call === 'line' ? point.files : '';
+    if (point.moment === 'after' && point.call !== 'line') this.#extendTrail(diskCallName(point));
     if (this.#calls.get(point.call)?.has(point.files) !== true) return;
     const seen = this.#samplesAt(crashPointName(point));
     seen.visits += 1;
@@ -101,7 +104,7 @@ export class CallRecord {
   statesNow(): KeyedState[] {
     return this.#statesNow().map(({ name, signature }) => ({
       name,
-      key: hash('sha256', [name, signature, ...this.#trail].join('\n')).slice(0, 10),
+      key: hash('sha256', [name, signature, this.#line, ...this.#trail].join('\n')).slice(0, 10),
     }));
   }
 

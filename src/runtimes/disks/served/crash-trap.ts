@@ -72,6 +72,13 @@ export class CrashTrap {
     return true;
   }
 
+  /** Like `holds`, after a line of the node's log. A frozen disk lets other lines pass. */
+  holdsLine(line: DiskCall, pid: number, release: () => void): boolean {
+    if (this.#timer !== undefined || !this.#freezesAt({ ...line, moment: 'after' })) return false;
+    this.#held.add({ pid, sinceMs: performance.now(), fail: release });
+    return true;
+  }
+
   #freezesAt(point: CrashPoint): boolean {
     this.#record.visit(point);
     const armed = this.#armed;

@@ -4,6 +4,7 @@
  * faults use them.
  */
 import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { diskModelOf } from '../../../core/faults/disk-model.ts';
@@ -17,6 +18,7 @@ import { dataFolderOf } from '../../process/commands.ts';
 import { signalNode } from '../../supervisor/group.ts';
 import type { NodeCommand } from '../../process/node-process.ts';
 import type { Supervisor } from '../../supervisor/supervisor.ts';
+import { NodeLines } from '../lines/node-lines.ts';
 import { trackedCallFaults } from './calls/call-faults.ts';
 import { type DiskProcess, startDiskProcess } from './disk-process.ts';
 import { FirstStarts } from './first-starts.ts';
@@ -25,6 +27,7 @@ import { type ReturnTracer, SyncReturns } from './sync-returns.ts';
 
 /** The served disks of a run's nodes. */
 export interface ServedDisks extends Required<DiskInjector>, AsyncDisposable {
+  readonly lines: NodeLines;
   of(node: NodeId): DiskProcess;
   /** Must be called if the nodes are traced already. */
   useTracer(tracer: ReturnTracer): void;
@@ -63,7 +66,9 @@ export async function disksOfServers(
       await saveDiskImage(spec, command.node, diskProcess);
       await diskProcess.disk.open();
       const prefix = diskProcess.prefixIn(command.workingFolder ?? '.');
-      const mounts = [...prefix, ...command.confinement.mounts];
+      const outputFolder = join(supervisor.temporaryFolder, `${command.node}+output`);
+      const output = await served.lines.watch(command.node, outputFolder);
+      const mounts = [...prefix, ...output, ...command.confinement.mounts];
       return { ...command, confinement: { ...command.confinement, mounts } };
     },
   };
@@ -124,7 +129,9 @@ export function serveDisks(
   const firstStarts = new FirstStarts(spec, of);
   const callFaults = trackedCallFaults((node) => of(node).disk);
   const syncReturns = new SyncReturns();
+  const lines = new NodeLines(spec, (node) => of(node).disk);
   return {
+    lines,
     of,
     useTracer: (tracer) => syncReturns.useTracer(tracer),
     firstStarts,
@@ -182,8 +189,8 @@ export function serveDisks(
       firstStartOf: (node) => firstStarts.of(node),
       callFaults,
       crashPoints: {
-        calls: (node) => of(node).disk.calls(),
-        states: (node) => of(node).disk.states(),
+        calls: (node) => lines.calls(node),
+        states: (node) => lines.states(node),
         async crashAt(node, point, kind, choice) {
           const { disk } = of(node);
           if (!(await disk.freezeAt(point, choice))) return undefined;
@@ -195,6 +202,7 @@ export function serveDisks(
     }),
     async [Symbol.asyncDispose]() {
       isClosed = true;
+      await lines.writeTable();
       await syncReturns[Symbol.asyncDispose]();
       for (const { pid, disk } of processes.values()) {
         if (keepDisks) await disk.keep();

@@ -7,8 +7,6 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError } from '../../../core/errors.ts';
 import { liftDirtyLimit } from './dirty-limit.ts';
-import { serveFuseRequests } from './fuse/connection.ts';
-import type { FuseContext } from './fuse/handler.ts';
 
 export interface Mount {
   /** Flushes the operating system's cache to the disk, and unmounts it. */
@@ -31,15 +29,15 @@ const releaseMsMax = 5000;
 /** The exit status of a disk's process whose disk was unmounted by something else. */
 export const unmountedStatus = 69;
 
-/** `onLost` is called if something else ends the mount. */
+/** `serve` is the request loop. `onLost` is called if something else ends the mount. */
 export async function mount(
   folder: string,
-  served: FuseContext,
+  serve: (device: number) => Promise<void>,
   onLost?: () => void,
 ): Promise<Mount> {
   const device = openSync('/dev/fuse', 'r+');
   // The request loop starts first, because mounting may request the folder's attributes.
-  const unmounted = serveFuseRequests(device, served).finally(() => closeSync(device));
+  const unmounted = serve(device).finally(() => closeSync(device));
   const mountArguments = ['-t', 'fuse', '-o', mountOptions, 'dsp', folder];
   await run(device, 'mount', '--internal-only', ...mountArguments);
   await liftDirtyLimit(folder);

@@ -24,11 +24,13 @@ import type {
 import type { PointStates, StateChoice } from '../../../core/faults/point-states.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { hostDate } from '../../../core/time.ts';
+import { type LineExample, LinePoints, type LineSources } from '../lines/line-points.ts';
 import { CallRecord } from './call-record.ts';
 import { CallWatch } from './calls/call-watch.ts';
 import { CrashTrap } from './crash-trap.ts';
 import { DiskImages } from './disk-images.ts';
 import { FileDamage } from './file-damage.ts';
+import { serveFuseRequests } from './fuse/connection.ts';
 import type { FuseContext } from './fuse/handler.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
 import { mount, type Mount } from './mount.ts';
@@ -52,6 +54,7 @@ export class ServedDisk {
   readonly #slowSyncs = new SlowSyncs();
   readonly #firstStart: FirstStartWatch;
   readonly #calls: CallWatch;
+  readonly #lines: LinePoints;
   readonly #damage: FileDamage;
   #isDamageLasting = false;
   #images: DiskImages | undefined;
@@ -66,10 +69,11 @@ export class ServedDisk {
   /** The working folder of this process must be `folder`, and must not change. */
   constructor(folder: string, seed: string, model: DiskModel, onLost?: () => void) {
     this.#folder = folder;
-    this.#onLost = onLost;
+    this.#onLost = onLost && (() => void this.#lines.close().then(onLost));
     this.#volume = new Volume(join(this.#hostFolder, storeName), model);
     this.#firstStart = new FirstStartWatch(this.#volume);
     this.#calls = new CallWatch(this.#volume);
+    this.#lines = new LinePoints(this.#record, this.#crashTrap, this.#calls.hold);
     this.#damage = new FileDamage(this.#volume.disk.tree);
     this.#random = seededRandom(seed);
   }
@@ -95,7 +99,9 @@ export class ServedDisk {
       this.#record,
       this.#calls,
     );
-    this.#mount = await mount(this.#folder, this.#firstStart.watching(served), this.#onLost);
+    const context = this.#firstStart.watching({ ...served, lines: this.#lines });
+    const serve = (device: number) => serveFuseRequests(device, context);
+    this.#mount = await mount(this.#folder, serve, this.#onLost);
     await this.#syncWatch.start();
   }
 
@@ -156,6 +162,14 @@ export class ServedDisk {
 
   calls(): readonly CountedDiskCall[] {
     return this.#record.calls;
+  }
+
+  watchLines(sources: LineSources): Promise<boolean> {
+    return this.#lines.watch(sources);
+  }
+
+  lineExamples(): readonly LineExample[] {
+    return this.#lines.examples;
   }
 
   states(): readonly PointStates[] {
@@ -290,7 +304,7 @@ function servedFrom(
   crashTrap: CrashTrap,
   record: CallRecord,
   calls: CallWatch,
-): FuseContext {
+): Omit<FuseContext, 'lines'> {
   return {
     volume,
     syncWatch,

@@ -1,14 +1,13 @@
 /** The FUSE request loop: reads requests from `/dev/fuse` and handles them in order of arrival. */
-import { read, writevSync } from 'node:fs';
 import type { CrashMoment } from '../../../../core/faults/crash-point.ts';
 import { DiskError } from '../../model/disk.ts';
 import { isChange } from '../disk-calls.ts';
 import { CachedPages } from './cached-pages.ts';
+import { nextRequest, writeReply } from './device.ts';
 import type { Operation, FuseContext } from './handler.ts';
 import { allOperations, withoutReply, writeBytesMax } from './operations.ts';
 import {
   decodeRequest,
-  encodeReplyHeader,
   type ErrorName,
   isMappedWrite,
   OperationError,
@@ -17,9 +16,6 @@ import {
 
 /** Room for the largest write and its headers. The kernel refuses a smaller buffer. */
 const bufferBytes = writeBytesMax + 4096;
-
-/** How soon to read again after EPERM, with which reads fail until the file system is mounted. */
-const mountPollMs = 1;
 
 /** Resolves when the file system has been unmounted. */
 export async function serveFuseRequests(device: number, served: FuseContext): Promise<void> {
@@ -35,22 +31,6 @@ export async function serveFuseRequests(device: number, served: FuseContext): Pr
   return cached.idle();
 }
 
-/**
- * Reads one request and resolves with its length. 0 means that the read must be repeated, for
- * example because the request was cancelled.
- */
-function nextRequest(device: number, buffer: Buffer): Promise<number | 'unmounted'> {
-  return new Promise((resolve, reject) => {
-    read(device, buffer, 0, buffer.length, null, (error, length) => {
-      if (error === null) resolve(length);
-      else if (error.code === 'ENODEV' || error.code === 'ECONNABORTED') resolve('unmounted');
-      else if (error.code === 'EPERM') setTimeout(resolve, mountPollMs, 0);
-      else if (['ENOENT', 'EINTR', 'EAGAIN'].includes(error.code ?? '')) resolve(0);
-      else reject(error);
-    });
-  });
-}
-
 /** Runs the request's handler, and sends its result or error to the kernel. */
 function handleRequest(
   device: number,
@@ -61,7 +41,7 @@ function handleRequest(
   const { operation } = request;
   const reply = (body?: Uint8Array | void, error?: ErrorName): void => {
     if (operation === undefined || !withoutReply.has(operation))
-      send(device, request.id, body ?? new Uint8Array(), error);
+      writeReply(device, request.id, body ?? new Uint8Array(), error);
   };
   const run = operation && allOperations[operation];
   if (run === undefined) return reply(undefined, 'ENOSYS');
@@ -76,8 +56,10 @@ function handleRequest(
     isChange(request) &&
     served.crashTrap.holds(moment, call, request.pid, () => reply(undefined, 'EIO'));
   if (isHeld('before')) return;
+  const lines = served.lines.linesIn(request, call);
   const succeed = (body: Uint8Array | void): void => {
-    if (!isHeld('after')) reply(body);
+    if (isHeld('after') || served.lines.holds(lines, request.pid, () => reply(body))) return;
+    reply(body);
   };
   try {
     cached.note(request);
@@ -115,18 +97,6 @@ function runWatched(
   // The write-back of memory-mapped pages must not wait, because the kernel may block dirtying the
   // marker until that write-back has finished.
   return watching === undefined || isMappedWrite(request) ? result : watching.then(() => result);
-}
-
-function send(device: number, id: bigint, body: Uint8Array, error?: ErrorName): void {
-  try {
-    writevSync(device, [encodeReplyHeader(id, body.length, error), body]);
-  } catch (thrown) {
-    // The request was cancelled, or the file system is being unmounted.
-    if (
-      !['ENOENT', 'ENODEV', 'ECONNABORTED'].includes((thrown as NodeJS.ErrnoException).code ?? '')
-    )
-      throw thrown;
-  }
 }
 
 function errorNameOf(error: unknown): ErrorName {

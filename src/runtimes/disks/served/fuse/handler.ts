@@ -1,5 +1,6 @@
 /** The signature of a handler of FUSE requests, and the state that handlers share. */
 import type { DiskCall } from '../../../../core/faults/crash-point.ts';
+import type { LinePoints } from '../../lines/line-points.ts';
 import type { CallWatch } from '../calls/call-watch.ts';
 import type { CrashTrap } from '../crash-trap.ts';
 import type { SlowSyncs } from '../slow-syncs.ts';
@@ -21,6 +22,7 @@ export interface FuseContext {
   readonly slowSyncs: SlowSyncs;
   readonly crashTrap: CrashTrap;
   readonly calls: CallWatch;
+  readonly lines: LinePoints;
   /** Counts the request, and returns its name if it is a call that points refer to. */
   readonly observe: (request: FuseRequest) => DiskCall | undefined;
   /** The names in each open folder, by its handle. */
