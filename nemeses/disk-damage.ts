@@ -16,6 +16,7 @@ import type { DamageRequest } from '../src/core/seams/host-faults.ts';
 import type { Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
+import { putInOrder, startOnDamage } from './disk-restore.ts';
 import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-disk.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 import { choice } from './options.ts';
@@ -40,11 +41,19 @@ const damageAnyTarget = hostFaultNemesis<DamageRequest, FaultyDisk>({
   },
   async install(cluster, node, request) {
     const damaged = await disksOf(cluster).damage(node, request);
-    await cluster.nodes.restart(node);
+    await (request.ofKind ? startOnDamage(cluster, node) : cluster.nodes.restart(node));
     if (damaged === undefined) throw harnessError(`the disk of ${node} has nothing to damage`);
     return damaged;
   },
-  heal: repairDisk,
+  heal(cluster, node) {
+    const { fileKinds } = disksOf(cluster);
+    if (fileKinds === undefined) return repairDisk(cluster, node);
+    return fileKinds
+      .hasCopy(node)
+      .then<string | void>((hasCopy) =>
+        hasCopy ? putInOrder(cluster, fileKinds, node) : repairDisk(cluster, node),
+      );
+  },
   read: readFaultyDisk,
   // A reading cannot verify this fault: a node that truncates its log at the flipped bit leaves no
   // damage to read. The evidence is instead what `install` returned, which `struck` holds by node.

@@ -39,7 +39,7 @@ export interface HostFault<Fault extends object, Reading> {
   ): (random: Random) => Fault;
   /** A returned string is recorded as evidence, in `struck`. */
   install(cluster: Cluster, node: NodeId, fault: Fault): Promise<string | void>;
-  heal(cluster: Cluster, node: NodeId): Promise<void>;
+  heal(cluster: Cluster, node: NodeId): Promise<string | void>;
   /** Reads the current state, often and long enough to detect any fault of this kind. */
   read(cluster: Cluster, node: NodeId): Promise<Reading>;
   isInstalled(reading: Reading, fault: Fault): boolean;

@@ -2,6 +2,7 @@
  * The settings of one server program, which a system and a role have in common. Square brackets in
  * the comments give defaults.
  */
+import type { SurvivableDamage } from '../../core/faults/disk-damage.ts';
 import type { MembershipDefinition } from '../../core/seams/membership.ts';
 import type { RestartPolicy, RoleNode } from '../../core/seams/role.ts';
 import type { NodeStatus, OptionValues, NodeAddress } from '../../core/seams/system.ts';
@@ -88,6 +89,8 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   readonly next?: NextVersion<Option>;
   /** How to list, remove and add members, so that a sweep changes them under faults [none]. */
   readonly membership?: MembershipDefinition<Option, Port>;
+  /** The damage to one node's disk that it survives, so that a sweep tries it [none]. */
+  readonly survives?: readonly SurvivableDamage[];
   /** The folder in its container that is stored on its disk [/data]. */
   readonly dataFolder?: string;
   /** The signal that `--nemesis restart` sends [SIGTERM, or the STOPSIGNAL of its image]. */

@@ -34,6 +34,7 @@ const launchFields = [
   'stopGraceSeconds',
   'startPeriodSeconds',
   'membership',
+  'survives',
   'restart',
   'count',
   'dependsOn',

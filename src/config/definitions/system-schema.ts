@@ -9,6 +9,7 @@ import { isIPv4 } from 'node:net';
 import { z } from 'zod';
 import { callNames } from '../../../workloads/registry.ts';
 import { usageError } from '../../core/errors.ts';
+import { survivableDamages } from '../../core/faults/disk-damage.ts';
 import { parseOutside } from '../../core/model/outside.ts';
 import { nodeCommandNames } from '../../core/seams/external.ts';
 import { isStopSignal, stopSignals } from '../../core/faults/stop-signal.ts';
@@ -126,6 +127,10 @@ const serverFields = {
   ).optional(),
   stopSignal: is(`a signal (${stopSignals.join(', ')})`, isStopSignal).optional(),
   membership: membershipSchema.optional(),
+  survives: is(
+    `a list of '${survivableDamages.join("', '")}'`,
+    (value) => Array.isArray(value) && new Set(value).isSubsetOf(new Set(survivableDamages)),
+  ).optional(),
   stopGraceSeconds: seconds,
   startPeriodSeconds: seconds,
   restart: is(

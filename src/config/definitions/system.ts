@@ -165,6 +165,7 @@ function roleFrom(
     aliases,
     members: membersFrom(definition),
     membership: definition.membership,
+    survives: definition.survives,
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,
     startPeriodSeconds: definition.startPeriodSeconds,

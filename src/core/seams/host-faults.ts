@@ -1,4 +1,5 @@
 /** The runtime's interfaces for faults of clocks and disks. */
+import type { FileKind, KindDamage } from '../faults/disk-damage.ts';
 import type { NodeId } from '../model/ids.ts';
 import type {
   CountedDiskCall,
@@ -86,6 +87,19 @@ export interface DamageRequest {
   /** Cuts the file off, instead of flipping a bit. */
   readonly truncates?: true;
   readonly lasting?: true;
+  /** Replaces the other fields. The disk first takes a copy of its files. */
+  readonly ofKind?: KindDamage;
+}
+
+/** The kinds of files on served disks, and the repair of damage to one. */
+export interface FileKinds {
+  list(node: NodeId): Promise<readonly FileKind[]>;
+  hasCopy(node: NodeId): Promise<boolean>;
+  /** These two end the node. */
+  flipBack(node: NodeId): Promise<void>;
+  restoreCopy(node: NodeId): Promise<void>;
+  /** From now on, an exit of the node is a crash again. */
+  dropCopy(node: NodeId): Promise<void>;
 }
 
 /** What a node has done with its disk. */
@@ -140,6 +154,7 @@ export interface Disks {
   activity(node: NodeId): Promise<DiskActivity>;
   /** Present where dsp serves the disks of servers. */
   readonly writeCounts?: (node: NodeId) => Promise<WriteCounts>;
+  readonly fileKinds?: FileKinds;
   /** Present where dsp serves the disks of servers, and so sees their calls. */
   readonly crashPoints?: CrashPoints;
   /** Present with `crashPoints`. Known after the set-up, even once the cluster has stopped. */

@@ -3,6 +3,7 @@
  * independent of runtimes, which supply the addresses and folders. Square brackets in the comments
  * give defaults.
  */
+import type { SurvivableDamage } from '../faults/disk-damage.ts';
 import type { ProgramSupervisor } from '../host/user-program.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { EventSources } from '../model/system-events.ts';
@@ -31,6 +32,7 @@ export interface Role extends Program, EventSources {
   /** The fields that differ in the next version. Its environment is added to this one's. */
   readonly next?: Program;
   readonly membership?: MembershipDefinition;
+  readonly survives?: readonly SurvivableDamage[];
   /** Builds the image, instead of `image`. */
   readonly build?: ImageBuild;
   /** The platform of its image, such as `linux/amd64` [the Docker daemon's]. */

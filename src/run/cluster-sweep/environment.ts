@@ -25,6 +25,7 @@ import type { ClientPlacement } from '../clients/placement.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { faultTargets, workloadContext } from '../phases/generators.ts';
 import { stormSecondsOf } from '../plan/sweep-settings.ts';
+import { type DamageEnvironment, damageEnvironmentOf } from './damage/environment.ts';
 import { rolesAllowing } from './steps/skip.ts';
 import type { BasicFault } from './steps/step.ts';
 
@@ -92,6 +93,7 @@ export interface StepEnvironment {
   readonly stateOf: Nodes['state'];
   readonly holdExits?: Nodes['holdExits'] | undefined;
   readonly membership?: MembershipEnvironment;
+  readonly damage?: DamageEnvironment;
 }
 
 interface MembershipEnvironment {
@@ -191,6 +193,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     },
     // dsp's own programs never need a peer to start.
     holdExits: usesEnv(resolved.system) ? undefined : cluster.nodes.holdExits,
+    damage: damageEnvironmentOf(run),
     membership: { rosters: openRosters(cluster, resolved.system, plan.options), report },
   };
 }

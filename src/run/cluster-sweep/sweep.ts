@@ -21,6 +21,8 @@ import { type Problem, problemIn } from '../sweep/violations.ts';
 import { Auditor } from './audit/audit.ts';
 import { WriteProbe } from './audit/write-probe.ts';
 import type { StepControls } from './controls.ts';
+import { damagesDisk, standsForFiles } from './damage/file-steps.ts';
+import { stepsForEachFile } from './damage/learn-files.ts';
 import { LearnedPoints } from './points/learned-points.ts';
 import { RecoveryWatch } from './recovery.ts';
 import { performStep, requireCondition } from './scripts/perform.ts';
@@ -41,9 +43,9 @@ const afterRecoverySeconds = 0.2;
 const electionSecondsMax = 3;
 const auditThreadsPerNode = 4;
 
-/** Only steps that leave the nodes at a new address or version come after the storm. */
-const rankOf = ({ fault }: ClusterStep): number =>
-  ['storm', 'new-address', 'upgrade'].indexOf(fault);
+/** Only steps that leave damage, a new address or a new version come after the storm. */
+const rankOf = (step: ClusterStep): number =>
+  ['storm', 'damage', 'new-address', 'upgrade'].indexOf(damagesDisk(step) ? 'damage' : step.fault);
 
 /** The sweep has inferred what leads to such a point, so a miss does not call for a warning. */
 const isGuess = (step: ClusterStep | undefined): boolean =>
@@ -116,7 +118,8 @@ export class ClusterSweep {
       if (!this.#hasRecovered || this.#mustStop() || cluster.clock.now() >= deadlineNs)
         return this.#notePoints();
       const position = ` (${index + 2}/${this.#steps.length + 1})`;
-      await this.#runStep(step, position);
+      if (standsForFiles(step)) await this.#addStepsForFiles(step, index + 1);
+      else await this.#runStep(step, position);
       if (this.#points) await this.#addStepAtPoint(index + 1);
       const next = this.#steps[index + 1];
       const isLastFault = step.fault !== 'upgrade' && (next?.fault ?? 'upgrade') === 'upgrade';
@@ -252,7 +255,9 @@ export class ClusterSweep {
       clients: plan.concurrency,
       rateOpsPerSec: plan.rateOpsPerSec,
       timeoutMs: plan.operationTimeoutMs,
-      steps: this.#steps.map((step) => this.#stepNameOf(step)),
+      steps: this.#steps
+        .filter((step) => !standsForFiles(step))
+        .map((step) => this.#stepNameOf(step)),
       notTried: [...planned.notTried, ...spots],
       ...present({ withoutPartition: adviceWithoutPartition(this.#swept) }),
     });
@@ -277,6 +282,13 @@ export class ClusterSweep {
     const steps = planned.steps.filter((step) => !known.has(idOf(step)));
     const notTried = planned.notTried.filter(({ why }) => !listed.has(why));
     if (steps.length + notTried.length === 0) return;
+    this.#steps.splice(position, 0, ...steps);
+    this.#note('sweep-extended', { steps: steps.map((each) => this.#stepNameOf(each)), notTried });
+  }
+
+  async #addStepsForFiles(general: ClusterStep, position: number): Promise<void> {
+    const { environment } = this.#controls;
+    const { steps, notTried } = await stepsForEachFile(general, this.#swept, environment);
     this.#steps.splice(position, 0, ...steps);
     this.#note('sweep-extended', { steps: steps.map((each) => this.#stepNameOf(each)), notTried });
   }

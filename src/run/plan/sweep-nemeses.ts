@@ -5,6 +5,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import { hasNameFaults, missingCapabilities } from '../../runtimes/capabilities.ts';
+import { damagesFiles } from '../cluster-sweep/damage/survives.ts';
 import { familiesOfPatterns } from '../cluster-sweep/scenarios/patterns/families.ts';
 import { clusterFamilies } from '../cluster-sweep/steps/catalogue.ts';
 import { unreachable, withinReach } from '../external/reach.ts';
@@ -59,15 +60,17 @@ const changesMembers = (
 
 /** dsp's faults for a cluster, the system's maintenance tasks, and the user's own nemeses. */
 function clusterNemeses(
-  { runtime, sweep }: Swept,
+  swept: Swept,
   definitions: Definitions,
   ofPatterns: readonly NemesisName[],
 ): Nemesis[] {
+  const { runtime, sweep } = swept;
+  const ofDamage: NemesisName[] = damagesFiles(swept) ? ['disk-damage'] : [];
   const all = Object.values(allNemesesOf(definitions));
   // Configurations that predate dsp's faults of names may have their own under the same names.
   const isReplaced = (nemesis: Nemesis): boolean =>
     hasNameFaults(nemesis) && all.some(({ family, custom }) => custom && family === nemesis.family);
-  const catalogue = [...clusterFamilies, ...ofPatterns]
+  const catalogue = [...new Set([...clusterFamilies, ...ofPatterns, ...ofDamage])]
     .map((family): Nemesis => builtInNemeses[family])
     .filter((nemesis) => !isReplaced(nemesis));
   const ofSystem = all

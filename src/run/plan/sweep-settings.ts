@@ -7,6 +7,7 @@ import { choice } from '../../../nemeses/options.ts';
 import { configSchema } from '../../config/schema.ts';
 import { type Settings, settingsFromConfig } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
+import { survivableDamages } from '../../core/faults/disk-damage.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import {
   type DerivedSetting,
@@ -27,6 +28,8 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly only?: readonly string[] | undefined;
   /** The ids of steps, and the names of faults, that are left out. */
   readonly skip?: readonly string[] | undefined;
+  /** The damage that every role survives, besides what it declares. */
+  readonly survives?: readonly string[] | undefined;
   /** Whether to continue after a violation. */
   readonly keepsGoing: boolean;
   /** How many of a cluster's points and states are tried. */
@@ -36,6 +39,7 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
 export const sweepOnly = 'sweep.only';
 export const sweepSkip = 'sweep.skip';
 export const sweepDepth = 'sweep.depth';
+export const sweepSurvives = 'sweep.survives';
 const sweepStormSeconds = 'sweep.storm-seconds';
 const defaultStormSeconds = { real: 15, virtual: 90 };
 const stormSecondsMax = 86_400;
@@ -55,6 +59,7 @@ export const sweepEntry = {
   options: {
     [sweepOnly]: 'the steps to run after the calm one, such as kill:db,slow:api:db [all]',
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
+    [sweepSurvives]: `the damage to one disk that a cluster must survive: ${survivableDamages.join(', ')} [as declared]`,
     [sweepKeepGoing]: 'true: continue after a violation [false]',
     [sweepDepth]: `how many of a cluster's points and states to try: ${sweepDepths.join(', ')} [reduced]`,
     [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [${defaultStormSeconds.real}; simulated: ${defaultStormSeconds.virtual}]`,
@@ -83,6 +88,7 @@ export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
   ...Object.fromEntries(plan.sweep?.fixed.map((name) => [name, plan[name]]) ?? []),
   only: plan.options?.[sweepOnly]?.split(','),
   skip: plan.options?.[sweepSkip]?.split(','),
+  survives: plan.options?.[sweepSurvives]?.split(','),
   keepsGoing: plan.options?.[sweepKeepGoing] === 'true',
   depth: sweepDepths.find((depth) => depth === plan.options?.[sweepDepth]) ?? 'reduced',
 });
@@ -95,6 +101,7 @@ export function validateSweep({ nemeses, options }: Plan): void {
       `--nemesis sweep, or --nemesis ${others}`,
     );
   choice(options, sweepKeepGoing, ['true', 'false']);
+  choice(options, sweepSurvives, survivableDamages);
   stormSecondsOf(options, false);
   const depth = options[sweepDepth];
   if (depth !== undefined && !sweepDepths.some((each) => each === depth))

@@ -2,6 +2,7 @@
  * `ONE_PORT=1` serves peers on the client port, and `NO_STATUS=1` leaves out `status`.
  * `PATTERNS=1` lets dsp check the nodes' own reports. Without it, a bug must show to clients.
  * With `TORN_STATUS=1` these come only from a `status` that mixes two replies.
+ * `CHECKSUMS=1` gives the journal checksums, and declares that damaged disks are survived.
  */
 import {
   type Address,
@@ -17,7 +18,7 @@ import {
 import { post } from '../shared/client.ts';
 import { bugs, readModes } from './settings.ts';
 
-const { ONE_PORT, NO_STATUS, PATTERNS, TORN_STATUS } = process.env;
+const { ONE_PORT, NO_STATUS, PATTERNS, TORN_STATUS, CHECKSUMS = '' } = process.env;
 
 async function status({ host, port }: Address, { signal }: StatusContext): Promise<ReportedStatus> {
   const response = await fetch(`http://${host}:${port}/`, { signal });
@@ -49,6 +50,7 @@ const raft = defineSystem({
     HOST: listenHost,
     PEER_PORT: ONE_PORT ? '8080' : '9000',
     DATA: dataFolder,
+    CHECKSUMS,
     BUG: options['bug'] ?? '',
     READS: options['reads'] ?? '',
     BOOT_SECONDS: options['boot-seconds'] ?? '0',
@@ -60,6 +62,7 @@ const raft = defineSystem({
     events: { 'leader-elected': { log: /leads term (?<generation>\d+)/ } },
   }),
   ...(TORN_STATUS && { status: tornStatus, events: {} }),
+  ...(CHECKSUMS && { survives: ['flipped-bit', 'truncated-file', 'removed-file', 'empty-disk'] }),
   offers: ['get', 'put'],
   connect(home, { options: { clients = 'follow' }, nodes }) {
     const addresses = clients === 'search' ? [home, ...Object.values(nodes)] : [home];

@@ -55,6 +55,8 @@ function handle({ key, value }: Pick<Command, 'key' | 'value'>, reply: Reply): v
 
 function readsFromMemory(): boolean {
   if (readMode === 'stale') return true;
+  // The bug: an empty log is taken to mean that the cluster has no data yet.
+  if (bug === 'empty-means-new' && storage.log.length === 1) return true;
   if (readMode === 'lease') return isReadyLeader() && raft.hasLease;
   // The bug: a leader does not ask a majority whether it still leads.
   return bug === 'stale-leader-reads' && isReadyLeader();

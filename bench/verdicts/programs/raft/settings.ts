@@ -15,6 +15,9 @@ export const bugs = [
   'stuck-keys',
   'no-disk',
   'follower-forgets',
+  'ignores-checksum',
+  'cuts-at-damage',
+  'empty-means-new',
 ] as const;
 
 /** All are linearizable but `stale`, which reads any node's memory by design. */

@@ -1,6 +1,7 @@
 /** Raft's persistent state: the term, the vote and the log. */
 import type { Value } from 'dsp-harness';
 import { openJournal } from '../shared/journal.ts';
+import { openCheckedJournal } from './checked-journal.ts';
 import { bug } from './settings.ts';
 
 /** Reads pass through the log too, as commands without a value. */
@@ -27,7 +28,9 @@ export class Storage {
   vote: string | null = null;
   /** The first entry is a sentinel, so that every real one has a predecessor. */
   readonly log: Entry[] = [{ term: 0 }];
-  readonly #journal = openJournal<Change>();
+  readonly #journal = process.env['CHECKSUMS']
+    ? openCheckedJournal<Change>()
+    : openJournal<Change>();
 
   constructor() {
     for (const change of this.#journal.records) this.#apply(change);

@@ -1,4 +1,5 @@
 /** The scenarios of a cluster's sweep, in their order. */
+import { damageScenarios } from '../damage/scenarios.ts';
 import { membershipScenarios } from '../membership/scenarios.ts';
 import { killAndPowerLoss, killReadAndPowerLoss } from './crashes/kill-and-power-loss.ts';
 import { quietPowerLoss } from './crashes/quiet-power-loss.ts';
@@ -29,4 +30,5 @@ export const scenarios: readonly Scenario[] = [
   surgeAndKill,
   ...patternScenarios,
   ...membershipScenarios,
+  ...damageScenarios,
 ];

@@ -24,6 +24,8 @@ export interface ScenarioSpec {
   readonly faults: readonly { readonly family: string; readonly target: string }[];
   /** False if it means nothing for the role. It is then neither run nor listed. */
   appliesTo(role: RoleNodes, run: ScenarioContext): boolean;
+  /** What the user must ask for before it runs. This reason comes before any other. */
+  whyUnwanted?(role: RoleNodes, run: ScenarioContext): string | undefined;
   /** Why it cannot run although it applies, such as `it needs 5 nodes`. The run prints that. */
   whyNot?(role: RoleNodes, run: ScenarioContext): string | undefined;
 }

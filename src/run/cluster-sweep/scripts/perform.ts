@@ -2,7 +2,7 @@
 import type { StepControls } from '../controls.ts';
 import { triggerOf } from '../points/occasions.ts';
 import { pointScripts } from '../points/scripts.ts';
-import { scenarios } from '../scenarios/registry.ts';
+import type { Scenario } from '../scenarios/script.ts';
 import { type ClusterStep, conditionTextOf } from '../steps/step.ts';
 import { runStorm } from '../storm/storm.ts';
 import { runAction } from './actions.ts';
@@ -62,7 +62,7 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
     case 'new-address':
       return moveNeededNode(controls, step.role);
     case 'scenario':
-      return scenarios.find((each) => each === step.scenario)!.run(controls, step.role);
+      return (step.scenario as Scenario).run(controls, step.role);
     case 'storm':
       return runStorm(controls, step);
     case 'action':

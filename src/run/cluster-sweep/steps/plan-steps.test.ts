@@ -44,7 +44,23 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
     { fault: 'double-lag, missed-elections', why: 'it needs 5 nodes' },
     { fault: 'kill+read+power-loss' },
     { fault: 'member-change' },
+    { fault: 'empty-disk, flipped-bit, truncated-file, removed-file' },
   ]);
+});
+
+test.each([
+  [{}, ['flipped-bit:each-file']],
+  [{ 'sweep.depth': 'all' }, ['flipped-bit:each-file', 'removed-file:each-file']],
+  [{ 'sweep.only': 'removed-file:wal/*.wal' }, ['removed-file:wal/*.wal']],
+  [{ 'sweep.skip': 'kill:follower,flipped-bit:db' }, []],
+])('only the damage that a system survives is planned, with %j', (option, expected) => {
+  const { ids } = planned({ option: { 'sweep.survives': 'flipped-bit,removed-file', ...option } });
+  expect(ids.filter((id) => /-(bit|file):|empty-disk/.test(id))).toEqual(expected);
+});
+
+test('damage that is not declared, or unknown, is a usage error', () => {
+  expect(() => planned({ option: { 'sweep.only': 'flipped-bit:db' } })).toThrow('add survives');
+  expect(() => planned({ option: { 'sweep.survives': 'fire' } })).toThrow('sweep.survives');
 });
 
 test('a single node has no leader, follower or partition to test', () => {
@@ -61,6 +77,7 @@ test('the steps that cannot run are listed once for each reason', () => {
   );
   expect(ids.join()).not.toMatch(/clock|pause|:leader/);
   expect(notTried.map(({ why }) => why).toSorted()).toEqual([
+    expect.stringContaining('add survives'),
     expect.stringContaining('--depth all'),
     'no node names a leader',
     'no ptrace',

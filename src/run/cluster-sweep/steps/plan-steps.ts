@@ -12,6 +12,7 @@ import { namesFirstStart } from '../../first-start/marks.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
 import { skippedByOption, stepHint, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
 import { calmStep } from '../../sweep/steps.ts';
+import { fileStepNamed } from '../damage/file-steps.ts';
 import { parsePointStep } from '../points/point-names.ts';
 import { scenarios } from '../scenarios/registry.ts';
 import { withStorm } from '../storm/allowance.ts';
@@ -96,7 +97,7 @@ export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
   const all = nameableSteps(cluster);
   const { only = [], skip = [] } = resolved.sweep ?? {};
   const skipped = skip.filter(
-    (word) => !namesFirstStart(word) && crashStepNamed(word, all, plan) === undefined,
+    (word) => !namesFirstStart(word) && stepNamed(word, all, plan) === undefined,
   );
   validateSkip(skipped, [...clusterFamilies, ...all.flatMap((step) => wordsFor(step, plan))]);
   const { steps, notTried } = selectRunnable(all, cluster);
@@ -238,7 +239,9 @@ function stepsOfNames(
 }
 
 const stepNamed = (id: string, all: readonly ClusterStep[], plan: Plan): ClusterStep | undefined =>
-  all.find((step) => stepNameOf(step, plan).id === id) ?? crashStepNamed(id, all, plan);
+  all.find((step) => stepNameOf(step, plan).id === id) ??
+  crashStepNamed(id, all, plan) ??
+  fileStepNamed(id, all, plan);
 
 /** A user may name a crash point before the sweep has seen it, as `POINT` or `STEP+POINT`. */
 function crashStepNamed(
@@ -257,6 +260,8 @@ function whyNotRunnable(step: ClusterStep, cluster: SweptCluster): string | unde
   if (isSkipped(step, resolved.sweep?.skip ?? [], plan, faultRolesOf(topology)))
     return skippedByOption;
   if (step.fault === 'storm') return step.whyNot;
+  const unwanted = step.fault === 'scenario' && step.scenario.whyUnwanted?.(step.role, cluster);
+  if (unwanted) return unwanted;
   if (needsLeader(step) && !cluster.hasLeader(step.role!)) return 'no node names a leader';
   return (
     familiesUsedBy(step)

@@ -4,7 +4,7 @@
  * Linux, and `ByteTornFile` is harsher.
  */
 import type { Random } from '../../../core/random.ts';
-import type { FileBytes } from './file-bytes.ts';
+import type { ByteRange, FileBytes } from './file-bytes.ts';
 import { sectorBytes } from './overwritten-sectors.ts';
 
 export abstract class SimulatedFile {
@@ -55,6 +55,11 @@ export abstract class SimulatedFile {
 
   get size(): number {
     return this.bytes.length;
+  }
+
+  /** The parts that are not holes. */
+  dataRanges(): ByteRange[] {
+    return this.bytes.dataRanges(0, this.size);
   }
 
   content(): Uint8Array {

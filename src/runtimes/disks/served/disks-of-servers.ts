@@ -20,6 +20,7 @@ import type { NodeCommand } from '../../process/node-process.ts';
 import type { Supervisor } from '../../supervisor/supervisor.ts';
 import { NodeLines } from '../lines/node-lines.ts';
 import { trackedCallFaults } from './calls/call-faults.ts';
+import { fileKindsOf } from './damage/disk-copies.ts';
 import { type DiskProcess, startDiskProcess } from './disk-process.ts';
 import { FirstStarts } from './first-starts.ts';
 import { noServedDisks } from './no-disks.ts';
@@ -184,6 +185,7 @@ export function serveDisks(
       },
       heal: (node) => of(node).disk.heal(),
       read: (node) => of(node).disk.read(),
+      fileKinds: fileKindsOf(of, whileDead, faulty),
       writeCounts: (node) => of(node).disk.writeCounts(),
       activity: (node) => of(node).disk.activity(),
       firstStartOf: (node) => firstStarts.of(node),

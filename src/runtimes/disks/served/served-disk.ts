@@ -5,6 +5,7 @@
  */
 import { join } from 'node:path';
 import type { DiskModel } from '../../../core/faults/disk-model.ts';
+import type { FileKind } from '../../../core/faults/disk-damage.ts';
 import { type Random, seededRandom } from '../../../core/random.ts';
 import type {
   DamageRequest,
@@ -29,6 +30,8 @@ import { CallRecord } from './call-record.ts';
 import { CallWatch } from './calls/call-watch.ts';
 import { CrashTrap } from './crash-trap.ts';
 import { DiskImages } from './disk-images.ts';
+import { DiskCopy } from './damage/disk-copy.ts';
+import { damageKind, fileKindsOn } from './damage/file-kinds.ts';
 import { FileDamage } from './file-damage.ts';
 import { serveFuseRequests } from './fuse/connection.ts';
 import type { FuseContext } from './fuse/handler.ts';
@@ -58,6 +61,7 @@ export class ServedDisk {
   readonly #damage: FileDamage;
   #isDamageLasting = false;
   #images: DiskImages | undefined;
+  #copy: DiskCopy | undefined;
   #mount: Mount | undefined;
   /** Detects `sync` and `syncfs` calls on the most recent mount. */
   #syncWatch: SyncWatch | undefined;
@@ -217,7 +221,26 @@ export class ServedDisk {
   async damage(request: DamageRequest = {}): Promise<string | undefined> {
     await this.#unmount();
     this.#isDamageLasting = request.lasting === true;
-    return this.#damage.inflict(request, this.#random);
+    if (request.ofKind === undefined) return this.#damage.inflict(request, this.#random);
+    this.#copy = new DiskCopy(this.#volume);
+    return damageKind(this.#volume, request.ofKind, this.#random);
+  }
+
+  fileKinds(): readonly FileKind[] {
+    return fileKindsOn(this.#volume);
+  }
+
+  hasCopy(): boolean {
+    return this.#copy !== undefined;
+  }
+
+  async restoreCopy(): Promise<void> {
+    await this.repair();
+    this.#copy!.restore(hostDate().getTime());
+  }
+
+  dropCopy(): void {
+    this.#copy = undefined;
   }
 
   async repair(): Promise<void> {

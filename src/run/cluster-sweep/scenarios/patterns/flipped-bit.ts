@@ -4,7 +4,7 @@
  * node, the others would cover up for it.
  */
 import { counted } from '../../../../../checkers/claims/shown.ts';
-import { evidenceOf } from '../../../../core/faults/evidence.ts';
+import { startDamaged } from '../../damage/start-damaged.ts';
 import type { Scenario } from '../script.ts';
 import { follows } from './declared.ts';
 import { patternsOfFamily } from './families.ts';
@@ -28,10 +28,9 @@ export const flippedBit: Scenario = {
     let flipped = 0;
     await inRounds(controls, roundsMax, async () => {
       // A node that has synced nothing cannot be damaged, which does not spoil the round.
-      const { value } = await controls.attempt('disk-damage', { target: 'all', ...scope, order });
-      flipped += Object.keys(evidenceOf(value).struck ?? {}).length;
+      const damage = await startDamaged(controls, { target: 'all', ...scope, order });
+      flipped += damage.length;
       for (const node of order) controls.record.crashed.add(node);
-      controls.crashWrites.afterCrash();
       await controls.waitForWrites(10, controls.timings.outageSeconds(role));
       await controls.stop('disk-damage');
     });
