@@ -3,9 +3,9 @@ import { stripVTControlCharacters } from 'node:util';
 import { rankOfLine } from '../../../core/faults/line-rank.ts';
 import { redactor } from '../../../core/redaction/current.ts';
 import { placeholders } from '../../../core/redaction/placeholder.ts';
-import type { LoggedLine } from './line-reader.ts';
+import type { ClassifiedLine } from './line-reader.ts';
 
-export interface ListedKind extends LoggedLine {
+export interface ListedKind extends ClassifiedLine {
   readonly count: number;
   readonly startCount: number;
 }
@@ -13,7 +13,7 @@ export interface ListedKind extends LoggedLine {
 const exampleCharsMax = 240;
 
 /** Undefined if a word of the kind belongs to a secret, such as a password of plain letters. */
-export function redactedExample<Line extends LoggedLine>(line: Line): Line | undefined {
+export function redactedExample<Line extends ClassifiedLine>(line: Line): Line | undefined {
   const plain = stripVTControlCharacters(line.text);
   const text = redactor().allKnownValues(redactor().text(plain));
   const rest = text.replaceAll(placeholders, ' ').replaceAll("'", '').toLowerCase();

@@ -8,7 +8,7 @@
  * on it. Users name kinds in options, so a change here outdates their commands. Unlike the title of
  * a crash (`messageTitle`), a kind omits the cause of an error and everything in quotes.
  */
-import { messageOfLine, tokensOf } from './log-formats.ts';
+import { messageOfLine, splitMessage } from './log-formats.ts';
 
 const wordsMax = 6;
 const wordCharsMax = 24;
@@ -47,7 +47,7 @@ const beforeFreeText = setOf(`
 export function slugOfLine(line: string, nodeNames?: ReadonlySet<string>): string | undefined {
   const message = messageOfLine(line);
   if (message === undefined) return undefined;
-  const tokens = withoutHeader(tokensOf(message.replace(pythonHeader, '')).tokens);
+  const tokens = withoutHeader(splitMessage(message.replace(pythonHeader, '')).tokens);
   const words: string[] = [];
   let isValueNext = false;
   for (const [i, token] of tokens.entries()) {

@@ -12,7 +12,7 @@ import type { CrashTrap } from '../served/crash-trap.ts';
 import type { FuseRequest } from '../served/fuse/protocol.ts';
 import { mount, type Mount } from '../served/mount.ts';
 import { followLog } from './followed-log.ts';
-import { LineReader, type LoggedLine } from './line-reader.ts';
+import { LineReader, type ClassifiedLine } from './line-reader.ts';
 import { hasLogHeader } from './log-formats.ts';
 import { serveOutputFiles } from './output-files.ts';
 
@@ -25,7 +25,7 @@ export interface LineSources {
 }
 
 /** The first line of a kind, and why the latest was seen late, if it was. */
-export interface LineExample extends LoggedLine {
+export interface LineExample extends ClassifiedLine {
   readonly late: LateLine | undefined;
 }
 
@@ -96,7 +96,7 @@ export class LinePoints {
   }
 
   /** The lines that a request to the disk adds to a text log in the data folder. */
-  linesIn({ inode, body }: FuseRequest, call: DiskCall | undefined): readonly LoggedLine[] {
+  linesIn({ inode, body }: FuseRequest, call: DiskCall | undefined): readonly ClassifiedLine[] {
     if (this.#nodeNames === undefined || call?.call !== 'write') return [];
     const bytes = body.subarray(40);
     if (!logName.test(call.files) || bytes.includes(0)) return [];
@@ -104,7 +104,7 @@ export class LinePoints {
   }
 
   /** Takes the lines of one write. True if that write must wait until `release` is called. */
-  holds(lines: readonly LoggedLine[], pid: number, release: () => void): boolean {
+  holds(lines: readonly ClassifiedLine[], pid: number, release: () => void): boolean {
     let isHeld = false;
     for (const line of lines) {
       const call = this.#count(line, lines.length > unbufferedLinesMax ? 'buffered' : undefined);
@@ -126,7 +126,11 @@ export class LinePoints {
       });
   }
 
-  #read(log: string | number, bytes: Buffer, accepts?: (line: string) => boolean): LoggedLine[] {
+  #read(
+    log: string | number,
+    bytes: Buffer,
+    accepts?: (line: string) => boolean,
+  ): ClassifiedLine[] {
     const reader = this.#readers.get(log) ?? new LineReader(this.#nodeNames, accepts);
     // The least recently used reader comes first.
     this.#readers.delete(log);
@@ -135,7 +139,7 @@ export class LinePoints {
     return reader.read(bytes);
   }
 
-  #count(line: LoggedLine, late: LateLine | undefined): DiskCall {
+  #count(line: ClassifiedLine, late: LateLine | undefined): DiskCall {
     const call = { call: 'line', files: line.kind } as const;
     const first = this.#examples.get(line.kind);
     if (first === undefined && !this.#admit(line.kind)) return call;

@@ -1,8 +1,8 @@
 /** Splits the writes to one log into lines, and gives each its kind. */
 import { slugOfLine } from './line-kind.ts';
-import { hasLogHeader, tokensOf } from './log-formats.ts';
+import { hasLogHeader, splitMessage } from './log-formats.ts';
 
-export interface LoggedLine {
+export interface ClassifiedLine {
   readonly kind: string;
   /** Not redacted. It ends with an ellipsis if it was truncated. */
   readonly text: string;
@@ -25,13 +25,13 @@ export class LineReader {
   }
 
   /** The lines that these bytes complete, except those without a kind. */
-  read(bytes: Buffer): LoggedLine[] {
-    const lines: LoggedLine[] = [];
+  read(bytes: Buffer): ClassifiedLine[] {
+    const lines: ClassifiedLine[] = [];
     // The last line that began a message. If it leaves a quote open, a user's text follows.
     let messageStart = '';
     for (const text of this.#split(bytes)) {
       if (this.#accepts?.(text) === false) continue;
-      if (!hasLogHeader(text) && tokensOf(messageStart).isOpen) continue;
+      if (!hasLogHeader(text) && splitMessage(messageStart).isOpen) continue;
       messageStart = text.endsWith('…') ? '' : text;
       const kind = slugOfLine(text, this.#nodeNames);
       if (kind !== undefined) lines.push({ kind, text });

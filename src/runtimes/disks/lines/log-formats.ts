@@ -68,7 +68,7 @@ export interface Tokens {
 }
 
 /** Splits at white space, except within quotes and brackets. */
-export function tokensOf(message: string): Tokens {
+export function splitMessage(message: string): Tokens {
   const tokens: string[] = [];
   const expected: string[] = [];
   let start = 0;
