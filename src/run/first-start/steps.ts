@@ -31,8 +31,12 @@ export interface FirstStartContext extends CrashContext {
   readonly showStep: (id: string) => void;
 }
 
-/** No crash begins after this time. Those of the first rank get twice as long, for a busy host. */
-const budgetSeconds: Readonly<Record<SweepDepth, number>> = { first: 3, reduced: 9, all: Infinity };
+/** Crashes should end by this time. Those of the first rank get twice as long, for a busy host. */
+const budgetSeconds: Readonly<Record<SweepDepth, number>> = {
+  first: 4,
+  reduced: 13,
+  all: Infinity,
+};
 
 export async function runFirstStartSteps(context: FirstStartContext): Promise<void> {
   const { only, depth } = context.resolved.sweep!;
@@ -103,7 +107,9 @@ async function runCrashes(
   for (const crash of crashes) {
     if (clock.now() >= context.deadlineNs) break;
     const budgetNs = budgetSeconds[depth] * nsPerSecond * (crash.rank === 0 ? 2 : 1);
-    if (clock.now() - beganNs > budgetNs && !isNamed(crash.id)) continue;
+    const spentNs = clock.now() - beganNs;
+    const meanNs = spentNs / Math.max(1, marks.size);
+    if (spentNs + meanNs > budgetNs && !isNamed(crash.id)) continue;
     context.showStep(crash.id);
     const mark = await tryCrash(context, crash);
     if (context.run.signal.aborted) break;
