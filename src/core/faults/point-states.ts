@@ -28,4 +28,6 @@ export interface StateChoice {
   readonly name: string;
   /** The keys of states that have been tried. */
   readonly except?: readonly string[] | undefined;
+  /** This long after the node first passed the point, the harshest state will do instead. */
+  readonly patienceMs?: number;
 }

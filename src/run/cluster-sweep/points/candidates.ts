@@ -54,6 +54,7 @@ export function candidatesAt(reachable: ReachableCall, isReplicated: boolean): P
     const step = pointStep({ way, point, ...origin, waitSeconds });
     const factors = [
       isLine ? rankOfLine(call.files) : 1,
+      reachable.isAlsoUnderLoad && changesDisk(call) ? 0.75 : 1,
       periodSeconds === Infinity ? 0.1 : 1,
       way === 'hold' && !isReplicated ? 0.3 : 1,
       // A running node's reads mostly come from the cache, or serve a single request.

@@ -52,14 +52,14 @@ export async function crashInEachState(
     // A kill leaves unsynced data in the cache, where a recovery takes it for durable.
     const hadUnsynced = Object.values(controls.record.states)
       .flat()
-      .some((name) => name !== allKept);
+      .some((name) => name !== allKept && name !== 'names-lost');
     const needsSecond = state === allKept ? hadUnsynced : !choice && leavesDebris.has(state ?? '');
     if (needsSecond && mayLosePower) await losePowerAfterRecovery(controls, dead);
     if (choice === undefined || !(await controls.checkpoint('audit'))) return;
   }
 }
 
-/** Any state that is new will do, because a start or a catch-up may pass the point only once. */
+/** Another state will do too, because a start or a catch-up may pass the point only once. */
 function firstChoice(
   step: PointStep,
   options: StateOptions | undefined,
@@ -69,8 +69,9 @@ function firstChoice(
   if (!mayLosePower) return { name: allKept };
   const [first] = options?.due ?? [];
   const isUnderLoad = step.occasion === undefined && step.source === undefined;
-  const isExact = first?.name === allKept || options?.equal.length !== 0 || isUnderLoad;
-  return first && isExact ? first : { name: harshestState };
+  if (first === undefined) return { name: harshestState };
+  const recursSoon = isUnderLoad && (step.waitSeconds ?? Infinity) < 2;
+  return { ...first, patienceMs: recursSoon ? 1000 : 0 };
 }
 
 async function losePowerAfterRecovery(

@@ -15,13 +15,15 @@ import type { TriedStates } from './tried-states.ts';
  */
 const budgets = {
   first: { base: 20, perSource: 8, perPoint: 2 },
-  reduced: { base: 80, perSource: 30, perPoint: 7 },
+  reduced: { base: 70, perSource: 30, perPoint: 7 },
   all: { base: Infinity, perSource: 0, perPoint: Infinity },
 } satisfies Record<SweepDepth, object>;
 /** A system that is this many times slower than estimated gets fewer points. */
 const slownessMax = 4;
 /** A step is worth half once this much was spent on steps of its way and occasion. */
-const halvingCost = 30;
+const halvingCost = 40;
+/** The same once this many of them were at the same kind of call, to other files. */
+const halvingSteps = 4;
 
 export interface PointOutcome {
   readonly isReached: boolean;
@@ -34,6 +36,7 @@ export class PointQueue {
   readonly #states: TriedStates;
   readonly #outcomes = new Map<string, PointOutcome>();
   readonly #spentByKind = new Map<string, number>();
+  readonly #stepsByCall = new Map<string, number>();
   /** Calls that the nodes did not reach, so that their other steps would wait in vain too. */
   readonly #unreached = new Set<string>();
   #spent = 0;
@@ -51,8 +54,11 @@ export class PointQueue {
     );
     const budget = base + perSource * sources.size;
     if (this.#spent >= budget || this.#seconds >= slownessMax * budget) return undefined;
-    const scoreOf = ({ step, worth, cost }: PointCandidate): number =>
-      worth / cost ** 0.25 / (1 + (this.#spentByKind.get(kindOf(step)) ?? 0) / halvingCost);
+    const scoreOf = ({ step, worth, cost }: PointCandidate): number => {
+      const spent = this.#spentByKind.get(kindOf(step)) ?? 0;
+      const similar = this.#stepsByCall.get(kindAndCallOf(step)) ?? 0;
+      return worth / cost ** 0.2 / (1 + spent / halvingCost + similar / halvingSteps);
+    };
     return this.#untried(candidates)
       .filter(({ step }) => !this.#unreached.has(callOf(step)))
       .map((candidate) => ({ candidate, score: scoreOf(candidate) }))
@@ -66,6 +72,8 @@ export class PointQueue {
     const spent = cost * (outcome.states?.tried.length ?? 1);
     this.#spent += spent;
     this.#seconds += outcome.seconds;
+    const call = kindAndCallOf(step);
+    this.#stepsByCall.set(call, (this.#stepsByCall.get(call) ?? 0) + 1);
     this.#spentByKind.set(kindOf(step), (this.#spentByKind.get(kindOf(step)) ?? 0) + spent);
   }
 
@@ -126,3 +134,5 @@ const callOf = (step: PointStep): string =>
 
 const kindOf = (step: PointStep): string =>
   [step.way, step.point.call === 'line', step.occasion ?? stepNameOf(step, {}).group].join();
+
+const kindAndCallOf = (step: PointStep): string => `${kindOf(step)} ${stepNameOf(step, {}).fault}`;

@@ -23,6 +23,8 @@ export interface ReachableCall {
   readonly origin: Pick<PointFault, 'source' | 'occasion'>;
   /** Under the load: the seconds between two such calls at any nodes. Infinite if unknown. */
   readonly periodSeconds?: number;
+  /** In a start: the load leads to this call too, probably through the same code. */
+  readonly isAlsoUnderLoad?: boolean;
 }
 
 interface CallHistory {
@@ -30,6 +32,9 @@ interface CallHistory {
   /** The kinds of periods in which a ready node made it. */
   readonly kinds: Set<SurveyPeriod['kind']>;
   countUnderLoad: number;
+  /** The length and the number of the periods of load in which it came at all. */
+  activeSeconds: number;
+  activePeriods: number;
   /** In how many restarts after a kill it came before the node was ready, and in how many after. */
   inStarts: number;
   afterStarts: number;
@@ -60,7 +65,11 @@ export class PointSurvey {
       if (whileReady === 0 && !isInStart) continue;
       const seen = this.#historyOf(name, now);
       if (whileReady > 0) seen.kinds.add(period.kind);
-      if ('seconds' in period) seen.countUnderLoad += whileReady;
+      if ('seconds' in period) {
+        seen.countUnderLoad += whileReady;
+        seen.activeSeconds += period.seconds;
+        seen.activePeriods += 1;
+      }
       seen.isInAnyStart ||= isInStart;
       if (period.kind === 'recovery' && isInStart) seen.crash ??= period.crash;
       if (period.kind !== 'start') continue;
@@ -116,14 +125,17 @@ export class PointSurvey {
   #inStart(seen: CallHistory): ReachableCall | undefined {
     const { call, inStarts, isInAnyStart, crash } = seen;
     if (inStarts > this.#starts / 2 || this.#followsEveryStart(seen))
-      return { call, origin: { occasion: 'start' } };
+      return { call, origin: { occasion: 'start' }, isAlsoUnderLoad: seen.countUnderLoad > 0 };
     return isInAnyStart ? { call, origin: { occasion: 'start', source: crash } } : undefined;
   }
 
   #whileReady(seen: CallHistory): ReachableCall | undefined {
     const { call, kinds, countUnderLoad, source } = seen;
-    if (countUnderLoad > 0)
-      return { call, origin: {}, periodSeconds: this.#loadSeconds / countUnderLoad };
+    if (countUnderLoad > 0) {
+      // A compaction may remove many files at once, which is one chance to get there.
+      const chances = seen.activeSeconds < this.#loadSeconds ? seen.activePeriods : countUnderLoad;
+      return { call, origin: {}, periodSeconds: this.#loadSeconds / chances };
+    }
     if (kinds.has('election')) return { call, origin: { occasion: 'election' } };
     if (kinds.size === 0 || source || this.#followsEveryStart(seen)) return undefined;
     if (kinds.has('stop') && !kinds.has('start')) return { call, origin: { occasion: 'stop' } };
@@ -140,6 +152,8 @@ export class PointSurvey {
       call: { call, files },
       kinds: new Set(),
       countUnderLoad: 0,
+      activeSeconds: 0,
+      activePeriods: 0,
       inStarts: 0,
       afterStarts: 0,
       isInAnyStart: false,

@@ -30,6 +30,7 @@ interface Arming {
   readonly point: CrashPoint;
   readonly choice: StateChoice | undefined;
   readonly end: (isReached: boolean) => void;
+  firstPassMs?: number;
 }
 
 export class CrashTrap {
@@ -85,7 +86,9 @@ export class CrashTrap {
     if (armed?.point.moment !== point.moment) return false;
     if (!isCallAt(point, armed.point)) return false;
     const { choice } = armed;
-    this.chosen = choice && this.#record.statesNow().find((state) => isChosen(state, choice));
+    armed.firstPassMs ??= performance.now();
+    const waitedMs = performance.now() - armed.firstPassMs;
+    this.chosen = choice && chooseState(this.#record.statesNow(), choice, waitedMs);
     if (choice !== undefined && this.chosen === undefined) return false;
     this.#armed = undefined;
     this.#timer = setInterval(() => this.#releaseKilled(), killPollMs);
@@ -111,5 +114,14 @@ export class CrashTrap {
   }
 }
 
-const isChosen = ({ name, key }: KeyedState, choice: StateChoice): boolean =>
-  (choice.name === harshestState || choice.name === name) && choice.except?.includes(key) !== true;
+function chooseState(
+  offered: readonly KeyedState[],
+  { name, except = [], patienceMs = Infinity }: StateChoice,
+  waitedMs: number,
+): KeyedState | undefined {
+  const untried = offered.filter(({ key }) => !except.includes(key));
+  const wanted = untried.find((state) => name === harshestState || state.name === name);
+  if (wanted !== undefined || waitedMs < patienceMs) return wanted;
+  // The crash for this state may be a kill, which can make no other.
+  return name === allKept ? offered.at(-1) : (untried[0] ?? offered[0]);
+}
