@@ -111,9 +111,12 @@ export function lossText(effects: readonly unknown[]): string | undefined {
     ...(gone.length === 0 ? [] : [`lost ${gone.join(' and ')}`]),
     ...(restored === undefined ? [] : [`brought back ${restored}`]),
   ];
-  if (parts.length === 0) return 'lost 0 unsynced bytes';
+  const assumption = losses.some(({ assumesSyncfs }) => assumesSyncfs === true)
+    ? ' (a large write-back of mapped pages counted as a syncfs)'
+    : '';
+  if (parts.length === 0) return `lost 0 unsynced bytes${assumption}`;
   const missesSyncs = losses.some(({ missesSyncfs }) => missesSyncfs === true);
-  return `${parts.join(', ')}${missesSyncs ? ' (sync and syncfs do not count on this host: see dsp doctor)' : ''}`;
+  return `${parts.join(', ')}${missesSyncs ? ' (sync and syncfs do not count on this host: see dsp doctor)' : assumption}`;
 }
 
 function filesText(files: readonly unknown[]): string | undefined {

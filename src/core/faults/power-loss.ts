@@ -11,6 +11,8 @@ export interface PowerLoss {
   readonly filesRestored?: readonly string[];
   /** Present if the disk could not notice `sync` and `syncfs`, and lost data in spite of them. */
   readonly missesSyncfs?: true;
+  /** Present if a large write-back of mapped pages counted as a `syncfs`, so less may be lost. */
+  readonly assumesSyncfs?: true;
   /** The crash state that was made. The demo programs' disks have none of the fields from here. */
   readonly state?: string;
   readonly model?: LossModel;

@@ -19,6 +19,8 @@ interface InodeBase {
   readonly attributes: Attributes;
   /** The number of hard links. */
   links: number;
+  /** On a served disk: a hidden folder with a file for each extended attribute. */
+  xattrs?: FolderInode;
   /** Set on a volume shared by several hosts, which one host's power failure does not affect. */
   isShared?: true;
   /** The resolved path on the real host. Undefined if a simulated program created the inode. */

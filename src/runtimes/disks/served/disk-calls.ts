@@ -30,6 +30,9 @@ const changes: Partial<Record<OperationName, DiskCallName>> = {
   mkdir: 'create',
   link: 'create',
   symlink: 'create',
+  tmpfile: 'create',
+  setxattr: 'write',
+  removexattr: 'write',
   // Both set the length of a file.
   setattr: 'truncate',
   fallocate: 'truncate',

@@ -22,6 +22,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { FileInode, FolderInode, Inode } from '../model/inodes.ts';
+import { exportXattrs, importXattrs } from './host-xattrs.ts';
 import type { Volume } from './volume.ts';
 
 /** The subfolder of the host folder in which `FileStore` keeps the content of the disk's files. */
@@ -37,11 +38,10 @@ export function importFiles(volume: Volume, folder: string): void {
   if (volume.store.create()) Object.assign(tree.root.attributes, attributesOf(lstatSync(folder)));
   // A mere restart must not make the server's unsynced names durable.
   if (!hasNewFiles(folder)) return;
-  for (const name of readdirSync(folder)) {
-    if (name === storeName) continue;
-    importFile(volume, tree.root, name, join(folder, name));
-    rmSync(join(folder, name), { recursive: true });
-  }
+  const names = readdirSync(folder).filter((name) => name !== storeName);
+  for (const name of names) importFile(volume, tree.root, name, join(folder, name));
+  importXattrs(volume, folder, names);
+  for (const name of names) rmSync(join(folder, name), { recursive: true });
   tree.syncNames();
   volume.commit();
 }
@@ -80,6 +80,7 @@ const attributesOf = ({ mode, uid, gid, mtimeMs }: Stats) => ({
 export function exportFiles(volume: Volume, folder: string): void {
   const { root } = volume.disk.tree;
   exportFolder(volume, root, folder);
+  exportXattrs(volume, folder);
   rmSync(volume.store.folder, { recursive: true, force: true });
 }
 

@@ -35,6 +35,7 @@ import { damageKind, fileKindsOn } from './damage/file-kinds.ts';
 import { FileDamage } from './file-damage.ts';
 import { serveFuseRequests } from './fuse/connection.ts';
 import type { FuseContext } from './fuse/handler.ts';
+import { SynchronousWrites } from './fuse/synchronous-writes.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
 import { mount, type Mount } from './mount.ts';
 import type { ReturnDelay, ReturnDelayResult } from './return-delays.ts';
@@ -156,7 +157,7 @@ export class ServedDisk {
     await this.#mount?.abandon();
     this.#mount = undefined;
     const loss = this.#volume.losePower(this.#random, state);
-    return this.#syncWatch?.hasFailed === true ? { ...loss, missesSyncfs: true } : loss;
+    return { ...loss, ...this.#syncWatch?.blindSpots };
   }
 
   /** The paths of the files, relative to the disk's folder. */
@@ -339,6 +340,7 @@ function servedFrom(
       if (call !== undefined) record.count(call);
       return call;
     },
+    synchronousWrites: new SynchronousWrites(),
     openFolders: new Map(),
     nowMs: () => hostDate().getTime(),
     afterSync(request, sync) {

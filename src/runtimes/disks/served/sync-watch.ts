@@ -1,10 +1,11 @@
 /**
  * Detects `sync` and `syncfs` calls on one mount. The kernel does not pass them on to an ordinary
  * FUSE file system, but it does write back all dirty pages. So a hidden file, the marker, is kept
- * dirty by a helper process (`page-holder.ts`) whenever the disk has unsynced changes, and a write
- * of the marker's page is treated as the call.
+ * dirty by a helper process (`page-holder.ts`), and a write of the marker's page is treated as the
+ * call. `dirty-limit.ts` keeps the kernel from writing it for other reasons.
  */
 import { join } from 'node:path';
+import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import { type FileInode, newFile } from '../model/inodes.ts';
 import { holdPage, type PageHolder } from './page-holder.ts';
 
@@ -13,6 +14,11 @@ import { holdPage, type PageHolder } from './page-holder.ts';
  * durable and hide a missing sync, so the marker is replaced sooner.
  */
 const markerMsMax = 10_000;
+
+/** The mapped pages of a call may arrive after the marker, with no sign of the last one. */
+const writeBack = { gapMsMax: 250, msMax: 3000 };
+/** With this many mapped bytes, the kernel may have started the write-back by itself. */
+const backgroundBytesMin = 4 * 2 ** 20;
 
 /** The inode number of the first marker. Later ones count down, far above all other inodes. */
 const numberFirst = 2 ** 32 - 1;
@@ -43,15 +49,20 @@ export class SyncWatch {
   #replacing: Promise<void> = Promise.resolve();
   #timer: NodeJS.Timeout | undefined;
   #hasFailed = false;
+  /** The write-back that began with the latest write of the marker. */
+  #latest = { startMs: -Infinity, lastMs: -Infinity, bytes: 0 };
+  #assumesSyncfs = false;
 
   constructor(folder: string, onSync: () => void) {
     this.#folder = folder;
     this.#onSync = onSync;
   }
 
-  /** Whether calls may have gone unnoticed. */
-  get hasFailed(): boolean {
-    return this.#hasFailed;
+  get blindSpots(): Pick<PowerLoss, 'missesSyncfs' | 'assumesSyncfs'> {
+    return {
+      ...(this.#hasFailed && { missesSyncfs: true }),
+      ...(this.#assumesSyncfs && { assumesSyncfs: true }),
+    };
   }
 
   /** The disk must be mounted. */
@@ -96,6 +107,22 @@ export class SyncWatch {
     if (marker === undefined) return true;
     marker.isDirty = false;
     this.#onSync();
+    const nowMs = performance.now();
+    this.#latest = { startMs: nowMs, lastMs: nowMs, bytes: 0 };
+    // Do not wait for the next change: the disk does not see those of mapped pages.
+    void this.afterChange();
+    return true;
+  }
+
+  /** Whether mapped pages that arrive now belong to the latest call, and so are durable. */
+  coversWriteBack(bytes: number): boolean {
+    const latest = this.#latest;
+    const nowMs = performance.now();
+    if (nowMs - latest.lastMs > writeBack.gapMsMax || nowMs - latest.startMs > writeBack.msMax)
+      return false;
+    latest.lastMs = nowMs;
+    latest.bytes += bytes;
+    this.#assumesSyncfs ||= latest.bytes >= backgroundBytesMin;
     return true;
   }
 

@@ -106,6 +106,7 @@ export class Volume {
   /** Makes all names and all content durable. */
   settle(): void {
     this.disk.tree.settle();
+    for (const inode of this.#unlinked) if (inode.kind === 'file') inode.content().sync();
     for (const space of this.#spaces.values()) space.sync();
     this.transaction.forgetDelayed();
     this.commit();
@@ -136,6 +137,11 @@ export class Volume {
     const reference = this.#referenced.get(inode.number) ?? { inode, lookUps: 0 };
     reference.lookUps += 1;
     this.#referenced.set(inode.number, reference);
+  }
+
+  /** Keeps a new file without a name as long as the kernel references it. */
+  addUnnamed(inode: FileInode): void {
+    this.#unlinked.add(inode);
   }
 
   forget(number: number, lookUps: number): void {

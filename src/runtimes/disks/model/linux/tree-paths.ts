@@ -15,7 +15,9 @@ export class TreePaths {
   constructor(tree: FileTree) {
     for (const [path, file] of tree.files()) this.files.set(file, path.slice(1));
     this.#folders.set(tree.root, '');
+    if (tree.root.xattrs) this.#folders.set(tree.root.xattrs, '#');
     tree.walk((path, inode) => {
+      if (inode.xattrs) this.#folders.set(inode.xattrs, `${path.slice(1)}#`);
       if (inode.kind === 'folder') this.#folders.set(inode, `${path.slice(1)}/`);
     });
   }

@@ -40,6 +40,7 @@ function handleRequest(
 ): void {
   const { operation } = request;
   const reply = (body?: Uint8Array | void, error?: ErrorName): void => {
+    if (error !== undefined) served.synchronousWrites.noteFailure(request);
     if (operation === undefined || !withoutReply.has(operation))
       writeReply(device, request.id, body ?? new Uint8Array(), error);
   };

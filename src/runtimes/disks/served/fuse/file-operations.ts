@@ -5,6 +5,7 @@
  */
 import { constants, statfsSync } from 'node:fs';
 import type { Inode } from '../../model/inodes.ts';
+import { syncXattrs } from '../extended-attributes.ts';
 import { allocateFile, resizeFile, writeFile } from '../file-changes.ts';
 import { attributesReply, decodeChanges } from './attributes.ts';
 import type { Operations, FuseContext } from './handler.ts';
@@ -17,6 +18,9 @@ const zeroRange = 16;
 
 /** The flag of `fsync` for `fdatasync`. */
 const dataOnly = 1;
+
+/** `FATTR_KILL_SUIDGID` and `FUSE_WRITE_KILL_SUIDGID`. */
+const clearsSetIds = { setattr: 1 << 11, write: 1 << 2 } as const;
 
 const typeBits = constants.S_IFMT;
 
@@ -36,6 +40,7 @@ export const fileOperations = {
     Object.assign(inode.attributes, attributes, {
       mode: (inode.attributes.mode & typeBits) | (mode & ~typeBits),
     });
+    if ((body.readUInt32LE(0) & clearsSetIds.setattr) !== 0) clearSetIds(inode);
     return attributesReply(inode);
   },
 
@@ -54,11 +59,12 @@ export const fileOperations = {
     // A write to the hidden marker file only signals a `syncfs` call, and is not stored.
     if (served.syncWatch.takeWrite(inode)) return reply;
     const isMapped = isMappedWrite(request);
-    writeFile(volume, inode, {
-      start: uint64(body, 8),
-      bytes: body.subarray(40, 40 + size),
-      isMapped,
-    });
+    const start = uint64(body, 8);
+    writeFile(volume, inode, { start, bytes: body.subarray(40, 40 + size), isMapped });
+    if (isMapped && served.syncWatch.coversWriteBack(size))
+      volume.contentOf(inode).sync([start, start + size]);
+    served.synchronousWrites.noteWrite(inode, request);
+    if ((body.readUInt32LE(20) & clearsSetIds.write) !== 0) clearSetIds(inode);
     markModified(served, inode);
     return reply;
   },
@@ -76,9 +82,14 @@ export const fileOperations = {
     markModified(served, inode);
   },
 
-  fsync({ volume, afterSync }, request) {
+  fsync({ volume, afterSync, synchronousWrites }, request) {
     const isDataOnly = (request.body.readUInt32LE(8) & dataOnly) !== 0;
-    return afterSync(request, () => volume.syncFile(volume.file(request.inode), isDataOnly));
+    const inode = volume.file(request.inode);
+    const range = synchronousWrites.takeRange(inode, request.pid);
+    return afterSync(request, () => {
+      volume.syncFile(inode, isDataOnly, range);
+      if (!isDataOnly) syncXattrs(volume, inode);
+    });
   },
 
   /**
@@ -88,6 +99,7 @@ export const fileOperations = {
   fsyncdir: ({ volume, afterSync }, request) =>
     afterSync(request, () => {
       volume.disk.syncNames(volume.folder(request.inode));
+      syncXattrs(volume, volume.folder(request.inode));
       volume.commit();
     }),
 
@@ -105,6 +117,11 @@ export const fileOperations = {
     return reply;
   },
 } satisfies Operations;
+
+/** The set-group-id bit stays on a file that its group cannot execute. */
+function clearSetIds({ attributes }: Inode): void {
+  attributes.mode &= (attributes.mode & constants.S_IXGRP) === 0 ? ~0o4000 : ~0o6000;
+}
 
 function markModified({ nowMs }: FuseContext, { attributes }: Inode): void {
   attributes.modifiedMs = nowMs();

@@ -7,6 +7,7 @@ import type { SlowSyncs } from '../slow-syncs.ts';
 import type { SyncWatch } from '../sync-watch.ts';
 import type { Volume } from '../volume.ts';
 import type { OperationName, FuseRequest } from './protocol.ts';
+import type { SynchronousWrites } from './synchronous-writes.ts';
 
 /** Returns the body of the reply, or throws an `OperationError`. */
 export type Operation = (served: FuseContext, request: FuseRequest) => Reply | Promise<Reply>;
@@ -20,6 +21,7 @@ export interface FuseContext {
   readonly volume: Volume;
   readonly syncWatch: SyncWatch;
   readonly slowSyncs: SlowSyncs;
+  readonly synchronousWrites: SynchronousWrites;
   readonly crashTrap: CrashTrap;
   readonly calls: CallWatch;
   readonly lines: LinePoints;

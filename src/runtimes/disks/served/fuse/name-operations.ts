@@ -11,7 +11,7 @@ import { constants } from 'node:fs';
 import type { FolderInode, Inode } from '../../model/inodes.ts';
 import { entryReply } from './attributes.ts';
 import type { Operation, Operations, FuseContext } from './handler.ts';
-import { OperationError, stringsAt, uint64 } from './protocol.ts';
+import { type FuseRequest, OperationError, stringsAt, uint64 } from './protocol.ts';
 
 const { S_IFMT, S_IFIFO, S_IFREG, S_IFSOCK, S_IFLNK } = constants;
 const setGroupId = 0o2000;
@@ -38,6 +38,17 @@ export const nameOperations = {
     if (![S_IFREG, S_IFIFO, S_IFSOCK].includes(mode & S_IFMT)) throw new OperationError('EPERM');
     const created = served.volume.disk.tree.newFile(served.nowMs(), mode);
     return add(served, request, stringsAt(request.body, 16)[0]!, created);
+  },
+
+  /** `O_TMPFILE`: creates and opens a file that has no name until a `link`. */
+  tmpfile({ volume, nowMs }, request) {
+    const created = volume.disk.tree.newFile(nowMs(), request.body.readUInt32LE(4));
+    setOwner(created, volume.folder(request.inode), request);
+    volume.transaction.change(created, 'layout');
+    volume.lookedUp(created);
+    volume.addUnnamed(created);
+    // An empty `struct fuse_open_out` follows the entry.
+    return Buffer.concat([entryReply(created), Buffer.alloc(16)]);
   },
 
   /** Unlike an empty file, a folder needs a block. */
@@ -86,18 +97,21 @@ export const nameOperations = {
 /** Gives a new inode its owner and its name. */
 function add(
   { volume, nowMs }: FuseContext,
-  { inode, uid, gid }: Parameters<Operation>[1],
+  request: FuseRequest,
   name: string,
   created: Inode,
 ): Buffer {
-  const folder = volume.folder(inode);
-  const { attributes } = folder;
-  created.attributes.uid = uid;
-  created.attributes.gid = (attributes.mode & setGroupId) === 0 ? gid : attributes.gid;
+  const folder = volume.folder(request.inode);
+  setOwner(created, folder, request);
   volume.change(nowMs(), { folder, name, inode: created });
   volume.transaction.change(created, 'layout');
   volume.lookedUp(created);
   return entryReply(created);
+}
+
+function setOwner(created: Inode, { attributes }: FolderInode, { uid, gid }: FuseRequest): void {
+  created.attributes.uid = uid;
+  created.attributes.gid = (attributes.mode & setGroupId) === 0 ? gid : attributes.gid;
 }
 
 function remove(

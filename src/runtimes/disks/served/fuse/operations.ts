@@ -4,6 +4,7 @@ import { folderOperations } from './folder-operations.ts';
 import type { Operations } from './handler.ts';
 import { nameOperations } from './name-operations.ts';
 import { type OperationName, uint64 } from './protocol.ts';
+import { xattrOperations } from './xattr-operations.ts';
 
 const controlOperations = {
   init: (_, { body }) => initReply(body),
@@ -21,6 +22,7 @@ export const allOperations: Operations = {
   ...fileOperations,
   ...folderOperations,
   ...nameOperations,
+  ...xattrOperations,
 };
 
 /** The kernel expects no reply to these. */
@@ -43,6 +45,9 @@ const wantedFlags = {
   abortError: 1 << 21,
   maxPages: 1 << 22,
   cacheSymlinks: 1 << 23,
+  // `FUSE_HANDLE_KILLPRIV_V2`: the disk clears set-id bits itself. Otherwise the kernel asks for
+  // the attribute `security.capability` before every write.
+  clearsSetIds: 1 << 28,
 } as const;
 
 /**

@@ -22,6 +22,10 @@ export const operations = {
   write: 16,
   statfs: 17,
   fsync: 20,
+  setxattr: 21,
+  getxattr: 22,
+  listxattr: 23,
+  removexattr: 24,
   init: 26,
   opendir: 27,
   readdir: 28,
@@ -31,6 +35,7 @@ export const operations = {
   batchForget: 42,
   fallocate: 43,
   rename2: 45,
+  tmpfile: 51,
 } as const;
 
 export type OperationName = keyof typeof operations;
