@@ -20,9 +20,9 @@ import { powerLoss } from './power-loss.ts';
 import { reachPoint } from './reach-point.ts';
 
 interface HoldFields {
-  /** Only the first target that makes the call hangs, so that the others can take over. */
+  /** The target is whichever node of `order` makes the call first. */
   readonly onlyFirst?: boolean;
-  /** The targets to wait for, unless the call has been seen only on the others. */
+  /** The nodes to wait for, unless the call has been seen only on the others. */
   readonly preferred?: readonly NodeId[];
 }
 
@@ -36,7 +36,8 @@ export const hungCall = callFaultNemesis<HoldFields>({
 
   async inject(cluster, targets, call, fault) {
     const faults = callFaultsOf(cluster);
-    const candidates = await candidatesFor(cluster, call, targets, fault.preferred ?? []);
+    const among = fault.onlyFirst === true ? fault.order : targets;
+    const candidates = await candidatesFor(cluster, call, among, fault.preferred ?? []);
     let first: NodeId | undefined;
     return reachPoint(cluster, candidates, fault, async (node) => {
       if (!(await faults.holdAt(node, call))) return undefined;

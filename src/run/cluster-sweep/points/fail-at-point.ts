@@ -14,16 +14,14 @@ import type { StepControls } from '../controls.ts';
 import { prepareLoad, startAtPoint, type Trigger } from '../scripts/triggers.ts';
 import { crashAtPointOf, type PointStep } from '../steps/step.ts';
 import { leadersAmong } from './leaders.ts';
+import { holdWrites, singleWrites } from './single-writes.ts';
 import { StepWrites } from './step-writes.ts';
 
 const family = 'failed-call';
 /** Few, because a snapshot would replace the damaged file. */
 const laterWrites = { count: 4, secondsMax: 1 };
-const openWrites = { secondsMax: 0.5, pollMs: 2 };
-/** A low load gets this long to reach the point. Under it, the failed write is the last one. */
-const lullSeconds = 0.6;
-/** A point that takes longer is not on the path of each write, and gets no second round. */
-const frequentSecondsMax = 1.5;
+/** The pause after each single write. In the second round, one write too many hides the loss. */
+const pauseSeconds = { first: 0.15, second: 0.6 };
 
 export async function failAtPoint(
   controls: StepControls,
@@ -32,39 +30,27 @@ export async function failAtPoint(
 ): Promise<void> {
   using writes = new StepWrites(controls);
   const isLoad = step.occasion === undefined && step.source === undefined;
-  const leading = isLoad ? afterLull(controls, trigger) : trigger;
-  const seconds = controls.stopwatch();
+  const leading = isLoad ? await singleWrites(controls, trigger, pauseSeconds.first) : trigger;
   const { failed, why } = await failCall(controls, step, leading);
-  const isFrequent = isLoad && seconds() < frequentSecondsMax;
+  const isPartOfWrites = controls.driver.isHeld && !['stat', 'read'].includes(step.point.call);
+  controls.driver.isHeld = false;
   if (failed.length === 0) controls.miss(why ?? 'the call could not be failed');
   writes.auditLatest();
   const hasContinued = failed.length > 0 && (await keepWorking(controls, step, failed));
   const isUnnoticed = hasContinued && !writes.hasErrors;
   writes.auditLatest();
   await cutPower(controls, step, leading, failed);
-  if (!isUnnoticed || !isFrequent || controls.mustStop()) return;
+  if (!isUnnoticed || !isPartOfWrites || controls.mustStop()) return;
   await failLastWrite(controls, step);
   writes.auditLatest();
 }
 
 async function failLastWrite(controls: StepControls, step: PointStep): Promise<void> {
-  const { driver, traffic, timings } = controls;
-  if (!(await controls.waitForWrites(1, timings.restartSecondsMax()))) return;
-  const trigger = afterLull(controls, prepareLoad(controls));
+  if (!(await controls.waitForWrites(1, controls.timings.restartSecondsMax()))) return;
+  const trigger = await singleWrites(controls, prepareLoad(controls), pauseSeconds.second);
   const { failed } = await failCall(controls, step, trigger);
-  driver.isHeld = true;
-  await controls.waitFor(() => !traffic.hasOpenWrites, openWrites.secondsMax, openWrites.pollMs);
+  await holdWrites(controls);
   await cutPower(controls, step, trigger, failed);
-}
-
-function afterLull(controls: StepControls, load: Trigger): Trigger {
-  controls.lull();
-  return {
-    ...load,
-    async fire(mayFail, hasEnded = () => false) {
-      if (!(await controls.waitFor(hasEnded, lullSeconds))) await load.fire(mayFail, hasEnded);
-    },
-  };
 }
 
 /** A change fails on every replica, or the others would hide what one has lost. */

@@ -26,7 +26,7 @@ export async function holdAtPoint(
   const order = trigger.nodes;
   // In an election the leader is paused, and an action may be aimed at any node.
   const preferred = step.occasion || step.source ? [] : await leadersAmong(controls, order);
-  const fault = { target: 'all', order, at: diskCallName(step.point), onlyFirst: true, preferred };
+  const fault = { target: 'one', order, at: diskCallName(step.point), onlyFirst: true, preferred };
   const { value } = await startAtPoint(controls, trigger, family, fault);
   const { reachedBy = [], why } = evidenceOf(value);
   const hung = order.find((node) => node === reachedBy[0]);

@@ -72,6 +72,10 @@ export class FirstStartWatch {
     return { points, scriptPoints: this.#points.length - points.length, hasScript };
   }
 
+  get serverPids(): readonly number[] {
+    return [...this.#servers.values().flatMap(({ pids }) => pids)];
+  }
+
   /** Makes everything durable, except content that the server wrote before it was ready. */
   endSetUp(): void {
     this.#phase = 'over';

@@ -129,7 +129,9 @@ export class ServedDisk {
   }
 
   endFirstStart(): FirstStart {
-    return this.#firstStart.endStart();
+    const firstStart = this.#firstStart.endStart();
+    this.#calls.launchers.learnServers(this.#firstStart.serverPids);
+    return firstStart;
   }
 
   endSetUp(): void {

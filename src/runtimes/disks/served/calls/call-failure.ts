@@ -5,7 +5,6 @@ import type { FailedCall } from '../../../../core/seams/host-faults.ts';
 import type { Inode } from '../../model/inodes.ts';
 import { isCallAt, type MadeCall } from '../disk-calls.ts';
 import { type FuseRequest, uint64 } from '../fuse/protocol.ts';
-import { isLauncher } from './callers.ts';
 import { DroppedWrites } from './dropped-writes.ts';
 
 interface Arming {
@@ -17,7 +16,12 @@ interface Arming {
 
 export class CallFailure {
   readonly dropped = new DroppedWrites();
+  readonly #isSpared: (pid: number) => boolean;
   #armed: Arming | undefined;
+
+  constructor(isSpared: (pid: number) => boolean) {
+    this.#isSpared = isSpared;
+  }
 
   get point(): DiskCall | undefined {
     return this.#armed?.point;
@@ -40,7 +44,7 @@ export class CallFailure {
   /** Whether the request must fail. */
   fails(request: FuseRequest, call: MadeCall, inode: Inode): boolean {
     const armed = this.#armed;
-    if (armed === undefined || !isCallAt(call, armed.point) || isLauncher(request.pid))
+    if (armed === undefined || !isCallAt(call, armed.point) || this.#isSpared(request.pid))
       return false;
     if (request.operation === 'read' && !reachesProgram(request, armed)) return true;
     const drops = call.call === 'sync' && inode.kind === 'file' && armed.dropsWrites;

@@ -15,7 +15,7 @@ import { type FuseRequest, OperationError } from '../fuse/protocol.ts';
 import type { Volume } from '../volume.ts';
 import { CallFailure } from './call-failure.ts';
 import { CallHold } from './call-hold.ts';
-import { isLauncher, mayBeInStat } from './callers.ts';
+import { Launchers, mayBeInStat } from './callers.ts';
 
 /** A start reads this much of a file from the disk again. All of it would slow a large store. */
 const coldBytes = 128 * 1024;
@@ -26,7 +26,8 @@ const keepCache = 2;
 const byHandle = 1;
 
 export class CallWatch {
-  readonly failure = new CallFailure();
+  readonly launchers = new Launchers();
+  readonly failure = new CallFailure((pid) => this.launchers.has(pid, this.#isStarting));
   readonly hold = new CallHold();
   watchesReads = false;
   /** The kernel's cache of the current mount. */
@@ -94,7 +95,8 @@ export class CallWatch {
   callOf(request: FuseRequest): MadeCall | undefined {
     if (isChange(request)) return this.#names.callOf(request);
     const call = this.watchesReads ? this.#names.callOf(request) : undefined;
-    if (call === undefined || (this.#isStarting && isLauncher(request.pid))) return undefined;
+    if (call === undefined || (this.#isStarting && this.launchers.has(request.pid, true)))
+      return undefined;
     return call.call !== 'stat' || this.#isStat(request, call) ? call : undefined;
   }
 

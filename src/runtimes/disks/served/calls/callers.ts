@@ -3,7 +3,7 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 
 /** Shells, the tools of start scripts, and the programs that start containers. */
-const launchers: ReadonlySet<string> = new Set(
+const usualTools: ReadonlySet<string> = new Set(
   [
     'sh ash dash bash ksh zsh busybox coreutils test [ ls cat stat find grep sed head wc',
     'mkdir touch cp mv rm ln tee chmod chown install readlink realpath sync mount umount',
@@ -23,15 +23,29 @@ const asleep = { attemptsMax: 50, pauseMs: 0.05 };
 const neverSignalled = new Int32Array(new SharedArrayBuffer(4));
 
 /**
- * Whether the thread belongs to what starts the server. `test -d data || init` cannot tell an error
- * from a missing folder, and what it then destroys says nothing about the server.
+ * Separates a server from what starts it. `test -d data || init` cannot tell an error from a
+ * missing folder, and what it then destroys says nothing about the server.
  */
-export function isLauncher(pid: number): boolean {
-  // runc calls itself `runc:[2:INIT]`, and a shell takes the name of its script.
-  const name = orEmpty(() => readFileSync(`/proc/${pid}/comm`, 'utf8'));
-  const program = basename(orEmpty(() => readlinkSync(`/proc/${pid}/exe`)));
-  return name.startsWith('runc:') || launchers.has(program || name.trim());
+export class Launchers {
+  #servers: ReadonlySet<string> = new Set();
+
+  /** These processes listened and used the disk when the node was first ready. */
+  learnServers(pids: readonly number[]): void {
+    this.#servers = new Set(pids.map(programOf).filter((program) => program !== ''));
+  }
+
+  /** Where the server is not known, only the usual tools are recognised. */
+  has(pid: number, isStarting: boolean): boolean {
+    const program = programOf(pid);
+    if (isStarting && program !== '' && this.#servers.size > 0) return !this.#servers.has(program);
+    // runc calls itself `runc:[2:INIT]`, and a shell takes the name of its script.
+    const name = orEmpty(() => readFileSync(`/proc/${pid}/comm`, 'utf8'));
+    return name.startsWith('runc:') || usualTools.has(program || name.trim());
+  }
 }
+
+const programOf = (pid: number): string =>
+  basename(orEmpty(() => readlinkSync(`/proc/${pid}/exe`)));
 
 /** The kernel also asks for attributes to check permissions. True if the call cannot be seen. */
 export function mayBeInStat(pid: number): boolean {
