@@ -2,7 +2,7 @@
 import { isRead, operationKindOf } from '../../../../checkers/availability/kinds.ts';
 import { type Entry, isClient } from '../../../core/history/entry.ts';
 import type { StepControls } from '../controls.ts';
-import type { Trigger } from '../scripts/triggers.ts';
+import { firingInBackground, type Trigger } from '../scripts/triggers.ts';
 
 const writesMax = 4;
 const waitSecondsMax = 1;
@@ -23,7 +23,7 @@ export async function singleWrites(
   const { driver, environment, traffic } = controls;
   await holdWrites(controls);
   const spentMs = writesMax * pauseSeconds * 1000;
-  return {
+  return firingInBackground(controls, {
     ...load,
     approach: { ...load.approach, actionMs: (load.approach?.actionMs ?? 0) + spentMs },
     async fire(mayFail, hasEnded = () => false) {
@@ -43,5 +43,5 @@ export async function singleWrites(
       driver.isHeld = false;
       await load.fire(mayFail, hasEnded);
     },
-  };
+  });
 }

@@ -89,11 +89,11 @@ export class ServedDisk {
     this.#writesAtReady = undefined;
     this.#record.beginStart();
     await this.#calls.beginStart();
+    await this.#dropStaleCache();
     if (this.#mount !== undefined) {
-      if (!hasNewFiles(this.#hostFolder) && !this.#calls.needsNewMount) return;
+      if (!hasNewFiles(this.#hostFolder)) return;
       await this.#unmount();
     }
-    this.#calls.failure.dropped.evict();
     importFiles(this.#volume, this.#hostFolder);
     this.#syncWatch = new SyncWatch(this.#folder, () => this.settle());
     const served = servedFrom(
@@ -301,7 +301,8 @@ export class ServedDisk {
   }
 
   /** Saves the disk as it is, in `folder`, which must be the same in every call. */
-  saveImage(folder: string, timeNs: number): void {
+  async saveImage(folder: string, timeNs: number): Promise<void> {
+    await this.#dropStaleCache();
     this.#images ??= new DiskImages(this.#volume.store, folder);
     this.#images.save(this.#volume.disk.tree.root, timeNs);
   }
@@ -310,6 +311,12 @@ export class ServedDisk {
   async keep(): Promise<void> {
     await this.#unmount();
     exportFiles(this.#volume, this.#hostFolder);
+  }
+
+  async #dropStaleCache(): Promise<void> {
+    if (!this.#calls.needsNewMount) return;
+    await this.#unmount();
+    this.#calls.failure.dropped.evict();
   }
 
   async #unmount(): Promise<void> {
