@@ -11,10 +11,12 @@ import type { ReachableCall } from './survey.ts';
 
 export interface PointCandidate {
   readonly step: PointStep;
-  /** From 0 to 1: how likely it is to find a bug, compared with other steps. */
+  /** How likely it is to find a bug, compared with other steps. */
   readonly worth: number;
   /** Roughly the seconds that one fault at its point takes, with the recovery, on an idle host. */
   readonly cost: number;
+  /** From 0 to 1: its share of the most states that a point gets. */
+  readonly breadth: number;
 }
 
 /**
@@ -29,13 +31,35 @@ const worths: Readonly<Record<string, Partial<Record<DiskCallName, number>>>> = 
   hold: { sync: 0.75, line: 0.3, write: 0.2, rename: 0.2, read: 0.1 },
 };
 
+/**
+ * A `hot` file takes the clients' writes, as a log does. A `temporary` one is still to be renamed,
+ * so a recovery usually ignores whatever it holds.
+ */
+type FileUse = 'hot' | 'temporary';
+const hotFileSeconds = 0.25;
+
 const costs = { single: 1, replicated: 3, election: 2, catchUp: 4, action: 1, hold: 3 };
 /** A line that comes more often belongs to each request, so any crash follows one. */
 const rareLineSeconds = 0.05;
 const waitSecondsMax = 25;
 
 /** In a replicated system, a recovery takes an election, and a hung node should be replaced. */
-export function candidatesAt(reachable: ReachableCall, isReplicated: boolean): PointCandidate[] {
+export function candidatesOf(
+  calls: readonly ReachableCall[],
+  isReplicated: boolean,
+): PointCandidate[] {
+  const uses = new Map<string, FileUse>();
+  for (const { call, periodSeconds = Infinity } of calls)
+    if (call.call === 'write' && periodSeconds < hotFileSeconds) uses.set(call.files, 'hot');
+  for (const { call } of calls) if (call.call === 'rename') uses.set(call.files, 'temporary');
+  return calls.flatMap((each) => candidatesAt(each, uses.get(each.call.files), isReplicated));
+}
+
+function candidatesAt(
+  reachable: ReachableCall,
+  use: FileUse | undefined,
+  isReplicated: boolean,
+): PointCandidate[] {
   const { call, origin, periodSeconds } = reachable;
   const isLine = call.call === 'line';
   if (isLine && (periodSeconds ?? Infinity) < rareLineSeconds) return [];
@@ -52,7 +76,12 @@ export function candidatesAt(reachable: ReachableCall, isReplicated: boolean): P
     const usual = worths[way === 'crash' ? point.moment : way]![call.call];
     if (usual === undefined) return [];
     const step = pointStep({ way, point, ...origin, waitSeconds });
+    const isIgnored = use === 'temporary' && way === 'crash' && call.call !== 'rename';
     const factors = [
+      use === 'hot' ? 1.2 : 1,
+      isIgnored ? 0.6 : 1,
+      call.files.endsWith('/') && !changesDisk(call) ? 0.7 : 1,
+      reachable.isSporadic ? 0.3 : 1,
       isLine ? rankOfLine(call.files) : 1,
       reachable.isAlsoUnderLoad && changesDisk(call) ? 0.75 : 1,
       periodSeconds === Infinity ? 0.1 : 1,
@@ -62,9 +91,15 @@ export function candidatesAt(reachable: ReachableCall, isReplicated: boolean): P
       origin.source?.fault === 'crash-point' ? 0.7 : 1,
     ];
     const worth = factors.reduce((product, factor) => product * factor, usual);
-    return [{ step, worth, cost: costOf(step, isReplicated) }];
+    return [
+      { step, worth, cost: costOf(step, isReplicated), breadth: isIgnored ? 0.1 : breadthOf(step) },
+    ];
   });
 }
+
+/** The many ways to tear data matter most before a sync under load. */
+const breadthOf = ({ point, occasion, source }: PointFault): number =>
+  point.call === 'sync' && point.moment === 'before' && !occasion && !source ? 1 : 0.4;
 
 function costOf(
   { way, occasion, source, waitSeconds = 0 }: PointFault,

@@ -13,7 +13,7 @@ import {
   type UntriedSteps,
 } from '../steps/plan-steps.ts';
 import type { ClusterStep, PointStep } from '../steps/step.ts';
-import { type PointCandidate, candidatesAt } from './candidates.ts';
+import { type PointCandidate, candidatesOf } from './candidates.ts';
 import { triggerOfStep } from './occasions.ts';
 import { PointQueue } from './queue.ts';
 import { type CallCounts, type SurveyPeriod, periodOf, PointSurvey } from './survey.ts';
@@ -96,7 +96,7 @@ export class LearnedPoints {
     const { environment, triedStates } = this.#controls;
     triedStates.update(await environment.pointStates());
     const hasReplicas = environment.faultRoles.some(isReplicated);
-    const all = this.#survey.reachableCalls().flatMap((call) => candidatesAt(call, hasReplicas));
+    const all = candidatesOf(this.#survey.reachableCalls(), hasReplicas);
     const { steps, notTried } = selectRunnable(
       all.map(({ step }) => step),
       swept,

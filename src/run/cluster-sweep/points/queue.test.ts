@@ -3,7 +3,7 @@ import { parseDiskCall } from '../../../core/faults/crash-point.ts';
 import type { PointStates } from '../../../core/faults/point-states.ts';
 import type { SweepDepth } from '../../../core/model/sweep.ts';
 import { stepNameOf } from '../steps/names.ts';
-import { candidatesAt } from './candidates.ts';
+import { candidatesOf } from './candidates.ts';
 import { PointQueue } from './queue.ts';
 import { TriedStates } from './tried-states.ts';
 
@@ -20,9 +20,8 @@ function sweep(depth: SweepDepth, calls: readonly string[], seen: readonly Point
   const states = new TriedStates(depth);
   states.update(seen);
   const queue = new PointQueue(depth, states);
-  const candidates = calls
-    .flatMap((name) => candidatesAt({ call: parseDiskCall(name)!, origin: {} }, false))
-    .filter(({ step }) => step.way === 'crash');
+  const reachable = calls.map((name) => ({ call: parseDiskCall(name)!, origin: {} }));
+  const candidates = candidatesOf(reachable, false).filter(({ step }) => step.way === 'crash');
   const crashes: Record<string, string[]> = {};
   for (let next = queue.next(candidates); next; next = queue.next(candidates)) {
     const { step } = next;

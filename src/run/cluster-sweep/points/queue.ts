@@ -98,33 +98,17 @@ export class PointQueue {
 
   #untried(candidates: readonly PointCandidate[]): PointCandidate[] {
     const { perPoint } = budgets[this.#depth];
-    const temporary = new Set(
-      candidates.flatMap(({ step: { point } }) => (point.call === 'rename' ? point.files : [])),
-    );
     return candidates
       .filter(({ step }) => !this.#outcomes.has(idOf(step)))
-      .map(({ step, worth, cost }) => {
-        const statesMax = Math.ceil((perPoint * shareOfStates(step, temporary)) / Math.sqrt(cost));
-        return { step: { ...step, statesMax }, worth, cost };
+      .map(({ step, worth, cost, breadth }) => {
+        const statesMax = Math.ceil((perPoint * breadth) / Math.sqrt(cost));
+        return { step: { ...step, statesMax }, worth, cost, breadth };
       });
   }
 
   #statesOf(step: PointStep): ReturnType<TriedStates['optionsAt']> {
     return step.way === 'crash' ? this.#states.optionsAt(step) : undefined;
   }
-}
-
-/**
- * The many ways to tear data matter most before a sync under load. A file that is still to be
- * renamed is usually ignored by a recovery, whatever it holds.
- */
-function shareOfStates(
-  { point, occasion, source }: PointStep,
-  temporary: ReadonlySet<string>,
-): number {
-  const isRenamed = point.call === 'rename' && point.moment === 'after';
-  if (temporary.has(point.files) && !isRenamed) return 0.1;
-  return point.call === 'sync' && point.moment === 'before' && !occasion && !source ? 1 : 0.4;
 }
 
 const idOf = (step: PointStep): string => stepNameOf(step, {}).id;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type CountedDiskCall, parseDiskCall } from '../../../core/faults/crash-point.ts';
 import { stepNameOf } from '../steps/names.ts';
-import { candidatesAt } from './candidates.ts';
+import { candidatesOf } from './candidates.ts';
 import { parsePointStep } from './point-names.ts';
 import { type SurveyPeriod, PointSurvey } from './survey.ts';
 
@@ -24,10 +24,7 @@ function surveyOf(...periods: CallsInPeriod[]): PointSurvey {
 }
 
 const idsOf = (survey: PointSurvey): string[] =>
-  survey
-    .reachableCalls()
-    .flatMap((call) => candidatesAt(call, false))
-    .map(({ step }) => stepNameOf(step, {}).id);
+  candidatesOf(survey.reachableCalls(), false).map(({ step }) => stepNameOf(step, {}).id);
 
 const crash = parsePointStep('before-sync:log@torn', () => undefined)!;
 const everyOccasion = surveyOf(

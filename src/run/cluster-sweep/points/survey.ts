@@ -25,6 +25,8 @@ export interface ReachableCall {
   readonly periodSeconds?: number;
   /** In a start: the load leads to this call too, probably through the same code. */
   readonly isAlsoUnderLoad?: boolean;
+  /** In a start: it came after a few crashes only, for an unknown reason. */
+  readonly isSporadic?: boolean;
 }
 
 interface CallHistory {
@@ -126,7 +128,9 @@ export class PointSurvey {
     const { call, inStarts, isInAnyStart, crash } = seen;
     if (inStarts > this.#starts / 2 || this.#followsEveryStart(seen))
       return { call, origin: { occasion: 'start' }, isAlsoUnderLoad: seen.countUnderLoad > 0 };
-    return isInAnyStart ? { call, origin: { occasion: 'start', source: crash } } : undefined;
+    return isInAnyStart
+      ? { call, origin: { occasion: 'start', source: crash }, isSporadic: !crash }
+      : undefined;
   }
 
   #whileReady(seen: CallHistory): ReachableCall | undefined {
