@@ -1,6 +1,7 @@
 /** The runtime's interface for crashes in a first start, when a node fills an empty data folder. */
 import type { CrashPoint } from '../faults/crash-point.ts';
 import type { CrashState } from '../faults/crash-state.ts';
+import type { PowerLoss } from '../faults/power-loss.ts';
 import type { NodeId } from '../model/ids.ts';
 
 /** What a node did to its disk from its first launch until it was ready. */
@@ -26,7 +27,7 @@ export interface FirstStartCrash {
   /** The name of a crash state, or `emptied`. */
   readonly state: string;
   /** Called with the state that the crash has left. */
-  onCrash(state: string): void;
+  onCrash(state: string, loss: Partial<PowerLoss>): void;
   /** Called for each exit of the node after the crash. */
   onExit(how: string, error: string | undefined): void;
 }

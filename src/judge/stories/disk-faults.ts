@@ -65,7 +65,8 @@ function diskFaultOf(
   };
 }
 
-function affectedDisk(node: string, isDown: boolean, effect: unknown): AffectedDisk {
+/** `effect` is what the history records of the fault at this node. */
+export function affectedDisk(node: string, isDown: boolean, effect: unknown): AffectedDisk {
   const { state, model, changes, changesLeftOut } = fields(effect);
   if (!Array.isArray(changes)) return { node, isDown, ...present({ effect: effectText(effect) }) };
   return {

@@ -42,7 +42,7 @@ export class CrashTrial {
   readonly #limitMs: number;
   readonly #ended = new AbortController();
   #cancelLimit: (() => void) | undefined;
-  #crashed: { readonly state: string; readonly atNs: number } | undefined;
+  #crashed: { readonly state: string; readonly atNs: number; readonly loss: unknown } | undefined;
   #exits = 0;
   #lastExit: string | undefined;
   #result: CrashResult | undefined;
@@ -77,16 +77,16 @@ export class CrashTrial {
     const nemeses = resolved.nemeses.filter(({ family }) => family === 'crash-point');
     const firstStartCrash: FirstStartCrash = {
       ...this.#crash,
-      onCrash: (state) => {
-        this.#crashed = { state, atNs: runtime.clock.now() };
+      onCrash: (state, loss) => {
+        this.#crashed = { state, loss, atNs: runtime.clock.now() };
         this.#restartLimit();
       },
       onExit: (how, error) => this.#onExit(error ?? how),
     };
-    const { storage } = run.clusterOptions;
+    const { storage, imageFolderOf } = run.clusterOptions;
     return liveRun({ ...untraced, readyTimeoutMs }, { ...resolved, nemeses }, runtime, {
       originNs: runtime.clock.now(),
-      clusterOptions: { runFolder: this.#folder, keepDisks: false, storage, firstStartCrash },
+      clusterOptions: { runFolder: this.#folder, keepDisks: false, storage, imageFolderOf, firstStartCrash },
       isPrepared: true,
       program: run.program,
       signal: AbortSignal.any([run.signal, this.#ended.signal]),
@@ -140,6 +140,8 @@ export class CrashTrial {
       state: this.#crashed?.state ?? this.#crash.state,
       seconds: Math.round(this.#msSinceCrash()) / 1000,
       exits: this.#exits,
+      ...(this.#crashed && {
+crashedNs: this.#crashed.atNs - this.#context.run.originNs, loss: this.#crashed.loss }),
       ...present({ error: error && redactor().text(error) }),
     };
     this.#ended.abort(new Error('the trial has ended'));

@@ -6,12 +6,14 @@
  */
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
-import { describeCrashPoint } from '../../core/faults/crash-point.ts';
+import { crashPointName, describeCrashPoint } from '../../core/faults/crash-point.ts';
 import { allKept } from '../../core/faults/crash-state.ts';
+import type { DiskEvidence } from '../../core/findings/disk-evidence.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { affectedDisk } from '../../judge/stories/disk-faults.ts';
 import { testCommand } from '../plan/test-command.ts';
 import {
   type CrashMark,
@@ -104,7 +106,24 @@ function findingOf(crash: RecordedCrash): Finding {
     ],
     entries: [index],
     details: { node, point, state },
+    ...present({ disks: disksAfter(crash) }),
   };
+}
+
+function disksAfter({ id, index, node, state, crashedNs, loss }: RecordedCrash): DiskEvidence | undefined {
+  if (crashedNs === undefined) return undefined;
+  const point = pointOfFirstStart(id)!;
+  const fault = {
+    entry: index,
+    fromNs: crashedNs,
+    toNs: crashedNs,
+    fault: state === allKept ? 'kill' : 'power-loss',
+    step: id,
+    at: crashPointName(point),
+    point: describeCrashPoint(point),
+    nodes: [{ ...affectedDisk(node, true, loss), state }],
+  };
+  return { relation: 'before', candidates: 1, faults: [fault] };
 }
 
 const marksNamed = (marks: readonly Entry[], name: string): Entry[] =>
@@ -126,7 +145,7 @@ const crashesByStep = (marks: readonly Entry[]): Map<string, RecordedCrash[]> =>
 
 /** A damaged history may have any value in a mark. */
 function crashIn({ index, value }: Entry): RecordedCrash {
-  const { id, node, state, outcome, seconds, exits, error, ...flags } = fields(value);
+  const { id, node, state, outcome, seconds, exits, error, crashedNs, loss, ...flags } = fields(value);
   const known = (['works', 'exits', 'stalls'] as const).find((each) => each === outcome);
   return {
     index,
@@ -136,6 +155,7 @@ function crashIn({ index, value }: Entry): RecordedCrash {
     outcome: known ?? 'not-reached',
     seconds: Number(seconds) || 0,
     exits: Number(exits) || 0,
+    ...(typeof crashedNs === 'number' && { crashedNs, loss }),
     hasScript: flags['hasScript'] !== false,
     worksIfEmptied: flags['worksIfEmptied'] === true,
     ...present({ error: typeof error === 'string' ? error : undefined }),

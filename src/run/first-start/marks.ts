@@ -25,6 +25,9 @@ export interface CrashResult {
   readonly outcome: 'works' | 'exits' | 'stalls' | 'not-reached';
   /** The state that the crash has left. */
   readonly state: string;
+  /** When the crash happened, from the run's origin, and what it did to the disk. */
+  readonly crashedNs?: number;
+  readonly loss?: unknown;
   /** From the crash to the outcome. */
   readonly seconds: number;
   readonly exits: number;

@@ -72,7 +72,7 @@ test('holes, zeros and unchanged data take no space', () => {
   log.write(0, Buffer.alloc(10 * chunkBytes).fill(1, 0, 10));
   log.resize(2 ** 31);
   for (const time of [1, 2, 3]) save(time);
-  expect(statSync(join(folder, '0.pool')).size).toBe(chunkBytes);
+  expect(statSync((readImage(folder, 3) as DiskImage).pool).size).toBe(chunkBytes);
   const { size, blocks } = statSync(join(restore(3).path, 'log'));
   expect(size).toBe(2 ** 31);
   expect(blocks * 512).toBeLessThan(4 * chunkBytes);

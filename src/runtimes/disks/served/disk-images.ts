@@ -5,6 +5,7 @@
  * An image is a list of files whose chunks are in a pool, a file that successive images share. Each
  * adds only the chunks that have changed, and none that holds only zeros.
  */
+import { randomUUID } from 'node:crypto';
 import { appendFileSync, constants, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../core/errors.ts';
@@ -53,6 +54,8 @@ export class DiskImages {
   readonly #store: FileStore;
   readonly #folder: string;
   readonly #bytesMax: number;
+  /** The trials of the first start have new disks, which save to the same folder. */
+  readonly #id = randomUUID();
   #saved = new WeakMap<FileInode, SavedChunks>();
   #poolNumber = 0;
   #poolBytes = 0;
@@ -84,7 +87,7 @@ export class DiskImages {
   }
 
   #poolPath(number = this.#poolNumber): string {
-    return join(this.#folder, `${number}.pool`);
+    return join(this.#folder, `${this.#id}-${number}.pool`);
   }
 
   /** Only two pools exist at a time, so a long run loses its oldest images. */

@@ -38,9 +38,10 @@ export function withFirstStartCrash(
     if (!(await Promise.race([frozen, first.ended.then(() => false), stopped.promise])))
       return first;
     await first.kill();
-    const left = await disk.crashFirstStart(point, state === emptied ? allKept : state);
+    const wanted = state === emptied ? allKept : state;
+    const loss = await disk.crashFirstStart(point, wanted);
     if (state === emptied) await empty();
-    crash.onCrash(left);
+    crash.onCrash(loss.state ?? wanted, loss);
     const { isContainer, startPeriodMs } = first;
     const next = await keepLaunching(launch, crash, nodeFolder(crash.runFolder, node));
     return Object.assign(next, present({ isContainer, startPeriodMs }));

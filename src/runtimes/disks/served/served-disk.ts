@@ -139,12 +139,11 @@ export class ServedDisk {
   }
 
   /** Like `endFreeze`, for a point of the first start. Returns the state that it has left. */
-  async crashFirstStart(point: CrashPoint, state: string): Promise<string> {
-    if (state === allKept) return this.endFreeze('kill').then(() => state);
+  async crashFirstStart(point: CrashPoint, state: string): Promise<PointLoss> {
+    if (state === allKept) return this.endFreeze('kill');
     this.#crashTrap.thaw();
     this.#firstStart.spareScripts(point);
-    const loss: PointLoss = await this.losePower(state);
-    return loss.state ?? state;
+    return this.losePower(state);
   }
 
   /** Marks the end of the server's startup. Only later writes count as use of the disk. */
