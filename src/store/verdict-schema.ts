@@ -78,6 +78,7 @@ const diskFault = object({
   step: text.exactOptional(),
   at: text.exactOptional(),
   point: text.exactOptional(),
+  isEarlier: z.literal(true, 'true').exactOptional(),
   nodes: z.array(affectedDisk, 'a list of nodes'),
 });
 const diskEvidence = object({

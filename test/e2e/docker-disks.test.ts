@@ -57,6 +57,7 @@ describe.runIf(docker !== undefined && hasRedis && canServeDisks())(
       );
       expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
       expect(verdict.findings[0]?.type).toBe('lost-element');
+      expect(globSync('*/*/disks/*/n1/appendonlydir/*.aof', { cwd: out })).not.toEqual([]);
     });
 
     test('loses nothing if it syncs, and its files are kept if asked for', async () => {

@@ -19,12 +19,14 @@ export interface DiskFault {
   readonly toNs: number;
   /** For a fault under which its nodes run on, such as a failed call. */
   readonly healedNs?: number;
-  /** `power-loss`, `kill`, or the name of another nemesis. */
+  /** `power-loss`, `kill`, `disk-loss` for a kill that empties the disk, or another nemesis. */
   readonly fault: string;
   readonly step?: string;
   /** The name of its point or call, and the same in words. */
   readonly at?: string;
   readonly point?: string;
+  /** Not a candidate: the fault at a point that the likeliest one followed in its step. */
+  readonly isEarlier?: true;
   readonly nodes: readonly AffectedDisk[];
 }
 

@@ -32,7 +32,8 @@ export function diskSections(evidence: DiskEvidence, layout: Layout): DiskSectio
     const rows = nodes.flatMap(({ node, changes = [] }) =>
       changes.slice(0, share).map((change) => rowOf(node, change).map(shown)),
     );
-    const opening = index === 0 ? openingOf(evidence) : 'Another';
+    const ofOther = fault.isEarlier ? 'Earlier in that step' : 'Another';
+    const opening = index === 0 ? openingOf(evidence) : ofOther;
     const notes = [
       ...omissionNotes(nodes, rows.length),
       ...byNodes(nodes, effectOf).map(([names, effect]) => `${names}: ${effect}.`),
@@ -115,8 +116,11 @@ function modelNotes(disks: readonly AffectedDisk[]): string[] {
 const leftOutMax = 5;
 
 function keptNotes(disks: readonly AffectedDisk[], runFolder: string | undefined): string[] {
+  // Several disks are shown by the folder that holds them.
+  const shared = (folder: string): string =>
+    disks.length > 1 ? folder.replace(/[^/]+$/, '') : folder;
   const parents = byNodes(disks, ({ kept }) =>
-    kept && 'folder' in kept ? kept.folder.replace(/[^/]+$/, '') : undefined,
+    kept && 'folder' in kept ? shared(kept.folder) : undefined,
   );
   const leftOut = byNodes(disks, ({ kept }) => {
     const paths = kept && 'folder' in kept ? kept.leftOut : undefined;

@@ -48,21 +48,28 @@ function diskFaultOf(
   const damaged = Object.keys(effects).filter((node) => effects[node] !== after[node]);
   // `after` may also list nodes that the fault has only started or stopped.
   const hit = [...new Set([...reachedBy, ...damaged])];
+  // A kill records no loss, and so no state for each node.
+  const ofKill = present({ state: crash === 'kill' ? evidence.state : undefined });
   const nodes = (hit.length > 0 ? hit : Object.keys(after)).map((node) =>
-    affectedDisk(node, after[node] === 'dead', effects[node]),
+    Object.assign(affectedDisk(node, after[node] === 'dead', effects[node]), ofKill),
   );
   const isLasting = /^(failed-call|hung-call|disk-error|disk-full)$/.test(family);
-  // A shutdown that was to lead to a point has happened even if it did not get there.
-  const isOnlyShutdown = at === undefined && fields(start.invoke.value)['during'] === 'stop';
   return {
     entry: start.invoke.index,
     fromNs: start.invoke.timeNs,
     toNs: start.completion!.timeNs,
     ...(isLasting && { healedNs: Math.min(healedNs, Number.MAX_SAFE_INTEGER) }),
-    fault: isOnlyShutdown ? 'restart' : (stringIn(crash) ?? family),
+    fault: specialNameOf(start.invoke.value, at) ?? stringIn(crash) ?? family,
     ...present({ step, at: stringIn(at), point: typeof call === 'string' ? `at ${call}` : point }),
     nodes,
   };
+}
+
+function specialNameOf(request: unknown, at: unknown): string | undefined {
+  const { during, disk } = fields(request);
+  if (disk === 'empty') return 'disk-loss';
+  // A shutdown that was to lead to a point has happened even if it did not get there.
+  return at === undefined && during === 'stop' ? 'restart' : undefined;
 }
 
 /** `effect` is what the history records of the fault at this node. */

@@ -86,3 +86,12 @@ test('a node that exits gets its own last crash, or none', () => {
   expect(first!.heading).toMatch(/^The last .* of n1, .* torn/);
   expect(sectionsOf(crash('holes', 'n2'), exit)).toEqual([]);
 });
+
+test('a second crash is shown with the crash at the point of its step', () => {
+  const step: Event = { ...exit, f: 'sweep-step', value: { id: 'after-rename:next' } };
+  const second = operation('nemesis:power-loss', 'start', { evidence: { after: { n1: 'dead' } } });
+  expect(sectionsOf(step, crash('torn'), write, second, badRead)).toMatchObject([
+    { heading: expect.stringMatching(/^The only .* of n1, in step after-rename:next/) },
+    { heading: expect.stringMatching(/^Earlier in that step: .* torn/) },
+  ]);
+});

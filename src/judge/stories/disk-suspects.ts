@@ -33,7 +33,11 @@ export function diskEvidenceOf(
     const between = earlier.filter((fault) => (fault.healedNs ?? fault.toNs) > knownNs);
     const likeliest = ranked(between, step).slice(0, faultsMax);
     if (between.length > 0)
-      return { relation: 'between', candidates: between.length, faults: likeliest };
+      return {
+        relation: 'between',
+        candidates: between.length,
+        faults: withEarlierPoint(likeliest, faults),
+      };
   }
   // A client may get another node's data, but a node that exits has read only its own disk.
   const concerns = (fault: DiskFault): boolean =>
@@ -42,7 +46,24 @@ export function diskEvidenceOf(
     fault.nodes.some(({ node }) => nodes.includes(node));
   const last = earlier.findLast(concerns);
   if (last === undefined || (step !== undefined && last.step !== step)) return undefined;
-  return { relation: 'before', candidates: 1, faults: [last] };
+  return { relation: 'before', candidates: 1, faults: withEarlierPoint([last], faults) };
+}
+
+/**
+ * A step may crash a node again after its recovery. If that recovery has appended to a torn record,
+ * the second crash loses the data, but only the first explains it.
+ */
+function withEarlierPoint(
+  suspects: readonly DiskFault[],
+  all: readonly DiskFault[],
+): readonly DiskFault[] {
+  const { step, at, toNs } = suspects[0]!;
+  if (step === undefined || at !== undefined) return suspects;
+  const earlier = all.findLast(
+    (each) => each.step === step && each.at !== undefined && each.toNs < toNs,
+  );
+  if (earlier === undefined || suspects.includes(earlier)) return suspects;
+  return [...suspects, { ...earlier, isEarlier: true }];
 }
 
 /** A crash at a point comes at the end of its operation: until then the nodes are unharmed. */

@@ -86,7 +86,13 @@ export class CrashTrial {
     const { storage, imageFolderOf } = run.clusterOptions;
     return liveRun({ ...untraced, readyTimeoutMs }, { ...resolved, nemeses }, runtime, {
       originNs: runtime.clock.now(),
-      clusterOptions: { runFolder: this.#folder, keepDisks: false, storage, imageFolderOf, firstStartCrash },
+      clusterOptions: {
+        runFolder: this.#folder,
+        keepDisks: false,
+        storage,
+        imageFolderOf,
+        firstStartCrash,
+      },
       isPrepared: true,
       program: run.program,
       signal: AbortSignal.any([run.signal, this.#ended.signal]),
@@ -141,7 +147,9 @@ export class CrashTrial {
       seconds: Math.round(this.#msSinceCrash()) / 1000,
       exits: this.#exits,
       ...(this.#crashed && {
-crashedNs: this.#crashed.atNs - this.#context.run.originNs, loss: this.#crashed.loss }),
+        crashedNs: this.#crashed.atNs - this.#context.run.originNs,
+        loss: this.#crashed.loss,
+      }),
       ...present({ error: error && redactor().text(error) }),
     };
     this.#ended.abort(new Error('the trial has ended'));

@@ -110,7 +110,14 @@ function findingOf(crash: RecordedCrash): Finding {
   };
 }
 
-function disksAfter({ id, index, node, state, crashedNs, loss }: RecordedCrash): DiskEvidence | undefined {
+function disksAfter({
+  id,
+  index,
+  node,
+  state,
+  crashedNs,
+  loss,
+}: RecordedCrash): DiskEvidence | undefined {
   if (crashedNs === undefined) return undefined;
   const point = pointOfFirstStart(id)!;
   const fault = {
@@ -145,7 +152,8 @@ const crashesByStep = (marks: readonly Entry[]): Map<string, RecordedCrash[]> =>
 
 /** A damaged history may have any value in a mark. */
 function crashIn({ index, value }: Entry): RecordedCrash {
-  const { id, node, state, outcome, seconds, exits, error, crashedNs, loss, ...flags } = fields(value);
+  const { id, node, state, outcome, seconds, exits, error, crashedNs, loss, ...flags } =
+    fields(value);
   const known = (['works', 'exits', 'stalls'] as const).find((each) => each === outcome);
   return {
     index,

@@ -93,7 +93,10 @@ test('leaves out files with secrets, and links that lead outside', () => {
   const { log, save, restore } = setUp(undefined, (data) => {
     writeFileSync(join(data, 'settings'), '\0password=Zx81kQp0aa\n');
     writeFileSync(join(data, 'tls'), '-----BEGIN EC PRIVATE KEY-----\n');
-    writeFileSync(join(data, 'values'), '{"key":7,"value":12}\n');
+    writeFileSync(
+      join(data, 'values'),
+      '{"key":7,"value":12}\npassword_encryption = scram-sha-256\n',
+    );
     symlinkSync('values', join(data, 'current'));
     symlinkSync('../elsewhere', join(data, 'outside'));
   });

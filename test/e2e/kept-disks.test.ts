@@ -1,0 +1,44 @@
+/** What a failed run says about its crash, and the disks that it keeps. */
+import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { readVerdict } from '../../src/store/read-run.ts';
+import { dsp, freshFolder } from '../support/dsp.ts';
+import { hasProgram } from '../support/needs.ts';
+import { canServeDisks } from '../support/served-disk.ts';
+
+const hasDisks = canServeDisks() && hasProgram('perl', 'perl');
+
+let out: string;
+beforeEach(() => void (out = freshFolder()));
+afterEach(() => rmSync(out, { recursive: true, force: true }));
+
+async function sweep(habit: string, step: string) {
+  const { exitCode, stdout } = await dsp(
+    'test --config test/fixtures/configs/disk-habits.config.ts --nemesis sweep --rate 30 ' +
+      `--seed 1 --out ${out} --option habit=${habit} --option sweep.only=${step}`,
+  );
+  expect(globSync('**/*.pool', { cwd: tmpdir() })).toEqual([]);
+  return { exitCode, stdout, folder: join(out, 'latest') };
+}
+
+test.runIf(hasDisks)('a failed run keeps the disk as its crash left it', async () => {
+  const { exitCode, stdout, folder } = await sweep('empty-and-write', 'before-write:sets@all-kept');
+  expect(exitCode, stdout).toBe(1);
+  const { entry, at, nodes } = readVerdict(folder).findings[0]!.disks!.faults[0]!;
+  expect(at).toBe('before-write:sets');
+  const kept = `disks/${entry}/n1`;
+  expect(nodes).toMatchObject([{ node: 'n1', state: 'all-kept', kept: { folder: kept } }]);
+  // The server has filled this file again after its restart.
+  expect(readFileSync(join(folder, kept, 'sets'), 'utf8')).toBe('');
+  expect(stdout).toContain(kept);
+  expect(readFileSync(join(folder, 'summary.md'), 'utf8')).toContain(kept);
+});
+
+test.runIf(hasDisks)('a run that passes counts its states, and keeps no disk', async () => {
+  const { exitCode, stdout, folder } = await sweep('rename-and-sync-folder', 'before-sync:next');
+  expect(exitCode, stdout).toBe(0);
+  expect(stdout).toMatch(/sync:next +✓ [\d+]+ of \d/);
+  expect(existsSync(join(folder, 'disks'))).toBe(false);
+});
