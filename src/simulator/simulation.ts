@@ -111,6 +111,7 @@ export class Simulation {
     process.assertions = this.#options.assertionsOf?.(node);
     host.process = process;
     host.starts += 1;
+    host.disk.noteStart();
     let traceCount = 0;
     const env = nodeEnv({
       process,

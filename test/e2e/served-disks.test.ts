@@ -21,16 +21,19 @@ describe.runIf(hasRedis && canServeDisks())('Redis on a disk with faults', () =>
   const run = async (flags: string, seed = 1) =>
     JSON.parse((await start(`--time-limit 8 ${flags}`, seed)).stdout) as VerdictFile;
 
+  // Other states may leave zeros at the end of the log, on which Redis refuses to start.
   test('loses what it has not synced in a power failure', async () => {
     const verdict = await firstViolation((seed) =>
-      run('--nemesis power-loss --option fsync=no', seed),
+      run('--nemesis power-loss --option power-loss.state=data-lost --option fsync=no', seed),
     );
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
     expect(verdict.findings[0]?.type).toBe('lost-element');
   });
 
   test('loses nothing if it syncs each addition, and its files are kept if asked for', async () => {
-    const verdict = await run('--nemesis power-loss --option fsync=always --keep');
+    const verdict = await run(
+      '--nemesis power-loss --option power-loss.state=data-lost --option fsync=always --keep',
+    );
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
     expect(globSync('*/*/nodes/n1/data/appendonlydir/*.aof', { cwd: out })).not.toEqual([]);
   });

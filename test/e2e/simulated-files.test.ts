@@ -30,13 +30,14 @@ test('a store that does not sync its folder loses acknowledged writes in a power
 describe('a store that syncs nothing', () => {
   const unsynced = ['--option', 'sync=nothing', ...shortly];
 
-  test('is left with a part of its file, and a repeated run quotes the same error', async () => {
-    const flags = ['--nemesis', 'power-loss', '--check-determinism', ...unsynced];
+  test('is left with an empty file, and a repeated run quotes the same error', async () => {
+    const state = ['--option', 'power-loss.state=data-lost'];
+    const flags = ['--nemesis', 'power-loss', ...state, '--check-determinism', ...unsynced];
     const verdict = await simulated<VerdictFile>('test', ...flags);
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'liveness' });
     const history = readFileSync(join(out, 'latest', 'history.jsonl'), 'utf8');
     expect(history).toMatch(
-      /node n1 exited during startup: exit code \d+, after logging .*in JSON/,
+      /node n1 exited during startup: exit code \d+, after logging .*end of JSON/,
     );
   });
 

@@ -17,6 +17,7 @@ export type Need =
   | 'docker'
   | 'etcd'
   | 'ext4'
+  | 'xfs'
   | 'go'
   | 'histories'
   | 'java'

@@ -1,5 +1,7 @@
 /** Lists what a whole sweep does not test, although no step was left out for it. */
 import { workloads } from '../../../../workloads/registry.ts';
+import { diskModelOf } from '../../../core/faults/disk-model.ts';
+import { usesEnv } from '../../../core/model/roles.ts';
 import { rulesOf } from '../../../core/model/rules.ts';
 import { snapshotInstalled } from '../../../core/model/system-events.ts';
 import type { Workload } from '../../../core/seams/workload.ts';
@@ -43,6 +45,7 @@ export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps
     spots.push(untriedStep('partition', "dsp's own partitions", whyRunningNodesStayLinked));
   spots.push(...declaredButUntried(cluster));
   if (whyNotInjectable('power-loss', undefined, cluster) === undefined) {
+    spots.push(...posixLosses(cluster));
     const badDisks = untriedStep('bad-disks', 'bad disks', 'a node may refuse to run on one');
     const untried = ['disk-damage', 'disk-error', 'disk-full'].filter((name) =>
       resolved.nemeses.every(({ family }) => family !== name),
@@ -51,6 +54,15 @@ export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps
     spots.push({ ...badDisks, fault, flags: `--nemesis ${untried.join()}` });
   }
   return spots;
+}
+
+/** The demo programs' files have a model that no option changes. */
+function posixLosses({ plan, resolved }: SweptCluster): UntriedSteps {
+  if (!rulesOf(plan).realisticFiles || usesEnv(resolved.system)) return [];
+  if (diskModelOf(plan.options) === 'posix') return [];
+  const why = 'ext4 and XFS do not cause them';
+  const step = untriedStep('posix-disk', 'losses that only POSIX allows', why);
+  return [{ ...step, flags: '--nemesis sweep --option disk.model=posix' }];
 }
 
 /** What the system declares, and no step uses. */

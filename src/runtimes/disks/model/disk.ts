@@ -76,6 +76,12 @@ export class SimulatedDisk {
     return { ...this.#hits, error: this.#errors?.met ?? 0 };
   }
 
+  /** Must be called whenever the disk's program starts. */
+  noteStart(): void {
+    const { journal } = this.tree;
+    if (journal instanceof MetadataJournal) journal.startOrder = journal.stamp().order;
+  }
+
   fill(): void {
     this.isFull = true;
     this.#hits.full = 0;

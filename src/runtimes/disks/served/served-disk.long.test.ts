@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { hasProgram } from '../../../../test/support/needs.ts';
 import {
   canServeDisks,
   type DiskForTests,
@@ -31,10 +32,26 @@ describe.runIf(canServeDisks())('a served disk', () => {
   test('keeps what was synced in a power failure, and loses a part of the rest', async () => {
     write('log', 'synced', { sync: true });
     write('log', 'x'.repeat(100_000), { flags: 'a' });
-    await losePower();
-    const left = fs.readFileSync(at('log'), 'utf8');
-    expect(left.replaceAll('\0', '')).toMatch(/^syncedx*$/);
-    expect(left.replaceAll('\0', '').length).toBeLessThan(100_006);
+    await mounted.disk.losePower('torn');
+    await mounted.disk.open();
+    expect(fs.readFileSync(at('log'), 'utf8')).toBe('synced'.padEnd(24 * 4096, 'x'));
+  });
+
+  test.runIf(hasProgram('python', 'python3')).each([
+    ['all-kept', 'new'],
+    ['data-lost', 'old'],
+  ])('has in the state %s the %s content of a killed mapping', async (state, left) => {
+    write('mapped', 'old', { sync: true });
+    const program = [
+      'import mmap, os, sys',
+      'memory = mmap.mmap(os.open(sys.argv[1], os.O_RDWR), 0)',
+      'memory.write(b"new")',
+      'os.kill(os.getpid(), 9)',
+    ].join('\n');
+    expect(spawnSync('python3', ['-c', program, at('mapped')]).signal).toBe('SIGKILL');
+    await mounted.disk.losePower(state);
+    await mounted.disk.open();
+    expect(fs.readFileSync(at('mapped'), 'utf8')).toBe(left);
   });
 
   test('is in use once a server writes to it after its startup', async () => {

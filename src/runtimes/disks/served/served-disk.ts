@@ -88,6 +88,7 @@ export class ServedDisk {
     this.#isUsed = this.activity().isUsed;
     this.#writesAtReady = undefined;
     this.#record.beginStart();
+    this.#volume.disk.noteStart();
     await this.#calls.beginStart();
     await this.#dropStaleCache();
     if (this.#mount !== undefined) {

@@ -86,6 +86,7 @@ export class CachedFile extends SimulatedFile {
     const { order, atMs } = this.#journal.stamp();
     const pages = this.#pages;
     this.withoutDamage(() => {
+      if (pages.failed.size > 0) this.#evictBeforeWrite([start, end]);
       const replacesData = start < sizeBefore && pages.dataBytesIn([start, end]) > 0;
       const replaced = replacesData ? Buffer.from(this.slice(start, bytes.length)) : nothing;
       this.#recent.add({ order, atMs, start, end, sizeBefore, replaced }, bytes, (at) =>
@@ -99,6 +100,17 @@ export class CachedFile extends SimulatedFile {
     if (start > sizeBefore) this.bytes.resize(start);
     this.bytes.write(start, bytes);
     this.forgetDamage(start, end);
+  }
+
+  /**
+   * A write to a page whose sync has failed saves all of it, unless the kernel has evicted the page
+   * meanwhile. Eviction is assumed, or a log of short records could ignore failed syncs unharmed.
+   * After a restart it is not, because recovery has just read the page.
+   */
+  #evictBeforeWrite(range: ByteRange): void {
+    const failed = this.#pages.startsIn(range).flatMap((at) => this.#pages.failed.get(at) ?? []);
+    const evicted = failed.filter(({ order }) => order > this.#journal.startOrder);
+    new Rollback(this.bytes, this.unsynced).evictFailed(evicted);
   }
 
   append(bytes: Uint8Array): void {
@@ -225,7 +237,7 @@ export class CachedFile extends SimulatedFile {
     if (this.#overwritten.size > 0) this.#overwritten = new Set();
   }
 
-  /** No page is written. They stay readable until the power fails or the disk is repaired. */
+  /** No page is written. They stay readable until they are evicted, or the power fails. */
   failSync(_random?: Random, range: ByteRange = wholeFile): void {
     for (const page of this.#pages.dirtyIn(range)) {
       this.#pages.dirty.delete(page.start);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../core/random.ts';
+import { SimulatedDisk } from '../disk.ts';
 import { LinuxDisk } from './linux-disk.fixture.ts';
 import type { Guarantees } from './metadata-journal.ts';
 
@@ -204,6 +205,20 @@ describe('a failed call', () => {
     expect(disk.contents()).toEqual({ log: 'a4096 b1' });
     dropCache(disk);
     expect(disk.contents()).toEqual({ log: '_4096 b1' });
+  });
+
+  test.each([
+    [false, 'o1 _1 b1'],
+    [true, 'o1 a1 b1'],
+  ])('and a later write to its page (after a restart: %s) leave %s', (restarts, log) => {
+    const disk = new LinuxDisk({ log: 'o' });
+    disk.write('log', 'a');
+    disk.file('log').failSync();
+    if (restarts) new SimulatedDisk(0, disk.tree).noteStart();
+    disk.write('log', 'b');
+    disk.file('log').sync();
+    disk.losePower();
+    expect(disk.contents()).toEqual({ log });
   });
 
   test('stops a write only between pages', () => {

@@ -8,7 +8,7 @@
 import type { ByteRange } from '../file-bytes.ts';
 import type { Random } from '../../../../core/random.ts';
 import { pageBytes } from '../unwritten-pages.ts';
-import { atomicPartsOf, type DirtyPages } from './dirty-pages.ts';
+import { atomicPartsOf, type DirtyPage, type DirtyPages } from './dirty-pages.ts';
 import { intersects, roundDown, roundUp, wholeFile } from './ranges.ts';
 import type { RecentWrite } from './recent-writes.ts';
 import type { UnsyncedSize } from './unsynced-size.ts';
@@ -86,10 +86,7 @@ export const tornZeros: OutcomeOf = (file) => {
 /** Loses one page or sector, if possible between two that are kept. */
 export const holes: OutcomeOf = ({ size, pages }) => {
   const first = pages.dirty.values().take(3).toArray();
-  const parts =
-    first.length === 1
-      ? atomicPartsOf(first[0]!)
-      : first.map(({ start }): ByteRange => [start, start + pageBytes]);
+  const parts = first.length === 1 ? atomicPartsOf(first[0]!) : first.map(rangeOf);
   if (parts.length < 2) return undefined;
   return { name: 'hole', size, lost: [parts[parts.length > 2 ? 1 : 0]!] };
 };
@@ -142,15 +139,25 @@ export function randomCut({ size, sizes }: UnsyncedFile, random: Random): FileOu
   if (size === sizes.onDisk) return undefined;
   const at = random.chance(0.5)
     ? random.pick(sizes.appends).sizeBefore
-    : roundDown(random.integer(sizes.onDisk, size - 1));
+    : roundDown(random.integer(roundDown(sizes.onDisk), roundUp(size) - 1));
   return { name: 'cut', size: Math.max(at, sizes.onDisk), lost: [] };
 }
 
-/** Loses each sector or new block with a chance of one half. */
+/** Loses each page, or each sector, with a chance of one half. */
 export function randomHoles({ size, pages }: UnsyncedFile, random: Random): FileOutcome {
-  const parts = [...pages.dirty.values()].flatMap(atomicPartsOf);
+  const dirty = [...pages.dirty.values()];
+  const parts = random.chance(0.5) ? dirty.map(rangeOf) : dirty.flatMap(atomicPartsOf);
   return { name: 'holes', size, lost: parts.filter(() => random.chance(0.5)) };
 }
+
+/** The pages and the size are from different moments. */
+export function randomMix(file: UnsyncedFile, random: Random): FileOutcome {
+  const { size } = randomCut(file, random) ?? file;
+  const pages = random.chance(0.5) ? randomStop(file, random) : randomHoles(file, random);
+  return { ...pages, name: 'mix', size: random.chance(0.25) ? file.size : size };
+}
+
+const rangeOf = ({ start }: DirtyPage): ByteRange => [start, start + pageBytes];
 
 const isAppend = ({ end, sizeBefore }: RecentWrite): boolean => end > sizeBefore;
 

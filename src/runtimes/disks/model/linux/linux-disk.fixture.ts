@@ -82,10 +82,12 @@ export class LinuxDisk {
 
 /** `a3 _2` for three times the letter a and two zeros. */
 export function runLengths(content: Uint8Array): string {
-  const runs =
-    Buffer.from(content)
-      .toString('latin1')
-      .replaceAll('\0', '_')
-      .match(/(.)\1*/gs) ?? [];
-  return runs.map((run) => `${run[0]}${run.length}`).join(' ');
+  const runs: string[] = [];
+  for (let start = 0, end = 1; start < content.length; end++) {
+    const byte = content[start]!;
+    if (content[end] === byte) continue;
+    runs.push(`${byte === 0 ? '_' : String.fromCodePoint(byte)}${end - start}`);
+    start = end;
+  }
+  return runs.join(' ');
 }

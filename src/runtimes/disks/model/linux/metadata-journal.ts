@@ -42,6 +42,8 @@ export const savedBytesMax = 64 * 2 ** 20;
 export class MetadataJournal {
   readonly nowMs: () => number;
   readonly guarantees: Guarantees;
+  /** The order at which the disk's program was last started. */
+  startOrder = 0;
   #entries: JournalEntry[] = [];
   #order = 0;
   #committedOrder = 0;

@@ -9,6 +9,7 @@ import {
   type OutcomeOf,
   randomCut,
   randomHoles,
+  randomMix,
   randomStop,
   reordered,
   torn,
@@ -80,6 +81,7 @@ export function randomRecipe(random: Random, isPosix: boolean): Recipe {
     randomStop,
     randomCut,
     randomHoles,
+    randomMix,
     ...(isPosix ? [tornAtByte] : []),
   ];
   const draw = (file: DirtyFile, journalEnd: number): FileOutcome | undefined =>

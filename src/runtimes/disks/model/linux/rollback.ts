@@ -47,10 +47,12 @@ export class Rollback {
     return this.#lost;
   }
 
-  evictFailed(): void {
-    const { failed } = this.#file.pages;
-    for (const page of failed.values()) this.#revert(page, wholeFile);
-    failed.clear();
+  /** Drops pages that a failed sync has left in the cache, by default all of them. */
+  evictFailed(pages: Iterable<DirtyPage> = this.#file.pages.failed.values()): void {
+    for (const page of pages) {
+      this.#revert(page, wholeFile);
+      this.#file.pages.failed.delete(page.start);
+    }
   }
 
   #undo({ start, end, order, atMs, replaced }: RecentWrite, from: number): void {
