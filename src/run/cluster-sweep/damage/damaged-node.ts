@@ -11,6 +11,7 @@ import { DirectedLoad } from '../scenarios/elections/directed-load.ts';
 /** Where no status shows how far a replica is, it gets this long to catch up. */
 const catchUpSeconds = 1;
 const readRoundsMax = 3;
+const loadSeconds = 3;
 const readThreads = 4;
 
 export class DamagedNode {
@@ -96,10 +97,21 @@ export class DamagedNode {
       await this.rejoins();
     }
     const leads = (await controls.environment.leaderOf(role)) === id;
-    const served = `served ${counted(await this.#read(firstKeys), 'key')}`;
+    const hasKeys = controls.environment.damage!.readableKeys().length > 0;
+    const served = hasKeys
+      ? `served ${counted(await this.#read(firstKeys), 'key')}`
+      : `got ${counted(await this.#watchLoad(), 'read')} of the load`;
     if (await this.isDead()) return `${served} and exited`;
     if (!hasRejoined) return `did not rejoin, and ${served}`;
     return `${leads ? 'led' : 'ran'} and ${served}`;
+  }
+
+  /** For a workload without a read of one key. Resolves with the reads that went to the node. */
+  async #watchLoad(): Promise<number> {
+    const { driver, traffic } = this.controls;
+    const { readsAt } = traffic.fromNow();
+    if (!driver.isHeld) await this.controls.wait(loadSeconds);
+    return readsAt.get(this.id) ?? 0;
   }
 
   /** The audit comes too late for this: it reads a sample, after the damage has been repaired. */
@@ -107,7 +119,6 @@ export class DamagedNode {
     const { controls } = this;
     const { damage, workload, withoutClients, placement } = controls.environment;
     const unread = new Set([...firstKeys, ...damage!.readableKeys().toReversed()]);
-    if (unread.size === 0 && !controls.driver.isHeld) await controls.wait(catchUpSeconds);
     const servesClients = this.role.servesClients && !withoutClients.includes(this.id);
     const nodes = [servesClients ? this.id : placement.nodeOf(0)];
     let served = 0;

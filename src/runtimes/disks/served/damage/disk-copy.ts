@@ -44,6 +44,7 @@ export class DiskCopy {
   }
 
   #save(inode: Inode | undefined): void {
+    if (inode?.xattrs) this.#folders.set(inode.xattrs, new Map(inode.xattrs.entries));
     if (inode?.kind === 'folder') {
       this.#folders.set(inode, new Map(inode.entries));
       for (const child of inode.entries.values()) this.#save(child);
@@ -67,6 +68,7 @@ export class DiskCopy {
       writeFile(volume, inode, { start, bytes, isMapped: false });
     resizeFile(volume, inode, size);
     Object.assign(inode.attributes, attributes);
+    if (old.xattrs) inode.xattrs = old.xattrs;
     return inode;
   }
 }
