@@ -44,7 +44,8 @@ const catchUpEntriesOf = ({ options }: RoleNode): number =>
 
 /**
  * On a disk that was used before, etcd uses the members stored there and ignores the initial
- * cluster. So `existing` matters only to a member that was replaced.
+ * cluster. So `existing` matters only to a member that was replaced, or that crashed in its first
+ * start. A single member has no peer to join.
  */
 function settingsOf(node: RoleNode): Readonly<Record<string, string | number>> {
   const { id, listenHost, members, dataFolder, options, isRestart } = node;
@@ -59,7 +60,7 @@ function settingsOf(node: RoleNode): Readonly<Record<string, string | number>> {
     'listen-client-urls': clientUrl(listenHost),
     'advertise-client-urls': clientUrl(id),
     'initial-cluster': members.map((member) => `${member}=${peerUrl(member)}`).join(','),
-    'initial-cluster-state': isRestart ? 'existing' : 'new',
+    'initial-cluster-state': isRestart && members.length > 1 ? 'existing' : 'new',
     'heartbeat-interval': heartbeatMs,
     'election-timeout': electionTimeoutMs,
     'snapshot-count': snapshotCount,

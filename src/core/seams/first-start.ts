@@ -4,7 +4,7 @@ import type { CrashState } from '../faults/crash-state.ts';
 import type { PowerLoss } from '../faults/power-loss.ts';
 import type { NodeId } from '../model/ids.ts';
 
-/** What a node did to its disk from its first launch until it was ready. */
+/** What a node did to its disk from its first launch to the end of the set-up. */
 export interface FirstStart {
   /** Those of the server, which is the program that listens, in their order. */
   readonly points: readonly FirstStartPoint[];
@@ -18,6 +18,8 @@ export interface FirstStartPoint extends CrashPoint {
   readonly states: readonly CrashState[];
   /** The changes before it, except syncs. A kill leaves the same files where this is equal. */
   readonly changes: number;
+  /** The node was ready already, so `setUp` or a later node may have caused the call. */
+  readonly isLate: boolean;
 }
 
 /** Asks a runtime to crash one node of a new cluster, and then to keep launching it. */

@@ -7,7 +7,7 @@ import { messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { redactor } from '../../core/redaction/current.ts';
-import type { FirstStartCrash } from '../../core/seams/first-start.ts';
+import type { FirstStartCrash, FirstStartPoint } from '../../core/seams/first-start.ts';
 import type { Runtime } from '../../core/seams/runtime.ts';
 import { nsPerMs, sleep } from '../../core/time.ts';
 import { outputsSince } from '../../runtimes/error-line.ts';
@@ -27,7 +27,7 @@ export interface CrashContext {
   readonly formingMs: number;
 }
 
-type Crash = Pick<FirstStartCrash, 'node' | 'point' | 'state'>;
+type Crash = Pick<FirstStartCrash, 'node' | 'state'> & { readonly point: FirstStartPoint };
 
 const exitsMin = 3;
 /** A node that has exited must then respond for this long: it may listen before it reads. */
@@ -57,7 +57,8 @@ export class CrashTrial {
   /** Resolves when the cluster is gone. The result means nothing if the run was interrupted. */
   async run(): Promise<CrashResult> {
     mkdirSync(this.#folder);
-    this.#restartLimit();
+    // A late point may never come, so it is not awaited for long.
+    this.#restartLimit(this.#crash.point.isLate ? this.#context.formingMs + 2000 : this.#limitMs);
     try {
       const error = await this.#runCluster().then(() => undefined, messageOf);
       const result = this.#giveUp(error);
@@ -79,7 +80,7 @@ export class CrashTrial {
       ...this.#crash,
       onCrash: (state, loss) => {
         this.#crashed = { state, loss, atNs: runtime.clock.now() };
-        this.#restartLimit();
+        this.#restartLimit(this.#limitMs);
       },
       onExit: (how, error) => this.#onExit(error ?? how),
     };
@@ -129,10 +130,10 @@ export class CrashTrial {
       this.#end('exits', error);
   }
 
-  #restartLimit(): void {
+  #restartLimit(limitMs: number): void {
     const { clock } = this.#context.runtime;
     this.#cancelLimit?.();
-    this.#cancelLimit = clock.after(this.#limitMs * nsPerMs, () => this.#giveUp(this.#lastExit));
+    this.#cancelLimit = clock.after(limitMs * nsPerMs, () => this.#giveUp(this.#lastExit));
   }
 
   #giveUp(error: string | undefined): CrashResult {

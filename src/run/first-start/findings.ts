@@ -6,7 +6,7 @@
  */
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
-import { crashPointName, describeCrashPoint } from '../../core/faults/crash-point.ts';
+import { crashPointName, describeDiskCall } from '../../core/faults/crash-point.ts';
 import { allKept } from '../../core/faults/crash-state.ts';
 import type { DiskEvidence } from '../../core/findings/disk-evidence.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
@@ -97,7 +97,7 @@ function findingOf(crash: RecordedCrash): Finding {
     title: point.files,
     ...(caveat === undefined ? { kind: 'liveness' } : { kind: 'note', warning: true }),
     step: id,
-    summary: `${effect} after ${fault} in its first start, ${describeCrashPoint(point)} (state ${state})${error ? `: ${error}` : ''}`,
+    summary: `${effect} after ${fault} ${point.moment} ${describeDiskCall(point)} (state ${state})${error ? `: ${error}` : ''}`,
     story: [
       caveat === undefined
         ? `It exited at each of ${exits} launches. After the same crash it works if its data folder is emptied.`
@@ -127,7 +127,7 @@ function disksAfter({
     fault: state === allKept ? 'kill' : 'power-loss',
     step: id,
     at: crashPointName(point),
-    point: describeCrashPoint(point),
+    point: describeDiskCall(point),
     nodes: [{ ...affectedDisk(node, true, loss), state }],
   };
   return { relation: 'before', candidates: 1, faults: [fault] };

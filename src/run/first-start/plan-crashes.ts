@@ -52,13 +52,14 @@ function filesLeftBy({ point: { changes, states }, state }: PlannedCrash): strin
 function crashesOf(start: ObservedStart): PlannedCrash[] {
   const moved = start.points.filter(({ call }) => call === 'rename' || call === 'unlink');
   const temporary = new Set(moved.map(({ files }) => files));
+  const lastBeforeReady = start.points.findLast(({ isLate }) => !isLate);
   return start.points.flatMap((point) =>
     point.states.map(({ name: state }) => ({
       id: firstStartId(point),
       start,
       point,
       state,
-      rank: rankOf(point, state, temporary.has(point.files), point === start.points.at(-1)),
+      rank: rankOf(point, state, temporary.has(point.files), point === lastBeforeReady),
     })),
   );
 }
@@ -75,5 +76,7 @@ function rankOf(
   if (state !== allKept) return isPlainState(state) ? 3 : 4;
   if (moment === 'before' && call === 'write') return isTemporary ? 1 : 0;
   // Before the first change and after the last, a kill interrupts nothing.
-  return changes === 0 || (isLast && call === 'sync') ? 5 : 2;
+  if (changes === 0 || (isLast && call === 'sync')) return 5;
+  // A new folder or a probe of write access rarely misleads the next start.
+  return call === 'create' || call === 'unlink' ? 3 : 2;
 }

@@ -110,6 +110,7 @@ async function runCrashes(
     const spentNs = clock.now() - beganNs;
     const meanNs = spentNs / Math.max(1, marks.size);
     if (spentNs + meanNs > budgetNs && !isNamed(crash.id)) continue;
+    if (!isNamed(crash.id) && followsUnreached(crash, marks)) continue;
     context.showStep(crash.id);
     const mark = await tryCrash(context, crash);
     if (context.run.signal.aborted) break;
@@ -120,6 +121,19 @@ async function runCrashes(
   }
   return marks;
 }
+
+/** `setUp` and later nodes wait for the crash, so calls that they cause are never reached. */
+const followsUnreached = (
+  { start, point }: PlannedCrash,
+  marks: ReadonlyMap<PlannedCrash, CrashMark>,
+): boolean =>
+  [...marks].some(
+    ([earlier, { outcome }]) =>
+      outcome === 'not-reached' &&
+      earlier.start === start &&
+      earlier.point.isLate &&
+      earlier.point.changes <= point.changes,
+  );
 
 /**
  * A node may also exit because its peers know it already, or because its command differs in a
@@ -154,7 +168,7 @@ function untriedSteps(
     if (covers(word, idsOf(planned))) return 'the sweep had ended';
     if (covers(word, seen)) return skippedByOption;
     const what = word === firstStart ? 'change its files' : 'make this call';
-    return `no server was seen to ${what} before it was ready`;
+    return `no server was seen to ${what} in its first start`;
   };
   const untried = (only?.filter(namesFirstStart) ?? [firstStart])
     .filter((word) => !covers(word, idsOf(ran)))

@@ -4,7 +4,7 @@
  */
 import { type CrashPoint, type DiskCall, diskCallName } from '../../../core/faults/crash-point.ts';
 import type { FirstStart, FirstStartPoint } from '../../../core/seams/first-start.ts';
-import type { FolderInode } from '../model/inodes.ts';
+import type { FileInode, FolderInode } from '../model/inodes.ts';
 import { type CallingProgram, CallingPrograms } from './calling-programs.ts';
 import { isChange } from './disk-calls.ts';
 import type { FuseContext } from './fuse/handler.ts';
@@ -18,7 +18,6 @@ export class FirstStartWatch {
   readonly #volume: Volume;
   readonly #programs = new CallingPrograms();
   #phase: 'starting' | 'set-up' | 'over' = 'starting';
-  #servers: ReadonlySet<CallingProgram> = new Set();
   /** The program that has changed each inode; null if several have, or the set-up has. */
   readonly #writers = new Map<number, CallingProgram | null>();
   /** A program that only makes folders, as `mkdir -p` does, decides nothing by what it sees. */
@@ -29,6 +28,8 @@ export class FirstStartWatch {
   /** The latest call, if it was new. What it has left is looked at when the next change comes. */
   #pending: DiskCall | undefined;
   #changes = 0;
+  /** The files that the set-up has left unsynced, with the time of their last change. */
+  readonly #unsynced = new Map<FileInode, number>();
 
   constructor(volume: Volume) {
     this.#volume = volume;
@@ -47,20 +48,36 @@ export class FirstStartWatch {
   #observe(request: FuseRequest, call: DiskCall | undefined): void {
     if (this.#phase === 'over') return;
     const { operation, inode, pid } = request;
-    if (isChange(request) && this.#phase === 'starting') this.#observeChange(request, call);
-    else if (isChange(request) || isMappedWrite(request)) this.#writers.set(inode, null);
+    if (isChange(request)) this.#observeChange(request, call);
+    else if (isMappedWrite(request)) this.#writers.set(inode, null);
     else if (this.#phase === 'starting' && (operation === 'lookup' || operation === 'opendir')) {
       const program = this.#programs.of(pid);
       if (!this.#uses.has(program)) this.#uses.set(program, 'looks');
     }
   }
 
-  /** Called when the node is ready for the first time. */
-  endStart(): FirstStart {
+  /** Called when the node is ready. Some servers listen first, so the points do not end here. */
+  endStart(): void {
+    if (this.#phase !== 'starting') return;
     this.#addPending();
     this.#phase = 'set-up';
+  }
+
+  /**
+   * Makes everything durable, except content that the server wrote before it was ready. Returns
+   * nothing for a node without `endStart`, such as a job.
+   */
+  endSetUp(): FirstStart | undefined {
+    this.#addPending();
+    const wasReady = this.#phase === 'set-up';
+    this.#phase = 'over';
+    if (!wasReady) {
+      this.#volume.settle();
+      return undefined;
+    }
     const servers = this.#programs.servers();
-    this.#servers = servers;
+    this.#syncFiles(this.#volume.disk.tree.root, (writer) => !writer || !servers.has(writer));
+    this.#volume.commit();
     const points = this.#points.filter((point) => servers.has(this.#callerAt(point)!));
     // dsp's own tools and the container daemon look too, but from outside the node.
     const namespaces = new Set(Array.from(servers, ({ mountNamespace }) => mountNamespace));
@@ -73,15 +90,19 @@ export class FirstStartWatch {
   }
 
   get serverPids(): readonly number[] {
-    return [...this.#servers.values().flatMap(({ pids }) => pids)];
+    return [...this.#programs.servers()].flatMap(({ pids }) => Array.from(pids));
   }
 
-  /** Makes everything durable, except content that the server wrote before it was ready. */
-  endSetUp(): void {
-    this.#phase = 'over';
-    if (this.#servers.size === 0) return this.#volume.settle();
-    this.#syncFiles(this.#volume.disk.tree.root, (writer) => !writer || !this.#servers.has(writer));
-    this.#volume.commit();
+  /**
+   * The state for a power loss that names none. A drawn one may keep a file that is written once
+   * and never synced, which is then durable for the rest of the run.
+   */
+  stateToLose(): 'data-lost' | undefined {
+    const hasNeverSynced = [...this.#unsynced].some(
+      ([file, modifiedMs]) =>
+        file.links > 0 && file.attributes.modifiedMs === modifiedMs && !file.content().isSynced,
+    );
+    return hasNeverSynced ? 'data-lost' : undefined;
   }
 
   /** Before a crash at the point: saves what other programs than its caller have written. */
@@ -98,7 +119,7 @@ export class FirstStartWatch {
     const onlyFolders = operation === 'mkdir' && this.#uses.get(program) !== 'changes';
     this.#uses.set(program, onlyFolders ? 'makes-folders' : 'changes');
     const isOnlyWriter = !this.#writers.has(inode) || this.#writers.get(inode) === program;
-    this.#writers.set(inode, isOnlyWriter ? program : null);
+    this.#writers.set(inode, isOnlyWriter && this.#phase === 'starting' ? program : null);
     this.#addPending();
     if (call && !this.#callerAt(call) && this.#callers.size < callsMax) {
       this.#callers.set(diskCallName(call), program);
@@ -118,7 +139,12 @@ export class FirstStartWatch {
   }
 
   #addPoint(point: CrashPoint): void {
-    this.#points.push({ ...point, states: this.#volume.crashStates(), changes: this.#changes });
+    this.#points.push({
+      ...point,
+      states: this.#volume.crashStates(),
+      changes: this.#changes,
+      isLate: this.#phase !== 'starting',
+    });
   }
 
   #syncFiles(
@@ -129,6 +155,8 @@ export class FirstStartWatch {
       if (inode?.kind === 'folder') this.#syncFiles(inode, selects);
       else if (inode !== undefined && selects(this.#writers.get(inode.number)))
         this.#volume.syncFile(inode, false);
+      else if (inode?.content().isSynced === false)
+        this.#unsynced.set(inode, inode.attributes.modifiedMs);
     }
   }
 }

@@ -12,7 +12,6 @@ import { withFirstStartCrash } from './first-start-crash.ts';
 export class FirstStarts implements FirstStartHooks {
   readonly #spec: ClusterSpec;
   readonly #diskOf: (node: NodeId) => DiskProcess;
-  readonly #requests = new Map<NodeId, Promise<unknown>>();
   readonly #seen = new Map<NodeId, FirstStart>();
   #isSetUp = false;
 
@@ -35,20 +34,19 @@ export class FirstStarts implements FirstStartHooks {
 
   /** A ready-made database starts from dsp's template, so its first start is not under test. */
   onReady(node: NodeId): void {
-    if (this.#isSetUp || this.#requests.has(node) || roleAt(this.#spec, node).readyMade) return;
+    if (this.#isSetUp || roleAt(this.#spec, node).readyMade) return;
     const { disk } = this.#diskOf(node);
     // If the disk's process has failed, its next call reports that.
-    const request = disk.endFirstStart().then(
-      (start) => this.#seen.set(node, start),
-      () => {},
-    );
-    this.#requests.set(node, request);
+    void disk.endFirstStart().catch(() => {});
   }
 
   async endSetUp(): Promise<void> {
     this.#isSetUp = true;
-    await Promise.all(this.#requests.values());
-    const processes = this.#spec.topology.nodes.map(this.#diskOf);
-    await Promise.all(processes.flatMap(({ disk }) => [disk.endSetUp(), disk.ready()]));
+    const endAt = async (node: NodeId): Promise<void> => {
+      const { disk } = this.#diskOf(node);
+      const [start] = await Promise.all([disk.endSetUp(), disk.ready()]);
+      if (start) this.#seen.set(node, start);
+    };
+    await Promise.all(this.#spec.topology.nodes.map(endAt));
   }
 }

@@ -129,14 +129,14 @@ export class ServedDisk {
     this.#volume.settle();
   }
 
-  endFirstStart(): FirstStart {
-    const firstStart = this.#firstStart.endStart();
-    this.#calls.launchers.learnServers(this.#firstStart.serverPids);
-    return firstStart;
+  endFirstStart(): void {
+    this.#firstStart.endStart();
   }
 
-  endSetUp(): void {
-    this.#firstStart.endSetUp();
+  endSetUp(): FirstStart | undefined {
+    const firstStart = this.#firstStart.endSetUp();
+    this.#calls.launchers.learnServers(this.#firstStart.serverPids);
+    return firstStart;
   }
 
   /** Like `endFreeze`, for a point of the first start. Returns the state that it has left. */
@@ -158,7 +158,7 @@ export class ServedDisk {
     await this.#syncWatch?.stop();
     await this.#mount?.abandon();
     this.#mount = undefined;
-    const loss = this.#volume.losePower(this.#random, state);
+    const loss = this.#volume.losePower(this.#random, state ?? this.#firstStart.stateToLose());
     return { ...loss, ...this.#syncWatch?.blindSpots };
   }
 
