@@ -29,7 +29,7 @@ describe.runIf(canServeDisks() && hasProgram('perl', 'perl'))('the first start',
     expect(steps).toMatchObject([{ id: 'calm' }, { id: step, outcome: 'violation' }]);
     const [plan] = globSync(join(out, '*/2*/plan.json'));
     const { stdout } = await dsp(['check', join(plan!, '..'), '--json']);
-    expect(JSON.parse(stdout)).toMatchObject({ verdict: 'invalid', summary });
+    expect(JSON.parse(stdout)).toMatchObject([{ verdict: 'invalid', summary }]);
   });
 
   test('the same failure is a warning if a script uses the folder too', async () => {
