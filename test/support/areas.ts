@@ -47,7 +47,7 @@ const quick = [
   e2e(`actions assertions calm disk-habits docker every-nemesis failed-tests first-screen
     maelstrom main-job nemeses outside own-database package public-types restart rules lost-reply
     secrets upgrade usage-errors actions-strict recovery shrink-regression warnings lifecycle
-    database-images server-stdin wire statements-report simulated-wire sweep leftovers
+    database-images server-stdin wire statements-report simulated-wire sweep leftovers call-faults
     injected-errors explore explore-command sweep-cluster simulated-files released-fields
     explore-test-command scoreboard-pairs election-scenarios`),
   'checkers/linearizability/recorded.long.test.ts',

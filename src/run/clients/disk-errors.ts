@@ -12,15 +12,15 @@ import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts
 import { classify } from '../../core/model/error-registry.ts';
 import { info, type OperationError } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
-import type { Cluster } from '../../core/seams/runtime.ts';
+import type { CallFaults } from '../../core/seams/host-faults.ts';
 
 /** The error to record instead of `thrown`; undefined if that one stands. */
 export function unknownAfterFailedCall(
-  { disks }: Pick<Cluster, 'disks'>,
+  faults: Pick<CallFaults, 'affected'> | undefined,
   operation: OperationSpec,
   thrown: unknown,
 ): OperationError | undefined {
-  if ((disks?.callFaults?.affected('fail').length ?? 0) === 0) return undefined;
+  if ((faults?.affected('fail').length ?? 0) === 0) return undefined;
   const completion = classify(thrown);
   if (completion.type !== 'fail' || isRead(operationKindOf(operation))) return undefined;
   const hasOtherCause =

@@ -95,12 +95,12 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
           const value = await asUser(() => perform(operation, signal));
           if (!isOperationError(value)) return ok(value);
           failures.set(node, value);
-          return unknownAfterFailedCall(cluster, operation, value) ?? value;
+          return unknownAfterFailedCall(cluster.disks?.callFaults, operation, value) ?? value;
         } catch (thrown) {
           failures.set(node, thrown);
           // A session that cannot report whether it is open is not trusted after an error.
           isBroken = owner?.isRefused(thrown) === true || session.isOpen === undefined;
-          throw unknownAfterFailedCall(cluster, operation, thrown) ?? thrown;
+          throw unknownAfterFailedCall(cluster.disks?.callFaults, operation, thrown) ?? thrown;
         }
       },
       isOpen: () => !isBroken && owner?.isWanted() !== false && isOpen(session),

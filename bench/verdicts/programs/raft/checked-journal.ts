@@ -1,5 +1,5 @@
 /** A journal with checksums. It refuses damage anywhere but in its last record. */
-import { existsSync, readFileSync, truncateSync } from 'node:fs';
+import { readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { type Journal, openJournal } from '../shared/journal.ts';
@@ -11,7 +11,9 @@ const checksumOf = (record: unknown): number => crc32(JSON.stringify(record));
 
 export function openCheckedJournal<Item>(): Journal<Item> {
   const path = join(process.env['DATA']!, 'journal');
-  const lines = existsSync(path) ? readFileSync(path, 'latin1').split('\n').slice(0, -1) : [];
+  const lines = statSync(path, { throwIfNoEntry: false })
+    ? readFileSync(path, 'latin1').split('\n').slice(0, -1)
+    : [];
   let intactBytes = 0;
   for (const [index, line] of lines.entries()) {
     if (!isIntact(line)) {

@@ -16,7 +16,7 @@ function sync(path: string): void {
 }
 
 const read = (path: string): string | undefined =>
-  fs.existsSync(path) ? fs.readFileSync(path, 'latin1') : undefined;
+  fs.statSync(path, { throwIfNoEntry: false }) ? fs.readFileSync(path, 'latin1') : undefined;
 
 function checkHint(hint = ''): void {
   if (hint.length % hintBytes !== 0) throw new Error(`the hint has ${hint.length} bytes`);

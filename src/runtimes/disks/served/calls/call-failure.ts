@@ -16,10 +16,10 @@ interface Arming {
 
 export class CallFailure {
   readonly dropped = new DroppedWrites();
-  readonly #isSpared: (pid: number) => boolean;
+  readonly #isSpared: (request: FuseRequest) => boolean;
   #armed: Arming | undefined;
 
-  constructor(isSpared: (pid: number) => boolean) {
+  constructor(isSpared: (request: FuseRequest) => boolean) {
     this.#isSpared = isSpared;
   }
 
@@ -44,7 +44,7 @@ export class CallFailure {
   /** Whether the request must fail. */
   fails(request: FuseRequest, call: MadeCall, inode: Inode): boolean {
     const armed = this.#armed;
-    if (armed === undefined || !isCallAt(call, armed.point) || this.#isSpared(request.pid))
+    if (armed === undefined || !isCallAt(call, armed.point) || this.#isSpared(request))
       return false;
     if (request.operation === 'read' && !reachesProgram(request, armed)) return true;
     const drops = call.call === 'sync' && inode.kind === 'file' && armed.dropsWrites;

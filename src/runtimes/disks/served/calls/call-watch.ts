@@ -27,7 +27,7 @@ const byHandle = 1;
 
 export class CallWatch {
   readonly launchers = new Launchers();
-  readonly failure = new CallFailure((pid) => this.launchers.has(pid, this.#isStarting));
+  readonly failure = new CallFailure((request) => this.#isSpared(request));
   readonly hold = new CallHold();
   watchesReads = false;
   /** The kernel's cache of the current mount. */
@@ -95,8 +95,10 @@ export class CallWatch {
   callOf(request: FuseRequest): MadeCall | undefined {
     if (isChange(request)) return this.#names.callOf(request);
     const call = this.watchesReads ? this.#names.callOf(request) : undefined;
-    if (call === undefined || (this.#isStarting && this.launchers.has(request.pid, true)))
-      return undefined;
+    if (call === undefined) return undefined;
+    // dsp's own tools also list folders, when they flush or empty the disk.
+    const mayBeTool = this.#isStarting || call.files.endsWith('/');
+    if (mayBeTool && this.#isSpared(request)) return undefined;
     return call.call !== 'stat' || this.#isStat(request, call) ? call : undefined;
   }
 
@@ -127,6 +129,12 @@ export class CallWatch {
     const reply = Buffer.alloc(16);
     if (!this.#isAwaited('read', this.#volume.inode(inode))) reply.writeUInt32LE(keepCache, 8);
     return reply;
+  }
+
+  /** A tool that changes the disk of a running server works for that server. */
+  #isSpared(request: FuseRequest): boolean {
+    if (!this.#isStarting && isChange(request)) return false;
+    return this.launchers.has(request.pid, this.#isStarting);
   }
 
   #isStat({ inode, pid, body }: FuseRequest, { files }: MadeCall): boolean {
