@@ -4,9 +4,9 @@ import type { Cluster } from '../src/core/seams/runtime.ts';
 import { nearest } from '../src/core/text/nearest.ts';
 import { crashPointsOf } from './reach-point.ts';
 
-const reasons: Readonly<Record<LateLine, string>> = {
+export const lateLineReasons: Readonly<Record<LateLine, string>> = {
   container: "a container's output is seen late, and cannot be held",
-  buffered: 'seen late, because the node buffers its log',
+  buffered: 'the node buffers its log, so lines are seen late',
   verbose: 'the node logs so much that its output is seen late, and cannot be held',
 };
 
@@ -16,7 +16,7 @@ export async function lineNote(cluster: Cluster, { call, files }: DiskCall): Pro
   const seen = await linesOf(cluster);
   const same = seen.filter((line) => line.files === files);
   const late = same.find((line) => line.late !== undefined)?.late;
-  if (late !== undefined) return ` (${reasons[late]})`;
+  if (late !== undefined) return ` (${lateLineReasons[late]})`;
   if (same.length > 0) return '';
   if (seen.length === 0) return ' (the nodes have logged nothing)';
   const kinds = seen.map((line) => line.files);

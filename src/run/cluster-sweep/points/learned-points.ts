@@ -14,6 +14,7 @@ import {
 } from '../steps/plan-steps.ts';
 import type { ClusterStep, PointStep } from '../steps/step.ts';
 import { type PointCandidate, candidatesOf } from './candidates.ts';
+import { withoutLateHolds } from './late-lines.ts';
 import { triggerOfStep } from './occasions.ts';
 import { PointQueue } from './queue.ts';
 import { type CallCounts, type SurveyPeriod, periodOf, PointSurvey } from './survey.ts';
@@ -97,12 +98,16 @@ export class LearnedPoints {
     triedStates.update(await environment.pointStates());
     const hasReplicas = environment.faultRoles.some(isReplicated);
     const all = candidatesOf(this.#survey.reachableCalls(), hasReplicas);
+    const { possible, lateHolds } = withoutLateHolds(all, await this.#counts());
     const { steps, notTried } = selectRunnable(
-      all.map(({ step }) => step),
+      possible.map(({ step }) => step),
       swept,
     );
     const runnable = new Set(steps);
-    return { runnable: all.filter(({ step }) => runnable.has(step)), notTried };
+    return {
+      runnable: all.filter(({ step }) => runnable.has(step)),
+      notTried: [...notTried, ...lateHolds],
+    };
   }
 
   async #note(period: SurveyPeriod): Promise<void> {
