@@ -29,6 +29,7 @@ test.for([
 test.for([
   '',
   '=====',
+  'Error: EIO: i/o error, write',
   '\tat org.example.Log.flush(Log.java:248)',
   '{"key":"apple","value":"red"}',
   '13:57:10 UTC [3] DETAIL:  Failing row contains alice',

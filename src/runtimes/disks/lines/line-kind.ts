@@ -65,7 +65,9 @@ export function slugOfLine(line: string, nodeNames?: ReadonlySet<string>): strin
     if (words.length === wordsMax || endsMessage(words, token, tokens.slice(i + 1, i + 3))) break;
   }
   while (words.join('-').length > slugCharsMax || connectives.has(words.at(-1) ?? '')) words.pop();
-  return words.join('-') || undefined;
+  const slug = words.join('-');
+  // `Error: …` names no step of the program, so no fault could be led there again.
+  return slug === '' || /^\w*(?:error|exception)$/.test(slug) ? undefined : slug;
 }
 
 /** Drops dates, and all up to the level: the thread, or PostgreSQL's user and database. */
