@@ -14,7 +14,7 @@ import type { FaultEffect, Leadership, LogLine, StoryMoment } from './node-model
 import type { DrawnSequence } from './sequence-model.ts';
 import type { SpaceTime } from './space-time/model.ts';
 import type { TimeRange, Mark } from './time-model.ts';
-import type { DiskSection } from '../core/findings/disk-text.ts';
+import type { DiskSection } from '../core/findings/disk-evidence.ts';
 import type { PointCounts } from '../core/findings/point-counts.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
 import type { ShownExploration, ShownTrial } from './text/exploration.ts';

@@ -60,3 +60,13 @@ export interface ChangedRange {
 export type KeptDisk =
   | { readonly folder: string; readonly leftOut?: readonly string[] }
   | { readonly why: string };
+
+/** One fault in words. */
+export interface DiskSection {
+  readonly heading: string;
+  /** With the cells of `changeColumns`. */
+  readonly rows: readonly (readonly string[])[];
+  readonly notes: readonly string[];
+}
+
+export const changeColumns = ['node', 'file', 'bytes', 'change', 'age'];

@@ -2,17 +2,13 @@
 import { durationText } from '../text/duration.ts';
 import { grouped } from '../text/numbers.ts';
 import { shortened, visibleLine } from '../text/visible-text.ts';
-import type { AffectedDisk, ChangedRange, DiskEvidence, DiskFault } from './disk-evidence.ts';
-
-/** One fault. */
-export interface DiskSection {
-  readonly heading: string;
-  /** With the cells of `changeColumns`. */
-  readonly rows: readonly (readonly string[])[];
-  readonly notes: readonly string[];
-}
-
-export const changeColumns = ['node', 'file', 'bytes', 'change', 'age'];
+import type {
+  AffectedDisk,
+  ChangedRange,
+  DiskEvidence,
+  DiskFault,
+  DiskSection,
+} from './disk-evidence.ts';
 
 interface Layout {
   /** The run's folder. Without it, paths are relative to that. */

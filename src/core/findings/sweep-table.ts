@@ -45,9 +45,9 @@ export const isCalm = ({ id }: Pick<SweepStep, 'id'>): boolean => id === 'calm';
 export const outcomeText = ({ outcome, isUnreached }: StepResult): string =>
   isUnreached ? 'not reached' : outcome.replace('-', ' ');
 
-/** `passed`, or at a crash point `passed, 2 of 5 states`. */
+/** `passed`, or at a crash point `passed, 2 of 5 states tried`. */
 export const resultText = (step: StepResult): string =>
-  `${outcomeText(step)}${step.states ? `, ${stateShareText(step.states)} states` : ''}`;
+  `${outcomeText(step)}${step.states ? `, ${stateShareText(step.states)} states tried` : ''}`;
 
 /** Only these outcomes are shown with figures. */
 export const stepSigns: Partial<Record<StepResult['outcome'], string>> = {

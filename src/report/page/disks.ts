@@ -1,5 +1,5 @@
 /** Renders what happened to the disks before a finding. Only the likeliest fault is expanded. */
-import { changeColumns, type DiskSection } from '../../core/findings/disk-text.ts';
+import { changeColumns, type DiskSection } from '../../core/findings/disk-evidence.ts';
 import type { ReportFinding } from '../model.ts';
 import { el } from './dom.ts';
 import './styles/disks.css';
