@@ -32,10 +32,10 @@ const worths: Readonly<Record<string, Partial<Record<DiskCallName, number>>>> = 
 };
 
 /**
- * A `hot` file takes the clients' writes, as a log does. A `temporary` one is still to be renamed,
- * so a recovery usually ignores whatever it holds.
+ * A `hot` file takes the clients' writes, as a log does. A `scratch` file is never synced, or is
+ * still to be renamed, so a recovery usually ignores whatever it holds.
  */
-type FileUse = 'hot' | 'temporary';
+type FileUse = 'hot' | 'scratch';
 const hotFileSeconds = 0.25;
 
 const costs = { single: 1, replicated: 3, election: 2, catchUp: 4, action: 1, hold: 3 };
@@ -48,10 +48,14 @@ export function candidatesOf(
   calls: readonly ReachableCall[],
   isReplicated: boolean,
 ): PointCandidate[] {
+  const filesOf = (name: DiskCallName): Set<string> =>
+    new Set(calls.flatMap(({ call }) => (call.call === name ? call.files : [])));
   const uses = new Map<string, FileUse>();
+  for (const files of filesOf('write').difference(filesOf('sync'))) uses.set(files, 'scratch');
   for (const { call, periodSeconds = Infinity } of calls)
-    if (call.call === 'write' && periodSeconds < hotFileSeconds) uses.set(call.files, 'hot');
-  for (const { call } of calls) if (call.call === 'rename') uses.set(call.files, 'temporary');
+    if (call.call === 'write' && periodSeconds < hotFileSeconds && !uses.has(call.files))
+      uses.set(call.files, 'hot');
+  for (const files of filesOf('rename')) uses.set(files, 'scratch');
   return calls.flatMap((each) => candidatesAt(each, uses.get(each.call.files), isReplicated));
 }
 
@@ -76,7 +80,7 @@ function candidatesAt(
     const usual = worths[way === 'crash' ? point.moment : way]![call.call];
     if (usual === undefined) return [];
     const step = pointStep({ way, point, ...origin, waitSeconds });
-    const isIgnored = use === 'temporary' && way === 'crash' && call.call !== 'rename';
+    const isIgnored = use === 'scratch' && way === 'crash' && call.call !== 'rename';
     const factors = [
       use === 'hot' ? 1.2 : 1,
       isIgnored ? 0.6 : 1,

@@ -14,9 +14,9 @@ import type { TriedStates } from './tried-states.ts';
  * points. Each task and catch-up with points of its own adds `perSource`.
  */
 const budgets = {
-  first: { base: 20, perSource: 8, perPoint: 2 },
-  reduced: { base: 70, perSource: 30, perPoint: 7 },
-  all: { base: Infinity, perSource: 0, perPoint: Infinity },
+  first: { base: 20, perSource: 8, perPoint: 2, worthMin: 0.2 },
+  reduced: { base: 70, perSource: 30, perPoint: 7, worthMin: 0.08 },
+  all: { base: Infinity, perSource: 0, perPoint: Infinity, worthMin: 0 },
 } satisfies Record<SweepDepth, object>;
 /** A system that is this many times slower than estimated gets fewer points. */
 const slownessMax = 4;
@@ -48,7 +48,7 @@ export class PointQueue {
   }
 
   next(candidates: readonly PointCandidate[]): PointCandidate | undefined {
-    const { base, perSource } = budgets[this.#depth];
+    const { base, perSource, worthMin } = budgets[this.#depth];
     const sources = new Set(
       candidates.flatMap(({ step }) => (step.occasion ? [] : (step.source ?? []))),
     );
@@ -60,7 +60,7 @@ export class PointQueue {
       return worth / cost ** 0.2 / (1 + spent / halvingCost + similar / halvingSteps);
     };
     return this.#untried(candidates)
-      .filter(({ step }) => !this.#unreached.has(callOf(step)))
+      .filter(({ step, worth }) => worth >= worthMin && !this.#unreached.has(callOf(step)))
       .map((candidate) => ({ candidate, score: scoreOf(candidate) }))
       .toSorted((a, b) => b.score - a.score)
       .find(({ candidate }) => this.#statesOf(candidate.step)?.due.length !== 0)?.candidate;
