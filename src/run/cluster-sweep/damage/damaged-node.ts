@@ -90,11 +90,11 @@ export class DamagedNode {
   /** Makes the node lead, reads its data, `firstKeys` first, and resolves with what it has done. */
   async examine(firstKeys: readonly Key[] = []): Promise<string> {
     const { controls, role, id } = this;
-    const hasRejoined = await this.rejoins();
+    const hasRejoined = await this.#awaitService();
     if (await this.isDead()) return 'refused to run';
     if (hasRejoined && this.mayLead && !controls.mustStop()) {
       await promote(controls, role, id);
-      await this.rejoins();
+      await this.#awaitService();
     }
     const leads = (await controls.environment.leaderOf(role)) === id;
     const hasKeys = controls.environment.damage!.readableKeys().length > 0;
@@ -104,6 +104,15 @@ export class DamagedNode {
     if (await this.isDead()) return `${served} and exited`;
     if (!hasRejoined) return `did not rejoin, and ${served}`;
     return `${leads ? 'led' : 'ran'} and ${served}`;
+  }
+
+  /** Some clusters count as settled during an election, so this waits for a write too. */
+  async #awaitService(): Promise<boolean> {
+    const { driver, timings, traffic } = this.controls;
+    if (!(await this.rejoins())) return false;
+    if (!driver.isHeld && traffic.writes > 0)
+      await this.controls.waitForWrites(1, timings.failoverSecondsMax(this.role));
+    return true;
   }
 
   /** For a workload without a read of one key. Resolves with the reads that went to the node. */
@@ -123,6 +132,8 @@ export class DamagedNode {
     const nodes = [servesClients ? this.id : placement.nodeOf(0)];
     let served = 0;
     for (let round = 0; round < readRoundsMax && unread.size > 0; round++) {
+      // A node that is still catching up fails its reads at once.
+      if (round > 0 && served === 0) await controls.wait(catchUpSeconds);
       const options = { nodes, threadsPerNode: readThreads, operationOf: workload.readOf! };
       for (const { key, completion } of await runRound(controls, {
         ...options,
@@ -134,6 +145,8 @@ export class DamagedNode {
         else if (completion.node === this.id) served += 1;
       }
     }
+    if (served === 0 && servesClients && !(await this.isDead()))
+      controls.notReached(`${this.id} ran on its damaged disk, but served no read`);
     return served;
   }
 }
