@@ -98,8 +98,10 @@ export class CallWatch {
     if (call === undefined) return undefined;
     // dsp's own tools also list folders, when they flush or empty the disk.
     const mayBeTool = this.#isStarting || call.files.endsWith('/');
-    if (mayBeTool && this.#isSpared(request)) return undefined;
-    return call.call !== 'stat' || this.#isStat(request, call) ? call : undefined;
+    const isOfTool = mayBeTool && this.#isSpared(request);
+    // A tool's requests count towards `watchedMax`, or it would copy a whole tree without a cache.
+    if (call.call === 'stat' && !this.#isStat(request, call)) return undefined;
+    return isOfTool ? undefined : call;
   }
 
   /** An eviction waits for pages that are being read, so no read is held until it has ended. */
