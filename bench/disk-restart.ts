@@ -21,6 +21,12 @@ const folders = { host: join(scratch, 'host'), served: join(scratch, 'served') }
 for (const folder of Object.values(folders)) mkdirSync(folder);
 const { disk, pid, prefix } = startDiskProcess(folders.served, '1');
 cleanUp.defer(() => void process.kill(-pid, 'SIGKILL'));
+// A mounted disk outlives this process, and no reaper watches a benchmark.
+for (const signal of ['SIGINT', 'SIGTERM'])
+  process.once(signal, () => {
+    cleanUp.dispose();
+    process.exit(1);
+  });
 await disk.open();
 
 const hostMs: number[] = [];
