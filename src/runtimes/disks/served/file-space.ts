@@ -2,7 +2,7 @@
  * Tracks which parts of a file have space on the disk. As on ext4, a block is a hole, reserved by
  * `fallocate`, or written. Positions are in bytes.
  */
-import { BlockSet, type BlockRange } from './block-set.ts';
+import { BlockSet, type BlockRange } from '../model/block-set.ts';
 
 export const blockBytes = 4096;
 

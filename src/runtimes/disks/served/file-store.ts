@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { ByteRange, FileBytes } from '../model/file-bytes.ts';
-import { type BlockRange, BlockSet } from './block-set.ts';
+import { type BlockRange, BlockSet } from '../model/block-set.ts';
 import { blockBytes } from './file-space.ts';
 
 /**

@@ -181,6 +181,16 @@ describe('a power loss', () => {
     });
   });
 
+  test.each([
+    ['new', 'posix'],
+    ['other', 'both'],
+  ])('that undoes a rename after an fsync of %s needs the model %s', (synced, model) => {
+    const disk = new LinuxDisk({ old: '', other: '' }, 'posix');
+    disk.rename('old', 'new');
+    disk.journal.commitIfNamed(disk.tree.root.entries.get(synced)!);
+    expect(disk.losePower('unsynced-folders-lost')).toMatchObject({ model, filesLost: ['new'] });
+  });
+
   test('lists each file even if it leaves out ranges', () => {
     const disk = new LinuxDisk({ db: 'o'.repeat(150 * 4096), log: '' });
     for (let page = 0; page < 150; page++) disk.write('db', 'n', page * 4096);

@@ -5,7 +5,7 @@
  * Memory holds one copy of each overwritten page, however often it changes, and no content for
  * appends or holes.
  */
-import { BlockSet } from '../../served/block-set.ts';
+import { BlockSet } from '../block-set.ts';
 import type { ByteRange, FileBytes } from '../file-bytes.ts';
 import { sectorBytes } from '../overwritten-sectors.ts';
 import { pageBytes } from '../unwritten-pages.ts';

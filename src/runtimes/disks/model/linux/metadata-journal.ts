@@ -100,6 +100,11 @@ export class MetadataJournal {
       this.#keep(this.#entries.filter(({ kind }) => kind === 'names'));
   }
 
+  /** ext4 and XFS commit for the `fsync` of a file that was just created or renamed. */
+  commitIfNamed(inode: Inode): void {
+    if (this.uncommitted.flatMap(nameChangesOf).some((each) => each.inode === inode)) this.commit();
+  }
+
   sync(folder: FolderInode): void {
     this.commit();
     this.#keep(leftAfterSync(folder, this.#entries, nameChangesOf));

@@ -10,7 +10,7 @@ import { write } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Inode } from '../../model/inodes.ts';
 import { pageBytes } from '../../model/unwritten-pages.ts';
-import { BlockSet } from '../block-set.ts';
+import { BlockSet } from '../../model/block-set.ts';
 import type { Volume } from '../volume.ts';
 import { decodeChanges } from './attributes.ts';
 import { encodeInvalidation, type FuseRequest, uint64 } from './protocol.ts';
