@@ -105,6 +105,8 @@ test.each([
   [['test', '--runtime', 'sim', '--option', 'sim.conditons=calm'], /sim\.conditions/],
   [['test', '--option', 'sim.weather=fair'], /sim\./],
   [['test', '--check-determinism'], /--runtime sim/],
+  [['test', '--depth', 'all'], /only a sweep has a depth/],
+  [['test', '--nemesis', 'sweep', '--option', 'sweep.depth=deep'], /sweep\.depth is "deep"/],
 ])('dsp %j creates no results folder', async (args, sentence) => {
   using folder = temporaryFolder();
   const out = join(folder.path, 'results');

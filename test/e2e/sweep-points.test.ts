@@ -1,0 +1,43 @@
+/** A sweep learns the points of a small store, and crashes it there in each state. */
+import { describe, expect, test } from 'vitest';
+import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { dsp, freshFolder } from '../support/dsp.ts';
+import { canServeDisks } from '../support/served-disk.ts';
+
+const config = 'bench/verdicts/programs/durability/dsp.config.ts';
+const otherFaults = 'pause,slow-disk,clock,slow-link,flaky-link,kill-again,storm,first-start';
+
+async function sweep(flags: string): Promise<VerdictFile> {
+  const command = `test --config ${config} --system snapshots --nemesis sweep --seed 1 --json`;
+  const { stdout } = await dsp(`${command} --out ${freshFolder()} ${flags}`);
+  return JSON.parse(stdout) as VerdictFile;
+}
+
+describe.runIf(canServeDisks())('the points of a sweep', { timeout: 300_000 }, () => {
+  test('a rename before its sync is found by the first crash at that point', async () => {
+    const id = 'after-rename:store.snap.tmp';
+    const verdict = await sweep(`--option bug=rename-before-sync --option sweep.only=${id}`);
+    expect(verdict.verdict, verdict.summary).toBe('invalid');
+    const step = verdict.sweep!.find((each) => each.id === id);
+    expect(step?.outcome).toBe('violation');
+    expect(step?.states?.tried[0]).toBe('data-lost');
+  });
+
+  test('the correct store passes at the points of its load and its start', async () => {
+    const verdict = await sweep(`--depth first --option sweep.skip=${otherFaults}`);
+    expect(verdict.verdict, verdict.summary).toBe('valid');
+    const passed = verdict.sweep!.filter(({ outcome }) => outcome === 'passed');
+    expect(passed.map(({ id }) => id)).toEqual(
+      expect.arrayContaining([
+        'quiet-power-loss:all',
+        'kill+power-loss:all',
+        'after-rename:store.snap.tmp',
+        'fail-sync:store.wal',
+        'start+fail-read:store.wal',
+      ]),
+    );
+    const { states } = passed.find(({ id }) => id === 'before-sync:store.wal')!;
+    expect(states?.tried[0]).toBe('data-lost');
+    expect(states?.left).toContain('all-kept');
+  });
+});
