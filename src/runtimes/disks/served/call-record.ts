@@ -9,6 +9,7 @@ import {
 } from '../../../core/faults/crash-point.ts';
 import type { CrashState } from '../../../core/faults/crash-state.ts';
 import type { NodePhase, PointStates, SeenState } from '../../../core/faults/point-states.ts';
+import { TimeShare } from './time-share.ts';
 
 /** These bound the memory for a server whose files have arbitrary names. */
 const patternsPerCallMax = 500;
@@ -34,6 +35,9 @@ export class CallRecord {
   readonly #statesNow: () => readonly CrashState[];
   readonly #calls = new Map<string, Map<string, CountedDiskCall>>();
   readonly #points = new Map<string, Samples>();
+  /** Separate, so that frequent points leave time for a rare one. */
+  readonly #firstSamples = new TimeShare();
+  readonly #laterSamples = new TimeShare();
   #phase: NodePhase = 'first-start';
   /** The latest changes. They stand for what is durable, which a signature leaves out. */
   #trail: readonly string[] = [];
@@ -49,7 +53,8 @@ export class CallRecord {
   }
 
   get states(): readonly PointStates[] {
-    return Array.from(this.#points.values(), ({ point, phase, samples, states }) => ({
+    const sampled = this.#points.values().filter(({ samples }) => samples > 0);
+    return Array.from(sampled, ({ point, phase, samples, states }) => ({
       point,
       phase,
       samples,
@@ -84,13 +89,17 @@ export class CallRecord {
   visit(point: CrashPoint): void {
     this.#line = point.call === 'line' ? point.files : '';
     if (point.moment === 'after' && point.call !== 'line') this.#extendTrail(diskCallName(point));
-    if (this.#calls.get(point.call)?.has(point.files) !== true) return;
+    // `FirstStartWatch` has the points of the first start.
+    if (this.#phase === 'first-start' || !this.#calls.get(point.call)?.has(point.files)) return;
     const seen = this.#samplesAt(crashPointName(point));
     seen.visits += 1;
     const share = Math.max(sampling.first / seen.visits, sampling.shareMin);
     if ((seen.visits * goldenRatio) % 1 >= share) return;
+    const time = seen.samples === 0 ? this.#firstSamples : this.#laterSamples;
+    const states = time.attempt(() => this.statesNow());
+    if (states === undefined) return;
     seen.samples += 1;
-    for (const { name, key } of this.statesNow()) {
+    for (const { name, key } of states) {
       const count = seen.states.get(key)?.count ?? 0;
       const hasRoom =
         count > 0 ||

@@ -9,14 +9,19 @@ import { type CallingProgram, CallingPrograms } from './calling-programs.ts';
 import { isChange } from './disk-calls.ts';
 import type { FuseContext } from './fuse/handler.ts';
 import { type FuseRequest, isMappedWrite } from './fuse/protocol.ts';
+import { allKept } from '../../../core/faults/crash-state.ts';
+import { TimeShare } from './time-share.ts';
 import type { Volume } from './volume.ts';
 
 /** Bounds the time and memory for a start that creates files with random names. */
 const callsMax = 1000;
+/** For a disk with so many unsynced files that listing its states would hold up the start. */
+const assumedStates = ['data-lost', allKept].map((name) => ({ name, signature: name }));
 
 export class FirstStartWatch {
   readonly #volume: Volume;
   readonly #programs = new CallingPrograms();
+  readonly #time = new TimeShare();
   #phase: 'starting' | 'set-up' | 'over' = 'starting';
   /** The program that has changed each inode; null if several have, or the set-up has. */
   readonly #writers = new Map<number, CallingProgram | null>();
@@ -141,7 +146,7 @@ export class FirstStartWatch {
   #addPoint(point: CrashPoint): void {
     this.#points.push({
       ...point,
-      states: this.#volume.crashStates(),
+      states: this.#time.attempt(() => this.#volume.crashStates()) ?? assumedStates,
       changes: this.#changes,
       isLate: this.#phase !== 'starting',
     });
