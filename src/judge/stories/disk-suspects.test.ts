@@ -3,7 +3,7 @@ import { diskSections } from '../../core/findings/disk-text.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, type History, phaseProcess } from '../../core/history/entry.ts';
 import { diskFaultsIn } from './disk-faults.ts';
-import { diskEvidenceOf } from './disk-suspects.ts';
+import { diskEvidenceOf, diskEvidenceOfLine } from './disk-suspects.ts';
 import { occurrenceOf } from './occurrence.ts';
 
 type Event = Pick<Entry, 'process' | 'type' | 'f' | 'value'>;
@@ -33,13 +33,17 @@ function crash(state: string, node = 'n1'): [Event, Event] {
   return operation('nemesis:crash-point', 'start', { evidence });
 }
 
-function sectionsOf(...parts: readonly (Event | readonly Event[])[]) {
-  const events = parts.flat();
+function historyOf(events: readonly Event[]): History {
   const entries = events.map((event, index): Entry =>
     Object.assign({ index, timeNs: index }, event),
   );
   const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
-  const history: History = { header, torn: false, entries };
+  return { header, torn: false, entries };
+}
+
+function sectionsOf(...parts: readonly (Event | readonly Event[])[]) {
+  const events = parts.flat();
+  const history = historyOf(events);
   const evidence = events.includes(exit) ? [exit] : [badRead[0], write[0]];
   const finding: Finding = {
     type: 'any',
@@ -48,7 +52,7 @@ function sectionsOf(...parts: readonly (Event | readonly Event[])[]) {
     entries: evidence.map((event) => events.indexOf(event)),
   };
   const occurrence = occurrenceOf(finding, history)!;
-  const disks = diskEvidenceOf(finding, occurrence, diskFaultsIn(entries), history);
+  const disks = diskEvidenceOf(finding, occurrence, diskFaultsIn(history.entries), history);
   return disks ? diskSections(disks, { rowsMax: 9 }) : [];
 }
 
@@ -94,4 +98,17 @@ test('a second crash is shown with the crash at the point of its step', () => {
     { heading: expect.stringMatching(/^The only .* of n1, in step after-rename:next/) },
     { heading: expect.stringMatching(/^Earlier in that step: .* torn/) },
   ]);
+});
+
+test('a logged panic gets the crash before the exit of its node, and none without an exit', () => {
+  const step = { ...exit, f: 'sweep-step', value: { id: 'after-rename:next' } };
+  const history = historyOf([step, ...crash('torn'), exit, ...crash('zeros')]);
+  const evidenceAt = (node: string) =>
+    diskEvidenceOfLine(
+      { step: step.value.id, details: { node } },
+      diskFaultsIn(history.entries),
+      history,
+    );
+  expect(evidenceAt('n1')?.faults).toMatchObject([{ nodes: [{ state: 'torn' }] }]);
+  expect(evidenceAt('n2')).toBeUndefined();
 });

@@ -7,11 +7,15 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts';
+import { nodeExited } from '../../../checkers/exit-marks.ts';
+import { fields } from '../../core/data/fields.ts';
+import { stepSpans } from '../../core/history/sweep-spans.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import { crashKinds } from '../../core/faults/crash-point.ts';
 import { allKept } from '../../core/faults/crash-state.ts';
 import type { DiskEvidence, DiskFault } from '../../core/findings/disk-evidence.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
-import { eachEntry } from '../../core/history/entry-columns.ts';
+import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
 import type { History, ProcessId } from '../../core/history/entry.ts';
 import { endingFamilies } from './disk-faults.ts';
 import type { CompletedCall, Occurrence } from './occurrence.ts';
@@ -20,7 +24,7 @@ const faultsMax = 3;
 
 export function diskEvidenceOf(
   { step }: Pick<Finding, 'step'>,
-  occurrence: Occurrence,
+  occurrence: Pick<Occurrence, 'calls' | 'missed' | 'nodes' | 'toNs'>,
   faults: readonly DiskFault[],
   history: History,
 ): DiskEvidence | undefined {
@@ -47,6 +51,28 @@ export function diskEvidenceOf(
   const last = earlier.findLast(concerns);
   if (last === undefined || (step !== undefined && last.step !== step)) return undefined;
   return { relation: 'before', candidates: 1, faults: withEarlierPoint([last], faults) };
+}
+
+/** A logged panic has no time. If its node exited in the same step, that exit stands for it. */
+export function diskEvidenceOfLine(
+  finding: Pick<Finding, 'step' | 'details'>,
+  faults: readonly DiskFault[],
+  history: History,
+): DiskEvidence | undefined {
+  const { node } = fields(finding.details);
+  const exit = stepSpans(marksIn(history))
+    .find(({ id }) => id === finding.step)
+    ?.marks.find(({ f, value }) => f === nodeExited && fields(value)['node'] === node);
+  const nodes = [node as NodeId];
+  return (
+    exit &&
+    diskEvidenceOf(
+      finding,
+      { calls: [], missed: undefined, nodes, toNs: exit.timeNs },
+      faults,
+      history,
+    )
+  );
 }
 
 /**

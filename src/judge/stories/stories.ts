@@ -10,7 +10,7 @@ import { actionExplainer, updatedSummary } from './actions/action-story.ts';
 import { storyFaults } from './circumstances.ts';
 import { cluesOf, storyEvents } from './clues.ts';
 import { diskFaultsIn } from './disk-faults.ts';
-import { diskEvidenceOf } from './disk-suspects.ts';
+import { diskEvidenceOf, diskEvidenceOfLine } from './disk-suspects.ts';
 import { faultStory } from './fault-story.ts';
 import { withInjected } from './injected-story.ts';
 import { lastLines } from './last-lines.ts';
@@ -43,9 +43,11 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
     // Findings about actions (operations in the user's terms) have their own kind of story.
     const ofActions = explainActions(finding);
     const occurrence = occurrenceOf(finding, history);
-    const disks = occurrence && diskEvidenceOf(finding, occurrence, diskFaults, history);
+    const disks = occurrence
+      ? diskEvidenceOf(finding, occurrence, diskFaults, history)
+      : diskEvidenceOfLine(finding, diskFaults, history);
     if (ofActions !== undefined) return { ...ofActions, ...(disks && { disks }) };
-    if (occurrence === undefined) return finding;
+    if (occurrence === undefined) return disks ? { ...finding, disks } : finding;
     // Clues are facts from the nodes' traces. Only the first finding of each type gets them.
     const isFirstOfType = result.findings.find(({ type }) => type === finding.type) === finding;
     const clues = isFirstOfType ? cluesOf(finding, occurrence, events, input) : [];
