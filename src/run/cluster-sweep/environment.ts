@@ -26,8 +26,8 @@ import type { ActiveRun } from '../phases/active-run.ts';
 import { faultTargets, workloadContext } from '../phases/generators.ts';
 import { stormSecondsOf } from '../plan/sweep-settings.ts';
 import { type DamageEnvironment, damageEnvironmentOf } from './damage/environment.ts';
-import { rolesAllowing } from './steps/skip.ts';
-import type { BasicFault } from './steps/step.ts';
+import { isSkipped, rolesAllowing } from './steps/skip.ts';
+import type { BasicFault, ClusterStep } from './steps/step.ts';
 
 export type LoadPace = 'lull' | 'usual' | 'surge';
 
@@ -78,6 +78,8 @@ export interface StepEnvironment {
   /** Clients give up this soon on the operations that begin until it is disposed. */
   shortenTimeout(timeoutMs: number): Disposable;
   readonly depth: SweepDepth;
+  /** False if the user has skipped it. */
+  allowsStep(step: ClusterStep): boolean;
   /** These two need the nemesis `crash-point`. */
   diskCalls(nodes: readonly NodeId[]): Promise<readonly CountedDiskCall[]>;
   pointStates(): Promise<readonly PointStates[]>;
@@ -198,10 +200,14 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
   };
 }
 
-type DiskEnvironment = Pick<StepEnvironment, 'depth' | 'diskCalls' | 'pointStates' | 'diskHitsOf'>;
+type DiskEnvironment = Pick<
+  StepEnvironment,
+  'depth' | 'allowsStep' | 'diskCalls' | 'pointStates' | 'diskHitsOf'
+>;
 
-const diskEnvironmentOf = ({ cluster, resolved }: ActiveRun): DiskEnvironment => ({
+const diskEnvironmentOf = ({ cluster, plan, resolved }: ActiveRun): DiskEnvironment => ({
   depth: resolved.sweep!.depth,
+  allowsStep: (step) => !isSkipped(step, resolved.sweep!.skip ?? [], plan, cluster.topology.roles),
   diskCalls: async (nodes) => [...(await diskCallsOf(cluster, nodes)).values()],
   async pointStates() {
     const nodes = faultNodes(cluster.topology);

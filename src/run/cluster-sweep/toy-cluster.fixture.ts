@@ -109,6 +109,7 @@ export class ToyCluster {
       stormSeconds: 30,
       faultRoles: [],
       depth: 'reduced',
+      allowsStep: () => true,
       diskCalls: async () => [],
       pointStates: async () => [],
       faultNodes: nodes,

@@ -27,7 +27,17 @@ export interface PointCandidate {
 const worths: Readonly<Record<string, Partial<Record<DiskCallName, number>>>> = {
   after: { rename: 1, unlink: 0.95, truncate: 0.95, write: 0.7, create: 0.7, sync: 0.5, line: 0.4 },
   before: { sync: 0.9, rename: 0.6, unlink: 0.5, truncate: 0.4, write: 0.35, create: 0.3 },
-  fail: { sync: 0.8, write: 0.7, read: 0.7, rename: 0.6, open: 0.6, stat: 0.55, create: 0.4 },
+  fail: {
+    sync: 0.8,
+    write: 0.7,
+    read: 0.7,
+    rename: 0.6,
+    open: 0.6,
+    stat: 0.55,
+    create: 0.4,
+    truncate: 0.3,
+    unlink: 0.3,
+  },
   hold: { sync: 0.75, line: 0.3, write: 0.2, rename: 0.2, read: 0.1 },
 };
 

@@ -6,20 +6,17 @@ import { allKept } from '../../../core/faults/crash-state.ts';
 import { harshestState, type StateChoice } from '../../../core/faults/point-states.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { StepControls } from '../controls.ts';
-import type { Trigger } from '../scripts/triggers.ts';
+import { pointStep } from '../steps/catalogue.ts';
 import type { PointStep } from '../steps/step.ts';
 import { crashAtPoint, nodesAllowingCrash } from './crash-at-point.ts';
+import { beforeMainSync } from './main-sync.ts';
 import { triggerOf, writeFreshKeys } from './occasions.ts';
 import type { StateOptions } from './tried-states.ts';
 
 /** A recovery may pass over the debris of these states, and append behind it. */
 const leavesDebris = new Set(['zeros', 'torn', 'holes', 'reordered', 'torn-zeros', 'torn-at-byte']);
 
-export async function crashInEachState(
-  controls: StepControls,
-  step: PointStep,
-  firstTrigger: Trigger,
-): Promise<void> {
+export async function crashInEachState(controls: StepControls, step: PointStep): Promise<void> {
   const tried: string[] = [];
   const missed: string[] = [];
   const optionsNow = async (): Promise<StateOptions | undefined> => {
@@ -31,7 +28,12 @@ export async function crashInEachState(
     options?.due.find(({ name }) => mayLosePower || name === allKept);
   let options = await optionsNow();
   let choice: StateChoice | undefined = firstChoice(step, options, mayLosePower);
-  for (let trigger = firstTrigger; ; trigger = await triggerOf(controls, step)) {
+  for (;;) {
+    const mayTear = mayLosePower && choice.name === allKept;
+    const trigger = await triggerOf(
+      controls,
+      mayTear ? await afterTornWrite(controls, step) : step,
+    );
     const { state, keys, dead, why } = await crashAtPoint(controls, step, trigger, choice);
     await controls.stop('crash-point');
     await trigger.finish(true);
@@ -57,6 +59,19 @@ export async function crashInEachState(
     if (needsSecond && mayLosePower) await losePowerAfterRecovery(controls, dead);
     if (choice === undefined || !(await controls.checkpoint('audit'))) return;
   }
+}
+
+/**
+ * A start that follows a kill has unsynced data to lose. A kill in that start loses none, so it
+ * interrupts the harder recovery from a torn write instead.
+ */
+async function afterTornWrite({ environment }: StepControls, step: PointStep): Promise<PointStep> {
+  if (step.occasion !== 'start' || step.source !== undefined) return step;
+  const point = await beforeMainSync(environment, environment.faultNodes);
+  const source = point && pointStep({ way: 'crash', point, waitSeconds: 0 });
+  return source && environment.allowsStep(source)
+    ? { ...step, source: { ...source, state: 'torn' } }
+    : step;
 }
 
 /** Another state will do too, because a start or a catch-up may pass the point only once. */

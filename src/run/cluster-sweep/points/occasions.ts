@@ -45,15 +45,17 @@ async function prepareStart(controls: StepControls, source?: ClusterStep): Promi
   const start = { approach: { during: 'start' }, fire: nothing } as const;
   if (source?.fault === 'crash-point') {
     const earlier = await triggerOf(controls, source);
-    const choice = { name: source.state ?? harshestState };
+    const choice = { name: source.state ?? harshestState, patienceMs: 1000 };
     const { dead } = await crashAtPoint(controls, source, earlier, choice);
     const finish = (): Promise<void> =>
       controls.stop('crash-point').then(() => earlier.finish(true));
-    return { ...start, nodes: dead, finish };
+    if (dead.length > 0) return { ...start, nodes: dead, finish };
+    await finish();
   }
   await writeFreshKeys(controls);
   const fault = { family: 'kill', target: 'all', role: undefined };
   const nodes = controls.environment.nodesAllowing(fault);
+  if (nodes.length === 0) return { ...start, nodes, finish: nothing };
   await controls.start('kill', { target: 'all', order: nodes });
   return { ...start, nodes, finish: () => controls.stop('kill') };
 }

@@ -1,7 +1,6 @@
 /** Runs the script of a step, and decides whether the step has shown what it claims. */
 import type { StepControls } from '../controls.ts';
-import { triggerOf } from '../points/occasions.ts';
-import { pointScripts } from '../points/scripts.ts';
+import { runPointStep } from '../points/scripts.ts';
 import type { Scenario } from '../scenarios/script.ts';
 import { type ClusterStep, conditionTextOf } from '../steps/step.ts';
 import { runStorm } from '../storm/storm.ts';
@@ -68,7 +67,7 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
     case 'action':
       return runAction(controls, step);
     case 'crash-point':
-      return pointScripts[step.way](controls, step, await triggerOf(controls, step));
+      return runPointStep(controls, step);
   }
 }
 

@@ -10,6 +10,7 @@ import { type Entry, isClient, type Key } from '../../../../core/history/entry.t
 import type { RoleNodes } from '../../../../core/model/topology.ts';
 import { runRound } from '../../audit/round.ts';
 import type { StepControls } from '../../controls.ts';
+import { beforeMainSync } from '../../points/main-sync.ts';
 import { writeFreshKeys } from '../../points/occasions.ts';
 import type { Scenario } from '../script.ts';
 import { crashRole, wholeRoleCrash } from './whole-role.ts';
@@ -76,15 +77,11 @@ export const killReadAndPowerLoss: Scenario = {
 
 /** Kills the role, if possible before its most frequent sync. Returns the nemesis to stop. */
 async function killBeforeSync(controls: StepControls, { nodes }: RoleNodes): Promise<string> {
-  const { environment } = controls;
   const all = { target: 'all', order: nodes };
-  const calls = environment.canInject('crash-point') ? await environment.diskCalls(nodes) : [];
-  const [sync] = calls
-    .filter(({ call, count }) => call === 'sync' && count > 0)
-    .toSorted((a, b) => b.count - a.count);
+  const point = await beforeMainSync(controls.environment, nodes);
   await writeFreshKeys(controls);
-  if (sync !== undefined) {
-    const at = crashPointName({ ...sync, moment: 'before' });
+  if (point !== undefined) {
+    const at = crashPointName(point);
     const { value } = await controls.attempt('crash-point', { ...all, at, crash: 'kill' });
     if (evidenceOf(value).reachedBy !== undefined) return 'crash-point';
     await controls.stop('crash-point');
