@@ -2,13 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { firstViolation } from '../support/find-bug.ts';
 import { canServeDisks } from '../support/served-disk.ts';
 
 const config = 'bench/verdicts/programs/durability/dsp.config.ts';
 const otherFaults = 'pause,slow-disk,clock,slow-link,flaky-link,kill-again,storm,first-start';
 
-async function sweep(flags: string): Promise<VerdictFile> {
-  const command = `test --config ${config} --system snapshots --nemesis sweep --seed 1 --json`;
+async function sweep(flags: string, seed = 1): Promise<VerdictFile> {
+  const command = `test --config ${config} --system snapshots --nemesis sweep --seed ${seed} --json`;
   const { stdout } = await dsp(`${command} --out ${freshFolder()} ${flags}`);
   return JSON.parse(stdout) as VerdictFile;
 }
@@ -21,6 +22,14 @@ describe.runIf(canServeDisks())('the points of a sweep', { timeout: 300_000 }, (
     const step = verdict.sweep!.find((each) => each.id === id);
     expect(step?.outcome).toBe('violation');
     expect(step?.states?.tried[0]).toBe('data-lost');
+  });
+
+  test('a store that serves what a kill left unsynced loses it in the next power loss', async () => {
+    const only = '--option sweep.only=kill+read+power-loss:all';
+    const verdict = await firstViolation((seed) =>
+      sweep(`--option bug=unsynced-recovery ${only}`, seed),
+    );
+    expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
   });
 
   test('the correct store passes at the points of its load and its start', async () => {

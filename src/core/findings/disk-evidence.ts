@@ -27,6 +27,8 @@ export interface DiskFault {
   readonly point?: string;
   /** Not a candidate: the fault at a point that the likeliest one followed in its step. */
   readonly isEarlier?: true;
+  /** It hit while the nodes were starting after the fault before it. */
+  readonly isInRecovery?: true;
   readonly nodes: readonly AffectedDisk[];
 }
 

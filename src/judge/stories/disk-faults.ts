@@ -58,6 +58,7 @@ function diskFaultOf(
     entry: start.invoke.index,
     fromNs: start.invoke.timeNs,
     toNs: start.completion!.timeNs,
+    ...(fields(start.invoke.value)['during'] === 'start' && { isInRecovery: true }),
     ...(isLasting && { healedNs: Math.min(healedNs, Number.MAX_SAFE_INTEGER) }),
     fault: specialNameOf(start.invoke.value, at) ?? stringIn(crash) ?? family,
     ...present({ step, at: stringIn(at), point: typeof call === 'string' ? `at ${call}` : point }),

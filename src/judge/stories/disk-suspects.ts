@@ -83,14 +83,15 @@ function withEarlierPoint(
   suspects: readonly DiskFault[],
   all: readonly DiskFault[],
 ): readonly DiskFault[] {
-  const { step, at, fromNs, toNs } = suspects[0]!;
+  const { step, at, isInRecovery, toNs } = suspects[0]!;
   if (step === undefined) return suspects;
   const earlier = all.findLast(
     (each) => each.step === step && each.at !== undefined && each.toNs < toNs,
   );
   if (earlier === undefined || suspects.includes(earlier)) return suspects;
   // Of two crashes at points, the first matters only if the second interrupted its recovery.
-  if (at !== undefined && (earlier.healedNs ?? 0) < fromNs) return suspects;
+  const isInterrupted = isInRecovery && all[all.indexOf(earlier) + 1] === suspects[0];
+  if (at !== undefined && !isInterrupted) return suspects;
   return [...suspects, { ...earlier, isEarlier: true }];
 }
 
