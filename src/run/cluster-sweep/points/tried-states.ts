@@ -70,7 +70,7 @@ export class TriedStates {
       const isRare = sum(states.map(({ count }) => count)) < shareMin.state * samples;
       const except = states.map(({ key }) => key).filter((key) => tried.has(key));
       for (let round = attempts; round < Math.min(own.length, attempts + untried); round++)
-        if (isRare && this.#depth !== 'all') rare.push(name);
+        if (isRare && !this.#takesAll(step)) rare.push(name);
         else due.push({ name, except, round });
     }
     due.sort(
@@ -80,10 +80,15 @@ export class TriedStates {
     return { due: due.map(({ name, except }) => ({ name, except })), equal, rare };
   }
 
+  /** A step that the user has named must repeat whatever a sweep has found there. */
+  #takesAll(step: PointStep): boolean {
+    return this.#depth === 'all' || step.statesMax === undefined;
+  }
+
   /** States are equal only on the same occasion. At the depth `all`, only at the same point. */
   #triedIn(step: PointStep): Map<string, string> {
     const { id, group } = stepNameOf(step, {});
-    const scope = this.#depth === 'all' || step.statesMax === undefined ? id : group!;
+    const scope = this.#takesAll(step) ? id : group!;
     if (!this.#tried.has(scope)) this.#tried.set(scope, new Map());
     return this.#tried.get(scope)!;
   }
