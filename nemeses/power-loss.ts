@@ -8,6 +8,7 @@ import { usageError } from '../src/core/errors.ts';
 import {
   allKept,
   isCrashState,
+  isOutOfOrder,
   linuxStates,
   posixStates,
   randomState,
@@ -56,6 +57,11 @@ function fieldsOf(options: Readonly<Record<string, string>>): PowerLossFields {
     throw usageError(
       `option ${stateOption}: ext4 and XFS do not leave ${state}`,
       '--option disk.model=posix',
+    );
+  if (isOutOfOrder(state) && diskModelOf(options) === 'ordered')
+    throw usageError(
+      `option ${stateOption}: disk.model=ordered does not leave ${state}`,
+      '--option disk.model=linux',
     );
   return { state };
 }

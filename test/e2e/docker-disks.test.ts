@@ -53,7 +53,7 @@ describe.runIf(docker !== undefined && hasRedis && canServeDisks())(
 
     test('loses what it has not synced in a power failure', async () => {
       const verdict = await firstViolation((seed) =>
-        run('--nemesis power-loss --option power-loss.state=data-lost --option fsync=no', seed),
+        run('--nemesis power-loss --option disk.model=ordered --option fsync=no', seed),
       );
       expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
       expect(verdict.findings[0]?.type).toBe('lost-element');
@@ -63,7 +63,7 @@ describe.runIf(docker !== undefined && hasRedis && canServeDisks())(
     test('loses nothing if it syncs, and its files are kept if asked for', async () => {
       // A failed sync may leave zeros in the log, on which Redis refuses to start.
       const verdict = await run(
-        '--nemesis power-loss,disk-error,disk-full --option power-loss.state=data-lost --option disk-error.of=write --option fsync=always --keep',
+        '--nemesis power-loss,disk-error,disk-full --option disk.model=ordered --option disk-error.of=write --option fsync=always --keep',
       );
       expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
       const [archive] = globSync('*/*/nodes/n1/data.tar', { cwd: out });

@@ -21,10 +21,10 @@ describe.runIf(hasRedis && canServeDisks())('Redis on a disk with faults', () =>
   const run = async (flags: string, seed = 1) =>
     JSON.parse((await start(`--time-limit 8 ${flags}`, seed)).stdout) as VerdictFile;
 
-  // Other states may leave zeros at the end of the log, on which Redis refuses to start.
+  // The default model may leave zeros at the end of the log, on which Redis refuses to start.
   test('loses what it has not synced in a power failure', async () => {
     const verdict = await firstViolation((seed) =>
-      run('--nemesis power-loss --option power-loss.state=data-lost --option fsync=no', seed),
+      run('--nemesis power-loss --option disk.model=ordered --option fsync=no', seed),
     );
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
     expect(verdict.findings[0]?.type).toBe('lost-element');
@@ -32,10 +32,24 @@ describe.runIf(hasRedis && canServeDisks())('Redis on a disk with faults', () =>
 
   test('loses nothing if it syncs each addition, and its files are kept if asked for', async () => {
     const verdict = await run(
-      '--nemesis power-loss --option power-loss.state=data-lost --option fsync=always --keep',
+      '--nemesis power-loss --option disk.model=ordered --option fsync=always --keep',
     );
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
+    expect(verdict.findings.map(({ type }) => type)).toContain('ordered-disk');
     expect(globSync('*/*/nodes/n1/data/appendonlydir/*.aof', { cwd: out })).not.toEqual([]);
+  });
+
+  test.each([
+    ['linux', 'invalid'],
+    ['ordered', 'valid'],
+  ])('with disk.model=%s, crashes and errors at its sync are %s', async (model, expected) => {
+    const log = 'appendonlydir/appendonly.aof.*.incr.aof';
+    const options = `--option disk.model=${model} --option sweep.only=before-sync:${log},fail-sync:${log}`;
+    const { stdout } = await dsp(
+      `test --config ${config} --out ${out} --json --nemesis sweep --rate 30 ${options}`,
+    );
+    const { verdict, summary } = JSON.parse(stdout) as VerdictFile;
+    expect(verdict, summary).toBe(expected);
   });
 
   // A failed sync may leave zeros in the log, on which Redis refuses to start. The log has no

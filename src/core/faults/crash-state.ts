@@ -26,6 +26,10 @@ export const linuxStates = [
   'older-files-lost',
 ] as const;
 
+/** Whether a file's size or pages have overtaken its earlier writes in this state. */
+export const isOutOfOrder = (name: string): boolean =>
+  ['zeros', 'reordered', 'holes', 'torn-zeros'].includes(name);
+
 /** With a file pattern: these files lose their unsynced data, and the others keep it. */
 export const onlyLostPrefix = 'only-lost:';
 

@@ -2,12 +2,12 @@
 import { usageError } from '../errors.ts';
 import { nearestHint } from '../text/nearest.ts';
 
-const diskModels = ['linux', 'posix'] as const;
+const diskModels = ['linux', 'posix', 'ordered'] as const;
 export type DiskModel = (typeof diskModels)[number];
 
 export const diskModelOption = {
   'disk.model':
-    'linux: a power loss leaves what ext4 or XFS can; posix: also what only POSIX allows [linux]',
+    'linux: a power loss leaves what ext4 or XFS can; posix: also what only POSIX allows; ordered: only a prefix of the writes to each file [linux]',
 };
 
 /** Throws if the option is invalid. */

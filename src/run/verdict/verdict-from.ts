@@ -27,6 +27,7 @@ import { causesFirst, withInsideStory } from '../../judge/stories/causes.ts';
 import { type Outline, outlineOf } from '../../judge/outline.ts';
 import type { RunCounts, VerdictFile } from '../../store/verdict-file.ts';
 import { isInterrupted, withCompleteness } from './completeness.ts';
+import { diskModelNotes } from './disk-model-notes.ts';
 import { eventNotes, malformedEventsCheck } from './event-notes.ts';
 import { headlineOf } from './headline.ts';
 import { clientsWaited, slowClientProgram } from '../clients/client-admission.ts';
@@ -63,6 +64,7 @@ export function verdictFrom(
     ...marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote),
     ...eventNotes(marks),
     ...uncutLinkNotes(outline.marks),
+    ...diskModelNotes(plan),
   ];
   const clientWaits = marks.filter(({ f }) => f === clientsWaited);
 

@@ -12,6 +12,9 @@ export function newDisk(
   nowMs: () => number,
 ): SimulatedDisk {
   if (rules?.realisticFiles === false) return new SimulatedDisk(syncMs);
-  const guarantees = diskModelOf(options) === 'posix' ? 'posix' : 'posix-names';
-  return new SimulatedDisk(syncMs, new FileTree(undefined, new MetadataJournal(nowMs, guarantees)));
+  const model = diskModelOf(options);
+  const guarantees = model === 'posix' ? 'posix' : 'posix-names';
+  const writeOrder = model === 'ordered' ? 'in-order' : 'any-order';
+  const journal = new MetadataJournal(nowMs, guarantees, writeOrder);
+  return new SimulatedDisk(syncMs, new FileTree(undefined, journal));
 }

@@ -45,7 +45,7 @@ export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps
     spots.push(untriedStep('partition', "dsp's own partitions", whyRunningNodesStayLinked));
   spots.push(...declaredButUntried(cluster));
   if (whyNotInjectable('power-loss', undefined, cluster) === undefined) {
-    spots.push(...posixLosses(cluster));
+    spots.push(...lossesOfOtherModels(cluster));
     const badDisks = untriedStep('bad-disks', 'bad disks', 'a node may refuse to run on one');
     const untried = ['disk-damage', 'disk-error', 'disk-full'].filter((name) =>
       resolved.nemeses.every(({ family }) => family !== name),
@@ -57,12 +57,18 @@ export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps
 }
 
 /** The demo programs' files have a model that no option changes. */
-function posixLosses({ plan, resolved }: SweptCluster): UntriedSteps {
+function lossesOfOtherModels({ plan, resolved }: SweptCluster): UntriedSteps {
   if (!rulesOf(plan).realisticFiles || usesEnv(resolved.system)) return [];
-  if (diskModelOf(plan.options) === 'posix') return [];
-  const why = 'ext4 and XFS do not cause them';
-  const step = untriedStep('posix-disk', 'losses that only POSIX allows', why);
-  return [{ ...step, flags: '--nemesis sweep --option disk.model=posix' }];
+  const posix = {
+    ...untriedStep('posix-disk', 'losses that only POSIX allows', 'ext4 and XFS do not cause them'),
+    flags: '--nemesis sweep --option disk.model=posix',
+  };
+  const why = 'ext4 or XFS can leave them, but disk.model is ordered';
+  const unordered = {
+    ...untriedStep('unordered-disk', 'zeros, holes and reordered writes', why),
+    flags: '--nemesis sweep --option disk.model=linux',
+  };
+  return { posix: [], linux: [posix], ordered: [unordered, posix] }[diskModelOf(plan.options)];
 }
 
 /** What the system declares, and no step uses. */

@@ -316,7 +316,7 @@ export class ServedDisk {
   async #dropStaleCache(): Promise<void> {
     if (!this.#calls.needsNewMount) return;
     await this.#unmount();
-    this.#calls.failure.dropped.evict();
+    this.#calls.failure.dropped.evict(this.#volume.writeOrder);
   }
 
   async #unmount(): Promise<void> {

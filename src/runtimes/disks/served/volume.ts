@@ -15,7 +15,7 @@ import type { FileInode, FolderInode, Inode } from '../model/inodes.ts';
 import type { ByteRange } from '../model/file-bytes.ts';
 import type { CachedFile } from '../model/linux/cached-file.ts';
 import { crashStatesOf } from '../model/linux/crash-states.ts';
-import { MetadataJournal } from '../model/linux/metadata-journal.ts';
+import { MetadataJournal, type WriteOrder } from '../model/linux/metadata-journal.ts';
 import { TreePaths } from '../model/linux/tree-paths.ts';
 import type { NameChange } from '../model/name-journal.ts';
 import { FileSpace } from './file-space.ts';
@@ -25,6 +25,7 @@ import { JournalTransaction } from './transaction.ts';
 
 export class Volume {
   readonly writeCounts = { all: 0, longerThanSector: 0 };
+  readonly writeOrder: WriteOrder;
   readonly store: FileStore;
   readonly disk: SimulatedDisk;
   /** Models ext4's journal, to decide whether a file's sync also makes names durable. */
@@ -41,7 +42,9 @@ export class Volume {
 
   constructor(folder: string, model: DiskModel = 'linux') {
     this.store = new FileStore(folder);
-    this.#journal = new MetadataJournal(() => performance.now(), model);
+    const guarantees = model === 'posix' ? 'posix' : 'linux';
+    this.writeOrder = model === 'ordered' ? 'in-order' : 'any-order';
+    this.#journal = new MetadataJournal(() => performance.now(), guarantees, this.writeOrder);
     const tree = new FileTree((inode) => new StoredBytes(this.store, inode), this.#journal);
     this.disk = new SimulatedDisk(0, tree);
   }

@@ -215,8 +215,9 @@ export class CachedFile extends SimulatedFile {
     });
   }
 
-  /** With a range, only its pages become durable, as after a write with `O_DSYNC`. */
-  sync(range: ByteRange = wholeFile): void {
+  /** With a range, as for `O_DSYNC`, only its pages become durable, unless writes are ordered. */
+  sync(wanted: ByteRange = wholeFile): void {
+    const range = this.#journal.writeOrder === 'in-order' ? wholeFile : wanted;
     const written = this.#pages.dirtyIn(range);
     const sizeOnDisk = Math.max(this.#sizes.onDisk, Math.min(this.size, roundUp(range[1])));
     const allocates =

@@ -2,6 +2,7 @@
 import {
   allKept,
   type CrashState,
+  isOutOfOrder,
   linuxStates,
   onlyLostPrefix,
   posixStates,
@@ -25,7 +26,7 @@ export function crashStatesOf(journal: MetadataJournal, paths: TreePaths): Crash
   const stateNamed = (name: string): { state: CrashState; effect: string } => {
     const recipe = recipeNamed(name);
     const undone = new Set(recipe.undone?.(journal));
-    const { outcomes } = outcomesOf(recipe, files, Infinity);
+    const { outcomes } = outcomesOf(recipe, files, Infinity, journal.writeOrder);
     const names = labels.map(
       ({ entry, label }) => `${label} ${undone.has(entry) ? 'lost' : 'kept'}`,
     );
@@ -38,7 +39,7 @@ export function crashStatesOf(journal: MetadataJournal, paths: TreePaths): Crash
   const unharmed = stateNamed(allKept);
   const byEffect = new Map<string, CrashState>();
   const names = [
-    ...linuxStates,
+    ...linuxStates.filter((name) => journal.writeOrder === 'any-order' || !isOutOfOrder(name)),
     ...patterns.map((pattern) => `${onlyLostPrefix}${pattern}`),
     ...(journal.guarantees === 'posix' ? posixStates : []),
   ];

@@ -42,7 +42,7 @@ export type OutcomeOf = (file: UnsyncedFile) => FileOutcome | undefined;
 
 export const dataKept = ({ size }: UnsyncedFile): FileOutcome => ({ name: 'kept', size, lost: [] });
 
-export const dataLost: OutcomeOf = ({ sizes }) => ({
+export const dataLost = ({ sizes }: UnsyncedFile): FileOutcome => ({
   name: 'lost',
   size: sizes.onDisk,
   lost: [wholeFile],
@@ -164,7 +164,7 @@ const isAppend = ({ end, sizeBefore }: RecentWrite): boolean => end > sizeBefore
 const canBeCut = ({ tearAt, sizeBefore }: RecentWrite): boolean =>
   tearAt !== undefined && tearAt >= sizeBefore && tearAt % pageBytes === 0;
 
-function stopBefore({ sizes, writes }: UnsyncedFile, index: number): FileOutcome {
+export function stopBefore({ sizes, writes }: UnsyncedFile, index: number): FileOutcome {
   const { start, sizeBefore } = writes[index]!;
   return {
     name: 'cut-at-write',

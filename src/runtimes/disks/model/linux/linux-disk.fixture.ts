@@ -8,7 +8,7 @@ import { FileTree } from '../file-tree.ts';
 import type { FileInode, FolderInode, Inode } from '../inodes.ts';
 import type { CachedFile } from './cached-file.ts';
 import { crashStatesOf } from './crash-states.ts';
-import { type Guarantees, MetadataJournal } from './metadata-journal.ts';
+import { type Guarantees, MetadataJournal, type WriteOrder } from './metadata-journal.ts';
 import { failPower } from './power-failure.ts';
 import { TreePaths } from './tree-paths.ts';
 
@@ -18,8 +18,12 @@ export class LinuxDisk {
   readonly tree: FileTree;
 
   /** `files` are durable. */
-  constructor(files: Readonly<Record<string, string>> = {}, guarantees: Guarantees = 'linux') {
-    this.journal = new MetadataJournal(() => this.nowMs, guarantees);
+  constructor(
+    files: Readonly<Record<string, string>> = {},
+    guarantees: Guarantees = 'linux',
+    writeOrder?: WriteOrder,
+  ) {
+    this.journal = new MetadataJournal(() => this.nowMs, guarantees, writeOrder);
     this.tree = new FileTree(() => new BytesInMemory(), this.journal);
     for (const [path, text] of Object.entries(files)) this.write(path, text);
     this.tree.settle();

@@ -35,6 +35,9 @@ export type JournalEntry = NamesEntry | LayoutEntry;
 /** Which promises a disk keeps. `posix-names` has the contents of Linux and the names of POSIX. */
 export type Guarantees = 'linux' | 'posix-names' | 'posix';
 
+/** How the unsynced writes to one file reach the disk. */
+export type WriteOrder = 'any-order' | 'in-order';
+
 /** Beyond these limits the oldest entries become durable, as a file system may decide any time. */
 const entriesMax = 256;
 export const savedBytesMax = 64 * 2 ** 20;
@@ -42,6 +45,7 @@ export const savedBytesMax = 64 * 2 ** 20;
 export class MetadataJournal {
   readonly nowMs: () => number;
   readonly guarantees: Guarantees;
+  readonly writeOrder: WriteOrder;
   /** The order at which the disk's program was last started. */
   startOrder = 0;
   #entries: JournalEntry[] = [];
@@ -50,9 +54,10 @@ export class MetadataJournal {
   /** The inodes that the entries may name again; computed on demand. */
   #restorable: ReadonlySet<Inode | undefined> | undefined;
 
-  constructor(nowMs: () => number, guarantees: Guarantees) {
+  constructor(nowMs: () => number, guarantees: Guarantees, writeOrder: WriteOrder = 'any-order') {
     this.nowMs = nowMs;
     this.guarantees = guarantees;
+    this.writeOrder = writeOrder;
   }
 
   /** What a power failure may undo, oldest first. */

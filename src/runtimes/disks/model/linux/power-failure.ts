@@ -17,10 +17,7 @@ export function failPower(tree: FileTree, random: Random, wanted: string = rando
   assert(journal instanceof MetadataJournal);
   const before = new TreePaths(tree);
   const state = wanted === randomState ? wanted : nearestState(wanted, journal, before);
-  const recipe =
-    state === randomState
-      ? randomRecipe(random, journal.guarantees === 'posix')
-      : recipeNamed(state);
+  const recipe = state === randomState ? randomRecipe(random, journal) : recipeNamed(state);
 
   const newestFirst = (recipe.undone?.(journal) ?? []).toReversed();
   const { uncommitted } = journal;
@@ -37,7 +34,7 @@ export function failPower(tree: FileTree, random: Random, wanted: string = rando
   journal.syncAll();
 
   const files = after.dirtyFiles();
-  const { outcomes, possibleOn } = outcomesOf(recipe, files, journalEnd);
+  const { outcomes, possibleOn } = outcomesOf(recipe, files, journalEnd, journal.writeOrder);
   for (const [index, { file }] of files.entries())
     report.addRanges(file, file.losePower(outcomes[index]!, journalEnd));
   tree.settle();

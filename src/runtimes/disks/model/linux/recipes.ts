@@ -19,8 +19,14 @@ import {
   zeros,
 } from './file-outcomes.ts';
 import { canLeave, type FileSystem, fileSystems } from './file-systems.ts';
-import { type JournalEntry, type MetadataJournal, nameChangesOf } from './metadata-journal.ts';
+import {
+  type JournalEntry,
+  type MetadataJournal,
+  nameChangesOf,
+  type WriteOrder,
+} from './metadata-journal.ts';
 import type { NameChange } from '../name-journal.ts';
+import { asPrefix } from './write-order.ts';
 
 export interface DirtyFile extends UnsyncedFile {
   readonly pattern: string;
@@ -69,9 +75,10 @@ export function recipeNamed(name: string): Recipe {
 }
 
 /** Draws how much of the journal survives, and an outcome for each file. */
-export function randomRecipe(random: Random, isPosix: boolean): Recipe {
+export function randomRecipe(random: Random, { guarantees, writeOrder }: MetadataJournal): Recipe {
+  const isPosix = guarantees === 'posix';
   const prefers = random.pick(fileSystems);
-  const shapes = [
+  const allShapes = [
     dataLost,
     dataLost,
     zeros,
@@ -84,6 +91,7 @@ export function randomRecipe(random: Random, isPosix: boolean): Recipe {
     randomMix,
     ...(isPosix ? [tornAtByte] : []),
   ];
+  const shapes = writeOrder === 'in-order' ? [dataLost, torn, randomStop] : allShapes;
   const draw = (file: DirtyFile, journalEnd: number): FileOutcome | undefined =>
     random
       .shuffle(shapes)
@@ -108,9 +116,13 @@ export function outcomesOf(
   recipe: Recipe,
   files: readonly DirtyFile[],
   journalEnd: number,
+  writeOrder: WriteOrder,
 ): { readonly outcomes: readonly FileOutcome[]; readonly possibleOn: readonly FileSystem[] } {
   const chosen = recipe.outcomes?.(files, journalEnd);
-  const wanted = files.map((file, index) => chosen?.[index] ?? dataKept(file));
+  const wanted = files.map((file, index) => {
+    const outcome = chosen?.[index] ?? dataKept(file);
+    return writeOrder === 'in-order' ? asPrefix(file, outcome, journalEnd) : outcome;
+  });
   const systemsFor = (outcomes: readonly FileOutcome[]): FileSystem[] =>
     fileSystems.filter((system) =>
       files.every((file, index) => canLeave(system, file, outcomes[index]!, journalEnd)),

@@ -9,6 +9,7 @@
  * it had evicted that page, on which no program can rely.
  */
 import type { FileInode } from '../../model/inodes.ts';
+import type { WriteOrder } from '../../model/linux/metadata-journal.ts';
 import { decodeChanges } from '../fuse/attributes.ts';
 import { type FuseRequest, uint64 } from '../fuse/protocol.ts';
 
@@ -16,6 +17,7 @@ import { type FuseRequest, uint64 } from '../fuse/protocol.ts';
 interface OldBytes {
   readonly start: number;
   readonly bytes: Uint8Array;
+  readonly fileSize: number;
 }
 
 /** A sync may fail for only some of its writes, so these many of each file suffice. */
@@ -46,7 +48,7 @@ export class DroppedWrites {
     if (!mayDrop || writes.length >= writesMax) return;
     const bytes = new Uint8Array(length);
     if (start < file.size) bytes.set(file.content().slice(start, length));
-    this.#unsynced.set(file, [...writes, { start, bytes }]);
+    this.#unsynced.set(file, [...writes, { start, bytes, fileSize: file.size }]);
   }
 
   /** Drops the file's noted writes, and returns their size. */
@@ -60,12 +62,18 @@ export class DroppedWrites {
     this.#unsynced.clear();
   }
 
-  /** Puts the old content back. The disk must not be mounted. */
-  evict(): void {
+  /**
+   * Puts the old content back. With ordered writes, dropped appends at the end of a file are cut
+   * off instead of zeroed. The disk must not be mounted.
+   */
+  evict(writeOrder: WriteOrder): void {
     for (const [file, writes] of this.#dropped) {
       if (file.links === 0) continue;
-      for (const { start, bytes } of writes.toReversed())
+      for (const { start, bytes, fileSize } of writes.toReversed()) {
+        if (writeOrder === 'in-order' && start + bytes.length >= file.size)
+          file.content().truncate(Math.max(start, fileSize));
         if (start < file.size) file.content().write(start, bytes.subarray(0, file.size - start));
+      }
       file.content().sync();
     }
     this.#dropped.clear();
@@ -78,10 +86,10 @@ export class DroppedWrites {
 }
 
 function cut(byFile: Map<FileInode, OldBytes[]>, file: FileInode, from: number, to: number): void {
-  const rest = byFile.get(file)?.flatMap(({ start, bytes }) =>
+  const rest = byFile.get(file)?.flatMap(({ start, bytes, fileSize }) =>
     [
-      { start, bytes: bytes.subarray(0, Math.max(0, from - start)) },
-      { start: Math.max(start, to), bytes: bytes.subarray(Math.max(0, to - start)) },
+      { start, bytes: bytes.subarray(0, Math.max(0, from - start)), fileSize },
+      { start: Math.max(start, to), bytes: bytes.subarray(Math.max(0, to - start)), fileSize },
     ].filter((part) => part.bytes.length > 0),
   );
   if (rest !== undefined) byFile.set(file, rest);
