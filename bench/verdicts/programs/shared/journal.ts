@@ -5,7 +5,7 @@ import { join } from 'node:path';
 export interface Journal<Item> {
   /** What the file held when it was opened. */
   readonly records: readonly Item[];
-  /** The record is durable when this returns. */
+  /** The record is durable when this returns. An I/O error ends the process. */
   append(record: Item): void;
 }
 
@@ -30,8 +30,14 @@ export function openJournal<Item>(name = 'journal'): Journal<Item> {
   return {
     records,
     append(record) {
-      fs.appendFileSync(file, `${JSON.stringify(record)}\n`);
-      fs.fsyncSync(file);
+      try {
+        fs.appendFileSync(file, `${JSON.stringify(record)}\n`);
+        fs.fsyncSync(file);
+      } catch (error) {
+        // A caller that went on would append behind a gap, at which the next start stops reading.
+        console.error(error);
+        process.exit(1);
+      }
     },
   };
 }
