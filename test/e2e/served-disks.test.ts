@@ -35,7 +35,7 @@ describe.runIf(hasRedis && canServeDisks())('Redis on a disk with faults', () =>
       '--nemesis power-loss --option disk.model=ordered --option fsync=always --keep',
     );
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
-    expect(verdict.findings.map(({ type }) => type)).toContain('ordered-disk');
+    expect(verdict.summary).toContain('only with ordered writes');
     expect(globSync('*/*/nodes/n1/data/appendonlydir/*.aof', { cwd: out })).not.toEqual([]);
   });
 

@@ -2,9 +2,11 @@
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
 
+export const orderedDisk = 'ordered-disk';
+
 export function diskModelNotes({ options }: Plan): Finding[] {
   if (options['disk.model'] !== 'ordered') return [];
   const summary =
     'disk.model=ordered does not test the zeros, holes and reordered writes that ext4 or XFS can leave';
-  return [{ type: 'ordered-disk', kind: 'note', summary, entries: [], details: {} }];
+  return [{ type: orderedDisk, kind: 'note', summary, entries: [], details: {} }];
 }

@@ -12,6 +12,7 @@ import {
 } from '../../core/findings/verdict.ts';
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
 import { sweepName } from '../../core/model/sweep.ts';
+import { orderedDisk } from './disk-model-notes.ts';
 import { eventNotReached } from './event-notes.ts';
 import { missedDatagrams } from '../../../checkers/availability/missed-datagrams.ts';
 import { neverRead } from '../../../checkers/claims/results.ts';
@@ -88,6 +89,7 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
       ...partialFaults(findings),
       ...unreadData(findings),
       ...unreachedEvents(findings),
+      ...assumedOrder(findings),
     ].join('; ');
   return [
     keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,
@@ -99,6 +101,7 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
       .map(([, caveat]) => caveat),
     ...unreadData(findings),
     ...unreachedEvents(findings),
+    ...assumedOrder(findings),
   ].join(', ');
 }
 
@@ -150,6 +153,9 @@ const unreachedEvents = (findings: readonly Finding[]): readonly string[] =>
   findings
     .filter(({ type }) => type === eventNotReached)
     .map(({ details }) => `never reached: ${namesIn(fields(details)['events']).join(', ')}`);
+
+const assumedOrder = (findings: readonly Finding[]): readonly string[] =>
+  findings.some(({ type }) => type === orderedDisk) ? ['only with ordered writes'] : [];
 
 /** Nemeses whose name is also the noun for one of their faults. */
 const nouns = new Set(['partition', 'kill', 'pause']);
