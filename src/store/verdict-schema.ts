@@ -79,6 +79,7 @@ const diskFault = object({
   at: text.exactOptional(),
   point: text.exactOptional(),
   isEarlier: z.literal(true, 'true').exactOptional(),
+  isInRecovery: z.literal(true, 'true').exactOptional(),
   nodes: z.array(affectedDisk, 'a list of nodes'),
 });
 const diskEvidence = object({
