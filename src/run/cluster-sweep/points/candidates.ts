@@ -47,6 +47,7 @@ const worths: Readonly<Record<string, Partial<Record<DiskCallName, number>>>> = 
  */
 type FileUse = 'hot' | 'scratch';
 const hotFileSeconds = 0.25;
+const seldomSeconds = 2;
 
 const costs = { single: 1, replicated: 3, election: 2, catchUp: 4, action: 1, hold: 3 };
 /** A line that comes more often belongs to each request, so any crash follows one. */
@@ -75,6 +76,7 @@ function candidatesAt(
   isReplicated: boolean,
 ): PointCandidate[] {
   const { call, origin, periodSeconds } = reachable;
+  const isSeldom = (periodSeconds ?? 0) > seldomSeconds;
   const isLine = call.call === 'line';
   if (isLine && (periodSeconds ?? Infinity) < rareLineSeconds) return [];
   const atCall = { ...call, moment: isLine ? 'after' : 'before' } as const;
@@ -93,6 +95,8 @@ function candidatesAt(
     const isIgnored = use === 'scratch' && way === 'crash' && call.call !== 'rename';
     const factors = [
       use === 'hot' ? 1.2 : 1,
+      // No other step gets into a rare compaction by chance.
+      isSeldom && way === 'crash' && usual >= 0.9 ? 1.3 : 1,
       isIgnored ? 0.6 : 1,
       call.files.endsWith('/') && !changesDisk(call) ? 0.7 : 1,
       reachable.isSporadic ? 0.3 : 1,

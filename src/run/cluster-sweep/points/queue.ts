@@ -15,7 +15,7 @@ import type { TriedStates } from './tried-states.ts';
  */
 const budgets = {
   first: { base: 20, perSource: 8, perPoint: 2, worthMin: 0.2 },
-  reduced: { base: 70, perSource: 30, perPoint: 7, worthMin: 0.08 },
+  reduced: { base: 70, perSource: 30, perPoint: 7, worthMin: 0.1 },
   all: { base: Infinity, perSource: 0, perPoint: Infinity, worthMin: 0 },
 } satisfies Record<SweepDepth, object>;
 /** A system that is this many times slower than estimated gets fewer points. */
@@ -57,7 +57,7 @@ export class PointQueue {
     const scoreOf = ({ step, worth, cost }: PointCandidate): number => {
       const spent = this.#spentByKind.get(kindOf(step)) ?? 0;
       const similar = this.#stepsByCall.get(kindAndCallOf(step)) ?? 0;
-      return worth / cost ** 0.2 / (1 + spent / halvingCost + similar / halvingSteps);
+      return worth / cost ** 0.1 / (1 + spent / halvingCost + similar / halvingSteps);
     };
     return this.#untried(candidates)
       .filter(({ step, worth }) => worth >= worthMin && !this.#unreached.has(callOf(step)))
