@@ -22,6 +22,7 @@ const starters: Readonly<Record<string, string>> = {
   'runtimes/clocks/try': 'a trial of the tracer',
   'runtimes/disks/served/disk-process': "dsp's file system",
   'runtimes/disks/served/disks-of-servers': 'find',
+  'runtimes/disks/served/host-xattrs': 'perl, to copy extended attributes',
   'runtimes/disks/served/mount': 'mount',
   'runtimes/disks/served/no-disks': 'a trial of the file system',
   'runtimes/disks/served/page-holder': "dsp's holder of cached pages",

@@ -23,7 +23,7 @@ describe('a request', () => {
   });
 
   test('may be one that this file system does not have', () => {
-    const { operation } = decodeRequest(Buffer.concat([header('15000000'), Buffer.alloc(4)]));
+    const { operation } = decodeRequest(Buffer.concat([header('27000000'), Buffer.alloc(4)]));
     expect(operation).toBeUndefined();
   });
 });
