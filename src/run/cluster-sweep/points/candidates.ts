@@ -62,7 +62,8 @@ export function candidatesOf(
   const filesOf = (name: DiskCallName): Set<string> =>
     new Set(calls.flatMap(({ call }) => (call.call === name ? call.files : [])));
   const uses = new Map<string, FileUse>();
-  for (const files of filesOf('write').difference(filesOf('sync'))) uses.set(files, 'scratch');
+  for (const files of filesOf('write').union(filesOf('create')).difference(filesOf('sync')))
+    uses.set(files, 'scratch');
   for (const { call, periodSeconds = Infinity } of calls)
     if (call.call === 'write' && periodSeconds < hotFileSeconds && !uses.has(call.files))
       uses.set(call.files, 'hot');
@@ -95,6 +96,7 @@ function candidatesAt(
     const isIgnored = use === 'scratch' && way === 'crash' && call.call !== 'rename';
     const factors = [
       use === 'hot' ? 1.2 : 1,
+      origin.source && !origin.occasion && way === 'crash' ? 1.25 : 1,
       // No other step gets into a rare compaction by chance.
       isSeldom && way === 'crash' && usual >= 0.9 ? 1.3 : 1,
       isIgnored ? 0.6 : 1,

@@ -23,8 +23,11 @@ async function prepare(controls: StepControls, step: PointStep): Promise<Trigger
   if (occasion === 'start') return prepareStart(controls, source);
   if (occasion === 'stop') return prepareStop(controls);
   if (occasion === 'election') return prepareElection(controls);
-  if (source) return triggerOfStep(controls, source);
+  if (source?.fault === 'catch-up') return triggerOfStep(controls, source);
+  // An action does its harm to writes that the node has applied but not yet stored.
+  if (source) controls.surge();
   await writeFreshKeys(controls);
+  if (source) return triggerOfStep(controls, source);
   return prepareLoad(controls, step.waitSeconds ?? unknownWaitSeconds);
 }
 
