@@ -16,8 +16,10 @@ export function withSteps(result: CheckResult, { history, logs }: CheckInput): C
   // Finds the step by the index of the finding's history entry. Without one it uses a time: that of
   // the log line in the finding's details, of its last trace event, or the end of its period.
   const spanOf = (finding: Finding): StepSpan | undefined => {
-    const { entries, details } = finding;
-    const { markIndex = entries[0], node, file, line, toNs } = fields(details);
+    const { type, entries, details } = finding;
+    // Nothing was wrong with an id until it was generated again.
+    const wrongEntry = entries[type === 'duplicate-id' ? 1 : 0] ?? entries[0];
+    const { markIndex = wrongEntry, node, file, line, toNs } = fields(details);
     if (typeof markIndex === 'number') return spanAt(spans, markIndex);
     const log = logs?.().find((each) => each.node === node && each.file === file);
     const loggedNs = log?.timeOf?.(Number(line)) ?? brokenAtNs(finding);
