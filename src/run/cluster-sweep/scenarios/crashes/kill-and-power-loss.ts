@@ -41,7 +41,7 @@ export const killReadAndPowerLoss: Scenario = {
   whyNot(_role, { resolved: { sweep, workload } }) {
     if (workload.readOf === undefined) return `the workload ${workload.name} has no read for that`;
     if (sweep?.depth === 'all' || sweep?.only !== undefined) return undefined;
-    return 'many stores may lose a write that was read but never acknowledged; try --depth all';
+    return 'it finds only the loss of a write that was read but never acknowledged; try --depth all';
   },
   async run(controls, role) {
     const { environment, driver, timings } = controls;
