@@ -101,9 +101,9 @@ const server = '--config test/fixtures/configs/disk-habits.config.ts --rate 30';
 
 test.runIf(hasDisks)('learns the crash points of a server', { tags: 'full' }, async () => {
   const skip = 'pause,restart,clock,slow-disk,kill-again,slow-link,flaky-link';
-  const flags = `--option habit=rename-and-sync-folder --option sweep.skip=${skip}`;
+  const flags = `--depth first --option habit=rename-and-sync-folder --option sweep.skip=${skip}`;
   expect(stepsWith(await sweep(`${server} ${flags}`, 0), 'passed')).toEqual(
-    expect.arrayContaining(['before-write:next', 'after-sync:next', 'after-sync:/']),
+    expect.arrayContaining(['after-rename:next', 'fail-sync:next']),
   );
 });
 
