@@ -98,7 +98,8 @@ function candidatesAt(
       use === 'hot' ? 1.2 : 1,
       origin.source && !origin.occasion && way === 'crash' ? 1.25 : 1,
       // No other step gets into a rare compaction by chance.
-      isSeldom && way === 'crash' && usual >= 0.9 ? 1.3 : 1,
+      isSeldom && way === 'crash' && usual > 0.9 ? 1.3 : 1,
+      failsStoring(step) ? 1.2 : 1,
       isIgnored ? 0.6 : 1,
       call.files.endsWith('/') && !changesDisk(call) ? 0.7 : 1,
       reachable.isSporadic ? 0.3 : 1,
@@ -116,6 +117,10 @@ function candidatesAt(
     ];
   });
 }
+
+/** Each kind of file has its own code for such an error, and a single fault tests it. */
+export const failsStoring = ({ way, point, occasion }: PointFault): boolean =>
+  way === 'fail' && occasion === undefined && (point.call === 'write' || point.call === 'sync');
 
 /** The many ways to tear data matter most before a sync under load. */
 const breadthOf = ({ point, occasion, source }: PointFault): number =>

@@ -6,7 +6,7 @@ import { diskCallName } from '../../../core/faults/crash-point.ts';
 import type { StepStates, SweepDepth, SweepMarks } from '../../../core/model/sweep.ts';
 import { stepNameOf } from '../steps/names.ts';
 import type { PointStep } from '../steps/step.ts';
-import type { PointCandidate } from './candidates.ts';
+import { failsStoring, type PointCandidate } from './candidates.ts';
 import type { TriedStates } from './tried-states.ts';
 
 /**
@@ -56,7 +56,8 @@ export class PointQueue {
     if (this.#spent >= budget || this.#seconds >= slownessMax * budget) return undefined;
     const scoreOf = ({ step, worth, cost }: PointCandidate): number => {
       const spent = this.#spentByKind.get(kindOf(step)) ?? 0;
-      const similar = this.#stepsByCall.get(kindAndCallOf(step)) ?? 0;
+      const similar =
+        (this.#stepsByCall.get(kindAndCallOf(step)) ?? 0) / (failsStoring(step) ? 2 : 1);
       return worth / cost ** 0.1 / (1 + spent / halvingCost + similar / halvingSteps);
     };
     return this.#untried(candidates)
