@@ -32,21 +32,25 @@ describe.runIf(canServeDisks())('the points of a sweep', { timeout: 300_000 }, (
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
   });
 
-  test('the correct store passes at the points of its load and its start', async () => {
-    const verdict = await sweep(`--depth first --option sweep.skip=${otherFaults}`);
-    expect(verdict.verdict, verdict.summary).toBe('valid');
-    const passed = verdict.sweep!.filter(({ outcome }) => outcome === 'passed');
-    expect(passed.map(({ id }) => id)).toEqual(
-      expect.arrayContaining([
-        'quiet-power-loss:all',
-        'kill+power-loss:all',
-        'after-rename:store.snap.tmp',
-        'fail-sync:store.wal',
-        'start+fail-read:store.wal',
-      ]),
-    );
-    const { states } = passed.find(({ id }) => id === 'before-sync:store.wal')!;
-    expect(states?.tried[0]).toBe('data-lost');
-    expect(states?.left).toContain('all-kept');
-  });
+  test(
+    'the correct store passes at the points of its load and its start',
+    { tags: 'full' },
+    async () => {
+      const verdict = await sweep(`--depth first --option sweep.skip=${otherFaults}`);
+      expect(verdict.verdict, verdict.summary).toBe('valid');
+      const passed = verdict.sweep!.filter(({ outcome }) => outcome === 'passed');
+      expect(passed.map(({ id }) => id)).toEqual(
+        expect.arrayContaining([
+          'quiet-power-loss:all',
+          'kill+power-loss:all',
+          'after-rename:store.snap.tmp',
+          'fail-sync:store.wal',
+          'start+fail-read:store.wal',
+        ]),
+      );
+      const { states } = passed.find(({ id }) => id === 'before-sync:store.wal')!;
+      expect(states?.tried[0]).toBe('data-lost');
+      expect(states?.left).toContain('all-kept');
+    },
+  );
 });
