@@ -7,7 +7,7 @@ import {
 } from '../../../core/faults/disk-damage.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { sweepSurvives } from '../../plan/sweep-settings.ts';
-import type { ScenarioContext } from '../scenarios/scenario.ts';
+import type { SweptRun } from '../scenarios/scenario.ts';
 import type { Scenario } from '../scenarios/script.ts';
 import { survivesOneLoss } from '../steps/catalogue.ts';
 import { damageFiles } from './damage-files.ts';
@@ -54,7 +54,7 @@ export const damageScenarios: readonly Scenario[] = [
 function whyUnwanted(
   name: SurvivableDamage,
   role: RoleNodes,
-  { plan, resolved }: ScenarioContext,
+  { plan, resolved }: SweptRun,
 ): string | undefined {
   const undeclared = survivableDamages.filter((each) => !survives(resolved, role.name, each));
   if (undeclared.includes(name)) {

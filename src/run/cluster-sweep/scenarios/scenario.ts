@@ -23,14 +23,14 @@ export interface ScenarioSpec {
   /** The nemeses that it uses. If the user skips one with this target, the scenario is skipped. */
   readonly faults: readonly { readonly family: string; readonly target: string }[];
   /** False if it means nothing for the role. It is then neither run nor listed. */
-  appliesTo(role: RoleNodes, run: ScenarioContext): boolean;
+  appliesTo(role: RoleNodes, run: SweptRun): boolean;
   /** What the user must ask for before it runs. This reason comes before any other. */
-  whyUnwanted?(role: RoleNodes, run: ScenarioContext): string | undefined;
+  whyUnwanted?(role: RoleNodes, run: SweptRun): string | undefined;
   /** Why it cannot run although it applies, such as `it needs 5 nodes`. The run prints that. */
-  whyNot?(role: RoleNodes, run: ScenarioContext): string | undefined;
+  whyNot?(role: RoleNodes, run: SweptRun): string | undefined;
 }
 
-export interface ScenarioContext {
+export interface SweptRun {
   readonly plan: Plan;
   readonly resolved: ResolvedPlan;
   /** Whether a status has reported a generation; absent before the cluster runs. */

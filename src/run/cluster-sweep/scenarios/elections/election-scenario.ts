@@ -6,7 +6,7 @@ import { backingOf, hasSilentPeers } from '../../../../core/model/seen-traffic.t
 import type { RoleNodes } from '../../../../core/model/topology.ts';
 import type { StepControls } from '../../controls.ts';
 import { survivesOneLoss } from '../../steps/catalogue.ts';
-import type { ScenarioContext } from '../scenario.ts';
+import type { SweptRun } from '../scenario.ts';
 import type { Scenario } from '../script.ts';
 import { Stage, Unreached } from './stage.ts';
 
@@ -52,7 +52,7 @@ export const electionScenario = (script: ElectionScript): Scenario => ({
 function whyNot(
   { needs = {} }: ElectionScript,
   role: RoleNodes,
-  run: ScenarioContext,
+  run: SweptRun,
 ): string | undefined {
   const { length } = role.nodes;
   if (hasSilentPeers(role) || backingOf(role).alsoFrom)

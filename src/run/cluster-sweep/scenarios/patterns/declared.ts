@@ -8,16 +8,12 @@ import { declaredRolesIn } from '../../../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../../../core/model/topology.ts';
 import type { System } from '../../../../core/seams/system.ts';
 import { roleDeclarationOf } from '../../../events/declarations.ts';
-import type { ScenarioContext } from '../scenario.ts';
+import type { SweptRun } from '../scenario.ts';
 import type { Scenario } from '../script.ts';
 
 type Patterns = readonly PatternName[];
 
-export const follows = (
-  role: RoleNodes,
-  { plan, resolved }: ScenarioContext,
-  wanted: Patterns,
-): boolean =>
+export const follows = (role: RoleNodes, { plan, resolved }: SweptRun, wanted: Patterns): boolean =>
   role.external !== true &&
   anyRoleFollows(declaredRolesIn(role.name), resolved.system, plan, wanted);
 
