@@ -31,6 +31,8 @@ export const runFiles = {
   test: 'regression.test.ts',
   /** Only for a simulated run that `dsp test` has shrunk. */
   shrunk: 'shrunk.json',
+  /** Only after `dsp shrink` has seen a failure of real nodes again. */
+  reproduction: 'reproduction.json',
   log: 'dsp.log',
   nodes: 'nodes',
   /** Only after a violation that followed a crash or a fault of a served disk. */
