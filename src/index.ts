@@ -124,6 +124,15 @@ export type { FormatChoice, ReadOptions } from './store/formats/read-history.ts'
 export type { ReadHistory } from './store/formats/history-builder.ts';
 export * as generators from './generators.ts';
 export { runTest } from './campaign/testing/run-test.ts';
-export type { RunTestOptions, TestRun } from './campaign/testing/run-test.ts';
+export { runScenario } from './campaign/testing/run-scenario.ts';
+export type { RunScenarioOptions, RunTestOptions, TestRun } from './campaign/testing/test-run.ts';
+export { defineScenario } from './config/definitions/define-scenario.ts';
+export type {
+  ScenarioCluster,
+  ScenarioContext,
+  ScenarioDefinition,
+  ScenarioLoad,
+  ScenarioWaits,
+} from './core/seams/scenario.ts';
 export { replayPlan } from './campaign/regression/replay-plan.ts';
 export type { PlayedPlan, ReplayOptions } from './campaign/regression/replay-plan.ts';

@@ -11,6 +11,10 @@ export const trustFlags = {
     helpValue: './node',
     summary: "the node's program, for a run of dsp maelstrom",
   }),
+  scenario: Flags.string({
+    helpValue: 'scenario.ts',
+    summary: "the scenario's file, for a run of dsp test --scenario FILE",
+  }),
   config: Flags.string({
     helpValue: 'dsp.config.ts',
     summary:

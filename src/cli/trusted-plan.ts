@@ -15,6 +15,7 @@ import { isBuiltIn } from '../run/plan/definitions.ts';
 import { printMessage } from './output.ts';
 import type { ParsedFlags } from './select-pattern.ts';
 import { typedSettings } from './setting-flags.ts';
+import { scenarioFileOf, sweepScenario } from '../core/model/scenarios.ts';
 
 /**
  * Returns the plan with this user's choices of program, images and configuration file. Throws a
@@ -22,7 +23,10 @@ import { typedSettings } from './setting-flags.ts';
  */
 export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<Plan> {
   const plan = withConfig(
-    withProgram(withoutTrust(recorded), flags['bin'] as string | undefined),
+    withProgram(
+      withScenario(withoutTrust(recorded), flags['scenario'] as string | undefined),
+      flags['bin'] as string | undefined,
+    ),
     flags['config'] as string | undefined,
   );
   const { toxiproxy, image } = flags;
@@ -56,6 +60,15 @@ function withoutTrust(plan: Plan): Plan {
   const { explore } = plan;
   if (explore?.traffic?.command === undefined) return plan;
   return { ...plan, explore: { ...explore, traffic: { ...explore.traffic, isUntrusted: true } } };
+}
+
+/** A configured scenario needs no flag, because the configuration is checked. */
+function withScenario(plan: Plan, file: string | undefined): Plan {
+  if (file !== undefined && sweepScenario in plan.options)
+    return { ...plan, options: { ...plan.options, [sweepScenario]: file } };
+  const recorded = scenarioFileOf(plan);
+  if (recorded !== undefined) throw refusal('loads the module', 'scenario', recorded);
+  return plan;
 }
 
 /** For a run of `dsp maelstrom`: replaces the recorded node program with that of `--bin`. */

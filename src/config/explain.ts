@@ -12,7 +12,16 @@ import { configKeys, type ConfigKey } from './schema.ts';
 type Issue = z.core.$ZodIssue;
 
 /** The fields of a configuration file that have no flag and no variable. */
-const sections = ['systems', 'workloads', 'nemeses', 'traffic', 'explore', 'effects', 'redact'];
+const sections = [
+  'systems',
+  'workloads',
+  'nemeses',
+  'scenarios',
+  'traffic',
+  'explore',
+  'effects',
+  'redact',
+];
 
 /**
  * `nameAtSource` returns a setting's name as the user wrote it: `--nodes`, `DSP_NODES` or

@@ -6,7 +6,7 @@
 import { registerHooks, type ResolveHookSync } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { usageError, type DspError } from '../core/errors.ts';
-import { inRunningCopy, runsFromSources } from '../core/host/origin.ts';
+import { inRunningCopy, installedPath, runsFromSources } from '../core/host/origin.ts';
 import { wrapNameLookUps } from '../core/host/name-look-ups.ts';
 import { stopLoopAfter } from './stop-loop.ts';
 import { refuseExit } from './sudden-exit.ts';
@@ -15,14 +15,20 @@ import { loadSecondsMax, loadSecondsVariable } from './variables.ts';
 /**
  * Imports a TypeScript file as an ES module. By default Node.js uses the `type` of the nearest
  * package.json, which is `commonjs` for a new package. Rejects with a usage error about `name` when
- * nothing is left in this process that could finish the import, or after `loadSecondsMax`.
+ * nothing is left in this process that could finish the import, or after `loadSecondsMax`. With
+ * `providesHarness`, the module can import `dsp-harness` wherever it lies.
  */
-export async function importModule(url: string, name: string): Promise<Record<string, unknown>> {
+export async function importModule(
+  url: string,
+  name: string,
+  { providesHarness = false } = {},
+): Promise<Record<string, unknown>> {
   wrapNameLookUps();
   // Reports a `process.exit()` in the module as a failure.
   using _ = refuseExit();
   const hooks = registerHooks({
     ...(runsFromSources && { resolve: resolveToSources }),
+    ...(providesHarness && { resolve: resolveToRunningCopy }),
     load: (each, context, next) =>
       next(each, each === url && url.endsWith('.ts') ? { ...context, format } : context),
   });
@@ -59,6 +65,11 @@ const resolveToSources: ResolveHookSync = (specifier, context, next) => {
   const resolved = next(specifier, context);
   if (specifier !== 'dsp-harness') return resolved;
   return { url: pathToFileURL(inRunningCopy(fileURLToPath(resolved.url))).href };
+};
+
+const resolveToRunningCopy: ResolveHookSync = (specifier, context, next) => {
+  const entry = installedPath(runsFromSources ? 'src/index.ts' : 'dist/src/index.js');
+  return next(specifier === 'dsp-harness' ? entry : specifier, context);
 };
 
 const neverLoaded = (name: string): DspError =>

@@ -28,6 +28,7 @@ export interface LoadedConfig {
   readonly systems: unknown;
   readonly workloads: unknown;
   readonly nemeses?: unknown;
+  readonly scenarios?: unknown;
   readonly traffic?: unknown;
   readonly explore?: unknown;
   readonly effects?: unknown;
@@ -124,6 +125,7 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
     systems,
     workloads,
     nemeses,
+    scenarios,
     traffic,
     explore,
     effects,
@@ -136,7 +138,7 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
       "redact: ['iban', 'x-tenant', 'WEBHOOK_PATH']",
     );
   redactor().names.add(redact);
-  const definitions = { systems, workloads, nemeses, traffic, explore, effects };
+  const definitions = { systems, workloads, nemeses, scenarios, traffic, explore, effects };
   return { name, path: file, values: settings, ...definitions, redact };
 }
 
@@ -154,7 +156,7 @@ const copyFields = (value: unknown): Readonly<Record<string, unknown>> | undefin
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : undefined;
 
 /** The first line of the error, with the line of the file for a syntax error. */
-function describeLoadError(thrown: unknown, file: string): string {
+export function describeLoadError(thrown: unknown, file: string): string {
   const message = messageOf(thrown).trim().split('\n', 1)[0] ?? '';
   const stack = thrown instanceof Error ? String(thrown.stack) : '';
   const line = stack.match(/^\S*:(\d+)\r?\n/)?.[1];

@@ -25,6 +25,7 @@ import { entryRedaction } from './recording/redaction.ts';
 import type { RunOptions } from './run-options.ts';
 import { checkerSpecsOf } from './verdict/checker-specs.ts';
 import { watchRun } from './watch.ts';
+import { copyScenario } from './recording/scenario-copy.ts';
 
 /** A run whose folder exists. */
 export interface RunInFolder {
@@ -70,6 +71,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
   await using progress = watchRun(runtime, header.originNs, options.onProgress);
   await using program = await startClientProgram(plan, { ...options, folder, log });
   const resolved = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
+  copyScenario(folder, plan, resolved);
   const redacted = entryRedaction(plan, options.definitions);
   const { deadline } = options;
   let hasEntries = false;

@@ -28,6 +28,7 @@ import {
   type Definitions,
   definitionsFor,
   definitionsWith,
+  withScenarioFile,
   builtIn,
 } from '../../run/plan/definitions.ts';
 import { hasPreview } from '../../run/external/previews.ts';
@@ -45,6 +46,7 @@ import { flagsAllowedWithMerge, flagsAllowedWithResume } from './flags.ts';
 import { newCampaign, type CampaignDefaults } from './new-campaign.ts';
 import { unavailableFamilies } from './unavailable-families.ts';
 import { originFrom, plainOrigin, type OpenOrigin } from './origin.ts';
+import { withScenarioFlag } from '../scenario-flag.ts';
 
 export interface OpenedCampaign {
   readonly campaign: CampaignSpec;
@@ -59,7 +61,9 @@ export function openCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   const resumed = stringFlag(flags, 'resume');
   const merged = listFlag(flags, 'merge');
   if (resumed !== undefined) return resumeCampaign(flags, resumed);
-  return merged === undefined ? beginCampaign(flags) : mergeCampaigns(flags, merged);
+  return merged === undefined
+    ? beginCampaign(withScenarioFlag(flags))
+    : mergeCampaigns(flags, merged);
 }
 
 async function beginCampaign(allFlags: ParsedFlags): Promise<OpenedCampaign> {
@@ -67,7 +71,10 @@ async function beginCampaign(allFlags: ParsedFlags): Promise<OpenedCampaign> {
     ...sourcesOf(allFlags),
     nemeses: listFlag(allFlags, 'nemesis'),
   });
-  const definitions = definitionsWith(configured.file);
+  const definitions = await withScenarioFile(
+    definitionsWith(configured.file),
+    configured.config.option,
+  );
   const { resolved, flags } = withAddedPattern(configured, allFlags, definitions);
   const config = withSelection(resolved, flags, definitions);
   // A workload from a flag, a setting, a pattern or a planted bug applies to all systems. Otherwise

@@ -8,6 +8,7 @@ import { printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { exitStatus } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
+import { scenarioFlag } from '../scenario-flag.ts';
 
 export class CampaignCommand extends DspCommand {
   static override summary = summaries.campaign;
@@ -31,6 +32,7 @@ export class CampaignCommand extends DspCommand {
       'add this pattern to your system; without one, select its demo, workload and nemeses (dsp list patterns)',
     ),
     ...matrixFlags,
+    scenario: scenarioFlag,
     ...settingFlagsWithout(...Object.keys(matrixFlags)),
     ...campaignFlags,
     ...poolFlags,

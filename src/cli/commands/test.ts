@@ -15,6 +15,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepDepths } from '../../core/model/sweep.ts';
 import { summaries } from './summaries.ts';
+import { scenarioFlag, withScenarioFlag } from '../scenario-flag.ts';
 
 export class Test extends DspCommand {
   static override summary = summaries.test;
@@ -26,6 +27,7 @@ export class Test extends DspCommand {
   static override examples = [
     'dsp test --nemesis partition',
     'dsp test --nemesis sweep',
+    'dsp test --scenario scenario.ts',
     'dsp test --pattern quorum',
     'dsp test --nemesis partition,kill,pause --time-limit 60 --seed 42',
     'dsp test --nemesis partition --bug quorum/half-is-enough --until-fail',
@@ -37,6 +39,7 @@ export class Test extends DspCommand {
     pattern: patternFlag(
       'add this pattern to your system; without one, select its demo, workload and nemeses (dsp list patterns)',
     ),
+    scenario: scenarioFlag,
     ...settingFlags,
     config: Flags.string({
       helpValue: 'dsp.config.ts',
@@ -59,7 +62,7 @@ export class Test extends DspCommand {
   };
 
   override async run(): Promise<number> {
-    const { flags } = await this.parse(Test);
+    const flags = withScenarioFlag((await this.parse(Test)).flags);
     const { policyOf } = await import('../policy.ts');
     const policy = policyOf(flags);
     const resolved = await resolveWithFile({
@@ -69,9 +72,12 @@ export class Test extends DspCommand {
       folder: process.cwd(),
     });
     const { plansOf } = await import('../plans.ts');
-    const { definitionsWith } = await import('../../run/plan/definitions.ts');
+    const { definitionsWith, withScenarioFile } = await import('../../run/plan/definitions.ts');
     const { withAddedPattern, withSelection } = await import('../select-pattern.ts');
-    const definitions = definitionsWith(resolved.file);
+    const definitions = await withScenarioFile(
+      definitionsWith(resolved.file),
+      resolved.config.option,
+    );
     const selection = withAddedPattern(resolved, flags, definitions);
     const config = withSelection(resolved, selection.flags, definitions);
     const { isSweep, pastKnownFailures, sweepDepth } =

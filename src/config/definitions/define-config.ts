@@ -9,6 +9,7 @@ import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import type { TrafficComparison, TrafficDefinition } from './define-traffic.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 import type { EffectIntents } from '../../core/model/intent.ts';
+import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
 
 /** Every setting is optional. User-defined systems, workloads and nemeses are listed by name. */
 export interface Config extends SettingsInput {
@@ -20,6 +21,8 @@ export interface Config extends SettingsInput {
   readonly workloads?: Readonly<Record<string, WorkloadDefinition | ActionsDefinition>>;
   /** Their names are valid values of `nemesis`. */
   readonly nemeses?: Readonly<Record<string, NemesisDefinition | OneShotDefinition>>;
+  /** Further steps of a cluster's sweep. `--scenario NAME` runs one alone. */
+  readonly scenarios?: readonly ScenarioDefinition[];
   /** The requests that `dsp explore` tests, unless `--workload` selects actions. */
   readonly traffic?: string | TrafficDefinition;
   /** How `dsp explore` compares the results of recorded traffic [like the workload]. */

@@ -111,7 +111,7 @@ export interface ScenarioWaits {
   writes(count?: number, options?: PlacedWaitOptions): Promise<void>;
   /** This many reads [1] are sent from now on. They need no response. */
   reads(count?: number, options?: PlacedWaitOptions): Promise<void>;
-  /** An event of the system has happened `count` times [1] since the last fault or healing began. */
+  /** A declared event has happened `count` times [1] since the last fault or healing began. */
   event(name: string, options?: PlacedWaitOptions & { readonly count?: number }): Promise<void>;
   /** Resolves with the leader that the nodes name instead of `old`. */
   newLeader(old: string, options?: WaitOptions): Promise<string>;

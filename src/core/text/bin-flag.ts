@@ -1,10 +1,18 @@
 /**
- * The `--bin` flag for a command that repeats a Maelstrom run. The command must name the program,
- * because dsp never starts one that only a stored plan names.
+ * The flags `--bin` and `--scenario` for a command that repeats a recorded run. The command must
+ * name them, because dsp never starts or loads what only a stored plan names.
  */
 import type { Plan } from '../model/plan.ts';
 import { quoted } from './shell-quoting.ts';
+import { scenarioFileOf } from '../model/scenarios.ts';
 
 /** With a leading space; empty for any other run. */
-export const binFlagOf = ({ system, options: { bin } }: Plan): string =>
-  system === 'maelstrom' && bin !== undefined ? ` --bin ${quoted(bin)}` : '';
+export function binFlagOf({ system, options }: Plan): string {
+  const named = {
+    bin: system === 'maelstrom' ? options['bin'] : undefined,
+    scenario: scenarioFileOf({ options }),
+  };
+  return Object.entries(named)
+    .map(([flag, value]) => (value === undefined ? '' : ` --${flag} ${quoted(value)}`))
+    .join('');
+}

@@ -15,7 +15,7 @@ import { CrashWrites } from './audit/crash-writes.ts';
 import { SweepDriver } from './driver.ts';
 import type { LoadPace, StepEnvironment } from './environment.ts';
 import { TriedStates } from './points/tried-states.ts';
-import type { Condition, PointStep } from './steps/step.ts';
+import type { ClusterStep, Condition, PointStep } from './steps/step.ts';
 import { Timings } from './timings.ts';
 import { ClientTraffic } from './traffic.ts';
 
@@ -51,14 +51,19 @@ export class StepControls {
   readonly traffic: ClientTraffic;
   readonly timings: Timings;
   readonly crashWrites: CrashWrites;
-  readonly triedStates: TriedStates;
+  triedStates: TriedStates;
   record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set(), keys: [] };
   /** Whether the sweep has seen a problem at which it stops. */
   mustStop = (): boolean => false;
   /** Written keys, as an audit would choose them; none if the workload cannot read them. */
   sampleKeys = (): readonly Key[] => [];
   /** Between the faults of one step: waits for recovery, and resolves with whether to go on. */
-  checkpoint: (upTo: 'recovery' | 'audit') => Promise<boolean> = async () => true;
+  checkpoint: (upTo: 'recovery' | 'audit', innerStep?: ClusterStep) => Promise<boolean> =
+    async () => true;
+  /** Performs a step by its id, as a part of a scenario. */
+  runStep: (id: string) => Promise<void> = async () => {};
+  /** No fault has started or ended since the last checkpoint with an audit. */
+  isAudited = false;
   /** These teach the sweep its points. `onSurge` resolves with whether it wants a longer one. */
   onSurge: (seconds: number) => Promise<boolean> = async () => false;
   onRecovery: (crash: PointStep) => Promise<void> = async () => {};
@@ -67,6 +72,8 @@ export class StepControls {
   #random: Random;
   #pace: LoadPace = 'usual';
   readonly #activeFamilies = new Set<string>();
+  /** By id, how often a step has run as a part of a scenario. */
+  readonly #innerRuns = new Map<string, number>();
   readonly #startSeconds = new Map<string, number>();
   /** The nemeses whose last undisturbed `start` was not confirmed. */
   readonly #failingFamilies = new Set<string>();
@@ -105,6 +112,36 @@ export class StepControls {
     };
     this.traffic.closeWindows();
     this.crashWrites.reset();
+  }
+
+  /**
+   * Gives `perform` a record of its own, and resolves with that. The first run of an id draws what
+   * the step would in a sweep, and each tries all its states.
+   */
+  async asInnerStep(id: string, perform: () => Promise<void>): Promise<StepRecord> {
+    const { record, triedStates, random } = this;
+    const runs = this.#innerRuns.get(id) ?? 0;
+    this.#innerRuns.set(id, runs + 1);
+    this.beginStep(runs === 0 ? id : `${id}/${runs}`);
+    this.triedStates = new TriedStates(this.environment.depth);
+    try {
+      await perform();
+      return this.record;
+    } finally {
+      this.record = record;
+      this.triedStates = triedStates;
+      this.#random = random;
+    }
+  }
+
+  /** The stream of the current step. */
+  get random(): Random {
+    return this.#random;
+  }
+
+  /** The nemeses that have had a `start` and no `stop`, the earliest first. */
+  get activeFamilies(): readonly string[] {
+    return [...this.#activeFamilies];
   }
 
   /**
@@ -230,6 +267,7 @@ export class StepControls {
 
   #perform(family: string, f: 'start' | 'stop', value: object | null): Promise<Entry> {
     this.environment.signal.throwIfAborted();
+    this.isAudited = false;
     return Promise.race([this.driver.perform(family, f, value), this.#interrupted]);
   }
 

@@ -28,10 +28,11 @@ import { stormSecondsOf } from '../plan/sweep-settings.ts';
 import { type DamageEnvironment, damageEnvironmentOf } from './damage/environment.ts';
 import { isSkipped, rolesAllowing } from './steps/skip.ts';
 import type { BasicFault, ClusterStep } from './steps/step.ts';
+import { type ScenarioEnvironment, scenarioEnvironmentOf } from './scenarios/environment.ts';
 
 export type LoadPace = 'lull' | 'usual' | 'surge';
 
-export interface StepEnvironment {
+export interface StepEnvironment extends ScenarioEnvironment {
   readonly clock: Clock;
   /** Aborts when the load ends. */
   readonly signal: AbortSignal;
@@ -169,6 +170,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
       return { [Symbol.dispose]: () => interpreter.setOperationTimeout(plan.operationTimeoutMs) };
     },
     ...diskEnvironmentOf(run),
+    ...scenarioEnvironmentOf(run),
     startSeconds() {
       const durationsNs = (cluster.nodes.restarts?.() ?? []).map((each) =>
         each.readyNs === undefined ? each.firstStartNs : each.readyNs - each.launchedNs,

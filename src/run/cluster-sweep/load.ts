@@ -12,7 +12,7 @@ export const clusterSweepLoadOf = (run: ActiveRun): Load => ({
   hasStopped: () => false,
   async run() {
     const { plan, resolved, interpreter } = run;
-    const { until, mark } = beginLoad(run, { holdsStatements: false });
+    const { until, mark } = beginLoad(run, { holdsStatements: run.actions !== undefined });
     const operations = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
     const loadEnded = new AbortController();
     const signal = AbortSignal.any([until, loadEnded.signal]);
@@ -29,7 +29,8 @@ export const clusterSweepLoadOf = (run: ActiveRun): Load => ({
         (error: unknown) => (signal.aborted ? undefined : { error }),
       )
       .finally(() => controls.driver.end());
-    await interpreter.interpret(controls.driver, until).finally(() => loadEnded.abort());
+    const loading = interpreter.interpret(controls.driver, until).finally(() => loadEnded.abort());
+    await (run.actions?.during(loading) ?? loading);
     // A random reset would reopen a watch or a session that the faults have left stuck.
     if (run.rules.patternScenarios) run.cluster.allowResets?.(false);
     const failed = await failure;

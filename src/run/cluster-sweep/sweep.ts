@@ -34,6 +34,7 @@ import { type ClusterStep, showsCrashPoints } from './steps/step.ts';
 import { adviceWithoutPartition } from './steps/needed-partition.ts';
 import { followsTraffic, noteUsedLinks, usedLinksOf } from '../phases/used-links.ts';
 import { jointRoleOf } from '../../core/model/seen-traffic.ts';
+import { runInnerStep } from './scenarios/user/inner-step.ts';
 
 /** The calm step has a steady load and then a surge, which may get to a snapshot. */
 const calmSeconds = { steady: 2, surge: 1.5 };
@@ -144,7 +145,8 @@ export class ClusterSweep {
     this.#note('sweep-step', name);
     this.#run.interpreter.showStep(`${name.id}${position}`);
     controls.beginStep(name.id);
-    controls.checkpoint = (upTo) => this.#checkpoint(upTo, name.id, step);
+    controls.checkpoint = (upTo, inner) => this.#checkpoint(upTo, name.id, inner ?? step);
+    controls.runStep = (id) => runInnerStep(controls, this.#swept, id);
     this.#auditor.beginStep();
     await (step ? this.#runFaults(step) : this.#runCalm());
     controls.calmDown();
@@ -171,10 +173,14 @@ export class ClusterSweep {
   async #checkpoint(upTo: 'recovery' | 'audit', id: string, step?: ClusterStep): Promise<boolean> {
     this.#controls.calmDown();
     this.#hasRecovered &&= (await this.#awaitRecovery()) !== undefined;
+    const { statuses, resolved } = this.#run;
+    if (this.#hasRecovered && upTo === 'audit' && statuses && resolved.sweep!.isOneScenario)
+      await this.#compareReplicas(statuses);
     if (this.#hasRecovered && upTo === 'audit')
       await (this.#auditor.canRead
         ? this.#auditor.audit(id, step)
         : this.#controls.wait(afterRecoverySeconds));
+    this.#controls.isAudited = this.#hasRecovered && upTo === 'audit';
     return this.#hasRecovered && !this.#mustStop();
   }
 

@@ -1,6 +1,6 @@
 /** The modes of a run, by name. */
 import { type ModeName, modeNameOf, type ModeSelector } from '../../core/model/mode-traits.ts';
-import type { Workload } from '../../core/seams/workload.ts';
+import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { sweepsCluster } from '../plan/sweep-settings.ts';
 import { clusterSweepMode } from './cluster-sweep.ts';
 import { explorationMode } from './exploration.ts';
@@ -23,8 +23,8 @@ export const modeOf = (plan: ModeSelector): Mode => modes[modeNameOf(plan)];
  */
 export function modeOfRun(
   plan: ModeSelector,
-  { sweep, workload }: ModeSelector & { readonly workload?: Workload },
+  { sweep, workload }: Partial<Pick<ResolvedPlan, 'sweep' | 'workload'>>,
 ): Mode {
   const mode = modeOf({ explore: plan.explore, sweep });
-  return mode === sweepMode && workload && sweepsCluster(workload) ? clusterSweepMode : mode;
+  return mode === sweepMode && workload && sweepsCluster(workload, sweep) ? clusterSweepMode : mode;
 }

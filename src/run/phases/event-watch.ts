@@ -113,6 +113,10 @@ export class EventWatch implements Disposable {
     return this.#observed.some((each) => each.name === name);
   }
 
+  observedNames(): string[] {
+    return [...new Set(this.#observed.map(({ name }) => name))];
+  }
+
   countOf(name: string, node: NodeId): number {
     return this.#counts.get(`${name} ${node}`) ?? 0;
   }

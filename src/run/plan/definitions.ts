@@ -16,12 +16,17 @@ import { maelstrom } from '../../config/maelstrom/system.ts';
 import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 import { customNemesis } from '../external/custom-nemesis.ts';
 import { suggestProcesses } from '../simulated-start.ts';
+import { loadScenario, scenariosIn } from '../../config/definitions/scenarios.ts';
+import { scenarioFileOf } from '../../core/model/scenarios.ts';
+import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
 
 export interface Definitions {
   readonly systems: Readonly<Record<string, System>>;
   readonly workloads: Readonly<Record<string, Workload>>;
   /** Only those of the configuration file; see `allNemesesOf`. */
   readonly nemeses?: Readonly<Record<string, Nemesis>>;
+  /** Those of the configuration by their names, and that of `--scenario FILE` by its path. */
+  readonly scenarios?: ReadonlyMap<string, ScenarioDefinition> | undefined;
   /** Present if there is a configuration file. */
   readonly traffic?: ConfiguredTraffic;
   /** The path of the configuration file, if there is one. */
@@ -56,6 +61,7 @@ export const definitionsWith = (
           ...workloadsIn(file, Object.keys(workloads), surroundings),
         },
         nemeses: customNemesesIn(file),
+        scenarios: scenariosIn(file),
         traffic: configuredTrafficIn(file),
         file: file.path,
         redact: file.redact,
@@ -117,7 +123,24 @@ export const isBuiltIn = (plan: Plan): boolean =>
 
 /** Reads the configuration only if the plan needs it, from the path in the plan's `--config`. */
 export const definitionsFor = async (plan: Plan, folder: string): Promise<Definitions> =>
-  isBuiltIn(plan) ? builtIn : definitionsWith(await loadConfig(plan.given?.config, folder));
+  isBuiltIn(plan)
+    ? builtIn
+    : withScenarioFile(
+        definitionsWith(await loadConfig(plan.given?.config, folder)),
+        plan.options,
+        folder,
+      );
+
+/** Loads the file that `--scenario` names, if there is one. */
+export async function withScenarioFile(
+  definitions: Definitions,
+  options: Plan['options'],
+  folder = process.cwd(),
+): Promise<Definitions> {
+  const path = scenarioFileOf({ options });
+  if (path === undefined) return definitions;
+  return { ...definitions, scenarios: new Map([[path, await loadScenario(path, folder)]]) };
+}
 
 /**
  * The definitions for a run under this runtime. A simulation loads the configuration again, so that
@@ -133,7 +156,8 @@ export async function definitionsIn(
   const simulated = await runtime.simulated();
   try {
     const loaded = await loadConfig(file, '.', (path) => simulated.load(path));
-    return definitionsWith(loaded, simulated.surroundings);
+    // A script directs the simulation from outside.
+    return { ...definitionsWith(loaded, simulated.surroundings), scenarios: definitions.scenarios };
   } catch (error) {
     suggestProcesses(error);
     throw error;

@@ -43,6 +43,7 @@ import { checkWireOptions, wireOptions } from './wire-options.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
 import { modeOf, modeOfRun } from '../modes/registry.ts';
 import { UnknownRoleError } from '../../core/model/unknown-role.ts';
+import { scenarioSettingsOf } from './scenario-settings.ts';
 
 /** The validated plan; throws a usage error for invalid settings. */
 export function makePlan(settings: Settings, definitions: Definitions): Plan {
@@ -115,7 +116,8 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
   const workload = traffic?.workload ?? lookUp('--workload', plan.workload, definitions.workloads);
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
-    const swept = { system, workload, runtime, sweep: sweepSettingsOf(plan) };
+    const sweep = { ...sweepSettingsOf(plan), ...scenarioSettingsOf(plan, definitions) };
+    const swept = { system, workload, runtime, sweep };
     return { ...swept, ...sweepNemeses(swept, definitions, plan) };
   }
   return {

@@ -14,6 +14,8 @@ import { allNemesesOf, builtIn, type Definitions } from './definitions.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
 import { sweepsCluster } from './sweep-settings.ts';
+import { usageError } from '../../core/errors.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
 
 type Swept = Omit<ResolvedPlan, 'nemeses'>;
 
@@ -26,8 +28,8 @@ export function sweepNemeses(
   const rules = rulesOf(plan);
   // Custom nemeses run the user's commands, which are not written for the built-in systems.
   const isBuiltIn = builtIn.systems[system.name] === definitions.systems[system.name];
-  const ofSystem = isBuiltIn ? builtIn : definitions;
-  const catalogue: readonly Nemesis[] = sweepsCluster(workload)
+  const ofSystem = isBuiltIn && !swept.sweep?.isOneScenario ? builtIn : definitions;
+  const catalogue: readonly Nemesis[] = sweepsCluster(workload, swept.sweep)
     ? clusterNemeses(
         swept,
         ofSystem,
@@ -83,5 +85,22 @@ function clusterNemeses(
     .filter(
       ({ needs }) => !(needs.includes('disks.crash-points') && skipped.includes('crash-point')),
     );
-  return [...faults, ...ofSystem];
+  const usual = [...faults, ...ofSystem];
+  const further = nemesesOfScenarios(swept, all).filter(
+    ({ family }) => !skipped.includes(family) && !usual.some((each) => each.family === family),
+  );
+  return [...usual, ...further];
+}
+
+function nemesesOfScenarios({ sweep }: Swept, all: readonly Nemesis[]): Nemesis[] {
+  const names = all.map(({ family }) => family);
+  const needed = sweep?.scenarios?.flatMap(({ name, needs }) => {
+    const wrong = needs?.faults?.find((family) => !names.includes(family));
+    if (wrong === undefined) return needs?.faults ?? [];
+    throw usageError(
+      `scenario ${name} needs ${wrong}, which is not a nemesis`,
+      nearestHint(wrong, names),
+    );
+  });
+  return all.filter(({ family }) => needed?.includes(family));
 }

@@ -21,6 +21,8 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { briefHint } from '../../core/text/nearest.ts';
 import type { Definitions } from './definitions.ts';
 import { unknownStep } from '../../core/model/unknown-role.ts';
+import { sweepScenario } from '../../core/model/scenarios.ts';
+import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
 
 /** Contains only the fixed settings of the load. */
 export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
@@ -30,6 +32,10 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly skip?: readonly string[] | undefined;
   /** The damage that every role survives, besides what it declares. */
   readonly survives?: readonly string[] | undefined;
+  /** The user's scenarios for this system. */
+  readonly scenarios?: readonly ScenarioDefinition[];
+  /** `--scenario` has selected one of them as the only step. */
+  readonly isOneScenario?: true;
   /** Whether to continue after a violation. */
   readonly keepsGoing: boolean;
   /** How many of a cluster's points and states are tried. */
@@ -47,8 +53,9 @@ const stormSecondsMax = 86_400;
 /** Why a step that `sweep.skip` names is not tried. */
 export const skippedByOption = `${sweepSkip} leaves it out`;
 
-/** A workload of actions gets the steps for a service, and any other those for a cluster. */
-export const sweepsCluster = (workload: Workload): boolean => workload.openRun === undefined;
+/** A workload of actions gets the steps for a service, unless it runs under a scenario. */
+export const sweepsCluster = (workload: Workload, sweep?: SweepSettings): boolean =>
+  workload.openRun === undefined || sweep?.isOneScenario === true;
 
 /** Implied by `--known`: a known violation must not hide the steps after it. */
 export const pastKnownFailures = { [sweepKeepGoing]: 'true' };
@@ -58,6 +65,7 @@ export const sweepEntry = {
     'tries every fault on a cluster, or on each role and link of a service, one at a time',
   options: {
     [sweepOnly]: 'the steps to run after the calm one, such as kill:db,slow:api:db [all]',
+    [sweepScenario]: 'the only scenario to run, as with --scenario [none]',
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
     [sweepSurvives]: `the damage to one disk that a cluster must survive: ${survivableDamages.join(', ')} [as declared]`,
     [sweepKeepGoing]: 'true: continue after a violation [false]',

@@ -9,6 +9,7 @@ import { type Settings, settingsFromConfig } from '../../config/settings.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { triggerSettings } from './bug-settings.ts';
 import { flagsOf, flagValues } from './setting-flags.ts';
+import { sweepScenario } from '../../core/model/scenarios.ts';
 
 /** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
 export function testCommand(settings: Settings): string {
@@ -16,8 +17,11 @@ export function testCommand(settings: Settings): string {
   const defaults = settingsFromConfig(configSchema.parse({ nodes: settings.nodes }));
   const { config, pattern, settings: configured = [] } = settings.given ?? {};
   const overriddenByBugs = settings.bugs.length === 0 ? [] : changedByBugs(settings);
+  // `--scenario` implies the sweep and its only step.
+  const { [sweepScenario]: scenario, 'sweep.only': _, ...options } = settings.options;
   const flags = Object.entries(flagValues).flatMap(([key, valuesIn]) => {
-    const values = valuesIn(settings);
+    if (scenario !== undefined && key === 'nemesis') return flagsOf('scenario', [scenario]);
+    const values = valuesIn(scenario === undefined ? settings : { ...settings, options });
     if (configured.includes(key) || overriddenByBugs.includes(key))
       return values.length === 0 ? (emptyListFlags[key] ?? []) : flagsOf(key, values);
     return values.join() === valuesIn(defaults).join() ? [] : flagsOf(key, values);

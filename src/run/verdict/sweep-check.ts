@@ -38,6 +38,7 @@ import { auditFindings } from './audit-findings.ts';
 import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
 import { cutLinksIn } from './uncut-links.ts';
+import { isUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
 
 /** Why a sweep is incomplete: the reason of its unknown verdict, and a description. */
 type Gap = [reason: UnknownReason, description: string];
@@ -175,7 +176,7 @@ function withCoverage(
   gap: Gap | undefined,
 ): CheckResult {
   const misses = steps
-    .filter(({ outcome }) => outcome === 'hit-nothing')
+    .filter((step) => step.outcome === 'hit-nothing' && !isUserScenario(step))
     .map((step) => (step.isUnreached ? unreachedNote(step) : missWarning(step)));
   const unfinished = gap && check.verdict.verdict === 'invalid' ? [unfinishedNote(...gap)] : [];
   return {
@@ -208,7 +209,9 @@ function whyIncomplete(
   if (cut.length > 0) return ['undecided', `the sweep was cut off at step ${cut[0]!.id}${advice}`];
   if (notRun.length > 0) return ['undecided', `${countOfAll(notRun)} did not run`];
   if (!isPlanned) return ['undecided', 'no step ran after the calm one'];
-  // The sweep is vacuous only if every step missed, except the calm one, which has no fault.
+  const unreached = missed.find(isUserScenario);
+  if (unreached) return ['vacuous', `${unreached.id} was not reached: ${unreached.why}`];
+  // Otherwise the sweep is vacuous only if every step missed, except the calm one.
   if (missed.length === 0 || missed.length < steps.length - 1) return undefined;
   const what = missed.every(({ isUnreached }) => isUnreached)
     ? 'no scenario was reached'
@@ -221,7 +224,9 @@ function whyNoneTried({ options }: Plan, sweep: readonly StepResult[]): Gap | un
   const selected = options['sweep.only']?.split(',') ?? [];
   const faults = sweep.filter((step) => !isCalm(step));
   if (faults.some(({ outcome }) => outcome !== 'not-tried')) return undefined;
-  const untried = faults.find(({ id }) => selected.includes(id));
+  const untried = faults.find(
+    ({ id }) => selected.includes(id) || (sweepScenario in options && id.startsWith('scenario:')),
+  );
   return untried && ['vacuous', `step ${untried.id} was not tried: ${untried.why}`];
 }
 

@@ -9,7 +9,7 @@
  */
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
-import { faultTimeline } from '../../core/faults/timeline.ts';
+import { type Fault, faultTimeline } from '../../core/faults/timeline.ts';
 import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
 import { uncheckedStep } from '../../core/findings/unfinished-check.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
@@ -28,6 +28,7 @@ import { damageTypes } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { firstStartResults } from '../first-start/findings.ts';
 import { otherFaultCommand, testCommand } from '../plan/test-command.ts';
+import { isUserScenario } from '../../core/model/scenarios.ts';
 
 type Outcome = Pick<StepResult, 'outcome' | 'why' | 'isUnreached'>;
 
@@ -161,11 +162,26 @@ function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Ou
   if (span.fault === 'give-up')
     return counts.timedOut > 0 ? undefined : { outcome, why: 'no client had to give up' };
   const faults = faultTimeline(marksBeforeAudit(span));
+  if (isUserScenario(span)) return vainFaultOutcome(faults);
   if (faults.some((fault) => fault.outcome === 'installed' && fault.miss === undefined))
     return undefined;
   // Prefer why an installed fault missed, then why the nemesis could not install it.
   const last = faults.at(-1);
   return { outcome, why: last?.miss?.why ?? last?.evidence.why ?? 'no fault was confirmed' };
+}
+
+/** A user's scenario may have no fault at all, but each nemesis that it uses must hit something. */
+function vainFaultOutcome(faults: readonly Fault[]): Outcome | undefined {
+  const installed = faults.filter(({ outcome }) => outcome === 'installed');
+  if (faults.length > 0 && installed.length === 0)
+    return { outcome: 'hit-nothing', why: 'no fault was confirmed' };
+  const [vain] =
+    Map.groupBy(installed, ({ family }) => family)
+      .values()
+      .find((same) => same.every(({ miss }) => miss !== undefined)) ?? [];
+  return (
+    vain && { outcome: 'hit-nothing', why: `its ${vain.family} hit nothing: ${vain.miss!.why}` }
+  );
 }
 
 /**

@@ -38,7 +38,7 @@ import { replayCommand } from '../plan/replay.ts';
 import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts';
 import { unusedDatabasesCheck } from '../phases/unused-databases.ts';
 import { decidingChecks } from './deciding-checks.ts';
-import { modeOfRun } from '../modes/registry.ts';
+import { modeOf } from '../modes/registry.ts';
 import { uncutLinkNotes } from './uncut-links.ts';
 import { withFormerTitles } from './former-titles.ts';
 
@@ -70,7 +70,7 @@ export function verdictFrom(
 
   // Collect all results. The run's mode (random, sweep or exploration) may add some from its marks.
   // A history with steps is that of a sweep, whether or not its plan says so.
-  const { judging } = modeOfRun(plan, { sweep: outline.steps.length > 0 });
+  const { judging } = modeOf({ ...plan, sweep: outline.steps.length > 0 });
   const recorded = judging.recordedChecks?.(marks) ?? [];
   // Nodes whose set-up failed may never have been joined, and then each leads its own cluster.
   const hasFailedSetUp = error !== undefined && !phases.some(({ f }) => f === 'load');

@@ -40,6 +40,10 @@ export class CrashWrites {
     return this.#workload.overwriteOf !== undefined;
   }
 
+  get isAfterCrash(): boolean {
+    return this.#stage.name === 'after';
+  }
+
   /** A key that nothing else writes. */
   freshKey(): Key {
     return this.#nextKey++;

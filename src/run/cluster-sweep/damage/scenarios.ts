@@ -36,7 +36,7 @@ export const fileScenario = (name: FileDamageName, pattern: string): Scenario =>
   target: pattern,
   condition: 'a node is started on a damaged file',
   faults: [{ family: 'disk-damage', target: 'one' }, killOfOne],
-  run: (controls, role) => damageFiles(controls, role, name, pattern),
+  run: ({ controls, role }) => damageFiles(controls, role, name, pattern),
 });
 
 /** The empty disk comes first, while the others' files are whole. */
@@ -46,7 +46,7 @@ export const damageScenarios: readonly Scenario[] = [
     target: 'one',
     condition: 'a node is started on an empty disk',
     faults: [killOfOne],
-    run: returnWithEmptyDisk,
+    run: ({ controls, role }) => returnWithEmptyDisk(controls, role),
   },
   ...fileDamages.map((name) => fileScenario(name, eachFile)),
 ];

@@ -38,7 +38,7 @@ export const membershipScenarios: readonly Scenario[] = [
     target: 'follower',
     condition: 'a follower is removed while it is cut off, and then the leader is killed',
     faults: [{ family: 'partition', target: 'one' }, ...killsAfterRemoval],
-    run: (controls, role) => new ChangeStep(controls, role).run(replaceFollower),
+    run: ({ controls, role }) => new ChangeStep(controls, role).run(replaceFollower),
   },
   {
     ...common,
@@ -48,7 +48,7 @@ export const membershipScenarios: readonly Scenario[] = [
       { family: 'partition', target: 'leader-alone' },
       { family: 'kill', target: 'leader' },
     ],
-    run: (controls, role) => new ChangeStep(controls, role).run(shrinkAtLoneLeader),
+    run: ({ controls, role }) => new ChangeStep(controls, role).run(shrinkAtLoneLeader),
   },
   {
     ...common,
@@ -63,6 +63,6 @@ export const membershipScenarios: readonly Scenario[] = [
         return 'members that return with an empty disk are removed one at a time';
       return role.nodes.length < 5 ? 'it needs 5 nodes' : undefined;
     },
-    run: (controls, role) => new ChangeStep(controls, role).run(splitWithRemoved),
+    run: ({ controls, role }) => new ChangeStep(controls, role).run(splitWithRemoved),
   },
 ];

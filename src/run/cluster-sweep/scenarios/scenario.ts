@@ -5,6 +5,7 @@
 import type { Plan } from '../../../core/model/plan.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
+import type { ScenarioDefinition } from '../../../core/seams/scenario.ts';
 
 /** What the plan of a sweep needs to know. `script.ts` adds the script. */
 export interface ScenarioSpec {
@@ -16,6 +17,8 @@ export interface ScenarioSpec {
   readonly needsLeader?: boolean;
   /** It races with the nodes' timers, so it works best while logs are short and restarts quick. */
   readonly isTimed?: boolean;
+  /** Present if a user has written it. */
+  readonly definition?: ScenarioDefinition;
   /** Its table in the results. */
   readonly group: string;
   /** What it must observe, as a clause: `a voter restarts between two candidates`. */

@@ -31,7 +31,7 @@ export const writeDuringSync: Scenario = {
   faults: ['slow-disk', 'power-loss'].map((family) => ({ family, target: 'all' })),
   appliesTo: (_, { plan, resolved }) =>
     !traitsOf(plan.runtime).isVirtual && !usesEnv(resolved.system),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     const aim = { target: 'all', ...scope, order };
     await controls.start('slow-disk', { ...aim, syncMs, overlaps: true });

@@ -1,7 +1,7 @@
 /** Runs the script of a step, and decides whether the step has shown what it claims. */
 import type { StepControls } from '../controls.ts';
 import { runPointStep } from '../points/scripts.ts';
-import type { Scenario } from '../scenarios/script.ts';
+import type { Scenario, ScriptContext } from '../scenarios/script.ts';
 import { type ClusterStep, conditionTextOf } from '../steps/step.ts';
 import { runStorm } from '../storm/storm.ts';
 import { runAction } from './actions.ts';
@@ -19,8 +19,16 @@ import {
 } from './node-faults.ts';
 import { runTrigger } from './triggers.ts';
 import { cutRoles } from './role-cuts.ts';
+import { scenarioContextOf } from '../scenarios/context/context.ts';
+import type { RoleNodes } from '../../../core/model/topology.ts';
 
 const lateWriteSeconds = 2;
+
+const contextOf = (controls: StepControls, role: RoleNodes): ScriptContext => ({
+  ...scenarioContextOf(controls, role),
+  controls,
+  role,
+});
 
 /** Injects the step's faults and heals them. */
 export async function performStep(controls: StepControls, step: ClusterStep): Promise<void> {
@@ -61,7 +69,7 @@ export async function performStep(controls: StepControls, step: ClusterStep): Pr
     case 'new-address':
       return moveNeededNode(controls, step.role);
     case 'scenario':
-      return (step.scenario as Scenario).run(controls, step.role);
+      return (step.scenario as Scenario).run(contextOf(controls, step.role));
     case 'storm':
       return runStorm(controls, step);
     case 'action':

@@ -24,7 +24,7 @@ export interface Trigger {
 }
 
 /** The trap must be set before the trigger fires, and that takes a call to each disk. */
-const armSeconds = 0.1;
+export const armSeconds = 0.1;
 
 export const prepareLoad = (controls: StepControls, waitSeconds = 0): Trigger => ({
   nodes: controls.environment.faultNodes,

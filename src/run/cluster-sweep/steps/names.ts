@@ -2,6 +2,7 @@
 import type { Plan } from '../../../core/model/plan.ts';
 import type { SweepStep } from '../../../core/model/sweep.ts';
 import type { ClusterStep, PointStep, RoleFault } from './step.ts';
+import { scenarioStepName } from '../../../core/model/scenarios.ts';
 
 const groups: Readonly<Record<RoleFault['fault'], string>> = {
   kill: 'nodes',
@@ -51,7 +52,8 @@ export function stepNameOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): SweepS
   if (step.fault === 'crash-point') return pointNameOf(step, plan);
   const role = plan.roles === undefined ? [] : [step.role.name];
   if (step.fault === 'scenario') {
-    const { name, target, group } = step.scenario;
+    const { name, target, group, definition } = step.scenario;
+    if (definition) return scenarioStepName(definition.name);
     const id = [name, ...role, target].join(':');
     return { id, fault: name, target: [...role, target].join(' '), group, isScenario: true };
   }

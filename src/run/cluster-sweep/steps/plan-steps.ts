@@ -31,6 +31,7 @@ import { cutsBetween, stepsOfTraffic } from './traffic-steps.ts';
 import type { Link } from '../../../core/model/ids.ts';
 import { jointRoleOf, withTraffic } from '../../../core/model/seen-traffic.ts';
 import { unknownStep } from '../../../core/model/unknown-role.ts';
+import { stepOfScenario } from '../scenarios/user/user-steps.ts';
 
 export type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
 
@@ -72,7 +73,10 @@ export function selectRunnable(
   const triedFaults = new Set(runnable.map((step) => stepNameOf(step, cluster.plan).fault));
   const { provesSteps } = rulesOf(cluster.plan);
   const labelOf = ({ id, fault, group }: SweepStep): string =>
-    group === 'actions' || group === roleCutGroup || (provesSteps && triedFaults.has(fault))
+    fault === 'scenario' ||
+    group === 'actions' ||
+    group === roleCutGroup ||
+    (provesSteps && triedFaults.has(fault))
       ? id
       : fault;
   const notTried = [...byReason].flatMap(([why, same]) => {
@@ -112,12 +116,25 @@ export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
       ? whyNotInjectable('crash-point', undefined, cluster)
       : step && whyNotRunnable(step, cluster);
     if ((step !== undefined || namesFirstStart(id)) && why === undefined) continue;
+    if (resolved.sweep?.isOneScenario) throw usageError(`${id} cannot run: ${why}`);
     throw unknownStep(
       id,
       `option ${sweepOnly}: "${id}" ${why === undefined ? 'is not a step' : `cannot run: ${why}`}`,
       stepHint(id, [calmStep.id, ...steps.map((each) => stepNameOf(each, plan).id)]),
     );
   }
+}
+
+/** The step that a scenario names. Throws a usage error if there is none. */
+export function findStep(
+  id: string,
+  cluster: SweptCluster,
+): { readonly step: ClusterStep; readonly whyNot: string | undefined } {
+  const all = nameableSteps(cluster);
+  const step = stepNamed(id, all, cluster.plan);
+  if (step !== undefined) return { step, whyNot: whyNotRunnable(step, cluster) };
+  const ids = all.map((each) => stepNameOf(each, cluster.plan).id);
+  throw usageError(`"${id}" is not a step that a scenario can run`, stepHint(id, ids));
 }
 
 /** The cluster before it runs: it has every privilege, and a leader if it may have one. */
@@ -196,7 +213,9 @@ function allSteps(cluster: SweptCluster): ClusterStep[] {
   ];
   if (!rulesOf(plan).patternScenarios) return steps;
   const ordered = plan.patternsByRole === undefined ? steps : withElectionsEarly(steps);
-  return withStorm(ordered, (step) => whyNotRunnable(step, cluster));
+  // The user's scenarios come first, so that they find the cluster as they do when they run alone.
+  const ofUser = (resolved.sweep?.scenarios ?? []).map((each) => stepOfScenario(each, roles));
+  return withStorm([...ofUser, ...ordered], (step) => whyNotRunnable(step, cluster));
 }
 
 /** The first step stays, because its crash shows whether the system fails over at all. */

@@ -23,7 +23,7 @@ export const killAndPowerLoss: Scenario = {
   name: 'kill+power-loss',
   condition: 'the power fails soon after the recovery from a kill',
   faults,
-  async run(controls, role) {
+  async run({ controls, role }) {
     await controls.stop(await killBeforeSync(controls, role));
     if (!(await controls.checkpoint('recovery'))) return;
     await writeFreshKeys(controls);
@@ -43,7 +43,7 @@ export const killReadAndPowerLoss: Scenario = {
     if (sweep?.depth === 'all' || sweep?.only !== undefined) return undefined;
     return 'it finds only the loss of a write that was read but never acknowledged; try --depth all';
   },
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { environment, driver, timings } = controls;
     const interrupted = new Set<Key>();
     const note = (entry: Entry): void => {

@@ -14,7 +14,7 @@ export const quietPowerLoss: Scenario = {
   name: 'quiet-power-loss',
   condition: 'the power fails while no write is open',
   faults: [{ family: 'power-loss', target: 'all' }],
-  async run(controls, role) {
+  async run({ controls, role }) {
     for (const [index, seconds] of quietSeconds.entries()) {
       if (index > 0 && !(await controls.checkpoint('audit'))) return;
       await finishWrites(controls);

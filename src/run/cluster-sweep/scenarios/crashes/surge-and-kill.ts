@@ -18,7 +18,7 @@ export const surgeAndKill: Scenario = {
   name: 'surge+kill',
   condition: 'the nodes are killed after a long surge',
   faults: [{ family: 'kill', target: 'all' }],
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { min, max } = surgeSeconds[controls.environment.depth];
     controls.surge();
     for (let seconds = 1; seconds <= max && !controls.mustStop(); seconds++) {

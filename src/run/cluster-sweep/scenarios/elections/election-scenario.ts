@@ -8,7 +8,8 @@ import type { StepControls } from '../../controls.ts';
 import { survivesOneLoss } from '../../steps/catalogue.ts';
 import type { SweptRun } from '../scenario.ts';
 import type { Scenario } from '../script.ts';
-import { Stage, Unreached } from './stage.ts';
+import { Stage } from './stage.ts';
+import { Unreached } from '../unreached.ts';
 
 export interface ElectionScript extends Pick<Scenario, 'name' | 'group' | 'condition'> {
   /** Besides those of the links. */
@@ -46,7 +47,7 @@ export const electionScenario = (script: ElectionScript): Scenario => ({
     role.external !== true &&
     resolved.system.leaderless !== true,
   whyNot: (role, run) => whyNot(script, role, run),
-  run: (controls, role) => attemptInTurn(script, controls, role),
+  run: ({ controls, role }) => attemptInTurn(script, controls, role),
 });
 
 function whyNot(

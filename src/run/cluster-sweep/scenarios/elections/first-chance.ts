@@ -5,7 +5,8 @@
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import type { NodeStatus } from '../../../../core/seams/system.ts';
 import { electionScenario } from './election-scenario.ts';
-import { exceptNodes, groupText, type NodeGroup, type Stage, Unreached } from './stage.ts';
+import { exceptNodes, groupText, type NodeGroup, type Stage } from './stage.ts';
+import { Unreached } from '../unreached.ts';
 
 /** A new leader may write an entry of its own, besides that of the scenario. */
 const strandedWrites = { wanted: 12, min: 3 };

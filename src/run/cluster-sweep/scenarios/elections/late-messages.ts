@@ -5,15 +5,8 @@
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import type { Link } from '../../../../core/model/ids.ts';
 import { electionScenario } from './election-scenario.ts';
-import {
-  bothOf,
-  exceptNodes,
-  groupText,
-  linksFrom,
-  type NodeGroup,
-  type Stage,
-  Unreached,
-} from './stage.ts';
+import { bothOf, exceptNodes, groupText, linksFrom, type NodeGroup, type Stage } from './stage.ts';
+import { Unreached } from '../unreached.ts';
 
 /** Time for requests to reach a paused node, and for released messages to be handled. */
 const deliverySeconds = 0.25;

@@ -21,8 +21,8 @@ import {
   type NodeGroup,
   quickPollMs,
   type Stage,
-  Unreached,
 } from './stage.ts';
+import { Unreached } from '../unreached.ts';
 import { electUnheard, slowElection } from './unheard-leader.ts';
 
 const backlog = { short: 4, long: 240 };

@@ -10,18 +10,9 @@ import type { RoleNodes } from '../../../../core/model/topology.ts';
 import type { NodeStatus } from '../../../../core/seams/system.ts';
 import type { RoleMembers, StepControls } from '../../controls.ts';
 import { DirectedLoad } from './directed-load.ts';
+import { Unreached } from '../unreached.ts';
 
 export type NodeGroup = readonly NodeId[];
-
-/** The situation did not arise. `isFinal` says that another attempt would not change that. */
-export class Unreached extends Error {
-  readonly isFinal: boolean;
-
-  constructor(why: string, { isFinal = false } = {}) {
-    super(why);
-    this.isFinal = isFinal;
-  }
-}
 
 export interface Delays {
   readonly links: readonly Link[];

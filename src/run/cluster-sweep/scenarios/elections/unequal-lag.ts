@@ -7,7 +7,8 @@
  */
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import { electionScenario } from './election-scenario.ts';
-import { exceptNodes, type NodeGroup, type Stage, Unreached } from './stage.ts';
+import { exceptNodes, type NodeGroup, type Stage } from './stage.ts';
+import { Unreached } from '../unreached.ts';
 
 const writes = 3;
 

@@ -10,8 +10,8 @@ import {
   type NodeGroup,
   quickPollMs,
   type Stage,
-  Unreached,
 } from './stage.ts';
+import { Unreached } from '../unreached.ts';
 
 /** A vote must make its round trip well within an election timeout. */
 const delayShares = [0.28, 0.28, 0.15];

@@ -8,7 +8,8 @@
  */
 import type { NodeStatus } from '../../../../core/seams/system.ts';
 import { electionScenario } from './election-scenario.ts';
-import { bothOf, exceptNodes, groupText, type Stage, Unreached } from './stage.ts';
+import { bothOf, exceptNodes, groupText, type Stage } from './stage.ts';
+import { Unreached } from '../unreached.ts';
 import { electUnheard, slowElection, type UnheardLeader } from './unheard-leader.ts';
 
 /** As shares of an election. The voter must be listening when the candidate times out. */

@@ -6,7 +6,8 @@
  */
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import { electionScenario } from '../elections/election-scenario.ts';
-import { bothOf, linksFrom, quickPollMs, type Stage, Unreached } from '../elections/stage.ts';
+import { bothOf, linksFrom, quickPollMs, type Stage } from '../elections/stage.ts';
+import { Unreached } from '../unreached.ts';
 import { onlyFor } from './declared.ts';
 
 /** As shares of an election. A vote may take several syncs, so later attempts have quicker ones. */

@@ -22,7 +22,7 @@ export const failedSync: Scenario = {
     ...['leader', 'follower'].map((target) => ({ family: 'kill', target })),
   ],
   appliesTo: (role, run) => follows(role, run, patternsOfFamily['disk-error']),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     const failed: NodeId[] = [];
     await inRounds(controls, order.length, async (round) => {

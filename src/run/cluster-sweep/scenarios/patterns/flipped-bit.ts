@@ -23,7 +23,7 @@ export const flippedBit: Scenario = {
     { family: 'kill', target: 'all' },
   ],
   appliesTo: (role, run) => follows(role, run, patternsOfFamily['disk-damage']),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     let flipped = 0;
     await inRounds(controls, roundsMax, async () => {

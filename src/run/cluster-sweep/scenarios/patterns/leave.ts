@@ -25,7 +25,7 @@ export const leave: Scenario = {
     role.servesClients &&
     run.resolved.system.offers.includes('leave-cluster') &&
     follows(role, run, patternsOfFamily.membership),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
     const node = exceptNodes(order, ...environment.withoutClients)[0]!;

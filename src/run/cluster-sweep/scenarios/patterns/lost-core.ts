@@ -25,7 +25,7 @@ export const lostCore: Scenario = {
     role.servesClients &&
     coreOf(role, run.resolved.system.withoutClients).length > 0 &&
     follows(role, run, ['consistent-core']),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const core = coreOf(role, controls.environment.withoutClients);
     const nodes = exceptNodes((await controls.membersOf(role)).order, ...core).toReversed();
     const seconds = Math.max(beyondLeaseSeconds(controls), controls.timings.outageSeconds(role));

@@ -4,7 +4,8 @@
  * handled.
  */
 import { electionScenario } from '../elections/election-scenario.ts';
-import { exceptNodes, linksFrom, type NodeGroup, Unreached } from '../elections/stage.ts';
+import { exceptNodes, linksFrom, type NodeGroup } from '../elections/stage.ts';
+import { Unreached } from '../unreached.ts';
 import { onlyFor } from './declared.ts';
 
 /** Time for released messages to reach the sleeping node's host. */

@@ -23,7 +23,7 @@ export const outlivedLease: Scenario = {
   condition: 'a leader is replaced while it is paused for longer than a lease',
   faults: ['leader', 'follower'].map((target) => ({ family: 'pause', target })),
   appliesTo: (role, run) => survivesOneLoss(role) && follows(role, run, ['lease']),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { driver } = controls;
     const { leader, scope } = await controls.membersOf(role);
     if (leader === undefined) return controls.notReached('the nodes agreed on no leader');

@@ -30,7 +30,7 @@ export const partialWrite: Scenario = {
     role.hasPeers &&
     role.servesClients &&
     follows(role, run, ['leaderless-quorum']),
-  async run(controls, role) {
+  async run({ controls, role }) {
     await inRounds(controls, roundsMax, async () => {
       const { order, scope } = await controls.membersOf(role);
       const fast = order[0]!;

@@ -22,7 +22,7 @@ export const restartInPast: Scenario = {
     resolved.sweep?.skip?.some((word) => /^clock-(?:ahead|back)/.test(word))
       ? 'it includes a jump of a clock, which is skipped'
       : undefined,
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
     // The last one is the leader, if that serves clients.

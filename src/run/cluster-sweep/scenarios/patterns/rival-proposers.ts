@@ -7,7 +7,8 @@
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import type { NodeId } from '../../../../core/model/ids.ts';
 import { electionScenario } from '../elections/election-scenario.ts';
-import { exceptNodes, type NodeGroup, Unreached } from '../elections/stage.ts';
+import { exceptNodes, type NodeGroup } from '../elections/stage.ts';
+import { Unreached } from '../unreached.ts';
 import { onlyFor } from './declared.ts';
 
 const starAround = (centre: NodeId, nodes: NodeGroup): NodeGroup[] =>

@@ -6,7 +6,8 @@
 import { majorityOf } from '../../../../core/model/ids.ts';
 import { slowSyncMs } from '../../scripts/node-faults.ts';
 import { electionScenario } from '../elections/election-scenario.ts';
-import { exceptNodes, groupText, Unreached } from '../elections/stage.ts';
+import { exceptNodes, groupText } from '../elections/stage.ts';
+import { Unreached } from '../unreached.ts';
 import { onlyFor } from './declared.ts';
 import { awaitDiskHit } from './disk-hits.ts';
 

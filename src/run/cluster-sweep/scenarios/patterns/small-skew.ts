@@ -22,7 +22,7 @@ export const smallSkew: Scenario = {
   // The pattern guarantees nothing unless most clocks are right.
   appliesTo: (role, run) =>
     survivesOneLoss(role) && role.servesClients && follows(role, run, ['clock-bound-wait']),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     const serving = exceptNodes(order, ...controls.environment.withoutClients);
     let requests = 0;

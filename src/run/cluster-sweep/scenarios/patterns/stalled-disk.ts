@@ -14,7 +14,7 @@ export const stalledDisk: Scenario = {
   condition: "a follower's sync takes longer than an election",
   faults: [{ family: 'slow-disk', target: 'follower' }],
   appliesTo: (role, run) => isReplicated(role) && follows(role, run, ['heartbeat']),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     const node = order[0]!;
     const seconds = controls.timings.outageSeconds(role);

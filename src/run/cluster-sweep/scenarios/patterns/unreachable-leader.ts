@@ -21,7 +21,7 @@ export const unreachableLeader: Scenario = {
     role.hasPeers &&
     run.resolved.system.stallSecondsMax?.(run.plan.options) !== undefined &&
     follows(role, run, ['leader-and-followers', 'paxos']),
-  async run(controls, role) {
+  async run({ controls, role }) {
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
     const cut = { shape: 'deaf-leader', mode: 'disconnect', ...scope, order };

@@ -4,7 +4,8 @@
  */
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import { electionScenario } from '../elections/election-scenario.ts';
-import { bothOf, Unreached } from '../elections/stage.ts';
+import { bothOf } from '../elections/stage.ts';
+import { Unreached } from '../unreached.ts';
 import { onlyFor } from './declared.ts';
 
 /** The other clients stay free for the new leader. */

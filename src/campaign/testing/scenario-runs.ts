@@ -1,0 +1,82 @@
+/** The runs of `runScenario`. They are in this process, because the script is a function of it. */
+import { checkedScenario } from '../../config/definitions/scenarios.ts';
+import { seedOfRun } from '../../config/settings.ts';
+import { harnessError, usageError } from '../../core/errors.ts';
+import { sweepScenario } from '../../core/model/scenarios.ts';
+import { sweepName } from '../../core/model/sweep.ts';
+import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
+import { runPlan } from '../../run/run.ts';
+import { toBriefVerdict } from '../workers/perform.ts';
+import { finishTest, type TestPlan, testPlanOf } from './test-plan.ts';
+import type { RunScenarioOptions, TestRun } from './test-run.ts';
+
+/** A run has state that is global to its process, so concurrent tests take turns. */
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+export function runScenarioInTurn(
+  scenario: ScenarioDefinition,
+  options: RunScenarioOptions,
+): Promise<TestRun> {
+  const turn = lastTurn.then(() => runAllClusters(scenario, options));
+  lastTurn = turn.catch(() => {});
+  return turn;
+}
+
+async function runAllClusters(
+  given: ScenarioDefinition,
+  { runs = 1, ...options }: RunScenarioOptions,
+): Promise<TestRun> {
+  const scenario = checkedScenario('runScenario: scenario', given);
+  if (!Number.isInteger(runs) || runs < 1)
+    throw usageError(`runScenario: runs is ${runs}, not a whole number of at least 1`);
+  const foreign = ['nemesis', 'repeat', 'untilFail'].find((key) => key in options);
+  if (foreign !== undefined)
+    throw usageError(
+      `runScenario has no option ${foreign}: the script has the faults, and runs repeats it`,
+    );
+  const option = { ...options.option, [sweepScenario]: scenario.name };
+  const planned = await testPlanOf({ ...options, nemesis: [sweepName], option }, scenario);
+  const signal = options.signal ?? AbortSignal.any([]);
+  return untilDecided(runs, (ordinal) => runOnce(planned, ordinal, signal));
+}
+
+/** An `unknown` run is replaced, as long as they are not more than the `runs` that are wanted. */
+export async function untilDecided<Run extends Pick<TestRun, 'verdict' | 'summary' | 'folder'>>(
+  runs: number,
+  run: (ordinal: number) => Promise<Run>,
+): Promise<Run> {
+  const counts = { valid: 0, unknown: 0 };
+  for (let ordinal = 1; ; ordinal++) {
+    const result = await run(ordinal);
+    const { verdict, summary, folder } = result;
+    if (verdict === 'invalid') return result;
+    counts[verdict] += 1;
+    if (counts.valid === runs) return result;
+    if (counts.unknown > runs)
+      throw harnessError(
+        `${counts.unknown} of ${ordinal} runs were unknown: ${summary} (${folder})`,
+      );
+  }
+}
+
+async function runOnce(
+  { plan, config, definitions }: TestPlan,
+  ordinal: number,
+  signal: AbortSignal,
+): Promise<TestRun> {
+  signal.throwIfAborted();
+  const { folder, verdict } = await runPlan(
+    { ...plan, seed: seedOfRun(plan.seed, ordinal) },
+    {
+      definitions,
+      outFolder: config.out,
+      keep: config.keep,
+      stopOnViolation: config.stopOnViolation,
+      // With a listener the history is judged live, so that the rounds stop at a violation.
+      onViolation: () => {},
+      signal,
+      stopNow: AbortSignal.any([]),
+    },
+  );
+  return finishTest(folder, toBriefVerdict(verdict));
+}
