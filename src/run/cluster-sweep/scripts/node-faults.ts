@@ -2,10 +2,10 @@
 import type { CrashKind } from '../../../core/faults/crash-point.ts';
 import { evidenceOf } from '../../../core/faults/evidence.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
-import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { RoleMembers, StepControls } from '../controls.ts';
 import type { NodeTarget } from '../steps/step.ts';
 import { awaitNewLeader, outlastLeader, type RoleStep } from './failover.ts';
+import type { ScriptContext } from '../scenarios/script.ts';
 
 type NodeStep = RoleStep & { readonly target: NodeTarget };
 
@@ -25,24 +25,23 @@ function aimAt(target: NodeTarget, { order, scope }: RoleMembers): object {
 }
 
 export async function crashNodes(
-  controls: StepControls,
+  { cluster, until, load, controls }: ScriptContext,
   step: NodeStep & { readonly fault: CrashKind | 'kill-again' },
 ): Promise<void> {
   const { role, target } = step;
   const family = step.fault === 'kill-again' ? 'kill' : step.fault;
   const fields = step.fault === 'kill-again' ? { again: true } : {};
   const members = await controls.membersOf(role);
-  controls.surge();
-  await controls.wait(leadSeconds);
+  load.surge();
+  await until.elapsed(leadSeconds);
   // `kill-again:all` and `slow-kill:all` are the kills of all nodes that meet open writes.
   if (step.fault === 'kill' && target === 'all') await finishWrites(controls);
   else await writeOnce(controls, 'half');
   const fault = await controls.start(family, { ...aimAt(target, members), ...fields });
-  controls.driver.isHeld = false;
-  controls.calmDown();
-  await (target === 'leader' ? outlastLeader(controls, step, members, fault) : controls.wait(0.3));
-  if (target === 'follower') await controls.wait(controls.environment.outageSecondsMin);
-  await controls.stop(family);
+  load.usual();
+  await (target === 'leader' ? outlastLeader(controls, step, members, fault) : until.elapsed(0.3));
+  if (target === 'follower') await until.elapsed(controls.environment.outageSecondsMin);
+  await cluster.heal(family);
 }
 
 /** Sends writes to fresh keys from now until the crash, and waits for the first to be accepted. */
@@ -65,57 +64,65 @@ export async function finishWrites(controls: StepControls): Promise<void> {
   await controls.waitFor(() => !controls.traffic.hasOpenWrites, secondsMax, pollMs);
 }
 
-export async function pauseNodes(controls: StepControls, step: NodeStep): Promise<void> {
+export async function pauseNodes(
+  { cluster, until, controls }: ScriptContext,
+  step: NodeStep,
+): Promise<void> {
   const members = await controls.membersOf(step.role);
   const fault = await controls.start('pause', aimAt(step.target, members));
   if (step.target === 'leader') await outlastLeader(controls, step, members, fault);
-  else await controls.wait(controls.timings.outageSeconds(step.role));
-  await controls.stop('pause');
+  else await until.elapsed(controls.timings.outageSeconds(step.role));
+  await cluster.heal('pause');
 }
 
 /** Slow syncs widen the time in which a node has acknowledged more than it has stored. */
 export async function crashOnSlowDisks(
-  controls: StepControls,
+  { cluster, until, load, controls }: ScriptContext,
   step: NodeStep & { readonly crash: CrashKind },
 ): Promise<void> {
   const members = await controls.membersOf(step.role);
-  await controls.start('slow-disk', { ...aimAt('all', members), syncMs: slowSyncMs });
-  controls.surge();
+  await cluster.inject('slow-disk', { ...aimAt('all', members), syncMs: slowSyncMs });
+  load.surge();
   // Few writes are accepted on slow disks, so the step does not wait for them.
   controls.crashWrites.beforeCrash('half');
-  await controls.wait(1);
+  await until.elapsed(1);
   const fault = await controls.start(step.crash, aimAt(step.target, members));
-  controls.calmDown();
-  await controls.stop('slow-disk');
+  load.usual();
+  await cluster.heal('slow-disk');
   if (step.target === 'leader') await outlastLeader(controls, step, members, fault);
-  await controls.stop(step.crash);
+  await cluster.heal(step.crash);
 }
 
 /** Kills the leader, and then its successor as soon as that is known. */
-export async function killNewLeader(controls: StepControls, role: RoleNodes): Promise<void> {
+export async function killNewLeader({
+  cluster,
+  load,
+  controls,
+  role,
+}: ScriptContext): Promise<void> {
   const members = await controls.membersOf(role);
   const old = members.leader;
-  await controls.start('kill', aimAt('leader', members));
-  controls.surge();
+  await cluster.inject('kill', aimAt('leader', members));
+  load.surge();
   if (old !== undefined && (await awaitNewLeader(controls, role, old)) !== undefined) {
     const second = await controls.start('kill', aimAt('leader', members));
     const { hitsLeader, leader } = evidenceOf(second.value);
     if (hitsLeader === true)
       controls.observe('second-leader-hit', `${leader} took over from ${old}, and was killed`);
   } else controls.miss('no other node became the leader');
-  controls.calmDown();
-  await controls.stop('kill');
+  load.usual();
+  await cluster.heal('kill');
 }
 
 export async function jumpClock(
-  controls: StepControls,
+  { cluster, controls }: ScriptContext,
   { role, target }: NodeStep,
   direction: 1 | -1,
 ): Promise<void> {
   const aim = aimAt(target, await controls.membersOf(role));
   // The nemesis observes the clocks for a second before it confirms the fault.
-  await controls.start('clock', { ...aim, mode: 'offset', offsetMs: direction * clockJumpMs });
-  await controls.stop('clock');
+  await cluster.inject('clock', { ...aim, mode: 'offset', offsetMs: direction * clockJumpMs });
+  await cluster.heal('clock');
 }
 
 export async function restartNodes(
@@ -127,7 +134,7 @@ export async function restartNodes(
 }
 
 /** The nodes stay at the next version, because `next` does not promise a way back. */
-export async function upgradeNodes(controls: StepControls, role: RoleNodes): Promise<void> {
+export async function upgradeNodes({ cluster, controls, role }: ScriptContext): Promise<void> {
   const { traffic, timings } = controls;
   const { order } = await controls.membersOf(role);
   const { type } = await controls.start('upgrade', { order, back: false });
@@ -135,5 +142,5 @@ export async function upgradeNodes(controls: StepControls, role: RoleNodes): Pro
     type === 'ok' &&
     (traffic.writes === 0 || (await controls.waitForWrites(5, timings.restartSecondsMax())));
   if (isServing) controls.observe('upgraded', `the next version runs on ${role.nodes.join(', ')}`);
-  await controls.stop('upgrade');
+  await cluster.heal('upgrade');
 }

@@ -14,68 +14,74 @@ import {
   jumpClock,
   killNewLeader,
   pauseNodes,
-  restartNodes,
   upgradeNodes,
 } from './node-faults.ts';
 import { runTrigger } from './triggers.ts';
 import { cutRoles } from './role-cuts.ts';
 import { scenarioContextOf } from '../scenarios/context/context.ts';
-import type { RoleNodes } from '../../../core/model/topology.ts';
+import { Unreached } from '../scenarios/unreached.ts';
 
 const lateWriteSeconds = 2;
 
-const contextOf = (controls: StepControls, role: RoleNodes): ScriptContext => ({
-  ...scenarioContextOf(controls, role),
-  controls,
-  role,
-});
-
 /** Injects the step's faults and heals them. */
 export async function performStep(controls: StepControls, step: ClusterStep): Promise<void> {
+  // These choose their own nodes, in any role.
+  if (step.fault === 'storm') return runStorm(controls, step);
+  if (step.fault === 'action') return runAction(controls, step);
+  if (step.fault === 'crash-point') return runPointStep(controls, step);
+  const context = { ...scenarioContextOf(controls, step.role), controls, role: step.role };
+  try {
+    await runScript(context, step);
+  } catch (error) {
+    if (!(error instanceof Unreached)) throw error;
+    controls.notReached(error.message);
+    context.load.usual();
+    await context.cluster.heal();
+  }
+}
+
+type StepOfRole = Exclude<ClusterStep, { readonly fault: 'storm' | 'action' | 'crash-point' }>;
+
+async function runScript(context: ScriptContext, step: StepOfRole): Promise<void> {
+  const { cluster, controls } = context;
   switch (step.fault) {
     case 'kill':
     case 'power-loss':
     case 'kill-again':
-      return crashNodes(controls, step);
+      return crashNodes(context, step);
     case 'slow-crash':
-      return crashOnSlowDisks(controls, step);
+      return crashOnSlowDisks(context, step);
     case 'pause':
-      return pauseNodes(controls, step);
+      return pauseNodes(context, step);
     case 'clock-ahead':
-      return jumpClock(controls, step, 1);
+      return jumpClock(context, step, 1);
     case 'clock-back':
-      return jumpClock(controls, step, -1);
+      return jumpClock(context, step, -1);
     case 'restart':
-      return restartNodes(controls, (await controls.membersOf(step.role)).order);
+      return cluster.restart((await controls.membersOf(step.role)).order);
     case 'upgrade':
-      return upgradeNodes(controls, step.role);
+      return upgradeNodes(context);
     case 'partition':
-      return cutShape(controls, step);
+      return cutShape(context, step);
     case 'role-cut':
-      return cutRoles(controls, step);
+      return cutRoles(context, step);
     case 'kill-successor':
-      return killNewLeader(controls, step.role);
+      return killNewLeader(context);
     case 'succession':
-      return cutSuccessiveLeaders(controls, step.role);
+      return cutSuccessiveLeaders(context);
     case 'catch-up':
       return runTrigger(await lagFollower(controls, step.role));
     case 'catch-up+kill':
       return killDuringCatchUp(controls, step.role);
     case 'slow-link':
     case 'flaky-link':
-      return degradeLinks(controls, step.role, step.fault, step.target);
+      return degradeLinks(context, step.fault, step.target);
     case 'unresolved-name':
       return startWithoutNames(controls, step.role);
     case 'new-address':
       return moveNeededNode(controls, step.role);
     case 'scenario':
-      return (step.scenario as Scenario).run(contextOf(controls, step.role));
-    case 'storm':
-      return runStorm(controls, step);
-    case 'action':
-      return runAction(controls, step);
-    case 'crash-point':
-      return runPointStep(controls, step);
+      return (step.scenario as Scenario).run(context);
   }
 }
 

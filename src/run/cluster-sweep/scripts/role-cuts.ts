@@ -1,6 +1,5 @@
 /** The scripts of the steps that cut one role from others, while its nodes keep their peers. */
 import type { NodeId } from '../../../core/model/ids.ts';
-import type { StepControls } from '../controls.ts';
 import type { RoleCut } from '../steps/step.ts';
 import {
   awaitRequestsAt,
@@ -8,20 +7,23 @@ import {
   outlastElection,
   type RoleStep,
 } from './failover.ts';
+import type { ScriptContext } from '../scenarios/script.ts';
 
-export async function cutRoles(controls: StepControls, step: RoleCut & RoleStep): Promise<void> {
+export async function cutRoles(
+  { cluster, until, controls }: ScriptContext,
+  step: RoleCut & RoleStep,
+): Promise<void> {
   const { role, from, observes } = step;
   const { timings } = controls;
   const others = from.flatMap(({ nodes }) => nodes);
   const cutDuring = async (side: readonly NodeId[], hold: () => Promise<void>): Promise<void> => {
-    const groups = [side, others];
-    await controls.start('partition', { groups, mode: 'blackhole', order: groups.flat() });
+    await cluster.isolate(side, { from: others, mode: 'blackhole' });
     await hold();
-    await controls.stop('partition');
+    await cluster.heal('partition');
   };
   const outageSeconds = Math.max(...[role, ...from].map((each) => timings.outageSeconds(each)));
   const holdForOutage = async (node: NodeId): Promise<void> => {
-    await controls.wait(outageSeconds);
+    await until.elapsed(outageSeconds);
     // The node may hold a lease that outlasts the outage, and no status shows when that ends.
     if (step.target === 'one') await awaitWritesElsewhere(controls, role, node);
     if (role.servesClients) await awaitRequestsAt(controls, node);

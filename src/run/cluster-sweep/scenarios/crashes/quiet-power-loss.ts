@@ -14,11 +14,11 @@ export const quietPowerLoss: Scenario = {
   name: 'quiet-power-loss',
   condition: 'the power fails while no write is open',
   faults: [{ family: 'power-loss', target: 'all' }],
-  async run({ controls, role }) {
+  async run({ until, controls, role }) {
     for (const [index, seconds] of quietSeconds.entries()) {
       if (index > 0 && !(await controls.checkpoint('audit'))) return;
       await finishWrites(controls);
-      await controls.wait(seconds);
+      await until.elapsed(seconds);
       if (!controls.traffic.hasOpenWrites)
         controls.observe('scenario', `the clients had paused for ${seconds} s`);
       await crashRole(controls, role, 'power-loss');

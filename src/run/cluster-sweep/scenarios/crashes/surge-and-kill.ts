@@ -18,11 +18,11 @@ export const surgeAndKill: Scenario = {
   name: 'surge+kill',
   condition: 'the nodes are killed after a long surge',
   faults: [{ family: 'kill', target: 'all' }],
-  async run({ controls, role }) {
+  async run({ until, load, controls, role }) {
     const { min, max } = surgeSeconds[controls.environment.depth];
-    controls.surge();
+    load.surge();
     for (let seconds = 1; seconds <= max && !controls.mustStop(); seconds++) {
-      await controls.wait(1);
+      await until.elapsed(1);
       const wantsMore = await controls.onSurge(1);
       if (seconds >= min && !wantsMore) break;
     }

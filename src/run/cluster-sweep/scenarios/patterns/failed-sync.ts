@@ -22,16 +22,16 @@ export const failedSync: Scenario = {
     ...['leader', 'follower'].map((target) => ({ family: 'kill', target })),
   ],
   appliesTo: (role, run) => follows(role, run, patternsOfFamily['disk-error']),
-  async run({ controls, role }) {
+  async run({ cluster, until, controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     const failed: NodeId[] = [];
     await inRounds(controls, order.length, async (round) => {
       const node = order[round]!;
       const aim = { target: 'one', ...scope, order: [node] };
-      await controls.start('disk-error', { ...aim, of: 'sync', lasting: false });
+      await cluster.inject('disk-error', { ...aim, of: 'sync', lasting: false });
       if (await awaitDiskHit(controls, node, 'error')) failed.push(node);
-      await controls.wait(writingSeconds);
-      await controls.stop('disk-error');
+      await until.elapsed(writingSeconds);
+      await cluster.heal('disk-error');
       controls.record.crashed.add(node);
     });
     if (failed.length === 0) return controls.notReached('no node synced while its disk was faulty');

@@ -23,7 +23,7 @@ export const flippedBit: Scenario = {
     { family: 'kill', target: 'all' },
   ],
   appliesTo: (role, run) => follows(role, run, patternsOfFamily['disk-damage']),
-  async run({ controls, role }) {
+  async run({ cluster, controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     let flipped = 0;
     await inRounds(controls, roundsMax, async () => {
@@ -32,7 +32,7 @@ export const flippedBit: Scenario = {
       flipped += damage.length;
       for (const node of order) controls.record.crashed.add(node);
       await controls.waitForWrites(10, controls.timings.outageSeconds(role));
-      await controls.stop('disk-damage');
+      await cluster.heal('disk-damage');
     });
     if (flipped === 0) return controls.notReached('no node had synced any data');
     controls.observe(

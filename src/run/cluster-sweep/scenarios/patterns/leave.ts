@@ -25,7 +25,7 @@ export const leave: Scenario = {
     role.servesClients &&
     run.resolved.system.offers.includes('leave-cluster') &&
     follows(role, run, patternsOfFamily.membership),
-  async run({ controls, role }) {
+  async run({ cluster, until, controls, role }) {
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
     const node = exceptNodes(order, ...environment.withoutClients)[0]!;
@@ -35,9 +35,9 @@ export const leave: Scenario = {
       order: [node],
     });
     const window = traffic.fromNow();
-    await controls.wait(Math.max(timings.outageSeconds(role), environment.outageSecondsMin));
+    await until.elapsed(Math.max(timings.outageSeconds(role), environment.outageSecondsMin));
     const writes = window.writesAcceptedElsewhere([node]);
-    await controls.stop('membership');
+    await cluster.heal('membership');
     const response = String(fields(evidenceOf(value).struck?.[node])['leave']);
     if (response !== 'answered')
       return controls.notReached(`${node} was asked to leave: ${response}`);

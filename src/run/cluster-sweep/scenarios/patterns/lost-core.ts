@@ -25,15 +25,14 @@ export const lostCore: Scenario = {
     role.servesClients &&
     coreOf(role, run.resolved.system.withoutClients).length > 0 &&
     follows(role, run, ['consistent-core']),
-  async run({ controls, role }) {
+  async run({ cluster, until, controls, role }) {
     const core = coreOf(role, controls.environment.withoutClients);
     const nodes = exceptNodes((await controls.membersOf(role)).order, ...core).toReversed();
     const seconds = Math.max(beyondLeaseSeconds(controls), controls.timings.outageSeconds(role));
     await inRounds(controls, nodes.length, async (round) => {
-      const groups = [[nodes[round]!], core];
-      await controls.start('partition', { groups, mode: 'blackhole', order: groups.flat() });
-      await controls.wait(seconds);
-      await controls.stop('partition');
+      await cluster.isolate(nodes[round]!, { from: core, mode: 'blackhole' });
+      await until.elapsed(seconds);
+      await cluster.heal('partition');
       const cut = nodes.slice(0, round + 1).join(', ');
       controls.observe(
         'scenario',

@@ -23,22 +23,21 @@ export const outlivedLease: Scenario = {
   condition: 'a leader is replaced while it is paused for longer than a lease',
   faults: ['leader', 'follower'].map((target) => ({ family: 'pause', target })),
   appliesTo: (role, run) => survivesOneLoss(role) && follows(role, run, ['lease']),
-  async run({ controls, role }) {
-    const { driver } = controls;
+  async run({ cluster, until, load, controls, role }) {
     const { leader, scope } = await controls.membersOf(role);
     if (leader === undefined) return controls.notReached('the nodes agreed on no leader');
     const pauseSeconds = beyondLeaseSeconds(controls);
     await inRounds(controls, roundsMax, async (round) => {
       // Clients keep their locks while the load is held.
-      driver.isHeld = true;
-      await controls.start('pause', { target: 'one', ...scope, order: [leader] });
+      load.hold();
+      await cluster.inject('pause', { target: 'one', ...scope, order: [leader] });
       const [successor] = await Promise.all([
         round === 0 ? awaitNewLeader(controls, role, leader) : undefined,
-        controls.wait(pauseSeconds),
+        until.elapsed(pauseSeconds),
       ]);
-      await controls.stop('pause');
-      await controls.wait(revocationSeconds);
-      driver.isHeld = false;
+      await cluster.heal('pause');
+      await until.elapsed(revocationSeconds);
+      load.usual();
       if (successor === undefined) return;
       const evidence = `${successor} took over while ${leader} was paused for ${pauseSeconds.toFixed(1)} s`;
       controls.observe('scenario', evidence);

@@ -30,7 +30,7 @@ export const partialWrite: Scenario = {
     role.hasPeers &&
     role.servesClients &&
     follows(role, run, ['leaderless-quorum']),
-  async run({ controls, role }) {
+  async run({ cluster, controls, role }) {
     await inRounds(controls, roundsMax, async () => {
       const { order, scope } = await controls.membersOf(role);
       const fast = order[0]!;
@@ -38,16 +38,16 @@ export const partialWrite: Scenario = {
       const load = new DirectedLoad(controls);
       await load.hold();
       const slow = exceptNodes(order, fast);
-      await controls.start('slow-disk', { target: 'all', ...scope, order: slow, syncMs });
+      await cluster.inject('slow-disk', { target: 'all', ...scope, order: slow, syncMs });
       const seconds = controls.stopwatch();
       const writes = await load.strand(fast, writesWanted, { mustLead: false });
       const isSyncing = await awaitDiskHit(controls, other, 'slow', syncMs / 2000);
       const isInTime = isSyncing && 1000 * seconds() < syncMs;
       const readsBefore = await load.read(fast, writesWanted);
-      await controls.start('partition', { shape: 'one', mode: 'disconnect', ...scope, order });
+      await cluster.inject('partition', { shape: 'one', mode: 'disconnect', ...scope, order });
       const readsAfter = await load.read(other, writesWanted);
-      await controls.stop('slow-disk');
-      await controls.stop('partition');
+      await cluster.heal('slow-disk');
+      await cluster.heal('partition');
       load.release();
       if (!isInTime || Math.min(writes, readsBefore, readsAfter) === 0) return;
       const evidence = `${fast} was asked while ${other} synced ${counted(writes, 'write')}, and then ${other} without it`;

@@ -22,20 +22,20 @@ export const restartInPast: Scenario = {
     resolved.sweep?.skip?.some((word) => /^clock-(?:ahead|back)/.test(word))
       ? 'it includes a jump of a clock, which is skipped'
       : undefined,
-  async run({ controls, role }) {
+  async run({ cluster, controls, role }) {
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
     // The last one is the leader, if that serves clients.
     const node = exceptNodes(order, ...environment.withoutClients).at(-1)!;
     const skew = { mode: 'offset', offsetMs: clockJumpMs };
-    await controls.start('clock', { target: 'one', ...scope, order: [node], ...skew });
+    await cluster.inject('clock', { target: 'one', ...scope, order: [node], ...skew });
     const writesBefore = traffic.writes;
     await controls.waitForWrites(20, timings.outageSeconds(role));
     const writes = traffic.writes - writesBefore;
     const seconds = controls.stopwatch();
-    await controls.start('kill', { target: 'all', ...scope, order });
-    await controls.stop('clock');
-    await controls.stop('kill');
+    await cluster.inject('kill', { target: 'all', ...scope, order });
+    await cluster.heal('clock');
+    await cluster.heal('kill');
     if (writes === 0) return controls.notReached(`no write succeeded while ${node} was ahead`);
     if (1000 * seconds() > clockJumpMs)
       return controls.notReached('the restart took longer than the clock was ahead');

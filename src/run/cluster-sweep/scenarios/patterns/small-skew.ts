@@ -22,18 +22,18 @@ export const smallSkew: Scenario = {
   // The pattern guarantees nothing unless most clocks are right.
   appliesTo: (role, run) =>
     survivesOneLoss(role) && role.servesClients && follows(role, run, ['clock-bound-wait']),
-  async run({ controls, role }) {
+  async run({ cluster, until, controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     const serving = exceptNodes(order, ...controls.environment.withoutClients);
     let requests = 0;
     await inRounds(controls, offsetsMs.length, async (round) => {
       const node = serving[round % serving.length]!;
       const skew = { mode: 'offset', offsetMs: offsetsMs[round] };
-      await controls.start('clock', { target: 'one', ...scope, order: [node], ...skew });
+      await cluster.inject('clock', { target: 'one', ...scope, order: [node], ...skew });
       const { requestsAt } = controls.traffic.fromNow();
-      await controls.wait(skewSeconds);
+      await until.elapsed(skewSeconds);
       requests += requestsAt.get(node) ?? 0;
-      await controls.stop('clock');
+      await cluster.heal('clock');
     });
     if (requests === 0) return controls.notReached('no client asked a node with clock skew');
     controls.observe('scenario', `nodes with clock skew got ${counted(requests, 'request')}`);

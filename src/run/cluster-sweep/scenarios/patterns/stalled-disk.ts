@@ -14,18 +14,18 @@ export const stalledDisk: Scenario = {
   condition: "a follower's sync takes longer than an election",
   faults: [{ family: 'slow-disk', target: 'follower' }],
   appliesTo: (role, run) => isReplicated(role) && follows(role, run, ['heartbeat']),
-  async run({ controls, role }) {
+  async run({ cluster, until, controls, role }) {
     const { order, scope } = await controls.membersOf(role);
     const node = order[0]!;
     const seconds = controls.timings.outageSeconds(role);
     // The step before this one is a valid reason for a suspicion until then.
-    await controls.wait(controls.environment.outageSecondsMin);
+    await until.elapsed(controls.environment.outageSecondsMin);
     const syncMs = Math.round(1000 * seconds);
-    await controls.start('slow-disk', { target: 'one', ...scope, order, syncMs });
+    await cluster.inject('slow-disk', { target: 'one', ...scope, order, syncMs });
     const isStalled = await awaitDiskHit(controls, node, 'slow', 2 * seconds);
-    await controls.stop('slow-disk');
+    await cluster.heal('slow-disk');
     if (!isStalled) return controls.notReached(`${node} did not sync`);
-    await controls.wait(seconds);
+    await until.elapsed(seconds);
     controls.observe('scenario', `a sync of ${node} took ${seconds.toFixed(1)} s`);
   },
 };

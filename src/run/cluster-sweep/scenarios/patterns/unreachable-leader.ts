@@ -21,7 +21,7 @@ export const unreachableLeader: Scenario = {
     role.hasPeers &&
     run.resolved.system.stallSecondsMax?.(run.plan.options) !== undefined &&
     follows(role, run, ['leader-and-followers', 'paxos']),
-  async run({ controls, role }) {
+  async run({ cluster, controls, role }) {
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
     const cut = { shape: 'deaf-leader', mode: 'disconnect', ...scope, order };
@@ -31,7 +31,7 @@ export const unreachableLeader: Scenario = {
     const secondsMax = environment.stallSecondsMax! + timings.outageSeconds(role);
     const goesOn = await controls.waitFor(() => acceptedWritesAt.size > 0, secondsMax);
     const outcome = `${goesOn ? 'a write was accepted after' : 'no write was accepted for'} ${seconds().toFixed(1)} s`;
-    await controls.stop('partition');
+    await cluster.heal('partition');
     if (hitsLeader !== true) return controls.notReached('the nodes agreed on no leader');
     controls.observe('scenario', `no peer could connect to ${leader}; ${outcome}`);
   },
