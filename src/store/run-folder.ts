@@ -33,6 +33,8 @@ export const runFiles = {
   shrunk: 'shrunk.json',
   /** Only after `dsp shrink` has seen a failure of real nodes again. */
   reproduction: 'reproduction.json',
+  /** Only for a run of one scenario. */
+  scenario: 'scenario.ts',
   log: 'dsp.log',
   nodes: 'nodes',
   /** Only after a violation that followed a crash or a fault of a served disk. */
