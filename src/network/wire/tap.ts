@@ -23,6 +23,7 @@ import { nsPerMs } from '../../core/time.ts';
 import { type Access, accessOf } from '../../core/wire/access.ts';
 import { briefOf } from '../../core/wire/brief.ts';
 import type { ProtocolName, UnreadLink } from '../../core/wire/exchange.ts';
+import { Http2Replies } from './http2-replies.ts';
 import { Injector } from './injector.ts';
 import type { OpenExchange, Policy, WireReply } from './policy.ts';
 import { readerFor } from './readers.ts';
@@ -92,6 +93,9 @@ export class Tap {
   #isInTransaction = false;
   /** The last chunk that was delivered since the receiver sent data. */
   #awaitingReply: Chunk | undefined;
+  /** The last chunk that was delivered since the last reply. In HTTP/2, not all data is one. */
+  #unreplied: Chunk | undefined;
+  readonly #http2 = new Http2Replies();
   #nowNs = 0;
 
   constructor(options: TapOptions) {
@@ -162,6 +166,7 @@ export class Tap {
     const requests: OpenExchange[] = (this.#chunkRequests = []);
     if (typeof data === 'string') return { requests, holdMs: 0, brief: () => data };
     this.#preamble = undefined;
+    this.#http2.fromClient(data);
     if (!this.isBroken) this.#readerNow()?.fromClient(data);
     let holdMs = 0;
     for (const request of requests)
@@ -179,6 +184,7 @@ export class Tap {
   deliver(chunk: Chunk, heldMs = 0): boolean {
     if (this.isBroken) return false;
     this.#awaitingReply = chunk;
+    this.#unreplied = chunk;
     this.observer?.delivered(this, chunk);
     if (chunk.requests.length === 0) return true;
     const nowNs = this.#options.nowNs();
@@ -198,7 +204,9 @@ export class Tap {
 
   /** Takes the receiver's next data. Returns false if it must not be forwarded. */
   fromReceiver(data: Uint8Array | string): boolean {
-    const chunk = this.#awaitingReply;
+    const isReply = typeof data === 'string' || this.#http2.fromServer(data);
+    const chunk = isReply ? this.#unreplied : undefined;
+    if (isReply) this.#unreplied = undefined;
     this.#awaitingReply = undefined;
     const endConnection = chunk && !this.isBroken ? this.#decideReply(chunk) : undefined;
     if (typeof data !== 'string') this.#readerNow()?.fromServer(data);
