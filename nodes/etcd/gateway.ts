@@ -1,15 +1,8 @@
-/**
- * Makes one call to etcd's JSON gateway, and classifies its errors.
- *
- * Only `too many requests` proves that nothing was done: the node checks how far applying lags
- * behind committing before it proposes anything (etcd's v3_server.go,
- * processInternalRaftRequestOnce). All other errors can occur after the proposal, on the node that
- * made it or on the way back. `no leader` and bad requests are treated the same, because exceptions
- * for them would gain little.
- */
+/** Makes one call to etcd's JSON gateway. */
 import { messageOf } from '../../src/core/errors.ts';
-import { SessionError, type SessionErrorCode } from '../../src/core/model/error-registry.ts';
+import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { HttpTextResponse, HttpConnection } from '../sdk/host/http-connection.ts';
+import { etcdErrorOf } from './errors.ts';
 
 /**
  * A JSON object of the gateway. 64-bit numbers are strings, and fields that are zero, false or
@@ -41,11 +34,17 @@ export async function logIn(
   login: EtcdLogin,
   signal: AbortSignal,
 ): Promise<void> {
+  const response = callGateway(connection, 'auth/authenticate', login, signal);
+  connection.authorization = await tokenFrom(response);
+}
+
+/** The token in the response to a login. Undefined if the cluster needs none. */
+export async function tokenFrom(response: Promise<GatewayJson>): Promise<string | undefined> {
   try {
-    const { token } = await callGateway(connection, 'auth/authenticate', login, signal);
-    connection.authorization = String(token);
+    return String((await response)['token']);
   } catch (error) {
-    if (!messageOf(error).includes('authentication is not enabled')) throw error;
+    if (messageOf(error).includes('authentication is not enabled')) return undefined;
+    throw error;
   }
 }
 
@@ -56,20 +55,12 @@ const withoutHeader = new Set(['maintenance/defragment', 'maintenance/transfer-l
 export const isGatewayJson = (value: unknown): value is GatewayJson =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** etcd's error messages by their beginning, and the code for each. */
-const errorCodes: readonly (readonly [description: string, code: SessionErrorCode])[] = [
-  ['etcdserver: too many requests', 'too-many-waiting'],
-  ['etcdserver: request timed out', 'timeout'],
-  ['etcdserver: leader changed', 'leader-changed'],
-];
-
 /** etcd 3.4 and 3.5 send `error` and `message`, later versions only `message`. */
 function errorOf(response: HttpTextResponse, fields: GatewayJson | undefined): SessionError {
   const description = fields?.['message'] ?? fields?.['error'];
   if (typeof description !== 'string')
     return new SessionError('node-failed', `status ${response.status}: ${excerpt(response)}`);
-  const known = errorCodes.find(([prefix]) => description.startsWith(prefix));
-  return new SessionError(known?.[1] ?? 'node-failed', description);
+  return etcdErrorOf(description);
 }
 
 export function fieldsOf({ text }: HttpTextResponse): GatewayJson | undefined {

@@ -10,36 +10,45 @@ import { parseStoredJson } from '../../src/core/data/padded-value.ts';
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Value } from '../../src/core/seams/system.ts';
 import { isGatewayJson, type GatewayJson } from './gateway.ts';
+import type { MethodPath } from './grpc-methods.ts';
 
 /** A call of the gateway: its path below `/v3/`, and its body. */
-export interface GatewayRequest {
+interface GatewayRequest {
   readonly path: string;
   readonly body: GatewayJson;
 }
 
+/** One that can also be sent over gRPC. Each of its fields must be in `grpc-methods.ts`. */
+export interface UnaryRequest extends GatewayRequest {
+  readonly path: MethodPath;
+}
+
+/** What a transaction compares. It tests for equality by default. */
+const compareTargets = { createRevision: 1, value: 3 };
+
 /** Reads one key; null if it does not exist. */
-export const rangeRequestOf = (key: string, serializable: boolean): GatewayRequest => ({
+export const rangeRequestOf = (key: string, serializable: boolean): UnaryRequest => ({
   path: 'kv/range',
   body: { key: base64(key), ...(serializable ? { serializable } : {}) },
 });
 
 /** Writes one key unconditionally. */
-export const putOf = (key: string, value: Value): GatewayRequest =>
+export const putOf = (key: string, value: Value): UnaryRequest =>
   value === null
     ? { path: 'kv/deleterange', body: { key: base64(key) } }
     : { path: 'kv/put', body: { key: base64(key), value: base64(JSON.stringify(value)) } };
 
 /** A transaction that writes `to` if the value is `from`. */
-export function compareAndSetOf(key: string, from: Value, to: Value): GatewayRequest {
+export function compareAndSetOf(key: string, from: Value, to: Value): UnaryRequest {
   const expected =
     from === null
-      ? { target: 'CREATE', create_revision: '0' }
-      : { target: 'VALUE', value: base64(JSON.stringify(from)) };
+      ? { target: compareTargets.createRevision, create_revision: '0' }
+      : { target: compareTargets.value, value: base64(JSON.stringify(from)) };
   const name = to === null ? 'request_delete_range' : 'request_put';
   return {
     path: 'kv/txn',
     body: {
-      compare: [{ key: base64(key), result: 'EQUAL', ...expected }],
+      compare: [{ key: base64(key), ...expected }],
       success: [{ [name]: putOf(key, to).body }],
     },
   };
@@ -61,18 +70,19 @@ export const revisionIn = ({ header }: GatewayJson): number =>
 export function valueIn({ kvs }: GatewayJson): Value {
   if (kvs === undefined) return null;
   const first: unknown = Array.isArray(kvs) ? kvs[0] : undefined;
-  const text = isGatewayJson(first) ? first['value'] : undefined;
-  if (typeof text !== 'string') throw noValue(kvs);
+  const stored = isGatewayJson(first) ? first['value'] : undefined;
+  const bytes = typeof stored === 'string' ? Buffer.from(stored, 'base64') : stored;
+  if (!Buffer.isBuffer(bytes)) throw noValue(kvs);
   try {
-    const value = parseStoredJson(Buffer.from(text, 'base64').toString('utf8'));
+    const value = parseStoredJson(bytes.toString());
     if (typeof value === 'number' || typeof value === 'string') return value;
   } catch {
     // The value was not written by this client.
   }
-  throw noValue(kvs);
+  throw noValue(bytes.toString());
 }
 
-const noValue = (kvs: unknown): SessionError =>
-  new SessionError('bad-answer', `not a value of ours: ${JSON.stringify(kvs).slice(0, 200)}`);
+const noValue = (found: unknown): SessionError =>
+  new SessionError('bad-answer', `not a value of ours: ${JSON.stringify(found).slice(0, 200)}`);
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');

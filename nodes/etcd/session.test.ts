@@ -13,7 +13,7 @@ const done: Reply = { json: { header } };
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 async function opened(gateway: FakeGateway, serializableReads = false) {
-  const session = await openSession(gateway.address, { serializableReads });
+  const session = await openSession(gateway.address, { api: 'gateway', serializableReads });
   return Object.assign(session, { [Symbol.asyncDispose]: () => session.close() });
 }
 
@@ -83,20 +83,15 @@ describe('a session asks', () => {
   });
 
   test.each<[Value, Value, object, object]>([
-    [1, 2, { target: 'VALUE', value: base64('1') }, { request_put: { key, value: base64('2') } }],
-    [
-      null,
-      2,
-      { target: 'CREATE', create_revision: '0' },
-      { request_put: { key, value: base64('2') } },
-    ],
-    [1, null, { target: 'VALUE', value: base64('1') }, { request_delete_range: { key } }],
+    [1, 2, { target: 3, value: base64('1') }, { request_put: { key, value: base64('2') } }],
+    [null, 2, { target: 1, create_revision: '0' }, { request_put: { key, value: base64('2') } }],
+    [1, null, { target: 3, value: base64('1') }, { request_delete_range: { key } }],
   ])('a compare-and-set from %j to %j as a transaction', async (from, to, expected, operation) => {
     const asked = request((session) => session['compare-and-set']('schlüssel', from, to, never));
     expect(await asked).toEqual([
       'POST',
       '/v3/kv/txn',
-      { compare: [{ key, result: 'EQUAL', ...expected }], success: [operation] },
+      { compare: [{ key, ...expected }], success: [operation] },
     ]);
   });
 });
@@ -257,7 +252,9 @@ describe('a connection', () => {
 
 describe('no session is opened', () => {
   const opening = (address: { host: string; port: number }) =>
-    expect(openSession(address, { serializableReads: false })).rejects.toMatchObject({
+    expect(
+      openSession(address, { api: 'gateway', serializableReads: false }),
+    ).rejects.toMatchObject({
       code: 'not-connected',
     });
 

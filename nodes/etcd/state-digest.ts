@@ -28,7 +28,6 @@ export async function askStateDigest(
     callGateway(connection, path, body, signal);
   try {
     const result = await hashKv(address, index, connection.authorization, signal);
-    if (result === undefined) return undefined;
     const { hash, revision, compactRevision } = result;
     const { kvs } = await call('kv/range', { ...anyKey, revision });
     if (kvs === undefined) return undefined;

@@ -1,6 +1,6 @@
 /**
  * The system `etcd`: an unmodified third-party server. Its members address each other by name and
- * port; each client uses the JSON gateway of one node. See docs/guides/your-own-system.md.
+ * port; each client uses the gRPC API of one node. See docs/guides/your-own-system.md.
  */
 import { paddedBytes } from '../../src/core/data/padded-value.ts';
 import { snapshotInstalled, snapshotTaken } from '../../src/core/model/system-events.ts';
@@ -35,8 +35,7 @@ const server: Role = {
 
 export const etcd: System<EtcdSession> = {
   name: 'etcd',
-  description:
-    "etcd as it is, through its JSON gateway: each client asks one node's key-value store",
+  description: "etcd as it is, through its gRPC API: each client asks one node's key-value store",
   nodesMin: 1,
   offers: [
     'get',
@@ -66,5 +65,5 @@ export const etcd: System<EtcdSession> = {
   roles: { [soleRole]: server },
   sessions: { followLeader: true, pooled: true },
   connect: async (address, { options, pad }) =>
-    openSession(address, { ...readOptions(options), pad }),
+    openSession(address, { ...readOptions(options), api: 'grpc', pad }),
 };

@@ -1,4 +1,5 @@
 /** The stock client for etcd: the sessions of the built-in system, at the user's own members. */
+import { detectApi, type EtcdApi } from '../../nodes/etcd/channel.ts';
 import { callGateway, type GatewayJson, logIn } from '../../nodes/etcd/gateway.ts';
 import { askRaftStatus } from '../../nodes/etcd/raft-status.ts';
 import { rangeRequestOf } from '../../nodes/etcd/requests.ts';
@@ -33,6 +34,7 @@ const needsLogin = /user name is empty|authentication failed|permission denied/;
 function load({ user = 'root', password }: StockClientSettings): LoadedClient {
   const login = password ? { name: user, password } : undefined;
   const nodesById = new Map<unknown, string>();
+  const apisByNode = new Map<string, EtcdApi>();
 
   /** Logs in only if the server demands it, because a login needs a quorum. */
   async function ask(server: Server, lifetime: AbortSignal, path: string, body: GatewayJson = {}) {
@@ -68,6 +70,9 @@ function load({ user = 'root', password }: StockClientSettings): LoadedClient {
       const members = await askEach(servers, lifetime, describe);
       requireOneCluster(members.filter(({ server }) => server.servesClients));
       for (const { id, server } of members) nodesById.set(id, server.node);
+      await Promise.all(
+        servers.map(async ({ node, address }) => apisByNode.set(node, await detectApi(address))),
+      );
     },
     async status(server, lifetime, digest) {
       const connection = await open(server, lifetime);
@@ -82,9 +87,10 @@ function load({ user = 'root', password }: StockClientSettings): LoadedClient {
       const state = digest && (await askStateDigest(server.address, connection, digest, lifetime));
       return { leader, generation: raft.term, highWaterMark: raft.commitIndex, state };
     },
-    async connect({ address }, { options, pad, lifetime }) {
+    async connect({ node, address }, { options, pad, lifetime }) {
       const serializableReads = options['serializable-reads'] === 'true';
-      const session = await openSession(address, { serializableReads, pad }, login);
+      const api = apisByNode.get(node) ?? 'gateway';
+      const session = await openSession(address, { api, serializableReads, pad }, login);
       closeWith(lifetime, () => void session.close());
       return session;
     },

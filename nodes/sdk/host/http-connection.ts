@@ -8,11 +8,12 @@
  * read.
  */
 import type { IncomingMessage } from 'node:http';
-import { connect, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { SessionError } from '../../../src/core/model/error-registry.ts';
 import { messageOf } from '../../../src/core/errors.ts';
 import { Agent, request } from '../../../src/core/host/http.ts';
 import type { Address } from '../../../src/core/seams/system.ts';
+import { openSocket } from './open-socket.ts';
 
 export interface JsonHttpRequest {
   readonly method: 'GET' | 'POST';
@@ -45,24 +46,8 @@ export class HttpConnection {
   }
 
   /** Resolves once connected; rejects with `not-connected`, also when `signal` aborts first. */
-  static open(address: Address, signal: AbortSignal): Promise<HttpConnection> {
-    return new Promise((resolve, reject) => {
-      // As an option of `connect`, the signal would also destroy the socket once it is in use.
-      const socket = connect({ ...address, noDelay: true });
-      const abort = (): void => void socket.destroy(new Error(messageOf(signal.reason)));
-      const failed = (error: Error): void => {
-        signal.removeEventListener('abort', abort);
-        reject(new SessionError('not-connected', error.message));
-      };
-      socket.once('error', failed);
-      if (signal.aborted) abort();
-      else signal.addEventListener('abort', abort, { once: true });
-      socket.once('connect', () => {
-        signal.removeEventListener('abort', abort);
-        socket.off('error', failed);
-        resolve(new HttpConnection(address, socket));
-      });
-    });
+  static async open(address: Address, signal: AbortSignal): Promise<HttpConnection> {
+    return new HttpConnection(address, await openSocket(address, signal));
   }
 
   /** False once the connection is known to be closed. */

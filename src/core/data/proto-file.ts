@@ -6,10 +6,13 @@ import type * as Protobuf from 'protobufjs';
 import { messageOf, usageError } from '../errors.ts';
 import { decodeText } from '../text/decode-text.ts';
 
+/** The library is loaded on demand, because most commands never need it. */
+export const loadProtobuf = (): typeof Protobuf =>
+  createRequire(import.meta.url)('protobufjs') as typeof Protobuf;
+
 /** Field names stay as they are written. Throws a usage error for a file that cannot be parsed. */
 export function servicesInProto(path: string): Protobuf.Service[] {
-  // Loaded on demand, because most commands never need it.
-  const protobuf = createRequire(import.meta.url)('protobufjs') as typeof Protobuf;
+  const protobuf = loadProtobuf();
   const root = new protobuf.Root();
   const files = new Set([resolve(path)]);
   const servicesIn = (scope: Protobuf.ReflectionObject): Protobuf.Service[] => {
