@@ -7,6 +7,7 @@ import type { Assertion } from '../core/model/assertions.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { seededRandom } from '../core/random.ts';
 import { seedOfRun } from '../config/settings.ts';
+import type { Shard } from '../core/model/shard.ts';
 import { variedPlan, type Variation, withNemeses } from './variation.ts';
 
 export interface CampaignSpec {
@@ -44,12 +45,6 @@ export interface Seeds {
 }
 
 export const seedsMax = 1_000_000;
-
-export interface Shard {
-  /** Counted from 1. */
-  readonly index: number;
-  readonly of: number;
-}
 
 /** Which runs' folders are kept: those of runs that are not valid, all, or none. */
 export const keeps = ['failed', 'all', 'none'] as const;

@@ -1,6 +1,6 @@
 /** Parses numbers in flags that are not settings. */
-import type { Shard } from '../campaign/campaign.ts';
 import { usageError } from '../core/errors.ts';
+import { parseShard, type Shard } from '../core/model/shard.ts';
 
 /** Throws a usage error that names the flag and the nearest valid value. */
 export function wholeNumberFlag(
@@ -33,7 +33,7 @@ export function positiveNumber(flag: string, text: string, { whole }: { whole: b
 
 export function shardFrom(text: string | undefined): Shard | undefined {
   if (text === undefined) return undefined;
-  const [, index, of] = /^(\d{1,5})\/(\d{1,5})$/.exec(text)?.map(Number) ?? [];
-  if (index !== undefined && of !== undefined && index >= 1 && index <= of) return { index, of };
+  const shard = parseShard(text);
+  if (shard !== undefined) return shard;
   throw usageError(`--shard is ${text}; it must be i/n, with i from 1 to n`, 'for example 1/4');
 }

@@ -7,6 +7,7 @@ import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import type { PointCounts } from '../core/findings/point-counts.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
 import type { Coverage, TrafficCoverage, UntestedSubject } from '../core/model/explore.ts';
+import type { ShardResult } from '../core/model/shard.ts';
 
 /** The contents of a run's `verdict.json`. */
 export interface VerdictFile {
@@ -42,6 +43,8 @@ export interface VerdictFile {
   readonly sweep?: readonly StepResult[];
   /** How many of the points and crash states that a cluster's sweep saw it has tried. */
   readonly sweepPoints?: PointCounts;
+  /** Present if the run is one shard of a sweep, and got as far as planning its steps. */
+  readonly shard?: ShardResult;
   /** The coverage of `dsp explore`; absent for other runs. */
   readonly exploration?: ExplorationSummary;
   /** The nodes' assertions that should hold at least once in a campaign; absent for none. */

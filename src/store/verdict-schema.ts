@@ -182,6 +182,14 @@ const pointCounts = object({
   states: triedCounts,
 });
 
+const shardResult = object({
+  index: count,
+  of: count,
+  own: stringList,
+  elsewhere: stringList,
+  lacks: z.array(object({ what: text, summary: text }), 'a list of untested things'),
+});
+
 const coverage = object({
   subject: text,
   kind: oneOf('races', 'failures'),
@@ -257,6 +265,7 @@ export const verdictSchema: z.ZodType<VerdictFile> = object({
   counts: countsSchema,
   sweep: z.array(sweepStep, 'a list of steps').exactOptional(),
   sweepPoints: pointCounts.exactOptional(),
+  shard: shardResult.exactOptional(),
   exploration: explorationSchema.exactOptional(),
   goals: goalsSchema.exactOptional(),
   phases: z.array(object({ name: text, startNs: z.number('a number') }), 'a list of phases'),

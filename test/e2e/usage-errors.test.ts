@@ -105,6 +105,9 @@ test.each([
   [['test', '--runtime', 'sim', '--option', 'sim.conditons=calm'], /sim\.conditions/],
   [['test', '--option', 'sim.weather=fair'], /sim\./],
   [['test', '--check-determinism'], /--runtime sim/],
+  [['test', '--shard', '1/4'], /only a sweep has steps to divide/],
+  [['test', '--nemesis', 'sweep', '--shard', '0/4'], /--shard is 0\/4/],
+  [['test', '--nemesis', 'sweep', '--option', 'sweep.shard=5/4'], /sweep\.shard is "5\/4"/],
   [['test', '--depth', 'all'], /only a sweep has a depth/],
   [['test', '--nemesis', 'sweep', '--option', 'sweep.depth=deep'], /sweep\.depth is "deep"/],
 ])('dsp %j creates no results folder', async (args, sentence) => {

@@ -6,6 +6,7 @@ import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { effectsChecker } from '../../core/model/effects.ts';
+import { withoutShard } from '../../core/model/shard.ts';
 import { type SweepMarks, sweepName } from '../../core/model/sweep.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
 import { nsPerSecond } from '../../core/time.ts';
@@ -16,7 +17,9 @@ import { giveUp } from '../../run/sweep/steps-faults.ts';
 const spareSeconds = 5;
 
 export const withOnlyStep = (plan: Plan, step: string | undefined): Plan =>
-  step === undefined ? plan : { ...plan, options: { ...plan.options, [sweepOnly]: step } };
+  step === undefined
+    ? plan
+    : { ...plan, options: { ...withoutShard(plan).options, [sweepOnly]: step } };
 
 /**
  * Converts one step of a sweep, or all if `step` is undefined, into an ordinary plan and its load.

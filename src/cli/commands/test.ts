@@ -5,6 +5,7 @@
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';
+import { shardFrom } from '../numbers.ts';
 import { printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
@@ -13,6 +14,7 @@ import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { shardName, sweepShard } from '../../core/model/shard.ts';
 import { sweepDepths } from '../../core/model/sweep.ts';
 import { summaries } from './summaries.ts';
 import { scenarioFlag, withScenarioFlag } from '../scenario-flag.ts';
@@ -28,6 +30,7 @@ export class Test extends DspCommand {
     'dsp test --nemesis partition',
     'dsp test --nemesis sweep',
     'dsp test --scenario scenario.ts',
+    'dsp test --nemesis sweep --shard 2/4',
     'dsp test --pattern quorum',
     'dsp test --nemesis partition,kill,pause --time-limit 60 --seed 42',
     'dsp test --nemesis partition --bug quorum/half-is-enough --until-fail',
@@ -51,6 +54,10 @@ export class Test extends DspCommand {
       summary:
         "the disk and log points of a cluster's sweep: first (a few), reduced (the likeliest) or all [reduced]",
     })(),
+    shard: Flags.string({
+      helpValue: '2/4',
+      summary: "run only part i of n of a sweep's steps; dsp merge joins the parts",
+    }),
     'check-determinism': Flags.boolean({
       summary: 'run twice and compare history and traces byte for byte (with --runtime sim)',
     }),
@@ -84,6 +91,12 @@ export class Test extends DspCommand {
       await import('../../run/plan/sweep-settings.ts');
     if (flags.depth && !isSweep(config.nemesis, definitions))
       throw usageError('--depth: only a sweep has a depth', '--nemesis sweep');
+    const shard = shardFrom(flags.shard);
+    if (shard && !isSweep(config.nemesis, definitions))
+      throw usageError(
+        '--shard: only a sweep has steps to divide',
+        '--nemesis sweep; dsp campaign --shard divides runs with random faults',
+      );
     // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
     // that the later faults are still tried.
     const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
@@ -91,6 +104,7 @@ export class Test extends DspCommand {
       ...(continuesPastKnown && pastKnownFailures),
       ...config.option,
       ...(flags.depth && { [sweepDepth]: flags.depth }),
+      ...(shard && { [sweepShard]: shardName(shard) }),
     };
     const demoWarning = demoWarningOf(resolved, flags);
     const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };

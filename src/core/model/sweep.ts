@@ -3,6 +3,7 @@
  * with a calm step without faults, and then tries one fault on one target in each further step.
  */
 import type { Census } from './effects.ts';
+import type { ShardSteps } from './shard.ts';
 
 export const sweepName = 'sweep';
 
@@ -123,6 +124,8 @@ export interface SweepMarks {
     readonly readOnly?: readonly string[];
     /** Present if the sweep cannot pass without a partition: the likely cause of that. */
     readonly withoutPartition?: string;
+    /** Present in a shard, whose `steps` are only those that it runs. */
+    readonly shard?: ShardSteps;
     /** With the flags of `dsp test` that try it, if there are any. */
     readonly notTried: readonly (SweepStep & { readonly why: string; readonly flags?: string })[];
   };

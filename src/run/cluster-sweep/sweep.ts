@@ -35,6 +35,7 @@ import { adviceWithoutPartition } from './steps/needed-partition.ts';
 import { followsTraffic, noteUsedLinks, usedLinksOf } from '../phases/used-links.ts';
 import { jointRoleOf } from '../../core/model/seen-traffic.ts';
 import { runInnerStep } from './scenarios/user/inner-step.ts';
+import { type ClusterShare, clusterShareOf } from '../shards/cluster-share.ts';
 
 /** The calm step has a steady load and then a surge, which may get to a snapshot. */
 const calmSeconds = { steady: 2, surge: 1.5 };
@@ -67,6 +68,8 @@ export class ClusterSweep {
   readonly #points: LearnedPoints | undefined;
   /** The steps after the calm one. It grows when a step shows new crash points or traffic. */
   readonly #steps: ClusterStep[] = [];
+  /** Absent unless the run is a shard. */
+  readonly #share: ClusterShare | undefined;
   #hasRecovered = true;
 
   constructor(run: ActiveRun, controls: StepControls) {
@@ -83,8 +86,9 @@ export class ClusterSweep {
       hasGenerations: ({ nodes }) => nodes.some((node) => this.#withGenerations.has(node)),
     };
     controls.mustStop = () => this.#mustStop();
+    this.#share = clusterShareOf(plan, resolved);
     this.#points = learnsCrashPoints(this.#swept)
-      ? new LearnedPoints(cluster, controls)
+      ? new LearnedPoints(cluster, controls, this.#share)
       : undefined;
     const { withoutClients } = controls.environment;
     this.#auditor = new Auditor(controls, {
@@ -249,7 +253,7 @@ export class ClusterSweep {
     const { naming } = controls.environment;
     if (naming) this.#swept = { ...this.#swept, callersOf: await naming.callers() };
     const planned = plannedSteps(this.#swept);
-    this.#steps.push(...planned.steps);
+    this.#steps.push(...(this.#share?.stepsToRun(planned.steps) ?? planned.steps));
     if (this.#points) this.#steps.sort((a, b) => rankOf(a) - rankOf(b));
     const mayLag = this.#steps.some(({ fault }) => fault === 'catch-up');
     const spots = blindSpots(this.#swept, {
@@ -266,6 +270,7 @@ export class ClusterSweep {
         .map((step) => this.#stepNameOf(step)),
       notTried: [...planned.notTried, ...spots],
       ...present({ withoutPartition: adviceWithoutPartition(this.#swept) }),
+      ...present({ shard: this.#share?.divided(planned.steps) }),
     });
   }
 
@@ -281,8 +286,10 @@ export class ClusterSweep {
   /** Some nodes talk only after a failure, such as a witness that is asked before a failover. */
   async #addStepsForNewTraffic(position: number): Promise<void> {
     const idOf = (step: ClusterStep): string => this.#stepNameOf(step).id;
-    const known = new Set(this.#steps.map(idOf));
-    const listed = new Set(plannedSteps(this.#swept).notTried.map(({ why }) => why));
+    // A shard runs all new steps, since their owner may not have had the failure that shows them.
+    const earlier = plannedSteps(this.#swept);
+    const known = new Set([...this.#steps, ...earlier.steps].map(idOf));
+    const listed = new Set(earlier.notTried.map(({ why }) => why));
     await this.#lookAtTraffic();
     const planned = plannedSteps(this.#swept);
     const steps = planned.steps.filter((step) => !known.has(idOf(step)));

@@ -15,6 +15,7 @@ import type { Interpreter } from '../interpreter/interpreter.ts';
 import { type LiveRun, liveRun } from '../live-run.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { sweepsCluster } from '../plan/sweep-settings.ts';
+import { clusterShareOf } from '../shards/cluster-share.ts';
 import { problemIn } from '../sweep/violations.ts';
 import { namesFirstStart } from './marks.ts';
 import { runFirstStartSteps } from './steps.ts';
@@ -27,7 +28,8 @@ export const runWithFirstStarts: typeof liveRun = (plan, resolved, runtime, run)
   const { sweep, workload, system } = resolved;
   const isSelected = sweep !== undefined && (sweep.only?.some(namesFirstStart) ?? true);
   const applies = isSelected && sweepsCluster(workload) && !runtime.isVirtual && !usesEnv(system);
-  return (applies ? sweepAndCrash : liveRun)(plan, resolved, runtime, run);
+  const isOwn = applies && (clusterShareOf(plan, resolved)?.hasFirstStart ?? true);
+  return (isOwn ? sweepAndCrash : liveRun)(plan, resolved, runtime, run);
 };
 
 async function sweepAndCrash(

@@ -14,7 +14,7 @@ import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { affectedDisk } from '../../judge/stories/disk-faults.ts';
-import { testCommand } from '../plan/test-command.ts';
+import { singleStepCommand } from '../plan/test-command.ts';
 import {
   type CrashMark,
   firstStart,
@@ -54,7 +54,7 @@ export const firstStartResults = (
       requests: 0,
       failed: 0,
       states: { tried: reached.map(({ state }) => state), equal: [], left: statesLeft(marks, id) },
-      replay: testCommand({ ...plan, options: { ...plan.options, 'sweep.only': id } }),
+      replay: singleStepCommand(plan, id),
     };
   });
 

@@ -7,6 +7,7 @@ import { listClusterSteps } from '../cluster-sweep/steps/listing.ts';
 import { validateClusterSteps } from '../cluster-sweep/steps/plan-steps.ts';
 import { testUnderFaults } from '../phases/under-faults.ts';
 import { validateSweep } from '../plan/sweep-settings.ts';
+import { validateShard } from '../shards/refusals.ts';
 import type { Mode } from './mode.ts';
 import { randomMode } from './random.ts';
 import { sweepMode } from './sweep.ts';
@@ -20,6 +21,7 @@ export const clusterSweepMode: Mode = {
     ...sweepMode.planning,
     validate(plan, resolved) {
       validateSweep(plan);
+      validateShard(plan, resolved);
       validateClusterSteps(plan, resolved);
     },
     checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),

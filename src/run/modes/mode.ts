@@ -76,6 +76,6 @@ interface Judging {
 
 type Results = Pick<VerdictFile, 'checks' | 'findings'>;
 
-interface Conclusion extends Pick<VerdictFile, 'checks' | 'exploration' | 'sweepPoints'> {
+interface Conclusion extends Pick<VerdictFile, 'checks' | 'exploration' | 'sweepPoints' | 'shard'> {
   readonly sweep?: readonly StepResult[];
 }

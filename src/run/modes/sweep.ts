@@ -13,6 +13,7 @@ import { beginLoad, type Load } from '../phases/load.ts';
 import type { RunContext } from '../phases/run-context.ts';
 import { testUnderFaults } from '../phases/under-faults.ts';
 import { sweepEntry, validateSweep } from '../plan/sweep-settings.ts';
+import { validateShard } from '../shards/refusals.ts';
 import { firstTimeoutMs, threadCount } from '../sweep/calibration.ts';
 import { listSteps, validateSteps } from '../sweep/steps.ts';
 import { Sweep } from '../sweep/sweep.ts';
@@ -24,6 +25,7 @@ export const sweepMode: Mode = {
   planning: {
     validate(plan, resolved) {
       validateSweep(plan);
+      validateShard(plan, resolved);
       validateSteps(plan, resolved);
     },
     listSteps,

@@ -9,6 +9,7 @@ import { type Settings, settingsFromConfig } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import { survivableDamages } from '../../core/faults/disk-damage.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { sweepShard } from '../../core/model/shard.ts';
 import {
   type DerivedSetting,
   derivedSettings,
@@ -70,6 +71,7 @@ export const sweepEntry = {
     [sweepSurvives]: `the damage to one disk that a cluster must survive: ${survivableDamages.join(', ')} [as declared]`,
     [sweepKeepGoing]: 'true: continue after a violation [false]',
     [sweepDepth]: `how many of a cluster's points and states to try: ${sweepDepths.join(', ')} [reduced]`,
+    [sweepShard]: 'the part of the steps to run, such as 2/4, as --shard sets it [all]',
     [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [${defaultStormSeconds.real}; simulated: ${defaultStormSeconds.virtual}]`,
     ...diskModelOption,
   },

@@ -6,6 +6,7 @@
  */
 import { configSchema } from '../../config/schema.ts';
 import { type Settings, settingsFromConfig } from '../../config/settings.ts';
+import { withoutShard } from '../../core/model/shard.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { triggerSettings } from './bug-settings.ts';
 import { flagsOf, flagValues } from './setting-flags.ts';
@@ -33,6 +34,12 @@ export function testCommand(settings: Settings): string {
       ? []
       : [`--nodes ${settings.nodes}`];
   return ['npx dsp test', ...file, ...size, ...flags, `--seed ${quoted(settings.seed)}`].join(' ');
+}
+
+/** The command that runs one step of a sweep, whichever shard it belongs to. */
+export function singleStepCommand(settings: Settings, id: string): string {
+  const { options } = withoutShard(settings);
+  return testCommand({ ...settings, options: { ...options, 'sweep.only': id } });
 }
 
 /** One flag with its value, which may be quoted for a shell. */

@@ -11,6 +11,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { isDatabase } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { shardOf, type ShardSteps } from '../../core/model/shard.ts';
 import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../core/model/topology.ts';
 import { isServiceCall, isSql } from '../../core/protocols/registry.ts';
@@ -24,6 +25,7 @@ import { duplicate, type Fault, giveUp, lag, linkFaults, roleFaults } from './st
 import { leasePlanOf } from './steps-leases.ts';
 import { unsweptFaults } from './unswept-faults.ts';
 import { unknownStep } from '../../core/model/unknown-role.ts';
+import { serviceShareOf } from '../shards/service-share.ts';
 
 export interface PlannedStep extends Fault {
   readonly step: SweepStep;
@@ -36,14 +38,38 @@ type Candidate = PlannedStep & { readonly why: string | undefined; readonly flag
 /** The first step of a sweep. It has no fault, and shows which links carry traffic. */
 export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
 
-/** Plans the steps after the calm one. A step in `sweep.only` runs even if its link was idle. */
+interface ServiceSteps {
+  readonly steps: readonly PlannedStep[];
+  readonly notTried: NotTried;
+  readonly shard?: ShardSteps;
+}
+
+/** Plans the steps after the calm one, of the whole sweep or of the plan's shard. */
 export function stepsOf(
   plan: Plan,
   resolved: ResolvedPlan,
   topology: Topology,
   used: readonly UsedLink[],
   unavailable: Unavailable = {},
-): { readonly steps: readonly PlannedStep[]; readonly notTried: NotTried } {
+): ServiceSteps {
+  const whole = stepsOfWhole(plan, resolved, topology, used, unavailable);
+  const shard = shardOf(plan);
+  if (shard === undefined) return whole;
+  const assumed = topologyOf(plan);
+  const possible = stepsOfWhole(plan, resolved, assumed, possibleLinks(assumed));
+  const divided = serviceShareOf(shard, whole.steps, possible.steps);
+  const steps = whole.steps.filter(({ step }) => divided.own.includes(step.id));
+  return { ...whole, steps, shard: divided };
+}
+
+/** A step in `sweep.only` runs even if its link was idle. */
+function stepsOfWhole(
+  plan: Plan,
+  resolved: ResolvedPlan,
+  topology: Topology,
+  used: readonly UsedLink[],
+  unavailable: Unavailable = {},
+): ServiceSteps {
   const only = resolved.sweep?.only;
   const possible = possibleLinks(topology);
   const links = possible.flatMap(({ from, to }) =>
@@ -101,9 +127,9 @@ export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
 
 /** For `--dry-run`. Steps on links are known only once the calm step has shown their traffic. */
 export function listSteps(plan: Plan, resolved: ResolvedPlan): string[] {
-  const { steps } = stepsOf(plan, resolved, topologyOf(plan), []);
+  const { steps, shard } = stepsOf(plan, resolved, topologyOf(plan), []);
   return [
-    'The steps of the sweep:',
+    `The steps of ${shard ? 'this shard' : 'the sweep'}:`,
     ...[calmStep, ...steps.map(({ step }) => step)].map(({ id }) => `  ${id}`),
     ...(resolved.sweep?.only ? [] : ['The run adds steps for each link that carries traffic.']),
   ];

@@ -148,14 +148,14 @@ export class Sweep {
 
     // Plan the other steps from the traffic per action that each link has carried.
     const links = await this.#leakWatcher.usedLinks(actions!.log.actions.length || 1);
-    const { steps, notTried } = stepsOf(
+    const { steps, notTried, shard } = stepsOf(
       plan,
       resolved,
       cluster.topology,
       links,
       cluster.unavailable,
     );
-    const planned = { steps: steps.map(({ step }) => step), notTried };
+    const planned = { steps: steps.map(({ step }) => step), notTried, ...present({ shard }) };
     const readOnly = this.#run.isVirtual ? undefined : resolved.workload.readOnly;
     this.#note('sweep-planned', { ...this.#settings, ...planned, ...present({ readOnly }) });
 

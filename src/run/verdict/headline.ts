@@ -16,9 +16,10 @@ import { orderedDisk } from './disk-model-notes.ts';
 import { eventNotReached } from './event-notes.ts';
 import { missedDatagrams } from '../../../checkers/availability/missed-datagrams.ts';
 import { neverRead } from '../../../checkers/claims/results.ts';
+import { shardName, shardOf } from '../../core/model/shard.ts';
 
 export interface Judged {
-  readonly plan: Pick<Plan, 'nemeses'>;
+  readonly plan: Pick<Plan, 'nemeses'> & Partial<Pick<Plan, 'options'>>;
   readonly verdict: Verdict;
   /** The results that determine the verdict. */
   readonly deciding: readonly CheckResult[];
@@ -82,9 +83,10 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
   if (explored !== undefined) return explored.summary;
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   const sweep = deciding.find(({ checker }) => checker === sweepName);
+  const shard = shardOf({ options: plan.options ?? {} });
   if (sweep !== undefined)
     return [
-      sweep.summary,
+      shard ? `only shard ${shardName(shard)}: ${sweep.summary}` : sweep.summary,
       succeeded,
       ...partialFaults(findings),
       ...unreadData(findings),

@@ -8,6 +8,7 @@ import { faultTimeline } from '../../core/faults/timeline.ts';
 import { type CheckResult, type Finding, unknown, valid } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { type ShardLack, shardOf } from '../../core/model/shard.ts';
 import type { Pattern } from '../../core/seams/pattern.ts';
 
 export const patternsChecker = 'patterns';
@@ -18,28 +19,29 @@ interface Coverage {
   readonly advice: string;
 }
 
+interface DeclaredPattern extends Coverage {
+  readonly name: string;
+  /** The name with its role. */
+  readonly label: string;
+}
+
+type PatternPlan = Partial<Pick<Plan, 'patternsByRole' | 'system' | 'given' | 'options'>>;
+
 /** `marks` include the faults. */
 export function patternsCheck(
-  { patternsByRole, system, given }: Partial<Pick<Plan, 'patternsByRole' | 'system' | 'given'>>,
+  plan: PatternPlan,
   results: readonly CheckResult[],
   marks: readonly Entry[],
 ): CheckResult[] {
+  const { patternsByRole, options = {} } = plan;
   if (patternsByRole === undefined) return [];
-  const declared = Object.entries(patternsByRole).flatMap(([role, names]) =>
-    names.map((name) => {
-      const pattern = patternNamed(name);
-      const { checkers, advice } = pattern?.judgedBy
-        ? historyCoverage(pattern, results, marks)
-        : invariantCoverage(pattern, role, results);
-      return { name, label: role === '' ? name : `${name} of ${role}`, checkers, advice };
-    }),
-  );
+  const declared = declaredPatterns(patternsByRole, results, marks);
   const unjudged = declared.filter(({ checkers }) => checkers.length === 0);
-  // dsp itself declares the patterns of its etcd, so a run need not be one that exercises them.
-  const isRequired = unjudged.some(({ name }) => system !== etcd.name || name === given?.pattern);
+  // Another shard may judge the pattern, so the merge decides.
+  const isRequired = !shardOf({ options }) && lackingPatterns(plan, results, marks).length > 0;
   const sentences =
     unjudged.length > 0
-      ? unjudged.map(({ label, advice }) => `nothing judged the pattern ${label}: ${advice}`)
+      ? unjudged.map(unjudgedText)
       : declared.map(({ label, checkers }) => `${label} was judged by ${checkers.join(', ')}`);
   return [
     {
@@ -55,6 +57,38 @@ export function patternsCheck(
     },
   ];
 }
+
+/** The patterns that should have been judged, and were not. */
+export function lackingPatterns(
+  { patternsByRole = {}, system, given }: PatternPlan,
+  results: readonly CheckResult[],
+  marks: readonly Entry[],
+): ShardLack[] {
+  // dsp itself declares the patterns of its etcd, so a run need not be one that exercises them.
+  const isRequired = (name: string): boolean => system !== etcd.name || name === given?.pattern;
+  return declaredPatterns(patternsByRole, results, marks)
+    .filter(({ name, checkers }) => checkers.length === 0 && isRequired(name))
+    .map((pattern) => ({ what: `pattern ${pattern.label}`, summary: unjudgedText(pattern) }));
+}
+
+function declaredPatterns(
+  patternsByRole: NonNullable<Plan['patternsByRole']>,
+  results: readonly CheckResult[],
+  marks: readonly Entry[],
+): DeclaredPattern[] {
+  return Object.entries(patternsByRole).flatMap(([role, names]) =>
+    names.map((name) => {
+      const pattern = patternNamed(name);
+      const { checkers, advice } = pattern?.judgedBy
+        ? historyCoverage(pattern, results, marks)
+        : invariantCoverage(pattern, role, results);
+      return { name, label: role === '' ? name : `${name} of ${role}`, checkers, advice };
+    }),
+  );
+}
+
+const unjudgedText = ({ label, advice }: DeclaredPattern): string =>
+  `nothing judged the pattern ${label}: ${advice}`;
 
 const hasJudged = ({ verdict, judged }: CheckResult): boolean =>
   verdict.verdict !== 'unknown' && judged !== 0;

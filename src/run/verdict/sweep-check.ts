@@ -30,12 +30,15 @@ import {
   sweepMarks,
 } from '../../core/history/sweep-spans.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { shardOf, type ShardResult } from '../../core/model/shard.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
 import { firstStartFindings } from '../first-start/findings.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import { otherShardsNote, shardStepsIn } from '../shards/shard-result.ts';
 import { auditFindings } from './audit-findings.ts';
 import { isInterrupted } from './completeness.ts';
+import { lackingPatterns } from './pattern-check.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
 import { cutLinksIn } from './uncut-links.ts';
 import { isUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
@@ -87,24 +90,52 @@ export function withSweep(
   plan: Plan,
   outline: Outline,
   checks: readonly CheckResult[],
-): Pick<VerdictFile, 'checks' | 'sweep' | 'sweepPoints'> {
+): Pick<VerdictFile, 'checks' | 'sweep' | 'sweepPoints' | 'shard'> {
   if (outline.steps.length === 0) return { checks };
   const hangs = hangWarnings(outline);
   const findings = [...checks.flatMap((check) => check.findings), ...hangs];
   const sweep = stepResults(plan, outline, findings);
   const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
   const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
+  const shard = shardResultOf(plan, outline.marks, sweep, checks);
   const gap =
     whyIncomplete(steps, isPlanned, isInterrupted(outline.marks)) ??
-    whyNoneTried(plan, sweep) ??
-    whyNoPartition(outline.marks);
+    (shard
+      ? undefined
+      : (whyNoneHit(steps) ?? whyNoneTried(plan, sweep) ?? whyNoPartition(outline.marks)));
   const notes = traitsOf(plan.runtime).isVirtual && isService(steps) ? [effectsUntested] : [];
+  if (shard) notes.push(otherShardsNote(shard));
   const complete = (check: CheckResult): CheckResult =>
     check.checker === sweepName
       ? withCoverage({ ...check, findings: [...check.findings, ...hangs, ...notes] }, steps, gap)
       : check;
   const sweepPoints = pointCountsIn(outline.marks);
-  return { checks: checks.map(withStepNames).map(complete), sweep, ...present({ sweepPoints }) };
+  return {
+    checks: checks.map(withStepNames).map(complete),
+    sweep,
+    ...present({ sweepPoints, shard }),
+  };
+}
+
+/** What would make a whole sweep vacuous is only recorded: another shard may make up for it. */
+function shardResultOf(
+  plan: Plan,
+  marks: readonly Entry[],
+  sweep: readonly StepResult[],
+  checks: readonly CheckResult[],
+): ShardResult | undefined {
+  const shard = shardOf(plan);
+  const divided = shardStepsIn(marks);
+  if (shard === undefined || divided === undefined) return undefined;
+  const lacks = lackingPatterns(plan, checks, marks);
+  const [, noPartition] = whyNoPartition(marks) ?? [];
+  if (noPartition !== undefined) lacks.push({ what: 'partition', summary: noPartition });
+  const hasHit = sweep.some(
+    (step) => !isCalm(step) && step.outcome !== 'hit-nothing' && step.outcome !== 'not-tried',
+  );
+  if (!hasHit && plan.options['sweep.only'] !== 'calm')
+    lacks.push({ what: 'fault', summary: 'no fault hit anything in any shard' });
+  return { ...shard, ...divided, lacks };
 }
 
 /** Only the steps of a cluster's sweep are in groups. */
@@ -202,16 +233,19 @@ function whyIncomplete(
     `${length} of ${counted(steps.length, 'step')}`;
   const cut = withOutcome('cut-off');
   const notRun = withOutcome('not-run');
-  const missed = withOutcome('hit-nothing');
   const undecided = withOutcome('undecided').find(({ why }) => why !== alreadyBroken);
   if (undecided) return ['undecided', `after step ${undecided.id}, ${undecided.why}`];
   const advice = wasInterrupted ? '' : ': raise or remove --time-limit';
   if (cut.length > 0) return ['undecided', `the sweep was cut off at step ${cut[0]!.id}${advice}`];
   if (notRun.length > 0) return ['undecided', `${countOfAll(notRun)} did not run`];
   if (!isPlanned) return ['undecided', 'no step ran after the calm one'];
-  const unreached = missed.find(isUserScenario);
-  if (unreached) return ['vacuous', `${unreached.id} was not reached: ${unreached.why}`];
-  // Otherwise the sweep is vacuous only if every step missed, except the calm one.
+  const unreached = withOutcome('hit-nothing').find(isUserScenario);
+  return unreached && ['vacuous', `${unreached.id} was not reached: ${unreached.why}`];
+}
+
+/** The sweep is vacuous only if every step missed, except the calm one, which has no fault. */
+function whyNoneHit(steps: readonly StepResult[]): Gap | undefined {
+  const missed = steps.filter(({ outcome }) => outcome === 'hit-nothing');
   if (missed.length === 0 || missed.length < steps.length - 1) return undefined;
   const what = missed.every(({ isUnreached }) => isUnreached)
     ? 'no scenario was reached'

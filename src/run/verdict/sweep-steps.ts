@@ -27,8 +27,8 @@ import type { Plan } from '../../core/model/plan.ts';
 import { damageTypes } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { firstStartResults } from '../first-start/findings.ts';
-import { otherFaultCommand, testCommand } from '../plan/test-command.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
+import { otherFaultCommand, singleStepCommand } from '../plan/test-command.ts';
 
 type Outcome = Pick<StepResult, 'outcome' | 'why' | 'isUnreached'>;
 
@@ -90,7 +90,7 @@ export function stepResults(
   // Give each step the command that repeats it alone.
   const withCommand = (step: StepResult): StepResult => ({
     ...step,
-    replay: testCommand({ ...plan, options: { ...plan.options, 'sweep.only': step.id } }),
+    replay: singleStepCommand(plan, step.id),
   });
   const notTried = planned
     .flatMap((each) => each.notTried ?? [])

@@ -4,6 +4,7 @@ import { isReplicated } from '../../../../nemeses/roles.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { SweepMarks } from '../../../core/model/sweep.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
+import type { ClusterShare } from '../../shards/cluster-share.ts';
 import type { StepControls } from '../controls.ts';
 import { runTrigger } from '../scripts/triggers.ts';
 import {
@@ -13,6 +14,7 @@ import {
   type UntriedSteps,
 } from '../steps/plan-steps.ts';
 import type { ClusterStep, PointStep } from '../steps/step.ts';
+import { budgetOfShard, budgetOfSweep } from './budgets.ts';
 import { type PointCandidate, candidatesOf } from './candidates.ts';
 import { withoutLateHolds } from './late-lines.ts';
 import { triggerOfStep } from './occasions.ts';
@@ -22,17 +24,21 @@ import { type CallCounts, type SurveyPeriod, periodOf, PointSurvey } from './sur
 export class LearnedPoints {
   readonly #cluster: Cluster;
   readonly #controls: StepControls;
+  readonly #share: ClusterShare | undefined;
   readonly #queue: PointQueue;
   #survey = new PointSurvey(new Map());
   #current: { readonly candidate: PointCandidate; readonly seconds: () => number } | undefined;
 
-  constructor(cluster: Cluster, controls: StepControls) {
+  constructor(cluster: Cluster, controls: StepControls, share?: ClusterShare) {
     this.#cluster = cluster;
     this.#controls = controls;
-    this.#queue = new PointQueue(controls.environment.depth, controls.triedStates);
+    this.#share = share;
+    const budgetOf = share ? budgetOfShard : budgetOfSweep;
+    this.#queue = new PointQueue(controls.environment.depth, controls.triedStates, budgetOf);
     controls.onSurge = async (seconds) => {
       await this.#note({ kind: 'surge', seconds });
-      return this.#survey.hasUnexplainedChanges;
+      // A shard has had fewer steps in which to meet a rare compaction by chance.
+      return share !== undefined || this.#survey.hasUnexplainedChanges;
     };
     // The recovery from an interrupted recovery is not followed further, or there would be no end.
     controls.onRecovery = (crash) =>
@@ -97,7 +103,9 @@ export class LearnedPoints {
     const { environment, triedStates } = this.#controls;
     triedStates.update(await environment.pointStates());
     const hasReplicas = environment.faultRoles.some(isReplicated);
-    const all = candidatesOf(this.#survey.reachableCalls(), hasReplicas);
+    const all = candidatesOf(this.#survey.reachableCalls(), hasReplicas).filter(
+      ({ step }) => this.#share?.owns(step) ?? true,
+    );
     const { possible, lateHolds } = withoutLateHolds(all, await this.#counts());
     const { steps, notTried } = selectRunnable(
       possible.map(({ step }) => step),

@@ -6,18 +6,10 @@ import { diskCallName } from '../../../core/faults/crash-point.ts';
 import type { StepStates, SweepDepth, SweepMarks } from '../../../core/model/sweep.ts';
 import { stepNameOf } from '../steps/names.ts';
 import type { PointStep } from '../steps/step.ts';
+import { budgetOfSweep, pointBudgets } from './budgets.ts';
 import { failsStoring, type PointCandidate } from './candidates.ts';
 import type { TriedStates } from './tried-states.ts';
 
-/**
- * In a candidate's `cost`, and not in measured time, so that a busy host tries the same
- * points. Each task and catch-up with points of its own adds `perSource`.
- */
-const budgets = {
-  first: { base: 20, perSource: 8, perPoint: 2, worthMin: 0.2 },
-  reduced: { base: 70, perSource: 30, perPoint: 7, worthMin: 0.1 },
-  all: { base: Infinity, perSource: 0, perPoint: Infinity, worthMin: 0 },
-} satisfies Record<SweepDepth, object>;
 /** A system that is this many times slower than estimated gets fewer points. */
 const slownessMax = 4;
 /** A step is worth half once this much was spent on steps of its way and occasion. */
@@ -34,6 +26,7 @@ export interface PointOutcome {
 export class PointQueue {
   readonly #depth: SweepDepth;
   readonly #states: TriedStates;
+  readonly #budgetOf: typeof budgetOfSweep;
   readonly #outcomes = new Map<string, PointOutcome>();
   readonly #spentByKind = new Map<string, number>();
   readonly #stepsByCall = new Map<string, number>();
@@ -42,17 +35,16 @@ export class PointQueue {
   #spent = 0;
   #seconds = 0;
 
-  constructor(depth: SweepDepth, states: TriedStates) {
+  constructor(depth: SweepDepth, states: TriedStates, budgetOf = budgetOfSweep) {
     this.#depth = depth;
     this.#states = states;
+    this.#budgetOf = budgetOf;
   }
 
   next(candidates: readonly PointCandidate[]): PointCandidate | undefined {
-    const { base, perSource, worthMin } = budgets[this.#depth];
-    const sources = new Set(
-      candidates.flatMap(({ step }) => (step.occasion ? [] : (step.source ?? []))),
-    );
-    const budget = base + perSource * sources.size;
+    const { worthMin } = pointBudgets[this.#depth];
+    const steps = candidates.map(({ step }) => step);
+    const budget = this.#budgetOf(steps, this.#depth);
     if (this.#spent >= budget || this.#seconds >= slownessMax * budget) return undefined;
     const scoreOf = ({ step, worth, cost }: PointCandidate): number => {
       const spent = this.#spentByKind.get(kindOf(step)) ?? 0;
@@ -98,7 +90,7 @@ export class PointQueue {
   }
 
   #untried(candidates: readonly PointCandidate[]): PointCandidate[] {
-    const { perPoint } = budgets[this.#depth];
+    const { perPoint } = pointBudgets[this.#depth];
     return candidates
       .filter(({ step }) => !this.#outcomes.has(idOf(step)))
       .map(({ step, worth, cost, breadth }) => {

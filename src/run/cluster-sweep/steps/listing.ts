@@ -2,6 +2,7 @@
 import { notTriedText } from '../../../core/findings/sweep-table.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
+import { clusterShareOf } from '../../shards/cluster-share.ts';
 import { calmStep } from '../../sweep/steps.ts';
 import { declaredButUntried } from './blind-spots.ts';
 import { stepNameOf } from './names.ts';
@@ -11,16 +12,17 @@ import { conditionTextOf } from './step.ts';
 export function listClusterSteps(plan: Plan, resolved: ResolvedPlan): string[] {
   const cluster = assumedCluster(plan, resolved);
   const { steps, notTried } = plannedSteps(cluster);
+  const share = clusterShareOf(plan, resolved);
   const rows = [
     { id: calmStep.id, condition: 'clients work without a fault' },
-    ...steps.map((step) => ({
+    ...(share?.stepsToRun(steps) ?? steps).map((step) => ({
       id: stepNameOf(step, plan).id,
       condition: conditionTextOf(step),
     })),
   ];
   const width = Math.max(...rows.map(({ id }) => id.length));
   return [
-    'The steps of the sweep, and what each must observe:',
+    `The steps of ${share ? 'this shard' : 'the sweep'}, and what each must observe:`,
     ...rows.map(({ id, condition }) => `  ${id.padEnd(width)}  ${condition}`),
     ...[...notTried, ...declaredButUntried(cluster)].map(
       (each) => `Not tried: ${notTriedText(each)}`,

@@ -1,0 +1,50 @@
+/** A shard is one of several parts of a campaign or a sweep, which run without communicating. */
+
+export interface Shard {
+  /** Counted from 1. */
+  readonly index: number;
+  readonly of: number;
+}
+
+/** How a shard has divided the steps that it planned, by their ids. */
+export interface ShardSteps {
+  readonly own: readonly string[];
+  readonly elsewhere: readonly string[];
+}
+
+/** Something that a whole sweep must have tested, such as a partition, and a shard need not. */
+export interface ShardLack {
+  readonly what: string;
+  /** Why the sweep is `unknown` if every shard lacks this. */
+  readonly summary: string;
+}
+
+/** What the verdict of a sweep's shard records for the merge. */
+export interface ShardResult extends Shard, ShardSteps {
+  readonly lacks: readonly ShardLack[];
+}
+
+interface WithOptions {
+  readonly options: Readonly<Record<string, string>>;
+}
+
+/** The option that `dsp test --shard` sets. */
+export const sweepShard = 'sweep.shard';
+
+/** Reads `2/4`; undefined for anything else, such as `5/4`. */
+export function parseShard(text: string): Shard | undefined {
+  const [, index = 0, of = 0] = /^(\d{1,5})\/(\d{1,5})$/.exec(text)?.map(Number) ?? [];
+  return index >= 1 && index <= of ? { index, of } : undefined;
+}
+
+export const shardName = ({ index, of }: Shard): string => `${index}/${of}`;
+
+/** Undefined unless the plan is that of a sweep's shard. */
+export const shardOf = ({ options }: WithOptions): Shard | undefined =>
+  parseShard(options[sweepShard] ?? '');
+
+/** A plan that selects other steps must drop its shard, to which these may not belong. */
+export function withoutShard<Sharded extends WithOptions>(plan: Sharded): Sharded {
+  const { [sweepShard]: _, ...options } = plan.options;
+  return { ...plan, options };
+}

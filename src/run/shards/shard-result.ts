@@ -1,0 +1,27 @@
+/** Records in a shard's verdict what only the merge of all shards can judge. */
+import { fields } from '../../core/data/fields.ts';
+import { namesIn } from '../../core/faults/fault-aim.ts';
+import { notTested } from '../../core/findings/effect-notes.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import { sweepMarks } from '../../core/history/sweep-spans.ts';
+import { type Shard, shardName, type ShardSteps } from '../../core/model/shard.ts';
+
+/** Undefined if the run did not get to divide its steps. */
+export function shardStepsIn(marks: readonly Entry[]): ShardSteps | undefined {
+  const divided = sweepMarks(marks, 'sweep-planned')[0]?.shard;
+  if (divided === undefined) return undefined;
+  const { own, elsewhere } = fields(divided);
+  return { own: namesIn(own), elsewhere: namesIn(elsewhere) };
+}
+
+/** The title of the note that a merge drops. */
+export const otherShards = 'other shards';
+
+export const otherShardsNote = (shard: Shard): Finding => ({
+  type: notTested,
+  title: otherShards,
+  kind: 'note',
+  summary: `the steps of other shards: this run is only shard ${shardName(shard)}, and dsp merge judges the whole sweep`,
+  entries: [],
+});
