@@ -1,9 +1,10 @@
 /** Reads the lines that are appended to a file, from its beginning. */
-import { closeSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
 export class GrowingFile implements Disposable {
   readonly #path: string;
   #file: number | undefined;
+  #bytesRead = 0;
   #partialLine: Buffer = Buffer.alloc(0);
 
   /** The file need not exist yet. */
@@ -15,8 +16,11 @@ export class GrowingFile implements Disposable {
   read(bytesMax = 2 ** 22): Buffer {
     this.#file ??= tryOpen(this.#path);
     if (this.#file === undefined) return this.#partialLine;
-    const buffer = Buffer.allocUnsafe(bytesMax);
+    // Megabytes for each poll of a quiet file would keep the garbage collector busy.
+    const unreadBytes = Math.max(0, fstatSync(this.#file).size - this.#bytesRead);
+    const buffer = Buffer.allocUnsafe(Math.min(unreadBytes, bytesMax));
     const bytes = readSync(this.#file, buffer);
+    this.#bytesRead += bytes;
     const read = Buffer.concat([this.#partialLine, buffer.subarray(0, bytes)]);
     const end = read.lastIndexOf(lineEnd) + 1;
     this.#partialLine = read.subarray(end);
