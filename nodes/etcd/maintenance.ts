@@ -2,8 +2,11 @@
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { MaintenanceContext, MaintenanceTask } from '../../src/core/seams/maintenance.ts';
 import type { Address } from '../../src/core/seams/node.ts';
+import { hostClock, nsPerMs, sleep } from '../../src/core/time.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
+import { withStatusConnection } from '../sdk/host/status-connections.ts';
 import { callGateway, type GatewayJson } from './gateway.ts';
+import { askRaftStatus, noMember } from './raft-status.ts';
 import { revisionIn } from './requests.ts';
 
 export const etcdMaintenance = {
@@ -34,14 +37,7 @@ export const etcdMaintenance = {
     description: 'makes the leader hand over to a follower',
     target: 'leader',
     nodesMin: 2,
-    async perform(context) {
-      const call = callerAt(context.node, context);
-      const successor = context.others[0]!;
-      const { ID } = (await membersAt(call)).find(({ name }) => name === successor)!;
-      // The response waits until the successor leads.
-      await call('maintenance/transfer-leadership', { targetID: ID });
-      return { successor };
-    },
+    perform: transferLeadership,
   },
 
   'replace-member': {
@@ -52,6 +48,41 @@ export const etcdMaintenance = {
     perform: replaceMember,
   },
 } satisfies Record<string, MaintenanceTask>;
+
+/** The response waits until the successor leads, even after Raft has given the transfer up. */
+async function transferLeadership(context: MaintenanceContext): Promise<object> {
+  const address = context.addressOf(context.node);
+  const ended = new AbortController();
+  const signal = AbortSignal.any([context.signal, ended.signal]);
+  const call = callerOf(address, signal);
+  const successor = context.others[0]!;
+  const { ID } = (await membersAt(call)).find(({ name }) => name === successor)!;
+  await Promise.race([
+    call('maintenance/transfer-leadership', { targetID: ID }),
+    rejectIfAbandoned(address, ID, signal),
+  ]).finally(() => ended.abort());
+  return { successor };
+}
+
+/** A single poll may overtake the request. */
+const abandonment = { polls: 4, pollMs: 250 };
+
+async function rejectIfAbandoned(
+  address: Address,
+  successorId: string,
+  signal: AbortSignal,
+): Promise<never> {
+  for (let polls = 0; polls < abandonment.polls;) {
+    await sleep(hostClock, abandonment.pollMs * nsPerMs, signal);
+    const raft = await withStatusConnection(address, signal, (connection) =>
+      askRaftStatus(connection, signal),
+    );
+    const isPending =
+      !raft || raft.isTransferring || [noMember, successorId].includes(raft.leaderId);
+    polls = isPending ? 0 : polls + 1;
+  }
+  throw new Error('the leader gave up the transfer');
+}
 
 /**
  * The member is stopped first, because it would exit when it is removed. etcd refuses a change of

@@ -7,11 +7,15 @@
 import type { HttpConnection } from '../sdk/host/http-connection.ts';
 import { fieldsOf, isGatewayJson } from './gateway.ts';
 
+export const noMember = '0';
+
 /** Ids are decimal, as in the gateway's responses. */
 export interface RaftStatus {
   readonly id: string;
-  /** `0` if it knows none. */
+  /** `noMember` if it knows none. */
   readonly leaderId: string;
+  /** Whether it is handing its lead over. */
+  readonly isTransferring: boolean;
   readonly term: number;
   readonly commitIndex: number;
 }
@@ -23,10 +27,11 @@ export async function askRaftStatus(
 ): Promise<RaftStatus | undefined> {
   const response = await connection.ask({ method: 'GET', path: '/debug/vars' }, signal);
   const status = fieldsOf(response)?.['raft.status'];
-  if (!isGatewayJson(status) || status['id'] === '0') return undefined;
+  if (!isGatewayJson(status) || status['id'] === noMember) return undefined;
   return {
     id: decimalOf(status['id']),
     leaderId: decimalOf(status['lead']),
+    isTransferring: status['leadtransferee'] !== noMember,
     term: Number(status['term']),
     commitIndex: Number(status['commit']),
   };

@@ -1,10 +1,14 @@
 /** The status of an etcd node: its term, and the leader that it follows, by the member's name. */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Address, DigestRequest, NodeStatus } from '../../src/core/seams/system.ts';
-import { HttpConnection } from '../sdk/host/http-connection.ts';
+import type { HttpConnection } from '../sdk/host/http-connection.ts';
+import { withStatusConnection } from '../sdk/host/status-connections.ts';
 import { callGateway, isGatewayJson } from './gateway.ts';
-import { askRaftStatus } from './raft-status.ts';
+import { askRaftStatus, noMember } from './raft-status.ts';
 import { askStateDigest } from './state-digest.ts';
+
+/** A member keeps its name, so the list is requested again only for a leader that it lacks. */
+const listedMembers = new WeakMap<HttpConnection, unknown>();
 
 /**
  * The node serves all requests without asking the others. Rejects if it does not respond in time.
@@ -16,13 +20,20 @@ export async function askEtcdStatus(
   digest?: DigestRequest,
 ): Promise<NodeStatus> {
   const signal = AbortSignal.timeout(timeoutMs);
-  const connection = await HttpConnection.open(address, signal);
-  try {
-    const { members } = await callGateway(connection, 'cluster/member/list', {}, signal);
+  return withStatusConnection(address, signal, async (connection) => {
+    const listMembers = async (): Promise<void> => {
+      const { members } = await callGateway(connection, 'cluster/member/list', {}, signal);
+      listedMembers.set(connection, members);
+    };
+    const nameOf = (id: string): NodeId | undefined =>
+      memberNamed(listedMembers.get(connection), id);
+    const hasOldList = listedMembers.has(connection);
+    if (!hasOldList) await listMembers();
     const raft = await askRaftStatus(connection, signal);
     if (raft === undefined) throw new Error('/debug/vars shows no running Raft node');
+    if (hasOldList && raft.leaderId !== noMember && !nameOf(raft.leaderId)) await listMembers();
+    const leader = nameOf(raft.leaderId);
     const state = digest && (await askStateDigest(address, connection, digest, signal));
-    const leader = memberNamed(members, raft.leaderId);
     return {
       node,
       role: leader === node ? 'leader' : 'follower',
@@ -32,9 +43,7 @@ export async function askEtcdStatus(
       highWaterMark: raft.commitIndex,
       ...(state && { state }),
     };
-  } finally {
-    connection.close();
-  }
+  });
 }
 
 /** Undefined if there is no leader, or for a member that has not published its name yet. */

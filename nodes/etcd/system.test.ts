@@ -87,6 +87,21 @@ describe('the status of a node', () => {
     });
   });
 
+  test('needs the members again only for an unknown leader, or a lost connection', async () => {
+    const replaced: Reply = { json: { header: {}, members: [{ ID: '44', name: 'n1' }] } };
+    const polls: Reply[][] = [
+      [list, status('11')],
+      [status('22')],
+      [status('44'), replaced],
+      [(_, socket) => socket.destroy(), list, status('22')],
+    ];
+    await using gateway = await fakeGateway(polls.flat());
+    const address = { ...gateway.address, others: {} };
+    for (const leader of [n1, n2, n1, n2])
+      expect(await roleIn(etcd).status(address, 5000, n2, {})).toMatchObject({ leader });
+    expect(gateway.sockets).toHaveLength(2);
+  });
+
   test('is not known where the node refuses, or does not respond', async () => {
     await expect(asked([{ status: 503, json: { message: 'no' } }])).rejects.toThrow('no');
     const stopped = { json: { 'raft.status': { id: '0', term: 0, commit: 0, lead: '0' } } };
