@@ -7,6 +7,7 @@ import { usesEnv } from '../core/model/roles.ts';
 import type { Capability, ClusterSpec, Unavailable } from '../core/seams/runtime.ts';
 import { noClockSkew } from './clocks/try.ts';
 import { noServedDisks } from './disks/served/no-disks.ts';
+import { unlessPassed } from './passed-trials.ts';
 
 /** The run's needs in an area, such as `disks.slow`. Empty if the run cannot do without them. */
 function optionalNeeds(spec: ClusterSpec, area: 'clocks' | 'disks'): readonly Capability[] {
@@ -28,7 +29,7 @@ export async function unavailableClocks(
   const mayTraceOthers = process.getuid?.() === 0 && hasCapability('SYS_PTRACE');
   if (nodes === 'containers' && !mayTraceOthers)
     return allBecause(needs, 'clock skew in containers needs root with CAP_SYS_PTRACE');
-  return allBecause(needs, (await noClockSkew())?.why);
+  return allBecause(needs, await unlessPassed('clocks', async () => (await noClockSkew())?.why));
 }
 
 /** For nodes that run as processes. */
@@ -37,7 +38,8 @@ export async function unavailableDisks(
   signal: AbortSignal,
 ): Promise<Unavailable> {
   const needs = optionalNeeds(spec, 'disks');
-  return needs.length === 0 ? {} : allBecause(needs, await noServedDisks({ signal }));
+  if (needs.length === 0) return {};
+  return allBecause(needs, await unlessPassed('disks', () => noServedDisks({ signal })));
 }
 
 /** The spec without the unavailable needs. A disk is served with all its faults, or not at all. */

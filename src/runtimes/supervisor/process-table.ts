@@ -43,8 +43,19 @@ export function probe(pid: number): string | undefined {
   }
 }
 
-export const pidsInProc = (): readonly number[] =>
-  (hasOwnProc ? readdirSync('/proc') : []).map(Number).filter((pid) => pid > 0);
+/** Leaves out the kernel's threads. They are most of the table, which each kill scans. */
+export function pidsInProc(): readonly number[] {
+  const pids = (hasOwnProc ? readdirSync('/proc') : []).map(Number);
+  const ofKernel = kernelThreads();
+  return pids.filter((pid) => pid > 0 && !ofKernel.has(pid));
+}
+
+/** Empty in a container, where pid 2 is an ordinary process. */
+function kernelThreads(): ReadonlySet<number> {
+  const second = fromProc(2);
+  if (second?.name !== 'kthreadd' || second.parent !== 0) return new Set();
+  return new Set(procFile(2, 'task/2/children').split(' ').map(Number));
+}
 
 /**
  * Whether /proc shows this process's pid namespace. After `unshare --pid` without `--mount-proc`,

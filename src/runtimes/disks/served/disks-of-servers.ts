@@ -24,6 +24,7 @@ import { fileKindsOf } from './damage/disk-copies.ts';
 import { type DiskProcess, startDiskProcess } from './disk-process.ts';
 import { FirstStarts } from './first-starts.ts';
 import { noServedDisks } from './no-disks.ts';
+import { unlessPassed } from '../../passed-trials.ts';
 import { type ReturnTracer, SyncReturns } from './sync-returns.ts';
 
 /** The served disks of a run's nodes. */
@@ -58,7 +59,7 @@ export async function disksOfServers(
   signal: AbortSignal,
 ): Promise<DisksOfServers | undefined> {
   if (!needServedDisks(spec)) return undefined;
-  refuseWithoutDisks(await noServedDisks({ signal }));
+  refuseWithoutDisks(await unlessPassed('disks', () => noServedDisks({ signal })));
   const served = serveDisks(spec, supervisor, (node) => dataFolderOf(spec, node), networkPrefix);
   return {
     ...served,
