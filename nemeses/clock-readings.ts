@@ -30,17 +30,25 @@ export interface ObservedClock {
 /** The intervals between readings: a second in total, twice the longest strobe. */
 const gapsMs = [11, 17, 29, 47, 71, 109, 163, 239, 314];
 
-/** Reads the clocks ten times within a second of the controller's time. */
+const readingsMin = 4;
+
+/** Reads the clocks ten times within a second of the controller's time, or until `isEnough`. */
 export async function observeClock(
   clocks: Clocks,
   clock: Clock,
   node: NodeId,
+  isEnough?: (observed: ObservedClock) => boolean,
 ): Promise<ObservedClock> {
   const readings: ClockReading[] = [await clocks.read(node)];
   for (const gapMs of gapsMs) {
     await sleep(clock, gapMs * nsPerMs);
     readings.push(await clocks.read(node));
+    if (readings.length >= readingsMin && isEnough?.(summaryOf(readings))) break;
   }
+  return summaryOf(readings);
+}
+
+function summaryOf(readings: readonly ClockReading[]): ObservedClock {
   const ahead = readings.map(({ wallMs, trueMs }) => wallMs - trueMs);
   const first = readings[0]!;
   const last = readings.at(-1)!;

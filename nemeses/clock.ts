@@ -6,8 +6,10 @@
  * to be the same on all nodes breaks under `drift`. A fault is proved by comparing the clocks with
  * true time for a second.
  */
+import type { Clocks } from '../src/core/seams/host-faults.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
+import { hostClock } from '../src/core/time.ts';
 import { hostFaultNemesis, type InstalledHostFault } from './host-fault.ts';
 import {
   clockBounds,
@@ -23,6 +25,9 @@ import { clocksOf } from './clocks-and-disks.ts';
 import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
 
+/** These have had a drift or a strobe, whose end takes the whole second to verify. */
+const unsteadyClocks = new WeakSet<Clocks>();
+
 export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
   family: 'clock',
   description: `skews the clocks of nodes (modes: ${clockModes.join(', ')}; ${clockBounds})`,
@@ -32,9 +37,18 @@ export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
     const modes = choice(options, 'clock.mode', clockModes);
     return (random) => drawClockFault(random.fork('mode').pick(modes), random);
   },
-  install: (cluster, node, fault) => installClockFault(clocksOf(cluster), node, fault),
+  install(cluster, node, fault) {
+    if (fault.mode !== 'offset') unsteadyClocks.add(clocksOf(cluster));
+    return installClockFault(clocksOf(cluster), node, fault);
+  },
   heal: (cluster, node) => clocksOf(cluster).heal(node),
   read: (cluster, node) => observeClock(clocksOf(cluster), cluster.clock, node),
+  readHealed(cluster, node) {
+    const clocks = clocksOf(cluster);
+    // A simulated second costs nothing, and recorded simulations have it.
+    const mayEndEarly = cluster.clock === hostClock && !unsteadyClocks.has(clocks);
+    return observeClock(clocks, cluster.clock, node, mayEndEarly ? isCorrect : undefined);
+  },
   isInstalled: (observed, fault) => showsFault(fault, observed),
   isHealthy: isCorrect,
   effect: clockEffect,

@@ -36,6 +36,7 @@ import { healingAfterApply } from './heal-after-apply.ts';
 import { lineNote } from './line-notes.ts';
 import { nodeStates } from './node-states.ts';
 import { choice } from './options.ts';
+import { untilPassed } from './passed-point.ts';
 import { powerLoss } from './power-loss.ts';
 import { crashPointsOf, type PointApproach, reachPoint, unreachedReport } from './reach-point.ts';
 import {
@@ -59,6 +60,8 @@ export type CrashPointFault = TargetedFault &
     readonly state?: StateChoice;
     /** Targets that do not reach the point lose power too, or they would repair the others. */
     readonly withReplicas?: boolean;
+    /** One action leads to the point, so a state that it has not offered will not come. */
+    readonly passesOnce?: boolean;
   };
 
 const family = 'crash-point';
@@ -165,8 +168,14 @@ async function crashAll(
   fault: CrashPointFault,
 ): Promise<FaultReport<Readonly<Record<string, unknown>>>> {
   const { crash = crashKindAt(point), during } = fault;
-  const reached = await reachPoint(cluster, targets, fault, (node) =>
-    crashPointsOf(cluster).crashAt(node, point, crash, fault.state),
+  const countCalls = async (): Promise<number> =>
+    (await diskCallsOf(cluster, targets)).get(diskCallName(point))?.count ?? 0;
+  const reached = await reachPoint(
+    cluster,
+    targets,
+    fault,
+    (node) => crashPointsOf(cluster).crashAt(node, point, crash, fault.state),
+    fault.passesOnce ? (signal) => untilPassed(countCalls, cluster.clock, signal) : undefined,
   );
   const note = await lineNote(cluster, point);
   const description = `${describeCrashPoint(point)}${note}${during ? `, ${phaseClauses[during]}` : ''}`;

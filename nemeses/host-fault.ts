@@ -42,6 +42,8 @@ export interface HostFault<Fault extends object, Reading> {
   heal(cluster: Cluster, node: NodeId): Promise<string | void>;
   /** Reads the current state, often and long enough to detect any fault of this kind. */
   read(cluster: Cluster, node: NodeId): Promise<Reading>;
+  /** Replaces `read` after healing. */
+  readHealed?(cluster: Cluster, node: NodeId): Promise<Reading>;
   isInstalled(reading: Reading, fault: Fault): boolean;
   isHealthy(reading: Reading): boolean;
   /** Whether the fault has hit anything so far. */
@@ -89,8 +91,9 @@ export function hostFaultNemesis<Fault extends object, Reading>(
     async apply({ value }, cluster) {
       const fault = value as Fault & TargetedFault;
       const { targets, within, evidence } = await resolveTarget(fault, cluster);
-      const report = await changeAll(host, cluster, targets, {
+      const report = await changeAll(targets, {
         change: (node) => host.install(cluster, node, fault),
+        read: (node) => host.read(cluster, node),
         isChanged: (reading) => host.isInstalled(reading, fault),
       });
       // The measurement tells later whether the fault hit anything. `unlessUnused` turns it into a
@@ -103,8 +106,9 @@ export function hostFaultNemesis<Fault extends object, Reading>(
       };
     },
     heal: (cluster) =>
-      changeAll(host, cluster, faultableNodes(cluster), {
+      changeAll(faultableNodes(cluster), {
         change: (node) => host.heal(cluster, node),
+        read: (node) => host.readHealed?.(cluster, node) ?? host.read(cluster, node),
         isChanged: (reading) => host.isHealthy(reading),
       }),
   };
@@ -112,24 +116,21 @@ export function hostFaultNemesis<Fault extends object, Reading>(
 
 interface Change<Reading> {
   readonly change: (node: NodeId) => Promise<string | void>;
+  readonly read: (node: NodeId) => Promise<Reading>;
   readonly isChanged: (reading: Reading) => boolean;
 }
 
 /** Changes the nodes concurrently, then reads each one back to verify the change. */
-async function changeAll<Fault extends object, Reading>(
-  host: HostFault<Fault, Reading>,
-  cluster: Cluster,
+async function changeAll<Reading>(
   nodes: readonly NodeId[],
-  { change, isChanged }: Change<Reading>,
+  { change, read, isChanged }: Change<Reading>,
 ): Promise<FaultReport<Evidence<Reading>>> {
   const results: Record<string, string> = {};
   const failures = await attemptAll(nodes, async (node) => {
     const result = await change(node);
     if (result !== undefined) results[node] = result;
   });
-  const readings = await Promise.all(
-    nodes.map(async (node) => [node, await host.read(cluster, node)] as const),
-  );
+  const readings = await Promise.all(nodes.map(async (node) => [node, await read(node)] as const));
   const areAllChanged = readings.every(([, reading]) => isChanged(reading));
   return {
     outcome: areAllChanged && failures.length === 0 ? 'installed' : 'indeterminate',

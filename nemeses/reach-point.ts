@@ -33,12 +33,16 @@ const afterStartMs = 700;
 
 export const crashPointsOf = (cluster: Cluster): CrashPoints => disksOf(cluster).crashPoints!;
 
-/** `trap` resolves when the node is at the point, or with undefined after `CrashPoints.cancel`. */
+/**
+ * `trap` resolves when the node is at the point, or with undefined if the node is spared and after
+ * `CrashPoints.cancel`. `untilMissed` resolves if there is no use in waiting any longer.
+ */
 export async function reachPoint<Result>(
   cluster: Cluster,
   targets: readonly NodeId[],
   { during, actionMs = 0 }: PointApproach,
   trap: (node: NodeId) => Promise<Result | undefined>,
+  untilMissed?: (signal: AbortSignal) => Promise<void>,
 ): Promise<Reached<Result>> {
   const wait = (ms: number, { signal }: AbortController): Promise<void> =>
     sleep(cluster.clock, ms * nsPerMs, signal).catch(() => {});
@@ -49,14 +53,18 @@ export async function reachPoint<Result>(
     if (result === undefined) return;
     results.set(node, result);
     first.abort();
-    if (results.size === targets.length) all.abort();
-  });
+  }).finally(() => all.abort());
+  untilMissed?.(first.signal).then(
+    () => first.abort(),
+    () => {},
+  );
   // The trap makes a start fail. If a node fails by itself, that is recorded as its exit.
   const leading = during && attemptAll(targets, (node) => leadThrough(cluster, node, during));
   void leading
     ?.then(() => wait(during === 'start' ? afterStartMs + actionMs : 0, first))
     .then(() => first.abort());
   await wait(during ? longestWaitMs : Math.min(waitMsMax + actionMs, longestWaitMs), first);
+  first.abort();
   if (results.size > 0) await wait(othersMsMax[during ? 'starting' : 'running'], all);
   const cancelFailures = await attemptAll(targets, (node) => crashPointsOf(cluster).cancel(node));
   const failures = [...cancelFailures, ...(await trapping)];

@@ -20,6 +20,8 @@ import { Timings } from './timings.ts';
 import { ClientTraffic } from './traffic.ts';
 
 const defaultPollMs = 50;
+/** For a condition that only reads counters, and so asks no node. */
+const counterPollMs = 10;
 
 /** The members of a role at the moment. */
 export interface RoleMembers {
@@ -235,13 +237,14 @@ export class StepControls {
   async waitFor(
     condition: () => boolean | Promise<boolean>,
     secondsMax: number,
-    pollMs = defaultPollMs,
+    pollMs?: number,
   ): Promise<boolean> {
     const { clock, signal } = this.environment;
     const deadlineNs = clock.now() + secondsMax * nsPerSecond;
-    while (!(await condition())) {
+    for (let isMet = condition(); !(await isMet); isMet = condition()) {
       if (clock.now() >= deadlineNs) return false;
-      await sleep(clock, pollMs * nsPerMs, signal);
+      const isCheap = isMet === false && this.environment.isRealTime === true;
+      await sleep(clock, (pollMs ?? (isCheap ? counterPollMs : defaultPollMs)) * nsPerMs, signal);
     }
     return true;
   }

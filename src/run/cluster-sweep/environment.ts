@@ -26,6 +26,7 @@ import type { ActiveRun } from '../phases/active-run.ts';
 import { faultTargets, workloadContext } from '../phases/generators.ts';
 import { stormSecondsOf } from '../plan/sweep-settings.ts';
 import { type DamageEnvironment, damageEnvironmentOf } from './damage/environment.ts';
+import { type SnapshotSenders, watchSnapshotSenders } from './snapshot-senders.ts';
 import { isSkipped, rolesAllowing } from './steps/skip.ts';
 import type { BasicFault, ClusterStep } from './steps/step.ts';
 import { type ScenarioEnvironment, scenarioEnvironmentOf } from './scenarios/environment.ts';
@@ -42,6 +43,9 @@ export interface StepEnvironment extends ScenarioEnvironment {
   readonly comparesClaims: boolean;
   readonly presumesLeader: boolean;
   readonly needsFirstWrite: boolean;
+  /** Waits cost time here. A simulation takes no shortcuts, so that its recorded runs replay. */
+  readonly isRealTime?: boolean;
+  readonly snapshotSenders?: SnapshotSenders;
   readonly hasRoles: boolean;
   readonly threads: number;
   readonly placement: ClientPlacement;
@@ -134,6 +138,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     comparesClaims: run.rules.comparesClaims,
     presumesLeader: run.rules.presumesLeader,
     needsFirstWrite: run.rules.needsFirstWrite,
+    ...(!run.isVirtual && { isRealTime: true, snapshotSenders: watchSnapshotSenders(run) }),
     hasRoles: plan.roles !== undefined,
     threads: plan.concurrency,
     placement: run.clients.placement,

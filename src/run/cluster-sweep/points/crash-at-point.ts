@@ -38,7 +38,9 @@ export async function crashAtPoint(
   if (order.length === 0)
     return { dead: [], state: undefined, keys: [], why: 'no node could be led to the point' };
   const at = crashPointName(step.point);
-  const fault = { target: 'all', order, at, crash, state: choice, withReplicas: true };
+  // A step that the user has named keeps waiting: its action may go on in the background.
+  const passesOnce = step.source !== undefined && !step.occasion && step.statesMax !== undefined;
+  const fault = { target: 'all', order, at, crash, state: choice, withReplicas: true, passesOnce };
   const { value } = await startAtPoint(controls, trigger, 'crash-point', fault);
   const { after = {}, reachedBy = [], state, stateKeys = [], why } = evidenceOf(value);
   const dead = order.filter((node) => after[node] === 'dead');

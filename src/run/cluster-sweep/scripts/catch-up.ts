@@ -48,7 +48,10 @@ export async function lagFollower(controls: StepControls, role: RoleNodes): Prom
   const isInstalled = (): boolean => countAt(snapshotInstalled, follower) !== installedBefore;
   return {
     nodes: follower,
-    fire: () => controls.stop('partition'),
+    fire() {
+      environment.snapshotSenders?.noteSnapshot();
+      return controls.stop('partition');
+    },
     async finish(hasCrashed) {
       // A node may complete the installation when it restarts, without the event.
       if (hasCrashed) return;
@@ -75,9 +78,14 @@ async function restartSnapshotSenders(controls: StepControls, role: RoleNodes): 
   const { leader, order } = await controls.membersOf(role);
   const sentSince = installed - (installedAtLastRestart.get(controls) ?? -Infinity);
   installedAtLastRestart.set(controls, installed);
+  const candidates = leader !== undefined && sentSince <= 1 ? [leader] : order;
+  const senders = candidates.filter(
+    (node) => environment.snapshotSenders?.mayHaveSent(node) ?? true,
+  );
+  if (senders.length === 0) return;
   // Otherwise a restarted node might need a snapshot itself.
   controls.lull();
-  await restartNodes(controls, leader !== undefined && sentSince <= 1 ? [leader] : order);
+  await restartNodes(controls, senders);
   controls.calmDown();
   await controls.waitForWrites(5, timings.restartSecondsMax());
 }

@@ -15,6 +15,19 @@ import { electUnheard, slowElection, type UnheardLeader } from './unheard-leader
 /** As shares of an election. The voter must be listening when the candidate times out. */
 const headStarts = [0.5, 0, 0.35, 0.65, 0];
 
+/**
+ * Some servers, such as etcd, report no status until they have a leader. No attempt can then prove
+ * its situation or pause the voters in time, so each of these is tried once.
+ */
+const blindHeadStarts = headStarts.filter((share) => share > 0);
+const blindAttemptsByStep = new WeakMap<object, number>();
+
+function headStartOf({ controls }: Stage, attempt: number): number {
+  const blindAttempts = blindAttemptsByStep.get(controls.record);
+  if (blindAttempts !== undefined) return blindHeadStarts[blindAttempts]!;
+  return headStarts[attempt % headStarts.length]!;
+}
+
 export const voterRestart = electionScenario({
   name: 'voter-restart',
   group: 'votes',
@@ -30,7 +43,7 @@ export const voterRestart = electionScenario({
     await load.strand(leader.node, 4);
     await stage.connect([others]);
     stage.restart();
-    if (headStarts[attempt % headStarts.length] === 0) await freezeVoters(stage, election);
+    if (headStartOf(stage, attempt) === 0) await freezeVoters(stage, election);
     const second = await awaitSecondCandidate(stage, election);
     controls.record.suspect = leader.node;
     const next = await stage.commit(others, 4, stage.first);
@@ -51,7 +64,7 @@ async function electFirstCandidate(stage: Stage, attempt: number): Promise<Unhea
   const cutting = stage.connect([majority, exceptNodes(role.nodes, majority[0]!)], delays);
   await bothOf(cutting, controls.wait((isLoyal ? 0.35 : 0.7) * stage.electionSeconds));
   await stage.kill(minority);
-  const lateSeconds = stage.electionSeconds * headStarts[attempt % headStarts.length]!;
+  const lateSeconds = stage.electionSeconds * headStartOf(stage, attempt);
   return electUnheard(stage, delays, { lateSeconds, generationMax: first.generation + 1 });
 }
 
@@ -82,19 +95,33 @@ async function freezeVoters(stage: Stage, { leader, voters }: UnheardLeader): Pr
  */
 async function awaitSecondCandidate(
   stage: Stage,
-  { leader, voters }: UnheardLeader,
+  { leader, voters, wasInTime }: UnheardLeader,
 ): Promise<NodeStatus> {
   const { controls, minority } = stage;
   const hasMoved = ({ node, generation }: NodeStatus): boolean =>
     generation >= leader.generation + (voters.includes(node) ? 1 : 0);
+  const seen = { hasEarlyStatus: false };
+  const isEarly = (status: NodeStatus): boolean =>
+    status.leader === undefined || status.generation <= leader.generation;
   const moved = await stage.watch(
     [...minority, ...voters],
-    (statuses) => (statuses.some(hasMoved) ? statuses : undefined),
+    (statuses) => {
+      seen.hasEarlyStatus ||= statuses.some(isEarly);
+      return statuses.some(hasMoved) ? statuses : undefined;
+    },
     controls.timings.restartSecondsMax(),
     20,
   );
   const waiting = moved?.filter((each) => voters.includes(each.node) && !hasMoved(each));
   const candidate = moved?.find((each) => hasMoved(each) && each.generation === leader.generation);
   if (candidate !== undefined && waiting?.length === voters.length) return candidate;
+  if (seen.hasEarlyStatus) blindAttemptsByStep.delete(controls.record);
+  else if (moved && wasInTime && controls.environment.isRealTime) {
+    const attempts = (blindAttemptsByStep.get(controls.record) ?? 0) + 1;
+    blindAttemptsByStep.set(controls.record, attempts);
+    throw new Unreached('the restarted nodes reported no status before their election was over', {
+      isFinal: attempts === blindHeadStarts.length,
+    });
+  }
   throw new Unreached(`no second candidate met ${groupText(voters)} in the same generation`);
 }
