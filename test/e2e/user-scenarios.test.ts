@@ -1,10 +1,11 @@
 /** A user's scenarios: from the command line, in a sweep, and from a test. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { execa } from 'execa';
 import { beforeEach, expect, test } from 'vitest';
 import { untilDecided } from '../../src/campaign/testing/scenario-runs.ts';
 import { defineScenario, runScenario, type TestRun, type VerdictFile } from '../../src/index.ts';
-import { dsp, isolatedFolder } from '../support/dsp.ts';
+import { dsp, isolatedFolder, launcher } from '../support/dsp.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -23,29 +24,52 @@ const verdict = (): VerdictFile => JSON.parse(recorded('verdict.json')) as Verdi
 function fileWith(script: string, members = ''): string {
   const path = join(folder, 'own.ts');
   const head = `export default defineScenario({ name: 'own', ${members} async run({ cluster, until, step }) {`;
-  writeFileSync(path, ["import { defineScenario } from 'dsp-harness';", head, script, '} });'].join('\r\n'));
+  writeFileSync(
+    path,
+    ["import { defineScenario } from 'dsp-harness';", head, script, '} });'].join('\r\n'),
+  );
   return path;
 }
 
 test('on processes, a scenario finds a stale leader, and passes without the bug', async () => {
   const file = `${raft}/old-leader.scenario.ts`;
-  const flags = `--config ${raft}/dsp.config.ts --scenario ${file}`;
-  expect(await run(flags)).toMatchObject({ exitCode: 0 });
-  expect(await run(`${flags} --option bug=stale-leader-reads`)).toMatchObject({ exitCode: 1 });
-  expect(verdict().findings[0]).toMatchObject({ type: 'not-linearizable', step: 'scenario:old-leader' });
+  const args = [
+    launcher,
+    'test',
+    '--scenario',
+    file,
+    '--seed',
+    '1',
+    '--rate',
+    '60',
+    '--out',
+    folder,
+  ];
+  const runRaft = (...more: string[]) =>
+    execa(process.execPath, [...args, ...more], { cwd: raft, reject: false });
+  expect(await runRaft()).toMatchObject({ exitCode: 0 });
+  expect(await runRaft('--option', 'bug=stale-leader-reads')).toMatchObject({ exitCode: 1 });
+  expect(verdict().findings[0]).toMatchObject({
+    type: 'not-linearizable',
+    step: 'scenario:old-leader',
+  });
   expect(verdict().replay).toContain(`--scenario ${file}`);
   expect(recorded('scenario.ts')).toBe(readFileSync(file, 'utf8'));
 });
 
 test('a condition that is never reached is unknown, and names its line', async () => {
-  const file = fileWith('await cluster.pause(cluster.nodes);\nawait until.writes(1, { secondsMax: 2 });');
+  const file = fileWith(
+    'await cluster.pause(cluster.nodes);\nawait until.writes(1, { secondsMax: 2 });',
+  );
   expect(await run(`${simulated} --scenario ${file}`)).toMatchObject({ exitCode: 2 });
   expect(verdict().summary).toContain('own.ts:4: waited 2 s for 1 acknowledged write, and saw 0');
 });
 
 test('a simulated scenario replays exactly, if the user names its file', async () => {
   const file = fileWith("await step('kill:leader');", 'repeat: 2,');
-  expect(await run(`${simulated} --scenario ${file} --option sweep.only=calm`)).toMatchObject({ exitCode: 0 });
+  expect(await run(`${simulated} --scenario ${file} --option sweep.only=calm`)).toMatchObject({
+    exitCode: 0,
+  });
   expect(verdict().sweep![1]!.observed).toBe('2 of 2 rounds ran to the end');
   const replay = `replay latest --out ${folder}`;
   expect((await dsp(replay)).stderr).toContain('only if you name it yourself');
@@ -53,23 +77,33 @@ test('a simulated scenario replays exactly, if the user names its file', async (
 });
 
 test('a scenario runs under a workload of actions, whose invariants judge it', async () => {
-  const file = fileWith("await cluster.inject('lost-reply');\nawait until.writes(100);", "repeat: 4, needs: { faults: ['lost-reply'] },");
+  const file = fileWith(
+    "await cluster.inject('lost-reply');\nawait until.writes(100);",
+    "repeat: 4, needs: { faults: ['lost-reply'] },",
+  );
   const config = resolve('test/fixtures/lost-reply/dsp.config.ts');
-  const { stdout, stderr } = await run(`--runtime sim --no-shrink --config ${config} --scenario ${file}`);
+  const { stdout, stderr } = await run(
+    `--runtime sim --no-shrink --config ${config} --scenario ${file}`,
+  );
   expect(stdout, stderr).toMatch(/^invalid \(safety\): .* too high/);
 });
 
 test('configured scenarios are steps of the sweep, and one that is not reached spoils it', async () => {
   const config = join(folder, 'dsp.config.ts');
-  writeFileSync(config, `export default { scenarios: [
+  writeFileSync(
+    config,
+    `export default { scenarios: [
     { name: 'never', run: ({ until }) => until.condition('never', () => false, { secondsMax: 1 }) },
     { name: 'large', needs: { nodesMin: 5 }, async run() {} },
-  ] };`);
+  ] };`,
+  );
   const sweep = `${simulated} --config ${config} --nemesis sweep`;
   const { stderr } = await run(`${sweep} --dry-run`);
   expect(stderr).toMatch(/calm .*\n {2}scenario:never /);
   expect(stderr).toMatch(/scenario:large.*: it needs 5 nodes/);
-  expect(await run(`${sweep} --option sweep.only=scenario:never,kill:all`)).toMatchObject({ exitCode: 2 });
+  expect(await run(`${sweep} --option sweep.only=scenario:never,kill:all`)).toMatchObject({
+    exitCode: 2,
+  });
   expect(verdict().summary).toContain('dsp.config.ts:2');
 });
 
@@ -95,10 +129,19 @@ test('runScenario runs a script of the test on fresh clusters', async () => {
     },
   });
   const options = { runtime: 'sim', nodes: 3, rate: 20, seed: '1', out: folder } as const;
-  expect(await runScenario(scenario, { ...options, runs: 2 })).toMatchObject({ verdict: 'valid', seed: '2' });
-  const line = readFileSync(import.meta.filename, 'utf8').split('\n').findIndex((text) => text.includes('an early run'));
-  await expect(runScenario(scenario, options)).rejects.toThrow(`user-scenarios.test.ts:${line + 1}: `);
-  expect(await run(`${simulated} --scenario ${folder}/latest/scenario.ts --dry-run`)).toMatchObject({ exitCode: 0 });
+  expect(await runScenario(scenario, { ...options, runs: 2 })).toMatchObject({
+    verdict: 'valid',
+    seed: '2',
+  });
+  const line = readFileSync(import.meta.filename, 'utf8')
+    .split('\n')
+    .findIndex((text) => text.includes('an early run'));
+  await expect(runScenario(scenario, options)).rejects.toThrow(
+    `user-scenarios.test.ts:${line + 1}: `,
+  );
+  expect(await run(`${simulated} --scenario ${folder}/latest/scenario.ts --dry-run`)).toMatchObject(
+    { exitCode: 0 },
+  );
 });
 
 test.each<[TestRun['verdict'][], string]>([
@@ -108,6 +151,8 @@ test.each<[TestRun['verdict'][], string]>([
 ])('of two wanted runs, %j give: %s', async (verdicts, expected) => {
   const left = [...verdicts];
   const next = async () => ({ verdict: left.shift()!, summary: '', folder });
-  expect(await untilDecided(2, next).then((last) => last.verdict, String)).toMatch(new RegExp(`\\b${expected}`));
+  expect(await untilDecided(2, next).then((last) => last.verdict, String)).toMatch(
+    new RegExp(`\\b${expected}`),
+  );
   expect(left).toEqual([]);
 });

@@ -28,7 +28,10 @@ test('a script follows a failover, and its fault is healed for it', async () => 
     await until.reads(1, { at: old });
   });
   expect(leaders).toEqual(['n1', 'n3']);
-  expect(result).toEqual({ faults: ['start partition', 'stop partition'], observed: 'it ran to the end' });
+  expect(result).toEqual({
+    faults: ['start partition', 'stop partition'],
+    observed: 'it ran to the end',
+  });
 });
 
 test('a chosen follower becomes the leader', async () => {
@@ -77,7 +80,8 @@ test('one reached round is enough, and the others are counted', async () => {
 
 test('an event counts from the start of the last fault, and only once', async () => {
   const toy = new ToyCluster();
-  const countEvent = (): number => toy.history.filter(({ value }) => 'groups' in fields(value)).length;
+  const countEvent = (): number =>
+    toy.history.filter(({ value }) => 'groups' in fields(value)).length;
   Object.assign(toy.controls.environment, { eventNames: ['cut'], countEvent });
   let waits = 0;
   const script: Script = async ({ cluster, until }) => {
@@ -104,5 +108,8 @@ test.each<[string, Script]>([
   ['its own error', () => Promise.reject(new Error('its own error'))],
   ['made no call for 60 s', ({ load }) => new Promise(() => load.hold())],
 ])('a usage error says: %s', async (message, script) => {
-  await expect(play(script)).rejects.toMatchObject({ code: 'usage', message: expect.stringContaining(message) });
+  await expect(play(script)).rejects.toMatchObject({
+    code: 'usage',
+    message: expect.stringContaining(message),
+  });
 });
