@@ -44,6 +44,10 @@ export function explanationOf({
     ];
   if (checks.some((check) => check.checker === 'event-sources' && check.summary === summary))
     return ['Next: fix that line or its entry in `events` (more in docs/guides/patterns.md).'];
+  if (reason === 'vacuous' && summary.startsWith('scenario:'))
+    return [
+      'Next: check that the system can get there, or raise `secondsMax` (more in docs/guides/scenarios.md).',
+    ];
   // This summary gets no general advice.
   if (reason === 'undecided' && summary.includes('the sweep was cut off')) return [];
   const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
