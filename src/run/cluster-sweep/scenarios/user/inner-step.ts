@@ -18,7 +18,12 @@ export async function runInnerStep(
   if (standsForFiles(step)) throw usageError(`${id} stands for several steps`, 'name the files');
   if (whyNot !== undefined) throw new Unreached(`${id} cannot run: ${whyNot}`, { isFinal: true });
   const { missed } = await controls.asInnerStep(id, async () => {
+    const ofScript = controls.activeFamilies;
     await performStep(controls, step);
+    // A step need not stop a fault that was skipped, or that another nemesis has healed.
+    for (const family of controls.activeFamilies) {
+      if (!ofScript.includes(family)) await controls.stop(family);
+    }
     controls.calmDown();
     if (controls.activeFamilies.length > 0) return;
     await awaitCheckpoint(controls, 'audit', step);
