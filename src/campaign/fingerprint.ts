@@ -14,6 +14,7 @@ import { visibleLine } from '../core/text/visible-text.ts';
 import { isIgnored } from '../report/text/ignored-check.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { formerContradiction } from './sweep-aliases.ts';
+import { followsCrash } from '../core/findings/distinct-findings.ts';
 
 export interface FailureKind {
   readonly fingerprint: string;
@@ -27,7 +28,7 @@ export interface FailureKind {
 
 type BriefFinding = Pick<
   Finding,
-  'type' | 'title' | 'formerTitles' | 'scope' | 'kind' | 'warning' | 'summary' | 'step'
+  'type' | 'title' | 'formerTitles' | 'scope' | 'kind' | 'warning' | 'summary' | 'step' | 'cluster'
 >;
 type VerdictFields = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
 
@@ -189,9 +190,7 @@ export function kindOfFinding(
   finding: Omit<BriefFinding, 'kind'>,
   run?: Pick<JudgedRun, 'checks'>,
 ): FailureKind {
-  const hasCrash = ({ findings = [] }: BriefCheck) =>
-    findings.some(({ type }) => type === 'unexpected-exit' || type === 'restarted-exit');
-  const cause = checker === 'availability' && run?.checks.some(hasCrash) ? afterCrash : '';
+  const cause = followsCrash(checker, finding, run?.checks ?? []) ? afterCrash : '';
   const title = scopedTitleOf(finding);
   const kind = titledKind('invalid', checker, finding, cause);
   if (finding.type !== 'not-linearizable' || title === unclassified) return kind;

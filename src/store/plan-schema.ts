@@ -10,6 +10,7 @@ import { derivedSettings } from '../core/model/sweep.ts';
 import { roleNameForm } from '../core/model/topology.ts';
 import { amount, count, flag, object, text, stringList, stringsByName } from './read-json.ts';
 import { plannedTrafficSchema } from './traffic-schema.ts';
+import { continuationSchema } from './handover-schema.ts';
 
 const seconds = z.tuple([amount, amount], 'two numbers of seconds');
 export const stabilitySchema = object({ faultSeconds: seconds, calmSeconds: seconds });
@@ -71,7 +72,10 @@ const plan = object({
   system: text,
   workload: text,
   nemeses: stringList,
-  sweep: object({ fixed: z.array(z.enum(derivedSettings), 'a list of settings') }).exactOptional(),
+  sweep: object({
+    fixed: z.array(z.enum(derivedSettings), 'a list of settings'),
+    continued: continuationSchema.exactOptional(),
+  }).exactOptional(),
   explore: explore.exactOptional(),
   runtime: text,
   nodes: z.int('a whole number from 1 to 100').min(1, 'at least 1').max(100, 'at most 100'),

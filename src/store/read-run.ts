@@ -8,7 +8,8 @@ import { runFiles } from './run-folder.ts';
 import type { VerdictFile } from './verdict-file.ts';
 import { verdictSchema } from './verdict-schema.ts';
 
-export const readPlan = (folder: string): Plan => readJson(join(folder, runFiles.plan), planSchema);
+export const readPlan = (folder: string, name: string = runFiles.plan): Plan =>
+  readJson(join(folder, name), planSchema);
 
-export const readVerdict = (folder: string): VerdictFile =>
-  withPlainCommands(readJson(join(folder, runFiles.verdict), verdictSchema), folder);
+export const readVerdict = (folder: string, name: string = runFiles.verdict): VerdictFile =>
+  withPlainCommands(readJson(join(folder, name), verdictSchema), folder);

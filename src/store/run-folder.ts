@@ -27,6 +27,12 @@ export const runFiles = {
   report: 'report.html',
   junit: 'junit.xml',
   summary: 'summary.md',
+  /** Only for a sweep of several clusters: the further ones, and the first one's own results. */
+  clusters: 'clusters',
+  clusterVerdict: 'cluster-verdict.json',
+  clusterReport: 'cluster-report.html',
+  /** Only for merged shards: the plan of the first. */
+  clusterPlan: 'cluster-plan.json',
   /** Only in the folder of a shrunk run. */
   test: 'regression.test.ts',
   /** Only for a simulated run that `dsp test` has shrunk. */
@@ -136,11 +142,14 @@ function pointLatest(outFolder: string, folder: string): void {
 /** False if the controller was killed. */
 export const hasVerdict = (folder: string): boolean => existsSync(join(folder, runFiles.verdict));
 
-export const writePlan = (folder: string, plan: Plan): void =>
-  writeAtomically(join(folder, runFiles.plan), planText(withRedactedCommand(plan)));
+export const writePlan = (folder: string, plan: Plan, name: string = runFiles.plan): void =>
+  writeAtomically(join(folder, name), planText(withRedactedCommand(plan)));
 
-export const writeVerdict = (folder: string, verdict: VerdictFile): void =>
-  writeAtomically(join(folder, runFiles.verdict), JSON.stringify(verdict, null, 2));
+export const writeVerdict = (
+  folder: string,
+  verdict: VerdictFile,
+  name: string = runFiles.verdict,
+): void => writeAtomically(join(folder, name), JSON.stringify(verdict, null, 2));
 
 /** A reader never sees a part of the file. */
 function writeAtomically(path: string, text: string): void {

@@ -8,6 +8,7 @@ import type { PointCounts } from '../core/findings/point-counts.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
 import type { Coverage, TrafficCoverage, UntestedSubject } from '../core/model/explore.ts';
 import type { ShardResult } from '../core/model/shard.ts';
+import type { Handover } from '../core/model/sweep-handover.ts';
 
 /** The contents of a run's `verdict.json`. */
 export interface VerdictFile {
@@ -45,6 +46,10 @@ export interface VerdictFile {
   readonly sweepPoints?: PointCounts;
   /** Present if the run is one shard of a sweep, and got as far as planning its steps. */
   readonly shard?: ShardResult;
+  /** Only in the verdict of one cluster of a sweep, once it has planned its steps. */
+  readonly sweepFacts?: SweepFacts;
+  /** Only for a sweep of several clusters. A `cluster` of 1 refers to the first. */
+  readonly clusters?: readonly ClusterSummary[];
   /** The coverage of `dsp explore`; absent for other runs. */
   readonly exploration?: ExplorationSummary;
   /** The nodes' assertions that should hold at least once in a campaign; absent for none. */
@@ -58,6 +63,19 @@ export interface VerdictFile {
     readonly check: number;
   };
 }
+
+/** What it takes to judge the coverage of several clusters together. */
+export interface SweepFacts {
+  readonly cutLinks: readonly string[];
+  /** The nemeses whose faults hit something. */
+  readonly faults: readonly string[];
+  /** Present if the sweep cannot pass without a partition: the likely cause of that. */
+  readonly withoutPartition?: string;
+  /** Present if the remaining steps need a fresh cluster. */
+  readonly handover?: Handover;
+}
+
+export type ClusterSummary = Pick<VerdictFile, 'verdict' | 'summary'>;
 
 /** What `dsp explore` has tried. */
 export interface ExplorationSummary {

@@ -9,6 +9,7 @@ import { amount, count, flag, object, oneOf, text, stringList } from './read-jso
 import type { VerdictFile } from './verdict-file.ts';
 import { sweepDepths } from '../core/model/sweep.ts';
 import { stepOutcomes } from '../core/findings/sweep-table.ts';
+import { handoverSchema } from './handover-schema.ts';
 
 /** Reads names of earlier versions as current ones, so that old runs compare with new ones. */
 export const findingName = text.transform(currentFindingName);
@@ -98,6 +99,8 @@ const finding = object({
   warning: z.literal(true, 'true').exactOptional(),
   summary: text,
   step: text.exactOptional(),
+  steps: stringList.exactOptional(),
+  cluster: count.exactOptional(),
   story: stringList.exactOptional(),
   clues: z.array(clue, 'a list of clues').exactOptional(),
   sequence: z.array(step, 'a list of steps').exactOptional(),
@@ -165,6 +168,7 @@ const sweepStep = object({
   group: text.exactOptional(),
   isScenario: z.boolean('true or false').exactOptional(),
   outcome: oneOf(...stepOutcomes),
+  cluster: count.exactOptional(),
   why: text.exactOptional(),
   requests: count.exactOptional(),
   failed: count.exactOptional(),
@@ -173,6 +177,13 @@ const sweepStep = object({
   audit: stepAudit.exactOptional(),
   states: object({ tried: stringList, equal: stringList, left: stringList }).exactOptional(),
   replay: text.exactOptional(),
+});
+
+const sweepFacts = object({
+  cutLinks: stringList,
+  faults: stringList,
+  withoutPartition: text.exactOptional(),
+  handover: handoverSchema.exactOptional(),
 });
 
 const triedCounts = object({ tried: count, equal: count, left: count });
@@ -266,6 +277,8 @@ export const verdictSchema: z.ZodType<VerdictFile> = object({
   sweep: z.array(sweepStep, 'a list of steps').exactOptional(),
   sweepPoints: pointCounts.exactOptional(),
   shard: shardResult.exactOptional(),
+  sweepFacts: sweepFacts.exactOptional(),
+  clusters: z.array(object(verdictFields), 'a list of clusters').exactOptional(),
   exploration: explorationSchema.exactOptional(),
   goals: goalsSchema.exactOptional(),
   phases: z.array(object({ name: text, startNs: z.number('a number') }), 'a list of phases'),

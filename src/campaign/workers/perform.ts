@@ -115,7 +115,7 @@ export function toBriefVerdict(verdict: RunVerdict): BriefVerdict {
         findings: findings.map((each) => ({
           type: each.type,
           ...present({ title: each.title, warning: each.warning, step: each.step }),
-          ...present({ formerTitles: each.formerTitles }),
+          ...present({ formerTitles: each.formerTitles, cluster: each.cluster }),
           kind: each.kind,
           summary: each.summary,
         })),

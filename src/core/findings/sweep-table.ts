@@ -21,6 +21,8 @@ export const stepOutcomes = [
 /** One cell of a sweep's table. */
 export interface StepResult extends SweepStep {
   readonly outcome: (typeof stepOutcomes)[number];
+  /** In a sweep of several clusters, the one in which it ran, from 1. */
+  readonly cluster?: number;
   /** Why it hit nothing, is undecided or was not tried. */
   readonly why?: string;
   /** With `hit-nothing`: the faults of a scenario took effect, but its situation did not arise. */

@@ -108,6 +108,10 @@ export interface Finding {
   readonly warning?: true;
   /** In a sweep, the id of the step in which it happened. */
   readonly step?: string;
+  /** If a sweep lists it once for several occurrences, all steps that showed it. */
+  readonly steps?: readonly string[];
+  /** In a sweep of several clusters, the one that its entries, times and logs belong to, from 1. */
+  readonly cluster?: number;
   /** One sentence that can be understood without the data. */
   readonly summary: string;
   /**

@@ -10,6 +10,7 @@ import type { Stability } from '../seams/stability.ts';
 import type { DerivedSetting } from './sweep.ts';
 import type { PlannedRole } from './topology.ts';
 import type { PlannedTraffic } from './traffic.ts';
+import type { Continuation } from './sweep-handover.ts';
 
 /**
  * The settings that came from the configuration file or `DSP_*` variables, and so may be missing
@@ -53,7 +54,7 @@ export interface Plan {
    * Present for a sweep, which tries one fault after another and chooses settings such as the rate
    * itself. `fixed` lists those that the user has set, which it must keep.
    */
-  readonly sweep?: { readonly fixed: readonly DerivedSetting[] };
+  readonly sweep?: { readonly fixed: readonly DerivedSetting[]; readonly continued?: Continuation };
   /** Present for `dsp explore`, which ignores the settings of load and faults. */
   readonly explore?: PlannedExploration;
   readonly runtime: string;

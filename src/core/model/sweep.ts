@@ -4,6 +4,7 @@
  */
 import type { Census } from './effects.ts';
 import type { ShardSteps } from './shard.ts';
+import type { Handover } from './sweep-handover.ts';
 
 export const sweepName = 'sweep';
 
@@ -138,6 +139,8 @@ export interface SweepMarks {
     readonly points: TriedCounts;
     readonly states: TriedCounts;
   };
+  /** The remaining steps need a fresh cluster. */
+  'sweep-handover': Handover;
   'sweep-leftover': Leftover;
   /** The step's own faults have ended. Any that follow change the leader for its audit. */
   'sweep-audit': null;

@@ -76,6 +76,9 @@ interface Judging {
 
 type Results = Pick<VerdictFile, 'checks' | 'findings'>;
 
-interface Conclusion extends Pick<VerdictFile, 'checks' | 'exploration' | 'sweepPoints' | 'shard'> {
+interface Conclusion extends Pick<
+  VerdictFile,
+  'checks' | 'exploration' | 'sweepPoints' | 'sweepFacts' | 'shard'
+> {
   readonly sweep?: readonly StepResult[];
 }

@@ -24,6 +24,7 @@ import type { Definitions } from './definitions.ts';
 import { unknownStep } from '../../core/model/unknown-role.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
 import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
+import type { Continuation } from '../../core/model/sweep-handover.ts';
 
 /** Contains only the fixed settings of the load. */
 export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
@@ -39,6 +40,8 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly isOneScenario?: true;
   /** Whether to continue after a violation. */
   readonly keepsGoing: boolean;
+  /** Present if earlier clusters have run some of the steps. */
+  readonly continued?: Continuation | undefined;
   /** How many of a cluster's points and states are tried. */
   readonly depth: SweepDepth;
 }
@@ -100,6 +103,7 @@ export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
   skip: plan.options?.[sweepSkip]?.split(','),
   survives: plan.options?.[sweepSurvives]?.split(','),
   keepsGoing: plan.options?.[sweepKeepGoing] === 'true',
+  continued: plan.sweep?.continued,
   depth: sweepDepths.find((depth) => depth === plan.options?.[sweepDepth]) ?? 'reduced',
 });
 

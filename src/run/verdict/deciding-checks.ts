@@ -49,5 +49,5 @@ function tookEffect(counts: RunCounts): boolean {
   return counts.ok > 0 && (faults === 0 || effectiveFaults(counts) > 0);
 }
 
-const isVacuous = ({ verdict }: CheckResult): boolean =>
+export const isVacuous = ({ verdict }: CheckResult): boolean =>
   verdict.verdict === 'unknown' && verdict.reason === 'vacuous';

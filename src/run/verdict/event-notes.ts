@@ -15,18 +15,20 @@ export function eventNotes(marks: readonly Entry[]): Finding[] {
   );
   const missing = namesIn(declared['observed']).filter((name) => !reached.has(name));
   const unobserved = namesIn(declared['unobserved']);
-  const notes: Finding[] = [];
-  if (missing.length > 0) {
-    const advice = "lower the system's thresholds, or run longer";
-    const summary = `the run never reached ${listed(missing)}; ${advice}`;
-    notes.push(noteAbout(eventNotReached, summary, missing));
-  }
+  const notes = unreachedEventNotes(missing);
   if (unobserved.length > 0) {
     const summary = `this run cannot observe ${listed(unobserved)}, because it has no access to the nodes' logs or data folders`;
     notes.push(noteAbout('event-not-observed', summary, unobserved));
   }
   const blindSpots = problemsIn(marks, false);
   return [...notes, ...blindSpots.map((summary) => noteAbout(eventsMissed, summary, []))];
+}
+
+export function unreachedEventNotes(missing: readonly string[]): Finding[] {
+  if (missing.length === 0) return [];
+  const advice = "lower the system's thresholds, or run longer";
+  const summary = `the run never reached ${listed(missing)}; ${advice}`;
+  return [noteAbout(eventNotReached, summary, missing)];
 }
 
 /** A malformed event says nothing about the system, but it may have hidden a violation. */

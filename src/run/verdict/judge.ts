@@ -11,14 +11,22 @@ import { redactStored } from '../../core/redaction/records.ts';
 import { type Judge, openJudge } from '../../judge/judge.ts';
 import { readHistory } from '../../store/read-history.ts';
 import { readPlan, readVerdict } from '../../store/read-run.ts';
-import { hasVerdict } from '../../store/run-folder.ts';
+import { hasVerdict, writeVerdict } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { budgetOf, checkerSpecsOf } from './checker-specs.ts';
 import { recheckCommand, replayFolderCommand, withStepCommands } from '../../store/run-commands.ts';
 import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
-import { canRepeatByFlags } from '../plan/replay.ts';
+import { canRepeatByFlags, replayCommand } from '../plan/replay.ts';
 import { verdictFrom } from './verdict-from.ts';
 import { modeOf } from '../modes/registry.ts';
+import {
+  clusterFolders,
+  isMerged,
+  type JudgedCluster,
+  ownVerdictFile,
+  readOwnPlan,
+} from '../../store/clusters.ts';
+import { mergeVerdicts } from './merge/merge-verdicts.ts';
 
 /** The limits of each checker. */
 export type PlannedBudget = Pick<Plan, 'checkBudgetSeconds' | 'checkMemoryMegabytes'>;
@@ -42,9 +50,26 @@ export interface JudgeRunOptions extends Partial<PlannedBudget> {
  */
 export async function judgeRun(
   folder: string,
-  { config, error = recordedError(folder), prepared, ...budget }: JudgeRunOptions = {},
+  options: JudgeRunOptions = {},
 ): Promise<VerdictFile> {
-  const plan: Plan = { ...readPlan(folder), ...budget };
+  if (!isMerged(folder)) return judgeCluster(folder, options);
+  const clusters: JudgedCluster[] = [];
+  for (const each of clusterFolders(folder)) {
+    const recorded = recordedVerdict(each);
+    const verdict = recorded?.storageLost ? recorded : await judgeCluster(each, options);
+    // It is missing if the run was killed, and the reports need it.
+    if (recorded === undefined) writeVerdict(each, verdict);
+    clusters.push({ plan: readOwnPlan(each), verdict });
+  }
+  const plan = readPlan(folder);
+  return { ...mergeVerdicts(plan, clusters), ...commandsOf(plan, folder) };
+}
+
+async function judgeCluster(
+  folder: string,
+  { config, error = recordedError(folder), prepared, ...budget }: JudgeRunOptions,
+): Promise<VerdictFile> {
+  const plan: Plan = { ...readOwnPlan(folder), ...budget };
   const history = readHistory(folder);
   const started = performance.now();
   await using judge = prepared ?? openJudge(budgetOf(plan));
@@ -58,10 +83,7 @@ export async function judgeRun(
   const checkSeconds = (performance.now() - started) / 1000;
   // The outline is a summary of the history, which saves reading it again.
   const verdict = verdictFrom(plan, outline ?? history, results, checkSeconds, error);
-  const hasSecretOptions = () => secretOptionWarnings(plan.options).length > 0;
-  // Commands that spell out the run's flags must be able to repeat it, and must show no secret.
-  // Otherwise the verdict offers only a replay from the folder.
-  const mayShowFlags = canRepeatByFlags(plan) && !hasSecretOptions();
+  const mayShowFlags = canShowFlags(plan);
   const redacted = mayHaveSecrets(plan) ? redactStored(verdict) : verdict;
   return {
     ...redacted,
@@ -74,12 +96,29 @@ export async function judgeRun(
 }
 
 /**
+ * Commands that spell out the run's flags must be able to repeat it, and must show no secret.
+ * Otherwise the verdict offers only a replay from the folder.
+ */
+const canShowFlags = (plan: Plan): boolean =>
+  canRepeatByFlags(plan) && secretOptionWarnings(plan.options).length === 0;
+
+export const commandsOf = (
+  plan: Plan,
+  folder: string,
+): Pick<VerdictFile, 'replay' | 'recheck'> => ({
+  replay: canShowFlags(plan) ? replayCommand(plan) : replayFolderCommand(folder) + binFlagOf(plan),
+  recheck: recheckCommand(folder),
+});
+
+const recordedVerdict = (folder: string): VerdictFile | undefined =>
+  isMerged(folder) || hasVerdict(folder) ? readVerdict(folder, ownVerdictFile(folder)) : undefined;
+
+/**
  * The failure in the folder's existing verdict, if any. Throws if the run lost its files while it
  * ran, because its history is then not evidence.
  */
 function recordedError(folder: string): string | undefined {
-  if (!hasVerdict(folder)) return undefined;
-  const { error, storageLost } = readVerdict(folder);
+  const { error, storageLost } = recordedVerdict(folder) ?? {};
   if (storageLost) throw dataError(`this run cannot be judged, because ${error}`, 'run it again');
   return error;
 }

@@ -2,7 +2,7 @@
  * Orders a verdict so that new violations come before those that the user has accepted. Every
  * output leads with the first finding, and `dsp shrink` shrinks it.
  */
-import { signatureOf } from '../../core/findings/finding-title.ts';
+import { identityOf } from '../../core/findings/distinct-findings.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { causesFirst } from '../../judge/stories/causes.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
@@ -28,6 +28,3 @@ export function withNewFirst(run: VerdictFile, isKnown: IsKnown | undefined): Ve
     leading === run.findings[0] ? run.summary : violationHeadlineOf(leading, findings);
   return { ...run, summary, findings };
 }
-
-/** After redaction, the run's findings are copies of those in its checks. */
-const identityOf = (finding: Finding): string => `${signatureOf(finding)} ${finding.summary}`;

@@ -28,17 +28,30 @@ interface DeclaredPattern extends Coverage {
 type PatternPlan = Partial<Pick<Plan, 'patternsByRole' | 'system' | 'given' | 'options'>>;
 
 /** `marks` include the faults. */
-export function patternsCheck(
+export const patternsCheck = (
   plan: PatternPlan,
   results: readonly CheckResult[],
   marks: readonly Entry[],
+): CheckResult[] =>
+  plan.patternsByRole ? patternsCheckUnder(plan, results, effectiveFamiliesIn(marks)) : [];
+
+/** The nemeses whose faults hit something. */
+export function effectiveFamiliesIn(marks: readonly Entry[]): string[] {
+  const hits = faultTimeline(marks).filter(({ outcome, miss }) => outcome === 'installed' && !miss);
+  return [...new Set(hits.map(({ family }) => family))];
+}
+
+export function patternsCheckUnder(
+  plan: PatternPlan,
+  results: readonly CheckResult[],
+  families: readonly string[],
 ): CheckResult[] {
   const { patternsByRole, options = {} } = plan;
   if (patternsByRole === undefined) return [];
-  const declared = declaredPatterns(patternsByRole, results, marks);
+  const declared = declaredPatterns(patternsByRole, results, families);
   const unjudged = declared.filter(({ checkers }) => checkers.length === 0);
   // Another shard may judge the pattern, so the merge decides.
-  const isRequired = !shardOf({ options }) && lackingPatterns(plan, results, marks).length > 0;
+  const isRequired = !shardOf({ options }) && lackingPatterns(plan, results, families).length > 0;
   const sentences =
     unjudged.length > 0
       ? unjudged.map(unjudgedText)
@@ -62,11 +75,11 @@ export function patternsCheck(
 export function lackingPatterns(
   { patternsByRole = {}, system, given }: PatternPlan,
   results: readonly CheckResult[],
-  marks: readonly Entry[],
+  families: readonly string[],
 ): ShardLack[] {
   // dsp itself declares the patterns of its etcd, so a run need not be one that exercises them.
   const isRequired = (name: string): boolean => system !== etcd.name || name === given?.pattern;
-  return declaredPatterns(patternsByRole, results, marks)
+  return declaredPatterns(patternsByRole, results, families)
     .filter(({ name, checkers }) => checkers.length === 0 && isRequired(name))
     .map((pattern) => ({ what: `pattern ${pattern.label}`, summary: unjudgedText(pattern) }));
 }
@@ -74,13 +87,13 @@ export function lackingPatterns(
 function declaredPatterns(
   patternsByRole: NonNullable<Plan['patternsByRole']>,
   results: readonly CheckResult[],
-  marks: readonly Entry[],
+  families: readonly string[],
 ): DeclaredPattern[] {
   return Object.entries(patternsByRole).flatMap(([role, names]) =>
     names.map((name) => {
       const pattern = patternNamed(name);
       const { checkers, advice } = pattern?.judgedBy
-        ? historyCoverage(pattern, results, marks)
+        ? historyCoverage(pattern, results, families)
         : invariantCoverage(pattern, role, results);
       return { name, label: role === '' ? name : `${name} of ${role}`, checkers, advice };
     }),
@@ -119,7 +132,7 @@ function invariantCoverage(
 function historyCoverage(
   { judgedBy, workload }: Pattern,
   results: readonly CheckResult[],
-  marks: readonly Entry[],
+  families: readonly string[],
 ): Coverage {
   const { checkers, under } = judgedBy!;
   const judging = results.filter((each) => checkers.includes(each.checker) && hasJudged(each));
@@ -128,11 +141,7 @@ function historyCoverage(
       checkers: [],
       advice: `it is judged from what clients see; use --workload ${workload}`,
     };
-  const isStressed =
-    under === undefined ||
-    faultTimeline(marks).some(
-      ({ family, outcome, miss }) => under.includes(family) && outcome === 'installed' && !miss,
-    );
+  const isStressed = under === undefined || families.some((family) => under.includes(family));
   return {
     checkers: isStressed ? judging.map(({ checker }) => checker) : [],
     advice: `it matters only under a fault; use --nemesis ${under?.[0]}`,

@@ -34,17 +34,17 @@ import { shardOf, type ShardResult } from '../../core/model/shard.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
 import { firstStartFindings } from '../first-start/findings.ts';
-import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { SweepFacts, VerdictFile } from '../../store/verdict-file.ts';
 import { otherShardsNote, shardStepsIn } from '../shards/shard-result.ts';
 import { auditFindings } from './audit-findings.ts';
 import { isInterrupted } from './completeness.ts';
 import { lackingPatterns } from './pattern-check.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
-import { cutLinksIn } from './uncut-links.ts';
+import { sweepFactsIn } from './sweep-facts.ts';
 import { isUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
 
 /** Why a sweep is incomplete: the reason of its unknown verdict, and a description. */
-type Gap = [reason: UnknownReason, description: string];
+export type Gap = [reason: UnknownReason, description: string];
 
 /**
  * Reports the leaks that the steps recorded. It runs before the allowances for an overloaded host
@@ -58,9 +58,13 @@ export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {
     ...spans.flatMap(auditFindings),
     ...firstStartFindings(marks),
   ];
+  return [sweepCheckOf(findings)];
+}
+
+export function sweepCheckOf(findings: readonly Finding[]): CheckResult {
   const certain = findings.find(({ kind }) => kind !== 'note');
   const verdict = certain ? invalid('liveness') : valid;
-  return [{ checker: sweepName, verdict, summary: certain?.summary ?? '', findings }];
+  return { checker: sweepName, verdict, summary: certain?.summary ?? '', findings };
 }
 
 /** The leftovers of one step. A certain one is a liveness violation, and any other a warning. */
@@ -90,19 +94,18 @@ export function withSweep(
   plan: Plan,
   outline: Outline,
   checks: readonly CheckResult[],
-): Pick<VerdictFile, 'checks' | 'sweep' | 'sweepPoints' | 'shard'> {
+): Pick<VerdictFile, 'checks' | 'sweep' | 'sweepPoints' | 'sweepFacts' | 'shard'> {
   if (outline.steps.length === 0) return { checks };
   const hangs = hangWarnings(outline);
   const findings = [...checks.flatMap((check) => check.findings), ...hangs];
   const sweep = stepResults(plan, outline, findings);
-  const isPlanned = sweepMarks(outline.marks, 'sweep-planned').length > 0;
-  const steps = sweep.filter(({ outcome }) => outcome !== 'not-tried');
+  const sweepFacts = sweepFactsIn(outline.marks);
+  const steps = triedSteps(sweep);
   const shard = shardResultOf(plan, outline.marks, sweep, checks);
   const gap =
-    whyIncomplete(steps, isPlanned, isInterrupted(outline.marks)) ??
-    (shard
-      ? undefined
-      : (whyNoneHit(steps) ?? whyNoneTried(plan, sweep) ?? whyNoPartition(outline.marks)));
+    whyUndecided(steps) ??
+    whyUnfinished(steps, sweepFacts, isInterrupted(outline.marks)) ??
+    (shard ? undefined : whyVacuous(plan, sweep, [sweepFacts!]));
   const notes = traitsOf(plan.runtime).isVirtual && isService(steps) ? [effectsUntested] : [];
   if (shard) notes.push(otherShardsNote(shard));
   const complete = (check: CheckResult): CheckResult =>
@@ -113,7 +116,7 @@ export function withSweep(
   return {
     checks: checks.map(withStepNames).map(complete),
     sweep,
-    ...present({ sweepPoints, shard }),
+    ...present({ sweepPoints, sweepFacts, shard }),
   };
 }
 
@@ -127,8 +130,9 @@ function shardResultOf(
   const shard = shardOf(plan);
   const divided = shardStepsIn(marks);
   if (shard === undefined || divided === undefined) return undefined;
-  const lacks = lackingPatterns(plan, checks, marks);
-  const [, noPartition] = whyNoPartition(marks) ?? [];
+  const facts = sweepFactsIn(marks)!;
+  const lacks = lackingPatterns(plan, checks, facts.faults);
+  const [, noPartition] = whyNoPartition([facts]) ?? [];
   if (noPartition !== undefined) lacks.push({ what: 'partition', summary: noPartition });
   const hasHit = sweep.some(
     (step) => !isCalm(step) && step.outcome !== 'hit-nothing' && step.outcome !== 'not-tried',
@@ -201,30 +205,37 @@ function withStepNames(check: CheckResult): CheckResult {
  * Adds how much the sweep has tested to its check. A gap makes a valid check unknown. Beside a
  * violation, it becomes a note.
  */
-function withCoverage(
+export function withCoverage(
   check: CheckResult,
   steps: readonly StepResult[],
   gap: Gap | undefined,
 ): CheckResult {
-  const misses = steps
-    .filter((step) => step.outcome === 'hit-nothing' && !isUserScenario(step))
-    .map((step) => (step.isUnreached ? unreachedNote(step) : missWarning(step)));
   const unfinished = gap && check.verdict.verdict === 'invalid' ? [unfinishedNote(...gap)] : [];
   return {
     ...check,
     verdict: combine([check.verdict, gap ? unknown(gap[0]) : valid]),
     summary: check.summary || (gap?.[1] ?? tallyOf(steps)),
-    findings: [...check.findings, ...misses, ...unfinished],
+    findings: [...check.findings, ...missNotes(steps), ...unfinished],
   };
 }
 
+export const missNotes = (steps: readonly StepResult[]): Finding[] =>
+  steps
+    .filter((step) => step.outcome === 'hit-nothing' && !isUserScenario(step))
+    .map((step) => (step.isUnreached ? unreachedNote(step) : missWarning(step)));
+
+export function whyUndecided(steps: readonly StepResult[]): Gap | undefined {
+  const step = steps.find(({ outcome, why }) => outcome === 'undecided' && why !== alreadyBroken);
+  return step && ['undecided', `after step ${step.id}, ${step.why}`];
+}
+
 /**
- * Why the sweep is incomplete, and so cannot pass even if its violations are excused; undefined if
- * it is complete. `isPlanned` means that it got far enough to plan the steps after the calm one.
+ * Why steps are missing, so that the sweep cannot pass even if its violations are excused. `facts`
+ * are undefined if it did not get far enough to plan the steps after the calm one.
  */
-function whyIncomplete(
+export function whyUnfinished(
   steps: readonly StepResult[],
-  isPlanned: boolean,
+  facts: SweepFacts | undefined,
   wasInterrupted: boolean,
 ): Gap | undefined {
   const withOutcome = (outcome: StepResult['outcome']) =>
@@ -233,15 +244,25 @@ function whyIncomplete(
     `${length} of ${counted(steps.length, 'step')}`;
   const cut = withOutcome('cut-off');
   const notRun = withOutcome('not-run');
-  const undecided = withOutcome('undecided').find(({ why }) => why !== alreadyBroken);
-  if (undecided) return ['undecided', `after step ${undecided.id}, ${undecided.why}`];
   const advice = wasInterrupted ? '' : ': raise or remove --time-limit';
   if (cut.length > 0) return ['undecided', `the sweep was cut off at step ${cut[0]!.id}${advice}`];
   if (notRun.length > 0) return ['undecided', `${countOfAll(notRun)} did not run`];
-  if (!isPlanned) return ['undecided', 'no step ran after the calm one'];
+  if (facts === undefined) return ['undecided', 'no step ran after the calm one'];
+  if (facts.handover) return ['undecided', 'the last steps did not run'];
   const unreached = withOutcome('hit-nothing').find(isUserScenario);
   return unreached && ['vacuous', `${unreached.id} was not reached: ${unreached.why}`];
 }
+
+export const triedSteps = (sweep: readonly StepResult[]): StepResult[] =>
+  sweep.filter(({ outcome }) => outcome !== 'not-tried');
+
+/** `facts` are those of each cluster. */
+export const whyVacuous = (
+  plan: Plan,
+  sweep: readonly StepResult[],
+  facts: readonly SweepFacts[],
+): Gap | undefined =>
+  whyNoneHit(triedSteps(sweep)) ?? whyNoneTried(plan, sweep) ?? whyNoPartition(facts);
 
 /** The sweep is vacuous only if every step missed, except the calm one, which has no fault. */
 function whyNoneHit(steps: readonly StepResult[]): Gap | undefined {
@@ -265,9 +286,9 @@ function whyNoneTried({ options }: Plan, sweep: readonly StepResult[]): Gap | un
 }
 
 /** Several nodes have not been tested as a cluster until a link between them was cut. */
-function whyNoPartition(marks: readonly Entry[]): Gap | undefined {
-  const advice: unknown = sweepMarks(marks, 'sweep-planned')[0]?.withoutPartition;
-  if (typeof advice !== 'string' || cutLinksIn(marks).size > 0) return undefined;
+function whyNoPartition(facts: readonly SweepFacts[]): Gap | undefined {
+  const [advice] = facts.flatMap(({ withoutPartition }) => withoutPartition ?? []);
+  if (advice === undefined || facts.some(({ cutLinks }) => cutLinks.length > 0)) return undefined;
   return ['vacuous', `no partition was tested: ${advice}`];
 }
 

@@ -34,7 +34,10 @@ export function uncutLinkNotes(marks: readonly Entry[]): Finding[] {
   const mark = marks.findLast(({ process, f }) => process === phaseProcess && f === linksUsed);
   if (mark === undefined) return [];
   const cut = cutLinksIn(marks);
-  const links = namesIn(fields(mark.value)['links']).filter((link) => !cut.has(link));
+  return notesOnUncut(namesIn(fields(mark.value)['links']).filter((link) => !cut.has(link)));
+}
+
+export function notesOnUncut(links: readonly string[]): Finding[] {
   if (links.length === 0) return [];
   const more = links.length > linksShownMax ? ` and ${links.length - linksShownMax} more` : '';
   const listed = links.slice(0, linksShownMax).join(', ') + more;

@@ -154,7 +154,7 @@ function okInWarmUp(phases: readonly Entry[]): number {
 }
 
 const severity = ['safety', 'liveness', 'warning', 'note'];
-const bySeverity = (a: Finding, b: Finding): number =>
+export const bySeverity = (a: Finding, b: Finding): number =>
   severity.indexOf(severityOf(a)) - severity.indexOf(severityOf(b));
 
 /** The marks in a history that begin a phase. */

@@ -1,0 +1,67 @@
+/** Copies the shards of a sweep into one run's folder, with one verdict. */
+import { cpSync, lstatSync, realpathSync } from 'node:fs';
+import { relative } from 'node:path';
+import { withoutShard } from '../../core/model/shard.ts';
+import { clusterFolder, clusterFolders, readCluster } from '../../store/clusters.ts';
+import {
+  createIn,
+  createRunFolder,
+  runFiles,
+  writePlan,
+  writeVerdict,
+} from '../../store/run-folder.ts';
+import type { RunResult } from '../run.ts';
+import { commandsOf } from '../verdict/judge.ts';
+import { mergeVerdicts } from '../verdict/merge/merge-verdicts.ts';
+import { type IsKnown, withNewFirst } from '../verdict/new-first.ts';
+
+/**
+ * Creates a run in the results folder `outFolder`, and points `latest` to it. The caller writes its
+ * reports. Throws a data error if one of the `folders`, which stay as they are, has no verdict,
+ * and a usage error if they are shards of different sweeps.
+ */
+export function mergeRuns(
+  folders: readonly string[],
+  outFolder: string,
+  isKnown?: IsKnown,
+): RunResult {
+  // One of them may be `latest`, which is about to move.
+  const sources = folders.flatMap((each) => clusterFolders(realpathSync(each)));
+  const clusters = sources.map(readCluster);
+  const whole = withoutShard(clusters[0]!.plan);
+  const merged = withNewFirst(mergeVerdicts(whole, clusters), isKnown);
+  const folder = createRunFolder(outFolder, whole, new Date());
+  for (const [index, { plan, verdict }] of clusters.entries()) {
+    const target = clusterFolder(folder, index + 1);
+    const own = { ...verdict, ...commandsOf(plan, target) };
+    createIn(outFolder, target, () => {
+      copyRecords(sources[index]!, target);
+      writePlan(target, plan, index === 0 ? runFiles.clusterPlan : runFiles.plan);
+      writeVerdict(target, own, index === 0 ? runFiles.clusterVerdict : runFiles.verdict);
+    });
+  }
+  const verdict = { ...merged, ...commandsOf(whole, folder) };
+  writeVerdict(folder, verdict);
+  return { folder, verdict };
+}
+
+const rewritten = new Set<string>([
+  runFiles.clusters,
+  runFiles.plan,
+  runFiles.clusterPlan,
+  runFiles.verdict,
+  runFiles.clusterVerdict,
+  runFiles.report,
+  runFiles.clusterReport,
+  runFiles.junit,
+  runFiles.summary,
+]);
+
+/** The folder may come from another machine, so links and its pages are left out. */
+function copyRecords(source: string, target: string): void {
+  const filter = (path: string): boolean => {
+    const stats = lstatSync(path);
+    return (stats.isFile() || stats.isDirectory()) && !rewritten.has(relative(source, path));
+  };
+  cpSync(source, target, { recursive: true, filter });
+}

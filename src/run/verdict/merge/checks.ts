@@ -1,0 +1,88 @@
+/** One result for each checker, from its results in several clusters. */
+import { present } from '../../../core/data/present.ts';
+import type { StepResult } from '../../../core/findings/sweep-table.ts';
+import { unfinishedNote } from '../../../core/findings/unfinished-check.ts';
+import { type CheckResult, combine, describeVerdict } from '../../../core/findings/verdict.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import { sweepName } from '../../../core/model/sweep.ts';
+import type { JudgedCluster } from '../../../store/clusters.ts';
+import type { VerdictFile } from '../../../store/verdict-file.ts';
+import { isVacuous } from '../deciding-checks.ts';
+import { patternsChecker, patternsCheckUnder } from '../pattern-check.ts';
+import { mergedSweepCheck } from './coverage.ts';
+import { stepsWithoutFinalReads } from './findings.ts';
+
+interface ClusterResult {
+  readonly cluster: number;
+  readonly run: VerdictFile;
+  readonly check: CheckResult;
+}
+
+export function mergeChecks(
+  plan: Plan,
+  clusters: readonly JudgedCluster[],
+  sweep: readonly StepResult[],
+): CheckResult[] {
+  const results = clusters
+    .flatMap(({ verdict: run }, i) => run.checks.map((check) => ({ cluster: i + 1, run, check })))
+    .filter(({ check }) => check.checker !== sweepName && check.checker !== patternsChecker);
+  const merged = Array.from(Map.groupBy(results, keyOf).values(), (same) => mergeCheck(plan, same));
+  const faults = clusters.flatMap(({ verdict }) => verdict.sweepFacts?.faults ?? []);
+  return [
+    ...merged,
+    mergedSweepCheck(plan, clusters, sweep),
+    ...patternsCheckUnder(plan, merged, faults),
+  ];
+}
+
+/** A workload may use one checker twice, with different options. */
+const keyOf = ({ run, check }: ClusterResult): string =>
+  `${check.checker} ${run.checks.filter(({ checker }) => checker === check.checker).indexOf(check)}`;
+
+/** The summary and the figures are those of the first cluster with the worst verdict. */
+function mergeCheck(plan: Plan, results: readonly ClusterResult[]): CheckResult {
+  const needed = results.filter(
+    (each) => !isVacuous(each.check) || leavesStepsUnjudged(plan, each),
+  );
+  const applicable = results.filter(({ check }) => !check.notApplicable);
+  const counted = [needed, applicable, results].find(({ length }) => length > 0)!;
+  const worst = combine(counted.map(({ check }) => check.verdict));
+  const deciding = counted.find(
+    ({ check }) => describeVerdict(check.verdict) === describeVerdict(worst),
+  )!;
+  const { idleRoles = [], judged, ...base } = deciding.check;
+  const idle = idleRoles.filter((role) =>
+    counted.every(({ check }) => check.idleRoles?.includes(role)),
+  );
+  const judgedInAll = counted.reduce((sum, { check }) => sum + (check.judged ?? 0), 0);
+  // An excused violation in one cluster must not pass what could not be judged in another.
+  const unfinished = counted.flatMap((each) => {
+    const { verdict } = each.check;
+    const isHidden = verdict.verdict === 'unknown' && worst.verdict === 'invalid';
+    return isHidden ? [unfinishedNote(verdict.reason, summaryOf(each))] : [];
+  });
+  const isUnanimous = results.every(({ check }) => check.summary === base.summary);
+  return {
+    ...base,
+    summary: isUnanimous ? base.summary : summaryOf(deciding),
+    findings: [...results.flatMap(({ check }) => check.findings), ...unfinished],
+    ...present({ judged: judged === undefined ? undefined : judgedInAll }),
+    ...(idle.length > 0 && { idleRoles: idle }),
+  };
+}
+
+const summaryOf = ({ check, cluster }: ClusterResult): string =>
+  `${check.summary} (cluster ${cluster})`;
+
+const checkersOfLoad = new Set(['availability', 'actions', 'effects']);
+
+/**
+ * Whether a vacuous result counts although the checker has judged another cluster. Mostly it does
+ * not: a cluster may have had no step that leads to an election. But a queue that was never drained
+ * may have lost its elements in any step, and a shard that hardly worked has tested nothing.
+ */
+function leavesStepsUnjudged({ invariants }: Plan, { run, check }: ClusterResult): boolean {
+  if (check.notApplicable || invariants?.includes(check.checker)) return false;
+  if (checkersOfLoad.has(check.checker)) return run.verdict !== 'invalid';
+  return stepsWithoutFinalReads(run).some(({ audit }) => audit === undefined);
+}

@@ -1,0 +1,80 @@
+/**
+ * The verdict of a sweep that ran on several clusters: one after the other, or as shards.
+ *
+ * An invalid or unknown result in any cluster stands. Coverage is judged again over all, because
+ * no single cluster has every step.
+ */
+import { present } from '../../../core/data/present.ts';
+import { distinctFindings, identityOf } from '../../../core/findings/distinct-findings.ts';
+import { combine } from '../../../core/findings/verdict.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import type { JudgedCluster } from '../../../store/clusters.ts';
+import type { ClusterSummary, VerdictFile } from '../../../store/verdict-file.ts';
+import { decidingChecks } from '../deciding-checks.ts';
+import { headlineOf, violationHeadlineOf } from '../headline.ts';
+import { bySeverity } from '../verdict-from.ts';
+import { mergeChecks } from './checks.ts';
+import { mergeFindings, numbered } from './findings.ts';
+import { mergeSteps } from './steps.ts';
+import { mergeTotals } from './totals.ts';
+import { type ShardLack, shardOf } from '../../../core/model/shard.ts';
+
+/**
+ * `plan` is that of the whole sweep. The clusters are numbered from 1 in the given order, in which
+ * each follows the one that it continues. The commands and phases are those of the first.
+ */
+export function mergeVerdicts(plan: Plan, unnumbered: readonly JudgedCluster[]): VerdictFile {
+  const clusters = unnumbered.map((cluster, index) => numbered(cluster, index + 1));
+  const verdicts = clusters.map(({ verdict }) => verdict);
+  const { format, version, seed, replay, recheck, phases, versions, shard } = verdicts[0]!;
+  const sweep = mergeSteps(verdicts);
+  const checks = mergeChecks(plan, clusters, sweep);
+  const totals = mergeTotals(verdicts);
+  const deciding = decidingChecks(plan, checks, totals.counts);
+  const verdict = combine(deciding.map((check) => check.verdict));
+  const findings = distinctFindings(mergeFindings(verdicts, checks).toSorted(bySeverity), checks);
+  const { error, errorCode, errorHint } = verdicts.find((each) => each.error !== undefined) ?? {};
+  const summary =
+    violationHeadline(findings, verdicts) ??
+    error ??
+    headlineOf({ plan, verdict, deciding, findings, counts: totals.counts, keys: 0 });
+  return {
+    format,
+    version,
+    // A cluster with an error has no liveness violation, so any that is left is another's.
+    ...(error === undefined || verdict.verdict === 'invalid' ? verdict : { verdict: 'error' }),
+    ...present({ error, errorCode, errorHint }),
+    summary,
+    interrupted: verdicts.some(({ interrupted }) => interrupted),
+    seed,
+    replay,
+    recheck,
+    checks,
+    findings,
+    sweep,
+    ...totals,
+    ...(shardOf(plan) && shard && { shard: { ...shard, lacks: commonLacks(verdicts) } }),
+    clusters: verdicts.map(summaryOf),
+    phases,
+    versions,
+  };
+}
+
+function violationHeadline(
+  findings: VerdictFile['findings'],
+  verdicts: readonly VerdictFile[],
+): string | undefined {
+  const leading = findings.find(({ kind }) => kind !== 'note');
+  if (leading === undefined) return undefined;
+  const own = verdicts[leading.cluster! - 1]!;
+  return identityOf(own.findings[0]!) === identityOf(leading)
+    ? own.summary
+    : violationHeadlineOf(leading, own.findings);
+}
+
+function commonLacks(verdicts: readonly VerdictFile[]): readonly ShardLack[] {
+  const [first = [], ...others] = verdicts.flatMap(({ shard }) => (shard ? [shard.lacks] : []));
+  return first.filter(({ what }) => others.every((all) => all.some((lack) => lack.what === what)));
+}
+
+const summaryOf = ({ verdict, summary }: VerdictFile): ClusterSummary => ({ verdict, summary });

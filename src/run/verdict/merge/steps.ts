@@ -1,0 +1,41 @@
+/** One table from the steps of several clusters. */
+import type { StepResult } from '../../../core/findings/sweep-table.ts';
+import type { VerdictFile } from '../../../store/verdict-file.ts';
+
+/** Only a step that has started has counted its requests. */
+export const hasRun = ({ requests }: StepResult): boolean => requests !== undefined;
+
+/** For a step that ran in several clusters, as the calm one does. One hit outweighs any misses. */
+const precedence = ['violation', 'undecided', 'cut-off', 'warning', 'passed', 'hit-nothing'];
+
+/** The steps that ran, then those that no cluster got to, and those that none could try. */
+export function mergeSteps(verdicts: readonly VerdictFile[]): StepResult[] {
+  const tables = verdicts.map(({ sweep = [] }) => sweep);
+  const all = tables.flat();
+  const ran = Map.groupBy(all.filter(hasRun), ({ id }) => id);
+  const others = all.filter(({ id }) => !ran.has(id));
+  // The last cluster that planned a step knows why it did not run.
+  const due = new Map(
+    others.filter(({ outcome }) => outcome !== 'not-tried').map((step) => [step.id, step]),
+  );
+  // A short-lived cluster may have made no long write, although others have.
+  const isInAll = (id: string) => tables.every((table) => table.some((step) => step.id === id));
+  const untried = new Map(
+    others
+      .filter(({ id }) => !due.has(id) && (id !== 'torn-writes' || isInAll(id)))
+      .map((step) => [`${step.id} ${step.fault} ${step.target}`, step]),
+  );
+  return [...ran.values().map(decidingResult), ...due.values(), ...untried.values()];
+}
+
+function decidingResult(results: readonly StepResult[]): StepResult {
+  const rankOf = ({ outcome }: StepResult): number => precedence.indexOf(outcome);
+  const deciding = results.toSorted((a, b) => rankOf(a) - rankOf(b))[0]!;
+  // A fresh cluster tries the states of a point that a failure has left.
+  const states = results.flatMap((step) => step.states ?? []);
+  if (states.length < 2) return deciding;
+  return {
+    ...deciding,
+    states: { ...states.at(-1)!, tried: states.flatMap(({ tried }) => tried) },
+  };
+}
