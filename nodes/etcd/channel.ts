@@ -64,7 +64,7 @@ async function startGrpc(
   });
   if (login !== undefined) {
     const token = await tokenFrom(callGrpc(connection, 'auth/authenticate', login, opening));
-    if (token !== undefined) connection.metadata = { token };
+    if (token !== undefined) connection.setMetadata({ token });
   }
   return { connection, ask: ({ path, body }, signal) => callGrpc(connection, path, body, signal) };
 }

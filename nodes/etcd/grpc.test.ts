@@ -102,7 +102,7 @@ test.each<[string, Reply, string]>([
   ['got no header', responds(''), 'bad-answer'],
   ['got a damaged message', responds('0a09'), 'bad-answer'],
   ['got no message', refuses(0, ''), 'bad-answer'],
-  ['got no status', (stream) => stream.end(framed(header)), 'connection-lost'],
+  ['got no status', (stream) => stream.end(framed(header)), 'bad-answer'],
   ['got too much', (stream) => stream.end(Buffer.alloc(2 ** 22 + 1)), 'bad-answer'],
   [
     'met a proxy',

@@ -22,7 +22,7 @@ export async function hashKv(
   signal: AbortSignal,
 ): Promise<KeyValueHash> {
   const connection = await GrpcConnection.open(address, signal);
-  if (token !== undefined) connection.metadata = { token };
+  if (token !== undefined) connection.setMetadata({ token });
   try {
     const response = await callGrpc(connection, 'maintenance/hashkv', { revision }, signal);
     return {

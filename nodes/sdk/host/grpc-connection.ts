@@ -3,11 +3,12 @@
  * same as those of `HttpConnection`. A channel of grpc-js would reconnect on its own, and queue
  * calls meanwhile, so that a call which was never sent would look like one that was.
  */
-import type { ClientHttp2Session, IncomingHttpHeaders } from 'node:http2';
 import type { Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { SessionError } from '../../../src/core/model/error-registry.ts';
 import type { Address } from '../../../src/core/seams/system.ts';
+import { Http2Client, type Http2Response } from './http2/client.ts';
+import { encodeHeaderBlock } from './http2/hpack.ts';
 import { openSocket } from './open-socket.ts';
 
 export type GrpcResponse =
@@ -16,25 +17,16 @@ export type GrpcResponse =
 
 /** A message follows a byte for its compression and four for its length. */
 const prefixBytes = 5;
-const responseBytesMax = 2 ** 22;
 
 export class GrpcConnection {
-  /** Sent with all further calls. */
-  metadata: Readonly<Record<string, string>> = {};
-  readonly #socket: Socket;
-  readonly #session: ClientHttp2Session;
+  readonly #client: Http2Client;
+  readonly #authority: string;
+  readonly #headersByPath = new Map<string, Buffer>();
+  #metadata: Readonly<Record<string, string>> = {};
 
   private constructor({ host, port }: Address, socket: Socket) {
-    // Few runs need it, so it does not slow down the start of the others.
-    const { connect } = process.getBuiltinModule('node:http2');
-    this.#socket = socket;
-    this.#session = connect(`http://${host.includes(':') ? `[${host}]` : host}:${port}`, {
-      createConnection: () => socket,
-      // With the default windows of 64 KB, a large response would take several round trips.
-      settings: { initialWindowSize: responseBytesMax },
-    });
-    this.#session.on('error', () => {}); // An open call fails too.
-    this.#session.setLocalWindowSize(responseBytesMax);
+    this.#client = new Http2Client(socket);
+    this.#authority = `${host.includes(':') ? `[${host}]` : host}:${port}`;
   }
 
   /** Resolves once connected; rejects with `not-connected`, also when `signal` aborts first. */
@@ -44,56 +36,40 @@ export class GrpcConnection {
 
   /** False once the connection is known to be closed, or the server accepts no more calls on it. */
   get isOpen(): boolean {
-    return !this.#session.closed && !this.#session.destroyed && this.#socket.writable;
+    return this.#client.isOpen;
+  }
+
+  /** Applies to all further calls. */
+  setMetadata(metadata: Readonly<Record<string, string>>): void {
+    this.#metadata = metadata;
+    this.#headersByPath.clear();
   }
 
   /**
-   * Calls a method, such as `/package.Service/Method`, and resolves whatever its status. If the
-   * call is aborted or ends without a status, the connection is closed.
+   * Calls a method, such as `/package.Service/Method`, and resolves whatever its status. Aborting
+   * closes the connection.
    */
   call(path: string, message: Uint8Array, signal: AbortSignal): Promise<GrpcResponse> {
-    return new Promise((resolve, reject) => {
-      if (signal.aborted || !this.isOpen) throw new SessionError('not-sent');
-      const stream = this.#session.request({
-        ':method': 'POST',
-        ':path': path,
-        'content-type': 'application/grpc',
-        te: 'trailers',
-        ...this.metadata,
-      });
-      const chunks: Buffer[] = [];
-      let bytes = 0;
-      // The status is in the trailers, or in the headers of a response without a message.
-      let lastHeaders: IncomingHttpHeaders = {};
-      let isSettled = false;
-      const settle = (result: GrpcResponse | SessionError): void => {
-        if (isSettled) return;
-        isSettled = true;
-        signal.removeEventListener('abort', onAbort);
-        if (!(result instanceof SessionError)) return resolve(result);
-        this.close();
-        reject(result);
-      };
-      const onAbort = (): void => settle(new SessionError('aborted'));
-      const onHeaders = (headers: IncomingHttpHeaders): void => void (lastHeaders = headers);
-      signal.addEventListener('abort', onAbort);
-      stream.on('response', onHeaders).on('trailers', onHeaders);
-      stream.on('data', (chunk: Buffer) => {
-        chunks.push(chunk);
-        bytes += chunk.length;
-        if (bytes > responseBytesMax)
-          settle(new SessionError('bad-answer', 'the response is too long'));
-      });
-      stream.on('error', (error) => settle(new SessionError('connection-lost', error.message)));
-      stream.on('close', () => settle(responseOf(lastHeaders, Buffer.concat(chunks))));
-      stream.end(withPrefix(message));
-    });
+    const headers = this.#headersByPath.get(path) ?? this.#addHeaders(path);
+    return this.#client.request(headers, withPrefix(message), signal).then(responseOf);
   }
 
   close(): void {
-    this.#session.destroy();
-    // The session would wait until its last bytes are sent, which a stalled link never allows.
-    this.#socket.destroy();
+    this.#client.close();
+  }
+
+  #addHeaders(path: string): Buffer {
+    const headers = encodeHeaderBlock({
+      ':method': 'POST',
+      ':scheme': 'http',
+      ':authority': this.#authority,
+      ':path': path,
+      'content-type': 'application/grpc',
+      te: 'trailers',
+      ...this.#metadata,
+    });
+    this.#headersByPath.set(path, headers);
+    return headers;
   }
 }
 
@@ -105,20 +81,19 @@ function withPrefix(message: Uint8Array): Buffer {
   return framed;
 }
 
-function responseOf(headers: IncomingHttpHeaders, body: Buffer): GrpcResponse | SessionError {
-  const status = headers['grpc-status'];
+function responseOf({ lastHeaders, body }: Http2Response): GrpcResponse {
+  const status = lastHeaders?.get('grpc-status');
   if (status === undefined) {
-    const httpStatus = Number(headers[':status'] ?? 200);
-    return httpStatus === 200
-      ? new SessionError('connection-lost')
-      : new SessionError('node-failed', `status ${httpStatus}`);
+    const httpStatus = lastHeaders?.get(':status') ?? '200';
+    if (httpStatus === '200') throw new SessionError('bad-answer', 'the response has no status');
+    return { isOk: false, description: `status ${httpStatus}` };
   }
   if (status !== '0') {
-    const description = headers['grpc-message'] ?? `gRPC status ${String(status)}`;
-    return { isOk: false, description: unescape(String(description)) };
+    const description = lastHeaders?.get('grpc-message') ?? `gRPC status ${status}`;
+    return { isOk: false, description: unescape(description) };
   }
   const length = body.length - prefixBytes;
   if (length < 0 || body[0] !== 0 || body.readUInt32BE(1) !== length)
-    return new SessionError('bad-answer', 'the response is not one uncompressed message');
+    throw new SessionError('bad-answer', 'the response is not one uncompressed message');
   return { isOk: true, message: body.subarray(prefixBytes) };
 }
