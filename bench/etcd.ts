@@ -4,7 +4,7 @@
  *
  * The peer is that client with as many connections, on a cluster that dsp has started in the same
  * way. It makes writes and then linearizable reads, which count as equal parts, as in `register`.
- * Both are measured on the host's disk and on dsp's. Goal: half of the peer's rate.
+ * Both are measured on the host's disk and on dsp's. Goal: 0.6 of the peer's rate.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,7 +46,8 @@ async function rateOfDsp(folder: string, hasServedDisk: boolean): Promise<number
   // A run has dsp's disk if it may fail it. The first fault would come after the end.
   const faults = hasServedDisk ? `power-loss --calm-seconds ${10 * seconds}` : 'none';
   const load = `--rate max --concurrency ${clients} --time-limit ${seconds}`;
-  const command = `test --system etcd --nodes 3 ${load} --nemesis ${faults}`.split(' ');
+  const system = '--system etcd --nodes 3 --toxiproxy embedded';
+  const command = `test ${system} ${load} --nemesis ${faults}`.split(' ');
   await execa(process.execPath, builtDsp(...command, '--out', folder), { reject: false });
   const entries = readFileSync(join(folder, 'latest', 'history.jsonl'), 'utf8')
     .trimEnd()
