@@ -72,13 +72,13 @@ export async function runBoard(
   return results;
 }
 
-function requirePrograms({ name, needs }: Pair): void {
+export function requirePrograms({ name, needs }: Pair): void {
   const missing = missingPrograms(needs);
   if (missing.length > 0)
     throw new Error(`${name} needs ${missing.join(', ')}: install that, or select other pairs`);
 }
 
-async function requireBuild(checkout: string): Promise<void> {
+export async function requireBuild(checkout: string): Promise<void> {
   if (isBuildCurrent(checkout)) return;
   if (checkout !== repository)
     throw new Error(`${checkout} has no current build: run npm run build there`);

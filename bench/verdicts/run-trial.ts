@@ -89,7 +89,7 @@ async function prepare(
 }
 
 /** Variables such as `DSP_QUIET_SECONDS` act as flags, and would change the pair's command. */
-const withoutDspSettings = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
+export const withoutDspSettings = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('DSP_')));
 
 function readVerdict(folder: string): VerdictFile | undefined {

@@ -76,7 +76,7 @@ export const trialsOf = ({ seeds, pairs, sides, form, busyLoops }: Selection): T
 export const trialName = ({ pair, side, form, seed, busyLoops }: Trial): string =>
   `${pair}.${side}.${form}.seed-${seed}${busyLoops > 0 ? `.busy-${busyLoops}` : ''}`;
 
-function pairsNamed(names: readonly string[], all: readonly Pair[]): readonly Pair[] {
+export function pairsNamed(names: readonly string[], all: readonly Pair[]): readonly Pair[] {
   if (names.length === 0) return all;
   const matches = (pair: Pair, name: string): boolean =>
     pair.groups.includes(name) || matchesGlob(pair.name, name);
@@ -92,7 +92,7 @@ function parseSeeds(text: string): number[] {
   return Array.from({ length }, (_, index) => Number(first) + index);
 }
 
-function parseCount(flag: string, text: string, min: number): number {
+export function parseCount(flag: string, text: string, min: number): number {
   if (/^\d{1,2}$/.test(text) && Number(text) >= min) return Number(text);
   throw new Error(`${flag} must be a number from ${min} to 99`);
 }

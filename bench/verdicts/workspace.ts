@@ -12,7 +12,7 @@ import { filesOf } from './pair-files.ts';
 import { type Pair, repository } from './pair.ts';
 
 /** What a program may import without `packages`. They are dependencies of this repository. */
-const drivers = ['pg', 'mysql2', 'ioredis', 'nodemailer'];
+const drivers = ['pg', 'mysql2', 'ioredis', 'nodemailer', 'vitest'];
 
 export class Workspace implements Disposable {
   readonly #path = fs.mkdtempSync(join(tmpdir(), 'verdicts-'));

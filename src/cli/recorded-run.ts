@@ -6,6 +6,7 @@ import type { Plan } from '../core/model/plan.ts';
 import { type Definitions, definitionsFor } from '../run/plan/definitions.ts';
 import { checkPlan } from '../run/plan/plan.ts';
 import { readPlan } from '../store/read-run.ts';
+import { generatedScenarioIn } from '../store/generated-scenario.ts';
 import { finishedRun } from './finished-run.ts';
 import type { ParsedFlags } from './select-pattern.ts';
 import { trustedPlan } from './trusted-plan.ts';
@@ -26,7 +27,8 @@ export async function recordedRun(
   flags: ParsedFlags,
 ): Promise<RecordedRun> {
   const folder = finishedRun(wanted, outFolder);
-  const plan = await trustedPlan(readPlan(folder), flags);
+  const scenario = flags['scenario'] ?? generatedScenarioIn(folder);
+  const plan = await trustedPlan(readPlan(folder), { ...flags, scenario });
   const definitions = await definitionsFor(plan, process.cwd());
   checkPlan(plan, definitions);
   return { folder, plan, definitions };

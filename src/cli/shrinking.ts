@@ -2,6 +2,9 @@
  * `dsp shrink`: reduces a recorded run to a smaller one that fails too, and writes its folder with
  * a report and a test for the user's suite.
  *
+ * A cluster of real nodes is shrunk to a scenario (`shrink-to-scenario.ts`). The rest of this file
+ * shrinks the recorded operations, for simulated runs and those that no scenario can express.
+ *
  * A sweep (each fault in turn) or an exploration (every race) is first narrowed to the part that
  * failed: `failed.narrowed`. A narrowed exploration is already the result. For other runs, a search
  * then tries smaller candidates.
@@ -19,9 +22,29 @@ import { storyOf } from '../report/text/story.ts';
 import { readJudgedRun } from '../report/text/write-gate-files.ts';
 import { readHistory } from '../store/read-history.ts';
 import { planSizeOf } from '../campaign/shrink/scheduled-plan.ts';
-import { failedRun, shrinkRun, type FailedRun } from '../campaign/shrink/shrink-run.ts';
+import {
+  failedRun,
+  failedVerdict,
+  shrinkRun,
+  type FailedRun,
+} from '../campaign/shrink/shrink-run.ts';
 import type { Shrunk } from '../campaign/shrink/shrink.ts';
 import { writeShrunk } from '../campaign/shrink/write-shrunk.ts';
+import { suitsScenario } from '../campaign/shrink/causes/recorded-finding.ts';
+import {
+  chooseFinding,
+  firstOfEachViolation,
+  listViolations,
+} from '../campaign/shrink/choose-finding.ts';
+import { signalUntil } from '../campaign/shrink/cluster-pool.ts';
+import { measurePlan } from '../campaign/shrink/measure-plan.ts';
+import { targetFailureOf } from '../campaign/shrink/same-failure.ts';
+import { describeCause, faultCausesIn } from '../core/causes/cause.ts';
+import type { Finding } from '../core/findings/verdict.ts';
+import { sweepKeepGoing } from '../core/model/sweep.ts';
+import { readLoad } from '../run/recording/read-load.ts';
+import { rateRowOf, recordReproduction } from './reproduction.ts';
+import { shrinkToScenario } from './shrink-to-scenario.ts';
 import { announce } from './announce.ts';
 import { wholeRequestWarnings } from '../run/recording/whole-requests.ts';
 import { print, printJson, printMessage, terminalColumns } from './output.ts';
@@ -38,12 +61,17 @@ export interface ShrinkingOptions {
   readonly budgetSeconds: number | undefined;
   /** The most runs of one candidate, where runs do not repeat exactly. */
   readonly trials: number;
+  /** Selects one of several violations [the most severe]. */
+  readonly finding: string | undefined;
+  /** How many real clusters run at once [as many as idle cores allow]. */
+  readonly jobs: number | undefined;
   readonly out: string;
   readonly json: boolean;
   readonly quiet: boolean;
 }
 
-interface TimedOptions extends ShrinkingOptions {
+interface TimedOptions extends Omit<ShrinkingOptions, 'finding'> {
+  readonly finding: Finding;
   readonly budgetSeconds: number;
   /** A `performance.now()` time. */
   readonly deadlineMs: number;
@@ -55,16 +83,43 @@ export async function shrinkRecorded(
   requested: ShrinkingOptions,
 ): Promise<number> {
   const { budgetSeconds = budgetSecondsOf(recorded.plan.runtime) } = requested;
-  const options = {
-    ...requested,
-    budgetSeconds,
-    deadlineMs: performance.now() + budgetSeconds * 1000,
-  };
-  const failed = await failedRun(recorded.folder, recorded.plan);
+  const deadlineMs = performance.now() + budgetSeconds * 1000;
+  const verdict = await failedVerdict(recorded.folder);
+  const { findings } = verdict;
+  const chosen =
+    requested.finding === undefined ? undefined : chooseFinding(findings, requested.finding);
+  const options = { ...requested, budgetSeconds, deadlineMs, finding: chosen ?? findings[0]! };
+  const hasSeveral = firstOfEachViolation(findings).length > 1;
+  if (hasSeveral && chosen === undefined && !options.quiet)
+    printMessage(`--finding selects another violation than the first: ${listViolations(findings)}`);
   announce([recorded.plan], recorded.definitions);
   using interruption = listenForInterruption((first) =>
     printMessage(first ? firstSignalMessage : secondSignalMessage),
   );
+  if (suitsScenario(recorded.plan, recorded.definitions)) {
+    const keptGoing = recorded.plan.options[sweepKeepGoing] === 'true';
+    const status = await shrinkToScenario({
+      ...recorded,
+      ...options,
+      failure: targetFailureOf(verdict, chosen)!,
+      ignoresOthers: hasSeveral && (keptGoing || chosen !== undefined),
+      outFolder: options.out,
+      passes: options.trials,
+      signal: interruption.graceful,
+    });
+    if (status !== undefined) return interruption.status ?? status;
+  }
+  const failed = await failedRun(recorded.folder, recorded.plan, chosen);
+  return await shrinkOperations(recorded, failed, options, interruption);
+}
+
+async function shrinkOperations(
+  recorded: RecordedRun,
+  failed: FailedRun,
+  options: TimedOptions,
+  interruption: Interruption,
+): Promise<number> {
+  const { budgetSeconds } = options;
   const { isExhaustive, selection } = modeTraitsOf(failed.narrowed ?? recorded.plan);
   if (isExhaustive && !options.quiet) printMessage(`exploring ${selection ?? 'everything'} again`);
   const found = isExhaustive ? undefined : await search(recorded, failed, options, interruption);
@@ -110,6 +165,9 @@ const secondSignalMessage = 'stopping at once';
  */
 const budgetSecondsOf = (runtime: string): number => (traitsOf(runtime).isVirtual ? 120 : 900);
 
+/** Of the time for real nodes. The rest is for measuring how often the result fails. */
+const searchShare = 0.8;
+
 /** Searches with a progress display. Resolves to undefined if no run failed. */
 async function search(
   { folder, definitions }: RecordedRun,
@@ -125,7 +183,7 @@ async function search(
     trials,
     stopNow: interruption.now,
     signal: interruption.graceful,
-    budgetMs: deadlineMs - startMs,
+    budgetMs: (deadlineMs - startMs) * (traitsOf(failed.start.runtime).isVirtual ? 1 : searchShare),
     onProgress: ({ pass, candidates, smallest }) =>
       view.update({
         step: 'search',
@@ -144,18 +202,25 @@ async function write(
   { folder: from, definitions }: RecordedRun,
   failed: FailedRun,
   shrunk: Shrunk | undefined,
-  { out, trials, json, deadlineMs }: TimedOptions,
+  { out, trials, json, deadlineMs, jobs, finding }: TimedOptions,
   interruption: Interruption,
 ): Promise<number> {
   const smallest = shrunk?.smallest ?? failed.narrowed!;
-  const { folder, verdict, fails, test } = await writeShrunk(smallest, failed.failure, {
+  const { folder, verdict, fails, test, rate } = await writeShrunk(smallest, failed.failure, {
     definitions,
     outFolder: out,
     trials,
     deadlineMs,
     fallback: failed.fallback,
     stopNow: interruption.now,
+    measure: (plan) =>
+      measurePlan(plan, failed.failure, jobs, signalUntil(deadlineMs, interruption.graceful)),
   });
+  if (rate) {
+    const steps = faultCausesIn(readLoad(folder).marks).map(describeCause);
+    const measured = { steps, ...rate, command: verdict.replay };
+    await recordReproduction({ folder: from, finding }, folder, measured);
+  }
   const status = worstStatus([exitStatusOfVerdict(verdict), await writeRunReports(folder)]);
   updateIndex(out);
   printMessage(wholeRequestWarnings(folder, smallest).map((line) => `warning: ${line}`));
@@ -168,6 +233,7 @@ async function write(
       after: shrunk
         ? `${sizeText(planSizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${ending})`
         : 'the failed step of the sweep, since its operations alone did not show the failure',
+      ...(rate && { rate: rateRowOf(rate) }),
       test,
     };
     const rows = modeTraitsOf(smallest).isExhaustive ? { test } : sizeRows;
@@ -177,6 +243,10 @@ async function write(
     if (shrunk) print(['', ...storyOf([...entries], originUs)]);
   }
   if (!fails)
-    printMessage(`${from} failed when it was made this small, but not when that was run once more`);
+    printMessage(
+      shrunk
+        ? `${from} failed when it was made this small, but not when that was run once more`
+        : `the finding of ${from} did not show again, so the test is not known to fail`,
+    );
   return interruption.status ?? (fails ? status : exitStatus.unknown);
 }

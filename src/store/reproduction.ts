@@ -5,17 +5,15 @@
 import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { type ScenarioScript, scriptFunctions } from '../core/causes/script.ts';
 import type { Finding } from '../core/findings/verdict.ts';
-import { count, object, oneOf, readJson, stringList, text } from './read-json.ts';
+import { count, object, readJson, stringList, text } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 
 export interface Reproduction {
   /** As in the verdict of the same folder. */
   readonly finding: { readonly type: string; readonly title?: string | undefined };
-  /** The text of `scenario.ts`, and its data. Absent if dsp has written no scenario. */
+  /** The text of `scenario.ts`. Absent if dsp has written no scenario. */
   readonly source?: string | undefined;
-  readonly script?: ScenarioScript | undefined;
   /** The steps in words; none if the failure needs no fault. */
   readonly steps: readonly string[];
   /** Of runs that had no part in choosing the steps. At least one has failed. */
@@ -25,22 +23,9 @@ export interface Reproduction {
   readonly command: string;
 }
 
-const statement = z.union(
-  [
-    z.strictObject({ call: oneOf(...scriptFunctions), args: z.array(z.unknown()) }),
-    z.strictObject({ leader: text, followers: stringList, role: text.optional() }),
-  ],
-  'a statement of a scenario',
-);
-
 const reproduction = object({
   finding: object({ type: text, title: text.optional() }),
   source: text.optional(),
-  script: object({
-    name: text,
-    repeat: count,
-    statements: z.array(statement, 'a list'),
-  }).optional(),
   steps: stringList,
   failures: count,
   runs: count,

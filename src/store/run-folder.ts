@@ -39,6 +39,8 @@ export const runFiles = {
   shrunk: 'shrunk.json',
   /** Only after `dsp shrink` has seen a failure of real nodes again. */
   reproduction: 'reproduction.json',
+  /** The data from which `dsp shrink` wrote the scenario. */
+  script: 'scenario.json',
   /** Only for a run of one scenario. */
   scenario: 'scenario.ts',
   log: 'dsp.log',

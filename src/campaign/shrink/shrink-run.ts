@@ -21,6 +21,8 @@ import type { Definitions } from '../../run/plan/definitions.ts';
 import { checkPlan } from '../../run/plan/plan.ts';
 import { readVerdict } from '../../store/read-run.ts';
 import { hasVerdict } from '../../store/run-folder.ts';
+import { clusterFolder } from '../../store/clusters.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
 import { openWorker } from '../workers/worker.ts';
 import { locateFailure, type FailureEvidence } from './evidence.ts';
 import { guessSmallerRuns } from './guesses.ts';
@@ -65,15 +67,13 @@ export interface ShrinkRunOptions {
  * finding to preserve, by default the most severe one.
  */
 export async function failedRun(folder: string, plan: Plan, chosen?: Finding): Promise<FailedRun> {
-  const history = readHistory(folder);
-  const verdict = hasVerdict(folder) ? readVerdict(folder) : await judgeRun(folder);
-  const failure = targetFailureOf(verdict, chosen);
-  if (failure === undefined)
-    throw usageError(
-      `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be made smaller`,
-      'dsp test --until-fail repeats the test until a run fails',
-    );
-  const findings = verdict.findings.filter((finding) => isFindingOf(failure, finding));
+  const verdict = await failedVerdict(folder);
+  const failure = targetFailureOf(verdict, chosen)!;
+  const { cluster } = chosen ?? verdict.findings[0]!;
+  const history = readHistory(clusterFolder(folder, cluster));
+  const findings = verdict.findings.filter(
+    (finding) => finding.cluster === cluster && isFindingOf(failure, finding),
+  );
   const needsSweep =
     verdict.checks
       .filter((check) => check.findings.some((finding) => isFindingOf(failure, finding)))
@@ -81,6 +81,16 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
       .join() === effectsChecker;
   const start = startingPoints[modeNameOf(plan)]({ folder, plan, history, findings, chosen });
   return { failure, needsSweep, ...start };
+}
+
+/** Throws a usage error if the run did not fail. */
+export async function failedVerdict(folder: string): Promise<VerdictFile> {
+  const verdict = hasVerdict(folder) ? readVerdict(folder) : await judgeRun(folder);
+  if (targetFailureOf(verdict) !== undefined) return verdict;
+  throw usageError(
+    `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be made smaller`,
+    'dsp test --until-fail repeats the test until a run fails',
+  );
 }
 
 interface RecordedFailure {

@@ -14,6 +14,7 @@ import { storyOf } from '../../report/text/story.ts';
 import type { TrafficScript } from '../../core/model/traffic.ts';
 import { secretVariablesOf } from '../../traffic/script.ts';
 import { planText } from '../../store/plan-text.ts';
+import { type MeasuredRate, rateSentences, runsNeededAt } from './rate.ts';
 
 export interface ShrunkFailure {
   readonly plan: Plan;
@@ -24,18 +25,21 @@ export interface ShrunkFailure {
   readonly replay: string;
   /** How often the test runs if the runtime is not deterministic. */
   readonly trials: number;
+  /** If it was measured, it decides that instead. */
+  readonly rate?: MeasuredRate | undefined;
 }
 
 /** Returns the source text of the test. */
 export function testFile(found: ShrunkFailure): string {
-  const { plan, finding, summary, replay, trials } = found;
+  const { plan, finding, summary, replay, trials, rate } = found;
   // Only an exploration (`dsp explore`) is exhaustive. Of the other modes, a sweep has no planned
   // load.
   const { isExhaustive, hasPlannedLoad } = modeTraitsOf(plan);
   if (isExhaustive) return explorationTest(found);
   const title = `${plan.system}, ${plan.workload}, ${plan.nemeses.join(' + ') || 'no faults'}: ${finding}`;
-  const chance = traitsOf(plan.runtime).isVirtual ? '' : chanceLines(plan.runtime);
-  const repeats = traitsOf(plan.runtime).isVirtual ? '' : `, repeats: ${trials - 1}`;
+  const chance = traitsOf(plan.runtime).isVirtual ? '' : chanceLines(plan.runtime, rate);
+  const runs = rate ? runsNeededAt(rate) : trials;
+  const repeats = traitsOf(plan.runtime).isVirtual ? '' : `, repeats: ${runs - 1}`;
   return `/**
  * ${comment(title)}
  *
@@ -106,8 +110,10 @@ ${storyOf(entries)
  * If this run no longer fails, variations of it are searched for the same finding. The test passes
  * only if they recreate its faults or its race many times without harm.`;
 
-const chanceLines = (runtime: string): string =>
-  ` * Under --runtime ${runtime} processes interleave as they will, so it is run several times, and may miss the bug all the same.
+const chanceLines = (runtime: string, rate: MeasuredRate | undefined): string =>
+  rate
+    ? ` * ${rateSentences(rate).join('\n * ')}\n *\n`
+    : ` * Under --runtime ${runtime} processes interleave as they will, so it is run several times, and may miss the bug all the same.
  *
 `;
 

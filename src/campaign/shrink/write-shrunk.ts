@@ -10,6 +10,7 @@ import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../../run/run.ts';
 import { runFiles } from '../../store/run-folder.ts';
+import type { MeasuredRate } from './rate.ts';
 import { failsAs, type TargetFailure } from './same-failure.ts';
 import { testFile } from './test-file.ts';
 
@@ -24,6 +25,8 @@ export interface WriteOptions {
   readonly deadlineMs?: number;
   /** A larger plan, for the case that the given one does not fail. */
   readonly fallback?: Plan | undefined;
+  /** Measures how often the plan fails, if the run is not deterministic and has failed. */
+  readonly measure?: (plan: Plan) => Promise<MeasuredRate>;
   /** Aborts to end at once, without a verdict. */
   readonly stopNow: AbortSignal;
 }
@@ -33,6 +36,7 @@ export interface WrittenRun extends RunResult {
   readonly test: string;
   /** False if the run is not deterministic and passed in every attempt. */
   readonly fails: boolean;
+  readonly rate: MeasuredRate | undefined;
 }
 
 /**
@@ -65,8 +69,10 @@ export async function writeShrunk(
   const entries = [...readHistory(result.folder).entries];
   const { summary, replay } = result.verdict;
   const finding = failure.finding;
-  writeFileSync(test, testFile({ plan, entries, finding, summary, replay, trials }));
-  return { ...result, test, fails: failsAs(failure, result.verdict) };
+  const fails = failsAs(failure, result.verdict);
+  const rate = fails && !isRepeatable ? await options.measure?.(plan) : undefined;
+  writeFileSync(test, testFile({ plan, entries, finding, summary, replay, trials, rate }));
+  return { ...result, test, fails, rate };
 }
 
 /** The maximum number of attempts, as a multiple of a candidate's trials. */

@@ -24,7 +24,7 @@ export function runScenarioInTurn(
 
 async function runAllClusters(
   given: ScenarioDefinition,
-  { runs = 1, ...options }: RunScenarioOptions,
+  { runs = 1, stopsAt, ...options }: RunScenarioOptions,
 ): Promise<TestRun> {
   const scenario = checkedScenario('runScenario: scenario', given);
   if (!Number.isInteger(runs) || runs < 1)
@@ -37,7 +37,19 @@ async function runAllClusters(
   const option = { ...options.option, [sweepScenario]: scenario.name };
   const planned = await testPlanOf({ ...options, nemesis: [sweepName], option }, scenario);
   const signal = options.signal ?? AbortSignal.any([]);
-  return untilDecided(runs, (ordinal) => runOnce(planned, ordinal, signal));
+  const decided = await untilDecided(runs, async (ordinal) => {
+    const run = await runOnce(planned, ordinal, signal);
+    return { ...run, verdict: verdictFor(run, stopsAt), run };
+  });
+  return decided.run;
+}
+
+/** A run with other violations passes only if they have not kept the scenario from running. */
+function verdictFor(run: TestRun, stopsAt: RunScenarioOptions['stopsAt']): TestRun['verdict'] {
+  if (stopsAt === undefined || run.verdict !== 'invalid') return run.verdict;
+  if (run.findings.some((found) => found.kind !== 'note' && stopsAt(found))) return 'invalid';
+  const sweep = run.checks.find(({ checker }) => checker === sweepName);
+  return sweep?.verdict.verdict === 'valid' ? 'valid' : 'unknown';
 }
 
 /** An `unknown` run is replaced, as long as they are not more than the `runs` that are wanted. */

@@ -27,4 +27,6 @@ export interface RunScenarioOptions extends Omit<
 > {
   /** How many runs must pass, each on a fresh cluster and with another seed [1]. */
   readonly runs?: number;
+  /** Selects the violations that end the runs [all]. A run with only others counts as passed. */
+  readonly stopsAt?: (finding: TestRun['findings'][number]) => boolean;
 }

@@ -26,9 +26,14 @@ export async function perform(task: Task, stops: StopSignals): Promise<TaskResul
   const before = process.cpuUsage();
   const childrenSecondsBefore = childrenCpuSeconds();
   const definitions = await definitionsFor(task.plan, process.cwd());
+  const collisions: string[] = [];
+  const watchers = task.isWatched && {
+    onViolation: () => {},
+    onCollision: ({ message }: Error) => void collisions.push(message),
+  };
   const { verdict, folder, coverage } = await (task.mode === 'simulate'
     ? simulated(task, definitions, stops)
-    : runInFolder(task, definitions, stops));
+    : runInFolder(task, definitions, { ...stops, ...watchers }));
   // V8's coverage counters keep running. If this task does not report them, reset them, so that its
   // counts are not added to the next task's.
   if (task.coverage !== true) await takeCounts();
@@ -38,7 +43,7 @@ export async function perform(task: Task, stops: StopSignals): Promise<TaskResul
     task.mode === 'simulate' ? childrenCpuSeconds() - childrenSecondsBefore : 0;
   return {
     verdict: toBriefVerdict(verdict),
-    ...present({ folder, coverage }),
+    ...present({ folder, coverage, collision: collisions[0] }),
     cpuSeconds: (user + system) / 1e6 + databaseSeconds,
     memoryMegabytes: Math.round(process.memoryUsage.rss() / 2 ** 20),
   };

@@ -20,6 +20,8 @@ export interface Task {
    * The folder for snapshots that this worker's runs share (see `ClusterSpec`). The worker sets it.
    */
   readonly snapshots?: string | undefined;
+  /** Only with `run`: judge it live, so that a sweep stops early, and look for a `collision`. */
+  readonly isWatched?: boolean;
   /** Report the coverage of the nodes' code. Simulated nodes need a worker that counts it. */
   readonly coverage?: boolean;
   /** Only with `run`: end the load at the first violation. */
@@ -36,6 +38,8 @@ export interface JudgedOutcome {
   /** Only for a `run` with an `outFolder`. */
   readonly folder?: string;
   readonly coverage?: readonly FileCoverage[];
+  /** Why a second cluster cannot run on this host at the same time. */
+  readonly collision?: string;
   readonly cpuSeconds: number;
   /** The memory of the process after the task. Growth from task to task indicates a leak. */
   readonly memoryMegabytes: number;

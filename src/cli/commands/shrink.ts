@@ -10,8 +10,8 @@ import { summaries } from './summaries.ts';
 export class Shrink extends DspCommand {
   static override summary = summaries.shrink;
   static override description =
-    'Removes faults, operations, nodes and seconds as long as the run still has a finding of the same type. ' +
-    'Under --runtime sim each candidate runs once; under other runtimes it counts as failing if most of its --trials fail. ' +
+    'For a cluster of processes or containers, finds the steps that cause a finding, writes them as a scenario.ts, and measures how often that fails. ' +
+    'For other runs, removes faults, operations, nodes and seconds as long as the run still has a finding of the same type. ' +
     'The smallest run gets a folder like any other, with a regression.test.ts for your own test suite. ' +
     'An exploration is reduced to the request or pair of its first finding. ' +
     'Ctrl-C ends the search and keeps the smallest run so far. Exits as dsp test does: with 1 if the smaller run is invalid.';
@@ -28,7 +28,15 @@ export class Shrink extends DspCommand {
     }),
     trials: Flags.string({
       helpValue: '5',
-      summary: 'maximum number of runs of a candidate; under sim always 1 [3]',
+      summary: 'how often the search may try a candidate; under sim always 1 [3]',
+    }),
+    finding: Flags.string({
+      helpValue: '2',
+      summary: 'the violation to keep: its number, type, title or step [the most severe]',
+    }),
+    jobs: Flags.string({
+      helpValue: '2',
+      summary: 'how many real clusters may run at once [as many as idle cores allow]',
     }),
     ...trustFlags,
     out: outFlag,
@@ -44,11 +52,13 @@ export class Shrink extends DspCommand {
         ? undefined
         : positiveNumber('--budget-seconds', seconds, { whole: false });
     const trials = positiveNumber('--trials', flags.trials ?? '3', { whole: true });
+    const jobs =
+      flags.jobs === undefined ? undefined : positiveNumber('--jobs', flags.jobs, { whole: true });
     const out = await resultsFolder(flags);
     const { recordedRun } = await import('../recorded-run.ts');
     const { shrinkRecorded } = await import('../shrinking.ts');
-    const { json, quiet } = flags;
+    const { json, quiet, finding } = flags;
     const recorded = await recordedRun(args.run ?? runDefault, out, flags);
-    return shrinkRecorded(recorded, { budgetSeconds, trials, out, json, quiet });
+    return shrinkRecorded(recorded, { budgetSeconds, trials, finding, jobs, out, json, quiet });
   }
 }

@@ -1,9 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
-import { expect, onTestFinished, test } from 'vitest';
-import { readReproductions, writeReproduction } from '../../store/reproduction.ts';
+import { expect, test } from 'vitest';
 import type { Finding } from '../findings/verdict.ts';
 import type { Entry } from '../history/entry.ts';
 import { sourceLiteral } from '../text/literal.ts';
@@ -102,13 +98,4 @@ test('writes only the names of roles as variables', () => {
   expect(bodyOf([binding, { call: 'cluster.kill', args: [{ variable }] }])).toEqual([
     "await cluster.kill({ variable: 'exit()' });",
   ]);
-});
-
-test('rejects a stored script with an unknown call', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsp-causes-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const script = { name: 'a', repeat: 1, statements: [{ call: 'exit' as 'step', args: [] }] };
-  const rate = { failures: 1, runs: 1 };
-  writeReproduction(folder, { finding: { type: 'a' }, script, steps: [], command: '', ...rate });
-  expect(() => readReproductions(folder)).toThrow('script.statements.0');
 });

@@ -89,10 +89,11 @@ function bindingLines(
 ): string[] {
   const argument = role === undefined ? '' : sourceLiteral(role);
   const named = followers.filter((name) => used.has(name));
+  const tuple = named.map(() => 'string').join(', ');
   const followerLine =
     named.length === 1
       ? `const ${named[0]!} = await cluster.follower(${argument});`
-      : `const [${named.join(', ')}] = await cluster.followers(${argument});`;
+      : `const [${named.join(', ')}] = (await cluster.followers(${argument})) as [${tuple}];`;
   return [
     ...(used.has(leader) ? [`const ${leader} = await cluster.leader(${argument});`] : []),
     ...(named.length > 0 ? [followerLine] : []),

@@ -1,0 +1,121 @@
+/** Writes each candidate as a scenario's file, runs that, and compares what it finds. */
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  scenarioNameOf,
+  type ScenarioScript,
+  scenarioSource,
+} from '../../../core/causes/script.ts';
+import { type RecordedLoad, translateCauses } from '../../../core/causes/translate.ts';
+import { messageOf } from '../../../core/errors.ts';
+import { lostWrite } from '../../../core/findings/finding-title.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import { sweepScenario } from '../../../core/model/scenarios.ts';
+import { sweepKeepGoing, sweepName } from '../../../core/model/sweep.ts';
+import { calmStep } from '../../../run/sweep/steps.ts';
+import { runFiles } from '../../../store/run-folder.ts';
+import { testPlanOf } from '../../testing/test-plan.ts';
+import type { RunTestOptions } from '../../testing/test-run.ts';
+import type { BriefVerdict, TaskOutcome } from '../../workers/task.ts';
+import type { ClusterPool } from '../cluster-pool.ts';
+import { isFindingOf, type TargetFailure } from '../same-failure.ts';
+import type { CauseCandidate, ScriptedCandidate } from './candidates.ts';
+import { type CandidateRun, hasFailed } from './search.ts';
+import { withTestOptions } from './test-settings.ts';
+
+interface RunnerContext {
+  readonly failure: TargetFailure;
+  readonly settings: RunTestOptions;
+  readonly load: RecordedLoad;
+  readonly pool: ClusterPool;
+  readonly scratchFolder: string;
+}
+
+export class CandidateRunner {
+  /** The system has other failures too. They must neither end a run nor fail the test. */
+  ignoresOthers = false;
+  readonly #context: RunnerContext;
+  #count = 0;
+  #lastPlanning: Promise<unknown> = Promise.resolve();
+
+  constructor(context: RunnerContext) {
+    this.#context = context;
+  }
+
+  get settings(): RunTestOptions {
+    const { settings } = this.#context;
+    return this.ignoresOthers ? withTestOptions(settings, { [sweepKeepGoing]: 'true' }) : settings;
+  }
+
+  scriptOf({ causes, repeat }: ScriptedCandidate): ScenarioScript {
+    const { failure, load } = this.#context;
+    const title = failure.finding === 'not-linearizable' ? failure.title : undefined;
+    const name = scenarioNameOf(title ?? failure.finding);
+    return { name, repeat, statements: translateCauses(causes, load) };
+  }
+
+  /** Undefined if the signal aborts. Only a run that fails keeps its files. */
+  async run(
+    candidate: CauseCandidate,
+    seed: string,
+    signal: AbortSignal,
+  ): Promise<CandidateRun | undefined> {
+    if (signal.aborted) return undefined;
+    const folder = join(this.#context.scratchFolder, String(++this.#count));
+    // One at a time, so that the runs start in the order of the calls.
+    const planning = this.#lastPlanning.then(() => this.#planOf(candidate, seed, folder));
+    this.#lastPlanning = planning.catch(() => {});
+    const outcome = await planning.then(
+      (plan) => this.#context.pool.run(plan, folder, signal),
+      (thrown): TaskOutcome => ({ how: 'failed', message: messageOf(thrown), wallSeconds: 0 }),
+    );
+    const run = outcome && this.#runOf(candidate, outcome);
+    if (!hasFailed(run)) rmSync(folder, { recursive: true, force: true });
+    return run;
+  }
+
+  async #planOf(candidate: CauseCandidate, seed: string, folder: string): Promise<Plan> {
+    const path = join(folder, runFiles.scenario);
+    mkdirSync(folder);
+    if ('causes' in candidate) writeFileSync(path, scenarioSource(this.scriptOf(candidate)));
+    const options = 'causes' in candidate ? { [sweepScenario]: path } : candidate.options;
+    const settings = withTestOptions(this.settings, options);
+    return (await testPlanOf({ ...settings, nemesis: [sweepName], seed })).plan;
+  }
+
+  #runOf(candidate: CauseCandidate, outcome: TaskOutcome): CandidateRun {
+    const run = { candidate, seconds: outcome.wallSeconds, isInCalm: false, folder: undefined };
+    if (outcome.how !== 'judged') return { ...run, result: 'unjudged', summary: outcome.message };
+    const { verdict, folder } = outcome;
+    const { failure } = this.#context;
+    const isInCalm = verdict.checks
+      .flatMap(({ findings = [] }) => findings)
+      .some((found) => found.step === calmStep.id && isFindingOf(failure, found));
+    return {
+      ...run,
+      result: compareWithFailure(verdict, failure, this.ignoresOthers || isCalm(candidate)),
+      isInCalm,
+      summary: verdict.error ?? verdict.summary,
+      folder: verdict.verdict === 'error' ? undefined : folder,
+    };
+  }
+}
+
+const isCalm = (candidate: CauseCandidate): boolean =>
+  'causes' in candidate && candidate.causes.length === 0;
+
+/**
+ * One bug shows as a stale read or as a lost update, depending on which operation comes next. So
+ * unless the match must be exact, only a lost write differs from the other anomalies.
+ */
+export function compareWithFailure(
+  { verdict, findings }: Pick<BriefVerdict, 'verdict' | 'findings'>,
+  failure: TargetFailure,
+  isExact: boolean,
+): CandidateRun['result'] {
+  if (verdict !== 'invalid') return verdict === 'valid' ? 'passed' : 'unjudged';
+  const ofType = findings.filter(({ kind, type }) => kind !== 'note' && type === failure.finding);
+  if (ofType.some((found) => isFindingOf(failure, found))) return 'same';
+  if (isExact || ofType.length === 0 || failure.finding !== 'not-linearizable') return 'other';
+  return failure.title === lostWrite ? 'similar' : 'same';
+}

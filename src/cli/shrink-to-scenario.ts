@@ -1,0 +1,106 @@
+/** `dsp shrink` for a cluster of processes or containers: its progress and its result. */
+import { join } from 'node:path';
+import { describeCandidate } from '../campaign/shrink/causes/candidates.ts';
+import type { CandidateRun, SearchStage } from '../campaign/shrink/causes/search.ts';
+import {
+  type CauseShrinkOptions,
+  shrinkCauses,
+  type WrittenScenario,
+} from '../campaign/shrink/causes/shrink-causes.ts';
+import { exitStatus } from '../core/errors.ts';
+import { modeNameOf } from '../core/model/mode-traits.ts';
+import { shortened } from '../core/text/visible-text.ts';
+import { closingText } from '../report/text/terminal.ts';
+import { readJudgedRun } from '../report/text/write-gate-files.ts';
+import { runFiles } from '../store/run-folder.ts';
+import { print, printJson, printMessage, terminalColumns } from './output.ts';
+import { updateIndex } from './overview.ts';
+import { paint } from './paint.ts';
+import { countWithPlural } from './progress/shrink-status.ts';
+import { writeRunReports } from './reports.ts';
+import { rateRowOf, recordReproduction } from './reproduction.ts';
+import { worstStatus } from './verdict-status.ts';
+
+interface ScenarioShrinking extends Omit<CauseShrinkOptions, 'onRun' | 'onCollision'> {
+  readonly budgetSeconds: number;
+  readonly json: boolean;
+  readonly quiet: boolean;
+}
+
+const resultWords: Readonly<Record<CandidateRun['result'], string>> = {
+  same: 'fails',
+  similar: 'fails',
+  passed: 'passes',
+  other: 'fails differently',
+  unjudged: 'has no result',
+};
+
+/** Resolves to the exit status, or to undefined if the recorded operations are to be tried next. */
+export async function shrinkToScenario(options: ScenarioShrinking): Promise<number | undefined> {
+  const { folder, failure, budgetSeconds, quiet } = options;
+  const progress = quiet ? () => {} : printMessage;
+  const startMs = performance.now();
+  const runs: CandidateRun[] = [];
+  progress(`shrinking ${folder} · ${failure.finding} · at most ${budgetSeconds} s`);
+  const result = await shrinkCauses({
+    ...options,
+    onRun(stage, run) {
+      runs.push(run);
+      progress(`  ${Math.round((performance.now() - startMs) / 1000)} s · ${runLine(stage, run)}`);
+    },
+    onCollision: (why) => progress(`  one cluster at a time: ${why}`),
+  });
+  if (result.outcome === 'written') return finish(result, runs.length, options);
+  if (result.outcome === 'not-failed') return reportNoFailure(runs, options);
+  progress(`no scenario can run, so the recorded operations are shrunk: ${result.why}`);
+  return undefined;
+}
+
+function runLine(stage: SearchStage, run: CandidateRun): string {
+  const reason = needsReason(run) ? `: ${shortened(run.summary, 200)}` : '';
+  return `${stage} · ${describeCandidate(run.candidate)} · ${resultWords[run.result]}${reason}`;
+}
+
+const needsReason = ({ result }: CandidateRun): boolean => result !== 'same' && result !== 'passed';
+
+function reportNoFailure(
+  runs: readonly CandidateRun[],
+  { folder, plan, signal, deadlineMs, budgetSeconds }: ScenarioShrinking,
+): number | undefined {
+  const isSweep = modeNameOf(plan) === 'sweep';
+  // A timer may fire a little early.
+  const isOutOfTime = performance.now() >= deadlineMs - 100;
+  const unclear = runs.filter(needsReason);
+  printMessage(
+    `the finding of ${folder} did not show again in ${countWithPlural(runs.length, 'run')}, so no scenario was written`,
+  );
+  if (unclear.length > 0)
+    printMessage(`${unclear.length} of them did not pass either: ${unclear.at(-1)!.summary}`);
+  if (signal.aborted) return exitStatus.interrupted;
+  if (isOutOfTime)
+    printMessage(`the search ended after ${budgetSeconds} s; raise --budget-seconds`);
+  else if (isSweep) printMessage('if the bug is still there, more --trials may find it');
+  else return undefined;
+  return isSweep ? exitStatus.unknown : exitStatus.invalid;
+}
+
+async function finish(
+  { folder, candidate, causesBefore, measured }: WrittenScenario,
+  runs: number,
+  options: ScenarioShrinking,
+): Promise<number> {
+  await recordReproduction(options, folder, measured);
+  const status = worstStatus([exitStatus.invalid, await writeRunReports(folder)]);
+  updateIndex(options.outFolder);
+  const run = readJudgedRun(folder);
+  const rows = {
+    before: countWithPlural(causesBefore, modeNameOf(options.plan) === 'sweep' ? 'step' : 'fault'),
+    after: `${describeCandidate(candidate)} (${countWithPlural(runs, 'run')})`,
+    rate: rateRowOf(measured),
+    ...(measured.source !== undefined && { scenario: join(folder, runFiles.scenario) }),
+    test: join(folder, runFiles.test),
+  };
+  if (options.json) printJson(run.verdict);
+  else print(closingText(run, paint, rows, terminalColumns()));
+  return status;
+}
