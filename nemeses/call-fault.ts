@@ -122,7 +122,7 @@ async function reportOf(
   cluster: Cluster,
   targets: readonly NodeId[],
   { call, fault }: { readonly call: DiskCall; readonly fault: CallFault },
-  { results, failures }: Reached<object>,
+  { results, failures, elapsedMs }: Reached<object>,
 ): Promise<FaultReport<FaultEvidence>> {
   const { during } = fault;
   const note = await lineNote(cluster, call);
@@ -137,6 +137,7 @@ async function reportOf(
       call: description,
       reachedBy,
       after: await nodeStates(cluster, during ? targets : reachedBy),
+      reachedMsAgo: elapsedMs(),
       diskCalls: Object.fromEntries(results),
       failures,
     },

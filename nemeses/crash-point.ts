@@ -202,6 +202,7 @@ async function crashAll(
       point: description,
       crash,
       reachedBy,
+      reachedMsAgo: reached.elapsedMs(),
       ...present({ state, stateKeys: fault.state && results.flatMap(({ key }) => key ?? []) }),
       after,
       ...(crash === 'power-loss' && { struck: Object.fromEntries(losses) }),

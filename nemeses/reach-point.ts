@@ -20,6 +20,8 @@ export interface Reached<Result> {
   /** For each node that reached the point, in that order, the result of its trap. */
   readonly results: ReadonlyMap<NodeId, Result>;
   readonly failures: readonly string[];
+  /** The time since the first node reached it. */
+  readonly elapsedMs: () => number;
 }
 
 /** How long the targets may take to reach the point. */
@@ -48,10 +50,14 @@ export async function reachPoint<Result>(
     sleep(cluster.clock, ms * nsPerMs, signal).catch(() => {});
   const results = new Map<NodeId, Result>();
   const [first, all] = [new AbortController(), new AbortController()];
+  let firstNs: number | undefined;
+  const elapsedMs = (): number =>
+    firstNs === undefined ? 0 : Math.ceil((cluster.clock.now() - firstNs) / nsPerMs);
   const trapping = attemptAll(targets, async (node) => {
     const result = await trap(node);
     if (result === undefined) return;
     results.set(node, result);
+    firstNs ??= cluster.clock.now();
     first.abort();
   }).finally(() => all.abort());
   untilMissed?.(first.signal).then(
@@ -70,7 +76,7 @@ export async function reachPoint<Result>(
   const failures = [...cancelFailures, ...(await trapping)];
   // A node that is still shutting down would not be started again by the healing.
   if (during === 'stop') await leading;
-  return { results, failures };
+  return { results, failures, elapsedMs };
 }
 
 async function leadThrough(cluster: Cluster, node: NodeId, phase: 'start' | 'stop'): Promise<void> {

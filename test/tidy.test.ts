@@ -81,7 +81,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/simulator/stepping': src('core'),
   'src/judge': [...src('core store config actions'), 'checkers', 'workloads'],
   'src/report': [...src('core store runtimes/leftovers'), 'nodes/patterns'],
-  'src/report/text': src('core store'),
+  'src/report/brief': src('core store'),
+  'src/report/text': src('core store report/brief'),
   'src/traffic': src('core'),
   'src/explore': [...src('core network traffic'), 'checkers'],
   'src/run': [

@@ -10,6 +10,7 @@ import { verdictWords } from '../report/text/judged-run.ts';
 import { verdictIn } from './fingerprint.ts';
 import { type FailureGroup, groupLine } from './groups.ts';
 import type { CampaignSummary } from './summary.ts';
+import { labelledCommand } from '../report/text/command-labels.ts';
 
 /**
  * GitHub shows at most ten annotations of a kind for one step. The tenth is reserved for the number
@@ -29,7 +30,7 @@ const groupAnnotation = (level: 'error' | 'warning', group: FailureGroup): strin
   workflowCommand(
     level,
     `dsp: ${groupLine(group)}`,
-    `${group.smallest.summary} (repeat: ${group.smallest.replay})`,
+    `${group.smallest.summary} (${labelledCommand(group.smallest.replay)})`,
   );
 
 function failureAnnotations(summary: CampaignSummary): string[] {
@@ -56,7 +57,7 @@ function failureAnnotations(summary: CampaignSummary): string[] {
         workflowCommand(
           'error',
           `dsp: ${verdictWords(row)}: ${row.cell} seed ${row.seed}`,
-          `${row.summary} (repeat: ${row.replay})`,
+          `${row.summary} (${labelledCommand(row.replay)})`,
         ),
       ),
     ...(omitted > 0

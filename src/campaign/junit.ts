@@ -10,6 +10,7 @@ import { groupLine, hasUnfinishedSteps, kindsOfRun, type FailureGroup } from './
 import type { GateResult } from './gate.ts';
 import type { CampaignSummary, CellSummary } from './summary.ts';
 import type { CampaignRow } from './row.ts';
+import { labelledCommand } from '../report/text/command-labels.ts';
 
 /** `folder` is the campaign's folder as shown to people, and `dsp` the version that started it. */
 export const campaignJunit = (summary: CampaignSummary, folder: string, dsp: string): string =>
@@ -103,7 +104,7 @@ function caseOf(
     message: smallest.summary,
     text: [
       groupLine(group),
-      `repeat: ${smallest.replay}`,
+      labelledCommand(smallest.replay),
       ...(smallest.folder === undefined ? [] : [smallest.folder]),
       `seeds: ${rows.map(({ seed }) => seed).join(' ')}${rows.length < group.runs ? ' …' : ''}`,
     ].join('\n'),

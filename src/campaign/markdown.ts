@@ -67,7 +67,7 @@ function failures({ failures: all, failuresBeyond }: CampaignSummary): string[] 
     '<details><summary>Every run that is not valid</summary>',
     markdownTable(['cell', 'seed', 'verdict', 'checker', 'why', 'folder'], rows),
     ...beyond,
-    'Repeat them:',
+    'Their commands:',
     codeBlock(all.map(({ replay }) => replay).join('\n'), 'sh'),
     '</details>',
   ];

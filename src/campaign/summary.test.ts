@@ -113,7 +113,7 @@ describe('the files of a campaign', () => {
     const lines = campaignAnnotations(summaryOf(campaignOf({ seeds: 12 }), rows));
     expect(lines).toHaveLength(10);
     expect(lines[0]).toBe(
-      '::error title=dsp%3A invalid (safety)%3A cell-1 seed 0::key 3: read → 1 cannot be explained (repeat: npx dsp test --seed 2)',
+      '::error title=dsp%3A invalid (safety)%3A cell-1 seed 0::key 3: read → 1 cannot be explained (try again: npx dsp test --seed 2)',
     );
     expect(lines[9]).toContain('3 more');
     const valid = campaignAnnotations(summaryOf(campaignOf({}), [rowWith()]));

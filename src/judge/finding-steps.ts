@@ -4,10 +4,14 @@
  */
 import { fields } from '../core/data/fields.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
-import { marksIn } from '../core/history/entry-columns.ts';
+import { eachEntry, marksIn } from '../core/history/entry-columns.ts';
 import { spanAt, type StepSpan, stepSpans } from '../core/history/sweep-spans.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
 import { brokenAtNs } from '../core/findings/event-evidence.ts';
+import { revealingEntryOf } from '../core/findings/revealing-entry.ts';
+import { isCalm } from '../core/findings/sweep-table.ts';
+import { type History, isNemesis } from '../core/history/entry.ts';
+import { completionOfInvocation } from './stories/circumstances.ts';
 
 /** Sets `step` in each finding. The result of any other kind of run is returned unchanged. */
 export function withSteps(result: CheckResult, { history, logs }: CheckInput): CheckResult {
@@ -16,11 +20,14 @@ export function withSteps(result: CheckResult, { history, logs }: CheckInput): C
   // Finds the step by the index of the finding's history entry. Without one it uses a time: that of
   // the log line in the finding's details, of its last trace event, or the end of its period.
   const spanOf = (finding: Finding): StepSpan | undefined => {
-    const { type, entries, details } = finding;
-    // Nothing was wrong with an id until it was generated again.
-    const wrongEntry = entries[type === 'duplicate-id' ? 1 : 0] ?? entries[0];
-    const { markIndex = wrongEntry, node, file, line, toNs } = fields(details);
+    const { markIndex, node, file, line, toNs } = fields(finding.details);
     if (typeof markIndex === 'number') return spanAt(spans, markIndex);
+    const index = revealingEntryOf(finding);
+    if (index !== undefined) {
+      const span = spanAt(spans, index);
+      const blamesCalm = span !== undefined && isCalm(span) && finding.kind === 'safety';
+      return (blamesCalm ? spanOfLateResponse(index, spans, history) : undefined) ?? span;
+    }
     const log = logs?.().find((each) => each.node === node && each.file === file);
     const loggedNs = log?.timeOf?.(Number(line)) ?? brokenAtNs(finding);
     const atNs = loggedNs === undefined ? Number(toNs) : loggedNs - history.header.originNs;
@@ -31,6 +38,21 @@ export function withSteps(result: CheckResult, { history, logs }: CheckInput): C
     return step === undefined ? finding : { ...finding, step };
   };
   return { ...result, findings: result.findings.map(withStep) };
+}
+
+/** An operation of the calm step, such as a watch, may return what a later fault has caused. */
+function spanOfLateResponse(
+  index: number,
+  spans: readonly StepSpan[],
+  history: History,
+): StepSpan | undefined {
+  const invoke = eachEntry(history, index).next().value;
+  const completion = invoke?.type === 'invoke' && completionOfInvocation(invoke, history);
+  if (!completion || completion.type !== 'ok') return undefined;
+  const followsFault = marksIn(history).some(
+    (mark) => isNemesis(mark.process) && mark.index < completion.index,
+  );
+  return followsFault ? spanAt(spans, completion.index) : undefined;
 }
 
 /** The part of the history that the finding's step covers; undefined if it has no step. */

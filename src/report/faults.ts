@@ -2,12 +2,12 @@
  * Builds the report's list of faults, which the page draws as bands. Each pairs a nemesis's `start`
  * with the `stop` that undid it, and has the evidence of both.
  *
- * A band extends from the start of the installation until healing was confirmed. Without a `stop`
+ * A band extends from when the fault took effect until healing was confirmed. Without a `stop`
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
  * nothing and has no width.
  */
 import { evidenceOf } from '../core/faults/evidence.ts';
-import { type Fault, faultTimeline } from '../core/faults/timeline.ts';
+import { type Fault, faultTimeline, tookEffectNs } from '../core/faults/timeline.ts';
 import { firedNames } from '../core/model/assertions.ts';
 import { targetLabelOf } from '../core/faults/fault-aim.ts';
 import { fields } from '../core/data/fields.ts';
@@ -40,7 +40,7 @@ function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFa
   const request = start.invoke.value;
   const result = start.completion?.value;
   const outcome = fault.outcome === 'installed' && miss ? 'ineffective' : fault.outcome;
-  const startUs = toUs(start.invoke.timeNs);
+  const startUs = toUs(tookEffectNs(fault));
   const last = next ?? start;
   const lastUs = toUs((last.completion ?? last.invoke).timeNs);
   const bandEndUs = next === undefined ? Math.max(endUs, lastUs) : lastUs;

@@ -120,6 +120,8 @@ function toReportFinding(
     ...(isWarning(finding) && { warning: true }),
     ...(pattern !== undefined && { pattern: textOfLine(pattern, 80) }),
     ...(finding.step !== undefined && { step: textOfLine(finding.step, 2000) }),
+    ...(finding.steps && { steps: finding.steps.map((step) => textOfLine(step)) }),
+    ...(finding.cluster !== undefined && { cluster: finding.cluster }),
     summary: textOfLine(finding.summary, 2000),
     ...(finding.declarations && { declarations: shownDeclarations(finding) }),
     story: sentencesOf(finding.story ?? [])

@@ -2,7 +2,6 @@
  * Computes the report value of a run (all data that its page shows, see `model.ts`) from its
  * folder. Pure: the same folder gives the same value.
  */
-import { binFlagOf } from '../core/text/bin-flag.ts';
 import { describeClients, describeCluster } from '../core/model/cluster-size.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { Plan } from '../core/model/plan.ts';
@@ -27,6 +26,8 @@ import { faultNamesOf, modeTraitsOf } from '../core/model/mode-traits.ts';
 import { shownExploration } from './text/exploration.ts';
 import { reportPatterns } from './patterns.ts';
 import { timelineEvents } from './timeline-events.ts';
+import { repeatsExactly, shrinkCommandOf } from './text/command-labels.ts';
+import { present } from '../core/data/present.ts';
 
 export function makeReport(run: RunOnDisk): Report {
   const { plan, verdict, history } = run;
@@ -65,7 +66,9 @@ export function makeReport(run: RunOnDisk): Report {
     },
     replay: textOfLine(verdict.replay),
     recheck: textOfLine(verdict.recheck),
-    shrink: shrinkOf(verdict, plan),
+    shrink: textOfMaybe(shrinkCommandOf(run)),
+    repeatsExactly: repeatsExactly(plan),
+    ...present({ briefs: run.briefs, clusters: run.clusters }),
     counts: verdict.counts,
     ...(verdict.sweep && { sweep: verdict.sweep.map(reportStep) }),
     ...(verdict.sweepPoints && { sweepPoints: verdict.sweepPoints }),
@@ -93,7 +96,7 @@ export function makeReport(run: RunOnDisk): Report {
     leaders,
     marks,
     plan: planFacts(plan),
-    versions: Object.entries(verdict.versions).map(([name, value]) => fact(name, value)),
+    versions: versionFacts(run),
     files: run.files,
     notices: [...run.notices, ...limitNotices(run, operations, marksLeftOut)],
   });
@@ -114,22 +117,18 @@ function reportStep(step: StepResult): StepResult {
   return { ...step, ...Object.fromEntries(strings) };
 }
 
+const versionFacts = ({ setUp, verdict }: RunOnDisk): Fact[] => [
+  ...setUp.versions.map(({ name, value }) => fact(name, value)),
+  ...Object.entries({ ...verdict.versions, ...present({ host: setUp.host }) }).map(
+    ([name, value]) => fact(name, value),
+  ),
+];
+
 const rolesOf = (plan: Plan): Report['roles'] =>
   plan.roles &&
   topologyOf(plan)
     .roles.filter(({ job }) => !job)
     .map(({ name, nodes }) => ({ name, nodes }));
-
-/**
- * Derives the shrink command from the recorded `dsp check` command, so that the folder's path does
- * not depend on where the report is rendered.
- */
-function shrinkOf({ verdict, recheck }: VerdictFile, plan: Plan): string | undefined {
-  const shrink = recheck.replace(/^(npx )?dsp check /, '$1dsp shrink ');
-  return verdict === 'invalid' && shrink !== recheck
-    ? textOfLine(shrink + binFlagOf(plan))
-    : undefined;
-}
 
 /** The time range from just before the load to the end of the history. */
 function rangeOf({ phases, durationSeconds }: VerdictFile): TimeRange {

@@ -19,6 +19,7 @@ import type { PointCounts } from '../core/findings/point-counts.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
 import type { ShownExploration, ShownTrial } from './text/exploration.ts';
 import type { ReportPattern } from './pattern-model.ts';
+import type { FindingBrief } from './brief/model.ts';
 
 export interface Report {
   readonly format: 'dsp-report';
@@ -34,6 +35,8 @@ export interface Report {
   readonly verdict: ReportVerdict;
   /** The command that repeats this run; undefined for a history file. */
   readonly replay: string | undefined;
+  /** Whether that command is certain to repeat it, which on real processes it is not. */
+  readonly repeatsExactly?: boolean;
   /** The command that checks the history again. */
   readonly recheck: string;
   /** The command that shrinks an invalid run. */
@@ -63,6 +66,10 @@ export interface Report {
   readonly patterns?: readonly ReportPattern[];
   /** The most severe first. */
   readonly findings: readonly ReportFinding[];
+  /** One for each distinct violation of a run, up to a limit. */
+  readonly briefs?: readonly FindingBrief[];
+  /** Only for a sweep of several clusters. */
+  readonly clusters?: readonly ReportCluster[];
   /** Trace events that explain a timeline: elections, starts, refusals. */
   readonly marks: readonly Mark[];
   readonly leaders: readonly Leadership[];
@@ -73,6 +80,14 @@ export interface Report {
   readonly notices: readonly string[];
   /** A smaller run with the same failure. `isSmallest` is true if shrinking ran to completion. */
   readonly smallRun?: Readonly<{ report: Report; cluster: string; isSmallest: boolean }>;
+}
+
+export interface ReportCluster {
+  readonly verdict: string;
+  /** Its own report, relative to this one. */
+  readonly path: string;
+  /** Whether this report has its history. */
+  readonly isShown: boolean;
 }
 
 export interface ReportTitle {
@@ -99,7 +114,7 @@ export interface ReportPhase extends TimeRange {
   readonly name: string;
 }
 
-/** A fault. Its range is from the start of its installation until it was known to be healed. */
+/** A fault. Its range is from when it took effect until it was known to be healed. */
 export interface ReportFault extends TimeRange {
   readonly family: string;
   /** `halves, blackhole`: a short text to show beside a band. */
@@ -210,6 +225,9 @@ export interface ReportFinding {
   readonly pattern?: string;
   /** The id of its step in `sweep`. */
   readonly step?: string;
+  /** See `Finding.steps` and `Finding.cluster`. */
+  readonly steps?: readonly string[];
+  readonly cluster?: number;
   readonly summary: string;
   /** See `Finding.declarations`. */
   readonly declarations?: readonly string[];

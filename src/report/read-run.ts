@@ -18,8 +18,13 @@ import { readSimulatedRecord } from '../store/simulated-record.ts';
 import { readTraces } from '../store/traces.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { type LogsAround, logsOf } from './logs.ts';
-import type { ReportFile } from './model.ts';
+import type { ReportCluster, ReportFile } from './model.ts';
 import { textOfLine } from './text-table.ts';
+import type { JudgedCluster } from '../store/clusters.ts';
+import type { FindingBrief } from './brief/model.ts';
+import { readBriefs } from './brief/read-briefs.ts';
+import { readSetUp, type TestedSetUp } from './brief/set-up.ts';
+import { clusterViewOf } from './cluster-view.ts';
 
 export interface RunOnDisk {
   readonly folder: string;
@@ -36,22 +41,45 @@ export interface RunOnDisk {
   readonly injected?: BackgroundFaults | undefined;
   readonly logs: LogsAround;
   readonly files: readonly ReportFile[];
+  readonly briefs: readonly FindingBrief[];
+  readonly setUp: TestedSetUp;
+  readonly clusters: readonly ReportCluster[] | undefined;
   /** Notes on substituted servers and unreadable files. Iterating history or trace may add more. */
   readonly notices: readonly string[];
 }
 
-/** Throws a `data` error if the verdict or the plan is missing or invalid. */
-export async function readRun(folder: string): Promise<RunOnDisk> {
-  const plan = readPlan(folder);
-  const verdict = readVerdict(folder);
-  const notices = await standInsOf(folder);
+/**
+ * Throws a `data` error if the verdict or the plan is missing or invalid. `judged` replaces both,
+ * for the first cluster of a sweep alone.
+ */
+export async function readRun(
+  runFolder: string,
+  judged: JudgedCluster = { plan: readPlan(runFolder), verdict: readVerdict(runFolder) },
+): Promise<RunOnDisk> {
+  const { plan } = judged;
+  const notices = await standInsOf(runFolder);
+  const { folder, linkPrefix, verdict, clusters } = clusterViewOf(runFolder, judged, notices);
   const history = historyOf(folder, notices);
   const trace = traceOf(folder, plan, notices);
   const messages = messagesOf(folder, notices);
   const files = await filesOf(folder);
   const logs = logsOf(folder, files, history?.header.originNs ?? 0, notices);
   const { injected } = readSimulatedRecord(folder);
-  return { folder, plan, verdict, history, trace, messages, injected, logs, files, notices };
+  return {
+    folder,
+    plan,
+    verdict,
+    history,
+    trace,
+    messages,
+    injected,
+    logs,
+    files: files.map(({ path, bytes }) => ({ path: linkPrefix + path, bytes })),
+    briefs: readBriefs({ folder: runFolder, ...judged }),
+    setUp: readSetUp(folder, plan),
+    clusters,
+    notices,
+  };
 }
 
 /**

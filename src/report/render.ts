@@ -16,6 +16,7 @@ import { makeReport } from './make-report.ts';
 import type { Report } from './model.ts';
 import { readRun } from './read-run.ts';
 import { withSmallRun } from './small-run.ts';
+import { clusterFolders, clusterReport, isMerged, readCluster } from '../store/clusters.ts';
 
 /** The placeholder for the data in the template. */
 export const dataMarker = '<!-- report data -->';
@@ -24,7 +25,17 @@ export const dataMarker = '<!-- report data -->';
 export async function renderReport(folder: string, template = templatePath()): Promise<string> {
   const path = join(folder, runFiles.report);
   await write(path, await withSmallRun(makeReport(await readRun(folder)), folder), template);
+  if (isMerged(folder)) await renderClusterReports(folder, template);
   return path;
+}
+
+async function renderClusterReports(folder: string, template: string): Promise<void> {
+  for (const [index, own] of clusterFolders(folder).entries()) {
+    // A cluster that was killed has no verdict.
+    if (!existsSync(join(own, runFiles.verdict))) continue;
+    const report = makeReport(await readRun(own, readCluster(own)));
+    await write(join(folder, clusterReport(index + 1)), report, template);
+  }
 }
 
 /** Renders the report of a history file to `path`. */

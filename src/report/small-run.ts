@@ -18,7 +18,7 @@ export async function withSmallRun(original: Report, folder: string): Promise<Re
     using unpacked = temporaryFolder();
     const { isSmallest } = unpackSmallRun(folder, unpacked.path);
     const run = await readRun(unpacked.path);
-    const report = { ...makeReport(run), files: [] };
+    const report = { ...makeReport(run), files: [], briefs: [] };
     return { ...original, smallRun: { report, cluster: describeCluster(run.plan), isSmallest } };
   } catch (thrown) {
     const notice = `The smaller run in ${runFiles.shrunk} cannot be shown: ${textOfLine(messageOf(thrown))}`;

@@ -5,6 +5,7 @@
  * make the size of a report quadratic in the number of operations.
  */
 import { shortened, visibleLine } from '../core/text/visible-text.ts';
+import { withoutFloods } from '../core/text/floods.ts';
 
 /** The default limit for one value, and the limit for all strings of the table together. */
 const lengthMax = 160;
@@ -53,7 +54,8 @@ export function textOfValue(value: unknown, max = lengthMax): string {
 }
 
 /** A name or a sentence on one line, shortened and with control characters made visible. */
-export const textOfLine = (text: string, max = 1000): string => shortened(visibleLine(text), max);
+export const textOfLine = (text: string, max = 1000): string =>
+  shortened(visibleLine(withoutFloods(text)), max);
 
 /** Formats a value for display: flat lists and objects as plain text, nested ones as JSON. */
 export function textOfFact(value: unknown, max = 400): string {

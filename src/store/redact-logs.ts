@@ -14,6 +14,7 @@ const outputs = [
   '{nodes,clients}/*/std{out,err}.log',
   'nodes/*/first-start.log',
   'nodes/*/assertions/*.jsonl',
+  'nodes/*/launches.jsonl',
   'docker.log',
   'line-kinds.txt',
 ];

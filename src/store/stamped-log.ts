@@ -39,20 +39,30 @@ export function stampedLog(log: string, linesBefore = 8): (timeNs: number) => St
   };
 }
 
-const isPlainFile = (path: string): boolean =>
+export const isPlainFile = (path: string): boolean =>
   lstatSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
 /** Damaged stamps are skipped. */
 export function readStamps(path: string): { timesNs: number[]; sizes: number[] } {
   const timesNs: number[] = [];
   const sizes: number[] = [];
-  for (const line of linesOfFile(path, 100)) {
-    const stamp = /^(\d{1,20}) (\d{1,15})\r?$/.exec(line);
-    if (stamp === null || Number(stamp[2]) <= (sizes.at(-1) ?? 0)) continue;
-    timesNs.push(Number(stamp[1]));
-    sizes.push(Number(stamp[2]));
+  for (const { timeNs, size } of eachLogStamp(path)) {
+    timesNs.push(timeNs);
+    sizes.push(size);
   }
   return { timesNs, sizes };
+}
+
+export function* eachLogStamp(
+  path: string,
+): Generator<{ timeNs: number; size: number }, undefined> {
+  let size = 0;
+  for (const line of linesOfFile(path, 100)) {
+    const stamp = /^(\d{1,20}) (\d{1,15})\r?$/.exec(line);
+    if (stamp === null || Number(stamp[2]) <= size) continue;
+    size = Number(stamp[2]);
+    yield { timeNs: Number(stamp[1]), size };
+  }
 }
 
 /** The non-empty lines within `reachBytes` of the offset. */

@@ -86,6 +86,15 @@ describe.skipIf(!hasBrowser())('the first screen', () => {
     await eventually(() => page.evaluate<number>('document.documentElement.scrollWidth')).toBe(390);
   });
 
+  test('has the events, the rare log lines and the scenario within 800 pixels', async () => {
+    const page = await open(invalid, 'light', addStoryAndLog);
+    const brief = page.locator('.banner .brief');
+    expect(await brief.innerText()).toMatch(/What happened[^]*promoted[^]*not yet seen to fail/);
+    const { y, height } = (await brief.boundingBox())!;
+    expect(y + height).toBeLessThan(800);
+    expect(await page.locator('.commands').innerText()).not.toContain('Repeat');
+  });
+
   test('hostile text in every field, in a log and in the address stays text', async () => {
     const page = await open({ ...invalid, messages: true }, 'light', poisonEveryText);
     expect(await page.locator('.banner .scene-wrong').innerText()).toContain('</script>');

@@ -33,7 +33,11 @@ test.runIf(hasDisks)('a failed run keeps the disk as its crash left it', async (
   // The server has filled this file again after its restart.
   expect(readFileSync(join(folder, kept, 'sets'), 'utf8')).toBe('');
   expect(stdout).toContain(kept);
-  expect(readFileSync(join(folder, 'summary.md'), 'utf8')).toContain(kept);
+  const summary = readFileSync(join(folder, 'summary.md'), 'utf8');
+  expect(summary).toContain(kept);
+  expect(summary).toContain('just before a write to sets');
+  expect(summary).toMatch(/SHA-256 of \S+ is [\da-f]{64}/);
+  expect(summary).not.toContain(out);
 });
 
 test.runIf(hasDisks)('a run that passes counts its states, and keeps no disk', async () => {

@@ -85,6 +85,8 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   /** Program and arguments; by default the image's own command. */
   readonly command?: readonly string[] | ((node: RoleNode<Option>) => readonly string[]);
   readonly environment?: Environment | ((node: RoleNode<Option>) => Environment);
+  /** The version or commit of the program, which reports quote [none]. */
+  readonly version?: string;
   /** The version for `--nemesis upgrade`, as the fields that differ from this one. */
   readonly next?: NextVersion<Option>;
   /** How to list, remove and add members, so that a sweep changes them under faults [none]. */

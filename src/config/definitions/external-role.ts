@@ -35,6 +35,7 @@ const launchFields = [
   'startPeriodSeconds',
   'membership',
   'survives',
+  'version',
   'restart',
   'count',
   'dependsOn',

@@ -126,6 +126,7 @@ const serverFields = {
     (value) => isNonEmptyString(value) && value.startsWith('/'),
   ).optional(),
   stopSignal: is(`a signal (${stopSignals.join(', ')})`, isStopSignal).optional(),
+  version: is("a string, such as '3.5.4'", isNonEmptyString).optional(),
   membership: membershipSchema.optional(),
   survives: is(
     `a list of '${survivableDamages.join("', '")}'`,

@@ -165,6 +165,7 @@ function roleFrom(
     aliases,
     members: membersFrom(definition),
     membership: definition.membership,
+    version: definition.version,
     survives: definition.survives,
     stopSignal: definition.stopSignal,
     stopGraceSeconds: definition.stopGraceSeconds,

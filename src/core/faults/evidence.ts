@@ -12,6 +12,7 @@ export type FaultEvidence = Readonly<Record<string, unknown>> & {
 type Guarded<Guard> = Guard extends ((value: unknown) => value is infer Type) ? Type : never;
 
 const isString = (value: unknown) => typeof value === 'string';
+const isNumber = (value: unknown) => typeof value === 'number';
 const isBoolean = (value: unknown) => typeof value === 'boolean';
 /** Whether it is an object, here with one field per node. `fields` returns only those unchanged. */
 const isByNode = (value: unknown): value is Record<string, unknown> => fields(value) === value;
@@ -27,6 +28,7 @@ const schema = {
   point: isString, // The crash point at which its nodes ended, in words.
   call: isString, // The call that failed or hung, in words.
   reachedBy: isListOf(isString), // The nodes that reached the point, in that order.
+  reachedMsAgo: isNumber, // How long before this entry the first of them did.
   state: isString, // The crash state in which the first of them was left.
   stateKeys: isListOf(isString), // The `SeenState.key` of each.
   hitsLeader: isBoolean, // Only if it targets the leader.

@@ -8,6 +8,7 @@ import { type Entry, isNemesis } from '../history/entry.ts';
 import { entryPairsOf, toOperation } from '../history/operation.ts';
 import { evidenceOf, type FaultEvidence } from './evidence.ts';
 import { type FaultMiss, missedFaults } from './fault-effect.ts';
+import { nsPerMs } from '../time.ts';
 
 export interface Fault {
   /** The name of its nemesis, such as `partition`. */
@@ -63,4 +64,14 @@ export function faultTimeline(marks: readonly Entry[]): Fault[] {
     }
   }
   return faults.toSorted((a, b) => a.start.invoke.index - b.start.invoke.index);
+}
+
+/**
+ * When the fault took effect, for display; checkers must assume any time from `start.invoke`. The
+ * `start` of a fault at a point sets a trap, and may wait for seconds until a node gets there.
+ */
+export function tookEffectNs({ start: { invoke, completion }, evidence }: Fault): number {
+  if (completion === undefined || (evidence.point ?? evidence.call) === undefined)
+    return invoke.timeNs;
+  return Math.max(invoke.timeNs, completion.timeNs - (evidence.reachedMsAgo ?? 0) * nsPerMs);
 }

@@ -3,6 +3,7 @@
  * summary of a finding or check, the further lines are the rest of that summary.
  */
 import { headlineAndRest } from '../text/sentences.ts';
+import { withoutFloods } from '../text/floods.ts';
 
 interface Summarised {
   readonly summary: string;
@@ -13,8 +14,9 @@ export function headlineLines(
   { checks, findings }: Readonly<Record<'checks' | 'findings', readonly Summarised[]>>,
 ): [headline: string, ...rest: string[]] {
   // Looks for the finding or check that the summary was cut from: the first finding, or any check.
-  const source = [...findings.slice(0, 1), ...checks]
-    .map((each) => headlineAndRest(each.summary))
-    .find(([headline, rest]) => headline === summary && rest !== undefined);
-  return source ?? headlineAndRest(summary);
+  const source = [...findings.slice(0, 1), ...checks].find((each) => {
+    const [headline, rest] = headlineAndRest(each.summary);
+    return headline === summary && rest !== undefined;
+  });
+  return headlineAndRest(withoutFloods(source?.summary ?? summary));
 }

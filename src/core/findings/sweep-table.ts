@@ -146,3 +146,10 @@ export const stepCommand = (
   steps: readonly StepResult[] | undefined,
   finding: { readonly step?: string | undefined } | undefined,
 ): string | undefined => steps?.find(({ id }) => id === finding?.step)?.replay;
+
+/** Tables leave out the steps that did not run, and only count them. */
+export const stepsThatRan = (steps: readonly StepResult[]): StepResult[] =>
+  steps.filter(({ outcome }) => outcome !== 'not-run' && outcome !== 'not-tried');
+
+export const notRunOf = (steps: readonly StepResult[]): StepResult[] =>
+  steps.filter(({ outcome }) => outcome === 'not-run');

@@ -8,10 +8,20 @@ export function programState(
   searched: string,
   workingFolder: string,
 ): 'executable' | 'not-executable' | 'missing' {
-  const folders = program.includes('/') ? ['.'] : searched.split(delimiter);
-  const paths = folders.map((folder) => resolve(workingFolder, folder, program));
+  const paths = candidatesOf(program, searched, workingFolder);
   if (paths.some(isProgram)) return 'executable';
   return paths.some((path) => existsSync(path)) ? 'not-executable' : 'missing';
+}
+
+export const programPathOf = (
+  program: string,
+  searched: string,
+  workingFolder: string,
+): string | undefined => candidatesOf(program, searched, workingFolder).find(isProgram);
+
+function candidatesOf(program: string, searched: string, workingFolder: string): string[] {
+  const folders = program.includes('/') ? ['.'] : searched.split(delimiter);
+  return folders.map((folder) => resolve(workingFolder, folder, program));
 }
 
 function isProgram(path: string): boolean {

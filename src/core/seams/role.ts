@@ -31,6 +31,8 @@ export interface Role extends Program, EventSources {
   readonly external?: Readonly<Record<string, ExternalNode>>;
   /** The fields that differ in the next version. Its environment is added to this one's. */
   readonly next?: Program;
+  /** The declared version of its program, for reports. */
+  readonly version?: string;
   readonly membership?: MembershipDefinition;
   readonly survives?: readonly SurvivableDamage[];
   /** Builds the image, instead of `image`. */

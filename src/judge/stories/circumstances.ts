@@ -12,6 +12,7 @@ import type { CheckInput } from '../../core/seams/checker.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { brokenAtNs, tracedEvidence } from '../../core/findings/event-evidence.ts';
 import { isObserved } from '../../core/model/observed.ts';
+import { tookEffectNs } from '../../core/faults/timeline.ts';
 
 export function withCircumstances(
   result: CheckResult,
@@ -72,8 +73,13 @@ export function storyFaults({
   history,
   nodes,
 }: Pick<CheckInput, 'history' | 'nodes'>): FaultImpact[] {
-  return faultImpactsIn(marksIn(history), nodes).map(withStagedCut);
+  return faultImpactsIn(marksIn(history), nodes).map(withStagedCut).map(fromItsEffect);
 }
+
+const fromItsEffect = (fault: FaultImpact): FaultImpact =>
+  fault.source?.evidence.reachedMsAgo === undefined
+    ? fault
+    : { ...fault, fromNs: tookEffectNs(fault.source) };
 
 function withStagedCut(fault: FaultImpact): FaultImpact {
   const { isStaged, cut } = fault.source?.evidence ?? {};

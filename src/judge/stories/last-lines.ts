@@ -8,6 +8,8 @@ import type { CheckInput } from '../../core/seams/checker.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { shortened } from '../../core/text/visible-text.ts';
+import { withoutFloods } from '../../core/text/floods.ts';
+import { evidenceOf } from '../../core/faults/evidence.ts';
 
 const linesMax = 5;
 const lineLengthMax = 160;
@@ -26,13 +28,23 @@ export function lastLines({ type, entries }: Finding, { history, logs }: CheckIn
       index > exit.index && isNemesis(process) && type === 'invoke' && f === 'stop',
   );
   const untilNs = Math.min(exit.timeNs + stampDelayNsMax, (healing?.timeNs ?? Infinity) - 1);
+  // What the node logged before its last crash belongs to an earlier start.
+  const crash = marksIn(history).findLast(
+    ({ index, f, value }) =>
+      index < exit.index &&
+      f === 'start' &&
+      evidenceOf(value).after?.[node] === 'dead' &&
+      evidenceOf(value).call === undefined,
+  );
+  const sinceNs = history.header.originNs + (crash?.timeNs ?? -Infinity);
   const lines = (logs?.() ?? [])
     .filter((log) => log.node === node)
     // Of lines with the same stamp, those of stderr come last.
     .toSorted((a, b) => b.file.localeCompare(a.file))
     .flatMap((log) => log.until?.(history.header.originNs + Math.max(exit.timeNs, untilNs)) ?? [])
+    .filter(({ timeNs }) => timeNs >= sinceNs)
     .toSorted((a, b) => a.timeNs - b.timeNs)
-    .map(({ text }) => stripVTControlCharacters(text).replaceAll(/\s+/g, ' ').trim())
+    .map(({ text }) => stripVTControlCharacters(withoutFloods(text)).replaceAll(/\s+/g, ' ').trim())
     // Drops lines without any letter, and filler.
     .filter((text, i, all) => /\p{L}/u.test(text) && !isFiller(text, all[i - 1] ?? ''))
     .slice(-linesMax)

@@ -5,6 +5,7 @@ import type { Traced } from '../../core/model/trace.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { completionOfInvocation } from './circumstances.ts';
 import { tracedEvidence } from '../../core/findings/event-evidence.ts';
+import { duplicateTypes, earlierFirstTypes } from '../../core/findings/revealing-entry.ts';
 
 /** A client's operation: the entries of its invocation and of its completion. */
 export interface CompletedCall {
@@ -26,24 +27,6 @@ export interface Occurrence {
 }
 
 const evidenceMax = 20;
-
-/**
- * Finding types whose evidence begins with two operations that had the same effect, in any order.
- */
-const duplicates = new Set(['duplicated-element', 'duplicated-record', 'duplicate-id']);
-
-/** Finding types whose evidence may begin with the earlier of two operations. */
-const earlierFirst = new Set([
-  ...duplicates,
-  'inconsistent-offset',
-  'unordered-sends',
-  'unrepeatable-snapshot',
-  'lost-record',
-  'lost-value',
-  'held-by-two',
-  'stale-token',
-  'stale-token-accepted',
-]);
 
 /** Undefined for a finding without times. */
 export function occurrenceOf(finding: Finding, history: History): Occurrence | undefined {
@@ -89,7 +72,7 @@ function ofCalls(
   completed: readonly CompletedCall[],
 ): Occurrence {
   // Puts the observer first. Where the evidence may be in either order, it is the later of the two.
-  const calls = earlierFirst.has(type)
+  const calls = earlierFirstTypes.has(type)
     ? [
         ...successful.slice(0, 2).toSorted((a, b) => b.completion.index - a.completion.index),
         ...successful.slice(2),
@@ -99,13 +82,13 @@ function ofCalls(
   // The calls that ended before the observer began, the latest first. For some types only the
   // second call of the evidence is a candidate.
   const earlier = calls
-    .slice(1, type === 'lost-element' || earlierFirst.has(type) ? 2 : undefined)
+    .slice(1, type === 'lost-element' || earlierFirstTypes.has(type) ? 2 : undefined)
     .filter(({ completion }) => completion.index < observer.invoke.index)
     .toSorted((a, b) => b.completion.index - a.completion.index);
   // For a repeated effect, `missed` is the other operation, even an unsuccessful one: it was often
   // retried after it got no response. Otherwise it is the latest earlier write, or else read.
   const missed =
-    duplicates.has(type) || type === 'counter-too-high'
+    duplicateTypes.has(type) || type === 'counter-too-high'
       ? (calls[1] ?? completed[1])
       : (earlier.find(({ invoke }) => !invoke.f.includes('read')) ?? earlier[0]);
   const nodes = calls.flatMap(({ completion }) => completion.node ?? []);

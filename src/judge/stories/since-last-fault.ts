@@ -2,11 +2,11 @@
  * Quotes what the node that showed a violation has logged since its last fault. The cause is often
  * a line that occurs once among thousands, so the rarest messages come first.
  */
-import { stripVTControlCharacters } from 'node:util';
 import type { FaultImpact } from '../../../checkers/availability/disturbances.ts';
 import type { CheckInput, NodeLog } from '../../core/seams/checker.ts';
 import { offsetText } from '../../core/text/duration.ts';
-import { messageTitle } from '../../core/text/log-message.ts';
+import { compactRecord, type LoggedRecord, logRecordsOf } from '../../core/text/log-records.ts';
+import { rareLines } from '../../core/text/rare-lines.ts';
 import { lineBreak } from '../../core/text/quoted-lines.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { faultInWords } from './circumstances.ts';
@@ -44,31 +44,25 @@ const touches = ({ touched }: FaultImpact, node: string): boolean =>
 
 /** One line for each of the rarest messages between two true times. */
 function rarestLines(logs: readonly NodeLog[], fromNs: number, toNs: number): string[] {
-  const counts = new Map<string, number>();
-  /** The first line of each message in the period, by its title. */
-  const inPeriod = new Map<string, string>();
-  for (const log of logs) {
-    const from = log.sizeAt?.(fromNs) ?? 0;
-    const to = log.sizeAt?.(toNs) ?? 0;
-    if (to <= from) continue;
-    const compared = { before: 0, inPeriod: 0 };
-    let offset = 0;
-    for (const line of log.lines) {
-      const part = offset < from ? 'before' : 'inPeriod';
-      if (offset >= to || compared.inPeriod >= comparedLinesMax) break;
-      offset += Buffer.byteLength(line) + 1;
-      if (compared[part]++ >= comparedLinesMax) continue;
-      const text = stripVTControlCharacters(line).replaceAll(/\s+/g, ' ').trim();
-      const title = messageTitle(text);
-      counts.set(title, (counts.get(title) ?? 0) + 1);
-      const isQuotable = part === 'inPeriod' && /\p{L}/u.test(title);
-      if (isQuotable && !inPeriod.has(title)) inPeriod.set(title, text);
-    }
+  const records = logs.values().flatMap((log) => logRecordsOf(comparedLines(log, fromNs, toNs)));
+  const focus = { fromNs, toNs, causeNs: fromNs, nodes: logs.map(({ node }) => node) };
+  return rareLines(records, focus, quotedMax).map((line) =>
+    shortened(compactRecord(line), lineLengthMax),
+  );
+}
+
+/** A check's logs have no time for each line, so a line is only before or in the period. */
+function* comparedLines(log: NodeLog, fromNs: number, toNs: number): Generator<LoggedRecord> {
+  const from = log.sizeAt?.(fromNs) ?? 0;
+  const to = log.sizeAt?.(toNs) ?? 0;
+  if (to <= from) return;
+  const compared = { before: 0, inPeriod: 0 };
+  let offset = 0;
+  for (const text of log.lines) {
+    const part = offset < from ? 'before' : 'inPeriod';
+    if (offset >= to || compared.inPeriod >= comparedLinesMax) break;
+    offset += Buffer.byteLength(text) + 1;
+    if (compared[part]++ < comparedLinesMax)
+      yield { node: log.node, timeNs: part === 'before' ? fromNs - 1 : toNs, text };
   }
-  // Among equally rare messages, the later ones are nearer to the violation.
-  return [...inPeriod]
-    .toReversed()
-    .toSorted(([a], [b]) => counts.get(a)! - counts.get(b)!)
-    .slice(0, quotedMax)
-    .map(([, text]) => shortened(text, lineLengthMax));
 }

@@ -7,7 +7,7 @@ import { unreadNotes } from '../../core/findings/unread-notes.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import { asides } from './asides.ts';
 import type { Context } from './context.ts';
-import { commandRow } from './copy.ts';
+import { commandRow, stepRow } from './copy.ts';
 import { el } from './dom.ts';
 import { countWithNoun, formatCount, formatDuration } from './format.ts';
 import { leadingFinding, story } from './story.ts';
@@ -15,6 +15,7 @@ import { verdictSign } from './verdict-sign.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
 import { sweepTable } from './sweep.ts';
 import { explorationRemarks } from './exploration.ts';
+import { clusterLinks } from './clusters.ts';
 
 export function banner(context: Context): HTMLElement {
   const { report } = context;
@@ -22,6 +23,7 @@ export function banner(context: Context): HTMLElement {
   const leading = leadingFinding(report);
   const { verdict, title } = report;
   const [headline, ...details] = headlineLines(verdict.summary, report);
+  const repeatLabel = leading?.trial ? 'Repeat all' : 'Repeat';
   const word = verdict.word[0]!.toUpperCase() + verdict.word.slice(1);
   return el(
     'header',
@@ -51,12 +53,13 @@ export function banner(context: Context): HTMLElement {
     warningsLink(report, leading),
     report.exploration ? explorationRemarks(report, leading) : undefined,
     sweepTable(report),
+    clusterLinks(report),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
       'div',
       { class: 'commands' },
-      commandRow('This step', stepCommand(report.sweep, leading)),
-      commandRow(leading?.trial ? 'Repeat all' : 'Repeat', report.replay),
+      stepRow(report, stepCommand(report.sweep, leading)),
+      commandRow(report.repeatsExactly ? repeatLabel : 'Try again', report.replay),
       commandRow('Shrink', report.shrink),
       commandRow('Re-check', report.recheck),
     ),

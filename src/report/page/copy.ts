@@ -1,5 +1,6 @@
 /** A button that copies a string to the clipboard, and a row that shows a command with one. */
 import { el } from './dom.ts';
+import type { Report } from '../model.ts';
 
 /**
  * If the browser denies clipboard access, as it may for local files, the button selects the text in
@@ -32,3 +33,9 @@ export function commandRow(label: string, text: string | undefined): HTMLElement
     ...copyButton(`Copy the command: ${label}`, text, code),
   );
 }
+
+/** On real processes, a step's command may well pass. */
+export const stepRow = (
+  { repeatsExactly }: Report,
+  command: string | undefined,
+): HTMLElement | undefined => commandRow(repeatsExactly ? 'This step' : 'Try step', command);

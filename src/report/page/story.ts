@@ -13,6 +13,8 @@ import { sequenceFigure } from './sequence.ts';
 import { trialParts } from './exploration.ts';
 import { commandRow } from './copy.ts';
 import { patternLink } from './patterns.ts';
+import { briefFor, briefPanel } from './brief.ts';
+import { findingOrigin } from './clusters.ts';
 
 /** The finding of the headline, whose story is at the top of the page. */
 export const leadingFinding = ({ verdict, findings }: Report): ReportFinding | undefined =>
@@ -27,14 +29,25 @@ export function story(
   finding: ReportFinding,
   aside?: HTMLElement,
 ): (HTMLElement | undefined)[] {
-  const sentences = finding.story.map((sentence) => el('li', {}, ...renderSentence(sentence)));
+  const { report } = context;
+  const brief = briefFor(report, finding);
+  const panel = brief && briefPanel(brief);
+  // The picture of a simulated run or of a service's requests says more than its faults and logs.
+  const opensWithBrief =
+    brief !== undefined && !report.repeatsExactly && !finding.interleaving && !finding.sequence;
+  const sentences = (opensWithBrief ? brief.details : finding.story).map((sentence) =>
+    el('li', {}, ...renderSentence(sentence)),
+  );
   const pictures = picturesOf(context, finding);
   const meaning = anomalyMeaning(finding.type);
   return [
     sentences.length === 0 ? undefined : el('ul', { class: 'story' }, ...sentences),
-    patternLink(context.report, finding),
+    opensWithBrief ? panel : undefined,
+    findingOrigin(report, finding),
+    patternLink(report, finding),
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
     ...(finding.interleaving === undefined ? [aside, ...pictures] : [...pictures, aside]),
+    opensWithBrief ? undefined : panel,
     ...diskParts(finding),
     ...trialParts(finding),
     ...intentParts(finding),

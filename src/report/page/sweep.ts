@@ -13,6 +13,7 @@ import {
   figuresText,
   gridsOf,
   isCalm,
+  notRunOf,
   notTriedOf,
   notTriedText,
   outcomeText,
@@ -22,22 +23,22 @@ import {
   type StepGrid,
   type StepResult,
   stepSigns,
+  stepsThatRan,
 } from '../../core/findings/sweep-table.ts';
 import type { Report } from '../model.ts';
-import { commandRow } from './copy.ts';
+import { commandRow, stepRow } from './copy.ts';
 import { type DomChild, el, fill } from './dom.ts';
+import { countWithNoun } from './format.ts';
+import { stepsShowing } from '../../core/findings/distinct-findings.ts';
 import './styles/sweep.css';
 
-export function sweepTable({
-  sweep: steps,
-  sweepPoints,
-  findings,
-}: Report): HTMLElement | undefined {
+export function sweepTable(report: Report): HTMLElement | undefined {
+  const { sweep: steps, sweepPoints, findings } = report;
   if (steps === undefined) return undefined;
   const detail = el('div', { class: 'step-detail', 'aria-live': 'polite' });
   const select = (step: StepResult): void => {
     const findingIndex = findings.findIndex(
-      (each) => each.step === step.id && (each.kind !== 'note' || each.warning),
+      (each) => stepsShowing(each).includes(step.id) && (each.kind !== 'note' || each.warning),
     );
     fill(
       detail,
@@ -47,7 +48,7 @@ export function sweepTable({
       labelled('States', step.states && stateNamesText(step.states)),
       labelled('Observed', step.observed),
       labelled('Read', step.audit && auditText(step.audit)),
-      commandRow('This step', step.replay),
+      stepRow(report, step.replay),
     );
   };
   const cell = (step: StepResult): HTMLElement =>
@@ -66,8 +67,8 @@ export function sweepTable({
     el(
       'div',
       { class: 'step-grid' },
-      el('table', {}, ...[calm, ...gridsOf(steps)].map((grid) => bodyOf(grid, cell))),
-      scenarioTable(steps, cell),
+      el('table', {}, ...[calm, ...gridsOf(stepsThatRan(steps))].map((grid) => bodyOf(grid, cell))),
+      scenarioTable(stepsThatRan(steps), cell),
     ),
     el(
       'p',
@@ -76,6 +77,7 @@ export function sweepTable({
       steps.some(({ states }) => states) ? ` ${stateShareLegend}.` : undefined,
     ),
     detail,
+    notRunLine(notRunOf(steps)),
     labelled('Points', sweepPoints && pointCountsText(sweepPoints)),
     labelled('Audit', auditsText(steps)),
     ...notTriedOf(steps).flatMap((step) => [
@@ -84,6 +86,16 @@ export function sweepTable({
     ]),
   );
 }
+
+const notRunLine = (steps: readonly StepResult[]): DomChild =>
+  steps.length === 0
+    ? undefined
+    : el(
+        'details',
+        { class: 'not-run' },
+        el('summary', {}, `${countWithNoun(steps.length, 'step')} not run`),
+        steps.map(({ id }) => id).join(', '),
+      );
 
 const labelled = (label: string, text: string | undefined): DomChild =>
   text === undefined ? undefined : el('p', {}, el('b', {}, `${label}: `), text);

@@ -6,7 +6,7 @@ describe('annotations', () => {
   test('a finding is an error with the command that repeats the run', () => {
     expect(annotations(invalidRun('key 3: stale'))).toEqual([
       '::error title=dsp%3A invalid (safety)%3A replicated-log-register-partition::' +
-        'not-linearizable: key 3: stale (seed 42, results/run; repeat: dsp test --seed 42)',
+        'not-linearizable: key 3: stale (seed 42, results/run; try again: dsp test --seed 42)',
     ]);
   });
 

@@ -10,6 +10,8 @@ import { isWarning } from '../../core/findings/verdict.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { explanationOf } from './explanation.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
+import { runLabel } from './command-labels.ts';
+import { withoutFloods } from '../../core/text/floods.ts';
 
 /** GitHub shows at most ten annotations of a kind for one step. */
 const annotationsMax = 10;
@@ -24,7 +26,7 @@ export const annotations = (run: JudgedRun): string[] => [
       workflowCommand(
         'warning',
         `dsp: warning: ${runName(run.plan)}`,
-        `${summary} (repeat: ${run.verdict.replay})`,
+        `${summary} (${runLabel(run.plan)}: ${run.verdict.replay})`,
       ),
     ),
 ];
@@ -32,7 +34,7 @@ export const annotations = (run: JudgedRun): string[] => [
 /** One annotation for each violation, the most severe first, or a single one if there is none. */
 function verdictAnnotations({ folder, plan, verdict }: JudgedRun): string[] {
   const title = `dsp: ${verdictWords(verdict)}: ${runName(plan)}`;
-  const where = `(seed ${verdict.seed}, ${folder}; repeat: ${verdict.replay})`;
+  const where = `(seed ${verdict.seed}, ${folder}; ${runLabel(plan)}: ${verdict.replay})`;
   if (verdict.verdict === 'valid')
     return [workflowCommand('notice', title, `${verdict.summary} ${where}`)];
   const violations = verdict.findings.filter((finding) => finding.kind !== 'note');
@@ -68,7 +70,7 @@ export const workflowCommand = (
 ): string => `::${level} title=${escapeProperty(title)}::${escapeData(message)}`;
 
 const escapeData = (text: string): string =>
-  shortened(visibleLine(text), lengthMax).replaceAll('%', '%25');
+  shortened(visibleLine(withoutFloods(text)), lengthMax).replaceAll('%', '%25');
 
 const escapeProperty = (text: string): string =>
   escapeData(text).replaceAll(':', '%3A').replaceAll(',', '%2C');

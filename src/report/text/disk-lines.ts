@@ -4,17 +4,24 @@ import { diskSections } from '../../core/findings/disk-text.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { markdownTable, markdownText } from './markdown.ts';
 import { widthOf, wrapAtWords } from './wrap.ts';
+import { present } from '../../core/data/present.ts';
 
 const rowsMax = { terminal: 9, markdown: 30 };
 
-function sectionsOf({ folder, verdict }: JudgedRun, rowCount: number): DiskSection[] {
+function sectionsOf(
+  verdict: JudgedRun['verdict'],
+  rowCount: number,
+  folder?: string,
+): DiskSection[] {
   const disks = verdict.verdict === 'invalid' ? verdict.findings[0]?.disks : undefined;
-  return disks === undefined ? [] : diskSections(disks, { folder, rowsMax: rowCount });
+  return disks === undefined
+    ? []
+    : diskSections(disks, { ...present({ folder }), rowsMax: rowCount });
 }
 
 /** Only the likeliest fault is shown in full. */
 export function diskLines(run: JudgedRun, columns: number): string[] {
-  const [first, ...others] = sectionsOf(run, rowsMax.terminal);
+  const [first, ...others] = sectionsOf(run.verdict, rowsMax.terminal, run.folder);
   if (first === undefined) return [];
   const wrapped = (text: string): string[] => wrapAtWords(`  ${text}`, columns);
   return [
@@ -39,8 +46,8 @@ function tableLines(rows: DiskSection['rows'], columns: number): string[] {
   });
 }
 
-export const diskMarkdown = (run: JudgedRun): string[] =>
-  sectionsOf(run, rowsMax.markdown).flatMap(({ heading, rows, notes }) =>
+export const diskMarkdown = (verdict: JudgedRun['verdict']): string[] =>
+  sectionsOf(verdict, rowsMax.markdown).flatMap(({ heading, rows, notes }) =>
     [markdownText(heading)].concat(
       rows.length === 0 ? [] : markdownTable(changeColumns, rows),
       notes.map(markdownText),

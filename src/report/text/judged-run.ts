@@ -6,12 +6,15 @@ import { describeVerdict, type UnknownReason } from '../../core/findings/verdict
 import type { Plan } from '../../core/model/plan.ts';
 import { faultNamesOf } from '../../core/model/mode-traits.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { BriefScenario } from '../brief/model.ts';
 
 export interface JudgedRun {
   /** The path to show, relative to the working folder. */
   readonly folder: string;
   readonly plan: Plan;
   readonly verdict: VerdictFile;
+  /** What `dsp shrink` has seen fail again, by the signature of its finding. */
+  readonly reproductions?: ReadonlyMap<string, BriefScenario | undefined>;
 }
 
 /** `invalid (safety)`, `unknown (vacuous)`, `error`. */

@@ -15,6 +15,8 @@ import { shownExploration } from './exploration.ts';
 import { adviceLines, coverageRows, tableLines, trialLines } from './explore-lines.ts';
 import { eventLines, pageReference, patternText } from './pattern-lines.ts';
 import { judgedInvariant, patternResults } from './pattern-results.ts';
+import { commandsWithShrink, labelledCommand } from './command-labels.ts';
+import { withoutFloods } from '../../core/text/floods.ts';
 
 /** What `--known` and `--fail-on` change in the file. */
 export interface JunitGate {
@@ -63,7 +65,7 @@ export const caseOfWarning = (fingerprint: string, message: string, replay: stri
   outcome: 'failure',
   type: 'warning',
   message,
-  text: `repeat: ${replay}`,
+  text: labelledCommand(replay),
 });
 
 /**
@@ -92,12 +94,18 @@ export const junitOutcomes = {
   error: 'error',
 } as const;
 
-function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, gate?: JunitGate): Case {
+function caseOfCheck(run: JudgedRun, check: CheckResult, gate?: JunitGate): Case {
+  const { verdict } = run;
+  const commands = Object.entries(commandsWithShrink(run, check.findings[0])).map((each) =>
+    each.join(': '),
+  );
   // A check that does not apply to this run passes, if the other checks decided the verdict.
   const outcome = isIgnored(verdict, check) ? 'passed' : junitOutcomes[check.verdict.verdict];
   const excused = outcome !== 'passed' && gate?.isExcused(check, verdict) === true;
   const findings = check.findings.flatMap((finding) =>
-    [`${finding.type} (${severityOf(finding)}): ${visibleLine(finding.summary)}`].concat(
+    [
+      `${finding.type} (${severityOf(finding)}): ${visibleLine(withoutFloods(finding.summary))}`,
+    ].concat(
       (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),
       eventLines(finding).map((line) => `  ${line}`),
       severityOf(finding) === 'note' ? [] : trialLines(finding).concat(adviceLines(finding)),
@@ -110,9 +118,9 @@ function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, gate?: JunitGat
     seconds: 0,
     outcome: excused ? 'passed' : outcome,
     type: describeVerdict(check.verdict),
-    message: check.summary,
+    message: withoutFloods(check.summary),
     ...(check.pattern !== undefined && { output: invariantOutput(check) }),
-    text: [...findings, `repeat: ${verdict.replay}`, `re-check: ${verdict.recheck}`].join('\n'),
+    text: [...findings, ...commands, `re-check: ${verdict.recheck}`].join('\n'),
   };
 }
 

@@ -7,7 +7,7 @@ import { installedPath } from '../../core/host/origin.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { codeBlock, markdownTable, markdownText } from './markdown.ts';
+import { markdownTable } from './markdown.ts';
 import { type JudgedPattern, patternPagePath, patternResults } from './pattern-results.ts';
 import { wrapAtWords } from './wrap.ts';
 
@@ -86,16 +86,6 @@ export function eventLines(finding: Finding): string[] {
 /** For files that are read on another machine, where a path of this one would lead nowhere. */
 export const pageReference = (pattern: string): string =>
   `The pattern is explained in ${runFiles.report}#pattern-${pattern}, and in ${patternPagePath(pattern)} of dsp-harness.`;
-
-export const violatedInvariantsMarkdown = (checks: readonly CheckResult[]): string[] =>
-  checks.flatMap(({ checker, pattern, verdict, findings: [first] }) =>
-    pattern === undefined || verdict.verdict !== 'invalid' || first === undefined
-      ? []
-      : [
-          markdownText(`These events violate ${checker}. ${pageReference(pattern)}`),
-          codeBlock(eventLines(first).join('\n'), 'text'),
-        ],
-  );
 
 export function patternsMarkdown(checks: readonly CheckResult[]): string[] {
   const rows = patternResults(checks).flatMap((pattern) =>

@@ -1,17 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { hostileTexts, invalidRun, judgedRun } from '../../../test/support/judged-run.ts';
-import { codeBlock, markdownText } from './markdown.ts';
+import { codeBlock, markdownText, withinIssueLimit } from './markdown.ts';
 import { summaryMarkdown } from './summary.ts';
 
 describe('summary.md', () => {
-  test('says the verdict first, then why', () => {
-    expect(summaryMarkdown(invalidRun('key 3 is not linearizable')).split('\n\n')).toEqual(
-      expect.arrayContaining([
-        '## ❌ invalid \\(safety\\)\\: replicated-log-register-partition',
-        'key 3 is not linearizable',
-        '- **not-linearizable** (safety): key 3 is not linearizable',
-      ]),
-    );
+  test('says the symptom first, and has the verdict', () => {
+    const text = summaryMarkdown(invalidRun('key 3 is not linearizable'));
+    expect(text.split('\n')[0]).toBe('## ❌ replicated-log\\: key 3 is not linearizable');
+    expect(text).toContain('invalid \\(safety\\)');
   });
 
   test('a valid run has no findings', () => {
@@ -26,8 +22,8 @@ describe('summary.md', () => {
 
   test('a long list of findings is cut, and says so', () => {
     const { findings } = invalidRun('no').verdict;
-    const many = Array.from({ length: 30 }, () => findings[0]!);
-    expect(summaryMarkdown(invalidRun('no', { findings: many }))).toContain('- and 20 more');
+    const many = Array.from({ length: 30 }, (_, i) => ({ ...findings[0]!, title: `kind ${i}` }));
+    expect(summaryMarkdown(invalidRun('no', { findings: many }))).toContain('- and 12 more');
   });
 
   test('an error comes with its remedy', () => {
@@ -41,10 +37,13 @@ describe('summary.md', () => {
   });
 
   test.each(hostileTexts)('hostile text %j makes no line of its own and no markup', (text) => {
-    const harmless = summaryMarkdown(invalidRun('harmless')).split('\n').length;
+    const harmless = summaryMarkdown(invalidRun('harmless')).split('\n');
     const rendered = summaryMarkdown(invalidRun(text));
-    expect(rendered.split('\n')).toHaveLength(harmless);
-    const outside = rendered.replace(/^```sh[^]*?^```/m, '');
+    expect(rendered.split('\n')).toHaveLength(harmless.length);
+    const outside = rendered
+      .split('\n')
+      .filter((line) => !harmless.includes(line))
+      .join('\n');
     expect(outside).not.toMatch(/<|(?<!\\)\]\(|(?<!\\)`|\p{Cc}(?<!\n)|https:/u);
   });
 });
@@ -52,6 +51,12 @@ describe('summary.md', () => {
 describe('text in Markdown', () => {
   test('a pipe does not end a cell', () => {
     expect(markdownText('a | b')).toBe('a \\| b');
+  });
+
+  test('a block that would not fit a GitHub issue is left out, and those after it stay', () => {
+    expect(withinIssueLimit(['title', 'x'.repeat(70_000), 'command'])).toMatch(
+      /^title\n\n.*left out.*\n\ncommand\n$/,
+    );
   });
 
   test('a fence is longer than any in the code', () => {

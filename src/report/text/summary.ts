@@ -1,6 +1,6 @@
 /**
  * `summary.md`: a run on one screen, for the summary of a job in continuous integration or a
- * comment on a change.
+ * comment on a change. That of a run with a violation is a bug report (`bug-report.ts`).
  */
 import { pointCountsText } from '../../core/findings/point-counts.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
@@ -10,34 +10,62 @@ import { sampleFindings } from '../../core/findings/finding-title.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { describeVerdict, severityOf } from '../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { diskMarkdown } from './disk-lines.ts';
 import { explanationOf } from './explanation.ts';
 import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
-import { codeBlock, markdownTable, markdownText } from './markdown.ts';
+import {
+  codeBlock,
+  markdownLine,
+  markdownTable,
+  markdownText,
+  withinIssueLimit,
+} from './markdown.ts';
 import { sweepMarkdown } from './sweep-lines.ts';
 import { explorationMarkdown } from './explore-lines.ts';
 import { intentLines } from './intent-lines.ts';
-import { patternsMarkdown, violatedInvariantsMarkdown } from './pattern-lines.ts';
+import { patternsMarkdown } from './pattern-lines.ts';
+import { redactStored } from '../../core/redaction/records.ts';
+import { mapStrings } from '../brief/map-strings.ts';
+import { withoutLocalPaths } from '../brief/portable.ts';
+import { readBriefs } from '../brief/read-briefs.ts';
+import { readSetUp, type TestedSetUp } from '../brief/set-up.ts';
+import { bugReportMarkdown } from './bug-report.ts';
+import { repeatsExactly } from './command-labels.ts';
+import { setUpMarkdown } from './set-up-lines.ts';
 
 const findingsMax = 10;
 export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠️' } as const;
 
+/** For a run with a violation, it reads the evidence from the run's folder. */
 export function summaryMarkdown(run: JudgedRun): string {
+  if (run.verdict.verdict !== 'invalid') return overviewMarkdown(run);
+  const briefs = readBriefs(run);
+  const setUp = mapStrings(readSetUp(run.folder, run.plan), withoutLocalPaths);
+  const portable = { ...run, verdict: mapStrings(redactStored(run.verdict), withoutLocalPaths) };
+  return briefs.length > 0
+    ? bugReportMarkdown(portable, briefs, setUp)
+    : overviewMarkdown(portable, setUp);
+}
+
+function overviewMarkdown(run: JudgedRun, setUp?: TestedSetUp): string {
   const { plan, verdict } = run;
   const title = `${signs[verdict.verdict]} ${verdictWords(verdict)}: ${runName(plan)}`;
-  return [
+  const verb = repeatsExactly(plan) ? 'Repeat the run' : 'Run the test again';
+  const ending = setUp
+    ? [`${verb}:`, codeBlock(verdict.replay, 'sh'), ...setUpMarkdown(run, setUp)]
+    : [
+        `${verb}, or judge it again:`,
+        codeBlock(`${verdict.replay}\n${verdict.recheck}`, 'sh'),
+        markdownText(`dsp ${verdict.versions.dsp}`),
+      ];
+  return withinIssueLimit([
     `## ${markdownText(title)}`,
     ...headlineLines(verdict.summary, verdict).map(markdownText),
     ...failure(verdict),
-    ...explanationOf(verdict).flatMap(linesOf).map(line),
-    ...diskMarkdown(run),
+    ...explanationOf(verdict).flatMap(linesOf).map(markdownLine),
     ...(verdict.exploration ? explorationMarkdown(verdict) : loadMarkdown(run)),
-    'Repeat the run, or judge it again:',
-    codeBlock(`${verdict.replay}\n${verdict.recheck}`, 'sh'),
-    markdownText(`dsp ${verdict.versions.dsp}`),
-    '',
-  ].join('\n\n');
+    ...ending,
+  ]);
 }
 
 function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
@@ -47,9 +75,10 @@ function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
     ...(statements.length === 0 ? [] : [codeBlock(statements.join('\n'), 'text')]),
     ...(intent.length === 0 ? [] : [codeBlock(intent.join('\n'), 'text')]),
     ...findings(verdict),
-    ...violatedInvariantsMarkdown(verdict.checks),
     ...sweepMarkdown(verdict.sweep ?? []),
-    ...(verdict.sweepPoints ? [line(`Points: ${pointCountsText(verdict.sweepPoints)}`)] : []),
+    ...(verdict.sweepPoints
+      ? [markdownLine(`Points: ${pointCountsText(verdict.sweepPoints)}`)]
+      : []),
     markdownTable(
       ['run', ''],
       [
@@ -58,7 +87,7 @@ function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
         ['operations', operations(verdict)],
         ['faults', faults(verdict)],
         ['bugs planted', plan.bugs.join(', ') || 'none'],
-        ['results', folder],
+        ['results', verdict.verdict === 'invalid' ? withoutLocalPaths(folder) : folder],
       ],
     ),
     ...patternsMarkdown(verdict.checks),
@@ -75,12 +104,13 @@ function findings({ findings: all }: VerdictFile): string[] {
   if (all.length === 0) return [];
   const items = sampleFindings(all, findingsMax)
     .slice(0, findingsMax)
-    .map((each) => `- **${markdownText(each.type)}** (${severityOf(each)}): ${line(each.summary)}`);
+    .map(
+      (each) =>
+        `- **${markdownText(each.type)}** (${severityOf(each)}): ${markdownLine(each.summary)}`,
+    );
   const more = all.length - items.length;
   return [[...items, ...(more > 0 ? [`- and ${more} more in the report`] : [])].join('\n')];
 }
-
-const line = (text: string): string => markdownText(shortened(text, 400));
 
 const checks = ({ checks: all }: VerdictFile): string =>
   all.length === 0

@@ -8,6 +8,7 @@ import {
   figuresText,
   gridsOf,
   isCalm,
+  notRunOf,
   notTriedOf,
   notTriedText,
   outcomeText,
@@ -17,6 +18,7 @@ import {
   type StepGrid,
   type StepResult,
   stepSigns,
+  stepsThatRan,
 } from '../../core/findings/sweep-table.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
@@ -30,7 +32,7 @@ const colourOf = ({ outcome }: StepResult) =>
   outcome in colours ? colours[outcome as keyof typeof colours] : 'yellow';
 
 /**
- * Formats the sweep as a grid of targets and faults. Rows in which no step ran are only counted.
+ * Formats the sweep as a grid of targets and faults. Steps that did not run are only counted.
  */
 export function sweepLines(
   steps: readonly StepResult[],
@@ -41,17 +43,17 @@ export function sweepLines(
   const calm = steps.find(isCalm);
   if (calm === undefined) return [];
   const width = Number.isFinite(columns) ? columns : 80;
-  const tried = steps.filter(({ outcome }) => outcome !== 'not-tried');
+  const tried = stepsThatRan(steps);
   // Grids with a title have their own widths, because their names differ much in length.
   const common = layoutOf(
     tried.filter(({ group }) => group === undefined),
     width,
   );
-  const grids = gridsOf(steps).flatMap((grid) =>
+  const grids = gridsOf(tried).flatMap((grid) =>
     gridLines(grid, grid.title === '' ? common : layoutOf(cellsOf(grid), width), paint),
   );
-  grids.push(...scenarioLines(steps, width, paint));
-  const notRun = steps.filter(({ outcome }) => outcome === 'not-run').length;
+  grids.push(...scenarioLines(tried, width, paint));
+  const notRun = notRunOf(steps).length;
   const notes = [
     grids.length > 0 &&
       '✓ passed  ✗ violation  ! warning; then failed requests / seconds to recover',
@@ -70,7 +72,7 @@ export function sweepLines(
 
 /** One line for each scenario that ran. Only a violation has its observation below it. */
 function scenarioLines(steps: readonly StepResult[], width: number, paint: Paint): string[] {
-  const groups = scenarioGroupsOf(steps.filter(({ outcome }) => outcome !== 'not-run'));
+  const groups = scenarioGroupsOf(steps);
   const scenarios = groups.flatMap(([, group]) => group);
   if (scenarios.length === 0) return [];
   const idWidth = Math.max(...scenarios.map(({ id }) => widthOf(id)));
@@ -134,7 +136,7 @@ function gridLines(grid: StepGrid, layout: Layout, paint: Paint, from = 0): stri
       : [rowLine(label, cells, layout)];
   const body = rows.flatMap(({ target, cells }) => {
     const shown = cells.slice(from, to);
-    if (!shown.some((step) => step && step.outcome !== 'not-run')) return [];
+    if (shown.every((step) => step === undefined)) return [];
     const line = shown.map((step) =>
       step ? cell(cellText(step), colourOf(step)) : cell('', 'dim'),
     );
@@ -173,7 +175,7 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
   const audits = auditsText(steps);
   return [
     `Without a fault: ${longText(calm)}. Each step has its failed requests and the time to recover.`,
-    ...gridsOf(steps).map(({ title, faults, rows }) =>
+    ...gridsOf(stepsThatRan(steps)).map(({ title, faults, rows }) =>
       markdownTable(
         [title, ...faults].map(markdownText),
         rows.map(({ target, cells }) =>
@@ -181,7 +183,8 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
         ),
       ),
     ),
-    ...scenarioMarkdown(steps),
+    ...scenarioMarkdown(stepsThatRan(steps)),
+    ...(notRunOf(steps).length > 0 ? [`Steps not run: ${notRunOf(steps).length}.`] : []),
     ...steps
       .filter(
         ({ outcome, isUnreached }) =>

@@ -15,7 +15,7 @@ describe('the last lines of a run', () => {
       "invalid (safety): key 3 is not linearizable
         1 of 1 check failed · 3 operations · 2 faults · seed 42
         look       dsp open results/run
-        repeat     dsp test --seed 42
+        try again  dsp test --seed 42
         report     results/run/report.html"
     `);
   });
@@ -54,7 +54,7 @@ describe('the last lines of a run', () => {
   test('wrap sentences at words, and no command', () => {
     const lines = closingText(invalidRun('key 3 is not linearizable'), plain, {}, 26);
     expect(lines.slice(0, 2)).toEqual(['invalid (safety): key 3 is', '    not linearizable']);
-    expect(lines).toContain('  repeat     dsp test --seed 42');
+    expect(lines).toContain('  try again  dsp test --seed 42');
   });
 
   test('say what to do after an unknown verdict, as every output does', () => {

@@ -33,6 +33,8 @@ import { shownTrial } from './exploration.ts';
 import { coverageRows, explorationLines, tableLines } from './explore-lines.ts';
 import { intentLines, withoutRepeatedIntent } from './intent-lines.ts';
 import { patternLines, violatedInvariantLines } from './pattern-lines.ts';
+import { commandsWithShrink, findingCommands } from './command-labels.ts';
+import { withoutFloods } from '../../core/text/floods.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
@@ -90,19 +92,10 @@ export function closingText(
     ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint, columns),
     `  ${paint('dim', totalsOf(verdict))}`,
     ...fieldLines(
-      { ...first, ...more, ...stepField(verdict), repeat: verdict.replay, report },
+      { ...first, ...more, ...findingCommands(run, verdict.findings[0]), report },
       paint,
     ),
   ];
-}
-
-/**
- * For a failed sweep (a run that tests one fault after another), the command that repeats only the
- * failed step.
- */
-function stepField({ verdict, sweep, findings, replay }: VerdictFile): Fields {
-  const command = verdict === 'invalid' ? stepCommand(sweep, findings[0]) : undefined;
-  return command === undefined || command === replay ? {} : { 'this step': command };
 }
 
 /** Explains a cluster's table in which every step has passed, although the run has not. */
@@ -121,12 +114,12 @@ const otherViolationsMax = 8;
  * other run shows only a lost write, which is worse than the stale read that may precede it.
  */
 function otherViolationLines({ plan, verdict }: JudgedRun, columns: number): string[] {
-  const keepsGoing = plan.options[sweepKeepGoing] === 'true';
+  const keepsGoing = plan.options[sweepKeepGoing] === 'true' || verdict.clusters !== undefined;
   const violations = verdict.findings.filter(({ kind }) => kind !== 'note');
   const others = sampleFindings(violations, 0)
     .slice(1)
     .filter((finding) => keepsGoing || isLostWrite(finding))
-    .map(({ summary }) => summary);
+    .map(({ summary }) => withoutFloods(summary));
   const more = others.splice(otherViolationsMax).length;
   return [...others, ...(more > 0 ? [`${more} more kinds in the report`] : [])].flatMap((text) =>
     wrapAtWords(field('also', text, plain), columns),
@@ -189,7 +182,7 @@ function openingLines(
     ...rest,
     ...details.flatMap(indented),
     ...failureLines(verdict, paint),
-    ...sentences.flatMap(linesOf).flatMap(indented),
+    ...sentences.map(withoutFloods).flatMap(linesOf).flatMap(indented),
   ];
   if (verdict.exploration) return [...head, ...explorationLines(verdict, paint, columns)];
   const intent = verdict.verdict === 'invalid' ? intentLines(verdict.findings[0]) : [];
@@ -284,9 +277,8 @@ export function showText(run: JudgedRun, paint: Paint, columns = Infinity): stri
     ...(verdict.verdict === 'valid' ? judgedByLines(verdict, paint, columns) : []),
     ...effectLines(verdict, paint, columns),
     ...notTriedLines(verdict, paint, columns),
-    ...fieldLines(stepField(verdict), paint),
     field('seed', verdict.seed, paint),
-    field('repeat', verdict.replay, paint),
+    ...fieldLines(commandsWithShrink(run, verdict.findings[0]), paint),
     field('re-check', verdict.recheck, paint),
     field('report', join(run.folder, runFiles.report), paint),
     '',
@@ -384,7 +376,7 @@ function checkLines(
   const more = findings.length - findingsMax;
   return [
     `${paint(colour, signs[verdict.verdict])} ${paint('bold', checker)}: ${describeVerdict(verdict)}`,
-    `    ${summary}`,
+    `    ${withoutFloods(summary)}`,
     ...(numbers.length === 0 ? [] : [`    ${paint('dim', numbers.join(' · '))}`]),
     ...sampleFindings(findings, findingsMax)
       .slice(0, findingsMax)
@@ -399,5 +391,5 @@ const findingLine = ({ type, kind, summary, entries }: Finding, paint: Paint): s
   const more = entries.length > entriesMax ? ', …' : '';
   const indexes = entries.slice(0, entriesMax).join(', ');
   const where = indexes === '' ? '' : paint('dim', ` (index ${indexes}${more} in history.jsonl)`);
-  return `    ${paint(kind === 'note' ? 'dim' : 'red', type)}: ${summary}${where}`;
+  return `    ${paint(kind === 'note' ? 'dim' : 'red', type)}: ${withoutFloods(summary)}${where}`;
 };

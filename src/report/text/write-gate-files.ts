@@ -6,6 +6,9 @@ import { runFiles } from '../../store/run-folder.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { type JunitGate, junitXml } from './junit.ts';
 import { summaryMarkdown } from './summary.ts';
+import { signatureOf } from '../../core/findings/finding-title.ts';
+import { distinctViolations } from '../brief/read-briefs.ts';
+import { measuredScenario } from '../brief/scenario.ts';
 
 /** Returns the run, for annotations and the terminal. */
 export function writeGateFiles(folder: string, gate?: JunitGate): JudgedRun {
@@ -15,8 +18,11 @@ export function writeGateFiles(folder: string, gate?: JunitGate): JudgedRun {
   return run;
 }
 
-export const readJudgedRun = (folder: string): JudgedRun => ({
-  folder,
-  plan: readPlan(folder),
-  verdict: readVerdict(folder),
-});
+export function readJudgedRun(folder: string): JudgedRun {
+  const plan = readPlan(folder);
+  const verdict = readVerdict(folder);
+  const reproductions = new Map(
+    distinctViolations(verdict).map((each) => [signatureOf(each), measuredScenario(folder, each)]),
+  );
+  return { folder, plan, verdict, reproductions };
+}

@@ -52,6 +52,7 @@ import { pathInImage } from './node-image.ts';
 import { publishedPorts } from './port-access.ts';
 import type { DisksOfContainers } from './served-disks.ts';
 import { sharedVolumesFor } from './shared-volumes.ts';
+import { recordLaunch } from '../record-launch.ts';
 
 export interface NodeContainers {
   readonly launch: Launch;
@@ -292,6 +293,8 @@ function serverContainer(
     ipAddressOf: (to) => addressing.ipAddress({ from: node, to }),
   };
   const { command, environment, container } = launchSpec(run.spec, node, placement, version);
+  const image = imageAt(run, node)[version];
+  recordLaunch(run.spec, node, { command, environment, container, version, image });
   const { command: commandArguments, copies = {}, volumes = {}, ...settings } = container;
   // Drops the Compose file's mounts whose target the configuration uses for the data folder or a
   // file.

@@ -22,6 +22,7 @@ import { commandWithAddresses, environmentWithAddresses } from './names-as-addre
 import type { NodeCommand } from './node-process.ts';
 import type { AddressPlan } from '../network/address-plan.ts';
 import { namesInHostsFile, settableHostname, withHostname } from './hostname.ts';
+import { recordLaunch } from '../record-launch.ts';
 
 /** The folder that serves as the node's disk. */
 export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node: NodeId): string =>
@@ -113,6 +114,7 @@ function serverCommand(
     { runtime: 'process', ...placement, ...restart },
     version,
   );
+  recordLaunch(spec, node, { ...launched, version, folders: placement });
   const { command = [], temporaryFiles = {} } = launched;
   for (const [name, content] of Object.entries(temporaryFiles))
     writeFileSync(join(temporaryFolder, name), content);

@@ -1,0 +1,114 @@
+/** Builds a brief for each distinct violation of a run, from the folder of its own cluster. */
+import { messageOf } from '../../core/errors.ts';
+import { sampleFindings } from '../../core/findings/finding-title.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { redactStored } from '../../core/redaction/records.ts';
+import { withoutFloods } from '../../core/text/floods.ts';
+import { sentencesOf } from '../../core/text/sentences.ts';
+import { shortened, visibleLine, visibleText } from '../../core/text/visible-text.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { type ClusterRecord, readClusterRecord } from './cluster-record.ts';
+import { courseNotes, courseOfEvents } from './course.ts';
+import { concernedFiles } from './files.ts';
+import { briefLogLines } from './log-lines.ts';
+import { mapStrings } from './map-strings.ts';
+import type { FindingBrief } from './model.ts';
+import { withoutLocalPaths } from './portable.ts';
+import { measuredScenario, suggestedScenario } from './scenario.ts';
+import { suspectFaults } from './suspect-faults.ts';
+import { symptomOf } from './symptom.ts';
+import { clusterFolder } from '../../store/clusters.ts';
+
+interface Run {
+  readonly folder: string;
+  readonly plan: Plan;
+  readonly verdict: VerdictFile;
+}
+
+/** Each takes a pass over the logs of its cluster. */
+const briefsMax = 8;
+
+export const distinctViolations = ({ findings }: VerdictFile): Finding[] =>
+  sampleFindings(
+    findings.filter(({ kind }) => kind !== 'note'),
+    0,
+  );
+
+/** In the order of the verdict. None for an exploration, whose findings have their trial. */
+export function readBriefs(run: Run): FindingBrief[] {
+  const { folder, verdict } = run;
+  if (verdict.verdict !== 'invalid' || verdict.exploration) return [];
+  const byFolder = Map.groupBy(distinctViolations(verdict).slice(0, briefsMax), ({ cluster }) =>
+    clusterFolder(folder, cluster),
+  );
+  const briefs = [...byFolder].flatMap(([own, findings]) => briefsOfCluster(run, own, findings));
+  return mapStrings(redactStored(briefs), shown).toSorted((a, b) => a.finding - b.finding);
+}
+
+function briefsOfCluster(run: Run, folder: string, findings: readonly Finding[]): FindingBrief[] {
+  try {
+    const cluster = readClusterRecord(folder, run.plan, findings);
+    return findings.map((finding) => briefOf(run, finding, cluster));
+  } catch (thrown) {
+    const note = `The events before it cannot be shown: ${messageOf(thrown)}`;
+    return findings.map((finding) => bareBrief(run, finding, [note]));
+  }
+}
+
+/** What the verdict alone says. */
+const bareBrief = (
+  { folder, verdict }: Run,
+  finding: Finding,
+  notes: readonly string[] = [],
+): FindingBrief => ({
+  finding: verdict.findings.indexOf(finding),
+  symptom: finding.summary.replace(/^in step \S+, /, ''),
+  details: sentencesOf(finding.story ?? []),
+  events: [],
+  notes,
+  files: [],
+  fileNotes: [],
+  logLines: [],
+  scenario: measuredScenario(folder, finding),
+});
+
+function briefOf(run: Run, finding: Finding, cluster: ClusterRecord): FindingBrief {
+  const bare = bareBrief(run, finding);
+  // A first start has a separate cluster, so no fault or log of this one concerns it.
+  const symptom = finding.step?.startsWith('first-start') ? undefined : symptomOf(finding, cluster);
+  if (symptom === undefined) return bare;
+  const suspects = suspectFaults(finding, symptom, cluster);
+  const isOfService = run.verdict.checks.some(({ checker }) => checker === 'actions');
+  // A seed repeats a simulated run exactly, and scenarios are for clusters.
+  const needsScenario = !traitsOf(run.plan.runtime).isVirtual && !isOfService;
+  return {
+    ...bare,
+    details: isOfService ? bare.details : withoutRetold(bare.details),
+    events: courseOfEvents(symptom, suspects, cluster),
+    notes: courseNotes(finding, symptom, suspects, cluster),
+    ...concernedFiles(suspects, symptom.nodes, cluster.faults),
+    logLines: briefLogLines(symptom, suspects, cluster),
+    scenario:
+      bare.scenario ??
+      (needsScenario ? suggestedScenario(finding, cluster.marks, run.verdict.replay) : undefined),
+  };
+}
+
+/** A story ends with log lines and faults, which a brief has in more detail. */
+function withoutRetold(story: readonly string[]): string[] {
+  const end = story.findIndex((sentence) =>
+    /^(Last lines of |The last fault of |Faults |No fault was active |It happened before the first)/.test(
+      sentence,
+    ),
+  );
+  return story
+    .filter((sentence, index) => end < 0 || index < end || /the simulator/i.test(sentence))
+    .filter((sentence) => !/^Client \d+ asked \S+\.$/.test(sentence));
+}
+
+function shown(text: string, field: string): string {
+  if (field === 'source' || field === 'command') return shortened(visibleText(text), 8000);
+  return shortened(visibleLine(withoutLocalPaths(withoutFloods(text))), 500);
+}

@@ -1,0 +1,46 @@
+/** The scenario of a brief: the one that `dsp shrink` has seen fail, or else a suggestion. */
+import { suggestScenario } from '../../core/causes/suggestion.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import type { Entry } from '../../core/history/entry.ts';
+import { isPlainCommand } from '../../core/text/shell-quoting.ts';
+import { failureRateText, readReproduction } from '../../store/reproduction.ts';
+import type { BriefScenario } from './model.ts';
+
+/** A damaged file counts as no measurement, since the rest of a report does not depend on it. */
+export function measuredScenario(folder: string, finding: Finding): BriefScenario | undefined {
+  try {
+    const measured = readReproduction(folder, finding);
+    if (measured === undefined || measured.failures === 0) return undefined;
+    const { source, command } = measured;
+    // The folder may be untrusted, and users paste the command into a shell.
+    const isSafe = /^npx dsp (test|replay) /.test(command) && isPlainCommand(command);
+    return { rate: failureRateText(measured), source, command: isSafe ? command : undefined };
+  } catch {
+    return undefined;
+  }
+}
+
+/** `replay` is the command of the run. */
+export function suggestedScenario(
+  finding: Finding,
+  marks: readonly Entry[],
+  replay: string,
+): BriefScenario | undefined {
+  const suggestion = suggestScenario(finding, marks);
+  return (
+    suggestion && { rate: undefined, source: suggestion.source, command: scenarioCommandOf(replay) }
+  );
+}
+
+/** Flags that choose the run's faults or its length, each with its value. */
+const faultFlags =
+  /^--(nemesis|scenario|shard|jobs|time-limit|(fault|calm)-seconds) |^--option '?sweep\.(only|skip|shard|scenario|keep-going)=/;
+
+/** Reaches to the next flag that is not within quotes. */
+const flagWithValue = /(?:'[^']*'|\\'|(?! --)[^'])+/g;
+
+function scenarioCommandOf(replay: string): string | undefined {
+  if (!/^(npx )?dsp test /.test(replay)) return undefined;
+  const flags = replay.match(flagWithValue) ?? [];
+  return [...flags.filter((flag) => !faultFlags.test(flag)), '--scenario scenario.ts'].join(' ');
+}

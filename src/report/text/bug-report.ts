@@ -1,0 +1,202 @@
+/**
+ * The `summary.md` of a run with a violation. It is written for the maintainers of the tested
+ * system, who have neither the run's folder nor any knowledge of dsp.
+ */
+import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
+import { type Finding, isWarning } from '../../core/findings/verdict.ts';
+import { sampleFindings } from '../../core/findings/finding-title.ts';
+import { headlineAndRest } from '../../core/text/sentences.ts';
+import { type BriefEvent, briefTime, chronological, type FindingBrief } from '../brief/model.ts';
+import { distinctViolations } from '../brief/read-briefs.ts';
+import type { TestedSetUp } from '../brief/set-up.ts';
+import { repeatsExactly } from './command-labels.ts';
+import { diskMarkdown } from './disk-lines.ts';
+import { intentLines } from './intent-lines.ts';
+import { interleavingLines } from './interleaving-lines.ts';
+import type { JudgedRun } from './judged-run.ts';
+import {
+  codeBlock,
+  markdownLine,
+  markdownTable,
+  markdownText,
+  withinIssueLimit,
+} from './markdown.ts';
+import { eventLines } from './pattern-lines.ts';
+import { setUpMarkdown } from './set-up-lines.ts';
+import { withoutLocalPaths } from '../brief/portable.ts';
+import { unreadNotes } from '../../core/findings/unread-notes.ts';
+import { patternPagePath } from './pattern-results.ts';
+
+/** `briefs` must not be empty. `run` and `setUp` must be free of local paths. */
+export function bugReportMarkdown(
+  run: JudgedRun,
+  briefs: readonly FindingBrief[],
+  setUp: TestedSetUp,
+): string {
+  const [first, ...others] = briefs as [FindingBrief, ...FindingBrief[]];
+  const [headline, ...rest] = headlineAndRest(first.symptom);
+  return withinIssueLimit([
+    `## ❌ ${markdownLine(`${run.plan.system}: ${headline}`)}`,
+    ...(rest.length > 0 ? [markdownLine(rest.join(' '))] : []),
+    ...findingMarkdown(run, first),
+    ...setUpMarkdown(run, setUp),
+    ...(others.length > 0 ? ['### Other failures of this run, which may have the same cause'] : []),
+    // Each is one block, so that the size limit never leaves an element open.
+    ...others.map((brief) =>
+      [
+        markdownLine(brief.symptom),
+        '<details><summary>Evidence</summary>',
+        ...findingMarkdown(run, brief),
+        '</details>',
+      ].join('\n\n'),
+    ),
+    ...remainingFindings(run, briefs.length),
+    ...blindSpots(run),
+  ]);
+}
+
+function findingMarkdown(run: JudgedRun, brief: FindingBrief): string[] {
+  const finding = run.verdict.findings[brief.finding]!;
+  const alone = { ...run.verdict, findings: [finding] };
+  const quoted = [interleavingLines(alone, Infinity), intentLines(finding), eventLines(finding)];
+  return [
+    ...brief.details.map(markdownLine),
+    ...patternNotes(run, finding),
+    ...quoted
+      .filter(({ length }) => length > 0)
+      .map((lines) => codeBlock(lines.join('\n'), 'text')),
+    ...(brief.events.length > 0
+      ? ['### What happened', brief.events.map(eventItem).join('\n')]
+      : diskMarkdown(alone)),
+    ...brief.notes.map(markdownLine),
+    ...filesMarkdown(brief, finding),
+    ...logMarkdown(brief),
+    ...commandsMarkdown(run, brief, finding),
+  ];
+}
+
+function patternNotes({ verdict }: JudgedRun, { type, summary }: Finding): string[] {
+  const pattern = verdict.checks.find(({ findings }) =>
+    findings.some((each) => each.summary === summary),
+  )?.pattern;
+  if (pattern === undefined) return [];
+  return [
+    markdownLine(
+      `This breaks the rule "${type}", which ${patternPagePath(pattern)} of dsp-harness explains.`,
+    ),
+  ];
+}
+
+function eventItem({ timeNs, kind, text }: BriefEvent, index: number): string {
+  const words = markdownText(text.trim());
+  return `${index + 1}. \`${briefTime(timeNs)}\` ${kind === 'symptom' ? `**${words}**` : words}`;
+}
+
+function filesMarkdown({ files, fileNotes, events }: FindingBrief, { disks }: Finding): string[] {
+  const kept = (disks?.faults ?? [])
+    .flatMap(({ nodes }) => nodes)
+    .flatMap((disk) => (disk.kept && 'folder' in disk.kept ? disk.kept.folder : []));
+  const offer =
+    kept.length > 0 && events.length > 0
+      ? [
+          `The test's results have copies of the data directories from before the restart (${kept.join(', ')}).`,
+        ]
+      : [];
+  const rows = chronological(files).map(({ timeNs, nodes, path, change }) => [
+    briefTime(timeNs),
+    nodes,
+    path,
+    change,
+  ]);
+  return [
+    ...(rows.length > 0
+      ? ['### Files concerned', markdownTable(['fault at', 'node', 'file', 'effect'], rows)]
+      : []),
+    ...[...fileNotes, ...offer].map(markdownLine),
+  ];
+}
+
+function logMarkdown({ logLines }: FindingBrief): string[] {
+  if (logLines.length === 0) return [];
+  const lines = chronological(logLines).map(
+    ({ timeNs, node, text, remark }) => `${briefTime(timeNs)} ${node} [${remark}] ${text}`,
+  );
+  return [
+    '### Rare log lines',
+    'Each has the number of similar lines in the whole run.',
+    codeBlock(lines.join('\n'), 'text'),
+  ];
+}
+
+function commandsMarkdown(
+  { plan, verdict }: JudgedRun,
+  { scenario }: FindingBrief,
+  finding: Finding,
+): string[] {
+  const { rate, source, command } = scenario ?? {};
+  const script = [
+    ...(source === undefined ? [] : [codeBlock(`// scenario.ts\n${source.trimEnd()}`, 'ts')]),
+    ...(command === undefined ? [] : [codeBlock(portableCommand(command), 'sh')]),
+    ...(source?.includes('step(') ? [stepLegend] : []),
+  ];
+  const original = codeBlock(verdict.replay, 'sh');
+  if (rate !== undefined)
+    return [
+      '### How to reproduce it',
+      `This ${rate}:`,
+      ...script,
+      'The failure was first found by:',
+      original,
+    ];
+  if (repeatsExactly(plan))
+    return [
+      '### How to reproduce it',
+      'The run was simulated, so this repeats it exactly:',
+      original,
+    ];
+  const step = stepCommand(verdict.sweep, finding);
+  const shorter =
+    script.length === 0 && step !== undefined && step !== verdict.replay
+      ? [codeBlock(step, 'sh')]
+      : script;
+  return [
+    '### What to try',
+    'This command found the failure. Timing differs between runs, so it may pass next time:',
+    original,
+    ...(shorter.length > 0 ? ['This shorter test has not yet been seen to fail:', ...shorter] : []),
+    "`npx dsp shrink` on the test's results searches for steps that fail again, and measures how often.",
+  ];
+}
+
+const stepLegend =
+  "Each `step` is one of dsp's built-in faults, named `fault:nodes` or `moment:file@loss`, followed by recovery and reads.";
+
+/** The reader saves the scenario from this text, and does not have the run's copy. */
+const portableCommand = (command: string): string =>
+  withoutLocalPaths(
+    command.replace(/--scenario ('[^']*scenario\.ts'|\S*scenario\.ts)/, '--scenario scenario.ts'),
+  );
+
+const listedMax = 10;
+
+/** The violations without a brief, and the warnings. */
+function remainingFindings({ verdict }: JudgedRun, briefCount: number): string[] {
+  const all = [
+    ...distinctViolations(verdict).slice(briefCount),
+    ...sampleFindings(verdict.findings.filter(isWarning), 0),
+  ];
+  const items = all
+    .slice(0, listedMax)
+    .map((each) => `- ${isWarning(each) ? 'Warning' : 'Failure'}: ${markdownLine(each.summary)}`);
+  if (all.length > listedMax) items.push(`- and ${all.length - listedMax} more`);
+  return items.length === 0 ? [] : ['### Also found', items.join('\n')];
+}
+
+/** A run whose failures are all known passes in CI, so its summary must say what it left out. */
+function blindSpots({ verdict }: JudgedRun): string[] {
+  const items = [...unreadNotes(verdict), ...notTriedOf(verdict.sweep ?? []).map(notTriedText)];
+  const list = items.map((item) => `- ${markdownLine(item)}`).join('\n');
+  return list === ''
+    ? []
+    : [`<details><summary>What dsp did not test</summary>\n\n${list}\n\n</details>`];
+}

@@ -1,0 +1,59 @@
+/**
+ * Names the commands of a run. A seed does not decide how real processes interleave, so their
+ * command is only something to try, until `dsp shrink` has seen it fail.
+ */
+import { modeTraitsOf } from '../../core/model/mode-traits.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { signatureOf } from '../../core/findings/finding-title.ts';
+import { stepCommand } from '../../core/findings/sweep-table.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import { binFlagOf } from '../../core/text/bin-flag.ts';
+import type { JudgedRun } from './judged-run.ts';
+
+/** An exploration forces its order of events, and has seen each of its findings twice. */
+export const repeatsExactly = (plan: Plan): boolean =>
+  traitsOf(plan.runtime).isVirtual || modeTraitsOf(plan).isExhaustive;
+
+export const runLabel = (plan: Plan): string => (repeatsExactly(plan) ? 'repeat' : 'try again');
+
+/** The commands that may show the finding again, by their labels. */
+export function findingCommands(
+  { plan, verdict, reproductions }: JudgedRun,
+  finding: Finding | undefined,
+): Record<string, string> {
+  const whole = { [runLabel(plan)]: verdict.replay };
+  if (finding === undefined || finding.kind === 'note') return whole;
+  const { command, rate } = reproductions?.get(signatureOf(finding)) ?? {};
+  if (command !== undefined && rate !== undefined)
+    return { repeat: command, measured: `it ${rate}` };
+  const step = stepCommand(verdict.sweep, finding);
+  if (step === undefined || step === verdict.replay) return whole;
+  return { [repeatsExactly(plan) ? 'this step' : 'try step']: step, ...whole };
+}
+
+/**
+ * Derives the shrink command from the recorded `dsp check` command, so that the folder's path does
+ * not depend on where the report is rendered.
+ */
+export function shrinkCommandOf({
+  plan,
+  verdict: { verdict, recheck },
+}: JudgedRun): string | undefined {
+  const shrink = recheck.replace(/^(npx )?dsp check /, '$1dsp shrink ');
+  return verdict === 'invalid' && shrink !== recheck ? shrink + binFlagOf(plan) : undefined;
+}
+
+/** Like `findingCommands`, after `dsp shrink` if none of them is known to fail. */
+export function commandsWithShrink(
+  run: JudgedRun,
+  finding: Finding | undefined,
+): Record<string, string> {
+  const commands = findingCommands(run, finding);
+  const shrink = 'repeat' in commands ? undefined : shrinkCommandOf(run);
+  return shrink === undefined ? commands : { shrink, ...commands };
+}
+
+/** `repeat: COMMAND` or `try again: COMMAND`, where only the command is known, as in a campaign. */
+export const labelledCommand = (command: string): string =>
+  `${/ --runtime sim\b|dsp explore\b/.test(command) ? 'repeat' : 'try again'}: ${command}`;
