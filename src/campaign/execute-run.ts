@@ -17,6 +17,7 @@ import type { Worker } from './workers/worker.ts';
 import { type CampaignSpec, easedRun, type PlannedRun } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import { rounded, campaignRowOf, type CampaignRow } from './row.ts';
+import { replacesClusters } from '../core/model/mode-traits.ts';
 
 export interface ExecuteRunOptions extends Pick<
   CampaignSpec,
@@ -68,8 +69,9 @@ async function runOnce(
     secondsMax,
     ...(keep === 'none' ? {} : { outFolder: join(folder, campaignFiles.runs) }),
   };
-  // A real run, or one whose folder is kept in any case, executes once, with a folder.
-  if (!traitsOf(plan.runtime).isVirtual || keep === 'all') {
+  // A real run, or one whose folder is kept in any case, executes once, with a folder. So does a
+  // sweep that may take several clusters.
+  if (!traitsOf(plan.runtime).isVirtual || keep === 'all' || replacesClusters(plan)) {
     const outcome = await worker.run({ ...inFolder, coverage }, signal, options.onNote);
     return await applyKeep(campaignRowOf(run, outcome), outcome, options);
   }

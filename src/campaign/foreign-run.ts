@@ -10,10 +10,11 @@ import { shown } from '../core/text/shown.ts';
 import { writeGateFiles } from '../report/text/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
 import { withoutKeptDisks } from '../run/recording/kept-disks.ts';
-import { recheckCommand } from '../store/run-commands.ts';
+import { recheckCommand, replayFolderCommand } from '../store/run-commands.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { runFiles, writeVerdict } from '../store/run-folder.ts';
 import type { CampaignRow } from './row.ts';
+import { clusterFolders, isMerged, ownVerdictFile, readCluster } from '../store/clusters.ts';
 
 /**
  * Whether a path, relative to the run's folder, may be copied: a `.json`, `.jsonl`, `.log`,
@@ -21,7 +22,7 @@ import type { CampaignRow } from './row.ts';
  * behind, because they may be far larger than the limits.
  */
 export const isDataFile = (path: string): boolean =>
-  !path.startsWith(`${runFiles.disks}/`) &&
+  !path.replace(/^clusters\/\d+\//, '').startsWith(`${runFiles.disks}/`) &&
   /^([\w-]+\/){0,4}([\w-][\w.-]*\.(json|jsonl|log|times)|hosts)$/.test(path);
 
 /** Lists the data files as relative paths. Unlike a recursive `readdirSync`, it skips symlinks. */
@@ -56,6 +57,7 @@ export async function adoptRun(
     const verdict = readVerdict(path);
     const findings = verdict.findings.map(withoutKeptDisks);
     writeVerdict(path, { ...verdict, findings, replay: row.replay, recheck: recheckCommand(path) });
+    if (isMerged(path)) clusterFolders(path).forEach(adoptCluster);
     writeGateFiles(path);
   } catch (thrown) {
     rmSync(path, { recursive: true, force: true });
@@ -64,6 +66,13 @@ export async function adoptRun(
   // The history is worth keeping without a report, and `dsp report` says why there is none.
   await renderReport(path).catch(() => undefined);
   return { ...row, folder };
+}
+
+function adoptCluster(folder: string): void {
+  const { verdict } = readCluster(folder);
+  const findings = verdict.findings.map(withoutKeptDisks);
+  const commands = { replay: replayFolderCommand(folder), recheck: recheckCommand(folder) };
+  writeVerdict(folder, { ...verdict, findings, ...commands }, ownVerdictFile(folder));
 }
 
 export function withoutFolder(row: CampaignRow): CampaignRow {

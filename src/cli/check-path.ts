@@ -20,6 +20,7 @@ import { hasVerdict, runFiles, writeVerdict } from '../store/run-folder.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { isRunFolder } from './find-run.ts';
 import { resolveRunLink, readConsistently } from './finished-run.ts';
+import { clusterFolder, clusterFolders } from '../store/cluster-folders.ts';
 
 export interface CheckPathOptions extends Omit<CheckFileOptions, 'checker'> {
   readonly checker: string | undefined;
@@ -51,15 +52,32 @@ export async function checkPath(
     // checked, like a file. `readConsistently` fails if the run is still being written.
     if (checkerFlags.every((each) => each === undefined))
       return rowOf(path, await judgedRun(folder, options));
-    const run = isRunFolder(folder) ? { runFolder: folder } : {};
-    const file = join(path, runFiles.history);
     return await readConsistently(folder, () =>
-      checkFileBy(judge, file, { ...options, checker, ...run }),
+      checkHistories(judge, path, folder, { ...options, checker }),
     );
   } catch (thrown) {
     if (!(thrown instanceof DspError) || thrown.code !== 'data') throw thrown;
     return { ...errorRow(folder, thrown), file: path };
   }
+}
+
+const worstFirst = ['invalid', 'error', 'unknown', 'valid'];
+
+/** A sweep may have a history for each of several clusters. The row is that of the worst. */
+async function checkHistories(
+  judge: Judge,
+  path: string,
+  folder: string,
+  options: CheckFileOptions,
+): Promise<CheckRow> {
+  const rows: CheckRow[] = [];
+  for (const [index, runFolder] of clusterFolders(folder).entries()) {
+    const file = join(clusterFolder(path, index + 1), runFiles.history);
+    rows.push(
+      await checkFileBy(judge, file, { ...options, ...(isRunFolder(runFolder) && { runFolder }) }),
+    );
+  }
+  return rows.toSorted((a, b) => worstFirst.indexOf(a.verdict) - worstFirst.indexOf(b.verdict))[0]!;
 }
 
 /** Judges a run's folder with the checkers of its own workload. */

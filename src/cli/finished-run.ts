@@ -15,6 +15,7 @@ import { join, resolve } from 'node:path';
 import { dataError } from '../core/errors.ts';
 import { hasVerdict, runFiles } from '../store/run-folder.ts';
 import { findRun } from './find-run.ts';
+import { clusterFolders } from '../store/cluster-folders.ts';
 
 /**
  * The folder of a run, as found by `findRun`. Throws a data error if the run is still in progress.
@@ -37,16 +38,18 @@ export function resolveRunLink(folder: string): string {
  */
 export async function readConsistently<T>(folder: string, read: () => Promise<T>): Promise<T> {
   refuseUnfinished(folder);
-  const before = fileSizes(folder);
+  const before = fileSizes(lastClusterOf(folder));
   const result = await read();
-  if (fileSizes(folder) !== before) throw unfinished(folder);
+  if (fileSizes(lastClusterOf(folder)) !== before) throw unfinished(folder);
   return result;
 }
 
 function refuseUnfinished(folder: string): void {
-  if (!hasVerdict(folder) && isOpenForWriting(join(folder, runFiles.history)))
+  if (!hasVerdict(folder) && isOpenForWriting(join(lastClusterOf(folder), runFiles.history)))
     throw unfinished(folder);
 }
+
+const lastClusterOf = (folder: string): string => clusterFolders(folder).at(-1)!;
 
 const unfinished = (folder: string): Error =>
   dataError(

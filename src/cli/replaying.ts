@@ -14,11 +14,12 @@ import { readHistory } from '../store/read-history.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
 import { chooseTraffic } from '../run/exploration/traffic-choice.ts';
-import { compareRuns, linesInFolder, type Comparison } from '../run/recording/same-run.ts';
+import type { Comparison } from '../run/recording/same-run.ts';
 import { serversIn } from '../run/versions.ts';
 import { print, printMessage, type Lines } from './output.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { runAll, type RunAllOptions } from './run-all.ts';
+import { compareClusters } from '../run/clusters/compare-clusters.ts';
 
 export interface ReplayFlags extends Pick<RunAllOptions, 'out' | 'json' | 'quiet' | 'verbose'> {
   readonly times: number;
@@ -66,8 +67,7 @@ export async function replayRecordedRun(
         output(
           `recorded with ${shortened(recordedServers, lineMax)}, and replayed with ${replayedServers}`,
         );
-      const comparison = compareRuns(linesInFolder(folder), linesInFolder(result.folder));
-      output(comparisonText(comparison, hasOtherServers));
+      output(comparisonText(compareClusters(folder, result.folder), hasOtherServers));
     },
   });
   const didNotFail = status === exitStatus.valid || status === exitStatus.unknown;

@@ -49,6 +49,7 @@ export interface LiveRun extends Pick<
   | 'deadline'
   | 'program'
   | 'portSearch'
+  | 'memoryKey'
   | 'signal'
   | 'stopNow'
 > {
@@ -201,8 +202,8 @@ function logReady({ nodes, toxiproxy, network }: Cluster, log: LiveRun['log']): 
 
 /** The caller's inputs that the phases get unchanged. */
 function passedToPhases(run: LiveRun) {
-  const { originNs, loadWatch, program, explorationWatch, deadline, portSearch } = run;
-  return { originNs, loadWatch, program, explorationWatch, deadline, portSearch };
+  const { originNs, loadWatch, program, explorationWatch, deadline, portSearch, memoryKey } = run;
+  return { originNs, loadWatch, program, explorationWatch, deadline, portSearch, memoryKey };
 }
 
 const withTest = (mode: Mode, { test }: LiveRun): Mode => ({

@@ -36,6 +36,8 @@ export interface RunInFolder {
   readonly storage: StorageWatch;
   /** Present if the run looks for ports that its services listen on but do not declare. */
   readonly portSearch: PortSearch | undefined;
+  /** The same for all clusters of a sweep. */
+  readonly memoryKey: object;
 }
 
 interface RecordingHooks {
@@ -100,6 +102,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
     loadWatch,
     explorationWatch: options.explorationWatch,
     portSearch: run.portSearch,
+    memoryKey: runtime.isVirtual ? undefined : run.memoryKey,
     onStart: (interpreter, cluster) =>
       progress.follow(interpreter, controlsCluster ? undefined : cluster),
     deadline,

@@ -34,6 +34,8 @@ import { budgetOf } from './verdict/checker-specs.ts';
 import { judgeRun } from './verdict/judge.ts';
 import { withNewFirst } from './verdict/new-first.ts';
 import { withFailure, withLostStorage } from './verdict/with-failure.ts';
+import type { Finding } from '../core/findings/verdict.ts';
+import { continueSweep } from './clusters/continue-sweep.ts';
 
 export interface RunResult {
   readonly folder: string;
@@ -63,10 +65,12 @@ async function runInNewFolder(
   using _folder = storage.watch(folder, "the run's folder");
   options.onFolder?.(folder);
   try {
-    return {
-      folder,
-      verdict: await recordAndJudge({ plan, folder, options, storage, portSearch }),
-    };
+    const shared = { options, storage, memoryKey: {} };
+    const first = { plan, verdict: await recordAndJudge({ ...shared, plan, folder, portSearch }) };
+    const verdict = await continueSweep(first, folder, options, (next, nextFolder, earlier) =>
+      recordAndJudge({ ...shared, plan: next, folder: nextFolder, portSearch: undefined }, earlier),
+    );
+    return { folder, verdict };
   } catch (error) {
     // A vanished folder causes all kinds of errors, and explains them better.
     storage.check();
@@ -74,7 +78,11 @@ async function runInNewFolder(
   }
 }
 
-async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
+/** Runs one cluster. `earlier` are the findings of those before it. */
+async function recordAndJudge(
+  run: RunInFolder,
+  earlier: readonly Finding[] = [],
+): Promise<VerdictFile> {
   const { plan, folder, options, storage } = run;
   const { isVirtual } = traitsOf(plan.runtime);
   await using runLog = openRunLog(join(folder, runFiles.log));
@@ -117,7 +125,7 @@ async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
   }
 
   if (mayHaveSecrets(plan)) verdict = redactRecord(verdict);
-  verdict = disks.keepFor(verdict);
+  verdict = disks.keepFor(verdict, earlier);
   writeVerdict(folder, verdict);
   return verdict;
 }

@@ -9,15 +9,14 @@ import type { Plan } from '../core/model/plan.ts';
 import { readPlan, readVerdict } from './read-run.ts';
 import { runFiles } from './run-folder.ts';
 import type { VerdictFile } from './verdict-file.ts';
+import { clusterFolder, clusterFolders } from './cluster-folders.ts';
+
+export { clusterFolder, clusterFolders };
 
 export interface JudgedCluster {
   readonly plan: Plan;
   readonly verdict: VerdictFile;
 }
-
-/** The folder with the history and the logs of a finding's or a step's `cluster`. */
-export const clusterFolder = (runFolder: string, cluster = 1): string =>
-  cluster === 1 ? runFolder : join(runFolder, runFiles.clusters, String(cluster));
 
 /** The report of one cluster alone, relative to the run's folder. */
 export const clusterReport = (cluster: number): string =>
@@ -26,16 +25,6 @@ export const clusterReport = (cluster: number): string =>
 /** Whether the run's verdict is merged from those of its clusters. */
 export const isMerged = (runFolder: string): boolean =>
   existsSync(join(runFolder, runFiles.clusterVerdict));
-
-/** The folders of all clusters that have started, the run's own first. */
-export function clusterFolders(runFolder: string): string[] {
-  const folders = [runFolder];
-  for (;;) {
-    const next = clusterFolder(runFolder, folders.length + 1);
-    if (!existsSync(join(next, runFiles.history))) return folders;
-    folders.push(next);
-  }
-}
 
 /** The name of the file with the verdict of this folder's history alone. */
 export const ownVerdictFile = (folder: string): string =>

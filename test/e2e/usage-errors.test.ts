@@ -108,6 +108,7 @@ test.each([
   [['test', '--shard', '1/4'], /only a sweep has steps to divide/],
   [['test', '--nemesis', 'sweep', '--shard', '0/4'], /--shard is 0\/4/],
   [['test', '--nemesis', 'sweep', '--option', 'sweep.shard=5/4'], /sweep\.shard is "5\/4"/],
+  [['test', '--keep-going'], /only a sweep has steps to continue with/],
   [['test', '--depth', 'all'], /only a sweep has a depth/],
   [['test', '--nemesis', 'sweep', '--option', 'sweep.depth=deep'], /sweep\.depth is "deep"/],
 ])('dsp %j creates no results folder', async (args, sentence) => {

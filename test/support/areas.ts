@@ -49,7 +49,8 @@ const quick = [
     secrets upgrade usage-errors actions-strict recovery shrink-regression warnings lifecycle
     database-images server-stdin wire statements-report simulated-wire sweep leftovers call-faults
     injected-errors explore explore-command sweep-cluster simulated-files released-fields
-    explore-test-command scoreboard-pairs election-scenarios sweep-points user-scenarios`),
+    explore-test-command scoreboard-pairs election-scenarios sweep-points
+    sweep-keep-going user-scenarios`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'test/posted-histories.long.test.ts',

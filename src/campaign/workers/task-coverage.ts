@@ -5,6 +5,7 @@ import { simulatedCounts } from '../../runtimes/coverage/simulated.ts';
 import { coverageFilterOf } from '../../runtimes/coverage/wanted.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
+import { clusterFolders } from '../../store/clusters.ts';
 
 /** `folder` is the run's folder if its nodes were real processes, and undefined if simulated. */
 export async function taskCoverage(
@@ -14,6 +15,9 @@ export async function taskCoverage(
 ): Promise<FileCoverage[]> {
   // Selects the source files that count as the system's code.
   const wanted = coverageFilterOf(systems[plan.system]!);
-  if (folder !== undefined) return runCoverage(recordedCounts(folder, wanted));
+  if (folder !== undefined)
+    return runCoverage(
+      clusterFolders(folder).flatMap((each) => Array.from(recordedCounts(each, wanted))),
+    );
   return runCoverage(await simulatedCounts(wanted));
 }

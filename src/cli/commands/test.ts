@@ -15,7 +15,7 @@ import { exitStatus, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { shardName, sweepShard } from '../../core/model/shard.ts';
-import { sweepDepths } from '../../core/model/sweep.ts';
+import { sweepDepths, sweepKeepGoing } from '../../core/model/sweep.ts';
 import { summaries } from './summaries.ts';
 import { scenarioFlag, withScenarioFlag } from '../scenario-flag.ts';
 
@@ -54,6 +54,9 @@ export class Test extends DspCommand {
       summary:
         "the disk and log points of a cluster's sweep: first (a few), reduced (the likeliest) or all [reduced]",
     })(),
+    'keep-going': Flags.boolean({
+      summary: 'continue a sweep after a violation, on a fresh cluster if need be',
+    }),
     shard: Flags.string({
       helpValue: '2/4',
       summary: "run only part i of n of a sweep's steps; dsp merge joins the parts",
@@ -91,6 +94,8 @@ export class Test extends DspCommand {
       await import('../../run/plan/sweep-settings.ts');
     if (flags.depth && !isSweep(config.nemesis, definitions))
       throw usageError('--depth: only a sweep has a depth', '--nemesis sweep');
+    if (flags['keep-going'] && !isSweep(config.nemesis, definitions))
+      throw usageError('--keep-going: only a sweep has steps to continue with', '--nemesis sweep');
     const shard = shardFrom(flags.shard);
     if (shard && !isSweep(config.nemesis, definitions))
       throw usageError(
@@ -103,6 +108,7 @@ export class Test extends DspCommand {
     const option = {
       ...(continuesPastKnown && pastKnownFailures),
       ...config.option,
+      ...(flags['keep-going'] && { [sweepKeepGoing]: 'true' }),
       ...(flags.depth && { [sweepDepth]: flags.depth }),
       ...(shard && { [sweepShard]: shardName(shard) }),
     };

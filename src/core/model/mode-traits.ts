@@ -8,7 +8,8 @@
  * `src/run/modes`.
  */
 import type { Plan, PlannedExploration } from './plan.ts';
-import type { DerivedSetting } from './sweep.ts';
+import { rulesOf } from './rules.ts';
+import { type DerivedSetting, sweepKeepGoing } from './sweep.ts';
 import type { PlannedTraffic } from './traffic.ts';
 
 export type ModeName = 'random' | 'sweep' | 'exploration';
@@ -61,6 +62,16 @@ export const faultNamesOf = (plan: Pick<Plan, 'nemeses' | 'explore'>): readonly 
 export const derivesSetting = (plan: Pick<Plan, 'sweep'>, setting: DerivedSetting): boolean =>
   plan.sweep !== undefined && !plan.sweep.fixed.includes(setting);
 
+/** Whether the run is a sweep that goes on past its findings, and lists each kind once. */
+export const keepsGoing = (plan: Plan): boolean =>
+  plan.sweep !== undefined &&
+  plan.options[sweepKeepGoing] === 'true' &&
+  rulesOf(plan).freshClusters;
+
+/** Nodes that already run keep their data and their damage, so they cannot be replaced. */
+export const replacesClusters = (plan: Plan): boolean =>
+  keepsGoing(plan) && !plan.roles?.some(({ external }) => external);
+
 /**
  * The longest time that the load may take, for a watchdog. Without a time limit it is estimated as
  * `stepsPerRole` steps of a sweep for each role, each with 10 s plus the time allowed for recovery.
@@ -68,7 +79,11 @@ export const derivesSetting = (plan: Pick<Plan, 'sweep'>, setting: DerivedSettin
 export const loadSecondsMaxOf = (plan: Plan): number =>
   modeTraitsOf(plan).hasTimeLimit
     ? plan.timeLimitSeconds
-    : stepsPerRole(plan) * (plan.roles?.length ?? 1) * (10 + plan.recoveryBoundSeconds);
+    : stepsPerRole(plan) * (plan.roles?.length ?? 1) * stepSecondsOf(plan);
+
+/** A step that breaks its cluster is followed by further waits in vain, and by a new start. */
+const stepSecondsOf = (plan: Plan): number =>
+  (replacesClusters(plan) ? 3 : 1) * (10 + plan.recoveryBoundSeconds);
 
 /** A replicated role has more steps, and a system without roles counts as one. */
 const stepsPerRole = ({ roles }: Plan): number =>

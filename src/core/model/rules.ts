@@ -68,6 +68,7 @@ const introducedIn = {
   realisticFiles: 18, // Simulated `node:fs` files keep after a fault what ext4 or XFS would.
   allPoints: 18, // A cluster's sweep also cuts the power of a quiet store, and after a kill.
   userScenarios: 19, // A cluster's sweep includes the scenarios of the configuration.
+  freshClusters: 19, // A sweep that keeps going replaces a broken cluster, and lists findings once.
 };
 
 /**

@@ -148,7 +148,7 @@ function gridLines(grid: StepGrid, layout: Layout, paint: Paint, from = 0): stri
 
 const notRunHint = (steps: readonly StepResult[], options: Plan['options']): string =>
   options[sweepKeepGoing] !== 'true' && steps.some(({ outcome }) => outcome === 'violation')
-    ? `--option ${sweepKeepGoing}=true continues if the service recovers`
+    ? '--keep-going continues after a violation'
     : `--option sweep.only=${steps.find(({ outcome }) => outcome === 'not-run')?.id} runs the next step`;
 
 const padded = (text: string, width: number): string => text + ' '.repeat(width - widthOf(text));

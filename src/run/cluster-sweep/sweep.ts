@@ -4,7 +4,8 @@
  * agree and the clients work, and audits the data.
  *
  * The sweep stops at the first violation that is seen live, and at a step without recovery. The
- * ordinary phases follow in any case, so they judge liveness and read everything once more.
+ * ordinary phases follow in any case, so they judge liveness and read everything once more. If it
+ * is to keep going, it hands the remaining steps over to a fresh cluster (ADR 44).
  */
 import { isReplicated } from '../../../nemeses/roles.ts';
 import { present } from '../../core/data/present.ts';
@@ -36,6 +37,9 @@ import { followsTraffic, noteUsedLinks, usedLinksOf } from '../phases/used-links
 import { jointRoleOf } from '../../core/model/seen-traffic.ts';
 import { runInnerStep } from './scenarios/user/inner-step.ts';
 import { type ClusterShare, clusterShareOf } from '../shards/cluster-share.ts';
+import type { Link } from '../../core/model/ids.ts';
+import { type ClusterTurn, turnOf } from '../clusters/cluster-turn.ts';
+import { memoryOf } from './memory.ts';
 
 /** The calm step has a steady load and then a surge, which may get to a snapshot. */
 const calmSeconds = { steady: 2, surge: 1.5 };
@@ -70,6 +74,8 @@ export class ClusterSweep {
   readonly #steps: ClusterStep[] = [];
   /** Absent unless the run is a shard. */
   readonly #share: ClusterShare | undefined;
+  /** Absent unless a fresh cluster may take over. */
+  readonly #turn: ClusterTurn | undefined;
   #hasRecovered = true;
 
   constructor(run: ActiveRun, controls: StepControls) {
@@ -87,8 +93,11 @@ export class ClusterSweep {
     };
     controls.mustStop = () => this.#mustStop();
     this.#share = clusterShareOf(plan, resolved);
+    this.#turn = turnOf(plan);
+    const { timings, points } = memoryOf(run.memoryKey);
+    if (timings) controls.timings.inherit(timings);
     this.#points = learnsCrashPoints(this.#swept)
-      ? new LearnedPoints(cluster, controls, this.#share)
+      ? new LearnedPoints(cluster, controls, this.#share, points)
       : undefined;
     const { withoutClients } = controls.environment;
     this.#auditor = new Auditor(controls, {
@@ -102,7 +111,7 @@ export class ClusterSweep {
       },
       onDamage: (damage) => {
         this.#note('sweep-damage', damage);
-        this.#problems.add('violation');
+        this.#noteDamage(damage.type);
       },
     });
     this.#writeProbe = new WriteProbe(controls, {
@@ -111,6 +120,7 @@ export class ClusterSweep {
       noteRound: (round) => run.interpreter.note(keysRetried, round),
     });
     run.listeners.add((entry) => this.#problems.add(problemIn(entry)));
+    if (this.#turn) run.listeners.add((entry) => this.#turn!.note(entry));
   }
 
   async runSteps(): Promise<void> {
@@ -118,13 +128,18 @@ export class ClusterSweep {
     const { timeLimitSeconds = Infinity } = resolved.sweep!;
     const deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
     await this.#runStep(undefined);
+    this.#turn?.endCalm();
     if (this.#points) await this.#addStepAtPoint(0);
     for (const [index, step] of this.#steps.entries()) {
+      if (this.#needsFreshCluster() && cluster.clock.now() < deadlineNs)
+        return this.#handOver(index);
       if (!this.#hasRecovered || this.#mustStop() || cluster.clock.now() >= deadlineNs)
         return this.#notePoints();
-      const position = ` (${index + 2}/${this.#steps.length + 1})`;
+      const before = this.#turn?.earlier.done.length ?? 0;
+      const position = ` (${before + index + 2}/${before + this.#steps.length + 1})`;
       if (standsForFiles(step)) await this.#addStepsForFiles(step, index + 1);
       else await this.#runStep(step, position);
+      this.#turn?.endStep(this.#stepNameOf(step).id);
       if (this.#points) await this.#addStepAtPoint(index + 1);
       const next = this.#steps[index + 1];
       const isLastFault = step.fault !== 'upgrade' && (next?.fault ?? 'upgrade') === 'upgrade';
@@ -132,6 +147,37 @@ export class ClusterSweep {
     }
     if (this.#swept.used) await noteUsedLinks(this.#run);
     return this.#notePoints();
+  }
+
+  #needsFreshCluster(): boolean {
+    return (
+      this.#turn !== undefined && (!this.#hasRecovered || this.#mustStop() || this.#turn.isSpoiled)
+    );
+  }
+
+  /** Leaves the steps from this index on to a fresh cluster. */
+  async #handOver(index: number): Promise<void> {
+    const memory = memoryOf(this.#run.memoryKey);
+    memory.steps = this.#steps.slice(index);
+    memory.timings = this.#controls.timings;
+    memory.points = await this.#points?.handOver();
+    if (this.#swept.used) await noteUsedLinks(this.#run);
+    const used =
+      this.#swept.used && (await usedLinksOf(this.#run.cluster, this.#turn!.earlier.used));
+    this.#note('sweep-handover', this.#turn!.handover(used));
+  }
+
+  /** The planned steps that no earlier cluster has run, and any others that the last has left. */
+  #dueSteps(planned: readonly ClusterStep[]): ClusterStep[] {
+    const left = memoryOf(this.#run.memoryKey).steps ?? [];
+    const idOf = (step: ClusterStep): string => this.#stepNameOf(step).id;
+    const covered = new Set([...(this.#turn?.earlier.done ?? []), ...left.map(idOf)]);
+    return [...planned.filter((step) => !covered.has(idOf(step))), ...left];
+  }
+
+  #noteDamage(kind: string): void {
+    this.#problems.add('violation');
+    this.#turn?.noteDamage(kind);
   }
 
   async #notePoints(): Promise<void> {
@@ -192,7 +238,7 @@ export class ClusterSweep {
   async #addStepAtPoint(position: number): Promise<void> {
     const [previous, next] = [this.#steps[position - 1], this.#steps[position]];
     if ((previous && rankOf(previous) >= 0) || (next && rankOf(next) < 0)) return;
-    const step = await this.#points?.nextStep(this.#swept);
+    const step = await this.#points?.nextStep(this.#swept, this.#needsFreshCluster());
     if (step === undefined) return;
     this.#steps.splice(position, 0, step);
     this.#note('sweep-extended', { steps: [this.#stepNameOf(step)], notTried: [] });
@@ -209,8 +255,7 @@ export class ClusterSweep {
     driver.isHeld = true;
     // These limits are meant for after the final reads, which drain a queue but not a keyed store.
     const counts = this.#auditor.canRead ? this.#run.resolved.system.held : undefined;
-    if (await recordEarlyLeak(this.#run, counts, environment.signal))
-      this.#problems.add('violation');
+    if (await recordEarlyLeak(this.#run, counts, environment.signal)) this.#noteDamage('leak');
     driver.isHeld = false;
   }
 
@@ -218,7 +263,7 @@ export class ClusterSweep {
   async #compareReplicas(statuses: StatusWatch): Promise<void> {
     const { driver } = this.#controls;
     driver.isHeld = true;
-    if (await statuses.compareIdle()) this.#problems.add('violation');
+    if (await statuses.compareIdle()) this.#noteDamage('replicas-differ');
     driver.isHeld = false;
   }
 
@@ -228,7 +273,7 @@ export class ClusterSweep {
     this.#writeProbe.beforeAudit();
     const audit = await this.#auditor.audit(id, step);
     if (this.#hasRecovered && (await this.#writeProbe.findsStuckKey()))
-      this.#problems.add('violation');
+      this.#noteDamage('unwritable-key');
     return audit;
   }
 
@@ -253,7 +298,7 @@ export class ClusterSweep {
     const { naming } = controls.environment;
     if (naming) this.#swept = { ...this.#swept, callersOf: await naming.callers() };
     const planned = plannedSteps(this.#swept);
-    this.#steps.push(...(this.#share?.stepsToRun(planned.steps) ?? planned.steps));
+    this.#steps.push(...this.#dueSteps(this.#share?.stepsToRun(planned.steps) ?? planned.steps));
     if (this.#points) this.#steps.sort((a, b) => rankOf(a) - rankOf(b));
     const mayLag = this.#steps.some(({ fault }) => fault === 'catch-up');
     const spots = blindSpots(this.#swept, {
@@ -274,9 +319,9 @@ export class ClusterSweep {
     });
   }
 
-  async #lookAtTraffic(): Promise<void> {
+  async #lookAtTraffic(seenEarlier?: readonly Link[]): Promise<void> {
     const { cluster } = this.#run;
-    const used = await usedLinksOf(cluster);
+    const used = await usedLinksOf(cluster, seenEarlier);
     this.#swept = { ...this.#swept, used };
     const joint = jointRoleOf(cluster.topology, used);
     if (joint && !this.#hasLeader.has(joint.name))
@@ -290,7 +335,8 @@ export class ClusterSweep {
     const earlier = plannedSteps(this.#swept);
     const known = new Set([...this.#steps, ...earlier.steps].map(idOf));
     const listed = new Set(earlier.notTried.map(({ why }) => why));
-    await this.#lookAtTraffic();
+    for (const id of this.#turn?.earlier.done ?? []) known.add(id);
+    await this.#lookAtTraffic(this.#turn?.earlier.used);
     const planned = plannedSteps(this.#swept);
     const steps = planned.steps.filter((step) => !known.has(idOf(step)));
     const notTried = planned.notTried.filter(({ why }) => !listed.has(why));
@@ -331,7 +377,7 @@ export class ClusterSweep {
       : this.#recovery.untilRecovered();
   }
 
-  /** The user can ask to continue after a violation, but not after a crash. */
+  /** The user can ask to continue after a violation. After a crash, this cluster cannot. */
   #mustStop(): boolean {
     const { keepsGoing } = this.#run.resolved.sweep!;
     return this.#problems.has('crash') || (this.#problems.has('violation') && !keepsGoing);

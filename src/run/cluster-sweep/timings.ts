@@ -22,6 +22,12 @@ export class Timings {
     this.#environment = environment;
   }
 
+  /** Takes over the measurements of the cluster that this one replaces. */
+  inherit(earlier: Timings): void {
+    for (const [role, seconds] of earlier.#elections) this.#elections.set(role, seconds);
+    for (const role of earlier.#rolesWithoutFailover) this.#rolesWithoutFailover.add(role);
+  }
+
   noteElection({ name }: RoleNodes, seconds: number): void {
     if (this.#environment.provesSteps)
       this.#elections.set(name, [...(this.#elections.get(name) ?? []), seconds]);

@@ -52,6 +52,8 @@ async function sweepAndCrash(
     });
     const { loadNs, hasProblem, hasSettled } = history;
     if (loadNs === undefined || !history.isAtEnd || run.signal.aborted) return;
+    // They run once, after the sweep's last cluster.
+    if (history.hasHandedOver) return;
     const { keepsGoing, timeLimitSeconds = Infinity } = resolved.sweep!;
     await runFirstStartSteps({
       plan,
@@ -76,6 +78,7 @@ class OpenHistory {
   loadNs: number | undefined;
   hasProblem = false;
   hasSettled = false;
+  hasHandedOver = false;
   readonly #append: LiveRun['record'];
   /** `done`, and the marks of the cluster's stop, if there are any. */
   readonly #held: Entry[] = [];
@@ -92,6 +95,7 @@ class OpenHistory {
   record(entry: Entry): void {
     const mark = entry.process === phaseProcess ? entry.f : undefined;
     if (mark === 'load') this.loadNs = entry.timeNs;
+    if (mark === 'sweep-handover') this.hasHandedOver = true;
     if (mark === 'final-reads') this.hasSettled = true;
     if (problemIn(entry) !== undefined) this.hasProblem = true;
     if (mark === 'done' || this.isAtEnd) this.#held.push(entry);

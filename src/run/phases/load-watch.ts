@@ -8,6 +8,7 @@ import type { CheckerSpec } from '../../core/seams/checker.ts';
 import { type LiveJudge, openLiveJudge } from '../../judge/live/live-judge.ts';
 import type { Violation } from '../../judge/live/messages.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
+import { replacesClusters } from '../../core/model/mode-traits.ts';
 
 export interface LoadWatchOptions {
   /** Called within a second or two after a violation has happened. */
@@ -53,7 +54,8 @@ export function watchLoad(
   { onViolation, stopOnViolation = false, isExcused }: LoadWatchOptions,
 ): LoadWatch | undefined {
   const isShort = plan.timeLimitSeconds < loadSecondsMin;
-  if (!stopOnViolation && (onViolation === undefined || isShort)) return undefined;
+  const mustKnow = stopOnViolation || replacesClusters(plan);
+  if (!mustKnow && (onViolation === undefined || isShort)) return undefined;
   let judge: LiveJudge | undefined;
   const started = () => (judge ??= openLiveJudge());
   // Set only while the load lasts.

@@ -60,6 +60,8 @@ export interface RunContext {
   readonly loadWatch?: LoadWatch | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */
   readonly explorationWatch?: Pick<ExploreContext, 'onProgress' | 'onFinding'> | undefined;
+  /** The same object in all real clusters of one run, under which they find what they share. */
+  readonly memoryKey?: object | undefined;
   /** Present in an exploration with a time limit. `runPlan` starts it, and `signal` includes it. */
   readonly deadline?: ExplorationDeadline | undefined;
   /** Present in an exploration: checks that a database is the run's own. */

@@ -9,10 +9,13 @@ import type { ActiveRun } from './active-run.ts';
 export const followsTraffic = ({ rules, resolved, actions }: ActiveRun): boolean =>
   rules.followsTraffic && actions === undefined && !usesEnv(resolved.system);
 
-export async function usedLinksOf(cluster: Cluster): Promise<Link[]> {
+export async function usedLinksOf(
+  cluster: Cluster,
+  seenEarlier: readonly Link[] = [],
+): Promise<Link[]> {
   const services: ReadonlySet<string> = new Set(cluster.nodes.ids);
   const seen = (await cluster.seenTraffic?.()) ?? [];
-  const links = seen
+  const links = [...seen, ...seenEarlier]
     .filter(({ from, to }) => services.has(from) && services.has(to))
     .map(({ from, to }): Link => ({ from, to }));
   return [...new Map(links.map((link) => [linkName(link), link])).values()];

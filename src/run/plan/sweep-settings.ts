@@ -72,7 +72,7 @@ export const sweepEntry = {
     [sweepScenario]: 'the only scenario to run, as with --scenario [none]',
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
     [sweepSurvives]: `the damage to one disk that a cluster must survive: ${survivableDamages.join(', ')} [as declared]`,
-    [sweepKeepGoing]: 'true: continue after a violation [false]',
+    [sweepKeepGoing]: 'true: continue after a violation, on a fresh cluster if need be [false]',
     [sweepDepth]: `how many of a cluster's points and states to try: ${sweepDepths.join(', ')} [reduced]`,
     [sweepShard]: 'the part of the steps to run, such as 2/4, as --shard sets it [all]',
     [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [${defaultStormSeconds.real}; simulated: ${defaultStormSeconds.virtual}]`,
@@ -99,12 +99,24 @@ export function fixedSettings(settings: Settings): DerivedSetting[] {
 
 export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
   ...Object.fromEntries(plan.sweep?.fixed.map((name) => [name, plan[name]]) ?? []),
+  ...timeLeftIn(plan),
   only: plan.options?.[sweepOnly]?.split(','),
   skip: plan.options?.[sweepSkip]?.split(','),
   survives: plan.options?.[sweepSurvives]?.split(','),
   keepsGoing: plan.options?.[sweepKeepGoing] === 'true',
   continued: plan.sweep?.continued,
   depth: sweepDepths.find((depth) => depth === plan.options?.[sweepDepth]) ?? 'reduced',
+});
+
+function timeLeftIn({ sweep, timeLimitSeconds }: Partial<Plan>): Partial<SweepSettings> {
+  if (sweep?.continued === undefined || !sweep.fixed.includes('timeLimitSeconds')) return {};
+  return { timeLimitSeconds: timeLimitSeconds! - sweep.continued.seconds };
+}
+
+/** The plan of the cluster that takes over. */
+export const continuedPlan = (plan: Plan, continued: Continuation): Plan => ({
+  ...plan,
+  sweep: { ...plan.sweep!, continued },
 });
 
 export function validateSweep({ nemeses, options }: Plan): void {

@@ -6,7 +6,7 @@ import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../core/errors.ts';
 import type { AffectedDisk, DiskFault, KeptDisk } from '../../core/findings/disk-evidence.ts';
-import { sampleFindings } from '../../core/findings/finding-title.ts';
+import { sampleFindings, signatureOf } from '../../core/findings/finding-title.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { holdsSecret } from '../../core/redaction/binary.ts';
 import { redactor } from '../../core/redaction/current.ts';
@@ -39,12 +39,18 @@ export class DiskKeeper implements Disposable {
     return resolve(this.#images.path, node);
   }
 
-  /** Keeps the disks of the first violation of each kind, and adds their paths to the findings. */
-  keepFor(verdict: VerdictFile): VerdictFile {
+  /**
+   * Keeps the disks of the first violation of each kind, and adds their paths to the findings.
+   * `earlier` are the findings of the sweep's earlier clusters.
+   */
+  keepFor(verdict: VerdictFile, earlier: readonly Finding[] = []): VerdictFile {
     if (this.#images === undefined || verdict.verdict !== 'invalid' || verdict.interrupted)
       return verdict;
     const { originNs } = readHistory(this.#runFolder).header;
-    const violations = verdict.findings.filter(({ kind, disks }) => kind !== 'note' && disks);
+    const kept = new Set(earlier.filter(followsDiskFault).map(signatureOf));
+    const violations = verdict.findings.filter(
+      (each) => followsDiskFault(each) && !kept.has(signatureOf(each)),
+    );
     const byEntry = new Map<number, DiskFault>();
     for (const fault of sampleFindings(violations, 0).flatMap(({ disks }) => disks!.faults)) {
       if (byEntry.has(fault.entry)) continue;
@@ -94,6 +100,9 @@ export class DiskKeeper implements Disposable {
     this.#images?.[Symbol.dispose]();
   }
 }
+
+const followsDiskFault = ({ kind, disks }: Finding): boolean =>
+  kind !== 'note' && disks !== undefined;
 
 const hasSecret = (bytes: Uint8Array): boolean => holdsSecret(bytes, redactor());
 

@@ -37,6 +37,7 @@ import { calmStep, type PlannedStep, stepsOf } from './steps.ts';
 import { watchStillness } from './stillness.ts';
 import { StormProbe } from './storm-probe.ts';
 import { type Problem, problemIn } from './violations.ts';
+import { type ClusterTurn, turnOf } from '../clusters/cluster-turn.ts';
 
 /**
  * The length of each kind of step. For a slow service it is extended until `requests` actions have
@@ -84,10 +85,13 @@ export class Sweep {
   #healedNs: number | undefined;
   /** Whether the time limit has shortened a step. */
   #isCutOff = false;
+  /** Absent unless a fresh cluster may take over (ADR 44). */
+  readonly #turn: ClusterTurn | undefined;
 
   constructor(run: ActiveRun) {
     const { plan, resolved, cluster } = run;
     this.#run = run;
+    this.#turn = turnOf(plan);
     this.#baseline = new RecoveryBaseline(run.rules);
     this.#burstSize = run.actions!.workload.clientLimit?.() ?? plan.concurrency;
     this.#userSettings = resolved.sweep!;
@@ -112,6 +116,7 @@ export class Sweep {
       this.#load.note(entry);
       this.#baseline.note(entry);
       this.#problems.add(problemIn(entry));
+      this.#turn?.note(entry);
       if (!isNemesis(entry.process)) return;
       this.#healedNs = cluster.clock.now();
       if (entry.f === 'start' && entry.type !== 'invoke') this.#keys?.confirmFault();
@@ -148,13 +153,13 @@ export class Sweep {
 
     // Plan the other steps from the traffic per action that each link has carried.
     const links = await this.#leakWatcher.usedLinks(actions!.log.actions.length || 1);
-    const { steps, notTried, shard } = stepsOf(
-      plan,
-      resolved,
-      cluster.topology,
-      links,
-      cluster.unavailable,
-    );
+    const {
+      steps: all,
+      notTried,
+      shard,
+    } = stepsOf(plan, resolved, cluster.topology, links, cluster.unavailable);
+    const steps = all.filter(({ step }) => this.#turn?.isDue(step.id) ?? true);
+    this.#turn?.endCalm();
     const planned = { steps: steps.map(({ step }) => step), notTried, ...present({ shard }) };
     const readOnly = this.#run.isVirtual ? undefined : resolved.workload.readOnly;
     this.#note('sweep-planned', { ...this.#settings, ...planned, ...present({ readOnly }) });
@@ -164,14 +169,25 @@ export class Sweep {
 
     // Run them. Positions count from 1, and the calm step was the first.
     for (const [index, plannedStep] of steps.entries()) {
-      if (this.hasStopped || this.#mustStop() || ending.aborted || this.#secondsLeft() <= 0) break;
+      if (ending.aborted || this.#secondsLeft() <= 0) break;
+      if (this.hasStopped || this.#mustStop() || this.#turn?.isSpoiled) {
+        this.#handOver();
+        break;
+      }
       this.#beginStep(plannedStep.step, ` (${index + 2}/${steps.length + 1})`);
       await this.#injectEnough(plannedStep);
       await this.#finishStep(plannedStep.step, effectBoundSeconds(plan, plannedStep.step, links));
+      this.#turn?.endStep(plannedStep.step.id);
     }
     if (this.#effects === undefined || this.hasStopped || signal.aborted) return;
     await this.#effects.finish();
     if (this.#effects.hasViolation) this.#problems.add('violation');
+  }
+
+  /** A fresh cluster does not help against an error in the workload's code. */
+  #handOver(): void {
+    if (this.#turn && !this.#problems.has('mistake'))
+      this.#note('sweep-handover', this.#turn.handover());
   }
 
   #watchContext(): WatchContext {

@@ -214,16 +214,16 @@ describe('the steps of a sweep', () => {
   });
 
   test.each([
-    ['violation', 'false', 'sweep.keep-going=true'],
-    ['violation', 'true', 'sweep.only=kill:api'],
-    ['cut-off', 'false', 'sweep.only=kill:api'],
+    ['violation', 'false', '--keep-going'],
+    ['violation', 'true', '--option sweep.only=kill:api'],
+    ['cut-off', 'false', '--option sweep.only=kill:api'],
   ] as const)('after %s with keep-going=%s, suggests %s', async (outcome, keepGoing, hint) => {
     const { sweep = [] } = await judged({}, {}, {});
     const steps = sweep
       .with(1, { ...sweep[1]!, outcome })
       .with(2, { ...sweep[2]!, id: 'kill:api', outcome: 'not-run' });
     const lines = sweepLines(steps, { 'sweep.keep-going': keepGoing }, plain, 80);
-    expect(lines.at(-2)).toContain(`1 not run; --option ${hint} `);
+    expect(lines.at(-2)).toContain(`1 not run; ${hint} `);
   });
 
   test('the table has failed requests and recovery, and fits 80 columns', async () => {

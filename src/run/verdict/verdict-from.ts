@@ -41,6 +41,8 @@ import { decidingChecks } from './deciding-checks.ts';
 import { modeOf } from '../modes/registry.ts';
 import { uncutLinkNotes } from './uncut-links.ts';
 import { withFormerTitles } from './former-titles.ts';
+import { keepsGoing } from '../../core/model/mode-traits.ts';
+import { distinctFindings } from '../../core/findings/distinct-findings.ts';
 
 /** The content of a verdict file, except for the run's location. */
 export type RunVerdict = Omit<VerdictFile, 'recheck'>;
@@ -114,7 +116,7 @@ export function verdictFrom(
     seed: plan.seed,
     replay: replayCommand(plan),
     checks,
-    findings,
+    findings: keepsGoing(plan) ? distinctFindings(findings, checks) : findings,
     counts,
     ...modeFields,
     ...(Array.isArray(goals) && goals.length > 0 && { goals }),

@@ -18,23 +18,47 @@ import { budgetOfShard, budgetOfSweep } from './budgets.ts';
 import { type PointCandidate, candidatesOf } from './candidates.ts';
 import { withoutLateHolds } from './late-lines.ts';
 import { triggerOfStep } from './occasions.ts';
-import { PointQueue } from './queue.ts';
+import { type PointOutcome, PointQueue } from './queue.ts';
 import { type CallCounts, type SurveyPeriod, periodOf, PointSurvey } from './survey.ts';
+import type { TriedStates } from './tried-states.ts';
+
+/** What a cluster passes on to the one that replaces it. */
+export interface PointKnowledge {
+  readonly survey: PointSurvey;
+  readonly queue: PointQueue;
+  readonly states: TriedStates;
+  /** The latest count of each call that any cluster has made. */
+  readonly counts: CallCounts;
+  /** That of the next step, if it has been chosen. */
+  readonly candidate: PointCandidate | undefined;
+}
 
 export class LearnedPoints {
   readonly #cluster: Cluster;
   readonly #controls: StepControls;
   readonly #share: ClusterShare | undefined;
   readonly #queue: PointQueue;
-  #survey = new PointSurvey(new Map());
+  readonly #survey: PointSurvey;
+  readonly #earlier: PointKnowledge | undefined;
+  /** Of the step that has just run, if it was one of the queue. */
+  #outcome: PointOutcome | undefined;
   #current: { readonly candidate: PointCandidate; readonly seconds: () => number } | undefined;
 
-  constructor(cluster: Cluster, controls: StepControls, share?: ClusterShare) {
+  constructor(
+    cluster: Cluster,
+    controls: StepControls,
+    share?: ClusterShare,
+    earlier?: PointKnowledge,
+  ) {
     this.#cluster = cluster;
     this.#controls = controls;
     this.#share = share;
     const budgetOf = share ? budgetOfShard : budgetOfSweep;
-    this.#queue = new PointQueue(controls.environment.depth, controls.triedStates, budgetOf);
+    this.#earlier = earlier;
+    if (earlier) controls.triedStates = earlier.states;
+    this.#survey = earlier?.survey ?? new PointSurvey(new Map());
+    this.#queue =
+      earlier?.queue ?? new PointQueue(controls.environment.depth, controls.triedStates, budgetOf);
     controls.onSurge = async (seconds) => {
       await this.#note({ kind: 'surge', seconds });
       // A shard has had fewer steps in which to meet a rare compaction by chance.
@@ -49,9 +73,10 @@ export class LearnedPoints {
 
   /** Resolves with whether the nodes have changed their disks. */
   async watchCalm(load: () => Promise<void>, surgeSeconds: number): Promise<boolean> {
-    this.#survey = new PointSurvey(await this.#counts());
+    this.#survey.restart(await this.#counts());
     await load();
     await this.#note({ kind: 'calm', seconds: surgeSeconds });
+    this.#begin(this.#earlier?.candidate);
     return this.#survey.hasChangesUnderLoad;
   }
 
@@ -73,16 +98,44 @@ export class LearnedPoints {
 
   async afterStep(step: ClusterStep): Promise<void> {
     await this.#note(periodOf(step));
+    this.#outcome = undefined;
     if (this.#current?.candidate.step !== step) return;
     const { missed, states } = this.#controls.record;
     const { candidate, seconds } = this.#current;
-    this.#queue.done(candidate, { isReached: missed === undefined, states, seconds: seconds() });
+    this.#outcome = { isReached: missed === undefined, states, seconds: seconds() };
+    this.#queue.done(candidate, this.#outcome);
   }
 
-  async nextStep(swept: SweptCluster): Promise<PointStep | undefined> {
-    const candidate = this.#queue.next((await this.#candidates(swept)).runnable);
-    this.#current = candidate && { candidate, seconds: this.#controls.stopwatch() };
+  /** With `isForFreshCluster`, the step before it has broken this one. */
+  async nextStep(swept: SweptCluster, isForFreshCluster: boolean): Promise<PointStep | undefined> {
+    const failure = isForFreshCluster ? this.#outcome : undefined;
+    const rest = failure && this.#queue.failed(this.#current!.candidate, failure);
+    const candidate = rest ?? this.#queue.next((await this.#candidates(swept)).runnable);
+    this.#begin(candidate);
     return candidate?.step;
+  }
+
+  #begin(candidate: PointCandidate | undefined): void {
+    this.#current = candidate && { candidate, seconds: this.#controls.stopwatch() };
+    this.#outcome = undefined;
+  }
+
+  async handOver(): Promise<PointKnowledge> {
+    const { environment, triedStates: states } = this.#controls;
+    states.update(await environment.pointStates());
+    states.keepSamples();
+    const counts = await this.#countsOfAllClusters();
+    return {
+      survey: this.#survey,
+      queue: this.#queue,
+      states,
+      counts,
+      candidate: this.#current?.candidate,
+    };
+  }
+
+  async #countsOfAllClusters(): Promise<CallCounts> {
+    return new Map([...(this.#earlier?.counts ?? []), ...(await this.#counts())]);
   }
 
   async summary(
@@ -106,7 +159,7 @@ export class LearnedPoints {
     const all = candidatesOf(this.#survey.reachableCalls(), hasReplicas).filter(
       ({ step }) => this.#share?.owns(step) ?? true,
     );
-    const { possible, lateHolds } = withoutLateHolds(all, await this.#counts());
+    const { possible, lateHolds } = withoutLateHolds(all, await this.#countsOfAllClusters());
     const { steps, notTried } = selectRunnable(
       possible.map(({ step }) => step),
       swept,

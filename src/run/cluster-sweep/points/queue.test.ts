@@ -86,3 +86,30 @@ test('with more points than its budget, a sweep begins with the rename, and coun
   expect(Object.keys(crashes)[0]).toBe('after-rename:manifest');
   expect(totals.points).toEqual({ tried: 20, equal: 0, left: 182 });
 });
+
+test('after a state has broken a cluster, the next one tries the others first', () => {
+  const states = new TriedStates('all');
+  states.update(log);
+  const queue = new PointQueue('all', states);
+  const reachable = ['write:log', 'sync:log'].map((name) => ({
+    call: parseDiskCall(name)!,
+    origin: {},
+  }));
+  const candidates = candidatesOf(reachable, false).filter(({ step }) => step.way === 'crash');
+  const first = queue.next(candidates)!;
+  const outcome = {
+    isReached: true,
+    seconds: 60,
+    states: { tried: ['data-lost'], equal: [], left: [] },
+  };
+  states.noteTried(first.step, ['data-lost a']);
+  queue.done(first, outcome);
+  const rest = queue.failed(first, outcome)!;
+  states.keepSamples();
+  states.update([]);
+  const dueAt = ({ step }: typeof first) => states.optionsAt(step)!.due.map(({ name }) => name);
+  expect(dueAt(rest)).toEqual(['names-lost', 'torn', 'all-kept']);
+  const other = candidates.find(({ step }) => stepNameOf(step, {}).id === 'after-write:log')!;
+  expect(dueAt(other).at(-1)).toBe('data-lost');
+  expect(queue.failed(rest, outcome)).toBeUndefined();
+});

@@ -16,6 +16,8 @@ const slownessMax = 4;
 const halvingCost = 40;
 /** The same once this many of them were at the same kind of call, to other files. */
 const halvingSteps = 4;
+/** This many steps that break their cluster cost nothing. */
+const refundsMax = 8;
 
 export interface PointOutcome {
   readonly isReached: boolean;
@@ -32,6 +34,8 @@ export class PointQueue {
   readonly #stepsByCall = new Map<string, number>();
   /** Calls that the nodes did not reach, so that their other steps would wait in vain too. */
   readonly #unreached = new Set<string>();
+  /** The steps that have broken a cluster. */
+  readonly #failures: PointStep[] = [];
   #spent = 0;
   #seconds = 0;
 
@@ -50,7 +54,10 @@ export class PointQueue {
       const spent = this.#spentByKind.get(kindOf(step)) ?? 0;
       const similar =
         (this.#stepsByCall.get(kindAndCallOf(step)) ?? 0) / (failsStoring(step) ? 2 : 1);
-      return worth / cost ** 0.1 / (1 + spent / halvingCost + similar / halvingSteps);
+      const failures = this.#failures.filter((each) => areAlike(each, step)).length;
+      return (
+        worth / (1 + failures) / cost ** 0.1 / (1 + spent / halvingCost + similar / halvingSteps)
+      );
     };
     return this.#untried(candidates)
       .filter(({ step, worth }) => worth >= worthMin && !this.#unreached.has(callOf(step)))
@@ -60,7 +67,7 @@ export class PointQueue {
   }
 
   done({ step, cost }: PointCandidate, outcome: PointOutcome): void {
-    this.#outcomes.set(idOf(step), outcome);
+    this.#outcomes.set(idOf(step), joined(this.#outcomes.get(idOf(step)), outcome));
     if (!outcome.isReached && step.way === 'crash') this.#unreached.add(callOf(step));
     const spent = cost * (outcome.states?.tried.length ?? 1);
     this.#spent += spent;
@@ -68,6 +75,25 @@ export class PointQueue {
     const call = kindAndCallOf(step);
     this.#stepsByCall.set(call, (this.#stepsByCall.get(call) ?? 0) + 1);
     this.#spentByKind.set(kindOf(step), (this.#spentByKind.get(kindOf(step)) ?? 0) + spent);
+  }
+
+  /**
+   * Follows `done` if the step has broken its cluster. Returns the step with its other states,
+   * if a fresh cluster should try them.
+   */
+  failed(candidate: PointCandidate, { states, seconds }: PointOutcome): PointCandidate | undefined {
+    const { step, cost } = candidate;
+    const tried = states?.tried ?? [];
+    const isFirstOfItsKind = !this.#failures.some((each) => areAlike(each, step));
+    this.#failures.push(step);
+    // Waiting in vain for a recovery does not show that the system is slow.
+    this.#seconds -= seconds;
+    if (this.#failures.length <= refundsMax) this.#spent -= cost * Math.max(1, tried.length);
+    if (tried.length === 0) return undefined;
+    this.#states.noteFatal(step, tried.at(-1)!);
+    const statesMax = step.statesMax! - tried.length;
+    const hasRest = isFirstOfItsKind && statesMax > 0 && this.#statesOf(step)?.due.length;
+    return hasRest ? { ...candidate, step: { ...step, statesMax } } : undefined;
   }
 
   /** A point that was not reached counts as left. */
@@ -103,6 +129,17 @@ export class PointQueue {
     return step.way === 'crash' ? this.#states.optionsAt(step) : undefined;
   }
 }
+
+/** The outcome of a step whose states were tried in two clusters. */
+function joined(earlier: PointOutcome | undefined, later: PointOutcome): PointOutcome {
+  if (earlier?.states === undefined || later.states === undefined) return earlier ?? later;
+  const tried = [...earlier.states.tried, ...later.states.tried];
+  return { ...later, states: { ...later.states, tried } };
+}
+
+/** Such steps probably fail for the same reason. */
+const areAlike = (a: PointStep, b: PointStep): boolean =>
+  kindOf(a) === kindOf(b) && a.point.files === b.point.files;
 
 const idOf = (step: PointStep): string => stepNameOf(step, {}).id;
 

@@ -57,6 +57,11 @@ export class PointSurvey {
     this.#counts = initial;
   }
 
+  /** Continues on a fresh cluster, whose counts begin anew. */
+  restart(initial: CallCounts): void {
+    this.#counts = initial;
+  }
+
   note(counts: CallCounts, period: SurveyPeriod): void {
     if ('seconds' in period) this.#loadSeconds += period.seconds;
     if (period.kind === 'start') this.#starts += 1;

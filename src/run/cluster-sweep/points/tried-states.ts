@@ -30,6 +30,10 @@ export class TriedStates {
   #seen = new Map<string, PointStates[]>();
   /** By the scope of a step, the keys of states, each with the point at which it was tried. */
   readonly #tried = new Map<string, Map<string, string>>();
+  /** The samples of earlier clusters. A fresh one may not have passed a point yet. */
+  #seenEarlier: PointStates[] = [];
+  /** The states that have broken a cluster, each with the files of its point. */
+  readonly #fatal = new Set<string>();
 
   constructor(depth: SweepDepth) {
     this.#depth = depth;
@@ -37,7 +41,20 @@ export class TriedStates {
 
   /** Takes the latest samples of all disks. */
   update(seen: readonly PointStates[]): void {
-    this.#seen = Map.groupBy(seen, ({ phase, point }) => `${phase} ${point}`);
+    this.#seen = Map.groupBy(
+      [...this.#seenEarlier, ...seen],
+      ({ phase, point }) => `${phase} ${point}`,
+    );
+  }
+
+  /** The next samples come from a fresh cluster. */
+  keepSamples(): void {
+    this.#seenEarlier = [...this.#seen.values()].flat();
+  }
+
+  /** The state comes last from now on, since it would end a step before the others are tried. */
+  noteFatal({ point }: PointStep, name: string): void {
+    this.#fatal.add(`${name} ${point.files}`);
   }
 
   noteTried(step: PointStep, keys: readonly string[]): void {
@@ -73,9 +90,12 @@ export class TriedStates {
         if (isRare && !this.#takesAll(step)) rare.push(name);
         else due.push({ name, except, round });
     }
+    const fatality = (name: string) => Number(this.#fatal.has(`${name} ${step.point.files}`));
     due.sort(
       (a, b) =>
-        a.round - b.round || harshnessRank(a.name, step.point) - harshnessRank(b.name, step.point),
+        fatality(a.name) - fatality(b.name) ||
+        a.round - b.round ||
+        harshnessRank(a.name, step.point) - harshnessRank(b.name, step.point),
     );
     return { due: due.map(({ name, except }) => ({ name, except })), equal, rare };
   }

@@ -20,6 +20,7 @@ import { mergeSteps } from './steps.ts';
 import { shardOf } from '../../../core/model/shard.ts';
 import { gapsAmongShards } from '../../shards/completeness.ts';
 import { otherShards } from '../../shards/shard-result.ts';
+import { whyNoFreshCluster } from '../../clusters/next-cluster.ts';
 
 export function mergedSweepCheck(
   plan: Plan,
@@ -67,5 +68,7 @@ function chainsOf(clusters: readonly JudgedCluster[]): JudgedCluster[][] {
 function whyChainUnfinished(chain: readonly JudgedCluster[]): Gap | undefined {
   const verdicts = chain.map(({ verdict }) => verdict);
   const { sweepFacts, interrupted } = verdicts.at(-1)!;
-  return whyUnfinished(triedSteps(mergeSteps(verdicts)), sweepFacts, interrupted);
+  const gap = whyUnfinished(triedSteps(mergeSteps(verdicts)), sweepFacts, interrupted);
+  const cause = sweepFacts?.handover && whyNoFreshCluster(chain);
+  return gap && cause ? [gap[0], `${gap[1]}: ${cause}`] : gap;
 }

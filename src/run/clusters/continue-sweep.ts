@@ -1,0 +1,59 @@
+/**
+ * Runs the rest of a sweep on fresh clusters (ADR 44), and writes the verdict of the whole.
+ *
+ * The folder has no `verdict.json` until the end. A run that is killed therefore looks unfinished
+ * like any other, and `dsp check` judges the clusters that it has.
+ */
+import { renameSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Finding } from '../../core/findings/verdict.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { shortened } from '../../core/text/visible-text.ts';
+import { clusterFolder, type JudgedCluster } from '../../store/clusters.ts';
+import { createIn, runFiles, writePlan, writeVerdict } from '../../store/run-folder.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { RunOptions } from '../run-options.ts';
+import { mergeVerdicts } from '../verdict/merge/merge-verdicts.ts';
+import { withNewFirst } from '../verdict/new-first.ts';
+import { planAfter } from './next-cluster.ts';
+
+type RunCluster = (plan: Plan, folder: string, earlier: readonly Finding[]) => Promise<VerdictFile>;
+
+const summaryLengthMax = 160;
+
+/** `first` has run in `folder`. Its verdict is returned as it is unless it has handed over. */
+export async function continueSweep(
+  first: JudgedCluster,
+  folder: string,
+  options: RunOptions,
+  runCluster: RunCluster,
+): Promise<VerdictFile> {
+  if (first.verdict.sweepFacts?.handover === undefined) return first.verdict;
+  renameSync(join(folder, runFiles.verdict), join(folder, runFiles.clusterVerdict));
+  const clusters = [first];
+  for (;;) {
+    const plan = planAfter(clusters);
+    const last = clusters.at(-1)!.verdict;
+    if (plan === undefined || options.signal.aborted || mustStopAt(last, options)) break;
+    const number = clusters.length + 1;
+    options.onWarning?.(
+      `continuing on cluster ${number}: ${shortened(last.summary, summaryLengthMax)}`,
+    );
+    const next = clusterFolder(folder, number);
+    createIn(options.outFolder, next, () => writePlan(next, plan));
+    const earlier = clusters.flatMap(({ verdict }) => verdict.findings);
+    clusters.push({ plan, verdict: await runCluster(plan, next, earlier) });
+  }
+  const merged = withNewFirst(mergeVerdicts(first.plan, clusters), options.isKnown);
+  const isCutShort = options.signal.aborted && planAfter(clusters) !== undefined;
+  const verdict = { ...merged, interrupted: merged.interrupted || isCutShort };
+  writeVerdict(folder, verdict);
+  return verdict;
+}
+
+/** With `--stop-on-violation`, the sweep continues only after known violations. */
+const mustStopAt = (run: VerdictFile, { stopOnViolation, isKnown }: RunOptions): boolean =>
+  stopOnViolation === true &&
+  run.checks.some(({ checker, findings }) =>
+    findings.some((each) => each.kind !== 'note' && isKnown?.(checker, each, run) !== true),
+  );

@@ -1,0 +1,40 @@
+/** Decides whether a sweep goes on after a cluster has been judged, and with which plan. */
+import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import type { JudgedCluster } from '../../store/clusters.ts';
+import { continuedPlan, sweepSettingsOf } from '../plan/sweep-settings.ts';
+
+const clustersMax = 200;
+/** A crash without a fault may be rare, so one such cluster does not end the sweep. */
+const fruitlessMax = 2;
+
+/** Why a sweep cannot continue after these clusters, of which the last has handed over. */
+export function whyNoFreshCluster(chain: readonly JudgedCluster[]): string | undefined {
+  const { plan, verdict } = chain.at(-1)!;
+  if (verdict.interrupted) return 'the run was interrupted';
+  if (verdict.error !== undefined) return 'the run failed';
+  if (secondsOf(chain.at(-1)!) >= (sweepSettingsOf(plan).timeLimitSeconds ?? Infinity))
+    return 'raise or remove --time-limit';
+  if (chain.slice(-fruitlessMax).filter(isFruitless).length === fruitlessMax)
+    return `${fruitlessMax} clusters in a row failed without any fault`;
+  return chain.length < clustersMax ? undefined : `a sweep has at most ${clustersMax} clusters`;
+}
+
+/** Undefined if the sweep ends with these clusters. */
+export function planAfter(chain: readonly JudgedCluster[]): Plan | undefined {
+  const last = chain.at(-1)!;
+  const handover = last.verdict.sweepFacts?.handover;
+  if (handover === undefined || whyNoFreshCluster(chain) !== undefined) return undefined;
+  const { clusters = 0, seconds = 0 } = sweepSettingsOf(last.plan).continued ?? {};
+  const spent = { clusters: clusters + 1, seconds: seconds + secondsOf(last) };
+  return continuedPlan(last.plan, { ...handover, ...spent });
+}
+
+const isFruitless = ({ plan, verdict }: JudgedCluster): boolean =>
+  verdict.sweepFacts?.handover?.done.length === (sweepSettingsOf(plan).continued?.done.length ?? 0);
+
+/** Its set-up stands for that of the next cluster. A simulation must not depend on real time. */
+function secondsOf({ plan, verdict }: JudgedCluster): number {
+  const { setUp, run, check } = verdict.durationSeconds;
+  return setUp + run + (traitsOf(plan.runtime).isVirtual ? 0 : check);
+}
