@@ -67,6 +67,7 @@ const introducedIn = {
   patternScenarios: 17, // A cluster's sweep has scenarios, and ends with overlapping faults.
   realisticFiles: 18, // Simulated `node:fs` files keep after a fault what ext4 or XFS would.
   allPoints: 18, // A cluster's sweep also cuts the power of a quiet store, and after a kill.
+  comparesBehind: 19, // An idle replica that stays behind is compared at its own index.
   userScenarios: 19, // A cluster's sweep includes the scenarios of the configuration.
   freshClusters: 19, // A sweep that keeps going replaces a broken cluster, and lists findings once.
 };

@@ -4,10 +4,14 @@
  * It asks each replica for its latest state, and then those that are behind for the highest index.
  * A store that keeps old versions gets there even under load; any other when the writes pause.
  *
+ * A replica that has skipped a write never gets there if its index counts writes, as etcd's
+ * revision does. So the others are also asked for the index of an idle replica that stays behind.
+ *
  * Different digests are recorded only if the replicas keep reporting them. A server that reads its
  * index, applies an entry and then hashes its data is wrong for one reply, but has not diverged.
  */
 import type { NodeId } from '../../core/model/ids.ts';
+import type { Rules } from '../../core/model/rules.ts';
 import type { DigestRequest, StateDigest } from '../../core/seams/node.ts';
 import type { Nodes } from '../../core/seams/runtime.ts';
 import { type Clock, clockMs, nsPerMs, sleep, type TrueTimeNs } from '../../core/time.ts';
@@ -27,6 +31,7 @@ export interface ComparisonContext {
   readonly nodes: Pick<Nodes, 'status'>;
   readonly clock: Clock;
   readonly record: RecordEvent;
+  readonly rules: Rules;
   /** Makes a comparison reject. */
   readonly signal: AbortSignal;
 }
@@ -54,10 +59,12 @@ export class StateComparison {
   async #compareNow(nodes: readonly NodeId[], isIdle: boolean): Promise<void> {
     if (this.hasDiverged || nodes.length < 2) return;
     const samples = await this.#collect(nodes, isIdle);
-    const confirmed = new Set<NodeId>();
-    for (const [position, found] of Map.groupBy(samples, positionOf)) {
+    const asksEarlier = isIdle && this.#context.rules.comparesBehind;
+    const earlier = asksEarlier ? await this.#collectEarlier(samples) : [];
+    const confirmed: Sample[] = [];
+    for (const [position, found] of Map.groupBy([...samples, ...earlier], positionOf)) {
       const lasting = await this.#confirm(found, isIdle);
-      for (const { node } of lasting) confirmed.add(node);
+      confirmed.push(...lasting);
       if (lasting.length < 2) continue;
       if (differ(lasting)) this.hasDiverged = true;
       else if (!this.#noteAgreement(position, lasting[0]!.digest)) continue;
@@ -90,6 +97,17 @@ export class StateComparison {
         latest.set(sample.node, sample);
     }
     return [...latest.values()];
+  }
+
+  /** Samples at the indexes of the nodes that are behind, from those that keep old versions. */
+  async #collectEarlier(samples: readonly Sample[]): Promise<Sample[]> {
+    const earlier: Sample[] = [];
+    for (const index of new Set(samples.map((sample) => sample.index))) {
+      const ahead = samples.filter((sample) => sample.index > index).map(({ node }) => node);
+      const found = await this.#ask(ahead, { index, isIdle: true });
+      earlier.push(...found.filter((sample) => sample.index === index));
+    }
+    return earlier;
   }
 
   /** Leaves out the samples that their nodes do not repeat, for as long as the others differ. */
@@ -131,7 +149,7 @@ export class StateComparison {
 function whyLeftOut(
   node: NodeId,
   samples: readonly Sample[],
-  confirmed: ReadonlySet<NodeId>,
+  confirmed: readonly Sample[],
 ): string | undefined {
   const own = samples.find((sample) => sample.node === node);
   if (own === undefined) return 'gave no digest';
@@ -139,7 +157,8 @@ function whyLeftOut(
   if (peers.length === 1 && samples.length > 1) return 'was alone in its scope';
   const highest = Math.max(...peers.map(({ index }) => index));
   if (own.index < highest) return `stayed at index ${own.index} of ${highest}`;
-  return confirmed.has(node) ? undefined : `did not repeat its digest at index ${own.index}`;
+  const isConfirmed = confirmed.some((sample) => isRepeated(own, sample));
+  return isConfirmed ? undefined : `did not repeat its digest at index ${own.index}`;
 }
 
 const positionOf = ({ index, scope = '' }: Sample): string => `${index} ${scope}`;

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReportedStatus } from '../../config/definitions/define-server.ts';
 import { nodeStatusOf } from '../../config/definitions/reported-status.ts';
 import { type NodeId, nodeIds } from '../../core/model/ids.ts';
+import { currentRules, rulesOf } from '../../core/model/rules.ts';
 import type { DigestRequest } from '../../core/seams/node.ts';
 import { clockMs, nsPerMs, sleep } from '../../core/time.ts';
 import { StatusReplies } from '../../runtimes/status-replies.ts';
@@ -33,6 +34,7 @@ function watching(server: Server, isExternal = false) {
     { clock, nodes: { status, onStatusReply: (listener) => replies.listen(listener) } },
     [{ nodes, isExternal, comparesStates: true }],
     { record: (node, event) => void events.push([node, ...Object.values(event)].join(' ').trim()) },
+    rulesOf({ rules: currentRules }),
   );
   watch.start();
   return {
@@ -155,6 +157,20 @@ describe('replicas', () => {
       'n3 state-digested 7 usual',
       'n1 state-digested 7 odd',
     ]);
+  });
+
+  // After a crash, etcd 3.5.2 had skipped writes, and stayed two revisions behind for good.
+  test.each([
+    ['skipped', true],
+    ['old', false],
+  ])('are compared at the index of one that stays behind with %s data', async (data, differs) => {
+    const { compareIdle, events } = watching((node, _, digest) => {
+      if (node === n1) return at(5252, data);
+      return digest?.index === 5252 ? at(5252, 'old') : at(5254, 'new');
+    });
+    expect(await compareIdle()).toBe(differs);
+    expect(events).toContain(`n1 state-digested 5252 ${data}`);
+    expect(events).toContain('n2 state-digested 5252 old');
   });
 
   test.each<[string, (ms: number) => ReportedStatus, string]>([

@@ -2,6 +2,7 @@
  * `ONE_PORT=1` serves peers on the client port, and `NO_STATUS=1` leaves out `status`.
  * `PATTERNS=1` lets dsp check the nodes' own reports. Without it, a bug must show to clients.
  * With `TORN_STATUS=1` these come only from a `status` that mixes two replies.
+ * With `REVISIONS=1` a digest's index counts the node's writes, and old digests are kept.
  * `CHECKSUMS=1` gives the journal checksums, and declares that damaged disks are survived.
  */
 import {
@@ -18,10 +19,14 @@ import {
 import { post } from '../shared/client.ts';
 import { bugs, readModes } from './settings.ts';
 
-const { ONE_PORT, NO_STATUS, PATTERNS, TORN_STATUS, CHECKSUMS = '' } = process.env;
+const { ONE_PORT, NO_STATUS, PATTERNS, TORN_STATUS, REVISIONS, CHECKSUMS = '' } = process.env;
 
-async function status({ host, port }: Address, { signal }: StatusContext): Promise<ReportedStatus> {
-  const response = await fetch(`http://${host}:${port}/`, { signal });
+async function status(
+  { host, port }: Address,
+  { signal, digest }: StatusContext,
+): Promise<ReportedStatus> {
+  const path = REVISIONS ? `/revisions/${digest?.index ?? Infinity}` : '/';
+  const response = await fetch(`http://${host}:${port}${path}`, { signal });
   const reported = (await response.json()) as Required<ReportedStatus>;
   return PATTERNS ? reported : { leader: reported.leader, generation: reported.generation };
 }

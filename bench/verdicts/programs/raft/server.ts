@@ -1,6 +1,7 @@
 /** A key-value store on Raft. Unless `reads` says otherwise, only the leader serves clients. */
 import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
+import { basename } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Reply, serve } from '../shared/serve.ts';
 import { forgottenKeysOf, lockedKeysOf } from './crash-damage.ts';
@@ -33,11 +34,13 @@ const raft = new Raft(storage, {
   },
 });
 
-const clientServer = serve(handle, () => ({
+const clientServer = serve(handle, (path) => ({
   leader: raft.leader,
   generation: storage.term,
   highWaterMark: raft.commitIndex,
-  state: { index: raft.commitIndex, digest: state.digest },
+  state: path.startsWith('/revisions/')
+    ? state.atRevision(Number(basename(path)))
+    : { index: raft.commitIndex, digest: state.digest },
 }));
 const peerServer =
   peerPort === 8080 ? clientServer : createServer().listen(peerPort, process.env['HOST']);

@@ -1,11 +1,12 @@
 /** The keys and values, with a digest that each write updates in constant time. */
 import { hash } from 'node:crypto';
-import type { Value } from 'dsp-harness';
+import type { ReportedState, Value } from 'dsp-harness';
 
 export class State {
   /** Depends only on the current contents, so an overwritten difference leaves no trace. */
   digest = 0;
   readonly #values = new Map<string, Value>();
+  readonly #digestsByRevision = [0];
 
   get(key: string): Value {
     return this.#values.get(key) ?? null;
@@ -14,6 +15,13 @@ export class State {
   set(key: string, value: Value): void {
     this.digest ^= hashOf(key, this.get(key)) ^ hashOf(key, value);
     this.#values.set(key, value);
+    this.#digestsByRevision.push(this.digest);
+  }
+
+  /** The state after this many writes, or the latest one. */
+  atRevision(revision: number): ReportedState {
+    const index = Math.min(revision, this.#digestsByRevision.length - 1);
+    return { index, digest: this.#digestsByRevision[index]! };
   }
 }
 

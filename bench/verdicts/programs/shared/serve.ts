@@ -8,12 +8,12 @@ export type Handler<Request> = (request: Request, reply: Reply) => void;
 
 export function serve<Request>(
   handle: Handler<Request>,
-  status: () => object = () => ({}),
+  status: (path: string) => object = () => ({}),
   port = 8080,
 ): Server {
   return createServer((request, response) => {
     const reply: Reply = (code, body) => void response.writeHead(code).end(JSON.stringify(body));
-    if (request.method !== 'POST') return reply(200, status());
+    if (request.method !== 'POST') return reply(200, status(request.url!));
     json(request).then(
       (body) => handle(body as Request, reply),
       () => response.destroy(),
