@@ -7,6 +7,7 @@ import { usageError } from '../core/errors.ts';
 import { shown } from '../core/text/shown.ts';
 import type { JunitGate } from '../report/text/junit.ts';
 import type { IsKnown } from '../run/verdict/new-first.ts';
+import type { FailurePolicy } from './failure-policy.ts';
 import {
   aliasesOf,
   isErrorFingerprint,
@@ -20,14 +21,7 @@ import {
 import { hasUnfinishedSteps, isSweepStop, kindsOfRun, type GroupedRun } from './groups.ts';
 import { readKnownFile, type KnownLine } from './known-file.ts';
 
-export interface FailurePolicy {
-  readonly known: readonly KnownLine[];
-  /** The path of the `--known` file. */
-  readonly path?: string | undefined;
-  readonly failOn: readonly string[];
-  /** Warnings about failures that the policy lets pass, perhaps unintentionally. */
-  readonly warnings: readonly string[];
-}
+export type { FailurePolicy };
 
 /** Returns undefined if neither flag is set. Throws a usage error for an invalid value or file. */
 export function readPolicy(path?: string, verdicts?: string): FailurePolicy | undefined {

@@ -43,6 +43,7 @@ const tasks: Record<CommandName | 'autocomplete' | 'help', string> = {
   record: 'RUN TESTS',
   test: 'RUN TESTS',
   campaign: 'RUN TESTS',
+  merge: 'RUN TESTS',
   maelstrom: 'RUN TESTS',
   show: 'INVESTIGATE A RUN',
   open: 'INVESTIGATE A RUN',

@@ -1,8 +1,8 @@
 /** Executes one run for the command line, with a progress view and signal handling. */
-import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
-import { fails, type FailurePolicy, isKnownUnder } from '../campaign/policy.ts';
+import type { FailureKind } from '../campaign/fingerprint.ts';
+import type { FailurePolicy } from '../campaign/policy.ts';
+import { violationOptions } from '../campaign/violation-options.ts';
 import type { Plan } from '../core/model/plan.ts';
-import { redactor } from '../core/redaction/current.ts';
 import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import type { ExploreProgress } from '../explore/context.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
@@ -33,6 +33,8 @@ export interface OneRun {
   readonly result: RunResult | undefined;
   /** The violation that ended the load early, if any. */
   readonly stoppedBy?: FailureKind | undefined;
+  /** The exit status of an error that the verdict does not have, such as a crashed job. */
+  readonly errorStatus?: number;
   /** 130 or 143 when a signal ended it. */
   readonly interruptedBy: number | undefined;
 }
@@ -53,7 +55,6 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
   using interruption = listenForInterruption((first) =>
     view.note(first ? firstSignalMessage : secondSignalMessage),
   );
-  const { policy } = options;
   let stoppedBy: FailureKind | undefined;
   try {
     const result = await runPlan(plan, {
@@ -64,20 +65,10 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
       checkDeterminism: options.checkDeterminism,
       onProgress: (snapshot) => view.update(snapshot),
       stopOnViolation: options.stopOnViolation,
-      isExcused:
-        policy && ((violation) => !fails(kindOfFinding(violation.checker, violation), policy)),
-      isKnown: policy && isKnownUnder(policy),
-      onViolation(violation) {
-        if (violation.endsLoad) stoppedBy = kindOfFinding(violation.checker, violation);
-        const suffix = violation.endsLoad
-          ? '; ending the load'
-          : violation.isExcused
-            ? '; excused'
-            : '';
-        view.note(
-          `violation after ${Math.round(violation.seconds)} s: ${redactor().text(violation.summary)}${suffix}`,
-        );
-      },
+      ...violationOptions(options.policy, (line, kind) => {
+        stoppedBy ??= kind;
+        view.note(line);
+      }),
       explorationWatch: {
         onProgress: (progress) => void (explored = progress),
         onFinding: (grade, summary) => view.list(`${grade}: ${summary}`),
@@ -95,6 +86,6 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
   }
 }
 
-const firstSignalMessage =
+export const firstSignalMessage =
   'interrupted: healing, then judging what there is; once more to stop at once';
-const secondSignalMessage = 'stopping at once';
+export const secondSignalMessage = 'stopping at once';

@@ -20,9 +20,9 @@ export function plansOf(
   config: CompleteConfig,
   definitions: Definitions,
   given?: SettingSources,
-): Iterator<Plan> & Iterable<Plan> {
+): Iterator<Plan> & Iterable<Plan> & { readonly first: Plan } {
   const first = makePlan(settingsFromConfig(config, given), definitions);
-  return withSeeds(first, runCount(config));
+  return Object.assign(withSeeds(first, runCount(config)), { first });
 }
 
 function* withSeeds(first: Plan, runs: number): Generator<Plan> {

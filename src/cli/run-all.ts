@@ -47,6 +47,10 @@ export interface RunAllOptions extends Pick<
   readonly verbose: boolean;
   readonly checkDeterminism: boolean;
   readonly policy?: FailurePolicy | undefined;
+  /** Produces a plan's result instead of this process, for example from shards. */
+  readonly execute?: typeof runWithProgress | undefined;
+  /** The plans have already run, so there is nothing to announce. */
+  readonly isRecorded?: true;
   /** Called after each run is reported. */
   readonly onResult?: (result: RunResult) => void;
 }
@@ -57,7 +61,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   const runs = runCount(options);
   const tally = new Map<VerdictFile['verdict'], number>();
   const verdicts: VerdictFile[] = [];
-  const { policy } = options;
+  const { policy, execute = runWithProgress } = options;
   // `groups` collects the runs by their kind of failure.
   const groups = openGroups();
   const gate = policy && openGate(policy);
@@ -70,9 +74,9 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   for (const plan of plans) {
     ordinal += 1;
     const title = titleOf(plan, ordinal, runs);
-    if (ordinal === 1) announce([plan], options.definitions);
+    if (ordinal === 1 && !options.isRecorded) announce([plan], options.definitions);
     if (options.verbose) printJsonMessage(plan);
-    const { result, stoppedBy, interruptedBy } = await runWithProgress(plan, {
+    const { result, stoppedBy, interruptedBy, errorStatus } = await execute(plan, {
       ...options,
       outFolder: options.out,
       snapshots: snapshots?.pathFor(plan),
@@ -97,6 +101,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       if (!options.json && (hasFailed || verdict.verdict === 'valid')) annotate(result.folder);
       options.onResult?.(result);
     }
+    if (errorStatus !== undefined) status = worstStatus([status, errorStatus]);
     signalStatus = interruptedBy;
     if (interruptedBy !== undefined) break;
     if (options.untilFail && hasFailed) break;

@@ -47,6 +47,7 @@ export interface LiveRun extends Pick<
   | 'loadWatch'
   | 'explorationWatch'
   | 'deadline'
+  | 'endSteps'
   | 'program'
   | 'portSearch'
   | 'memoryKey'
@@ -203,7 +204,16 @@ function logReady({ nodes, toxiproxy, network }: Cluster, log: LiveRun['log']): 
 /** The caller's inputs that the phases get unchanged. */
 function passedToPhases(run: LiveRun) {
   const { originNs, loadWatch, program, explorationWatch, deadline, portSearch, memoryKey } = run;
-  return { originNs, loadWatch, program, explorationWatch, deadline, portSearch, memoryKey };
+  return {
+    endSteps: run.endSteps,
+    originNs,
+    loadWatch,
+    program,
+    explorationWatch,
+    deadline,
+    portSearch,
+    memoryKey,
+  };
 }
 
 const withTest = (mode: Mode, { test }: LiveRun): Mode => ({

@@ -23,6 +23,7 @@ import { resolvePlan, runtimeOf } from './plan/plan.ts';
 import { differences } from './recording/determinism.ts';
 import { entryRedaction } from './recording/redaction.ts';
 import type { RunOptions } from './run-options.ts';
+import { watchSharedHost } from './shared-host.ts';
 import { checkerSpecsOf } from './verdict/checker-specs.ts';
 import { watchRun } from './watch.ts';
 import { copyScenario } from './recording/scenario-copy.ts';
@@ -75,6 +76,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
   const resolved = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
   copyScenario(folder, plan, resolved);
   const redacted = entryRedaction(plan, options.definitions);
+  await using sharedHost = watchSharedHost(resolved, options);
   const { deadline } = options;
   let hasEntries = false;
 
@@ -95,6 +97,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
     record(entry) {
       hasEntries = true;
       writer.append(redacted(entry));
+      sharedHost?.note(entry);
       if (entry.process === phaseProcess && entry.f === 'settle') hooks.onSettle();
     },
     log,
@@ -103,8 +106,12 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
     explorationWatch: options.explorationWatch,
     portSearch: run.portSearch,
     memoryKey: runtime.isVirtual ? undefined : run.memoryKey,
-    onStart: (interpreter, cluster) =>
-      progress.follow(interpreter, controlsCluster ? undefined : cluster),
+    onStart: (interpreter, cluster) => {
+      progress.follow(interpreter, controlsCluster ? undefined : cluster);
+      sharedHost?.start(cluster);
+    },
+    // A simulated run must depend only on its plan.
+    endSteps: runtime.isVirtual ? undefined : options.endSteps,
     deadline,
     signal: deadline ? AbortSignal.any([options.signal, deadline.signal]) : options.signal,
     stopNow: options.stopNow,

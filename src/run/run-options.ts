@@ -1,4 +1,5 @@
 /** The options of a run that are not part of its plan: its folder, callbacks and signals. */
+import type { DspError } from '../core/errors.ts';
 import type { LoadWatchOptions } from './phases/load-watch.ts';
 import type { RunContext } from './phases/run-context.ts';
 import type { Definitions } from './plan/definitions.ts';
@@ -6,7 +7,7 @@ import type { IsKnown } from './verdict/new-first.ts';
 import type { RunSnapshot } from './watch.ts';
 
 export interface RunOptions
-  extends LoadWatchOptions, Pick<RunContext, 'explorationWatch' | 'deadline'> {
+  extends LoadWatchOptions, Pick<RunContext, 'explorationWatch' | 'deadline' | 'endSteps'> {
   /** The definitions that contain the plan's system. */
   readonly definitions: Definitions;
   readonly outFolder: string;
@@ -28,6 +29,8 @@ export interface RunOptions
   readonly onWarning?: (line: string) => void;
   /** Called with a warning if a secret has to stay in the run's folder. */
   readonly onSecretKept?: (line: string) => void;
+  /** Called if a second cluster on this host would use the same files or ports. */
+  readonly onCollision?: (error: DspError) => void;
   /** Aborts to heal, judge the recorded history, and end. */
   readonly signal: AbortSignal;
   /** Aborts to end immediately, without a verdict. */

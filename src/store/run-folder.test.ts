@@ -36,6 +36,11 @@ describe('the plan of a recorded run', () => {
   });
 });
 
+test('two runs that start in the same millisecond get separate folders', () => {
+  const create = (): string => createRunFolder(folder, readPlan(sample), new Date(0));
+  expect(new Set([create(), create()]).size).toBe(2);
+});
+
 test.each([
   ['not-the-state-of-its-time', 'wrong-snapshot'],
   ['lost-record', 'lost-record'],

@@ -72,11 +72,26 @@ export function createRunFolder(outFolder: string, plan: Plan, startedAt: Date):
   const nemesis = faultNamesOf(plan).join('+') || 'none';
   const kind = `${plan.system}-${plan.workload}-${nemesis}`;
   const folder = join(outFolder, kind, folderName(startedAt, plan.seed));
-  createIn(outFolder, folder, () => {
+  let isNew = false;
+  createIn(outFolder, dirname(folder), () => {
+    isNew = claimFolder(folder);
+    if (!isNew) return;
     writePlan(folder, plan);
     pointLatest(outFolder, folder);
   });
-  return folder;
+  // The shards of a sweep have one seed, and may start in the same millisecond.
+  return isNew ? folder : createRunFolder(outFolder, plan, new Date(startedAt.getTime() + 1));
+}
+
+/** Creates the folder; false if it exists. */
+function claimFolder(folder: string): boolean {
+  try {
+    mkdirSync(folder);
+    return true;
+  } catch (thrown) {
+    if ((thrown as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    throw thrown;
+  }
 }
 
 /** Creates the folder and writes its files. Throws an environment error that names `outFolder`. */

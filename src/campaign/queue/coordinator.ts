@@ -21,7 +21,7 @@ import { download } from './transfer.ts';
 import { userFiles } from './user-files.ts';
 import { sleepUnlessAborted, unlessAborted } from './waiting.ts';
 
-export interface QueueCoordinatorOptions {
+export interface QueueCoordinatorOptions extends Pick<Offer, 'sweep'> {
   readonly server: QueueServer;
   /** How long a worker may be silent before its batches go to others. */
   readonly lostSeconds: number;
@@ -49,14 +49,14 @@ export async function coordinate(
   work: CampaignWork,
   options: QueueCoordinatorOptions,
 ): Promise<void> {
-  const { server, lostSeconds } = options;
+  const { server, lostSeconds, sweep } = options;
   const { redis } = server;
   const { campaign } = work;
   const ended = AbortSignal.any([work.stopStarting, server.failed]);
   const abortable = <T>(command: Promise<T>): Promise<T> => unlessAborted(command, ended);
   const backlog = openBacklog(work.missing, work.missingCount);
   const files = await userFiles(campaign);
-  const offer: Offer = { build: buildOfDsp(), files, campaign, lostSeconds };
+  const offer: Offer = { build: buildOfDsp(), files, campaign, lostSeconds, sweep };
   // The prefix of this campaign's offer ids. It is the same after a restart.
   const owner = hash('sha256', `${hostname()} ${resolve(work.folder)}`).slice(0, 16);
   try {

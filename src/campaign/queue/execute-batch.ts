@@ -11,9 +11,10 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import type { Worker } from '../workers/worker.ts';
 import { packFolder } from './archive.ts';
-import type { Batch, FinishedRun } from './messages.ts';
+import { executeShard } from './execute-shard.ts';
+import type { Batch, FinishedRun, Offer } from './messages.ts';
 
-export interface BatchOptions {
+export interface BatchOptions extends Pick<Offer, 'sweep'> {
   readonly campaign: CampaignSpec;
   /** Where to leave run folders that are too large to upload. */
   readonly outFolder: string;
@@ -32,14 +33,16 @@ export async function* executeBatch(
   worker: Worker,
   options: BatchOptions,
 ): AsyncGenerator<FinishedRun, void> {
-  const { campaign, signal, onNote } = options;
+  const { campaign, sweep, signal, onNote } = options;
   const { keep, runSecondsMax, coverage = false } = campaign;
   using scratch = temporaryFolder();
   const runOptions = { keep, runSecondsMax, coverage, folder: scratch.path, signal, onNote };
   const endMs = performance.now() + batchMsMax;
   for (const run of batch) {
     const planned = plannedRun(campaign, run);
-    const row = await executeRun(planned, worker, runOptions);
+    const row = await (sweep
+      ? executeShard(planned, sweep, worker, runOptions)
+      : executeRun(planned, worker, runOptions));
     if (row === undefined || options.stopNow.aborted) return;
     // The signal may have killed the run's processes or truncated its files. So another worker
     // repeats the run, unless it found a violation that may not reproduce.

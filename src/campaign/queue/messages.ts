@@ -7,7 +7,17 @@ import { campaignSchema } from '../campaign-schema.ts';
 import { withTrustedReplay, type CampaignRow } from '../row.ts';
 import { checkedRow } from '../row-file.ts';
 import { dataError } from '../../core/errors.ts';
-import { checked, count, object, parseJson, text, stringsByName } from '../../store/read-json.ts';
+import {
+  checked,
+  count,
+  flag,
+  object,
+  parseJson,
+  text,
+  stringList,
+  stringsByName,
+} from '../../store/read-json.ts';
+import type { ShardSettings } from '../workers/task.ts';
 
 export const messageBytesMax = 16 * 2 ** 20;
 export const batchRunsMax = 100;
@@ -25,13 +35,30 @@ export interface Offer {
   readonly campaign: CampaignSpec;
   /** How long a worker may be silent before its batches go to others. */
   readonly lostSeconds: number;
+  /** Present if the cells are the shards of one sweep. */
+  readonly sweep?: ShardSettings | undefined;
 }
+
+const policySchema = z.object({
+  known: z.array(z.object({ fingerprint: text, readings: stringList }), 'a list'),
+  failOn: stringList,
+  warnings: stringList,
+});
+
+/** Drops all other fields, because these become options of a run. */
+const shardSettingsSchema = z.object({
+  keep: flag,
+  stopOnViolation: flag,
+  checkDeterminism: flag,
+  policy: policySchema.optional(),
+});
 
 export const offerSchema: z.ZodType<Offer> = object({
   build: text,
   files: stringsByName,
   campaign: campaignSchema,
   lostSeconds: count.min(1, 'at least 1').max(lostSecondsMax, `at most ${lostSecondsMax}`),
+  sweep: shardSettingsSchema.optional(),
 });
 
 /** The data of a job: the numbers of its runs. */

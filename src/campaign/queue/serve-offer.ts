@@ -17,7 +17,7 @@ import type { QueueServer } from './server.ts';
 import { upload } from './transfer.ts';
 import { awaitCleanup, sleepUnlessAborted, unlessAborted } from './waiting.ts';
 
-export interface ServeOptions extends Omit<BatchOptions, 'campaign' | 'upload'> {
+export interface ServeOptions extends Omit<BatchOptions, 'campaign' | 'sweep' | 'upload'> {
   readonly server: QueueServer;
   /** This worker's name in the coordinator's messages. */
   readonly name: string;
@@ -45,6 +45,7 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
   const batchOptions: BatchOptions = {
     ...options,
     campaign,
+    sweep: offer.sweep,
     signal,
     stopNow,
     upload: (archive) => unlessAborted(upload(redis, id, archive), stopNow),

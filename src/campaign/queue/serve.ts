@@ -28,7 +28,8 @@ export async function serve(options: QueueWorkerOptions): Promise<void> {
         await sleepUnlessAborted(offerPollMs, ended);
         continue;
       }
-      const title = `the campaign from seed ${next.offer.campaign.seeds.first}`;
+      const { sweep, campaign } = next.offer;
+      const title = `the ${sweep ? 'sweep' : 'campaign'} from seed ${campaign.seeds.first}`;
       onProgress(`joined ${title}`);
       const runs = await serveOffer(next.id, next.offer, options);
       onProgress(`left ${title} after ${runs} ${runs === 1 ? 'run' : 'runs'}`);

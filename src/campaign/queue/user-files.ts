@@ -1,8 +1,8 @@
 /**
  * Fingerprints the user's code that a campaign runs, so that a worker can check that it has the
- * same as the coordinator. That code is the configuration, the project files that the servers'
- * commands name, their imports, and the versions of imported packages. Each machine builds its own
- * list; no path is taken from the queue.
+ * same as the coordinator. That code is the configuration, a scenario's file, the project files
+ * that the servers' commands name, their imports, and the versions of imported packages. Each
+ * machine builds its own list; no path is taken from the queue.
  */
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
@@ -12,6 +12,7 @@ import type { NodeId } from '../../core/model/ids.ts';
 import { isDspFile } from '../../core/host/origin.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { roleAt } from '../../core/model/roles.ts';
+import { scenarioFileOf } from '../../core/model/scenarios.ts';
 import type { RuntimeName } from '../../core/seams/role.ts';
 import type { Version } from '../../core/seams/runtime.ts';
 import { topologyOf } from '../../core/model/topology.ts';
@@ -28,6 +29,8 @@ export async function userFiles({ cells }: CampaignSpec): Promise<Record<string,
   let configFolder = '';
   for (const { plan } of cells) {
     const definitions = await definitionsFor(plan, process.cwd());
+    const scenario = scenarioFileOf(plan);
+    if (scenario !== undefined) entryFiles.add(realpathSync(scenario));
     if (definitions.file === undefined) continue;
     const config = realpathSync(definitions.file);
     configFolder = dirname(config);

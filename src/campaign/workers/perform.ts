@@ -5,17 +5,22 @@ import { present } from '../../core/data/present.ts';
 import { takeCounts } from '../../runtimes/coverage/session.ts';
 import { type Definitions, definitionsFor } from '../../run/plan/definitions.ts';
 import { runPlan } from '../../run/run.ts';
+import type { RunOptions } from '../../run/run-options.ts';
 import { judgeSimulated, simulate } from '../../run/simulate.ts';
 import type { RunVerdict } from '../../run/verdict/verdict-from.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
-import type { BriefVerdict, TaskResult, Task } from './task.ts';
+import { runShard } from './shard-run.ts';
+import type { BriefVerdict, ShardEvent, TaskResult, Task } from './task.ts';
 
 export interface StopSignals {
   /** When it aborts, the run heals its faults, ends, and is judged on the history so far. */
   readonly signal: AbortSignal;
   /** When it aborts, the run ends at once, without being judged. */
   readonly stopNow: AbortSignal;
+  /** When it aborts, a sweep begins no further step. */
+  readonly endSteps?: AbortSignal;
   readonly onWarning?: (line: string) => void;
+  readonly onEvent?: (event: ShardEvent) => void;
 }
 
 /**
@@ -68,10 +73,10 @@ async function simulated(
 async function runInFolder(
   task: Task,
   definitions: Definitions,
-  stops: StopSignals,
+  { onEvent = () => {}, ...stops }: StopSignals,
 ): Promise<Performed> {
   const run = async (outFolder: string): Promise<Performed> => {
-    const { verdict, folder } = await runPlan(task.plan, {
+    const options: RunOptions = {
       definitions,
       outFolder,
       keep: false,
@@ -79,7 +84,10 @@ async function runInFolder(
       coverage: task.coverage === true,
       stopOnViolation: task.stopOnViolation === true,
       ...stops,
-    });
+    };
+    const { verdict, folder } = await (task.shard
+      ? runShard(task.plan, task.shard, options, onEvent)
+      : runPlan(task.plan, options));
     const realNodesFolder = traitsOf(task.plan.runtime).isVirtual ? undefined : folder;
     return { verdict, folder, coverage: await coverageOf(task, definitions, realNodesFolder) };
   };

@@ -3,6 +3,8 @@ import type { Plan } from '../../core/model/plan.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import type { FileCoverage } from '../../runtimes/coverage/run-coverage.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { FailureKind } from '../fingerprint.ts';
+import type { FailurePolicy } from '../failure-policy.ts';
 
 export interface Task {
   readonly plan: Plan;
@@ -26,9 +28,32 @@ export interface Task {
   readonly coverage?: boolean;
   /** Only with `run`: end the load at the first violation. */
   readonly stopOnViolation?: boolean;
+  /** Only with `run`, for a shard of the sweep of `dsp test`. */
+  readonly shard?: ShardSettings;
   /** The wall-clock limit. A worker that exceeds it is killed, and the outcome is `hung`. */
   readonly secondsMax: number;
 }
+
+/** The flags of `dsp test` that are not part of a plan. */
+export interface ShardSettings {
+  readonly keep: boolean;
+  readonly stopOnViolation: boolean;
+  readonly checkDeterminism: boolean;
+  readonly policy?: FailurePolicy | undefined;
+}
+
+export type ShardEvent =
+  | { readonly kind: 'folder'; readonly folder: string }
+  | { readonly kind: 'step'; readonly step: string }
+  | { readonly kind: 'secret-kept'; readonly line: string }
+  /** `stoppedBy` is set if the violation has ended the load. */
+  | {
+      readonly kind: 'violation';
+      readonly line: string;
+      readonly stoppedBy: FailureKind | undefined;
+    }
+  /** The cluster cannot share its host with others, and the task will fail. */
+  | { readonly kind: 'collision'; readonly message: string; readonly hint: string | undefined };
 
 export type TaskOutcome = JudgedOutcome | UnjudgedOutcome;
 
@@ -92,6 +117,8 @@ export type TaskResult = Omit<JudgedOutcome, 'how' | 'wallSeconds'>;
 
 export type ToWorker =
   | { readonly kind: 'task'; readonly task: Task }
+  /** Let a sweep begin no further step. */
+  | { readonly kind: 'end-steps' }
   /** Heal, end the run, and judge the recorded history. */
   | { readonly kind: 'stop' }
   | { readonly kind: 'stop-now' };
@@ -99,5 +126,6 @@ export type ToWorker =
 export type FromWorker =
   /** Any number of these precede the result. */
   | { readonly kind: 'warning'; readonly line: string }
+  | { readonly kind: 'event'; readonly event: ShardEvent }
   | ({ readonly kind: 'judged' } & TaskResult)
   | { readonly kind: 'failed'; readonly message: string };

@@ -11,7 +11,7 @@ import { reportUnexpectedExit } from '../../judge/unexpected-exit.ts';
 import { endWithParent } from '../../judge/orphan-watch.ts';
 import { interceptUncaughtErrors } from '../../run/clients/uncaught-errors.ts';
 import { perform } from './perform.ts';
-import type { FromWorker, Task, ToWorker } from './task.ts';
+import type { FromWorker, ShardEvent, Task, ToWorker } from './task.ts';
 
 // The parent reports the last line of this process's error output if it crashes.
 reportUnexpectedExit();
@@ -20,6 +20,7 @@ const ready = endWithParent().then(tuneForManyRuns);
 interceptUncaughtErrors();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 
+let endSteps = new AbortController();
 let stop = new AbortController();
 let stopNow = new AbortController();
 
@@ -27,6 +28,8 @@ process.on('message', (message: ToWorker) => {
   switch (message.kind) {
     case 'task':
       return void handleTask(message.task);
+    case 'end-steps':
+      return endSteps.abort();
     case 'stop':
       return stop.abort(new Error('stopped'));
     case 'stop-now':
@@ -36,13 +39,15 @@ process.on('message', (message: ToWorker) => {
 });
 
 async function handleTask(task: Task): Promise<void> {
+  endSteps = new AbortController();
   stop = new AbortController();
   stopNow = new AbortController();
   await ready;
   try {
     const onWarning = (line: string): void => send({ kind: 'warning', line });
-    const stops = { signal: stop.signal, stopNow: stopNow.signal, onWarning };
-    send({ kind: 'judged', ...(await perform(task, stops)) });
+    const onEvent = (event: ShardEvent): void => send({ kind: 'event', event });
+    const stops = { signal: stop.signal, stopNow: stopNow.signal, endSteps: endSteps.signal };
+    send({ kind: 'judged', ...(await perform(task, { ...stops, onWarning, onEvent })) });
   } catch (thrown) {
     send({ kind: 'failed', message: messageOf(thrown) });
   }

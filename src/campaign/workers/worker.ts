@@ -12,6 +12,7 @@ import { snapshotFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
 import type {
   FromWorker,
   JudgedOutcome,
+  ShardEvent,
   TaskOutcome,
   Task,
   ToWorker,
@@ -25,7 +26,13 @@ export interface Worker extends AsyncDisposable {
    * simulated run is abandoned at once; any other run heals and ends, and its recorded history is
    * judged. `warn` gets each warning once, however many runs repeat it.
    */
-  run(task: Task, signal?: AbortSignal, warn?: Warn): Promise<TaskOutcome>;
+  run(task: Task, signal?: AbortSignal, warn?: Warn, shard?: ShardWatch): Promise<TaskOutcome>;
+}
+
+export interface ShardWatch {
+  readonly onEvent: (event: ShardEvent) => void;
+  /** Aborts to let the shard begin no further step. */
+  readonly endSteps?: AbortSignal;
 }
 
 export interface WorkerOptions {
@@ -54,23 +61,24 @@ export function openWorker(options: WorkerOptions): Worker {
     task: Task,
     signal: AbortSignal | undefined,
     warn: Warn,
+    shard: ShardWatch | undefined,
   ): Promise<TaskOutcome> => {
     const startMs = performance.now();
     // A process that ended between two tasks has not affected any run.
     if (child?.process.connected === false) await end();
     child ??= startProcess(options);
     const snapshots = folder.pathFor(task.plan);
-    const result = await sendTask(child, { ...task, snapshots }, signal, warn);
+    const result = await sendTask(child, { ...task, snapshots }, signal, warn, shard);
     // After a crash, a hang or an abandoned run, the process cannot be reused.
     if (result.how !== 'judged' && result.how !== 'failed') await end();
     return { ...result, wallSeconds: (performance.now() - startMs) / 1000 };
   };
   return {
-    async run(task, signal, warn = toStderr) {
+    async run(task, signal, warn, shard) {
       if (busy !== undefined) throw harnessError('a worker has one task at a time');
       if (disposed || signal?.aborted === true) return { ...stopped, wallSeconds: 0 };
       try {
-        busy = { task, outcome: work(task, signal, warn) };
+        busy = { task, outcome: work(task, signal, warn ?? toStderr, shard) };
         return await busy.outcome;
       } finally {
         busy = undefined;
@@ -129,10 +137,14 @@ function sendTask(
   task: Task,
   signal: AbortSignal | undefined,
   warn: Warn,
+  shard: ShardWatch | undefined,
 ): Promise<UntimedOutcome> {
   return new Promise((resolve) => {
-    const onMessage = (message: FromWorker) =>
-      message.kind === 'warning' ? warnOnce(warn, message.line) : settle(outcomeOf(message));
+    const onMessage = (message: FromWorker) => {
+      if (message.kind === 'warning') warnOnce(warn, message.line);
+      else if (message.kind === 'event') shard?.onEvent(message.event);
+      else settle(outcomeOf(message));
+    };
     const onClose = (status: number | null, exitSignal: string | null) =>
       settle({
         how: 'crashed',
@@ -140,6 +152,7 @@ function sendTask(
       });
     const onError = (error: Error) => settle({ how: 'crashed', message: error.message });
     const onAbort = () => (task.mode === 'run' ? send({ kind: 'stop' }) : settle(stopped));
+    const onEndSteps = () => send({ kind: 'end-steps' });
     const timer = setTimeout(
       () => settle({ how: 'hung', message: `it took longer than ${task.secondsMax} s` }),
       Math.min(timerMsMax, task.secondsMax * 1000),
@@ -148,15 +161,17 @@ function sendTask(
       clearTimeout(timer);
       child.off('message', onMessage).off('close', onClose).off('error', onError);
       signal?.removeEventListener('abort', onAbort);
+      shard?.endSteps?.removeEventListener('abort', onEndSteps);
       resolve(result);
     };
     child.on('message', onMessage).on('close', onClose).on('error', onError);
     signal?.addEventListener('abort', onAbort, { once: true });
+    shard?.endSteps?.addEventListener('abort', onEndSteps, { once: true });
     send({ kind: 'task', task });
   });
 }
 
-function outcomeOf(message: Exclude<FromWorker, { kind: 'warning' }>): UntimedOutcome {
+function outcomeOf(message: Exclude<FromWorker, { kind: 'warning' | 'event' }>): UntimedOutcome {
   if (message.kind === 'failed') return { how: 'failed', message: message.message };
   const { kind: _, ...judged } = message;
   return { how: 'judged', ...judged };

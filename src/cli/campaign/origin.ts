@@ -5,13 +5,11 @@
 import { localRuns } from '../../campaign/local-runs.ts';
 import type { RowSource } from '../../campaign/run-campaign.ts';
 import { usageError } from '../../core/errors.ts';
-import { lostSecondsMax } from '../../campaign/queue/messages.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
-import { wholeNumberFlag } from '../numbers.ts';
 import { printMessage } from '../output.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
 import { coordinatorFlags } from './queue-flags.ts';
-import { takeQueueSettings, type QueueSettings } from './queue-settings.ts';
+import { coordinatorLimits, takeQueueSettings, type QueueSettings } from './queue-settings.ts';
 
 export interface RowOrigin extends Disposable {
   /** For the title of the progress: `4 workers`. */
@@ -47,9 +45,8 @@ function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
       '--workers cannot be combined with a queue: this machine makes no runs',
       'give it to dsp worker',
     );
-  const { address, idleSeconds = 600 } = settings;
-  const lostText = (flags['lost-seconds'] as string | undefined) ?? '30';
-  const lostSeconds = wholeNumberFlag('--lost-seconds', lostText, 1, lostSecondsMax, 30);
+  const { address } = settings;
+  const { idleSeconds, lostSeconds } = coordinatorLimits(flags, settings);
   // Repeat the queue's flags in the resume command, with the address in its printable form.
   const resumeFlags = Object.keys(coordinatorFlags)
     .filter((name) => flags[name] !== undefined)

@@ -1,4 +1,4 @@
-/** The flags of `dsp campaign --queue` and `dsp worker`. */
+/** The flags of `dsp campaign --queue`, `dsp test --queue` and `dsp worker`. */
 import { Flags } from '@oclif/core';
 
 const flag = (helpValue: string, summary: string) =>
@@ -7,7 +7,7 @@ const flag = (helpValue: string, summary: string) =>
 const serverFlags = {
   queue: flag(
     'redis://HOST:6379',
-    'the Redis or Valkey between campaigns and workers; rediss:// for TLS; the password may be in DSP_QUEUE_PASSWORD [DSP_QUEUE]',
+    'the Redis or Valkey that hands runs to workers; rediss:// for TLS; the password may be in DSP_QUEUE_PASSWORD [DSP_QUEUE]',
   ),
   'queue-ca': flag('ca.pem', "the certificate of the private CA that signed the server's"),
   'queue-cert': flag('client.pem', 'the certificate of this client, if the server wants one'),

@@ -1,6 +1,7 @@
 /** Reads the queue's flags and variables, for coordinator and workers. It loads no Redis client. */
 import { present } from '../../core/data/present.ts';
 import { queueAddress, type QueueAddress } from '../../campaign/queue/address.ts';
+import { lostSecondsMax } from '../../campaign/queue/messages.ts';
 import { wholeNumberFlag } from '../numbers.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
 
@@ -26,4 +27,14 @@ export function takeQueueSettings(flags: ParsedFlags): QueueSettings | undefined
     idleSeconds:
       idle === undefined ? undefined : wholeNumberFlag('--idle-seconds', idle, 1, 1e6, 600),
   };
+}
+
+/** `--idle-seconds` and `--lost-seconds` of a coordinator, with their defaults. */
+export function coordinatorLimits(
+  flags: ParsedFlags,
+  { idleSeconds = 600 }: QueueSettings,
+): { readonly idleSeconds: number; readonly lostSeconds: number } {
+  const lostText = (flags['lost-seconds'] as string | undefined) ?? '30';
+  const lostSeconds = wholeNumberFlag('--lost-seconds', lostText, 1, lostSecondsMax, 30);
+  return { idleSeconds, lostSeconds };
 }

@@ -1,8 +1,10 @@
 /** Runs `dsp worker`: resolves its settings, connects to the queue and handles signals. */
 import { hostname } from 'node:os';
+import { resolve } from 'node:path';
 import { resolveConfig } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { scenarioFileOf } from '../../core/model/scenarios.ts';
 import { serve } from '../../campaign/queue/serve.ts';
 import { connect } from '../../campaign/queue/server.ts';
 import { removeLeftovers } from '../../runtimes/leftovers/leftovers.ts';
@@ -58,8 +60,19 @@ const firstSignalMessage =
  * path of the coordinator's configuration file, which is meaningless here; the contents of the
  * files are compared instead.
  */
-function localPlan(plan: Plan, flags: ParsedFlags): Promise<Plan> {
+function localPlan(plan: Plan, workerFlags: ParsedFlags): Promise<Plan> {
+  const flags = { ...workerFlags, scenario: scenarioFor(plan, workerFlags['scenario']) };
   if (plan.given === undefined) return trustedPlan(plan, flags);
   const { config: _, ...given } = plan.given;
   return trustedPlan({ ...plan, given }, flags);
+}
+
+/**
+ * The worker's `--scenario` allows that file, and replaces no other. The plan keeps its spelling of
+ * the path, because shards merge only if their options are equal.
+ */
+function scenarioFor(plan: Plan, allowed: unknown): string | undefined {
+  const wanted = scenarioFileOf(plan);
+  if (wanted === undefined || typeof allowed !== 'string') return undefined;
+  return resolve(wanted) === resolve(allowed) ? wanted : undefined;
 }

@@ -8,6 +8,7 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   record: async () => (await import('./record.ts')).RecordCommand,
   campaign: async () => (await import('./campaign.ts')).CampaignCommand,
   worker: async () => (await import('./worker.ts')).Worker,
+  merge: async () => (await import('./merge.ts')).MergeCommand,
   maelstrom: async () => (await import('./maelstrom.ts')).Maelstrom,
   selftest: async () => (await import('./selftest.ts')).Selftest,
   check: async () => (await import('./check.ts')).Check,

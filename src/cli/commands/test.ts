@@ -9,11 +9,11 @@ import { shardFrom } from '../numbers.ts';
 import { printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
+import { parallelFlags } from '../shards/flags.ts';
 import { demoWarningOf, systemNotes } from '../system-notes.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import type { Plan } from '../../core/model/plan.ts';
 import { shardName, sweepShard } from '../../core/model/shard.ts';
 import { sweepDepths, sweepKeepGoing } from '../../core/model/sweep.ts';
 import { summaries } from './summaries.ts';
@@ -30,6 +30,7 @@ export class Test extends DspCommand {
     'dsp test --nemesis partition',
     'dsp test --nemesis sweep',
     'dsp test --scenario scenario.ts',
+    'dsp test --nemesis sweep --jobs 4',
     'dsp test --nemesis sweep --shard 2/4',
     'dsp test --pattern quorum',
     'dsp test --nemesis partition,kill,pause --time-limit 60 --seed 42',
@@ -61,6 +62,7 @@ export class Test extends DspCommand {
       helpValue: '2/4',
       summary: "run only part i of n of a sweep's steps; dsp merge joins the parts",
     }),
+    ...parallelFlags,
     'check-determinism': Flags.boolean({
       summary: 'run twice and compare history and traces byte for byte (with --runtime sim)',
     }),
@@ -115,23 +117,26 @@ export class Test extends DspCommand {
     const demoWarning = demoWarningOf(resolved, flags);
     const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
     const plans = plansOf({ ...config, option }, definitions, given);
+    const { announceShards, divisionOf } = await import('../shards/division.ts');
+    const division = divisionOf(flags, plans.first, { ...config, definitions });
     if (demoWarning) printMessage(`warning: ${demoWarning}`);
     if (!flags.quiet) printMessage(systemNotes([config], definitions));
     if (flags['dry-run']) {
-      const plan = plans.next().value as Plan;
-      const { announce, announceSteps } = await import('../announce.ts');
+      const plan = plans.first;
+      const { announce } = await import('../announce.ts');
       announce([plan], definitions);
       printJson(plan);
-      if (!flags.quiet) announceSteps(plan, definitions);
+      if (!flags.quiet) announceShards(plan, division, definitions);
       return exitStatus.valid;
     }
-    const checkDeterminism = flags['check-determinism'];
+    const checkDeterminism = flags['check-determinism'] ?? false;
     if (checkDeterminism && !traitsOf(config.runtime).isVirtual)
       throw usageError(
         `--check-determinism: runs of --runtime ${config.runtime} do not repeat exactly`,
         '--runtime sim',
       );
     const { runAll } = await import('../run-all.ts');
+    const { runShards } = await import('../shards/run-shards.ts');
     const { json, quiet, verbose } = flags;
     return runAll(plans, {
       ...config,
@@ -141,6 +146,7 @@ export class Test extends DspCommand {
       verbose,
       checkDeterminism,
       policy,
+      execute: division && ((plan, options) => runShards(plan, options, division)),
     });
   }
 }

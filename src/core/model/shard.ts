@@ -48,3 +48,14 @@ export function withoutShard<Sharded extends WithOptions>(plan: Sharded): Sharde
   const { [sweepShard]: _, ...options } = plan.options;
   return { ...plan, options };
 }
+
+/** The three parts of shard 2/4 are the shards 4/12, 5/12 and 6/12. */
+export const splitShard = ({ index, of }: Shard, parts: number): Shard[] =>
+  Array.from({ length: parts }, (_, i) => ({ index: (index - 1) * parts + i + 1, of: of * parts }));
+
+/** Into how many parts such as `part` the shard `whole` was split; 1 unless both are shards. */
+export function partCountOf(whole: WithOptions, part: WithOptions): number {
+  const outer = shardOf(whole);
+  const inner = shardOf(part);
+  return outer && inner ? inner.of / outer.of : 1;
+}

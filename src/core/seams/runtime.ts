@@ -167,6 +167,8 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
    * write only to that storage, as in containers.
    */
   readonly foreignPathOf?: (node: NodeId) => ForeignPath;
+  /** Absent where nodes cannot use this host's files and ports. */
+  readonly hostUseOf?: (node: NodeId) => HostUse;
   /**
    * Called once the system is set up, before any fault. What the nodes have written until then
    * counts as durable, because an installation is usually old when the power fails. The exception
@@ -458,4 +460,12 @@ export interface Replies {
   lostCount(): Promise<number>;
   /** Ends the fault and resets connections that hang. Returns what was lost since the last call. */
   heal(): Promise<DroppedReplies>;
+}
+
+/** What a node holds on this host, outside its run's storage and addresses. */
+export interface HostUse {
+  /** The paths that it has open for writing. */
+  readonly files: readonly string[];
+  /** The fixed TCP ports at which it listens. */
+  readonly ports: readonly number[];
 }

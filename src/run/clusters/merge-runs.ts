@@ -1,7 +1,8 @@
 /** Copies the shards of a sweep into one run's folder, with one verdict. */
 import { cpSync, lstatSync, realpathSync } from 'node:fs';
 import { relative } from 'node:path';
-import { withoutShard } from '../../core/model/shard.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { partCountOf, withoutShard } from '../../core/model/shard.ts';
 import { clusterFolder, clusterFolders, readCluster } from '../../store/clusters.ts';
 import {
   createIn,
@@ -18,17 +19,19 @@ import { type IsKnown, withNewFirst } from '../verdict/new-first.ts';
 /**
  * Creates a run in the results folder `outFolder`, and points `latest` to it. The caller writes its
  * reports. Throws a data error if one of the `folders`, which stay as they are, has no verdict,
- * and a usage error if they are shards of different sweeps.
+ * and a usage error if they are shards of different sweeps. `divided` is the plan that they were
+ * split from, which may itself be a shard.
  */
 export function mergeRuns(
   folders: readonly string[],
   outFolder: string,
   isKnown?: IsKnown,
+  divided?: Plan,
 ): RunResult {
   // One of them may be `latest`, which is about to move.
   const sources = folders.flatMap((each) => clusterFolders(realpathSync(each)));
   const clusters = sources.map(readCluster);
-  const whole = withoutShard(clusters[0]!.plan);
+  const whole = divided ?? withoutShard(clusters[0]!.plan);
   const merged = withNewFirst(mergeVerdicts(whole, clusters), isKnown);
   const folder = createRunFolder(outFolder, whole, new Date());
   for (const [index, { plan, verdict }] of clusters.entries()) {
@@ -40,7 +43,11 @@ export function mergeRuns(
       writeVerdict(target, own, index === 0 ? runFiles.clusterVerdict : runFiles.verdict);
     });
   }
-  const verdict = { ...merged, ...commandsOf(whole, folder) };
+  const { replay, recheck } = commandsOf(whole, folder);
+  // The steps of a shard depend on the number of its parts.
+  const parts = partCountOf(whole, clusters[0]!.plan);
+  const jobs = parts > 1 && replay.startsWith('npx dsp test ') ? ` --jobs ${parts}` : '';
+  const verdict = { ...merged, replay: replay + jobs, recheck };
   writeVerdict(folder, verdict);
   return { folder, verdict };
 }

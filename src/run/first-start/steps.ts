@@ -105,7 +105,7 @@ async function runCrashes(
   const beganNs = clock.now();
   const marks = new Map<PlannedCrash, CrashMark>();
   for (const crash of crashes) {
-    if (clock.now() >= context.deadlineNs) break;
+    if (clock.now() >= context.deadlineNs || context.run.endSteps?.aborted) break;
     const budgetNs = budgetSeconds[depth] * nsPerSecond * (crash.rank === 0 ? 2 : 1);
     const spentNs = clock.now() - beganNs;
     const meanNs = spentNs / Math.max(1, marks.size);

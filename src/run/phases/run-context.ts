@@ -58,6 +58,8 @@ export interface RunContext {
   readonly statuses?: StatusWatch | undefined;
   /** Watches for violations while the load lasts. */
   readonly loadWatch?: LoadWatch | undefined;
+  /** Aborts to let a sweep begin no further step. That is not an interruption. */
+  readonly endSteps?: AbortSignal | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */
   readonly explorationWatch?: Pick<ExploreContext, 'onProgress' | 'onFinding'> | undefined;
   /** The same object in all real clusters of one run, under which they find what they share. */

@@ -4,7 +4,7 @@ import { counted, shownList } from '../../../checkers/claims/shown.ts';
 import { usageError } from '../../core/errors.ts';
 import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { shardOf, withoutShard } from '../../core/model/shard.ts';
+import { type Shard, shardOf, splitShard, withoutShard } from '../../core/model/shard.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 
 /** A shard may be given several times: for each of its clusters, or because it was run again. */
@@ -60,10 +60,14 @@ function aspectsOf({ plan }: ShardRun): Record<string, unknown> {
   };
 }
 
-function unfinishedShards(runs: readonly ShardRun[]): ShardGap[] {
+/** `whole` is the shard that was split into the runs; by default the whole sweep. */
+export function unfinishedShards(
+  runs: readonly ShardRun[],
+  whole: Shard = { index: 1, of: 1 },
+): ShardGap[] {
   const { of } = shardOf(runs[0]!.plan)!;
   const byIndex = Map.groupBy(runs, ({ plan }) => shardOf(plan)!.index);
-  const all = Array.from({ length: of }, (_, index) => index + 1);
+  const all = splitShard(whole, of / whole.of).map(({ index }) => index);
   const gapOf = (indexes: readonly number[], problem: string): ShardGap[] => {
     const names = `shard${indexes.length === 1 ? '' : 's'} ${shownList(indexes)} of ${of}`;
     return indexes.length === 0 ? [] : [{ reason: 'torn', summary: `${names} ${problem}` }];

@@ -43,7 +43,7 @@ function socketsOf(pid: number): readonly string[] {
 }
 
 /** Processes and their files may disappear while they are read. */
-function unlessGone<T>(read: () => T, otherwise: T): T {
+export function unlessGone<T>(read: () => T, otherwise: T): T {
   try {
     return read();
   } catch {

@@ -43,7 +43,8 @@ import { nodeCommandOf, dataFolderOf } from './commands.ts';
 import { type DisksOfServers, disksOfServers } from '../disks/served/disks-of-servers.ts';
 import { withDatagramsOnHost } from './datagrams.ts';
 import { refuseFewFiles } from './file-limit.ts';
-import { foreignPathIn } from './foreign-files.ts';
+import { foreignPathIn, type RunStorage } from './foreign-files.ts';
+import { hostUseOf } from './host-use.ts';
 import { type NodeCommand, type NodeProcess, startNodeProcess } from './node-process.ts';
 import { hasHostsFiles, noHostsFile } from './hosts-file.ts';
 import { addOutsideHosts } from './outside-hosts.ts';
@@ -147,6 +148,7 @@ async function openBackend(
   const assertions = resources.use(new AssertionFiles(spec));
   const isolated = network !== undefined;
   const daemons = daemonsOf(spec, isolated);
+  const storageOf = (node: NodeId): RunStorage => runStorageOf(spec, supervisor, files, node);
   const launchExternal = externalLauncher(spec);
   return {
     launch: withSnapshots(spec, { links, files, disks, isolated }, async (node, variables) => {
@@ -192,11 +194,8 @@ async function openBackend(
       assertions,
       hasOtherStorage: !usesEnv(system),
       dataFiles: (node) => dataFilesOf(spec, disks, node),
-      foreignPathOf: (node) => (paths) =>
-        foreignPathIn(paths, {
-          folders: [runFolder, supervisor.temporaryFolder],
-          copies: files.layout?.binds.get(node)?.map(({ to }) => to) ?? [],
-        }),
+      foreignPathOf: (node) => (paths) => foreignPathIn(paths, storageOf(node)),
+      hostUseOf: (node) => hostUseOf(processes.get(node), storageOf(node), isolated),
       // In a separate network, a node has no way around the links.
       ...(network ? inOwnNetwork(network) : linkBypassChecks(spec, addressPlan, processes)),
       toxiproxy: proxy,
@@ -235,6 +234,16 @@ async function openStorage(
   const prefix = [...toxiproxyIn, ...files.namespace];
   return { files, disks: resources.use(await disksOfServers(spec, supervisor, prefix, signal)) };
 }
+
+const runStorageOf = (
+  { runFolder }: ClusterSpec,
+  { temporaryFolder }: Supervisor,
+  { layout }: PrivateFiles,
+  node: NodeId,
+): RunStorage => ({
+  folders: [runFolder, temporaryFolder],
+  copies: layout?.binds.get(node)?.map(({ to }) => to) ?? [],
+});
 
 const dataFilesOf = (
   spec: ClusterSpec,

@@ -17,9 +17,9 @@ import {
   withCoverage,
 } from '../sweep-check.ts';
 import { mergeSteps } from './steps.ts';
-import { shardOf } from '../../../core/model/shard.ts';
-import { gapsAmongShards } from '../../shards/completeness.ts';
-import { otherShards } from '../../shards/shard-result.ts';
+import { partCountOf, shardOf } from '../../../core/model/shard.ts';
+import { gapsAmongShards, unfinishedShards } from '../../shards/completeness.ts';
+import { otherShards, otherShardsNote } from '../../shards/shard-result.ts';
 import { whyNoFreshCluster } from '../../clusters/next-cluster.ts';
 
 export function mergedSweepCheck(
@@ -34,22 +34,25 @@ export function mergedSweepCheck(
   const findings = verdicts
     .flatMap(({ checks }) => checks.find(({ checker }) => checker === sweepName)?.findings ?? [])
     .filter(({ type, summary }) => type !== unfinishedCheck && !misses.has(summary))
-    .filter(({ title }) => isShard || title !== otherShards);
+    .filter(({ title }) => title !== otherShards)
+    .concat(isShard ? otherShardsNote(shardOf(plan)!) : []);
   const facts = verdicts.flatMap(({ sweepFacts }) => sweepFacts ?? []);
   const gap =
-    (isShard ? undefined : whyShardsIncomplete(clusters)) ??
+    whyShardsIncomplete(plan, clusters) ??
     whyUndecided(allSteps) ??
     chainsOf(clusters).map(whyChainUnfinished).find(Boolean) ??
     (isShard ? undefined : whyVacuous(plan, sweep, facts));
   return withCoverage(sweepCheckOf(findings), triedSteps(sweep), gap);
 }
 
-function whyShardsIncomplete(clusters: readonly JudgedCluster[]): Gap | undefined {
+function whyShardsIncomplete(plan: Plan, clusters: readonly JudgedCluster[]): Gap | undefined {
+  const shard = shardOf(plan);
+  if (shard && partCountOf(plan, clusters[0]!.plan) === 1) return undefined;
   // The plan of a later cluster differs from that of its shard.
   const runs = chainsOf(clusters).flatMap((chain) =>
     chain.map(({ verdict }) => ({ plan: chain[0]!.plan, verdict })),
   );
-  const gaps = gapsAmongShards(runs);
+  const gaps = shard ? unfinishedShards(runs, shard) : gapsAmongShards(runs);
   return gaps[0] && [gaps[0].reason, gaps.map(({ summary }) => summary).join('; ')];
 }
 

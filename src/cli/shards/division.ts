@@ -1,0 +1,93 @@
+/** Reads from the flags of `dsp test` how many shards a sweep has, and where they run. */
+import { localShards } from '../../campaign/shards/local-shards.ts';
+import { type ShardSource, splitPlan } from '../../campaign/shards/shard-source.ts';
+import { usageError } from '../../core/errors.ts';
+import { modeNameOf } from '../../core/model/mode-traits.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import type { Definitions } from '../../run/plan/definitions.ts';
+import { checkPlan } from '../../run/plan/plan.ts';
+import { announceSteps } from '../announce.ts';
+import { coordinatorFlags } from '../campaign/queue-flags.ts';
+import { coordinatorLimits, takeQueueSettings } from '../campaign/queue-settings.ts';
+import { wholeNumberFlag } from '../numbers.ts';
+import type { OneRunOptions } from '../one-run.ts';
+import type { ParsedFlags } from '../select-pattern.ts';
+
+export interface Division {
+  readonly parts: number;
+  /** For the title of the progress: `4 jobs`. */
+  readonly name: string;
+  readonly isLocal: boolean;
+  readonly source: ShardSource;
+}
+
+type DivisionOptions = Pick<OneRunOptions, 'definitions' | 'keep' | 'stopOnViolation'>;
+
+/** A sweep has about this many steps that can run apart. */
+const partsMax = 64;
+
+/** Undefined if this process runs the whole plan. */
+export function divisionOf(
+  flags: ParsedFlags,
+  plan: Plan,
+  options: DivisionOptions,
+): Division | undefined {
+  const division = flags['shards'] === undefined ? amongJobs(flags) : amongWorkers(flags, options);
+  if (division === undefined) return undefined;
+  if (modeNameOf(plan) !== 'sweep')
+    throw usageError(
+      `${division.isLocal ? '--jobs' : '--shards'}: only a sweep has steps to divide`,
+      '--nemesis sweep; dsp campaign makes runs with random faults side by side',
+    );
+  checkPlan(splitPlan(plan, division.parts)[0]!, options.definitions);
+  return division;
+}
+
+/** For `--dry-run`: lists the steps of each shard, or else those of the plan. */
+export function announceShards(
+  plan: Plan,
+  division: Division | undefined,
+  definitions: Definitions,
+): void {
+  for (const each of division ? splitPlan(plan, division.parts) : [plan])
+    announceSteps(each, definitions);
+}
+
+function amongJobs(flags: ParsedFlags): Division | undefined {
+  const stray = Object.keys(coordinatorFlags).find((name) => flags[name] !== undefined);
+  if (stray !== undefined) throw usageError(`--${stray} needs --shards`, 'for example --shards 8');
+  const text = (flags['jobs'] as string | undefined) ?? '1';
+  const parts = wholeNumberFlag('--jobs', text, 1, partsMax, 4);
+  if (parts === 1) return undefined;
+  return { parts, name: `${parts} jobs`, isLocal: true, source: localShards };
+}
+
+function amongWorkers(flags: ParsedFlags, { keep, stopOnViolation }: DivisionOptions): Division {
+  const settings = takeQueueSettings(flags);
+  if (settings === undefined)
+    throw usageError(
+      '--shards needs --queue',
+      '--jobs 4 runs four shards here, and --shard 2/4 one',
+    );
+  const parts = wholeNumberFlag('--shards', flags['shards'] as string, 1, partsMax, 8);
+  if (flags['jobs'] !== undefined)
+    throw usageError(
+      '--jobs cannot be combined with a queue: this machine runs no shard',
+      'give --workers to dsp worker',
+    );
+  if (stopOnViolation)
+    throw usageError(
+      '--stop-on-violation cannot be combined with a queue: each shard runs to its own end',
+    );
+  if (keep) throw usageError('--keep cannot be combined with a queue: workers send no disks');
+  const { address } = settings;
+  const limits = coordinatorLimits(flags, settings);
+  const source: ShardSource = async (plans, work) => {
+    const { connect } = await import('../../campaign/queue/server.ts');
+    const { queuedShards } = await import('../../campaign/shards/queued-shards.ts');
+    const { onNote } = work;
+    using server = await connect(address, { awaySecondsMax: limits.idleSeconds, onNote });
+    return await queuedShards(plans, work, { server, ...limits });
+  };
+  return { parts, name: `workers at ${address.shown}`, isLocal: false, source };
+}

@@ -1,0 +1,124 @@
+/** Executes a sweep as shards for the command line, with one progress view and one result. */
+import { rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import type { FailureKind } from '../../campaign/fingerprint.ts';
+import { isKnownUnder } from '../../campaign/policy.ts';
+import { type ShardFolders, shardLabel, splitPlan } from '../../campaign/shards/shard-source.ts';
+import { environmentError } from '../../core/errors.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { mergeRuns } from '../../run/clusters/merge-runs.ts';
+import { resolvePlan } from '../../run/plan/plan.ts';
+import { beginRedaction } from '../../run/recording/redaction.ts';
+import { copyScenario } from '../../run/recording/scenario-copy.ts';
+import { type Interruption, listenForInterruption } from '../interruption.ts';
+import {
+  firstSignalMessage,
+  type OneRun,
+  type OneRunOptions,
+  secondSignalMessage,
+} from '../one-run.ts';
+import { printMessage } from '../output.ts';
+import { progressView } from '../progress/view.ts';
+import { worstStatus } from '../verdict-status.ts';
+import type { Division } from './division.ts';
+import { shardsLine } from './progress.ts';
+
+const progressMs = 500;
+
+/** Rejects if no shard was judged. */
+export async function runShards(
+  plan: Plan,
+  options: OneRunOptions,
+  division: Division,
+): Promise<OneRun> {
+  const { outFolder, policy } = options;
+  const sharesHost = division.isLocal && !traitsOf(plan.runtime).isVirtual;
+  if (sharesHost && division.parts > availableParallelism())
+    printMessage(
+      'warning: --jobs exceeds the number of cores, and an overloaded host makes steps unknown',
+    );
+  const ended = await runWithView(plan, options, division);
+  const { stoppedBy, interruption } = ended;
+  using shards = ended.shards;
+  const { folders, errors } = shards;
+  const interruptedBy = interruption.status;
+  if (interruption.now.aborted || (folders.length === 0 && interruptedBy !== undefined))
+    return { result: undefined, interruptedBy };
+  if (folders.length === 0) throw errors[0] ?? environmentError('no shard has a result');
+  const result = mergeRuns(folders, outFolder, policy && isKnownUnder(policy), plan);
+  if (!division.isLocal) addScenario(result.folder, plan, options);
+  for (const folder of folders) rmSync(folder, { recursive: true, force: true });
+  for (const { message, hint } of errors)
+    printMessage(`dsp: ${message}${hint ? ` (${hint})` : ''}`);
+  if (sharesHost && result.verdict.errorCode === 'environment')
+    printMessage(
+      'note: if this error occurs only with --jobs, the clusters may share a port or a file',
+    );
+  const errorStatus = worstStatus(errors.map(({ exitStatus }) => exitStatus));
+  return { result, stoppedBy, interruptedBy, errorStatus };
+}
+
+/** Workers send no code, so the report's copy of a scenario is made here. */
+function addScenario(folder: string, plan: Plan, { definitions }: OneRunOptions): void {
+  using _redaction = beginRedaction(plan, definitions);
+  copyScenario(folder, plan, resolvePlan(plan, definitions));
+}
+
+interface EndedShards extends Pick<OneRun, 'stoppedBy'> {
+  readonly shards: ShardFolders;
+  readonly interruption: Pick<Interruption, 'status' | 'now'>;
+}
+
+async function runWithView(
+  plan: Plan,
+  options: OneRunOptions,
+  division: Division,
+): Promise<EndedShards> {
+  const { keep, stopOnViolation, checkDeterminism, policy, outFolder, quiet } = options;
+  const plans = splitPlan(plan, division.parts);
+  const warnings: string[] = [];
+  // Printed after the progress view closes, because closing erases its output.
+  using _warnings = { [Symbol.dispose]: () => printMessage(warnings) };
+  await using view = progressView(`${options.title} · ${division.name}`, quiet, shardsLine);
+  const firstMessage = division.isLocal
+    ? firstSignalMessage
+    : 'interrupted: merging the finished shards';
+  using interruption = listenForInterruption((first) =>
+    view.note(first ? firstMessage : secondSignalMessage),
+  );
+  const startMs = performance.now();
+  const steps = new Map<Plan, string>();
+  let finished = 0;
+  let stoppedBy: FailureKind | undefined;
+  const updateView = (): void =>
+    view.update({
+      step: 'shards',
+      elapsedSeconds: (performance.now() - startMs) / 1000,
+      finished,
+      planned: plans.length,
+      steps: plans.flatMap((each) => steps.get(each) ?? []),
+    });
+  using _timer = setInterval(updateView, progressMs);
+  const shards = await division.source(plans, {
+    settings: { keep, stopOnViolation, checkDeterminism, policy },
+    outFolder,
+    onEvent(shard, event) {
+      if (event.kind === 'step') steps.set(shard, event.step);
+      if (event.kind === 'folder' && options.verbose) view.note(event.folder);
+      if (event.kind === 'secret-kept') warnings.push(`warning: ${event.line}`);
+      if (event.kind !== 'violation') return;
+      stoppedBy ??= event.stoppedBy;
+      view.note(`${shardLabel(shard)}: ${event.line}`);
+    },
+    onEnd(shard, outcome) {
+      finished += 1;
+      steps.delete(shard);
+      view.list(`${shardLabel(shard)}: ${outcome}`);
+    },
+    onNote: (line) => view.note(line),
+    signal: interruption.graceful,
+    stopNow: interruption.now,
+  });
+  return { shards, stoppedBy, interruption };
+}
