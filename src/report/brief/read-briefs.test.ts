@@ -129,9 +129,11 @@ test('the last lines of a node are those of the start that exited', () => {
 
 test('summary.md has the logged version, and no secret or local path', () => {
   const run = recordedRun();
-  const text = summaryMarkdown(run);
+  const replay = 'npx dsp test --config /home/ann/kv.ts --option password=Hv72kPq05mWz --seed 1';
+  const text = summaryMarkdown({ ...run, verdict: { ...run.verdict, replay } });
+  expect(text).toContain('--seed 1 --scenario scenario.ts');
   expect(text).toContain('its log says "kv version 1.2.3"');
-  for (const hidden of [run.folder, '/home/', 'Zq81xLw93kTr', 'report.html'])
+  for (const hidden of [run.folder, '/home/', 'Zq81xLw93kTr', 'Hv72kPq05mWz', 'report.html'])
     expect(text).not.toContain(hidden);
 });
 

@@ -32,6 +32,8 @@ import { readSetUp, type TestedSetUp } from '../brief/set-up.ts';
 import { bugReportMarkdown } from './bug-report.ts';
 import { repeatsExactly } from './command-labels.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
+import { clusterFolder } from '../../store/clusters.ts';
+import { redactor } from '../../core/redaction/current.ts';
 
 const findingsMax = 10;
 export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠️' } as const;
@@ -40,12 +42,17 @@ export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠
 export function summaryMarkdown(run: JudgedRun): string {
   if (run.verdict.verdict !== 'invalid') return overviewMarkdown(run);
   const briefs = readBriefs(run);
-  const setUp = mapStrings(readSetUp(run.folder, run.plan), withoutLocalPaths);
-  const portable = { ...run, verdict: mapStrings(redactStored(run.verdict), withoutLocalPaths) };
+  const folder = clusterFolder(run.folder, run.verdict.findings[0]?.cluster);
+  const setUp = mapStrings(readSetUp(folder, run.plan), withoutLocalPaths);
+  const portable = { ...run, verdict: mapStrings(redactStored(run.verdict), shareable) };
   return briefs.length > 0
     ? bugReportMarkdown(portable, briefs, setUp)
     : overviewMarkdown(portable, setUp);
 }
+
+/** A verdict keeps its commands intact, although an option in them may be a password. */
+const shareable = (text: string, field: string): string =>
+  withoutLocalPaths(field === 'replay' ? redactor().text(text) : text);
 
 function overviewMarkdown(run: JudgedRun, setUp?: TestedSetUp): string {
   const { plan, verdict } = run;
