@@ -137,6 +137,15 @@ test('summary.md has the logged version, and no secret or local path', () => {
     expect(text).not.toContain(hidden);
 });
 
+test("a suggested scenario's command keeps the run's flags, but for those of its faults", () => {
+  const run = recordedRun();
+  const replay =
+    "npx dsp test --nemesis partition --option partition.shape=one --option 'a=b --jobs 2' --seed 1";
+  expect(readBriefs({ ...run, verdict: { ...run.verdict, replay } })[0]!.scenario?.command).toBe(
+    "npx dsp test --option 'a=b --jobs 2' --seed 1 --scenario scenario.ts",
+  );
+});
+
 const outputsOf = (run: JudgedRun): string[] => [
   closingText(run, plain).join('\n'),
   junitXml([run]),

@@ -92,7 +92,9 @@ function briefOf(run: Run, finding: Finding, cluster: ClusterRecord): FindingBri
     logLines: briefLogLines(symptom, suspects, cluster),
     scenario:
       bare.scenario ??
-      (needsScenario ? suggestedScenario(finding, cluster.marks, run.verdict.replay) : undefined),
+      (needsScenario
+        ? suggestedScenario(finding, cluster.marks, run.verdict.replay, run.plan.nemeses)
+        : undefined),
   };
 }
 

@@ -5,6 +5,7 @@ import type { Entry } from '../../core/history/entry.ts';
 import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 import { failureRateText, readReproduction } from '../../store/reproduction.ts';
 import type { BriefScenario } from './model.ts';
+import { sweepName } from '../../core/model/sweep.ts';
 
 /** A damaged file counts as no measurement, since the rest of a report does not depend on it. */
 export function measuredScenario(folder: string, finding: Finding): BriefScenario | undefined {
@@ -20,15 +21,20 @@ export function measuredScenario(folder: string, finding: Finding): BriefScenari
   }
 }
 
-/** `replay` is the command of the run. */
+/** `replay` and `nemeses` are those of the run. */
 export function suggestedScenario(
   finding: Finding,
   marks: readonly Entry[],
   replay: string,
+  nemeses: readonly string[],
 ): BriefScenario | undefined {
   const suggestion = suggestScenario(finding, marks);
   return (
-    suggestion && { rate: undefined, source: suggestion.source, command: scenarioCommandOf(replay) }
+    suggestion && {
+      rate: undefined,
+      source: suggestion.source,
+      command: scenarioCommandOf(replay, nemeses),
+    }
   );
 }
 
@@ -39,8 +45,12 @@ const faultFlags =
 /** Reaches to the next flag that is not within quotes. */
 const flagWithValue = /(?:'[^']*'|\\'|(?! --)[^'])+/g;
 
-function scenarioCommandOf(replay: string): string | undefined {
+function scenarioCommandOf(replay: string, nemeses: readonly string[]): string | undefined {
   if (!/^(npx )?dsp test /.test(replay)) return undefined;
   const flags = replay.match(flagWithValue) ?? [];
-  return [...flags.filter((flag) => !faultFlags.test(flag)), '--scenario scenario.ts'].join(' ');
+  // A scenario refuses the options of random faults, such as `kill.target`.
+  const families = new Set(nemeses.filter((name) => name !== sweepName));
+  const isOfFaults = (flag: string): boolean =>
+    faultFlags.test(flag) || families.has(/^--option '?([\w-]+)\./.exec(flag)?.[1] ?? '');
+  return [...flags.filter((flag) => !isOfFaults(flag)), '--scenario scenario.ts'].join(' ');
 }
