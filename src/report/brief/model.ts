@@ -47,8 +47,10 @@ export interface BriefLogLine {
 }
 
 export interface BriefScenario {
-  /** `fails 4 times in 10`; undefined if it is only suggested. */
+  /** `fails 4 times in 10`; undefined if it was not measured. */
   readonly rate: string | undefined;
+  /** The failed run executed it. Otherwise one without a rate is only a suggestion. */
+  readonly isOriginal?: true;
   readonly source: string | undefined;
   readonly command: string | undefined;
 }

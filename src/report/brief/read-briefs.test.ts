@@ -146,6 +146,13 @@ test("a suggested scenario's command keeps the run's flags, but for those of its
   );
 });
 
+test('a run of a scenario shows that one, and suggests no other', () => {
+  const run = recordedRun();
+  writeFileSync(join(run.folder, 'scenario.ts'), '// as the user wrote it');
+  expect(summaryMarkdown(run)).toContain('// as the user wrote it');
+  expect(summaryMarkdown(run)).not.toContain('not yet');
+});
+
 const outputsOf = (run: JudgedRun): string[] => [
   closingText(run, plain).join('\n'),
   junitXml([run]),

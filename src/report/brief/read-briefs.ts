@@ -16,7 +16,7 @@ import { briefLogLines } from './log-lines.ts';
 import { mapStrings } from './map-strings.ts';
 import type { FindingBrief } from './model.ts';
 import { withoutLocalPaths } from './portable.ts';
-import { measuredScenario, suggestedScenario } from './scenario.ts';
+import { measuredScenario, originalScenario, suggestedScenario } from './scenario.ts';
 import { suspectFaults } from './suspect-faults.ts';
 import { symptomOf } from './symptom.ts';
 import { clusterFolder } from '../../store/clusters.ts';
@@ -92,6 +92,7 @@ function briefOf(run: Run, finding: Finding, cluster: ClusterRecord): FindingBri
     logLines: briefLogLines(symptom, suspects, cluster),
     scenario:
       bare.scenario ??
+      originalScenario(run.folder, run.verdict.replay) ??
       (needsScenario
         ? suggestedScenario(finding, cluster.marks, run.verdict.replay, run.plan.nemeses)
         : undefined),

@@ -1,4 +1,6 @@
 /** The scenario of a brief: the one that `dsp shrink` has seen fail, or else a suggestion. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { suggestScenario } from '../../core/causes/suggestion.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -6,6 +8,8 @@ import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 import { failureRateText, readReproduction } from '../../store/reproduction.ts';
 import type { BriefScenario } from './model.ts';
 import { sweepName } from '../../core/model/sweep.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import { isPlainFile } from '../../store/stamped-log.ts';
 
 /** A damaged file counts as no measurement, since the rest of a report does not depend on it. */
 export function measuredScenario(folder: string, finding: Finding): BriefScenario | undefined {
@@ -19,6 +23,14 @@ export function measuredScenario(folder: string, finding: Finding): BriefScenari
   } catch {
     return undefined;
   }
+}
+
+/** The scenario that the run itself executed, if it kept a copy. */
+export function originalScenario(folder: string, replay: string): BriefScenario | undefined {
+  const path = join(folder, runFiles.scenario);
+  if (!isPlainFile(path)) return undefined;
+  const source = readFileSync(path, 'utf8');
+  return { rate: undefined, isOriginal: true, source, command: scenarioCommandOf(replay, []) };
 }
 
 /** `replay` and `nemeses` are those of the run. */

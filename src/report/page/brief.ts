@@ -85,9 +85,11 @@ function foldedList<Item extends { readonly timeNs: number }>(
   ];
 }
 
-function scenarioPart({ rate, source, command }: BriefScenario): HTMLElement {
-  const title =
-    rate === undefined ? 'Scenario to try: not yet seen to fail' : `Reproduction: ${rate}`;
+function scenarioPart({ rate, isOriginal, source, command }: BriefScenario): HTMLElement {
+  const unmeasured = isOriginal
+    ? 'The scenario of this run'
+    : 'Scenario to try: not yet seen to fail';
+  const title = rate === undefined ? unmeasured : `Reproduction: ${rate}`;
   const commandPart = commandRow(rate === undefined ? 'Try' : 'Repeat', command);
   if (source === undefined) return part(title, commandPart);
   // Only the body of `run` is shown, and the button copies the whole file.

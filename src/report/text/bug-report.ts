@@ -133,13 +133,14 @@ function commandsMarkdown(
   { scenario }: FindingBrief,
   finding: Finding,
 ): string[] {
-  const { rate, source, command } = scenario ?? {};
+  const { rate, isOriginal, source, command } = scenario ?? {};
   const script = [
     ...(source === undefined ? [] : [codeBlock(`// scenario.ts\n${source.trimEnd()}`, 'ts')]),
     ...(command === undefined ? [] : [codeBlock(portableCommand(command), 'sh')]),
     ...(source?.includes('step(') ? [stepLegend] : []),
   ];
-  const original = codeBlock(verdict.replay, 'sh');
+  const original =
+    isOriginal && command !== undefined ? script.join('\n\n') : codeBlock(verdict.replay, 'sh');
   if (rate !== undefined)
     return [
       '### How to reproduce it',
@@ -163,7 +164,9 @@ function commandsMarkdown(
     '### What to try',
     'This command found the failure. Timing differs between runs, so it may pass next time:',
     original,
-    ...(shorter.length > 0 ? ['This shorter test has not yet been seen to fail:', ...shorter] : []),
+    ...(shorter.length > 0 && !isOriginal
+      ? ['This shorter test has not yet been seen to fail:', ...shorter]
+      : []),
     "`npx dsp shrink` on the test's results searches for steps that fail again, and measures how often.",
   ];
 }
