@@ -13,7 +13,8 @@ export async function measurePlan(
   signal: AbortSignal,
 ): Promise<MeasuredRate> {
   using scratch = temporaryFolder();
-  await using pool = new ClusterPool(jobs);
+  // A service may use an outside database, which two runs would share unnoticed.
+  await using pool = new ClusterPool(jobs ?? 1);
   const runs = Array.from({ length: sampleSizes.small }, async (_, index) => {
     const outcome = await pool.run(plan, join(scratch.path, String(index)), signal);
     return outcome && outcome.how === 'judged' && failsAs(failure, outcome.verdict);

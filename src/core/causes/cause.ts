@@ -20,6 +20,8 @@ interface CauseSpan {
 export interface StepCause extends CauseSpan {
   /** As `sweep.only` takes it. A crash at a point has its state: `before-sync:wal@torn`. */
   readonly id: string;
+  /** It did not observe its condition, though its faults may have done harm. */
+  readonly hasMissed?: boolean;
 }
 
 export interface FaultCause extends CauseSpan {
@@ -48,11 +50,12 @@ export const faultCausesIn = (marks: readonly Entry[]): FaultCause[] =>
     }));
 
 /** The step as a whole. The faults of its audit count, because they touch nodes too. */
-export function wholeStepOf({ id, from, to, marks }: StepSpan): StepCause {
+export function wholeStepOf({ id, from, to, marks, ended }: StepSpan): StepCause {
   const faults = faultCausesIn(marks);
   const end = marks.find(({ f }) => f === 'sweep-step-ended' || f === 'heal') ?? marks.at(-1)!;
   return {
     id,
+    hasMissed: ended?.missed !== undefined,
     from,
     to,
     seconds: secondsBetween(marks[0]!, end),

@@ -99,3 +99,12 @@ test('writes only the names of roles as variables', () => {
     "await cluster.kill({ variable: 'exit()' });",
   ]);
 });
+
+test('an earlier step that hit nothing does not end the round', () => {
+  const ended = [{ process: 'phase', f: 'sweep-step-ended', value: { missed: 'no leader' } }];
+  const marks = marksOf(step('calm'), step('a'), ended, step('b'), ended);
+  expect(bodyOf(translateCauses(suspectsOf(findingIn('b'), marks).prefix, { marks }))).toEqual([
+    "await step('a', { optional: true });",
+    "await step('b');",
+  ]);
+});

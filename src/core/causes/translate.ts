@@ -29,6 +29,8 @@ interface Moment {
 }
 
 const calmSeconds = 2;
+/** Of more steps than this, one often hits nothing, which would end the round before the last. */
+const requiredStepsMax = 3;
 /** Fewer writes may have been luck, and a longer wait would come near a scenario's timeout. */
 const writesMin = 10;
 const observedSecondsMax = 10;
@@ -49,7 +51,9 @@ export function translateCauses(
   };
   for (const [position, { cause, isStart }] of moments.entries()) {
     if ('id' in cause) {
-      statements.push(callOf('step', cause.id));
+      const mayMiss = cause.hasMissed === true || causes.length > requiredStepsMax;
+      const options = mayMiss && cause !== causes.at(-1) ? [{ optional: true }] : [];
+      statements.push(callOf('step', cause.id, ...options));
       variables.leader = undefined;
       continue;
     }

@@ -30,7 +30,7 @@ export interface ScenarioContext {
   readonly until: ScenarioWaits;
   readonly load: ScenarioLoad;
   /** Performs a step of the sweep, and then audits unless a fault of the script is active. */
-  readonly step: (id: string) => Promise<void>;
+  readonly step: (id: string, options?: { readonly optional?: boolean }) => Promise<void>;
   /** Waits for recovery, and reads written keys through every node. No fault may be active. */
   readonly audit: () => Promise<void>;
 }

@@ -63,7 +63,8 @@ export class StepControls {
   checkpoint: (upTo: 'recovery' | 'audit', innerStep?: ClusterStep) => Promise<boolean> =
     async () => true;
   /** Performs a step by its id, as a part of a scenario. */
-  runStep: (id: string) => Promise<void> = async () => {};
+  runStep: (id: string, options?: { readonly optional?: boolean }) => Promise<void> =
+    async () => {};
   /** No fault has started or ended since the last checkpoint with an audit. */
   isAudited = false;
   /** These teach the sweep its points. `onSurge` resolves with whether it wants a longer one. */

@@ -197,7 +197,7 @@ export class ClusterSweep {
     this.#run.interpreter.showStep(`${name.id}${position}`);
     controls.beginStep(name.id);
     controls.checkpoint = (upTo, inner) => this.#checkpoint(upTo, name.id, inner ?? step);
-    controls.runStep = (id) => runInnerStep(controls, this.#swept, id);
+    controls.runStep = (id, options) => runInnerStep(controls, this.#swept, id, options);
     this.#auditor.beginStep();
     await (step ? this.#runFaults(step) : this.#runCalm());
     controls.calmDown();

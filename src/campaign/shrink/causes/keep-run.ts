@@ -6,8 +6,9 @@ import { scenarioFileOf } from '../../../core/model/scenarios.ts';
 import { quoted } from '../../../core/text/shell-quoting.ts';
 import { writeGeneratedScenario } from '../../../store/generated-scenario.ts';
 import { readHistory } from '../../../store/read-history.ts';
-import { readPlan } from '../../../store/read-run.ts';
-import { createRunFolder, runFiles } from '../../../store/run-folder.ts';
+import { readPlan, readVerdict } from '../../../store/read-run.ts';
+import { createRunFolder, runFiles, writeVerdict } from '../../../store/run-folder.ts';
+import { isFindingOf, type TargetFailure } from '../same-failure.ts';
 
 /** Returns the new folder. With `script`, its plan and its commands name its `scenario.ts`. */
 export function keepRun(
@@ -34,4 +35,14 @@ export function keepRun(
     writeFileSync(join(folder, name), `${JSON.stringify(content, null, 2)}\n`);
   }
   return folder;
+}
+
+/** Puts the failure in the run's headline, unless a more severe one is there. */
+export function leadWithFailure(folder: string, failure: TargetFailure): void {
+  const verdict = readVerdict(folder);
+  const { kind, findings } = verdict;
+  const first = findings.find((each) => each.kind === kind && isFindingOf(failure, each));
+  if (first === undefined || first === findings[0]) return;
+  const others = findings.filter((each) => each !== first);
+  writeVerdict(folder, { ...verdict, summary: first.summary, findings: [first, ...others] });
 }

@@ -24,7 +24,7 @@ import {
   stepsOfCandidate,
   withoutFaults,
 } from './candidates.ts';
-import { keepRun } from './keep-run.ts';
+import { keepRun, leadWithFailure } from './keep-run.ts';
 import { readFinding } from './recorded-finding.ts';
 import { scenarioTestFile } from './scenario-test.ts';
 import {
@@ -125,6 +125,7 @@ function write(
   const script = isScripted ? runner.scriptOf(candidate) : undefined;
   const source = script && scenarioSource(script);
   const folder = keepRun(failing.folder!, outFolder, script);
+  leadWithFailure(folder, failure);
   const loadSeconds = isScripted ? candidate.repeat * roundSecondsOf(candidate.causes) : 60;
   const test = scenarioTestFile({
     script,

@@ -28,9 +28,9 @@ export function scenarioContextOf(controls: StepControls, role: RoleNodes): Scen
     cluster: clusterOf(controls, role, faults),
     until: waitsOf(controls, role, faults),
     load: paceOf(controls),
-    step(id) {
+    step(id, options) {
       faults.forgetEvents();
-      return controls.runStep(id);
+      return controls.runStep(id, options);
     },
     audit: () => awaitCheckpoint(controls, 'audit'),
   };

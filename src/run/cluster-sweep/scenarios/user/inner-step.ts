@@ -4,6 +4,7 @@ import type { StepControls } from '../../controls.ts';
 import { standsForFiles } from '../../damage/file-steps.ts';
 import { performStep, requireCondition } from '../../scripts/perform.ts';
 import { findStep, type SweptCluster } from '../../steps/plan-steps.ts';
+import { allowOptions } from '../context/arguments.ts';
 import { awaitCheckpoint } from '../context/waits.ts';
 import { Unreached } from '../unreached.ts';
 
@@ -11,7 +12,9 @@ export async function runInnerStep(
   controls: StepControls,
   cluster: SweptCluster,
   id: string,
+  options: { readonly optional?: boolean } = {},
 ): Promise<void> {
+  allowOptions(options, 'optional');
   const { step, whyNot } = findStep(id, cluster);
   if (step.fault === 'scenario' && step.scenario.definition)
     throw usageError(`${id} is a scenario`, 'call its run() with the context');
@@ -29,5 +32,5 @@ export async function runInnerStep(
     await awaitCheckpoint(controls, 'audit', step);
     await requireCondition(controls, step);
   });
-  if (missed !== undefined) controls.miss(`${id}: ${missed}`);
+  if (missed !== undefined && !options.optional) controls.miss(`${id}: ${missed}`);
 }
