@@ -108,16 +108,17 @@ function faultCommands(code: string): CiCommand[] {
   const hasFaults = /\bnemesis\s*([,}]|:(?!\s*\[\s*(['"]none['"]\s*)?\]))/.test(code);
   if (!hasFaults) return [addedSweep];
   // A running cluster gets no faults besides those that its owner has chosen.
-  const isOwnCluster = !hasActions(code) && !hasAddresses(code);
-  return [randomFaultsCommand(code), ...(isOwnCluster ? [addedSweep] : [])];
+  return [randomFaultsCommand(code), ...(isOwnCluster(code) ? [addedSweep] : [])];
 }
+
+const isOwnCluster = (code: string): boolean => !hasActions(code) && !hasAddresses(code);
 
 const hasTimeLimit = (code: string): boolean => /\btimeLimit\s*[:,}]/.test(code);
 
 const sweepCommand = (code: string, flags: readonly string[]): CiCommand =>
   isSimulated(code)
     ? campaignCommand('the sweep', [...flags, '--seeds', '5'])
-    : { name: 'test', flags, why: 'the sweep, one fault at a time' };
+    : { name: 'test', flags, why: 'the sweep, one fault at a time', mayShard: isOwnCluster(code) };
 
 function randomFaultsCommand(code: string): CiCommand {
   const faults = 'the configured faults';

@@ -15,6 +15,8 @@ export interface CiCommand {
   readonly flags: readonly string[];
   /** Why the job runs it. */
   readonly why: string;
+  /** It sweeps a cluster that dsp starts, which takes long enough to be worth several runners. */
+  readonly mayShard?: boolean;
 }
 
 export interface Job {
@@ -31,6 +33,10 @@ export interface Job {
 
 export const workflowText = (service: CiService, job: Job): string =>
   service === 'github' ? github(job) : gitlab(job);
+
+/** Whether the job becomes a matrix of shards, and a job that merges them. */
+export const hasShards = (service: CiService, { commands }: Job): boolean =>
+  service === 'github' && commands.length === 1 && commands[0]!.mayShard === true;
 
 /** The job's name, quoted for YAML if necessary. */
 export const jobName = (folder: string): string => scalar(`dsp ${folder}`.trim());
@@ -173,35 +179,44 @@ const dspSteps = (job: Job): readonly string[] => [
   ]),
 ];
 
-/** The GitHub steps that publish the summary and upload the results, even after a failure. */
-function resultSteps(job: Job): readonly string[] {
+const ownResultsStep = ({ folder }: Job): readonly string[] => [
+  ...step('test ! -d results || sudo chown -R "$(id -u):$(id -g)" results', folder),
+  '  if: always()',
+];
+
+function summaryStep(job: Job): readonly string[] {
   const summaries = resultFolders(job).map((each) => `${each}/summary.md`);
-  const paths = resultFolders(job).map((each) => pattern(job.folder, each));
   return [
-    ...step('test ! -d results || sudo chown -R "$(id -u):$(id -g)" results', job.folder),
-    '  if: always()',
     '# The summary also lists the faults that this runner could not inject.',
     ...step(`cat ${summaries.join(' ')} >> "$GITHUB_STEP_SUMMARY"`, job.folder),
     '  if: always()',
-    '- if: always()',
-    '  uses: actions/upload-artifact@v7',
-    '  with:',
-    '    name: dsp',
-    `    # ${whyExcluded}`,
-    '    path: |',
-    ...paths.map((path) => `      ${path}`),
-    // The patterns apply in order, so exclusions come last.
-    ...excludedFiles.map((files) => `      !${pattern(job.folder, files)}`),
   ];
 }
+
+/** Uploads the results even after a failure. A job that is run again replaces its artifact. */
+const uploadStep = (job: Job, name: string): readonly string[] => [
+  '- if: always()',
+  '  uses: actions/upload-artifact@v7',
+  '  with:',
+  `    name: ${name}`,
+  '    overwrite: true',
+  `    # ${whyExcluded}`,
+  '    path: |',
+  ...resultFolders(job).map((each) => `      ${pattern(job.folder, each)}`),
+  // The patterns apply in order, so exclusions come last.
+  ...excludedFiles.map((files) => `      !${pattern(job.folder, files)}`),
+];
 
 const github = (job: Job): string => `name: ${jobName(job.folder)}
 ${explores(job) ? exploringTriggers : 'on: [push, pull_request]'}
 permissions:
   contents: read
 jobs:
-  dsp:
-    runs-on: ubuntu-24.04
+${hasShards('github', job) ? shardedJobs(job) : singleJob(job)}
+`;
+
+/** The keys of a GitHub job, up to the steps that keep its results. */
+const testingKeys = (job: Job): string => `    runs-on: ubuntu-24.04
     timeout-minutes: ${timeoutMinutes(job)}
     steps:
       - uses: actions/checkout@v7
@@ -209,8 +224,39 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
 ${indented(6, [...serverSteps(job.servers), ...installSteps(job)])}
       # Build or install your server here.
-${indented(6, [...dspSteps(job), ...resultSteps(job)])}
-`;
+${indented(6, [...dspSteps(job), ...ownResultsStep(job)])}`;
+
+const singleJob = (job: Job): string => `  dsp:
+${testingKeys(job)}
+${indented(6, [...summaryStep(job), ...uploadStep(job, 'dsp')])}`;
+
+/** The merge runs even if the workflow is cancelled, because a skipped job counts as passed. */
+function shardedJobs(job: Job): string {
+  const sweep = job.commands[0]!;
+  const flags = [...sweep.flags, '--shard', '${{ matrix.shard }}/${{ strategy.job-total }}'];
+  const merge = `${job.packages.dsp} merge "$RUNNER_TEMP/shards" --out results`;
+  return `  shard:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+${testingKeys({ ...job, commands: [{ ...sweep, flags }] })}
+${indented(6, uploadStep(job, 'dsp-shard-${{ matrix.shard }}'))}
+  # Only this job judges the whole sweep. It fails if a shard is missing.
+  dsp:
+    needs: shard
+    if: always()
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+${indented(6, installSteps(job))}
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: dsp-shard-*
+          path: \${{ runner.temp }}/shards
+${indented(6, [...step(merge, job.folder), ...summaryStep(job), ...uploadStep(job, 'dsp')])}`;
+}
 
 /** A relative `cd`, because the lines of a GitLab script share one shell. */
 const changeFolder = (from: string, to: string): readonly string[] =>

@@ -99,8 +99,20 @@ test.each([
   for (const each of ['github', 'gitlab'] as const) {
     const { init, read } = project({ 'dsp.config.ts': config, 'other.ts': sweep });
     const job = JSON.stringify(read(init(each)[0]!));
-    expect(job.match(/(?<=-- dsp )\w.*?(?= --out results)/g)).toEqual(commands);
+    expect(job.match(/(?<=-- dsp )(?!merge)\w.*?(?= --shard| --out results)/g)).toEqual(commands);
   }
+});
+
+test.each([
+  ["nemesis: ['sweep']", true],
+  ["nemesis: ['sweep'], addresses: ['10.0.0.1:80']", false],
+  ["nemesis: ['sweep'], actions: { pay }", false],
+  ["nemesis: ['kill']", false],
+])('the job for GitHub of %s merges shards: %s', (config, isSharded) => {
+  const { init, read } = project({ 'dsp.config.ts': config });
+  const { jobs } = read(init('github')[0]!) as { jobs: Record<string, object> };
+  expect(Object.keys(jobs)).toEqual(isSharded ? ['shard', 'dsp'] : ['dsp']);
+  expect(/dsp test --shard.*"needs":"shard".*dsp merge/.test(JSON.stringify(jobs))).toBe(isSharded);
 });
 
 test('a new job with traffic does not run the example actions', () => {

@@ -11,7 +11,7 @@ import { configText } from './config-text.ts';
 import { type Installation, installation } from './package-manager.ts';
 import { foldersUp, readProjectFile } from './project-files.ts';
 import type { InitRow } from './row.ts';
-import { type CiService, jobName, workflowText } from './workflow-text.ts';
+import { type CiService, hasShards, jobName, workflowText } from './workflow-text.ts';
 import { alreadyExists } from './write-config.ts';
 
 export interface Workflow {
@@ -89,6 +89,7 @@ export function writeWorkflow({ service, root, folder, file, path }: Workflow): 
   const isIncluded = service === 'gitlab' && file !== gitlabFile;
   return [
     ...rows,
+    ...(hasShards(service, job) ? [mergeRow] : []),
     ...(service === 'gitlab' && job.usesDocker ? [remoteDaemonRow] : []),
     ['job uses', `Node ${node.major}`, node.file ?? 'no file pins a version'],
     ...(isIncluded ? [['next', `add "include: ${file}"`, `to ${gitlabFile}`]] : []),
@@ -107,6 +108,8 @@ function withConfiguredPackages(packages: Installation, root: string, code: stri
   const others = configuredPackages(code, join(root, packages.folder)).map((each) => quoted(each));
   return { ...packages, install: [packages.install, ...others].join(' ') };
 }
+
+const mergeRow: InitRow = ['job runs', 'dsp merge', 'the sweep is divided among four runners'];
 
 const remoteDaemonRow: InitRow = [
   'job omits',

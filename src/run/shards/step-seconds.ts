@@ -36,8 +36,10 @@ export function estimatedSeconds(step: ClusterStep, stormSeconds: number): numbe
   if (step.fault === 'action')
     return step.mayOverlap ? secondsOfActions[step.variant] : usualSeconds.longAction;
   if (standsForFiles(step)) return usualSeconds.eachFile;
-  if (step.fault === 'scenario')
-    return secondsOfScenarios.get(step.scenario.name) ?? usualSeconds.scenario;
+  if (step.fault === 'scenario') {
+    const { name, definition } = step.scenario;
+    return (secondsOfScenarios.get(name) ?? usualSeconds.scenario) * (definition?.repeat ?? 1);
+  }
   if (step.role !== undefined && !isReplicated(step.role)) return usualSeconds.singleNode;
   return secondsOfFaults[step.fault] ?? usualSeconds.fault;
 }
