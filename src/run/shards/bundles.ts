@@ -6,28 +6,27 @@
  * of a recovery with the crash before it.
  */
 import type { Plan } from '../../core/model/plan.ts';
-import { originOf } from '../cluster-sweep/points/budgets.ts';
+import type { PointOrigin } from '../cluster-sweep/points/budgets.ts';
 import { periodOf } from '../cluster-sweep/points/survey.ts';
 import { stepNameOf } from '../cluster-sweep/steps/names.ts';
-import type { ClusterStep } from '../cluster-sweep/steps/step.ts';
+import { type ClusterStep, occasions } from '../cluster-sweep/steps/step.ts';
 
-export const bundleOfPoints = (origin: string): string => `points of ${origin}`;
+export const bundleOfOrigin = (origin: PointOrigin, plan: Pick<Plan, 'roles'>): string =>
+  typeof origin === 'string' ? `points of ${origin}` : bundleOf(origin, plan);
 
+/** For a planned step. A learned point is in the bundle of its origin. */
 export function bundleOf(step: ClusterStep, plan: Pick<Plan, 'roles'>): string {
   const { id } = stepNameOf(step, plan);
-  if (step.fault === 'crash-point') {
-    // Every shard knows a point that the user has named. It may need the duration of its action.
-    if (step.statesMax === undefined && step.source?.fault !== 'action') return id;
-    const origin = originOf(step);
-    return typeof origin === 'string' ? bundleOfPoints(origin) : bundleOf(origin, plan);
-  }
+  // Every shard knows a point that the user has named. It may need the duration of its action.
+  if (step.fault === 'crash-point')
+    return step.source?.fault === 'action' ? step.source.family : id;
   // The kill comes after half of the time that the action took by itself.
   if (step.fault === 'action' && step.variant === 'kill') return step.family;
   if (step.fault === 'scenario' && step.scenario.name === 'surge+kill')
-    return bundleOfPoints('load');
+    return bundleOfOrigin('load', plan);
   // The first finds out whether voters are loyal to their leader, which the second must know.
   if (step.fault === 'scenario' && ['shorter-log', 'voter-restart'].includes(step.scenario.name))
     return `voters of ${step.role.name}`;
-  const { kind } = periodOf(step);
-  return kind === 'other' ? id : bundleOfPoints(kind);
+  const occasion = occasions.find((each) => each === periodOf(step).kind);
+  return occasion === undefined ? id : bundleOfOrigin(occasion, plan);
 }

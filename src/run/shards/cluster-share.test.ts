@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { configSchema } from '../../config/schema.ts';
 import { settingsFromConfig } from '../../config/settings.ts';
-import { budgetOfShard, budgetOfSweep } from '../cluster-sweep/points/budgets.ts';
+import { budgetOfShard, budgetOfSweep, originOf } from '../cluster-sweep/points/budgets.ts';
 import { parsePointStep } from '../cluster-sweep/points/point-names.ts';
 import { stepNameOf } from '../cluster-sweep/steps/names.ts';
 import { assumedCluster, plannedSteps } from '../cluster-sweep/steps/plan-steps.ts';
@@ -29,7 +29,7 @@ function sharded(of: number, options: Record<string, string> = {}) {
 const idOf = (step: ClusterStep): string => stepNameOf(step, etcd).id;
 const many = sharded(12);
 const stepNamed = (id: string) => many.steps.find((step) => idOf(step) === id);
-const learned = (id: string): PointStep => ({ ...parsePointStep(id, stepNamed)!, statesMax: 2 });
+const learned = (id: string): PointStep => parsePointStep(id, stepNamed)!;
 
 test('a step that all shards plan has one owner, and no step has two, whatever they observe', () => {
   const view = fc.record({
@@ -75,7 +75,7 @@ const shownBy = [
 ] as const;
 
 test.each(shownBy)('the point %s belongs to the shard that runs %s', (point, step) => {
-  const owners = many.shares.filter((share) => share.owns(learned(point)));
+  const owners = many.shares.filter((share) => share.hasPointsOf(originOf(learned(point))));
   expect(owners.map((share) => share.stepsToRun(many.steps).map(idOf))).toEqual([
     expect.arrayContaining([step, 'kill:leader', 'kill:all']),
   ]);
@@ -84,7 +84,7 @@ test.each(shownBy)('the point %s belongs to the shard that runs %s', (point, ste
 test('the shards together spend a little more on points than one sweep', () => {
   const points = shownBy.map(([id]) => learned(id));
   const total = many.shares
-    .map((share) => points.filter((step) => share.owns(step)))
+    .map((share) => points.filter((step) => share.hasPointsOf(originOf(step))))
     .reduce((sum, own) => sum + budgetOfShard(own, 'reduced'), 0);
   expect(total / budgetOfSweep(points, 'reduced')).toBeCloseTo(1.2, 1);
 });

@@ -14,7 +14,7 @@ import { type ClusterStep, occasions, showsCrashPoints } from '../cluster-sweep/
 import { firstStart, namesFirstStart } from '../first-start/marks.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { stormSecondsOf } from '../plan/sweep-settings.ts';
-import { bundleOf, bundleOfPoints } from './bundles.ts';
+import { bundleOf, bundleOfOrigin } from './bundles.ts';
 import { divideWork, type BundleOwner, type WorkEstimate } from './division.ts';
 import { estimatedSeconds } from './step-seconds.ts';
 
@@ -48,8 +48,8 @@ export class ClusterShare {
     return this.#has(firstStart);
   }
 
-  owns(step: ClusterStep): boolean {
-    return this.#has(bundleOf(step, this.#assumed.plan));
+  hasPointsOf(origin: PointOrigin): boolean {
+    return this.#has(bundleOfOrigin(origin, this.#assumed.plan));
   }
 
   /**
@@ -58,12 +58,10 @@ export class ClusterShare {
    * ordinary start, which would else count as those of each recovery.
    */
   stepsToRun(planned: readonly ClusterStep[]): ClusterStep[] {
-    const hasPoints = originsIn(this.#assumed, planned).some((origin) =>
-      this.#has(bundleOfOrigin(origin, this.#assumed.plan)),
-    );
-    const lastOwn = planned.findLastIndex((step) => this.owns(step));
+    const hasPoints = originsIn(this.#assumed, planned).some((origin) => this.hasPointsOf(origin));
+    const lastOwn = planned.findLastIndex((step) => this.#owns(step));
     return planned.filter((step, index) => {
-      if (this.owns(step)) return true;
+      if (this.#owns(step)) return true;
       if (step.fault !== 'kill') return false;
       if (step.target === 'leader') return hasPoints || index < lastOwn;
       return step.target === 'all' && hasPoints;
@@ -73,9 +71,13 @@ export class ClusterShare {
   divided(planned: readonly ClusterStep[]): ShardSteps {
     const idOf = (step: ClusterStep): string => stepNameOf(step, this.#assumed.plan).id;
     return {
-      own: planned.filter((step) => this.owns(step)).map(idOf),
-      elsewhere: planned.filter((step) => !this.owns(step)).map(idOf),
+      own: planned.filter((step) => this.#owns(step)).map(idOf),
+      elsewhere: planned.filter((step) => !this.#owns(step)).map(idOf),
     };
+  }
+
+  #owns(step: ClusterStep): boolean {
+    return this.#has(bundleOf(step, this.#assumed.plan));
   }
 
   #has(bundle: string): boolean {
@@ -112,6 +114,3 @@ function workOfPoints(cluster: SweptCluster): WorkEstimate[] {
 
 const originsIn = (cluster: SweptCluster, steps: readonly ClusterStep[]): PointOrigin[] =>
   learnsCrashPoints(cluster) ? ['load', ...occasions, ...steps.filter(showsCrashPoints)] : [];
-
-const bundleOfOrigin = (origin: PointOrigin, plan: Plan): string =>
-  typeof origin === 'string' ? bundleOfPoints(origin) : bundleOf(origin, plan);

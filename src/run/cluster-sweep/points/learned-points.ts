@@ -14,7 +14,7 @@ import {
   type UntriedSteps,
 } from '../steps/plan-steps.ts';
 import type { ClusterStep, PointStep } from '../steps/step.ts';
-import { budgetOfShard, budgetOfSweep } from './budgets.ts';
+import { budgetOfShard, budgetOfSweep, originOf } from './budgets.ts';
 import { type PointCandidate, candidatesOf } from './candidates.ts';
 import { withoutLateHolds } from './late-lines.ts';
 import { triggerOfStep } from './occasions.ts';
@@ -157,7 +157,7 @@ export class LearnedPoints {
     triedStates.update(await environment.pointStates());
     const hasReplicas = environment.faultRoles.some(isReplicated);
     const all = candidatesOf(this.#survey.reachableCalls(), hasReplicas).filter(
-      ({ step }) => this.#share?.owns(step) ?? true,
+      ({ step }) => this.#share?.hasPointsOf(originOf(step)) ?? true,
     );
     const { possible, lateHolds } = withoutLateHolds(all, await this.#countsOfAllClusters());
     const { steps, notTried } = selectRunnable(
