@@ -198,7 +198,6 @@ const shardResult = object({
   of: count,
   own: stringList,
   elsewhere: stringList,
-  lacks: z.array(object({ what: text, summary: text }), 'a list of untested things'),
 });
 
 const coverage = object({

@@ -24,6 +24,21 @@ describe.runIf(canServeDisks())('the points of a sweep', { timeout: 300_000 }, (
     expect(step?.states?.tried[0]).toBe('data-lost');
   });
 
+  test('shards try the points of each occasion in one of them', { tags: 'full' }, async () => {
+    const groups: string[] = [];
+    for (const shard of ['1/2', '2/2']) {
+      const verdict = await sweep(
+        `--shard ${shard} --depth first --option sweep.skip=${otherFaults}`,
+      );
+      expect(verdict.verdict, verdict.summary).toBe('valid');
+      expect(verdict.summary).toContain(`only shard ${shard}`);
+      expect(verdict.sweep!.map(({ replay }) => replay).join()).not.toContain('sweep.shard');
+      groups.push(...new Set(verdict.sweep!.flatMap(({ group }) => group ?? [])));
+    }
+    for (const occasion of ['the load', 'a start'])
+      expect(groups.filter((group) => group === `crash points of ${occasion}`)).toHaveLength(1);
+  });
+
   test('a store that serves what a kill left unsynced loses it in the next power loss', async () => {
     const only = '--option sweep.only=kill+read+power-loss:all';
     const verdict = await firstViolation((seed) =>

@@ -12,17 +12,8 @@ export interface ShardSteps {
   readonly elsewhere: readonly string[];
 }
 
-/** Something that a whole sweep must have tested, such as a partition, and a shard need not. */
-export interface ShardLack {
-  readonly what: string;
-  /** Why the sweep is `unknown` if every shard lacks this. */
-  readonly summary: string;
-}
-
 /** What the verdict of a sweep's shard records for the merge. */
-export interface ShardResult extends Shard, ShardSteps {
-  readonly lacks: readonly ShardLack[];
-}
+export type ShardResult = Shard & ShardSteps;
 
 interface WithOptions {
   readonly options: Readonly<Record<string, string>>;

@@ -24,18 +24,16 @@ function run(index: number, { plan, verdict, shard, outcome = 'passed' }: Change
       interrupted: false,
       versions,
       sweep: [{ id, fault: 'kill', target: 'all', outcome }],
-      shard: { index, of: 2, own: [id], elsewhere: [`s${3 - index}`], lacks: [], ...shard },
+      shard: { index, of: 2, own: [id], elsewhere: [`s${3 - index}`], ...shard },
       ...verdict,
     },
   };
 }
 
-const uncut = { shard: { lacks: [{ what: 'partition', summary: 'no partition was tested' }] } };
 const interrupted = { verdict: { interrupted: true }, outcome: 'cut-off' } as const;
 
 test.each<[string, ShardRun[]]>([
   ['all shards with different seeds', [run(2), run(1)]],
-  ['shards of which only one cut a link', [run(1, uncut), run(2)]],
   ['an interrupted shard and its second run', [run(1), run(2, interrupted), run(2)]],
   ['runs without shards', [run(1, { plan: whole })]],
 ])('%s have no gap', (_, runs) => {
@@ -48,7 +46,6 @@ test.each<[RegExp, ShardRun[]]>([
   [/shard 1 of 2 did not finish/, [run(1, { verdict: { error: 'no space' } }), run(2)]],
   [/no shard ran 1 step: "s2"/, [run(1), run(2, { outcome: 'not-run' })]],
   [/saw different.*"s2"/, [run(1), run(2, { outcome: 'not-tried', shard: { own: [] } })]],
-  [/no partition was tested/, [run(1, uncut), run(2, uncut)]],
 ])('reports %s', (summary, runs) => {
   expect(gapsAmongShards(runs)).toMatchObject([{ summary: expect.stringMatching(summary) }]);
 });

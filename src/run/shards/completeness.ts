@@ -26,9 +26,9 @@ export interface ShardGap {
 export function gapsAmongShards(runs: readonly ShardRun[]): ShardGap[] {
   if (runs.every(({ plan }) => shardOf(plan) === undefined)) return [];
   refuseDifferentSweeps(runs);
-  // Each kind of gap would also cause those after it.
-  const kinds = [unfinishedShards(runs), stepsRunNowhere(runs), commonLacks(runs)];
-  return kinds.find(({ length }) => length > 0) ?? [];
+  // The steps of a missing shard need no second mention.
+  const unfinished = unfinishedShards(runs);
+  return unfinished.length > 0 ? unfinished : stepsRunNowhere(runs);
 }
 
 function refuseDifferentSweeps(runs: readonly ShardRun[]): void {
@@ -102,13 +102,4 @@ function stepsRunNowhere(runs: readonly ShardRun[]): ShardGap[] {
       ', because the shards saw different traffic, leaders or privileges',
     ),
   ];
-}
-
-function commonLacks(runs: readonly ShardRun[]): ShardGap[] {
-  const [first = [], ...others] = runs
-    .filter(hasFinished)
-    .map(({ verdict }) => verdict.shard!.lacks);
-  return first
-    .filter(({ what }) => others.every((lacks) => lacks.some((lack) => lack.what === what)))
-    .map(({ summary }) => ({ reason: 'vacuous', summary }));
 }

@@ -5,14 +5,16 @@ import { notTested } from '../../core/findings/effect-notes.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { sweepMarks } from '../../core/history/sweep-spans.ts';
-import { type Shard, shardName, type ShardSteps } from '../../core/model/shard.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { type Shard, shardName, shardOf, type ShardResult } from '../../core/model/shard.ts';
 
-/** Undefined if the run did not get to divide its steps. */
-export function shardStepsIn(marks: readonly Entry[]): ShardSteps | undefined {
+/** Undefined for a whole sweep, and for a shard that did not get to divide its steps. */
+export function shardResultOf(plan: Plan, marks: readonly Entry[]): ShardResult | undefined {
+  const shard = shardOf(plan);
   const divided = sweepMarks(marks, 'sweep-planned')[0]?.shard;
-  if (divided === undefined) return undefined;
+  if (shard === undefined || divided === undefined) return undefined;
   const { own, elsewhere } = fields(divided);
-  return { own: namesIn(own), elsewhere: namesIn(elsewhere) };
+  return { ...shard, own: namesIn(own), elsewhere: namesIn(elsewhere) };
 }
 
 /** The title of the note that a merge drops. */

@@ -24,7 +24,7 @@ const secondsOfFaults: Partial<Record<ClusterStep['fault'], number>> = {
 };
 const secondsOfScenarios = new Map([
   ['old-entry', 22],
-  ['voter-restart', 40],
+  ['voter-restart', 25],
   ['surge+kill', 17],
   ['member-change', 8],
 ]);

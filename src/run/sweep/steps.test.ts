@@ -154,3 +154,16 @@ test.each([
 ])('rejects %j', async (flags, message) => {
   await expect(planned(flags)).rejects.toThrow(message);
 });
+
+test('the shards of a service have each step once', async () => {
+  const whole = await planned();
+  const parts = await Promise.all(
+    ['1/2', '2/2'].map((shard) => planned({ option: [`sweep.shard=${shard}`] })),
+  );
+  expect(parts.flatMap(({ ids }) => ids).toSorted()).toEqual(whole.ids.toSorted());
+  for (const { ids } of parts) expect(ids.length).toBeGreaterThan(whole.ids.length / 3);
+});
+
+test('rejects a shard in the configuration, which every printed command would inherit', async () => {
+  await expect(planned({}, "option: { 'sweep.shard': '1/2' },")).rejects.toThrow('set in a file');
+});

@@ -8,7 +8,7 @@ import { faultTimeline } from '../../core/faults/timeline.ts';
 import { type CheckResult, type Finding, unknown, valid } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { type ShardLack, shardOf } from '../../core/model/shard.ts';
+import { shardOf } from '../../core/model/shard.ts';
 import type { Pattern } from '../../core/seams/pattern.ts';
 
 export const patternsChecker = 'patterns';
@@ -46,12 +46,14 @@ export function patternsCheckUnder(
   results: readonly CheckResult[],
   families: readonly string[],
 ): CheckResult[] {
-  const { patternsByRole, options = {} } = plan;
+  const { patternsByRole, system, given, options = {} } = plan;
   if (patternsByRole === undefined) return [];
   const declared = declaredPatterns(patternsByRole, results, families);
   const unjudged = declared.filter(({ checkers }) => checkers.length === 0);
+  // dsp itself declares the patterns of its etcd, so a run need not be one that exercises them.
+  const isWanted = unjudged.some(({ name }) => system !== etcd.name || name === given?.pattern);
   // Another shard may judge the pattern, so the merge decides.
-  const isRequired = !shardOf({ options }) && lackingPatterns(plan, results, families).length > 0;
+  const isRequired = isWanted && shardOf({ options }) === undefined;
   const sentences =
     unjudged.length > 0
       ? unjudged.map(unjudgedText)
@@ -69,19 +71,6 @@ export function patternsCheckUnder(
       findings: [...new Set(Object.values(patternsByRole).flat())].flatMap(unobservableNotes),
     },
   ];
-}
-
-/** The patterns that should have been judged, and were not. */
-export function lackingPatterns(
-  { patternsByRole = {}, system, given }: PatternPlan,
-  results: readonly CheckResult[],
-  families: readonly string[],
-): ShardLack[] {
-  // dsp itself declares the patterns of its etcd, so a run need not be one that exercises them.
-  const isRequired = (name: string): boolean => system !== etcd.name || name === given?.pattern;
-  return declaredPatterns(patternsByRole, results, families)
-    .filter(({ name, checkers }) => checkers.length === 0 && isRequired(name))
-    .map((pattern) => ({ what: `pattern ${pattern.label}`, summary: unjudgedText(pattern) }));
 }
 
 function declaredPatterns(

@@ -30,15 +30,13 @@ import {
   sweepMarks,
 } from '../../core/history/sweep-spans.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { shardOf, type ShardResult } from '../../core/model/shard.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
 import { firstStartFindings } from '../first-start/findings.ts';
 import type { SweepFacts, VerdictFile } from '../../store/verdict-file.ts';
-import { otherShardsNote, shardStepsIn } from '../shards/shard-result.ts';
+import { otherShardsNote, shardResultOf } from '../shards/shard-result.ts';
 import { auditFindings } from './audit-findings.ts';
 import { isInterrupted } from './completeness.ts';
-import { lackingPatterns } from './pattern-check.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
 import { sweepFactsIn } from './sweep-facts.ts';
 import { isUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
@@ -101,7 +99,8 @@ export function withSweep(
   const sweep = stepResults(plan, outline, findings);
   const sweepFacts = sweepFactsIn(outline.marks);
   const steps = triedSteps(sweep);
-  const shard = shardResultOf(plan, outline.marks, sweep, checks);
+  const shard = shardResultOf(plan, outline.marks);
+  // Another shard may test what this one has not, so only their merge can be vacuous.
   const gap =
     whyUndecided(steps) ??
     whyUnfinished(steps, sweepFacts, isInterrupted(outline.marks)) ??
@@ -118,28 +117,6 @@ export function withSweep(
     sweep,
     ...present({ sweepPoints, sweepFacts, shard }),
   };
-}
-
-/** What would make a whole sweep vacuous is only recorded: another shard may make up for it. */
-function shardResultOf(
-  plan: Plan,
-  marks: readonly Entry[],
-  sweep: readonly StepResult[],
-  checks: readonly CheckResult[],
-): ShardResult | undefined {
-  const shard = shardOf(plan);
-  const divided = shardStepsIn(marks);
-  if (shard === undefined || divided === undefined) return undefined;
-  const facts = sweepFactsIn(marks)!;
-  const lacks = lackingPatterns(plan, checks, facts.faults);
-  const [, noPartition] = whyNoPartition([facts]) ?? [];
-  if (noPartition !== undefined) lacks.push({ what: 'partition', summary: noPartition });
-  const hasHit = sweep.some(
-    (step) => !isCalm(step) && step.outcome !== 'hit-nothing' && step.outcome !== 'not-tried',
-  );
-  if (!hasHit && plan.options['sweep.only'] !== 'calm')
-    lacks.push({ what: 'fault', summary: 'no fault hit anything in any shard' });
-  return { ...shard, ...divided, lacks };
 }
 
 /** Only the steps of a cluster's sweep are in groups. */

@@ -17,7 +17,7 @@ import { mergeChecks } from './checks.ts';
 import { mergeFindings, numbered } from './findings.ts';
 import { mergeSteps } from './steps.ts';
 import { mergeTotals } from './totals.ts';
-import { type ShardLack, shardOf } from '../../../core/model/shard.ts';
+import { shardOf } from '../../../core/model/shard.ts';
 
 /**
  * `plan` is that of the whole sweep. The clusters are numbered from 1 in the given order, in which
@@ -53,7 +53,7 @@ export function mergeVerdicts(plan: Plan, unnumbered: readonly JudgedCluster[]):
     findings,
     sweep,
     ...totals,
-    ...(shardOf(plan) && shard && { shard: { ...shard, lacks: commonLacks(verdicts) } }),
+    ...(shardOf(plan) && shard && { shard }),
     clusters: verdicts.map(summaryOf),
     phases,
     versions,
@@ -70,11 +70,6 @@ function violationHeadline(
   return identityOf(own.findings[0]!) === identityOf(leading)
     ? own.summary
     : violationHeadlineOf(leading, own.findings);
-}
-
-function commonLacks(verdicts: readonly VerdictFile[]): readonly ShardLack[] {
-  const [first = [], ...others] = verdicts.flatMap(({ shard }) => (shard ? [shard.lacks] : []));
-  return first.filter(({ what }) => others.every((all) => all.some((lack) => lack.what === what)));
 }
 
 const summaryOf = ({ verdict, summary }: VerdictFile): ClusterSummary => ({ verdict, summary });
