@@ -243,14 +243,17 @@ test('the workflow of a member of a workspace is in the root, and names its fold
     { run: 'pnpm exec dsp --version', ...inMember },
     { run: expect.stringMatching(/^sudo .*"PATH=\$PATH".* pnpm exec dsp test /), ...inMember },
     { run: expect.stringContaining('sudo chown'), if: 'always()', ...inMember },
-    { run: expect.stringContaining('summary.md'), if: 'always()', ...inMember },
     {
       with: {
         path: 'js/apps/api/results/*-*/*\n!js/apps/api/results/**/requests.json\n!js/apps/api/results/**/*.har\n',
       },
     },
   ];
-  expect(read(file)).toMatchObject({ name: 'dsp js/apps/api', jobs: { dsp: { steps } } });
+  expect(read(file)).toMatchObject({ name: 'dsp js/apps/api', jobs: { shard: { steps } } });
+  const merging = ['pnpm exec dsp merge', 'summary.md'].map((text): unknown =>
+    expect.objectContaining({ run: expect.stringContaining(text), ...inMember }),
+  );
+  expect(read(file)).toMatchObject({ jobs: { dsp: { steps: expect.arrayContaining(merging) } } });
 });
 
 test('so is its job for GitLab', () => {

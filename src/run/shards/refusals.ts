@@ -5,7 +5,7 @@ import { hasExternalRoles } from '../../core/model/roles.ts';
 import { parseShard, sweepShard } from '../../core/model/shard.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 
-export function validateShard({ options, given }: Plan, { system, sweep }: ResolvedPlan): void {
+export function validateShard({ options, given }: Plan, { system }: ResolvedPlan): void {
   const text = options[sweepShard];
   if (text === undefined) return;
   if (parseShard(text) === undefined)
@@ -18,8 +18,6 @@ export function validateShard({ options, given }: Plan, { system, sweep }: Resol
       `option ${sweepShard} is set in a file or a variable, so the command for one step would run only a shard of it`,
       `--shard ${text}`,
     );
-  if (sweep?.isOneScenario)
-    throw usageError('--scenario is a single step, which shards cannot divide', '--nemesis sweep');
   if (hasExternalRoles(system))
     throw usageError(
       `${system.name} has nodes that already run, so shards of a sweep would see each other's faults and writes`,
