@@ -20,6 +20,8 @@ import { print, printMessage, type Lines } from './output.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { runAll, type RunAllOptions } from './run-all.ts';
 import { compareClusters } from '../run/clusters/compare-clusters.ts';
+import { shardOf } from '../core/model/shard.ts';
+import { readOwnPlan } from '../store/clusters.ts';
 
 export interface ReplayFlags extends Pick<RunAllOptions, 'out' | 'json' | 'quiet' | 'verbose'> {
   readonly times: number;
@@ -59,6 +61,10 @@ export async function replayRecordedRun(
     ...settings,
     onResult: (result) => {
       if (!isSimulated) return;
+      if (shardOf(readOwnPlan(folder)) && !shardOf(plan))
+        return output(
+          'the recorded run was merged from shards; only each of those repeats exactly',
+        );
       // The versions of the databases in each run, as text; empty if the run has none.
       const recordedServers = serversIn(history.entries);
       const replayedServers = recordedServers && serversIn(readHistory(result.folder).entries);

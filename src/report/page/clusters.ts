@@ -3,7 +3,7 @@ import type { Report, ReportFinding } from '../model.ts';
 import { el } from './dom.ts';
 
 export function clusterLinks({ clusters }: Report): HTMLElement | undefined {
-  if (clusters === undefined) return undefined;
+  if (clusters === undefined || clusters.length === 1) return undefined;
   const shown = clusters.findIndex(({ isShown }) => isShown) + 1;
   return el(
     'p',

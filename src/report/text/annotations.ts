@@ -12,6 +12,7 @@ import { explanationOf } from './explanation.ts';
 import { type JudgedRun, runName, verdictWords } from './judged-run.ts';
 import { runLabel } from './command-labels.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
+import { withOccurrences } from './occurrences.ts';
 
 /** GitHub shows at most ten annotations of a kind for one step. */
 const annotationsMax = 10;
@@ -52,8 +53,12 @@ function verdictAnnotations({ folder, plan, verdict }: JudgedRun): string[] {
       : sampleFindings(violations, annotationsMax - 1).slice(0, annotationsMax - 1);
   const more = violations.length - shown.length;
   return [
-    ...shown.map(({ type, summary, story }) =>
-      workflowCommand('error', title, `${type}: ${explained(summary, story)} ${where}`),
+    ...shown.map((each) =>
+      workflowCommand(
+        'error',
+        title,
+        `${each.type}: ${explained(withOccurrences(each.summary, each), each.story)} ${where}`,
+      ),
     ),
     ...(more > 0 ? [workflowCommand('error', title, `${more} more findings ${where}`)] : []),
   ];

@@ -26,6 +26,7 @@ import { setUpMarkdown } from './set-up-lines.ts';
 import { withoutLocalPaths } from '../brief/portable.ts';
 import { unreadNotes } from '../../core/findings/unread-notes.ts';
 import { patternPagePath } from './pattern-results.ts';
+import { occurrencesText } from './occurrences.ts';
 
 /** `briefs` must not be empty. `run` and `setUp` must be free of local paths. */
 export function bugReportMarkdown(
@@ -69,6 +70,7 @@ function findingMarkdown(run: JudgedRun, brief: FindingBrief): string[] {
       ? ['### What happened', brief.events.map(eventItem).join('\n')]
       : diskMarkdown(alone)),
     ...brief.notes.map(markdownLine),
+    ...(finding.steps ? [markdownLine(`It was seen ${occurrencesText(finding)}.`)] : []),
     ...filesMarkdown(brief, finding),
     ...logMarkdown(brief),
     ...commandsMarkdown(run, brief, finding),

@@ -17,6 +17,8 @@ import { eventLines, pageReference, patternText } from './pattern-lines.ts';
 import { judgedInvariant, patternResults } from './pattern-results.ts';
 import { commandsWithShrink, labelledCommand } from './command-labels.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
+import { distinctFindings } from '../../core/findings/distinct-findings.ts';
+import { withOccurrences } from './occurrences.ts';
 
 /** What `--known` and `--fail-on` change in the file. */
 export interface JunitGate {
@@ -102,9 +104,12 @@ function caseOfCheck(run: JudgedRun, check: CheckResult, gate?: JunitGate): Case
   // A check that does not apply to this run passes, if the other checks decided the verdict.
   const outcome = isIgnored(verdict, check) ? 'passed' : junitOutcomes[check.verdict.verdict];
   const excused = outcome !== 'passed' && gate?.isExcused(check, verdict) === true;
-  const findings = check.findings.flatMap((finding) =>
+  const listed = verdict.clusters
+    ? distinctFindings(check.findings, verdict.checks)
+    : check.findings;
+  const findings = listed.flatMap((finding) =>
     [
-      `${finding.type} (${severityOf(finding)}): ${visibleLine(withoutFloods(finding.summary))}`,
+      `${finding.type} (${severityOf(finding)}): ${visibleLine(withOccurrences(withoutFloods(finding.summary), finding))}`,
     ].concat(
       (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),
       eventLines(finding).map((line) => `  ${line}`),

@@ -27,7 +27,7 @@ import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, verdictWords } from './judged-run.ts';
 import { wrapAtWords } from './wrap.ts';
 import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
-import { isEffectNote, labelledEffectNotes } from '../../core/findings/effect-notes.ts';
+import { isEffectNote, labelledEffectNotes, notTested } from '../../core/findings/effect-notes.ts';
 import { sweepLines } from './sweep-lines.ts';
 import { shownTrial } from './exploration.ts';
 import { coverageRows, explorationLines, tableLines } from './explore-lines.ts';
@@ -35,6 +35,9 @@ import { intentLines, withoutRepeatedIntent } from './intent-lines.ts';
 import { patternLines, violatedInvariantLines } from './pattern-lines.ts';
 import { commandsWithShrink, findingCommands } from './command-labels.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
+import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
+import { clusterFolder } from '../../store/clusters.ts';
+import { occurrencesText, withOccurrences } from './occurrences.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
@@ -87,6 +90,7 @@ export function closingText(
   return [
     ...opening,
     ...lateViolationLines(verdict, columns),
+    ...clusterLines(verdict, columns),
     ...otherViolationLines(run, columns),
     ...(verdict.verdict === 'unknown' ? effectLines(verdict, paint, columns) : []),
     ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint, columns),
@@ -107,6 +111,23 @@ function lateViolationLines({ verdict, sweep = [] }: VerdictFile, columns: numbe
   return wrapAtWords(field('note', text, plain), columns);
 }
 
+/** Where the leading violation was seen, and what a sweep of several clusters has left out. */
+function clusterLines({ verdict, findings, clusters }: VerdictFile, columns: number): string[] {
+  if (verdict !== 'invalid' || findings[0] === undefined) return [];
+  const seen = occurrencesText(findings[0]);
+  const gaps = findings.filter(
+    ({ type, cluster }) => clusters && !cluster && (type === unfinishedCheck || type === notTested),
+  );
+  return [
+    ...(seen === '' ? [] : [field('seen', seen, plain)]),
+    ...gaps
+      .slice(0, notesMax)
+      .map(({ type, summary }) =>
+        field(type === notTested ? 'not tested' : 'incomplete', summary, plain),
+      ),
+  ].flatMap((line) => wrapAtWords(line, columns));
+}
+
 const otherViolationsMax = 8;
 
 /**
@@ -119,7 +140,7 @@ function otherViolationLines({ plan, verdict }: JudgedRun, columns: number): str
   const others = sampleFindings(violations, 0)
     .slice(1)
     .filter((finding) => keepsGoing || isLostWrite(finding))
-    .map(({ summary }) => withoutFloods(summary));
+    .map((finding) => withOccurrences(withoutFloods(finding.summary), finding));
   const more = others.splice(otherViolationsMax).length;
   return [...others, ...(more > 0 ? [`${more} more kinds in the report`] : [])].flatMap((text) =>
     wrapAtWords(field('also', text, plain), columns),
@@ -387,9 +408,10 @@ function checkLines(
 
 const entriesMax = 6;
 
-const findingLine = ({ type, kind, summary, entries }: Finding, paint: Paint): string => {
+const findingLine = ({ type, kind, summary, entries, cluster }: Finding, paint: Paint): string => {
   const more = entries.length > entriesMax ? ', …' : '';
   const indexes = entries.slice(0, entriesMax).join(', ');
-  const where = indexes === '' ? '' : paint('dim', ` (index ${indexes}${more} in history.jsonl)`);
+  const history = join(clusterFolder('', cluster), runFiles.history);
+  const where = indexes === '' ? '' : paint('dim', ` (index ${indexes}${more} in ${history})`);
   return `    ${paint(kind === 'note' ? 'dim' : 'red', type)}: ${withoutFloods(summary)}${where}`;
 };
