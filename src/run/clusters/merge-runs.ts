@@ -2,7 +2,8 @@
 import { cpSync, lstatSync, realpathSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Plan } from '../../core/model/plan.ts';
-import { partCountOf, withoutShard } from '../../core/model/shard.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { partCountOf, shardOf, withoutShard } from '../../core/model/shard.ts';
 import { clusterFolder, clusterFolders, readCluster } from '../../store/clusters.ts';
 import {
   createIn,
@@ -44,8 +45,10 @@ export function mergeRuns(
     });
   }
   const { replay, recheck } = commandsOf(whole, folder);
-  // The steps of a shard depend on the number of its parts.
-  const parts = partCountOf(whole, clusters[0]!.plan);
+  // The number of parts decides which steps a shard has, and how a simulation goes.
+  const first = clusters[0]!.plan;
+  const isWholeSimulation = traitsOf(whole.runtime).isVirtual && shardOf(whole) === undefined;
+  const parts = isWholeSimulation ? (shardOf(first)?.of ?? 1) : partCountOf(whole, first);
   const jobs = parts > 1 && replay.startsWith('npx dsp test ') ? ` --jobs ${parts}` : '';
   const verdict = { ...merged, replay: replay + jobs, recheck };
   writeVerdict(folder, verdict);
