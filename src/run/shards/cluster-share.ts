@@ -21,8 +21,8 @@ import { estimatedSeconds } from './step-seconds.ts';
 /** `--depth all` has no budget. It takes about this many times as long as `reduced`. */
 const allDepthFactor = 20;
 const firstStartSeconds = { first: 6, reduced: 18, all: 18 * allDepthFactor };
-/** Many actions change no file, and then have few points. */
-const actionPointsFactor = 0.6;
+/** Many actions change no file, and then have few points. A catch-up waits for snapshots. */
+const secondsPerBudget: Partial<Record<string, number>> = { action: 0.6, 'catch-up': 1.5 };
 
 /** Undefined for a whole sweep. */
 export function clusterShareOf(plan: Plan, resolved: ResolvedPlan): ClusterShare | undefined {
@@ -101,10 +101,10 @@ function workOfPoints(cluster: SweptCluster): WorkEstimate[] {
       depth === 'all'
         ? allDepthFactor * budgetOfOrigin(origin, 'reduced')
         : budgetOfOrigin(origin, depth);
-    const isAction = typeof origin !== 'string' && origin.fault === 'action';
+    const kind = typeof origin === 'string' ? origin : origin.fault;
     return {
       bundle: bundleOfOrigin(origin, cluster.plan),
-      seconds: isAction ? budget * actionPointsFactor : budget,
+      seconds: budget * (secondsPerBudget[kind] ?? 1),
     };
   });
   if (only?.some(namesFirstStart) ?? learnsCrashPoints(cluster))
