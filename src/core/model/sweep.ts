@@ -141,6 +141,8 @@ export interface SweepMarks {
   };
   /** The remaining steps need a fresh cluster. */
   'sweep-handover': Handover;
+  /** No further step runs, because another shard has found a violation. */
+  'sweep-stopped': null;
   'sweep-leftover': Leftover;
   /** The step's own faults have ended. Any that follow change the leader for its audit. */
   'sweep-audit': null;

@@ -131,7 +131,10 @@ export class ClusterSweep {
     this.#turn?.endCalm();
     if (this.#points) await this.#addStepAtPoint(0);
     for (const [index, step] of this.#steps.entries()) {
-      if (this.#run.endSteps?.aborted) return this.#notePoints();
+      if (this.#run.endSteps?.aborted) {
+        this.#note('sweep-stopped', null);
+        return this.#notePoints();
+      }
       if (this.#needsFreshCluster() && cluster.clock.now() < deadlineNs)
         return this.#handOver(index);
       if (!this.#hasRecovered || this.#mustStop() || cluster.clock.now() >= deadlineNs)

@@ -169,7 +169,11 @@ export class Sweep {
 
     // Run them. Positions count from 1, and the calm step was the first.
     for (const [index, plannedStep] of steps.entries()) {
-      if (ending.aborted || this.#run.endSteps?.aborted || this.#secondsLeft() <= 0) break;
+      if (ending.aborted || this.#secondsLeft() <= 0) break;
+      if (this.#run.endSteps?.aborted) {
+        this.#note('sweep-stopped', null);
+        break;
+      }
       if (this.hasStopped || this.#mustStop() || this.#turn?.isSpoiled) {
         this.#handOver();
         break;

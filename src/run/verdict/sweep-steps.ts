@@ -80,6 +80,7 @@ export function stepResults(
     findings.some(({ kind }) => kind !== 'note') ||
     ran.at(-1)?.outcome === 'undecided' ||
     sweepMarks(marks, 'sweep-handover').length > 0 ||
+    marks.some(({ f }) => f === 'sweep-stopped') ||
     actionMarks(marks, 'workload-error').length > 0;
   const outcome: StepResult['outcome'] = hasStopped ? 'not-run' : 'cut-off';
   // The mark comes from a file, so `flatMap` and `stepIn` tolerate values of another shape.
