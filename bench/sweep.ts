@@ -49,13 +49,14 @@ async function measure(name: string, ...flags: readonly string[]): Promise<numbe
   return seconds;
 }
 
-/** The steps that passed, of all. */
+/** The steps that passed, of those that ran. */
 function stepsOf(out: string): string {
   const { sweep } = JSON.parse(readFileSync(join(out, 'latest', 'verdict.json'), 'utf8')) as {
     sweep: readonly { outcome: string }[];
   };
   const passed = sweep.filter(({ outcome }) => outcome === 'passed');
-  return `${passed.length}/${sweep.length}`;
+  const tried = sweep.filter(({ outcome }) => outcome !== 'not-tried');
+  return `${passed.length}/${tried.length}`;
 }
 
 async function measureShards(wholeSeconds: number | undefined): Promise<void> {
