@@ -3,7 +3,7 @@ import { connectToRegisters } from '../../programs/shared/client.ts';
 
 const store = defineSystem({
   options: { bug: { description: 'the planted bug [none]', values: ['ignores-journal'] } },
-  command: ['node', 'server.ts'],
+  command: ['node', `${import.meta.dirname}/server.ts`],
   environment: ({ listenHost, dataFolder, options }) => ({
     HOST: listenHost,
     DATA: dataFolder,
