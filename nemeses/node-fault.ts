@@ -30,6 +30,7 @@ import {
   targetOption,
 } from './targets.ts';
 import { unlessUnused } from './unused-role.ts';
+import { effectTimeFrom } from './effect-time.ts';
 
 export interface NodeFault {
   readonly family: string;
@@ -104,8 +105,9 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
       const why = await variants?.reasonToSkip?.(cluster, start);
       if (why !== undefined) return { outcome: 'skipped', evidence: { why } };
       const { targets, within, evidence } = await resolveTarget(start, cluster);
+      const effectTime = effectTimeFrom(cluster.clock);
       const report = await applyToAll(fault, { cluster: within, whole: cluster }, targets, start);
-      return { ...report, evidence: { ...evidence, ...report.evidence } };
+      return { ...report, evidence: { ...evidence, ...report.evidence, ...effectTime() } };
     },
     heal: (cluster) => undoAll(fault, cluster),
   };

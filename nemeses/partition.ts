@@ -41,6 +41,7 @@ import {
 } from './partition-shapes.ts';
 import { healPartition, rewire, type Wiring } from './partition-wiring.ts';
 import { restrictToRole } from './roles.ts';
+import { effectTimeFrom } from './effect-time.ts';
 
 const modes = ['blackhole', 'disconnect'] as const;
 
@@ -122,9 +123,10 @@ async function cutShape(
         : `${shape} cuts no link of ${order.length} nodes`;
     return { outcome: 'skipped', evidence: { why } };
   }
+  const effectTime = effectTimeFrom(cluster.clock);
   const report = await cutLinks(cluster, links, { kind });
   const evidence = leaderEvidence(leadership, isForLeader(shape));
-  return { ...report, evidence: { ...evidence, ...report.evidence } };
+  return { ...report, evidence: { ...evidence, ...report.evidence, ...effectTime() } };
 }
 
 /** Applies a partition that targets a role or a node. */

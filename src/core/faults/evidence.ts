@@ -28,7 +28,7 @@ const schema = {
   point: isString, // The crash point at which its nodes ended, in words.
   call: isString, // The call that failed or hung, in words.
   reachedBy: isListOf(isString), // The nodes that reached the point, in that order.
-  reachedMsAgo: isNumber, // How long before this entry the first of them did.
+  reachedMsAgo: isNumber, // How long before this entry the fault took effect.
   state: isString, // The crash state in which the first of them was left.
   stateKeys: isListOf(isString), // The `SeenState.key` of each.
   hitsLeader: isBoolean, // Only if it targets the leader.

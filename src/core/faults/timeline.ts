@@ -71,7 +71,10 @@ export function faultTimeline(marks: readonly Entry[]): Fault[] {
  * `start` of a fault at a point sets a trap, and may wait for seconds until a node gets there.
  */
 export function tookEffectNs({ start: { invoke, completion }, evidence }: Fault): number {
-  if (completion === undefined || (evidence.point ?? evidence.call) === undefined)
+  if (
+    completion === undefined ||
+    (evidence.point ?? evidence.call ?? evidence.reachedMsAgo) === undefined
+  )
     return invoke.timeNs;
   return Math.max(invoke.timeNs, completion.timeNs - (evidence.reachedMsAgo ?? 0) * nsPerMs);
 }
