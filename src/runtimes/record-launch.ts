@@ -6,7 +6,7 @@ import { basename, resolve } from 'node:path';
 import { programPathOf } from '../core/host/program-state.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { roleAt } from '../core/model/roles.ts';
-import { redactArguments } from '../core/redaction/command.ts';
+import { redactServerCommand } from '../core/redaction/server-command.ts';
 import { redactor } from '../core/redaction/current.ts';
 import type { ClusterSpec, Version } from '../core/seams/runtime.ts';
 import { appendLaunch, readLaunches } from '../store/launches.ts';
@@ -38,7 +38,7 @@ export function recordLaunch(spec: ClusterSpec, node: NodeId, start: Start): voi
     version: isNext ? undefined : role.version,
     image,
     digests: Object.fromEntries(files.flatMap(digestEntries)),
-    command: withoutClientPasswords(redactArguments(command.map(withoutFolders))),
+    command: redactServerCommand(command.map(withoutFolders)),
     environment: Object.fromEntries(
       Object.entries(environment).map(([name, value]) =>
         shownVariable(name, withoutFolders(value)),
@@ -46,16 +46,6 @@ export function recordLaunch(spec: ClusterSpec, node: NodeId, start: Start): voi
     ),
     host: `${type()} ${release()} ${machine()}`,
   });
-}
-
-/** A job may call `mysql -pSECRET` or `redis-cli -a SECRET`, whose flags do not name a secret. */
-function withoutClientPasswords(words: string[]): string[] {
-  if (!/mysql|mariadb|(redis|valkey)-cli/.test(words.join(' '))) return words;
-  return words.map((word, index) =>
-    words[index - 1] === '-a'
-      ? '…'
-      : word.replaceAll(/(?<=(^|\s)(-p|-a ))('[^']*'|"[^"]*"|\S+)/g, '…'),
-  );
 }
 
 /** An environment may have secrets under any name, so only numbers and switches are kept. */

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { redactionScope } from '../core/redaction/current.ts';
+import { redactionScope, redactor } from '../core/redaction/current.ts';
 import { redactLogs } from './redact-logs.ts';
 
 const start = 'binary \u00ff\r\n'.repeat(10_000);
@@ -26,4 +26,15 @@ test.each([
   for (const file of redactLogs(folder)) file[end]();
   const files = readdirSync(node).map((name) => readFileSync(join(node, name), 'latin1'));
   expect(files).toEqual(filesWith(value));
+});
+
+test("the copy of a scenario loses a secret that only a node's start has revealed", () => {
+  using _ = redactionScope();
+  const folder = mkdtempSync(join(tmpdir(), 'dsp-logs-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, 'scenario.ts');
+  writeFileSync(path, "await logIn('ab12cd34');\n");
+  redactor().addVariables({ ADMIN_PASSWORD: 'ab12cd34' }, 'project');
+  for (const file of redactLogs(folder)) file.commit();
+  expect(readFileSync(path, 'utf8')).toBe("await logIn('[secret-1]');\n");
 });

@@ -17,6 +17,8 @@ const outputs = [
   'nodes/*/launches.jsonl',
   'docker.log',
   'line-kinds.txt',
+  // It was copied before the nodes started, when their secrets were not yet known.
+  'scenario.ts',
 ];
 
 /** Yields the files that have changed. Every line keeps its number and its time. */
