@@ -12,9 +12,11 @@ import {
   type Verdict,
 } from '../core/findings/verdict.ts';
 import type { Plan } from '../core/model/plan.ts';
+import { scenarioStepName } from '../core/model/scenarios.ts';
 import { eventReached, eventsDeclared } from '../core/model/system-events.ts';
 import { planAfter } from '../run/clusters/next-cluster.ts';
-import { sweepSettingsOf } from '../run/plan/sweep-settings.ts';
+import { simPlan } from '../run/plan/plan.fixture.ts';
+import { pastKnownFailures, sweepSettingsOf } from '../run/plan/sweep-settings.ts';
 import { mergeVerdicts } from '../run/verdict/merge/merge-verdicts.ts';
 import { verdictFrom } from '../run/verdict/verdict-from.ts';
 import type { JudgedCluster } from '../store/clusters.ts';
@@ -104,6 +106,32 @@ test('a queue that a crash left undrained counts only if steps had passed before
   expect(fingerprints(undrained('kill', 'pause'), passing('restart'))).toContain(
     'unknown queue vacuous',
   );
+});
+
+test('a queue whose final reads failed in one cluster is not passed by another', () => {
+  const undrained = { ran: ['pause', 'restart'], checks: [queue(unknown('vacuous'))] };
+  expect(fingerprints(passing('kill'), undrained)).toEqual(['unknown queue vacuous']);
+  expect(fingerprints({ ...undrained, ran: [] }, passing(...allSteps))).toEqual([]);
+});
+
+test.each([
+  [{}, []],
+  [{ missed: 'no snapshot came' }, ['unknown sweep vacuous']],
+])('a scenario with a violation and the end %j also fails with %j', (ended, others) => {
+  const name = scenarioStepName('snapshot');
+  const { history } = inputOf([
+    ...mark('load'),
+    ...step('calm', write('x', 1), mark('sweep-planned', { steps: [name] })),
+    ...mark('sweep-step', name),
+    ...write('x', 1),
+    ...mark('sweep-step-ended', { recoverySeconds: 1, isInspected: true, ...ended }),
+    ...finalReads,
+    ...mark('done'),
+  ]);
+  const goingOn = { ...simPlan(), sweep: { fixed: [] }, options: pastKnownFailures };
+  const verdict = verdictFrom(goingOn, history, [failed('queue', 'lost', name.id)], 1);
+  const found = failureKindsOf(verdict).map(({ fingerprint }) => fingerprint);
+  expect(found).toEqual(['invalid queue lost', ...others]);
 });
 
 test('a crash in one cluster does not explain a hang in another', () => {

@@ -23,7 +23,7 @@ export interface StepResult extends SweepStep {
   readonly outcome: (typeof stepOutcomes)[number];
   /** In a sweep of several clusters, the one in which it ran, from 1. */
   readonly cluster?: number;
-  /** Why it hit nothing, is undecided or was not tried. */
+  /** Why it hit nothing, is undecided or was not tried, or why a scenario was not reached. */
   readonly why?: string;
   /** With `hit-nothing`: the faults of a scenario took effect, but its situation did not arise. */
   readonly isUnreached?: boolean;

@@ -226,7 +226,9 @@ export function whyUnfinished(
   if (notRun.length > 0) return ['undecided', `${countOfAll(notRun)} did not run`];
   if (facts === undefined) return ['undecided', 'no step ran after the calm one'];
   if (facts.handover) return ['undecided', 'the last steps did not run'];
-  const unreached = withOutcome('hit-nothing').find(isUserScenario);
+  const unreached = [...withOutcome('hit-nothing'), ...withOutcome('violation')].find(
+    (step) => isUserScenario(step) && step.why !== undefined,
+  );
   return unreached && ['vacuous', `${unreached.id} was not reached: ${unreached.why}`];
 }
 

@@ -23,6 +23,7 @@ import {
   sweepMarks,
 } from '../../core/history/sweep-spans.ts';
 import { actionMarks } from '../../core/model/action-marks.ts';
+import { keepsGoing } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { damageTypes } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
@@ -55,13 +56,11 @@ export function stepResults(
     const lacksInvariant = span.from > (brokenUnderLoad?.index ?? Infinity);
     const passed: Outcome = { outcome: ofStep.some(isWarning) ? 'warning' : 'passed' };
     const hasViolation = ofStep.some(({ kind }) => kind !== 'note');
-    const calmCounts = counts[0]!;
+    const missed = missedOutcome(span, counts[index]!, counts[0]!);
     // The first outcome that applies counts.
     const outcome: Outcome = hasViolation
-      ? { outcome: 'violation' }
-      : (inconclusiveOutcome(span, ofStep, lacksInvariant) ??
-        missedOutcome(span, counts[index]!, calmCounts) ??
-        passed);
+      ? violationOutcome(plan, span, missed)
+      : (inconclusiveOutcome(span, ofStep, lacksInvariant) ?? missed ?? passed);
     const seconds = span.ended?.recoverySeconds;
     const recovery = Number.isFinite(seconds) && present({ recoverySeconds: seconds });
     const observed = span.ended?.observed;
@@ -102,6 +101,16 @@ export function stepResults(
     ...firstStartResults(plan, marks, findings),
     ...notTried,
   ];
+}
+
+/**
+ * A user's scenario that went on past its violation keeps why it was not reached. Otherwise a known
+ * stale read in its first line would pass a script that never got to its last.
+ */
+function violationOutcome(plan: Plan, span: StepSpan, missed: Outcome | undefined): Outcome {
+  const wentOn = keepsGoing(plan) && span.ended?.recoverySeconds !== undefined;
+  const why = wentOn && isUserScenario(span) ? missed?.why : undefined;
+  return { outcome: 'violation', ...present({ why }) };
 }
 
 /**

@@ -10,7 +10,7 @@ import type { VerdictFile } from '../../../store/verdict-file.ts';
 import { isVacuous } from '../deciding-checks.ts';
 import { patternsChecker, patternsCheckUnder } from '../pattern-check.ts';
 import { mergedSweepCheck } from './coverage.ts';
-import { stepsWithoutFinalReads } from './findings.ts';
+import { passedFaults } from './steps.ts';
 
 interface ClusterResult {
   readonly cluster: number;
@@ -75,14 +75,20 @@ const summaryOf = ({ check, cluster }: ClusterResult): string =>
   `${check.summary} (cluster ${cluster})`;
 
 const checkersOfLoad = new Set(['availability', 'actions', 'effects']);
+/** These need something to happen once in a sweep, in any of its clusters. */
+const checkersOfOccasions = new Set(['stats', 'detection', 'messages']);
 
 /**
- * Whether a vacuous result counts although the checker has judged another cluster. Mostly it does
- * not: a cluster may have had no step that leads to an election. But a queue that was never drained
- * may have lost its elements in any step, and a shard that hardly worked has tested nothing.
+ * Whether a vacuous result counts although the checker has judged another cluster. That of an
+ * invariant does not: a cluster may have had no step that leads to an election. But a queue that
+ * was never drained may have lost its elements in any step, and a shard that hardly worked has
+ * tested nothing. Only where a violation has ended a cluster do its audits stand in.
  */
 function leavesStepsUnjudged({ invariants }: Plan, { run, check }: ClusterResult): boolean {
-  if (check.notApplicable || invariants?.includes(check.checker)) return false;
-  if (checkersOfLoad.has(check.checker)) return run.verdict !== 'invalid';
-  return stepsWithoutFinalReads(run).some(({ audit }) => audit === undefined);
+  const { checker, notApplicable } = check;
+  if (notApplicable || invariants?.includes(checker) || checkersOfOccasions.has(checker))
+    return false;
+  const isBroken = run.verdict === 'invalid';
+  if (checkersOfLoad.has(checker)) return !isBroken;
+  return passedFaults(run).some(({ audit }) => !isBroken || audit === undefined);
 }

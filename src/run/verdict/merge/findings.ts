@@ -12,7 +12,7 @@ import { clusterFolder, type JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 import { eventNotReached, unreachedEventNotes } from '../event-notes.ts';
 import { notesOnUncut } from '../uncut-links.ts';
-import { hasRun } from './steps.ts';
+import { hasRun, passedFaults } from './steps.ts';
 
 /** Sets `cluster` in findings and steps, and makes their paths relative to the whole run. */
 export function numbered({ plan, verdict }: JudgedCluster, cluster: number): JudgedCluster {
@@ -72,12 +72,8 @@ const uncutIn = ({ type, details }: Finding): readonly string[] =>
   type === notTested ? namesIn(fields(details)['links']) : [];
 
 /** The faults that a cluster passed, if it then broke down before its final reads. */
-export const stepsWithoutFinalReads = ({ phases, sweep = [] }: VerdictFile): StepResult[] =>
-  phases.some(({ name }) => name === 'final-reads')
-    ? []
-    : sweep.slice(1).filter(({ outcome, requests }) => requests && passingOutcomes.has(outcome));
-
-const passingOutcomes = new Set(['passed', 'warning']);
+const stepsWithoutFinalReads = (run: VerdictFile): StepResult[] =>
+  run.phases.some(({ name }) => name === 'final-reads') ? [] : passedFaults(run);
 
 function unreadStepNotes(verdicts: readonly VerdictFile[]): Finding[] {
   const { length } = verdicts.flatMap(stepsWithoutFinalReads);

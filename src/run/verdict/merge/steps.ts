@@ -5,6 +5,12 @@ import type { VerdictFile } from '../../../store/verdict-file.ts';
 /** Only a step that has started has counted its requests. */
 export const hasRun = ({ requests }: StepResult): boolean => requests !== undefined;
 
+/** The steps after the calm one that a cluster has passed under its load. */
+export const passedFaults = ({ sweep = [] }: VerdictFile): StepResult[] =>
+  sweep.slice(1).filter(({ outcome, requests }) => requests && passingOutcomes.has(outcome));
+
+const passingOutcomes = new Set(['passed', 'warning']);
+
 /** For a step that ran in several clusters, as the calm one does. One hit outweighs any misses. */
 const precedence = ['violation', 'undecided', 'cut-off', 'warning', 'passed', 'hit-nothing'];
 
