@@ -89,13 +89,13 @@ export async function shrinkRecorded(
   const chosen =
     requested.finding === undefined ? undefined : chooseFinding(findings, requested.finding);
   const options = { ...requested, budgetSeconds, deadlineMs, finding: chosen ?? findings[0]! };
+  using interruption = listenForInterruption((first) =>
+    printMessage(first ? firstSignalMessage : secondSignalMessage),
+  );
   const hasSeveral = firstOfEachViolation(findings).length > 1;
   if (hasSeveral && chosen === undefined && !options.quiet)
     printMessage(`--finding selects another violation than the first: ${listViolations(findings)}`);
   announce([recorded.plan], recorded.definitions);
-  using interruption = listenForInterruption((first) =>
-    printMessage(first ? firstSignalMessage : secondSignalMessage),
-  );
   if (suitsScenario(recorded.plan, recorded.definitions)) {
     const keptGoing = recorded.plan.options[sweepKeepGoing] === 'true';
     const status = await shrinkToScenario({
