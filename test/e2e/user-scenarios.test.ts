@@ -144,6 +144,25 @@ test('runScenario runs a script of the test on fresh clusters', async () => {
   );
 });
 
+test('an ignored violation does not pass a script that was not reached', async () => {
+  const scenario = defineScenario({
+    name: 'inline',
+    async run({ cluster, until }) {
+      await cluster.isolate('n1');
+      await until.condition('the impossible', () => false, { secondsMax: 8 });
+    },
+  });
+  const options = { runtime: 'sim', nodes: 3, rate: 50, seed: '1', out: folder } as const;
+  const stale = { system: 'quorum-store', option: { 'read-quorum': '1', 'write-quorum': '1' } };
+  await expect(
+    runScenario(scenario, { ...options, ...stale, stopsAt: () => false }),
+  ).rejects.toThrow('2 of 2 runs were unknown');
+  expect(verdict().sweep![1]).toMatchObject({
+    outcome: 'violation',
+    why: expect.stringContaining('the impossible'),
+  });
+});
+
 test.each<[TestRun['verdict'][], string]>([
   [['valid', 'invalid'], 'invalid'],
   [['unknown', 'valid', 'unknown', 'valid'], 'valid'],

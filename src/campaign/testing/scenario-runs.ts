@@ -3,7 +3,7 @@ import { checkedScenario } from '../../config/definitions/scenarios.ts';
 import { seedOfRun } from '../../config/settings.ts';
 import { harnessError, usageError } from '../../core/errors.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
-import { sweepName } from '../../core/model/sweep.ts';
+import { sweepKeepGoing, sweepName } from '../../core/model/sweep.ts';
 import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
 import { runPlan } from '../../run/run.ts';
 import { toBriefVerdict } from '../workers/perform.ts';
@@ -34,7 +34,9 @@ async function runAllClusters(
     throw usageError(
       `runScenario has no option ${foreign}: the script has the faults, and runs repeats it`,
     );
-  const option = { ...options.option, [sweepScenario]: scenario.name };
+  // Otherwise a violation that is ignored would end the script, and the run would count as passed.
+  const pastOthers = stopsAt && { [sweepKeepGoing]: 'true' };
+  const option = { ...options.option, ...pastOthers, [sweepScenario]: scenario.name };
   const planned = await testPlanOf({ ...options, nemesis: [sweepName], option }, scenario);
   const signal = options.signal ?? AbortSignal.any([]);
   const decided = await untilDecided(runs, async (ordinal) => {

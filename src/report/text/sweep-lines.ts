@@ -79,8 +79,8 @@ function scenarioLines(steps: readonly StepResult[], width: number, paint: Paint
   const indent = '      ';
   const linesOf = (step: StepResult): string[] => [
     `    ${padded(step.id, idWidth)}   ${paint(colourOf(step), cellText(step))}`,
-    ...(step.outcome === 'violation' && step.observed !== undefined
-      ? wrapAtWords(indent + step.observed, width, indent)
+    ...(step.outcome === 'violation' && scenarioText(step) !== ''
+      ? wrapAtWords(indent + scenarioText(step), width, indent)
       : []),
   ];
   return [''].concat(
