@@ -44,6 +44,8 @@ test.each([
 
 test.each([
   ['S-R3F-yr2KKRBu/tav.idx', 'S-R*F-yr*KKRBu/tav.idx', true],
+  ['version-2/log.100000001', 'version-2/log.*', true],
+  ['version-3/log.100000001', 'version-2/log.*', false],
   ['state.BadCow', 'state.*', true],
   ['state.backup', 'state.*', false],
   ['Manifest', '*', false],

@@ -20,6 +20,8 @@ export function matchesFilePattern(path: string, pattern: string): boolean {
 }
 
 function matchesName(name: string, pattern: string): boolean {
+  // A point that is written by hand may name a file or folder as it is, such as `version-2`.
+  if (pattern === name) return true;
   if (pattern === namePatternOf(name) || pattern === withoutNumbers(name)) return true;
   // A bare `*` would match every file whose name is one word.
   if (pattern === '*') return false;
