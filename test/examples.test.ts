@@ -7,9 +7,16 @@ import { exampleCommand, parseExample, readExamples } from '../src/cli/init/exam
 const folder = new URL('../examples/', import.meta.url);
 const folders = readdirSync(folder).filter((name) => name !== 'README.md');
 
-test('every example says what it shows, but for those that end-to-end tests run', () => {
+test('every example says what it shows, but for those without an unsafe and a safe setting', () => {
   const examples = readExamples(folder);
-  const others = new Set(['applications', 'checkout', 'client-programs', 'services', 'tutorial']);
+  const others = new Set([
+    'applications',
+    'checkout',
+    'client-programs',
+    'services',
+    'stores',
+    'tutorial',
+  ]);
   expect(folders.filter((name) => !examples.has(name) && !others.has(name))).toEqual([]);
 });
 
