@@ -1,5 +1,5 @@
 /** `npm run bench:shrink`: how long `dsp shrink` takes, and whether its tests tell bug from fix. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { messageOf } from '../../src/core/errors.ts';
@@ -15,7 +15,7 @@ const usage = `npm run bench:shrink -- [PAIR | GROUP | GLOB]... [FLAG]...   [the
   --tests N       run each written test N times on the broken program [0]
   --twin N        and N times on its twin [0]
   --jobs N        passed to dsp shrink
-  --out FOLDER    save results there, and resume from them [results/shrink/TIME]`;
+  --out FOLDER    save results there, and add the runs that they lack [results/shrink/TIME]`;
 
 const options = {
   help: { type: 'boolean' },
@@ -58,23 +58,18 @@ async function main(signal: AbortSignal): Promise<void> {
   const results: PairShrink[] = [];
   for (const pair of pairs) {
     const folder = join(out, `${pair.name}.${settings.form}.seed-${settings.seed}`);
-    const saved = join(folder, 'result.json');
-    if (!existsSync(saved)) {
-      rmSync(folder, { recursive: true, force: true });
-      mkdirSync(folder, { recursive: true });
-      workspace.copy(pair);
-      await workspace.build(pair);
-      const result = await shrinkPair(pair, { ...settings, workspace, folder, signal });
-      writeFileSync(saved, JSON.stringify(result));
-    }
-    results.push(JSON.parse(readFileSync(saved, 'utf8')) as PairShrink);
+    mkdirSync(folder, { recursive: true });
+    workspace.copy(pair);
+    await workspace.build(pair);
+    results.push(await shrinkPair(pair, { ...settings, workspace, folder, signal }));
     console.log(`${pair.name}: ${lineOf(results.at(-1)!)}`);
   }
   console.log(`${totalsOf(results)}; see ${out}`);
 }
 
-function lineOf({ seconds, reproduction, testLines, broken = [], twin = [] }: PairShrink): string {
-  if (seconds === undefined) return 'the bug was not found';
+function lineOf({ shrunk, broken, twin }: PairShrink): string {
+  if (shrunk === undefined) return 'the bug was not found';
+  const { seconds, reproduction, testLines } = shrunk;
   const tally = (outcomes: readonly string[], wanted: string): string =>
     `${wanted} ${outcomes.filter((each) => each === wanted).length} of ${outcomes.length}`;
   return [
@@ -87,10 +82,10 @@ function lineOf({ seconds, reproduction, testLines, broken = [], twin = [] }: Pa
 }
 
 function totalsOf(results: readonly PairShrink[]): string {
-  const times = results.flatMap(({ seconds }) => seconds ?? []).toSorted((a, b) => a - b);
+  const times = results.flatMap(({ shrunk }) => shrunk?.seconds ?? []).toSorted((a, b) => a - b);
   if (times.length === 0) return 'nothing was shrunk';
   const middle = (times.length - 1) / 2;
   const median = (times[Math.floor(middle)]! + times[Math.ceil(middle)]!) / 2;
-  const reproduced = results.filter(({ reproduction }) => reproduction !== undefined).length;
+  const reproduced = results.filter(({ shrunk }) => shrunk?.reproduction !== undefined).length;
   return `median ${median.toFixed(0)} s; ${reproduced} of ${times.length} findings reproduced`;
 }
