@@ -35,8 +35,10 @@ const resultWords: Readonly<Record<CandidateRun['result'], string>> = {
   unjudged: 'has no result',
 };
 
-/** Resolves to the exit status, or to undefined if the recorded operations are to be tried next. */
-export async function shrinkToScenario(options: ScenarioShrinking): Promise<number | undefined> {
+/** An exit status, or what the caller is to do instead. */
+type ScenarioEnding = number | 'shrink-operations' | 'write-step';
+
+export async function shrinkToScenario(options: ScenarioShrinking): Promise<ScenarioEnding> {
   const { folder, failure, budgetSeconds, quiet } = options;
   const progress = quiet ? () => {} : printMessage;
   const startMs = performance.now();
@@ -53,7 +55,7 @@ export async function shrinkToScenario(options: ScenarioShrinking): Promise<numb
   if (result.outcome === 'written') return finish(result, runs.length, options);
   if (result.outcome === 'not-failed') return reportNoFailure(runs, options);
   progress(`no scenario can run, so the recorded operations are shrunk: ${result.why}`);
-  return undefined;
+  return 'shrink-operations';
 }
 
 function runLine(stage: SearchStage, run: CandidateRun): string {
@@ -66,7 +68,7 @@ const needsReason = ({ result }: CandidateRun): boolean => result !== 'same' && 
 function reportNoFailure(
   runs: readonly CandidateRun[],
   { folder, plan, signal, deadlineMs, budgetSeconds }: ScenarioShrinking,
-): number | undefined {
+): ScenarioEnding {
   const isSweep = modeNameOf(plan) === 'sweep';
   // A timer may fire a little early.
   const isOutOfTime = performance.now() >= deadlineMs - 100;
@@ -80,8 +82,8 @@ function reportNoFailure(
   if (isOutOfTime)
     printMessage(`the search ended after ${budgetSeconds} s; raise --budget-seconds`);
   else if (isSweep) printMessage('if the bug is still there, more --trials may find it');
-  else return undefined;
-  return isSweep ? exitStatus.unknown : exitStatus.invalid;
+  else return 'shrink-operations';
+  return isSweep ? 'write-step' : exitStatus.invalid;
 }
 
 async function finish(

@@ -75,6 +75,8 @@ interface TimedOptions extends Omit<ShrinkingOptions, 'finding'> {
   readonly budgetSeconds: number;
   /** A `performance.now()` time. */
   readonly deadlineMs: number;
+  /** No scenario has failed, so the sweep's step is run only once, for its folder and test. */
+  readonly hasSearched: boolean;
 }
 
 /** Resolves to the exit status of the smaller run, or that of the signal that ended the search. */
@@ -96,9 +98,10 @@ export async function shrinkRecorded(
   if (hasSeveral && chosen === undefined && !options.quiet)
     printMessage(`--finding selects another violation than the first: ${listViolations(findings)}`);
   announce([recorded.plan], recorded.definitions);
+  let hasSearched = false;
   if (suitsScenario(recorded.plan, recorded.definitions)) {
     const keptGoing = recorded.plan.options[sweepKeepGoing] === 'true';
-    const status = await shrinkToScenario({
+    const ending = await shrinkToScenario({
       ...recorded,
       ...options,
       failure: targetFailureOf(verdict, chosen)!,
@@ -107,10 +110,11 @@ export async function shrinkRecorded(
       passes: options.trials,
       signal: interruption.graceful,
     });
-    if (status !== undefined) return interruption.status ?? status;
+    if (typeof ending === 'number') return interruption.status ?? ending;
+    hasSearched = ending === 'write-step';
   }
   const failed = await failedRun(recorded.folder, recorded.plan, chosen);
-  return await shrinkOperations(recorded, failed, options, interruption);
+  return await shrinkOperations(recorded, failed, { ...options, hasSearched }, interruption);
 }
 
 async function shrinkOperations(
@@ -119,10 +123,11 @@ async function shrinkOperations(
   options: TimedOptions,
   interruption: Interruption,
 ): Promise<number> {
-  const { budgetSeconds } = options;
+  const { budgetSeconds, hasSearched } = options;
   const { isExhaustive, selection } = modeTraitsOf(failed.narrowed ?? recorded.plan);
   if (isExhaustive && !options.quiet) printMessage(`exploring ${selection ?? 'everything'} again`);
-  const found = isExhaustive ? undefined : await search(recorded, failed, options, interruption);
+  const found =
+    isExhaustive || hasSearched ? undefined : await search(recorded, failed, options, interruption);
   // If the search found nothing smaller than a narrowed plan, that plan is the result: without
   // `shrunk`, `write` uses it.
   const shrunk = failed.narrowed && !found?.isSmaller ? undefined : found;
@@ -202,7 +207,7 @@ async function write(
   { folder: from, definitions }: RecordedRun,
   failed: FailedRun,
   shrunk: Shrunk | undefined,
-  { out, trials, json, deadlineMs, jobs, finding }: TimedOptions,
+  { out, trials, json, deadlineMs, jobs, finding, hasSearched }: TimedOptions,
   interruption: Interruption,
 ): Promise<number> {
   const smallest = shrunk?.smallest ?? failed.narrowed!;
@@ -211,6 +216,7 @@ async function write(
     outFolder: out,
     trials,
     deadlineMs,
+    runsOnce: hasSearched,
     fallback: failed.fallback,
     stopNow: interruption.now,
     measure: (plan) =>
@@ -228,11 +234,12 @@ async function write(
   else {
     const run = readJudgedRun(folder);
     const ending = shrunk?.isSmallest ? 'nothing smaller fails' : 'the search was ended';
+    const tried = hasSearched ? 'the scenarios' : 'its operations alone';
     const sizeRows = {
       before: sizeText(planSizeOf(failed.start)),
       after: shrunk
         ? `${sizeText(planSizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${ending})`
-        : 'the failed step of the sweep, since its operations alone did not show the failure',
+        : `the failed step of the sweep, since ${tried} did not show the failure`,
       ...(rate && { rate: rateRowOf(rate) }),
       test,
     };

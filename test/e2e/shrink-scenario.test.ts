@@ -9,32 +9,50 @@ import { ownProject } from '../support/own-project.ts';
 const programs = join(import.meta.dirname, '../../bench/verdicts/programs');
 const timeout = 900_000;
 
-test('a finding becomes a short test that fails until the bug is fixed', { timeout }, async () => {
-  using project = await ownProject(['vitest']);
+const latestIn = (folder: string): string => realpathSync(join(folder, 'results/latest'));
+
+async function failedSweep(project: Awaited<ReturnType<typeof ownProject>>): Promise<string> {
   const { folder } = project;
   cpSync(join(programs, 'registers'), folder, { recursive: true });
   cpSync(join(programs, 'shared'), join(folder, '../shared'), { recursive: true });
   cpSync(join(folder, 'node_modules'), join(folder, '../node_modules'), { recursive: true });
   project.write('../package.json', '{"type":"module"}');
-  const latest = (): string => realpathSync(join(folder, 'results/latest'));
   const flags = '--option sweep.only=pause:all,kill:all --option bug=loses-last-write --rate 50';
   const found = await project.dsp('test', '--nemesis', 'sweep', '--seed', '1', ...flags.split(' '));
   expect(found.exitCode, found.stderr).toBe(1);
-  const original = latest();
+  return latestIn(folder);
+}
+
+test('a finding that does not recur gets a test, but no reproduction', { timeout }, async () => {
+  using project = await ownProject(['vitest']);
+  const original = await failedSweep(project);
+  const server = readFileSync(join(project.folder, 'server.ts'), 'utf8');
+  project.write('server.ts', server.replaceAll('loses-last-write', 'fixed'));
+
+  const shrink = await project.dsp('shrink', '--json', '--budget-seconds', '1');
+  expect(shrink.exitCode, shrink.stderr).toBe(2);
+  expect(JSON.parse(shrink.stdout)).toMatchObject({ verdict: 'valid' });
+  const written = latestIn(project.folder);
+  expect(readFileSync(join(written, 'regression.test.ts'), 'utf8')).toContain('did not show again');
+  expect([original, written].flatMap(readReproductions)).toEqual([]);
+});
+
+test('a finding becomes a short test that fails until the bug is fixed', { timeout }, async () => {
+  using project = await ownProject(['vitest']);
+  const { folder } = project;
+  const original = await failedSweep(project);
 
   const wrong = await project.dsp('shrink', '--finding', '9');
   expect([wrong.exitCode, wrong.stderr]).toEqual([
     64,
     expect.stringContaining('1 not-linearizable'),
   ]);
-  const hurried = await project.dsp('shrink', '--budget-seconds', '1');
-  expect([hurried.exitCode, latest(), readReproductions(original)]).toEqual([2, original, []]);
 
   const shrink = await project.dsp('shrink', '--jobs', '2');
   expect(shrink.exitCode, shrink.stderr).toBe(1);
   expect(shrink.stdout).toMatch(/fails \d+ times in \d+/);
   expect(readReproductions(original)).toMatchObject([{ steps: ['kill:all'] }]);
-  const shrunk = latest();
+  const shrunk = latestIn(folder);
   const path = join(shrunk, 'regression.test.ts');
   expect(await project.typeErrors(path)).toBe('');
 

@@ -26,6 +26,11 @@ test('outside the simulator the test repeats as often as a candidate was tried, 
   expect(text).toContain('Under --runtime process processes interleave as they will');
 });
 
+test('a test claims to fail only if its run has failed', () => {
+  expect(testFile(found)).toContain('It fails while');
+  expect(testFile({ ...found, fails: false })).not.toContain('It fails while');
+});
+
 test('a violation fails the test, and a note does not', async () => {
   const [, body = ''] = /async \(\) => \{([^]*)\}\);\n$/.exec(testFile(found)) ?? [];
   const run = (kind: string): unknown =>

@@ -27,11 +27,13 @@ export interface ShrunkFailure {
   readonly trials: number;
   /** If it was measured, it decides that instead. */
   readonly rate?: MeasuredRate | undefined;
+  /** False if the finding did not show in this run [true]. */
+  readonly fails?: boolean;
 }
 
 /** Returns the source text of the test. */
 export function testFile(found: ShrunkFailure): string {
-  const { plan, finding, summary, replay, trials, rate } = found;
+  const { plan, finding, summary, replay, trials, rate, fails = true } = found;
   // Only an exploration (`dsp explore`) is exhaustive. Of the other modes, a sweep has no planned
   // load.
   const { isExhaustive, hasPlannedLoad } = modeTraitsOf(plan);
@@ -40,10 +42,13 @@ export function testFile(found: ShrunkFailure): string {
   const chance = traitsOf(plan.runtime).isVirtual ? '' : chanceLines(plan.runtime, rate);
   const runs = rate ? runsNeededAt(rate) : trials;
   const repeats = traitsOf(plan.runtime).isVirtual ? '' : `, repeats: ${runs - 1}`;
+  const claim = fails
+    ? 'Found by dsp, and made as small as it could. It fails while the bug is there:'
+    : 'The finding did not show again, so a pass does not show that the bug is gone. The last run:';
   return `/**
  * ${comment(title)}
  *
- * Found by dsp, and made as small as it could. It fails while the bug is there:
+ * ${claim}
  *
  *     ${comment(summary)}
  *

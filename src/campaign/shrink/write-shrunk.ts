@@ -23,6 +23,8 @@ export interface WriteOptions {
    * A `performance.now()` time. A run that passed is repeated only if another one fits before it.
    */
   readonly deadlineMs?: number;
+  /** A run that passed is not repeated at all. */
+  readonly runsOnce?: boolean;
   /** A larger plan, for the case that the given one does not fail. */
   readonly fallback?: Plan | undefined;
   /** Measures how often the plan fails, if the run is not deterministic and has failed. */
@@ -50,7 +52,7 @@ export async function writeShrunk(
 ): Promise<WrittenRun> {
   const { trials, deadlineMs = Infinity } = options;
   const isRepeatable = traitsOf(plan.runtime).isVirtual || modeTraitsOf(plan).isExhaustive;
-  let runsLeft = isRepeatable ? 1 : trials * attemptsPerTrial;
+  let runsLeft = isRepeatable || options.runsOnce ? 1 : trials * attemptsPerTrial;
   let startedMs = performance.now();
   let result = await runOnce(plan, options);
   while (!failsAs(failure, result.verdict) && --runsLeft > 0) {
@@ -71,7 +73,7 @@ export async function writeShrunk(
   const finding = failure.finding;
   const fails = failsAs(failure, result.verdict);
   const rate = fails && !isRepeatable ? await options.measure?.(plan) : undefined;
-  writeFileSync(test, testFile({ plan, entries, finding, summary, replay, trials, rate }));
+  writeFileSync(test, testFile({ plan, entries, finding, summary, replay, trials, rate, fails }));
   return { ...result, test, fails, rate };
 }
 
