@@ -53,6 +53,9 @@ test('a finding becomes a short test that fails until the bug is fixed', { timeo
   expect(shrink.stdout).toMatch(/fails \d+ times in \d+/);
   expect(readReproductions(original)).toMatchObject([{ steps: ['kill:all'] }]);
   const shrunk = latestIn(folder);
+  const summaries = [original, shrunk].map((run) => readFileSync(join(run, 'summary.md'), 'utf8'));
+  for (const summary of summaries) expect(summary).toMatch(/This fails [^]*step\('kill:all'\)/);
+  expect(summaries.map((summary) => summary.includes('first found by'))).toEqual([true, false]);
   const path = join(shrunk, 'regression.test.ts');
   expect(await project.typeErrors(path)).toBe('');
 

@@ -31,10 +31,13 @@ export interface FaultCause extends CauseSpan {
 export type PossibleCause = StepCause | FaultCause;
 
 /** `kill:leader`, or `partition halves` for a fault. */
-export const describeCause = (cause: PossibleCause): string =>
-  'id' in cause
-    ? cause.id
-    : `${cause.fault.family} ${targetLabelOf(cause.fault.start.completion?.value)}`.trimEnd();
+export function describeCause(cause: PossibleCause): string {
+  if ('id' in cause) return cause.id;
+  const { family, start } = cause.fault;
+  const { at } = fields(start.invoke.value);
+  const label = `${family} ${targetLabelOf(start.completion?.value)}`.trimEnd();
+  return typeof at === 'string' ? `${label} at ${at}` : label;
+}
 
 /** The faults that may have taken effect, in the order of their starts. */
 export const faultCausesIn = (marks: readonly Entry[]): FaultCause[] =>

@@ -65,6 +65,12 @@ test('names the crash state that came last before the finding', () => {
   expect(prefix.map(describeCause)).toEqual([`${at}@zeros`, `${at}@torn`]);
 });
 
+test('names the point of a single crash', () => {
+  const crash = operation('crash-point', 'start', { target: 'all', at: 'before-sync:wal' }, {});
+  const [cause] = faultCausesIn(marksOf(crash));
+  expect(describeCause(cause!)).toBe('crash-point all at before-sync:wal');
+});
+
 test('keeps overlaps, names roles, and waits for writes only while a majority works', () => {
   const marks = marksOf(
     start('pause', 'n2', { leader: 'n2' }),

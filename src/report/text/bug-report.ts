@@ -148,8 +148,8 @@ function commandsMarkdown(
       '### How to reproduce it',
       `This ${rate}:`,
       ...script,
-      'The failure was first found by:',
-      original,
+      // A shrunk run has the measured command as its own.
+      ...(command === verdict.replay ? [] : ['The failure was first found by:', original]),
     ];
   if (repeatsExactly(plan))
     return [
