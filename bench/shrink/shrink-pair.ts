@@ -39,8 +39,8 @@ interface ShrinkContext {
 }
 
 /**
- * `other`: it failed without the finding. `error`: it did not get to its assertion. Neither shows the
- * bug or the fix.
+ * `other`: it failed without the finding. `error`: it did not get to its assertion. Neither shows
+ * the bug or the fix.
  */
 type TestOutcome = 'passed' | 'failed' | 'other' | 'error';
 
