@@ -9,6 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { compareWithFailure } from '../../src/campaign/shrink/causes/candidate-runner.ts';
 import { type TargetFailure, targetFailureOf } from '../../src/campaign/shrink/same-failure.ts';
 import { readVerdict } from '../../src/store/read-run.ts';
 import { failureRateText, readReproductions } from '../../src/store/reproduction.ts';
@@ -136,7 +137,7 @@ async function runTest(
   // `replayPlan` writes no folder, but its assertion prints the findings.
   const last = context.workspace.pathOf(pair, join(pair.program, 'results/latest'));
   const hasFinding = existsSync(last)
-    ? readVerdict(last).findings.some(({ type }) => type === failure.finding)
+    ? ['same', 'similar'].includes(compareWithFailure(readVerdict(last), failure, false))
     : all.includes(`"type": "${failure.finding}"`);
   return hasFinding ? 'failed' : 'other';
 }

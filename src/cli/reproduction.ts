@@ -20,9 +20,13 @@ export async function recordReproduction(
 ): Promise<void> {
   if (measured.failures === 0) return;
   const { type, title } = original.finding;
-  const ofType = readVerdict(shrunkFolder).findings.filter((each) => each.type === type);
-  const shown = ofType.find((each) => each.title === title) ?? ofType[0];
-  writeReproduction(shrunkFolder, { finding: { type, title: shown?.title }, ...measured });
+  const { findings } = readVerdict(shrunkFolder);
+  const ofType = findings.filter((each) => each.type === type);
+  const shown = ofType.find((each) => each.title === title) ?? ofType[0] ?? findings[0]!;
+  writeReproduction(shrunkFolder, {
+    finding: { type: shown.type, title: shown.title },
+    ...measured,
+  });
   try {
     writeReproduction(original.folder, { finding: { type, title }, ...measured });
     if (!hasVerdict(original.folder)) return;

@@ -104,6 +104,9 @@ export class CandidateRunner {
 const isCalm = (candidate: CauseCandidate): boolean =>
   'causes' in candidate && candidate.causes.length === 0;
 
+/** A set's missing element is lost or only stale, depending on whether a round restores it. */
+const missingElementTypes = new Set(['lost-element', 'stale-read']);
+
 /**
  * One bug shows as a stale read or as a lost update, depending on which operation comes next. So
  * unless the match must be exact, only a lost write differs from the other anomalies.
@@ -114,8 +117,13 @@ export function compareWithFailure(
   isExact: boolean,
 ): CandidateRun['result'] {
   if (verdict !== 'invalid') return verdict === 'valid' ? 'passed' : 'unjudged';
-  const ofType = findings.filter(({ kind, type }) => kind !== 'note' && type === failure.finding);
+  const violations = findings.filter(({ kind }) => kind !== 'note');
+  const ofType = violations.filter(({ type }) => type === failure.finding);
   if (ofType.some((found) => isFindingOf(failure, found))) return 'same';
-  if (isExact || ofType.length === 0 || failure.finding !== 'not-linearizable') return 'other';
+  if (isExact) return 'other';
+  const missesElement = violations.some(({ type }) => missingElementTypes.has(type));
+  if (missesElement && missingElementTypes.has(failure.finding))
+    return failure.finding === 'lost-element' ? 'similar' : 'same';
+  if (ofType.length === 0 || failure.finding !== 'not-linearizable') return 'other';
   return failure.title === lostWrite ? 'similar' : 'same';
 }

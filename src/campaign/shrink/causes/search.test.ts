@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { rateAmong, runsNeededAt } from '../rate.ts';
+import { compareWithFailure } from './candidate-runner.ts';
 import {
   type CauseCandidate,
   describeCandidate,
@@ -57,6 +58,19 @@ test('adds rounds to a step that failed by luck', async () => {
 test('restores a step whose removal failed by luck', async () => {
   const found = await search((steps, _, stage) => steps === 'il' || stage === 'reduce');
   expect(found?.steps).toBe('i, l × 3');
+});
+
+test.each([
+  ['stale-read', 'lost-element', 'same'],
+  ['lost-element', 'stale-read', 'similar'],
+  ['lost-element', 'unexpected-exit', 'other'],
+])('in a search for %s, %s counts as %s', (finding, type, result) => {
+  const run = {
+    verdict: 'invalid',
+    findings: [{ kind: 'safety', type, summary: '', entries: [] }],
+  } as const;
+  expect(compareWithFailure(run, { kind: 'safety', finding }, false)).toBe(result);
+  expect(compareWithFailure(run, { kind: 'safety', finding }, true)).toBe('other');
 });
 
 test('counts no run that chose the candidate', async () => {

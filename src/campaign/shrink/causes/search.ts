@@ -22,7 +22,7 @@ export type SearchStage = 'search' | 'reduce' | 'repeat' | 'measure';
 
 export interface CandidateRun {
   readonly candidate: CauseCandidate;
-  /** `similar`: a finding of the same type with another title, which fails the test too. */
+  /** `similar`: a milder form of the same anomaly, which fails the test too. */
   readonly result: 'same' | 'similar' | 'other' | 'passed' | 'unjudged';
   /** The finding came before the first fault. */
   readonly isInCalm: boolean;
