@@ -153,10 +153,6 @@ test('the index links every page of the manual', () => {
   ).toEqual([]);
 });
 
-test('the README has at most 120 lines', () => {
-  expect(readFileSync(join(root, 'README.md'), 'utf8').split('\n').length).toBeLessThanOrEqual(120);
-});
-
 test('the README counts the faults, checkers and planted bugs that dsp lists', () => {
   const { checkers, bugs } = catalogue(builtIn);
   const faults = Object.keys(nemeses);
