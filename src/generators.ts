@@ -1,5 +1,6 @@
 /**
- * The building blocks for the `generator` of a custom workload. See docs/guides/generators.md.
+ * The building blocks for the `generator` of a custom workload. See
+ * docs/guides/custom-workloads.md#generators.
  */
 export { any } from './core/generator/any.ts';
 export { eachThread } from './core/generator/each-thread.ts';

@@ -1,5 +1,5 @@
 /**
- * The Kubernetes Job and the Compose file of docs/guides/workers.md start a worker that dsp
+ * The Kubernetes Job and the Compose file of docs/guides/campaigns.md start a worker that dsp
  * accepts.
  */
 import { readFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { Worker } from '../src/cli/commands/worker.ts';
 import { refuseUnknownVariables } from '../src/config/variables.ts';
 import { queueAddress } from '../src/campaign/queue/address.ts';
 
-const page = readFileSync(new URL('../docs/guides/workers.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../docs/guides/campaigns.md', import.meta.url), 'utf8');
 const fileWith = (start: string): unknown =>
   parse(new RegExp(`\`\`\`yaml\n(${start}[^\`]*)`).exec(page)![1]!);
 

@@ -1,5 +1,5 @@
 /**
- * The example of docs/guides/custom-checkers.md is the program beside it, and prints what the page
+ * The example of docs/guides/custom-workloads.md is the program beside it, and prints what the page
  * says.
  */
 import { readFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 
 const program = fileURLToPath(new URL('fixtures/programs/own-model.ts', import.meta.url));
-const page = readFileSync(new URL('../docs/guides/custom-checkers.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../docs/guides/custom-workloads.md', import.meta.url), 'utf8');
 const blockAfter = (begin: string): string =>
   page.slice(page.indexOf(begin) + begin.length).split('\n```')[0]!;
 

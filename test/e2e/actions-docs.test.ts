@@ -1,4 +1,4 @@
-/** docs/guides/actions.md and docs/guides/custom-checkers.md as their reader uses them. */
+/** docs/guides/actions.md and docs/guides/custom-workloads.md as their reader uses them. */
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { filesIn } from '../support/document.ts';
@@ -10,7 +10,7 @@ let project: OwnProject;
 beforeAll(async () => {
   project = await ownProject([]);
   project.write('package.json', '{ "type": "module" }');
-  project.write('numbers-grow.ts', filesIn('docs/guides/custom-checkers.md')('numbers-grow.ts'));
+  project.write('numbers-grow.ts', filesIn('docs/guides/custom-workloads.md')('numbers-grow.ts'));
 });
 afterAll(() => project[Symbol.dispose]());
 
