@@ -9,7 +9,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { protocolNames, restorableProtocols } from '../src/core/protocols/registry.ts';
+import { protocolNames, restorableProtocols } from '../src/wire/protocols/registry.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -126,9 +126,9 @@ describe('import layers', () => {
       importsOf(part).some((to) => crossesIn(part.path, to)),
     );
     expect(importers.map(({ path }) => path).toSorted()).toEqual([
-      'src/core/protocols/registry.ts',
+      'src/wire/protocols/registry.ts',
       // It parses the rows that PostgreSQL prints in its error messages.
-      'src/core/redaction/database-messages.ts',
+      'src/redaction/database-messages.ts',
       // It terminates TLS on the relay's sockets, in the middle of MySQL's handshake.
       'src/network/relay/mysql-tls.ts',
     ]);
@@ -198,7 +198,7 @@ const banned: readonly {
       /\.test\.ts$|^src\/(core\/model\/mode-traits|run\/(modes|exploration|plan\/sweep-settings))/,
   },
   {
-    what: "a comparison of a protocol's name: ask its object in src/core/protocols/registry.ts",
+    what: "a comparison of a protocol's name: ask its object in src/wire/protocols/registry.ts",
     pattern: new RegExp(
       String.raw`(protocol|dialect|name)\w*!? [!=]== '(${protocolNames.join('|')})'|` +
         String.raw`\bcase '(${protocolNames.join('|')})':|\bswitch \(.*\bprotocol!?\)`,

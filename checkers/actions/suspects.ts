@@ -3,7 +3,7 @@
  * rows that the assertion rejected usually contain their keys or ids.
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
-import { accessOf } from '../../src/core/wire/access.ts';
+import { accessOf } from '../../src/wire/access.ts';
 
 const suspectsMax = 4;
 

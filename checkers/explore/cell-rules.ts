@@ -9,7 +9,7 @@
  *     0        5         5         5        10     both were applied, instead of one
  */
 import { fields } from '../../src/core/data/fields.ts';
-import { accessOf } from '../../src/core/wire/access.ts';
+import { accessOf } from '../../src/wire/access.ts';
 import { deletedRowsOf, factsAt, type MaskedObservation, onePerLabel } from './baseline.ts';
 import { essential, isCellFact, type RowFact } from './facts.ts';
 import { delimitedWords, isBookkeepingColumn } from './names.ts';

@@ -25,7 +25,7 @@ import { type ExploreMark, exploreMarksIn } from './marks.ts';
 import { json } from './masks.ts';
 import { type TrialDifference, Oracle } from './oracle.ts';
 import { byHarm } from './ruling.ts';
-import { hasPlaceholder } from '../../src/core/redaction/placeholder.ts';
+import { hasPlaceholder } from '../../src/core/text/secret-placeholder.ts';
 import { present } from '../../src/core/data/present.ts';
 import type { EffectIntents } from '../../src/core/model/intent.ts';
 import type { Intents } from '../intent/intents.ts';

@@ -1,7 +1,7 @@
 /** Describes the disturbance of a trial for the end of a summary. */
 import type { Race, Statement, Subject, Trial } from '../../src/core/model/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
-import { accessOf } from '../../src/core/wire/access.ts';
+import { accessOf } from '../../src/wire/access.ts';
 
 /** Returns a phrase such as `when buy races restock`, or `after a lost reply to COMMIT`. */
 export function circumstanceOf(subject: Subject, { disturbance, observed }: Trial): string {

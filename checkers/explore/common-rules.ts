@@ -7,7 +7,7 @@
  */
 import { isCoveredCrash, type Observation } from '../../src/core/model/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
-import { briefOf } from '../../src/core/wire/brief.ts';
+import { briefOf } from '../../src/wire/brief.ts';
 import {
   type ReferenceBaseline,
   hasSameRows,
@@ -28,7 +28,7 @@ import {
 import { gradeRepetition, gradeStaleness } from '../intent/grades.ts';
 import { nameNewObjects } from '../intent/responses.ts';
 import { effectiveCalls, effectOfCall } from './effects.ts';
-import { isMail } from '../../src/core/protocols/registry.ts';
+import { isMail } from '../../src/wire/protocols/registry.ts';
 
 export const livenessTypes = ['crash', 'open-transaction', 'hang', 'no-recovery'];
 

@@ -1,8 +1,8 @@
 /** The effects of an execution, its rows and its outside calls, named as in declarations. */
 import type { Observation, Statement } from '../../src/core/model/explore.ts';
 import type { NamedEffect } from '../../src/core/model/intent.ts';
-import { isMail, isServiceCall } from '../../src/core/protocols/registry.ts';
-import { briefOf } from '../../src/core/wire/brief.ts';
+import { isMail, isServiceCall } from '../../src/wire/protocols/registry.ts';
+import { briefOf } from '../../src/wire/brief.ts';
 import { callEffect, roleOfNode } from '../intent/effect-names.ts';
 import { essential, type RowFact } from './facts.ts';
 

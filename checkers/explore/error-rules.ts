@@ -4,7 +4,7 @@
  */
 import { fields } from '../../src/core/data/fields.ts';
 import type { Statement } from '../../src/core/model/explore.ts';
-import { protocolNamed } from '../../src/core/protocols/registry.ts';
+import { protocolNamed } from '../../src/wire/protocols/registry.ts';
 import { type MaskedObservation, namesOf } from './baseline.ts';
 import { essential } from './facts.ts';
 import { type Ruling, ruling, type TrialEvidence } from './ruling.ts';

@@ -7,8 +7,8 @@
  * bookkeeping. `ruling.ts` describes the evidence and the rulings.
  */
 import type { Observation, Statement } from '../../src/core/model/explore.ts';
-import { isServiceCall } from '../../src/core/protocols/registry.ts';
-import { accessOf } from '../../src/core/wire/access.ts';
+import { isServiceCall } from '../../src/wire/protocols/registry.ts';
+import { accessOf } from '../../src/wire/access.ts';
 import { isOutsideEffect } from '../intent/damage.ts';
 import { gradeRepetition, gradeShortfall } from '../intent/grades.ts';
 import { onePerLabel, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import type { ExploreMarks } from '../../src/core/model/explore.ts';
-import { protocolNames } from '../../src/core/protocols/registry.ts';
+import { protocolNames } from '../../src/wire/protocols/registry.ts';
 import { intentNames } from '../../src/core/model/intent.ts';
 
 /** A union with one member for each kind of mark. `index` is its position in the history. */

@@ -8,7 +8,7 @@
  */
 import { fields } from '../../src/core/data/fields.ts';
 import type { TableRoles } from '../../src/core/model/explore.ts';
-import { briefOf } from '../../src/core/wire/brief.ts';
+import { briefOf } from '../../src/wire/brief.ts';
 import {
   factsAt,
   type MaskedObservation,

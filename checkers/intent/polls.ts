@@ -1,5 +1,5 @@
 /** Says whether a poll for work may find a row that was left in some state. */
-import type { Exchange } from '../../src/core/wire/exchange.ts';
+import type { Exchange } from '../../src/core/model/exchange.ts';
 
 /** A statement from its first WHERE on, and its parameters, in lower case. */
 export const conditionOf = ({ text, parameters }: Pick<Exchange, 'text' | 'parameters'>): string =>

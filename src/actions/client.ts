@@ -10,7 +10,7 @@ import { seededRandom } from '../core/random.ts';
 import { fail, info, isOperationError, type OperationError } from '../core/seams/client.ts';
 import type { ClientContext, Perform } from '../core/seams/workload.ts';
 import { shown } from '../core/text/shown.ts';
-import { traceparentFor } from '../core/wire/tags.ts';
+import { traceparentFor } from '../sql/tags.ts';
 import {
   type HttpExchange,
   HttpError,

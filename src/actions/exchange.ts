@@ -2,7 +2,7 @@
  * The record of one request that an action made with `http`, and the error for a failed request.
  * The records decide the action's outcome, and the history shows them.
  */
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import type { HttpResponse, Json } from './define-http.ts';
 

@@ -4,7 +4,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
 import { messageOf } from '../core/errors.ts';
 import { exactInteger } from '../core/text/numbers.ts';
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 
 export const bodyBytesMax = 2 ** 27;
 

@@ -5,7 +5,7 @@
 import { fields } from '../core/data/fields.ts';
 import type { Rules } from '../core/model/rules.ts';
 import { shortened } from '../core/text/visible-text.ts';
-import { accessOf } from '../core/wire/access.ts';
+import { accessOf } from '../wire/access.ts';
 import type { WebSession } from './cookies.ts';
 import type { HttpOptions, HttpResponse } from './define-http.ts';
 import type { HttpExchange } from './exchange.ts';

@@ -6,7 +6,7 @@ import { shown } from '../core/text/shown.ts';
 import type { CheckFunction } from './check-call.ts';
 import type { RunState } from './run-state.ts';
 import { locatedAt } from './source-lines.ts';
-import type { ResultTable } from '../core/protocols/sql-drivers.ts';
+import type { ResultTable } from '../wire/protocols/sql-drivers.ts';
 import { objectsOf } from './sql.ts';
 
 /** The query's first column holds the ids of the actions that took effect. */

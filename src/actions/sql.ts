@@ -6,7 +6,7 @@ import { fields } from '../core/data/fields.ts';
 import { messageOf } from '../core/errors.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { WorkloadRunContext } from '../core/seams/workload.ts';
-import { type SqlConnection, driverFor, type ResultTable } from '../core/protocols/sql-drivers.ts';
+import { type SqlConnection, driverFor, type ResultTable } from '../wire/protocols/sql-drivers.ts';
 
 /** Resolves to the rows of a query. Placeholders are `$1` in PostgreSQL and `?` in MySQL. */
 // oxlint-disable-next-line typescript/no-explicit-any -- the user knows the shape

@@ -10,7 +10,7 @@ import { amountColumn, type FailedAssertion } from '../core/model/action-marks.t
 import { fields } from '../core/data/fields.ts';
 import { isThrownByDsp, errorOriginOf } from '../core/host/origin.ts';
 import { present } from '../core/data/present.ts';
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import { isOperationError } from '../core/seams/client.ts';
 import { shown } from '../core/text/shown.ts';
 import { shortened } from '../core/text/visible-text.ts';

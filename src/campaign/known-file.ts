@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { decodeText } from '../core/text/decode-text.ts';
 import { messageOf, usageError } from '../core/errors.ts';
-import { addEnvironment } from '../core/redaction/current.ts';
-import { redactTitle } from '../core/redaction/records.ts';
-import { Redactor } from '../core/redaction/redactor.ts';
+import { addEnvironment } from '../redaction/current.ts';
+import { redactTitle } from '../redaction/records.ts';
+import { Redactor } from '../redaction/redactor.ts';
 import { shown } from '../core/text/shown.ts';
 import { isErrorFingerprint, normalFingerprint } from './fingerprint.ts';
 

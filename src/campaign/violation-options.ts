@@ -1,5 +1,5 @@
 /** Applies `--known` and `--fail-on` to the violations that a run sees during its load. */
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { type FailureKind, kindOfFinding } from './fingerprint.ts';
 import { fails, type FailurePolicy, isKnownUnder } from './policy.ts';

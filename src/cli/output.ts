@@ -3,7 +3,7 @@
  * Control characters in a line are escaped, including newlines, which become `\n`.
  */
 import { writeSync } from 'node:fs';
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import { visibleJson } from '../core/text/visible-text.ts';
 import { terminalLine } from './paint.ts';
 

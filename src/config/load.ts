@@ -6,7 +6,7 @@ import { accessSync, constants, lstatSync, readlinkSync, statSync } from 'node:f
 import { basename, dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { DspError, messageOf, usageError } from '../core/errors.ts';
-import { addEnvironment, redactor } from '../core/redaction/current.ts';
+import { addEnvironment, redactor } from '../redaction/current.ts';
 import { lookAlikesIn } from './look-alikes.ts';
 
 /** The file names of a configuration in the working folder; the first one found is used. */

@@ -9,7 +9,7 @@ import { basename, join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { messageOf, usageError } from '../core/errors.ts';
 import { isFolder } from '../core/host/paths.ts';
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
 import type { SqlOptions } from './options.ts';
 

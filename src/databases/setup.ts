@@ -14,7 +14,7 @@ import {
   startUserProgram,
 } from '../core/host/user-program.ts';
 import type { PrepareContext } from '../core/seams/role.ts';
-import { withoutConnections } from '../core/host/shell-variables.ts';
+import { withoutConnections } from '../wire/shell-variables.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
 import { displayPath } from './init-files.ts';

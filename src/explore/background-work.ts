@@ -4,10 +4,10 @@
  */
 import { bareName } from '../../checkers/explore/names.ts';
 import type { Observation, RowChange, Statement, TableRoles } from '../core/model/explore.ts';
-import { isKeyValue, isServiceCall, isSql } from '../core/protocols/registry.ts';
+import { isKeyValue, isServiceCall, isSql } from '../wire/protocols/registry.ts';
 import type { Pace, ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { nsPerMs } from '../core/time.ts';
-import { keyOf } from '../network/scheduler/traffic-profile.ts';
+import { keyOf } from '../wire/scheduler/traffic-profile.ts';
 import { type DatabaseSchema, footprintOf, statementAccess } from './footprint.ts';
 import { mayFindWorkOf } from './timers.ts';
 import { isTrailing, quietMsByTrailing } from './trailing.ts';

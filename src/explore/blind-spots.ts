@@ -4,7 +4,7 @@
  * inconclusive, so that it cannot pass without having been tested.
  */
 import { bareName } from '../../checkers/explore/names.ts';
-import { isServiceCall } from '../core/protocols/registry.ts';
+import { isServiceCall } from '../wire/protocols/registry.ts';
 import { type DatabaseSchema, statementAccess } from './footprint.ts';
 import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
 

@@ -1,7 +1,7 @@
 /** Keeps the history small: marks get digests of large changes, as the oracle has compared them. */
 import { digestReferences, digestTrial } from '../../checkers/explore/digests.ts';
 import type { ExploreMarks, References } from '../core/model/explore.ts';
-import type { MarkMapper } from '../core/redaction/explore.ts';
+import type { MarkMapper } from './redaction.ts';
 
 /** The returned function must get all marks of one exploration, in their order. */
 export function markCompactor(): MarkMapper {

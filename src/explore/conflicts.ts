@@ -11,7 +11,7 @@
  */
 import { bareName } from '../../checkers/explore/names.ts';
 import type { References, RowChange, Statement } from '../core/model/explore.ts';
-import { isSql } from '../core/protocols/registry.ts';
+import { isSql } from '../wire/protocols/registry.ts';
 import { mayCommit } from './disturbances.ts';
 import {
   canConflict,

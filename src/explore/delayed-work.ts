@@ -3,8 +3,8 @@
  * that the survey did not wait for, and they then land in later executions.
  */
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
-import { isKeyValue } from '../core/protocols/registry.ts';
-import { templateOf } from '../network/scheduler/templates.ts';
+import { isKeyValue } from '../wire/protocols/registry.ts';
+import { templateOf } from '../wire/scheduler/templates.ts';
 import { patientGapMs } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { type DatabaseSchema, isComparedWrite } from './footprint.ts';

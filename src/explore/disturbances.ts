@@ -7,7 +7,7 @@
  * A statement's `actor` is the index of the request that sent it, and is undefined for a worker.
  */
 import type { Disturbance, Observation, Race, Statement } from '../core/model/explore.ts';
-import { isKeyValue, isSql } from '../core/protocols/registry.ts';
+import { isKeyValue, isSql } from '../wire/protocols/registry.ts';
 import {
   canConflict,
   type DatabaseSchema,

@@ -5,9 +5,9 @@
  */
 import { bareName, isSessionRow } from '../../checkers/explore/names.ts';
 import type { Observation, RowChange, Statement, TableShape } from '../core/model/explore.ts';
-import { isSql } from '../core/protocols/registry.ts';
+import { isSql } from '../wire/protocols/registry.ts';
 import { isCurrentTime } from '../core/text/time-forms.ts';
-import { type Access, accessOf } from '../core/wire/access.ts';
+import { type Access, accessOf } from '../wire/access.ts';
 
 export interface DatabaseSchema {
   readonly tables: Readonly<Record<string, TableShape>>;

@@ -6,7 +6,7 @@ import { bareName } from '../../checkers/explore/names.ts';
 import { conditionOf, mentionsColumn, rulesOutRow } from '../../checkers/intent/polls.ts';
 import type { Observation, RowChange, Statement } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import { isKeyValue, isSql } from '../core/protocols/registry.ts';
+import { isKeyValue, isSql } from '../wire/protocols/registry.ts';
 import { isStampOf } from '../core/text/time-forms.ts';
 import { statementAccess } from './footprint.ts';
 import type { State } from './seams.ts';

@@ -6,7 +6,7 @@
  */
 import type { Statement } from '../core/model/explore.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
-import { keyOf } from '../network/scheduler/traffic-profile.ts';
+import { keyOf } from '../wire/scheduler/traffic-profile.ts';
 import { longestPeriodMs, surveyGapMs } from './background-work.ts';
 import type { ExploreContext } from './context.ts';
 import { type DatabaseSchema, footprintOf } from './footprint.ts';

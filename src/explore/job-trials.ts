@@ -3,7 +3,7 @@
  * or late. The candidates come from the statements of undisturbed executions.
  */
 import type { Actor, Intervention, Statement } from '../core/model/explore.ts';
-import { isKeyValue, isServiceCall } from '../core/protocols/registry.ts';
+import { isKeyValue, isServiceCall } from '../wire/protocols/registry.ts';
 import { mayCommit, type PlannedTrial, trialRanks } from './disturbances.ts';
 import {
   canConflict,

@@ -7,7 +7,7 @@
  */
 import type { Actor, Statement } from '../core/model/explore.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
-import { templateOf } from '../network/scheduler/templates.ts';
+import { templateOf } from '../wire/scheduler/templates.ts';
 import type { ExploreContext } from './context.ts';
 
 /**

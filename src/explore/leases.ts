@@ -3,7 +3,7 @@
  * race that holds it is repeated with the lease gone.
  */
 import type { Statement } from '../core/model/explore.ts';
-import { isKeyValue } from '../core/protocols/registry.ts';
+import { isKeyValue } from '../wire/protocols/registry.ts';
 import { type PlannedTrial, trialRanks } from './disturbances.ts';
 import { statementAccess } from './footprint.ts';
 

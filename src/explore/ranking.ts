@@ -5,7 +5,7 @@
  */
 import { bareName } from '../../checkers/explore/names.ts';
 import type { Disturbance, Observation, RowChange, Statement } from '../core/model/explore.ts';
-import { isServiceCall, isSql } from '../core/protocols/registry.ts';
+import { isServiceCall, isSql } from '../wire/protocols/registry.ts';
 import { mayCommit, type PlannedTrial, trialRanks } from './disturbances.ts';
 import { changedNames, type DatabaseSchema, statementAccess } from './footprint.ts';
 import type { PlannedSubject } from './subjects.ts';

@@ -7,7 +7,7 @@
  * ends that transaction.
  */
 import type { Race, Statement } from '../core/model/explore.ts';
-import { isSql } from '../core/protocols/registry.ts';
+import { isSql } from '../wire/protocols/registry.ts';
 import { Conflicts, isPlainRead } from './conflicts.ts';
 import { mayCommit, type PlannedTrial } from './disturbances.ts';
 import { type DatabaseSchema, statementAccess } from './footprint.ts';

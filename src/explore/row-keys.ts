@@ -1,8 +1,8 @@
 /** Reads from the text of a SQL statement the one row that it uses, where that is certain. */
 import type { Statement } from '../core/model/explore.ts';
-import { dialectOf } from '../core/protocols/registry.ts';
-import { nameOf, tablesIn } from '../core/wire/tables.ts';
-import { keywords, sqlTokens, type Token } from '../core/wire/tokens.ts';
+import { dialectOf } from '../wire/protocols/registry.ts';
+import { nameOf, tablesIn } from '../sql/tables.ts';
+import { keywords, sqlTokens, type Token } from '../sql/tokens.ts';
 
 /** With one of these, an equality in the statement need not restrict its rows. */
 const wideningKeys = keywords('OR XOR NOT CASE BETWEEN IS UNION JOIN WITH | ! ;');

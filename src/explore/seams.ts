@@ -6,8 +6,8 @@
 import { messageOf } from '../core/errors.ts';
 import type { Disturbance, Reply, RowChange, TableShape } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import type { DataSegment } from '../core/protocols/common/ledger.ts';
-import type { KeyKind } from '../core/protocols/common/store.ts';
+import type { DataSegment } from '../wire/protocols/common/ledger.ts';
+import type { KeyKind } from '../wire/protocols/common/store.ts';
 import type {
   AnnouncedRequest,
   Pace,

@@ -6,7 +6,7 @@
  * with statements to its databases. Some may follow the response; see `trailing.ts`.
  */
 import type { Observation, Reply, Statement } from '../core/model/explore.ts';
-import { isSql } from '../core/protocols/registry.ts';
+import { isSql } from '../wire/protocols/registry.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import {
   type BackgroundWork,

@@ -6,10 +6,10 @@
  * is the idle service watched for longer.
  */
 import type { Observation, Statement } from '../core/model/explore.ts';
-import { isKeyValue, isServiceCall } from '../core/protocols/registry.ts';
+import { isKeyValue, isServiceCall } from '../wire/protocols/registry.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
-import { templateOf } from '../network/scheduler/templates.ts';
+import { templateOf } from '../wire/scheduler/templates.ts';
 import type { ExploreContext } from './context.ts';
 import {
   canConflict,

@@ -18,9 +18,9 @@ import {
   type Subject,
   type Trial,
 } from '../core/model/explore.ts';
-import { isServiceCall } from '../core/protocols/registry.ts';
+import { isServiceCall } from '../wire/protocols/registry.ts';
 import { clockMs, nsPerMs, sleep } from '../core/time.ts';
-import { briefOf } from '../core/wire/brief.ts';
+import { briefOf } from '../wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, ExecutionResult, PreparedRequests } from './prepared-requests.ts';

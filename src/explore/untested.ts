@@ -5,11 +5,11 @@
 import { bareName, isSessionRow } from '../../checkers/explore/names.ts';
 import { plural } from '../core/findings/explore.ts';
 import type { ExploreSettings, UntestedSubject } from '../core/model/explore.ts';
-import { isKeyValue, isMail, isSql } from '../core/protocols/registry.ts';
+import { isKeyValue, isMail, isSql } from '../wire/protocols/registry.ts';
 import type { ServiceTimer } from '../core/seams/statement-scheduler.ts';
-import { briefOf } from '../core/wire/brief.ts';
-import { templateOf } from '../network/scheduler/templates.ts';
-import { roleNameOf } from '../network/scheduler/traffic-profile.ts';
+import { briefOf } from '../wire/brief.ts';
+import { templateOf } from '../wire/scheduler/templates.ts';
+import { roleNameOf } from '../wire/scheduler/traffic-profile.ts';
 import { isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import { changedNames, statementAccess } from './footprint.ts';

@@ -2,7 +2,7 @@
 import { effectOfCall, routeOfCall } from '../../checkers/explore/effects.ts';
 import { unusedIntents } from '../../checkers/intent/intents.ts';
 import type { NamedEffect, UnusedIntent } from '../core/model/intent.ts';
-import { isKeyValue, isServiceCall } from '../core/protocols/registry.ts';
+import { isKeyValue, isServiceCall } from '../wire/protocols/registry.ts';
 import type { ExploreContext } from './context.ts';
 import type { SurveyedRequest } from './survey.ts';
 import { roleOfNode } from '../../checkers/intent/effect-names.ts';

@@ -3,9 +3,9 @@
  * is known: the work has ended once the writes of an undisturbed execution have succeeded again.
  */
 import type { Statement } from '../core/model/explore.ts';
-import { isKeyValue } from '../core/protocols/registry.ts';
-import { templateOf } from '../network/scheduler/templates.ts';
-import { hasEmptyResult } from '../network/scheduler/traffic-profile.ts';
+import { isKeyValue } from '../wire/protocols/registry.ts';
+import { templateOf } from '../wire/scheduler/templates.ts';
+import { hasEmptyResult } from '../wire/scheduler/traffic-profile.ts';
 import { statementAccess } from './footprint.ts';
 import { isTrailing } from './trailing.ts';
 

@@ -17,7 +17,7 @@ import { queueWritesIn, UsualEffects, withoutStartup } from './work-progress.ts'
 import { mayFindRows } from './harmlessness.ts';
 import { effectOfCall, routeOfCall } from '../../checkers/explore/effects.ts';
 import { Intents } from '../../checkers/intent/intents.ts';
-import { isServiceCall } from '../core/protocols/registry.ts';
+import { isServiceCall } from '../wire/protocols/registry.ts';
 
 export interface WorkOutcome {
   /** See `Observation.isFinished`. */

@@ -2,8 +2,8 @@
  * Redacts the parts of a report that quote a run's files. Those files may still contain secrets: if
  * the run was killed, was recorded without redaction, or needs them to be judged or replayed.
  */
-import { redactor } from '../core/redaction/current.ts';
-import { redactStored } from '../core/redaction/records.ts';
+import { redactor } from '../redaction/current.ts';
+import { redactStored } from '../redaction/records.ts';
 import type { Report } from './model.ts';
 
 export function redactReport(report: Report): Report {

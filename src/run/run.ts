@@ -13,7 +13,7 @@ import { firstFailure, messageOf } from '../core/errors.ts';
 import { watchStorage } from '../core/host/storage-watch.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
-import { redactRecord } from '../core/redaction/records.ts';
+import { redactRecord } from '../redaction/records.ts';
 import { type Judge, openJudge } from '../judge/judge.ts';
 import { removeLeftovers } from '../runtimes/leftovers/leftovers.ts';
 import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts';

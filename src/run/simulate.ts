@@ -5,9 +5,9 @@
  * A checker that runs out of memory crashes this process too, so production code calls this in a
  * disposable worker process.
  */
-import { redactor } from '../core/redaction/current.ts';
-import { redactLines } from '../core/redaction/log-lines.ts';
-import { redactRecord } from '../core/redaction/records.ts';
+import { redactor } from '../redaction/current.ts';
+import { redactLines } from '../redaction/log-lines.ts';
+import { redactRecord } from '../redaction/records.ts';
 import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import { jsonCopy } from '../simulator/network/json-copy.ts';
 import { type Entry, isClient } from '../core/history/entry.ts';

@@ -7,7 +7,7 @@
  * messages count, and no message is better than an unrelated one.
  */
 import { stripVTControlCharacters } from 'node:util';
-import { linesToQuote } from '../core/redaction/log-lines.ts';
+import { linesToQuote } from '../redaction/log-lines.ts';
 import { announcesCrash } from '../core/text/log-message.ts';
 import { stackTraceFilter } from '../core/text/stack-trace.ts';
 import { shortened } from '../core/text/visible-text.ts';

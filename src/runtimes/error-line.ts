@@ -9,7 +9,7 @@
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { linesToQuote } from '../core/redaction/log-lines.ts';
+import { linesToQuote } from '../redaction/log-lines.ts';
 import { shortened } from '../core/text/visible-text.ts';
 
 const lengthMax = 4000;

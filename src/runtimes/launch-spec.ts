@@ -3,7 +3,7 @@
  * addresses and folders that its runtime has chosen.
  */
 import type { NodeId } from '../core/model/ids.ts';
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import { addressAt, roleAt } from '../core/model/roles.ts';
 import type { ContainerSettings, Program, Role, RoleNode } from '../core/seams/role.ts';
 import type { ClusterSpec, Version } from '../core/seams/runtime.ts';

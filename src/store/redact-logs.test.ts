@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { redactionScope, redactor } from '../core/redaction/current.ts';
+import { redactionScope, redactor } from '../redaction/current.ts';
 import { redactLogs } from './redact-logs.ts';
 
 const start = 'binary \u00ff\r\n'.repeat(10_000);

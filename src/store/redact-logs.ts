@@ -4,8 +4,8 @@
  */
 import { existsSync, globSync, lstatSync } from 'node:fs';
 import { join } from 'node:path';
-import { redactor } from '../core/redaction/current.ts';
-import { redactLines } from '../core/redaction/log-lines.ts';
+import { redactor } from '../redaction/current.ts';
+import { redactLines } from '../redaction/log-lines.ts';
 import { timesPathOf } from './log-times.ts';
 import { linesToRewrite, rewriteLines, type Rewritten } from './rewrite-lines.ts';
 import { readStamps } from './stamped-log.ts';

@@ -3,7 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventLabels } from '../../nodes/patterns/registry.ts';
 import type { Traced } from '../core/model/trace.ts';
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import { rewriteLines, type Rewritten } from './rewrite-lines.ts';
 import { runFiles } from './run-folder.ts';
 import { readTraceEnds, tracePath } from './trace-ends.ts';

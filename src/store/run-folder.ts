@@ -16,7 +16,7 @@ import { dirname, join, relative } from 'node:path';
 import { type DspError, environmentError, messageOf, usageError } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { faultNamesOf } from '../core/model/mode-traits.ts';
-import { withRedactedCommand } from '../core/redaction/command.ts';
+import { withRedactedCommand } from '../redaction/command.ts';
 import { planText } from './plan-text.ts';
 import type { VerdictFile } from './verdict-file.ts';
 

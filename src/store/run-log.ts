@@ -2,7 +2,7 @@
  * Writes `dsp.log`, a readable log of the controller's actions, with the host's wall-clock times.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import { visibleText } from '../core/text/visible-text.ts';
 
 export interface RunLog extends AsyncDisposable {

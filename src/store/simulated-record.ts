@@ -5,7 +5,7 @@
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { redactRecord } from '../core/redaction/records.ts';
+import { redactRecord } from '../redaction/records.ts';
 import type { BackgroundFaults, SimulatedRecord } from '../core/model/simulated-record.ts';
 import { amount, object, readJson, text } from './read-json.ts';
 import { runFiles } from './run-folder.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { SentCall } from '../core/model/simulated-record.ts';
-import type { Exchange } from '../core/wire/exchange.ts';
+import type { Exchange } from '../core/model/exchange.ts';
 import { writeCalls, writeStatements } from './wire-excerpts.ts';
 import { readWireLog } from './wire-log.ts';
 

@@ -5,10 +5,10 @@
  */
 import { join } from 'node:path';
 import type { SentCall } from '../core/model/simulated-record.ts';
-import { isServiceCall } from '../core/protocols/registry.ts';
-import { redactExchange } from '../core/redaction/exchange.ts';
-import { briefOf } from '../core/wire/brief.ts';
-import type { Exchange } from '../core/wire/exchange.ts';
+import { isServiceCall } from '../wire/protocols/registry.ts';
+import { redactExchange } from '../wire/redact-exchange.ts';
+import { briefOf } from '../wire/brief.ts';
+import type { Exchange } from '../core/model/exchange.ts';
 import { runFiles } from './run-folder.ts';
 import { writeRedactedJson } from './simulated-record.ts';
 

@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { redactionScope, redactor } from '../core/redaction/current.ts';
-import type { Exchange } from '../core/wire/exchange.ts';
+import { redactionScope, redactor } from '../redaction/current.ts';
+import type { Exchange } from '../core/model/exchange.ts';
 import { readWireLog } from './wire-log.ts';
 import { WireLogWriter } from './wire-writer.ts';
 

@@ -9,8 +9,8 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { guessProtocol, protocolNames } from '../core/protocols/registry.ts';
-import type { Exchange, UnreadLink, WireLog } from '../core/wire/exchange.ts';
+import { guessProtocol, protocolNames } from '../wire/protocols/registry.ts';
+import type { Exchange, UnreadLink, WireLog } from '../core/model/exchange.ts';
 import { wholeLineChunksOf } from './lines.ts';
 import { amount, object, readJson, text, stringList } from './read-json.ts';
 import { runFiles } from './run-folder.ts';

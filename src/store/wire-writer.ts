@@ -7,9 +7,9 @@
 import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoize } from '../core/data/memoize.ts';
-import { redactor } from '../core/redaction/current.ts';
-import { redactExchange } from '../core/redaction/exchange.ts';
-import type { Exchange, UnreadLink } from '../core/wire/exchange.ts';
+import { redactor } from '../redaction/current.ts';
+import { redactExchange } from '../wire/redact-exchange.ts';
+import type { Exchange, UnreadLink } from '../core/model/exchange.ts';
 import { rewriteLines } from './rewrite-lines.ts';
 import { runFiles } from './run-folder.ts';
 

@@ -1,5 +1,5 @@
 /** Guesses which fields of an object a client may edit, and a new value for each. */
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import { type JsonObject, scalarText } from './json-body.ts';
 import { isCredentialName, isIdName } from './nouns.ts';
 

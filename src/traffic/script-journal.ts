@@ -15,7 +15,7 @@ import type {
   ResponseValue,
   ScriptStep,
 } from '../core/model/traffic.ts';
-import { redactor } from '../core/redaction/current.ts';
+import { redactor } from '../redaction/current.ts';
 import type { Correlated } from './correlation.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isNumericId } from './response-values.ts';

@@ -2,8 +2,8 @@
 import { isUtf8 } from 'node:buffer';
 import { memoize } from '../core/data/memoize.ts';
 import type { TrafficScript } from '../core/model/traffic.ts';
-import { redactor } from '../core/redaction/current.ts';
-import { looksGenerated } from '../core/redaction/values.ts';
+import { redactor } from '../redaction/current.ts';
+import { looksGenerated } from '../redaction/values.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isSecretSlot } from './secrets.ts';
 import { mapSlots, type RequestSlot, slotsOf } from './slots.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { redactionScope, redactor } from '../core/redaction/current.ts';
+import { redactionScope, redactor } from '../redaction/current.ts';
 import { bodyText, httpRequest, httpResponse } from './requests.fixture.ts';
 import { requestWithSecrets, secretVariablesOf } from './script.ts';
 import { SecretSubstitutes } from './secret-substitutes.ts';

@@ -1,6 +1,6 @@
 /** Recognises the passwords and tokens in recorded traffic. */
-import { redactor } from '../core/redaction/current.ts';
-import { isSecret, looksGenerated, looksRandom } from '../core/redaction/values.ts';
+import { redactor } from '../redaction/current.ts';
+import { isSecret, looksGenerated, looksRandom } from '../redaction/values.ts';
 import { jsonOfBody } from './json-body.ts';
 import type { NoResponse, TrafficRequest, TrafficResponse } from './messages.ts';
 import { isCredentialName } from './nouns.ts';

@@ -8,7 +8,7 @@ import { DspError, messageOf, usageError } from '../core/errors.ts';
 import { programState } from '../core/host/program-state.ts';
 import { startUserProgram } from '../core/host/user-program.ts';
 import { type TestSandbox, testCommandName } from '../core/seams/test-sandbox.ts';
-import { redactArguments } from '../core/redaction/command.ts';
+import { redactArguments } from '../redaction/command.ts';
 import { commandLine } from '../core/text/shell-quoting.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import type { TrafficRecorder } from './recorder.ts';

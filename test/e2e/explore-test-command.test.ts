@@ -9,7 +9,7 @@ import type { AddressInfo, ListenOptions } from 'node:net';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { withoutConnections } from '../../src/core/host/shell-variables.ts';
+import { withoutConnections } from '../../src/wire/shell-variables.ts';
 import { hasBrowser } from '../support/browser.ts';
 import { hasDatabases } from '../support/database-project.ts';
 import { launcher } from '../support/dsp.ts';

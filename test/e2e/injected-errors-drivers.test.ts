@@ -12,7 +12,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { installedPaths } from '../../src/core/host/installed.ts';
 import { freePort } from '../../src/network/links/free-port.ts';
 import { createRelay } from '../../src/network/relay/relay.ts';
-import { link } from '../../src/network/wire/tap.fixture.ts';
+import { link } from '../../src/wire/taps/tap.fixture.ts';
 import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
 import * as servers from '../support/driver-servers.ts';
 import { installLocked } from '../support/locked-packages.ts';

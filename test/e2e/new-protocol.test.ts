@@ -24,7 +24,7 @@ beforeAll(() => {
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   cpSync(join(root, 'test/fixtures/new-protocol'), copy, { recursive: true });
-  const registry = join(copy, 'src/core/protocols/registry.ts');
+  const registry = join(copy, 'src/wire/protocols/registry.ts');
   const text = readFileSync(registry, 'utf8');
   expect(text).toContain('  http,\n');
   const imported = "import { tally } from './tally/protocol.ts';";

@@ -1,7 +1,7 @@
 /** What only the simulator knows of an exchange: its action, its frames and its lock wait. */
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Exchange } from '../../src/core/wire/exchange.ts';
+import type { Exchange } from '../../src/core/model/exchange.ts';
 import { readWireLog } from '../../src/store/wire-log.ts';
 import { commandsIn, databaseProject, hasDatabases } from '../support/database-project.ts';
 import type { OwnProject } from '../support/own-project.ts';

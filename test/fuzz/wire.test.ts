@@ -1,9 +1,9 @@
 /** The protocol readers, on any chunks and on damaged bytes. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { conversations } from '../../src/network/wire/conversations.fixture.ts';
-import { binaryLiteral } from '../../src/core/protocols/postgres/values.ts';
-import { byte, readAll } from '../../src/network/wire/readers.fixture.ts';
+import { conversations } from '../../src/wire/taps/conversations.fixture.ts';
+import { binaryLiteral } from '../../src/wire/protocols/postgres/values.ts';
+import { byte, readAll } from '../../src/wire/taps/readers.fixture.ts';
 import { fuzz } from './fuzzing.ts';
 
 const conversation = fc.constantFrom(

@@ -1,7 +1,7 @@
 /** Passes a client's connections to a server on loopback through the protocol readers. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { readerInto } from '../../src/network/wire/readers.fixture.ts';
+import { readerInto } from '../../src/wire/taps/readers.fixture.ts';
 
 /** Returns a line for each request of `client`, which gets the port to connect to. */
 export async function readTraffic(

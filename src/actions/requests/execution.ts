@@ -9,7 +9,7 @@ import { seededRandom } from '../../core/random.ts';
 import { info, isOperationError, type OperationError } from '../../core/seams/client.ts';
 import type { ActionCall } from '../../core/seams/requests.ts';
 import type { WorkloadRunContext } from '../../core/seams/workload.ts';
-import { traceparentFor } from '../../core/wire/tags.ts';
+import { traceparentFor } from '../../sql/tags.ts';
 import { actionHeader, outcomeOfThrown, recordable } from '../client.ts';
 import { type OnCookies, WebSession } from '../cookies.ts';
 import { copyOf } from '../copy.ts';

@@ -7,7 +7,7 @@
 import type { Entry } from '../../core/history/entry.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
 import { loadSecondsMaxOf, modeTraitsOf, trafficOf } from '../../core/model/mode-traits.ts';
 import { storyOf } from '../../report/text/story.ts';

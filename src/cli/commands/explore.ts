@@ -131,7 +131,7 @@ export class Explore extends DspCommand {
     const plan = explorationPlan(resolved, explore, definitions);
     if (!flags.quiet) printMessage(systemNotes([plan], definitions));
     if (flags['dry-run']) {
-      const { withRedactedCommand } = await import('../../core/redaction/command.ts');
+      const { withRedactedCommand } = await import('../../redaction/command.ts');
       printJson(withRedactedCommand(plan));
       return exitStatus.valid;
     }

@@ -6,7 +6,7 @@ import { flagName, variableName } from '../../config/fields.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import type { RecordTrafficOptions } from '../../run/exploration/record-traffic.ts';
 import { DspCommand } from '../command.ts';
 import { listenForInterruption } from '../interruption.ts';

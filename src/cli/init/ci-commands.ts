@@ -2,8 +2,8 @@
  * Chooses the dsp commands for a generated CI job. The configuration is never executed: the
  * decisions come from matching patterns in its source code.
  */
-import { isDatabasePort } from '../../core/host/database-addresses.ts';
-import { restorableProtocols } from '../../core/protocols/registry.ts';
+import { isDatabasePort } from '../../wire/database-addresses.ts';
+import { restorableProtocols } from '../../wire/protocols/registry.ts';
 import { configuredServers } from './ci-servers.ts';
 import type { InitRow } from './row.ts';
 import { exampleAction } from './service-workload.ts';

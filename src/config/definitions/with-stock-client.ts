@@ -6,7 +6,7 @@ import { paddedBytes } from '../../core/data/padded-value.ts';
 import { messageOf, usageError } from '../../core/errors.ts';
 import { isDefinite, SessionError } from '../../core/model/error-registry.ts';
 import { type StockClientSettings, stockClients } from '../../core/model/stock-clients.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import type { Role } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
 import { probesByName } from '../../network/links/probes-by-name.ts';

@@ -3,7 +3,7 @@
  * which users list failures in `--known` files) are made of them, shrinking a failed run preserves
  * them, and a list of findings that is cut short keeps one of each.
  */
-import { placeholders } from '../redaction/placeholder.ts';
+import { placeholders } from '../text/secret-placeholder.ts';
 import type { Finding } from './verdict.ts';
 
 type TitleSource = Pick<Finding, 'type' | 'title' | 'scope' | 'summary'>;

@@ -1,5 +1,5 @@
 /** The guards that keep a user's program from the user's own data, and the programs without any. */
-import type { Variables } from './database-addresses.ts';
+import type { Variables } from '../../wire/database-addresses.ts';
 
 export interface Invocation {
   readonly command: readonly string[];

@@ -7,7 +7,7 @@
  * leaves behind is an *observation*, which is compared with the *references*: the observations of
  * undisturbed executions.
  */
-import type { Exchange } from '../wire/exchange.ts';
+import type { Exchange } from './exchange.ts';
 import type { EffectIntents, UnusedIntent } from './intent.ts';
 
 /**

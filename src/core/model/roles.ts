@@ -2,7 +2,7 @@
  * Looks up the role settings that apply to a node or a link. A role is one program of the system
  * with its nodes, and a link is the directed network path from a node or the clients to a node.
  */
-import { isDatabasePort } from '../host/database-addresses.ts';
+import { isDatabasePort } from '../../wire/database-addresses.ts';
 import { clientsHost, type Link, type NodeId } from './ids.ts';
 import type { Role, RoleMember, ServerPorts } from '../seams/role.ts';
 import type { NodeAddress, NodeStatus, ProbeScript, System } from '../seams/system.ts';

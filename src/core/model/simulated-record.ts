@@ -2,7 +2,7 @@
  * What the simulator knows about a run besides its history. It explains findings and server
  * errors. Times count from the run's origin.
  */
-import type { Exchange } from '../wire/exchange.ts';
+import type { Exchange } from './exchange.ts';
 
 /** The background faults that the simulator injects without a nemesis. */
 export interface BackgroundFaults {

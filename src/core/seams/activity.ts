@@ -3,7 +3,7 @@
  * exclude dsp's own probes, and secrets in them are not redacted.
  */
 import type { Link } from '../model/ids.ts';
-import type { ProtocolName } from '../wire/exchange.ts';
+import type { ProtocolName } from '../model/exchange.ts';
 
 export interface LinkActivity extends Link {
   /** Absent if dsp cannot parse the link. Every message then counts as a request and a write. */

@@ -2,14 +2,14 @@
  * The calls with which the controller, dsp's main process, drives the statement scheduler during
  * `dsp explore`.
  *
- * The scheduler (`src/network/scheduler`) runs in the relay, the proxy between a service and its
+ * The scheduler (`src/wire/scheduler`) runs in the relay, the proxy between a service and its
  * databases. It records their statements, orders those of two racing requests, and injects
  * failures. Such a race or failure is called a disturbance. The relay may be another process, so
  * all arguments and results are JSON.
  */
 import type { Actor, Disturbance, Statement } from '../model/explore.ts';
 import type { NodeId } from '../model/ids.ts';
-import type { Exchange } from '../wire/exchange.ts';
+import type { Exchange } from '../model/exchange.ts';
 
 /** How long the background work of the requests under test may be silent before it has ended. */
 export interface Pace {

@@ -3,7 +3,7 @@
  * the links of a real cluster.
  */
 import type { Writable } from '../data/writable.ts';
-import type { Exchange, UnreadLink } from '../wire/exchange.ts';
+import type { Exchange, UnreadLink } from '../model/exchange.ts';
 
 export interface Wire {
   /** Starts or ends the recording. Its end also records the exchanges that are open. */

@@ -6,7 +6,7 @@
  *
  * Users keep titles in `--known` files, so a change here outdates their files.
  */
-import { placeholders } from '../redaction/placeholder.ts';
+import { placeholders } from './secret-placeholder.ts';
 
 export function messageTitle(line: string): string {
   // The steps are: drop Node's boilerplate about uncaught errors; replace what varies between runs

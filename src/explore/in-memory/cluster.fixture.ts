@@ -5,9 +5,9 @@
 import type { Reply } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { nsPerMs, sleep } from '../../core/time.ts';
-import { ScheduledChannel } from '../../network/scheduler/channel.ts';
-import { RelayScheduler } from '../../network/scheduler/relay-scheduler.ts';
-import { Tap } from '../../network/wire/tap.ts';
+import { ScheduledChannel } from '../../wire/scheduler/channel.ts';
+import { RelayScheduler } from '../../wire/scheduler/relay-scheduler.ts';
+import { Tap } from '../../wire/taps/tap.ts';
 import { VirtualClock } from '../../run/interpreter/virtual-clock.fixture.ts';
 import type { KillAndRestart } from '../scheduler/pending-kill.ts';
 import { openScheduler } from '../scheduler/scheduler.ts';

@@ -7,7 +7,7 @@
  */
 import type { RowChange } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import type { DataSegment } from '../../core/protocols/common/ledger.ts';
+import type { DataSegment } from '../../wire/protocols/common/ledger.ts';
 import { type Clock, nsPerMs, sleep } from '../../core/time.ts';
 import type { State } from '../seams.ts';
 

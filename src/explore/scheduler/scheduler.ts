@@ -1,7 +1,7 @@
 /**
  * The controller's half of the scheduler, with which `dsp explore` orders and fails a service's
  * database statements. The controller is dsp's main process. The other half
- * (`src/network/scheduler`) runs in the relay, the proxy between the nodes, where it holds and
+ * (`src/wire/scheduler`) runs in the relay, the proxy between the nodes, where it holds and
  * releases statements. This half does what the relay cannot: it sends the client requests when they
  * are due, asks the databases which statements wait for a lock, ends leases, and kills nodes.
  */

@@ -5,7 +5,7 @@
  * Only the changes between two bookmarks are kept. Going to one undoes or redoes those on the way.
  */
 import assert from 'node:assert';
-import type { DataSegment } from '../../core/protocols/common/ledger.ts';
+import type { DataSegment } from '../../wire/protocols/common/ledger.ts';
 import type { State } from '../seams.ts';
 
 /** Later ones are greater. */

@@ -2,7 +2,7 @@
  * Combines the databases of a cluster into one `State`. An exploration uses it to see which rows an
  * execution of its requests changed, and to undo those changes before the next one.
  *
- * The work is done by stores, which each protocol implements in its folder of `src/core/protocols`.
+ * The work is done by stores, which each protocol implements in its folder of `src/wire/protocols`.
  * A SQL store has a ledger, whose deltas count the rows added and removed since the last
  * checkpoint. This module forwards each call to all stores, gives their tables unique names, and
  * turns their errors into `Unexplorable`, which makes the requests under test inconclusive.
@@ -11,9 +11,9 @@ import assert from 'node:assert';
 import { messageOf } from '../../core/errors.ts';
 import type { RowChange, TableShape } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { type Delta, expandDeltas, type DataSegment } from '../../core/protocols/common/ledger.ts';
-import { SchemaChanged, type Store, type Table } from '../../core/protocols/common/store.ts';
-import { protocolOfUrl, restorableProtocols } from '../../core/protocols/registry.ts';
+import { type Delta, expandDeltas, type DataSegment } from '../../wire/protocols/common/ledger.ts';
+import { SchemaChanged, type Store, type Table } from '../../wire/protocols/common/store.ts';
+import { protocolOfUrl, restorableProtocols } from '../../wire/protocols/registry.ts';
 import { Unexplorable, type State } from '../seams.ts';
 
 interface Server {

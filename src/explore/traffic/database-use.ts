@@ -1,9 +1,9 @@
 /** Reads from a request's statements and rows which strings the service has used, and how. */
 import type { RowChange, Statement } from '../../core/model/explore.ts';
-import { dialectOf } from '../../core/protocols/registry.ts';
-import { nameOf } from '../../core/wire/tables.ts';
-import { keywords, memoizeSql, sqlTokens, unquoted } from '../../core/wire/tokens.ts';
-import { isHousekeeping, templateOf } from '../../network/scheduler/templates.ts';
+import { dialectOf } from '../../wire/protocols/registry.ts';
+import { nameOf } from '../../sql/tables.ts';
+import { keywords, memoizeSql, sqlTokens, unquoted } from '../../sql/tokens.ts';
+import { isHousekeeping, templateOf } from '../../wire/scheduler/templates.ts';
 import {
   isIdentifyingName,
   type ServiceUse,

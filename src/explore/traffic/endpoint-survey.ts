@@ -1,7 +1,7 @@
 /**
  * Surveys the chosen requests of one endpoint: sends each again, from the data that it first met.
  */
-import { isServiceCall } from '../../core/protocols/registry.ts';
+import { isServiceCall } from '../../wire/protocols/registry.ts';
 import type { ExploreContext } from '../context.ts';
 import { changedNames, type DatabaseSchema, isComparedWrite } from '../footprint.ts';
 import { Unexplorable } from '../seams.ts';

@@ -3,7 +3,7 @@
  * likeliest failure of its request, so a first pass would never reach the code that they share.
  */
 import type { Statement } from '../../core/model/explore.ts';
-import { isSql } from '../../core/protocols/registry.ts';
+import { isSql } from '../../wire/protocols/registry.ts';
 import { statementAccess } from '../footprint.ts';
 import { type PlannedSubject, plannedSubjectOf } from '../subjects.ts';
 import type { SurveyedRequest } from '../survey.ts';

@@ -6,8 +6,8 @@
  */
 import { bareName } from '../../../checkers/explore/names.ts';
 import type { Observation, Statement } from '../../core/model/explore.ts';
-import { isServiceCall, isSql } from '../../core/protocols/registry.ts';
-import { templateOf } from '../../network/scheduler/templates.ts';
+import { isServiceCall, isSql } from '../../wire/protocols/registry.ts';
+import { templateOf } from '../../wire/scheduler/templates.ts';
 import { describeWork } from '../background-work.ts';
 import { type DatabaseSchema, footprintOf, statementAccess } from '../footprint.ts';
 import type { IdleService } from '../request-source.ts';

@@ -7,7 +7,7 @@ import type { Entry, Key } from '../../core/history/entry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import type { BackgroundFaults, InjectedReset } from '../../core/model/simulated-record.ts';
-import { accessOf } from '../../core/wire/access.ts';
+import { accessOf } from '../../wire/access.ts';
 
 /** The period of a finding, and the operations that show it. */
 interface Span {

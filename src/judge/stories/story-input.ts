@@ -5,7 +5,7 @@
 import type { CheckInput } from '../../core/seams/checker.ts';
 import type { SimulatedRecord } from '../../core/model/simulated-record.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import type { WireLog } from '../../core/wire/exchange.ts';
+import type { WireLog } from '../../core/model/exchange.ts';
 
 export interface StoryInput extends CheckInput, SimulatedRecord {
   readonly topology?: Topology;

@@ -15,9 +15,9 @@ import {
   type Statement as Recorded,
   type Trial,
 } from '../../core/model/explore.ts';
-import { isKeyValue } from '../../core/protocols/registry.ts';
+import { isKeyValue } from '../../wire/protocols/registry.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
-import { accessOf } from '../../core/wire/access.ts';
+import { accessOf } from '../../wire/access.ts';
 import { sortRows, mostRelevantRows } from './actions/wire/interleaving.ts';
 import { leadingMisses, rankStatements, relevanceRanks } from './actions/wire/relevance.ts';
 import { statementRows } from './actions/wire/rows.ts';

@@ -2,7 +2,7 @@
  * Buffers the exchanges (requests with their results) that the relay, dsp's TCP proxy, has
  * recorded. The controller, the process that runs the test, takes them in batches.
  */
-import type { Exchange, UnreadLink } from '../../core/wire/exchange.ts';
+import type { Exchange, UnreadLink } from '../../core/model/exchange.ts';
 
 /** Beyond this size, exchanges are dropped: waiting for the controller would slow the service. */
 const charsMax = 2 ** 24;

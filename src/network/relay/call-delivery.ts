@@ -1,6 +1,6 @@
 /** Lets an exploration deliver an HTTP call of a relayed connection twice, or later. */
 import { connect, type Socket } from 'node:net';
-import type { CallDelivery } from '../scheduler/channel.ts';
+import type { CallDelivery } from '../../wire/scheduler/channel.ts';
 
 /** A receiver that is silent for this long gets no more time to respond. */
 const responseMsMax = 30_000;

@@ -11,7 +11,7 @@ import { connect, createSecureContext, type SecureContext, TLSSocket } from 'nod
 import type { Link } from '../../core/model/ids.ts';
 import { selfSigned } from '../links/certificate.ts';
 import { resetSocket } from '../links/reset-socket.ts';
-import { tlsRequestBytes, tlsRequestIn } from '../../core/protocols/mysql/session.ts';
+import { tlsRequestBytes, tlsRequestIn } from '../../wire/protocols/mysql/session.ts';
 import { TlsFailures, type TlsOutcome } from './tls-failures.ts';
 
 /** The relay's two sockets for one connection: to the client, and to the server. */

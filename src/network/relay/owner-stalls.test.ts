@@ -2,8 +2,8 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { nodeId } from '../../core/model/ids.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { Activity } from '../wire/activity.ts';
-import { link, resp, tapWith } from '../wire/tap.fixture.ts';
+import { Activity } from '../../wire/taps/activity.ts';
+import { link, resp, tapWith } from '../../wire/taps/tap.fixture.ts';
 import { OwnerStalls } from './owner-stalls.ts';
 
 const rival = { from: nodeId(3), to: link.to };

@@ -14,8 +14,8 @@ import {
   leaseCommandIn,
   type LeaseListener,
   leaseName,
-} from '../wire/leases.ts';
-import type { OpenExchange, Policy } from '../wire/policy.ts';
+} from '../../wire/taps/leases.ts';
+import type { OpenExchange, Policy } from '../../wire/taps/policy.ts';
 
 /** A write to another server that follows a read does the most harm. Later, others will do. */
 const writePatienceMs = 300;

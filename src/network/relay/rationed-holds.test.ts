@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../core/random.ts';
-import { holdPolicy } from '../wire/holds.ts';
-import { resp, tapWith } from '../wire/tap.fixture.ts';
+import { holdPolicy } from '../../wire/taps/holds.ts';
+import { resp, tapWith } from '../../wire/taps/tap.fixture.ts';
 import { RationedHolds } from './rationed-holds.ts';
 
 test('a request of 1,000 writes is held for about a fifth of its time', () => {

@@ -5,8 +5,8 @@
  * fifth of it, plus twice the longest hold.
  */
 import { nsPerMs } from '../../core/time.ts';
-import { holdMsMax } from '../wire/holds.ts';
-import type { OpenExchange, Policy, RequestDecision } from '../wire/policy.ts';
+import { holdMsMax } from '../../wire/taps/holds.ts';
+import type { OpenExchange, Policy, RequestDecision } from '../../wire/taps/policy.ts';
 
 /** The bucket gains one millisecond of holding in this time. */
 const refillNsPerMs = 5 * nsPerMs;

@@ -9,7 +9,7 @@ import { openLinks } from '../links/links.ts';
 import { probe } from '../links/node.fixture.ts';
 import { proberFor } from '../links/probe.ts';
 import { servers, useServer } from '../links/servers.fixture.ts';
-import { link, resp } from '../wire/tap.fixture.ts';
+import { link, resp } from '../../wire/taps/tap.fixture.ts';
 import { createRelay } from './relay.ts';
 import type { RelayOptions } from './relayed.ts';
 

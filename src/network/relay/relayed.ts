@@ -15,7 +15,7 @@ import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import type { ProbeScripts } from '../links/probe.ts';
-import type { ListedReply } from '../wire/dropper.ts';
+import type { ListedReply } from '../../wire/taps/dropper.ts';
 import type { RelayApi } from './relay.ts';
 import { numbersIn } from './request-numbers.ts';
 import type { TlsFailure } from './tls-failures.ts';

@@ -1,6 +1,6 @@
 /** Holds back the streams that servers send to their replicas, while other connections flow. */
 import { type Link, linkName } from '../../core/model/ids.ts';
-import type { Tap } from '../wire/tap.ts';
+import type { Tap } from '../../wire/taps/tap.ts';
 
 export class ReplicationStalls {
   #links: ReadonlySet<string> = new Set();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { redactionScope } from '../../core/redaction/current.ts';
+import { redactionScope } from '../../redaction/current.ts';
 import { numbersIn } from './request-numbers.ts';
 
 function numbersOf(protocol: string, text: string, ...parameters: string[]): number[] {

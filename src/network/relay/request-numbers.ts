@@ -2,9 +2,9 @@
  * Extracts the deprecated `numbers` of a lost reply, which users' scripts read. It runs in the
  * controller, because the relay's process does not know the secrets.
  */
-import type { Redactable } from '../../core/protocols/common/redaction.ts';
-import { redactExchange } from '../../core/redaction/exchange.ts';
-import { placeholders } from '../../core/redaction/placeholder.ts';
+import type { Redactable } from '../../wire/protocols/common/redaction.ts';
+import { redactExchange } from '../../wire/redact-exchange.ts';
+import { placeholders } from '../../core/text/secret-placeholder.ts';
 
 const numbersMax = 24;
 

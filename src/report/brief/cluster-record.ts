@@ -5,7 +5,7 @@ import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, isClient } from '../../core/history/entry.ts';
 import { entryPairsOf, type InvokedAndCompleted } from '../../core/history/operation.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import { type LoggedRecord, logRecordsOf } from '../../core/text/log-records.ts';
 import { readNodeLogs } from '../../store/node-logs.ts';
 import { readHistory } from '../../store/read-history.ts';

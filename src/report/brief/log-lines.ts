@@ -1,7 +1,7 @@
 /** Selects a brief's log lines: the rare ones, and the last ones of a node that exited. */
 import type { Fault } from '../../core/faults/timeline.ts';
 import { isNemesis } from '../../core/history/entry.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import { compactRecord, type LoggedRecord } from '../../core/text/log-records.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import { type RareLine, rareLines } from '../../core/text/rare-lines.ts';

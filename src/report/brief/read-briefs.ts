@@ -4,7 +4,7 @@ import { sampleFindings } from '../../core/findings/finding-title.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { redactStored } from '../../core/redaction/records.ts';
+import { redactStored } from '../../redaction/records.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
 import { sentencesOf } from '../../core/text/sentences.ts';
 import { shortened, visibleLine, visibleText } from '../../core/text/visible-text.ts';

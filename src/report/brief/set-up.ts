@@ -1,7 +1,7 @@
 /** What was tested: versions and start commands, each from a record of the run. */
 import type { Plan } from '../../core/model/plan.ts';
 import { topologyOf } from '../../core/model/topology.ts';
-import { redactStored } from '../../core/redaction/records.ts';
+import { redactStored } from '../../redaction/records.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { type RecordedLaunch, readLaunches } from '../../store/launches.ts';
 import { timedLinesOf } from '../../store/timed-lines.ts';

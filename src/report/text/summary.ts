@@ -24,7 +24,7 @@ import { sweepMarkdown } from './sweep-lines.ts';
 import { explorationMarkdown } from './explore-lines.ts';
 import { intentLines } from './intent-lines.ts';
 import { patternsMarkdown } from './pattern-lines.ts';
-import { redactStored } from '../../core/redaction/records.ts';
+import { redactStored } from '../../redaction/records.ts';
 import { mapStrings } from '../brief/map-strings.ts';
 import { withoutLocalPaths } from '../brief/portable.ts';
 import { readBriefs } from '../brief/read-briefs.ts';
@@ -33,7 +33,7 @@ import { bugReportMarkdown } from './bug-report.ts';
 import { repeatsExactly } from './command-labels.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
 import { clusterFolder } from '../../store/clusters.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 
 const findingsMax = 10;
 export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠️' } as const;

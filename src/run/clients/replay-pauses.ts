@@ -1,11 +1,11 @@
 /** Pauses and resumes the replay on the SQL replicas that dsp has started, past all link faults. */
 import { isDeepStrictEqual } from 'node:util';
-import { databaseAddresses } from '../../core/host/database-addresses.ts';
+import { databaseAddresses } from '../../wire/database-addresses.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { roleAt } from '../../core/model/roles.ts';
-import type { AdminQuery, ReplayControl } from '../../core/protocols/common/replay.ts';
-import { protocolOfUrl } from '../../core/protocols/registry.ts';
-import { driverFor } from '../../core/protocols/sql-drivers.ts';
+import type { AdminQuery, ReplayControl } from '../../wire/protocols/common/replay.ts';
+import { protocolOfUrl } from '../../wire/protocols/registry.ts';
+import { driverFor } from '../../wire/protocols/sql-drivers.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { ReplayPauses } from '../../core/seams/stalls.ts';
 import type { System } from '../../core/seams/system.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { nodeId } from '../../core/model/ids.ts';
 import type { EventMatcher } from '../../core/model/system-events.ts';
-import { redactionScope, redactor } from '../../core/redaction/current.ts';
+import { redactionScope, redactor } from '../../redaction/current.ts';
 import { redactTraces } from '../../store/redact-traces.ts';
 import { traceEnds } from '../../store/trace-ends.ts';
 import { readTraces } from '../../store/traces.ts';

@@ -1,6 +1,6 @@
 /** Collects why events were not recorded: one example and a count for each reason. */
 import type { EventProblem } from '../../core/model/system-events.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 
 export interface SkippedEvent {
   readonly reason: string;

@@ -7,10 +7,10 @@ import { messageOf, usageError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { type Deployment, roleAt } from '../../core/model/roles.ts';
 import { roleOf } from '../../core/model/topology.ts';
-import { protocolOfUrl } from '../../core/protocols/registry.ts';
+import { protocolOfUrl } from '../../wire/protocols/registry.ts';
 import type { GuardedNode, StartGuard } from '../../core/seams/start-guard.ts';
 import { Unexplorable } from '../../explore/seams.ts';
-import type { Origin } from '../../core/protocols/common/store.ts';
+import type { Origin } from '../../wire/protocols/common/store.ts';
 import { urlAt } from '../phases/actions-run.ts';
 import { isStore } from './refusals.ts';
 

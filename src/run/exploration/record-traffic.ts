@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { redactArguments } from '../../core/redaction/command.ts';
+import { redactArguments } from '../../redaction/command.ts';
 import { Unexplorable } from '../../explore/seams.ts';
 import { HarWriter } from '../../traffic/har/write-har.ts';
 import { isReadMethod } from '../../traffic/kept-headers.ts';

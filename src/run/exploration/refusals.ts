@@ -1,11 +1,7 @@
 /** Rejects an exploration that could not work, or would change data that dsp did not create. */
 import { isDeepStrictEqual } from 'node:util';
 import { usageError } from '../../core/errors.ts';
-import {
-  databaseAddresses,
-  isDatabasePort,
-  productIn,
-} from '../../core/host/database-addresses.ts';
+import { databaseAddresses, isDatabasePort, productIn } from '../../wire/database-addresses.ts';
 import { formatOutside } from '../../core/model/outside.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
@@ -14,7 +10,7 @@ import {
   type RestorableProtocol,
   restorableProtocolOfUrl,
   restorableProtocols,
-} from '../../core/protocols/registry.ts';
+} from '../../wire/protocols/registry.ts';
 import type { Role } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
 import { nearestHint } from '../../core/text/nearest.ts';

@@ -4,8 +4,8 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { redactor } from '../../core/redaction/current.ts';
-import { redactLines } from '../../core/redaction/log-lines.ts';
+import { redactor } from '../../redaction/current.ts';
+import { redactLines } from '../../redaction/log-lines.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { runFiles } from '../../store/run-folder.ts';
 

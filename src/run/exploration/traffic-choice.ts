@@ -4,7 +4,7 @@
 import type { ConfiguredTraffic } from '../../config/definitions/traffic.ts';
 import { usageError } from '../../core/errors.ts';
 import type { PlannedTraffic, TrafficScript } from '../../core/model/traffic.ts';
-import { hasPlaceholder } from '../../core/redaction/placeholder.ts';
+import { hasPlaceholder } from '../../core/text/secret-placeholder.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
 
 export type ChosenTraffic =

@@ -6,7 +6,7 @@ import { present } from '../../core/data/present.ts';
 import { messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import type { FirstStartCrash, FirstStartPoint } from '../../core/seams/first-start.ts';
 import type { Runtime } from '../../core/seams/runtime.ts';
 import { nsPerMs, sleep } from '../../core/time.ts';

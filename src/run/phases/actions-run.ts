@@ -11,7 +11,7 @@ import { asUserCode } from '../../core/host/user-code.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import { clientNodes } from '../../core/model/topology.ts';
-import { protocolOfUrl } from '../../core/protocols/registry.ts';
+import { protocolOfUrl } from '../../wire/protocols/registry.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { Role } from '../../core/seams/role.ts';
 import type { Address, System } from '../../core/seams/system.ts';

@@ -8,8 +8,8 @@ import { messageOf } from '../../core/errors.ts';
 import type { AffectedDisk, DiskFault, KeptDisk } from '../../core/findings/disk-evidence.ts';
 import { sampleFindings, signatureOf } from '../../core/findings/finding-title.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
-import { holdsSecret } from '../../core/redaction/binary.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { holdsSecret } from '../../redaction/binary.ts';
+import { redactor } from '../../redaction/current.ts';
 import {
   imageTimesIn,
   readImage,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { encodeEntry } from '../../core/history/codec.ts';
 import type { Entry } from '../../core/history/entry.ts';
-import { redactionScope, redactor } from '../../core/redaction/current.ts';
+import { redactionScope, redactor } from '../../redaction/current.ts';
 import { redactHistoryAgain } from './late-secrets.ts';
 
 const historyWith = (result: string, mark: string): string =>

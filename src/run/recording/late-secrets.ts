@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { trafficOf } from '../../core/model/mode-traits.ts';
-import { redactor } from '../../core/redaction/current.ts';
-import { identifierFields } from '../../core/redaction/records.ts';
+import { redactor } from '../../redaction/current.ts';
+import { identifierFields } from '../../redaction/records.ts';
 import { rewriteLines, type Rewritten } from '../../store/rewrite-lines.ts';
 import { runFiles, writePlan } from '../../store/run-folder.ts';
 

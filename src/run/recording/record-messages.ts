@@ -11,7 +11,7 @@ import type { ProcessId, RecordedHistory } from '../../core/history/entry.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { HostId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { redactRecord } from '../../core/redaction/records.ts';
+import { redactRecord } from '../../redaction/records.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { roleOf, topologyOf } from '../../core/model/topology.ts';
 import type { Traced } from '../../core/model/trace.ts';

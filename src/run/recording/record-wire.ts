@@ -11,7 +11,7 @@ import { type Entry, isClient } from '../../core/history/entry.ts';
 import type { Links } from '../../core/seams/runtime.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { nsPerMs } from '../../core/time.ts';
-import type { Exchange, UnreadLink } from '../../core/wire/exchange.ts';
+import type { Exchange, UnreadLink } from '../../core/model/exchange.ts';
 import { WireLogWriter } from '../../store/wire-writer.ts';
 
 export interface WireSettings {

@@ -10,9 +10,9 @@ import { type Entry, isClient } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { present } from '../../core/data/present.ts';
 import { trafficOf } from '../../core/model/mode-traits.ts';
-import { redactArguments } from '../../core/redaction/command.ts';
-import { addEnvironment, redactionScope, redactor } from '../../core/redaction/current.ts';
-import { redactRecord } from '../../core/redaction/records.ts';
+import { redactArguments } from '../../redaction/command.ts';
+import { addEnvironment, redactionScope, redactor } from '../../redaction/current.ts';
+import { redactRecord } from '../../redaction/records.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import {

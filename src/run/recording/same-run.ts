@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeEntry, encodeHeader } from '../../core/history/codec.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { equalIgnoringSecrets } from '../../core/redaction/placeholder.ts';
+import { equalIgnoringSecrets } from '../../core/text/secret-placeholder.ts';
 import { topologyOf, serviceNodes } from '../../core/model/topology.ts';
 import { everyLineOf } from '../../store/lines.ts';
 import { readPlan } from '../../store/read-run.ts';

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plan } from '../../core/model/plan.ts';
 import { scenarioFileOf } from '../../core/model/scenarios.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';

@@ -5,7 +5,7 @@
  */
 import { defaultRecoveryBoundSeconds, type Plan } from '../../core/model/plan.ts';
 import type { SweepStep } from '../../core/model/sweep.ts';
-import { isKeyValue } from '../../core/protocols/registry.ts';
+import { isKeyValue } from '../../wire/protocols/registry.ts';
 import type { UsedLink } from './leaks/leaks.ts';
 
 /**

@@ -6,7 +6,7 @@
 import type { NemesisName } from '../../../nemeses/registry.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
-import { isServiceCall } from '../../core/protocols/registry.ts';
+import { isServiceCall } from '../../wire/protocols/registry.ts';
 import type { UsedLink } from './leaks/leaks.ts';
 
 export interface Fault {

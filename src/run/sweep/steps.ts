@@ -14,7 +14,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { shardOf, type ShardSteps } from '../../core/model/shard.ts';
 import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../core/model/topology.ts';
-import { isServiceCall, isSql } from '../../core/protocols/registry.ts';
+import { isServiceCall, isSql } from '../../wire/protocols/registry.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
 import { reachOf } from '../external/reach.ts';
 import { suitsWorkload } from '../plan/families.ts';

@@ -4,7 +4,7 @@
  * the system's state for checking the invariants.
  */
 import { clientsHost } from '../../core/model/ids.ts';
-import { isSql } from '../../core/protocols/registry.ts';
+import { isSql } from '../../wire/protocols/registry.ts';
 import type { LinkActivity } from '../../core/seams/activity.ts';
 
 /**

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { DspError } from '../../core/errors.ts';
 import { StartError } from '../../core/host/start-error.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { errorLineIn, outputsSince } from '../../runtimes/error-line.ts';
 import { nodeFolder } from '../../runtimes/nodes.ts';

@@ -10,7 +10,7 @@ import { phaseProcess } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { type EventProblem, eventsMissed } from '../../core/model/system-events.ts';
 import { topologyOf } from '../../core/model/topology.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import { removeLeftovers } from '../../runtimes/leftovers/leftovers.ts';
 import { reapedFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
 import { startClientProgram } from '../clients/client-program.ts';

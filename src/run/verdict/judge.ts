@@ -7,7 +7,7 @@ import { dataError } from '../../core/errors.ts';
 import { binFlagOf } from '../../core/text/bin-flag.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { present } from '../../core/data/present.ts';
-import { redactStored } from '../../core/redaction/records.ts';
+import { redactStored } from '../../redaction/records.ts';
 import { type Judge, openJudge } from '../../judge/judge.ts';
 import { readHistory } from '../../store/read-history.ts';
 import { readPlan, readVerdict } from '../../store/read-run.ts';

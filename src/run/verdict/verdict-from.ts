@@ -4,7 +4,7 @@
  * weakened if the host was overloaded or the run ended early; the worst remaining result is the
  * verdict.
  */
-import { redactStored } from '../../core/redaction/records.ts';
+import { redactStored } from '../../redaction/records.ts';
 import { lineLengthMax, linesOf } from '../../core/text/sentences.ts';
 import { wholeNumberIn } from '../../../checkers/availability/marks.ts';
 import { totalsIn } from '../../core/model/assertions.ts';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import type { Confinement } from '../../core/host/confinement.ts';
 import { startUserProgram } from '../../core/host/user-program.ts';
-import type { Variables } from '../../core/host/database-addresses.ts';
+import type { Variables } from '../../wire/database-addresses.ts';
 import { environmentError, messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';

@@ -12,7 +12,7 @@ import { execa } from 'execa';
 import { messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { addressAt, roleAt } from '../../core/model/roles.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import type { ClusterSpec, Links } from '../../core/seams/runtime.ts';
 import { hostDate } from '../../core/time.ts';
 import { assertionsFolder } from '../assertions/real-nodes.ts';

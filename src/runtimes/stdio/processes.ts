@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 import { unconfined } from '../../core/host/confinement.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { redactor } from '../../core/redaction/current.ts';
+import { redactor } from '../../redaction/current.ts';
 import type { ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import { hostClock } from '../../core/time.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';

@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { userNamespaceFlags } from '../../core/host/privileges.ts';
 import { usageError } from '../../core/errors.ts';
-import type { Variables } from '../../core/host/database-addresses.ts';
+import type { Variables } from '../../wire/database-addresses.ts';
 import type { Confine } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { envFilesIn } from './env-files.ts';

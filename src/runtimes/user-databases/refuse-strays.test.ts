@@ -5,7 +5,7 @@ import { DspError } from '../../core/errors.ts';
 import { currentRules } from '../../core/model/rules.ts';
 import { scratchFolder } from '../../core/host/scratch-folder.ts';
 import type { RuntimeName } from '../../core/seams/role.ts';
-import { withoutConnections } from '../../core/host/shell-variables.ts';
+import { withoutConnections } from '../../wire/shell-variables.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { RolesDefinition } from '../../config/definitions/define-system.ts';

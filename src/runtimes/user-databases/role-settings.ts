@@ -2,13 +2,13 @@
  * Finds the stray addresses, those of databases outside the system (`stray-addresses.ts`), that a
  * node would get from its definition, the shell and `.env` files.
  */
-import type { Variables } from '../../core/host/database-addresses.ts';
+import type { Variables } from '../../wire/database-addresses.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { addressAt, clientPortsOf, roleAt } from '../../core/model/roles.ts';
 import { scratchFolder } from '../../core/host/scratch-folder.ts';
 import type { Role, RuntimeName } from '../../core/seams/role.ts';
 import type { Version } from '../../core/seams/runtime.ts';
-import { isConnectionSetting, withoutConnections } from '../../core/host/shell-variables.ts';
+import { isConnectionSetting, withoutConnections } from '../../wire/shell-variables.ts';
 import { type Launched, launchSpec, trialPlacement } from '../launch-spec.ts';
 import { envFilesIn, readEnvFile, type VariableSource } from './env-files.ts';
 import { isLocalhost, type StrayAddress, strayAddresses } from './stray-addresses.ts';

@@ -7,7 +7,7 @@ import {
   type DatabaseAddress,
   databaseAddresses,
   type Variables,
-} from '../../core/host/database-addresses.ts';
+} from '../../wire/database-addresses.ts';
 import { formatOutside, type OutsideAddress } from '../../core/model/outside.ts';
 import { realPath } from '../../core/host/paths.ts';
 import { hostNamesOf } from '../../core/model/roles.ts';

@@ -11,7 +11,7 @@ import { clientsHost, type HostPair, type Link } from '../../core/model/ids.ts';
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import type { LinkFault } from '../../core/seams/runtime.ts';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../nodes/sdk/network.ts';
-import { type Chunk, Tap } from '../../network/wire/tap.ts';
+import { type Chunk, Tap } from '../../wire/taps/tap.ts';
 import { InFlight } from './in-flight.ts';
 import { jsonCopy } from './json-copy.ts';
 import type {

@@ -1,8 +1,8 @@
 /** Summarizes one part of a byte stream, for the message diagram and for lists of faults. */
 import { HTTPParser } from 'http-parser-js';
-import { redactor } from '../../core/redaction/current.ts';
-import { briefOf } from '../../core/wire/brief.ts';
-import { isBinary } from '../../core/protocols/common/literals.ts';
+import { redactor } from '../../redaction/current.ts';
+import { briefOf } from '../../wire/brief.ts';
+import { isBinary } from '../../wire/protocols/common/literals.ts';
 import type { FrameDescription } from './frame-description.ts';
 import type { StreamPart } from './stream-part.ts';
 

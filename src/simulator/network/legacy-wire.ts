@@ -1,15 +1,15 @@
 /**
  * The old implementation of two faults: holding back a request to a database, and losing a reply.
  * It is used only to replay plans with `rules` version 8 or lower, which predate the protocol
- * parsers in `src/network/wire`.
+ * parsers in `src/wire/taps`.
  *
  * It summarizes each request as text (`BEGIN; UPDATE …`), and matches patterns against the summary.
  * Recorded runs replay only if every decision stays the same, so do not fix anything here.
  */
 import type { Link } from '../../core/model/ids.ts';
 import type { Random } from '../../core/random.ts';
-import type { ReplyDropper } from '../../network/wire/dropper.ts';
-import type { Chunk } from '../../network/wire/tap.ts';
+import type { ReplyDropper } from '../../wire/taps/dropper.ts';
+import type { Chunk } from '../../wire/taps/tap.ts';
 import type { ConnectionTap } from './medium.ts';
 import type { StreamPart } from './stream-part.ts';
 

@@ -5,7 +5,7 @@
 import type { Connection, ConnectionEvents } from '../../../nodes/sdk/network.ts';
 import type { Link } from '../../core/model/ids.ts';
 import type { TrafficLog } from '../../core/model/traffic-log.ts';
-import type { Chunk, Tap, TapObserver } from '../../network/wire/tap.ts';
+import type { Chunk, Tap, TapObserver } from '../../wire/taps/tap.ts';
 import type { LateMessages } from '../../network/relay/late-messages.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';

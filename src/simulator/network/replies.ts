@@ -7,8 +7,8 @@ import type { Link } from '../../core/model/ids.ts';
 import type { Errors } from '../../core/seams/errors.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { ReplyDropper } from '../../network/wire/dropper.ts';
-import { errorPolicy } from '../../network/wire/error-policy.ts';
+import { ReplyDropper } from '../../wire/taps/dropper.ts';
+import { errorPolicy } from '../../wire/taps/error-policy.ts';
 import type { SimulatedNetwork } from './network.ts';
 
 /**

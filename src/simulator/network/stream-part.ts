@@ -3,7 +3,7 @@
  * of a program travels as one frame, the unit that the simulated network delivers.
  */
 import type { ConnectionEvents, Frame } from '../../../nodes/sdk/network.ts';
-import type { Chunk } from '../../network/wire/tap.ts';
+import type { Chunk } from '../../wire/taps/tap.ts';
 
 export interface StreamPart extends Frame {
   readonly kind: 'bytes';

@@ -15,7 +15,7 @@ import { giveToOtherUser, otherUser } from '../../core/host/other-user.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import type { Random } from '../../core/random.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { holdPolicy } from '../../network/wire/holds.ts';
+import { holdPolicy } from '../../wire/taps/holds.ts';
 import { legacyHolds } from '../network/legacy-wire.ts';
 import { steppingTools, processRuntimeHint } from '../stepping/build.ts';
 import { Conductor, serverFolderPath } from '../stepping/conductor.ts';

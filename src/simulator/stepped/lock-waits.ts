@@ -6,8 +6,8 @@
  * is idle. So a statement that has no result at the end of its step is waiting. If it finishes in a
  * later step, the connection that caused that step held the lock.
  */
-import { briefOf } from '../../core/wire/brief.ts';
-import type { Exchange } from '../../core/wire/exchange.ts';
+import { briefOf } from '../../wire/brief.ts';
+import type { Exchange } from '../../core/model/exchange.ts';
 import type { TracedCall, Conversation } from '../nodejs/calls/conversation.ts';
 
 export class LockWaits {

@@ -17,7 +17,7 @@ import type { NetworkConnection } from '../network/medium.ts';
 import { isStreamPart, type StreamPart } from '../network/stream-part.ts';
 import type { HostNetwork } from '../nodejs/host.ts';
 import type { NodeProcess } from '../process/node-process.ts';
-import { heldQueue } from '../../network/wire/holds.ts';
+import { heldQueue } from '../../wire/taps/holds.ts';
 import { causes } from '../nodejs/calls/cause.ts';
 import { LockWaits } from './lock-waits.ts';
 

@@ -1,7 +1,7 @@
 /** The text of the regression test for a failure of a real cluster. */
 import { scenarioExpression, type ScenarioScript } from '../../../core/causes/script.ts';
 import { lostWrite, staleReadTitle } from '../../../core/findings/finding-title.ts';
-import { redactor } from '../../../core/redaction/current.ts';
+import { redactor } from '../../../redaction/current.ts';
 import { sourceLiteral } from '../../../core/text/literal.ts';
 import { shortened, visibleLine } from '../../../core/text/visible-text.ts';
 import { timerMsMax } from '../../../judge/child.ts';

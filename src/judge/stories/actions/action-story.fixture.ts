@@ -3,7 +3,7 @@ import type { Entry } from '../../../core/history/entry.ts';
 import { serviceNodes, topologyOf } from '../../../core/model/topology.ts';
 import { traceOf } from '../../../core/model/trace.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
-import type { Exchange, WireLog } from '../../../core/wire/exchange.ts';
+import type { Exchange, WireLog } from '../../../core/model/exchange.ts';
 import type { StoryInput } from '../story-input.ts';
 import { actionExplainer } from './action-story.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 import {
   clockNs,
   deposit,

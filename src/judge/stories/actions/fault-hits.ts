@@ -15,7 +15,7 @@ import { present } from '../../../core/data/present.ts';
 import { type RecordedShutdown, shutdownsIn } from '../../../core/faults/restarts.ts';
 import type { InjectedReset } from '../../../core/model/simulated-record.ts';
 import { nsPerMs } from '../../../core/time.ts';
-import { type Access, accessOf } from '../../../core/wire/access.ts';
+import { type Access, accessOf } from '../../../wire/access.ts';
 import { faultInWords } from '../circumstances.ts';
 import { resetText } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';

@@ -6,7 +6,7 @@
 import { clientsHost } from '../../../core/model/ids.ts';
 import { present } from '../../../core/data/present.ts';
 import type { SequenceStep } from '../../../core/findings/sequence.ts';
-import { isServiceCall } from '../../../core/protocols/registry.ts';
+import { isServiceCall } from '../../../wire/protocols/registry.ts';
 import { shortened } from '../../../core/text/visible-text.ts';
 import {
   type RecordedAction,

@@ -1,6 +1,6 @@
 /** Which commands give the entries of a cache a lifetime. */
 import { expect, test } from 'vitest';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 import { CacheLifetimes } from './cache-lifetimes.ts';
 
 const command = (text: string): Exchange => ({ protocol: 'redis', to: 'cache', text }) as Exchange;

@@ -1,6 +1,6 @@
 /** Learns from the commands on the links how long the entries of a cache live. */
-import { accessOf } from '../../../core/wire/access.ts';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import { accessOf } from '../../../wire/access.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 import { withoutNumbers } from './items.ts';
 
 /** Keys with a name in them would each have a form of their own, without end. */

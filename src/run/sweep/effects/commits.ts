@@ -1,6 +1,6 @@
 /** Holds back what is known about a SQL write until its transaction has ended. */
-import { accessOf } from '../../../core/wire/access.ts';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import { accessOf } from '../../../wire/access.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 
 /** Called unless the write is rolled back. `isCertain` is false if it may have been. */
 export type OnCommit = (isCertain: boolean) => void;

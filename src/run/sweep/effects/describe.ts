@@ -1,7 +1,7 @@
 /** Reduces an action's items in one location to a `RecordedEffect`, without their data. */
 import { present } from '../../../core/data/present.ts';
 import type { RecordedEffect } from '../../../core/model/effects.ts';
-import { redactor } from '../../../core/redaction/current.ts';
+import { redactor } from '../../../redaction/current.ts';
 import type { Ownership } from './owners.ts';
 import { type ItemList, type Item, withoutGenerated, withoutNumbers } from './items.ts';
 import type { TableUses } from './table-use.ts';

@@ -4,7 +4,7 @@
  */
 import { hash } from 'node:crypto';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 
 export class ActionInputs {
   /** A digest of each action's requests, or undefined if one was too long to read. */

@@ -9,9 +9,9 @@
  * step never had that.
  */
 import type { Overwrite } from '../../../core/model/effects.ts';
-import { protocolNamed } from '../../../core/protocols/registry.ts';
-import { accessOf } from '../../../core/wire/access.ts';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import { protocolNamed } from '../../../wire/protocols/registry.ts';
+import { accessOf } from '../../../wire/access.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
 import { isBlind, isConditional } from './assignments.ts';
 import type { OnCommit } from './commits.ts';

@@ -1,9 +1,9 @@
 /** Finds the servers that a node read for a client's GET, by the values in its path. */
-import { accessOf } from '../../../core/wire/access.ts';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import { accessOf } from '../../../wire/access.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 import { tokensOf } from './items.ts';
 import type { ServersRead } from '../../../core/model/effects.ts';
-import { isKeyValue } from '../../../core/protocols/registry.ts';
+import { isKeyValue } from '../../../wire/protocols/registry.ts';
 import { CacheLifetimes } from './cache-lifetimes.ts';
 import { roleOfNode } from '../../../../checkers/intent/effect-names.ts';
 

@@ -3,9 +3,9 @@
  * and updates that add an id to a sum.
  */
 import { type Location, locationId, type LocationTraits } from '../../../core/model/effects.ts';
-import { protocolNamed } from '../../../core/protocols/registry.ts';
-import { accessOf } from '../../../core/wire/access.ts';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import { protocolNamed } from '../../../wire/protocols/registry.ts';
+import { accessOf } from '../../../wire/access.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
 import { isAddition } from './assignments.ts';
 import type { OnCommit } from './commits.ts';

@@ -1,7 +1,7 @@
 /** Reads the servers of a run in which effects can be stored: databases, Redis and mail sinks. */
 import type { Topology } from '../../../core/model/topology.ts';
-import type { StoredEntry } from '../../../core/protocols/common/contents.ts';
-import { protocolOfUrl } from '../../../core/protocols/registry.ts';
+import type { StoredEntry } from '../../../wire/protocols/common/contents.ts';
+import { protocolOfUrl } from '../../../wire/protocols/registry.ts';
 import type { NodeAddresses } from '../../../core/seams/system.ts';
 import type { WorkloadRun } from '../../../core/seams/workload.ts';
 import { grouped } from '../../../core/text/numbers.ts';

@@ -3,9 +3,9 @@
  * states its rows pass through, and by which states a poll would find a row again.
  */
 import type { LocationTraits } from '../../../core/model/effects.ts';
-import { accessOf } from '../../../core/wire/access.ts';
-import type { Exchange } from '../../../core/wire/exchange.ts';
-import { protocolNamed } from '../../../core/protocols/registry.ts';
+import { accessOf } from '../../../wire/access.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
+import { protocolNamed } from '../../../wire/protocols/registry.ts';
 import { valuesOf } from '../../../judge/stories/actions/wire/values.ts';
 import { type TableSchema, tokensOf, withoutNumbers } from './items.ts';
 import { conditionOf, mentionsColumn, rulesOutWord } from '../../../../checkers/intent/polls.ts';

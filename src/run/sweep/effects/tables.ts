@@ -1,6 +1,6 @@
 /** Reads the tables of one SQL database again and again, past all faults, and only what changed. */
 import { isDeepStrictEqual } from 'node:util';
-import type { TableColumn, TableQueries } from '../../../core/protocols/common/contents.ts';
+import type { TableColumn, TableQueries } from '../../../wire/protocols/common/contents.ts';
 import {
   binaryText,
   type Cells,

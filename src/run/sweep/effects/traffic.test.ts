@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
-import type { Exchange } from '../../../core/wire/exchange.ts';
+import type { Exchange } from '../../../core/model/exchange.ts';
 import { Commits } from './commits.ts';
 import { ActionInputs } from './inputs.ts';
 import { LeaseWatch } from './lease-watch.ts';

@@ -2,9 +2,9 @@
 import type { ActionLog } from '../../../core/history/performed-actions.ts';
 import { clientsHost } from '../../../core/model/ids.ts';
 import type { RoleNodes, Topology } from '../../../core/model/topology.ts';
-import { isKeyValue, isServiceCall, isSql } from '../../../core/protocols/registry.ts';
-import { accessOf } from '../../../core/wire/access.ts';
-import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
+import { isKeyValue, isServiceCall, isSql } from '../../../wire/protocols/registry.ts';
+import { accessOf } from '../../../wire/access.ts';
+import type { Exchange, UnreadLink } from '../../../core/model/exchange.ts';
 import type { WireObserver } from '../../recording/record-wire.ts';
 import { Commits } from './commits.ts';
 import { ActionInputs } from './inputs.ts';

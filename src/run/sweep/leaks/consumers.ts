@@ -5,7 +5,7 @@
  */
 import { clientsHost, linkName } from '../../../core/model/ids.ts';
 import type { Leftover } from '../../../core/model/sweep.ts';
-import { isKeyValue } from '../../../core/protocols/registry.ts';
+import { isKeyValue } from '../../../wire/protocols/registry.ts';
 import type { Consumer } from '../../../core/seams/activity.ts';
 import {
   type LinkView,

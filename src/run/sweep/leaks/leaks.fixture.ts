@@ -2,7 +2,7 @@
 import { clientsHost, type HostId } from '../../../core/model/ids.ts';
 import { topologyOf } from '../../../core/model/topology.ts';
 import { seededRandom } from '../../../core/random.ts';
-import { resp } from '../../../network/wire/tap.fixture.ts';
+import { resp } from '../../../wire/taps/tap.fixture.ts';
 import { VirtualTime, virtualClock } from '../../../simulator/clock/virtual-time.ts';
 import { quietConditions } from '../../../simulator/conditions.ts';
 import { simulatedConnections } from '../../../simulator/network/connection-faults.ts';

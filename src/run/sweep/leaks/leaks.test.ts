@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { redactionScope, redactor } from '../../../core/redaction/current.ts';
+import { redactionScope, redactor } from '../../../redaction/current.ts';
 import { type Client, Scene } from './leaks.fixture.ts';
 
 let scene: Scene;

@@ -5,7 +5,7 @@
  */
 import type { Leftover } from '../../../core/model/sweep.ts';
 import type { LeaseUse } from '../../../core/seams/activity.ts';
-import type { ProtocolName } from '../../../core/wire/exchange.ts';
+import type { ProtocolName } from '../../../core/model/exchange.ts';
 import { watchConsumers } from './consumers.ts';
 import { watchPools } from './pools.ts';
 import { watchTransactions } from './transactions.ts';

@@ -2,11 +2,11 @@
  * Helpers for the checks that find leftovers, damage that outlasts a fault: a snapshot of the
  * network links with the roles (kinds of process) at their ends, and polling of it.
  */
-import { redactExchange } from '../../../core/redaction/exchange.ts';
+import { redactExchange } from '../../../wire/redact-exchange.ts';
 import type { LinkActivity } from '../../../core/seams/activity.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
 import { nsPerMs, sleep } from '../../../core/time.ts';
-import { briefOf } from '../../../core/wire/brief.ts';
+import { briefOf } from '../../../wire/brief.ts';
 
 export interface WatchContext {
   readonly cluster: Pick<Cluster, 'clock' | 'topology' | 'links'>;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { redactionScope, redactor } from '../../../core/redaction/current.ts';
+import { redactionScope, redactor } from '../../../redaction/current.ts';
 import { kindsTable, redactedExample } from './kinds-table.ts';
 import { LineReader } from './line-reader.ts';
 

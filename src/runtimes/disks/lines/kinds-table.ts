@@ -1,8 +1,8 @@
 /** Shows users the kinds of a run's log lines, each with an example and without a secret. */
 import { stripVTControlCharacters } from 'node:util';
 import { rankOfLine } from '../../../core/faults/line-rank.ts';
-import { redactor } from '../../../core/redaction/current.ts';
-import { placeholders } from '../../../core/redaction/placeholder.ts';
+import { redactor } from '../../../redaction/current.ts';
+import { placeholders } from '../../../core/text/secret-placeholder.ts';
 import type { ClassifiedLine } from './line-reader.ts';
 
 export interface ListedKind extends ClassifiedLine {

@@ -13,9 +13,9 @@
 import type { Writable } from '../../../core/data/writable.ts';
 import type { Link } from '../../../core/model/ids.ts';
 import type { CallEnd } from '../../../core/model/simulated-record.ts';
-import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
-import type { OpenExchange } from '../../../network/wire/policy.ts';
-import { type Chunk, Tap } from '../../../network/wire/tap.ts';
+import type { Exchange, UnreadLink } from '../../../core/model/exchange.ts';
+import type { OpenExchange } from '../../../wire/taps/policy.ts';
+import { type Chunk, Tap } from '../../../wire/taps/tap.ts';
 import { firstWord } from '../../network/describe-bytes.ts';
 
 /** What all conversations of one run record together. */

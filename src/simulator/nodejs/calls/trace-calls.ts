@@ -9,7 +9,7 @@
 import { promiseHooks } from 'node:v8';
 import { present } from '../../../core/data/present.ts';
 import type { SentCall } from '../../../core/model/simulated-record.ts';
-import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
+import type { Exchange, UnreadLink } from '../../../core/model/exchange.ts';
 import { causes, captureFrames, type Tracer } from './cause.ts';
 import type { TracedCall, CallOwner } from './conversation.ts';
 import { ApplicationFrames } from './frames.ts';

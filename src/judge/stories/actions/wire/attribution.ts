@@ -10,9 +10,9 @@
  */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { clientsHost } from '../../../../core/model/ids.ts';
-import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
+import { isKeyValue, isServiceCall } from '../../../../wire/protocols/registry.ts';
 import { nsPerSecond } from '../../../../core/time.ts';
-import { tagsOf } from '../../../../core/wire/tags.ts';
+import { tagsOf } from '../../../../sql/tags.ts';
 import { type Choice, guessRequests, type RequestSpan, type Transaction } from './guess.ts';
 import { sentNs, type LoggedStatement } from './statement.ts';
 import { hasValue, valuesOf, wordsIn } from './values.ts';

@@ -3,7 +3,7 @@
  * row, and ended before the write was committed. If each action has missed a write of the other,
  * no serial order explains them: a lost update, a write skew, or a check before an insert.
  */
-import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
+import { isKeyValue, isServiceCall } from '../../../../wire/protocols/registry.ts';
 import { endNs, type LoggedStatement, tookEffect } from './statement.ts';
 import { isColumn, valuesOf } from './values.ts';
 

@@ -7,7 +7,7 @@
  * heuristic score.
  */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
-import { isKeyValue } from '../../../../core/protocols/registry.ts';
+import { isKeyValue } from '../../../../wire/protocols/registry.ts';
 import { overlapOf } from './conflicts.ts';
 import { endNs, sentNs, type LoggedStatement, tookEffect } from './statement.ts';
 import { type Cell, valuesOf } from './values.ts';

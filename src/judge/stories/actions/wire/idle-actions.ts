@@ -19,8 +19,8 @@ import { eachEntry, marksIn } from '../../../../core/history/entry-columns.ts';
 import type { History } from '../../../../core/history/entry.ts';
 import { actionsIn, type PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { sweepMarks } from '../../../../core/history/sweep-spans.ts';
-import { isServiceCall } from '../../../../core/protocols/registry.ts';
-import type { WireLog } from '../../../../core/wire/exchange.ts';
+import { isServiceCall } from '../../../../wire/protocols/registry.ts';
+import type { WireLog } from '../../../../core/model/exchange.ts';
 import { statementsOf } from './statement.ts';
 import { isRequest } from './traffic.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Finding, valid } from '../../../../core/findings/verdict.ts';
-import type { Exchange, WireLog } from '../../../../core/wire/exchange.ts';
-import { traceparentFor } from '../../../../core/wire/tags.ts';
+import type { Exchange, WireLog } from '../../../../core/model/exchange.ts';
+import { traceparentFor } from '../../../../sql/tags.ts';
 import { deposit, inputOf, logOf, sql, told } from '../action-story.fixture.ts';
 import { withWireNotes } from './notes.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Exchange } from '../../../../core/wire/exchange.ts';
+import type { Exchange } from '../../../../core/model/exchange.ts';
 import { deposit, kill, logOf, sql, told } from '../action-story.fixture.ts';
 
 const once = [

@@ -2,8 +2,8 @@
  * Finds the writes of others to the rows and keys of a finding's actions, and describes the two
  * kinds that often decide it: a write that freed an action's lock, and the last write to its row.
  */
-import type { LeaseCommand } from '../../../../core/protocols/protocol.ts';
-import { isKeyValue, isServiceCall, protocolNamed } from '../../../../core/protocols/registry.ts';
+import type { LeaseCommand } from '../../../../wire/protocols/protocol.ts';
+import { isKeyValue, isServiceCall, protocolNamed } from '../../../../wire/protocols/registry.ts';
 import { durationText } from '../../../../core/text/duration.ts';
 import type { RecordedAction } from '../action.ts';
 import { endsProcess, type FaultHit, isOn, overlaps } from '../fault-hits.ts';

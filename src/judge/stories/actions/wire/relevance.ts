@@ -6,8 +6,8 @@
  * An overlap of 2 means that two statements touch the same row. `matchOf` reaches `keyMatch` if a
  * statement identifies the subject's row. All weights are heuristic.
  */
-import { isKeyValue } from '../../../../core/protocols/registry.ts';
-import { foldedText } from '../../../../core/wire/folded.ts';
+import { isKeyValue } from '../../../../wire/protocols/registry.ts';
+import { foldedText } from '../../../../wire/folded.ts';
 import { type MissedWrite, missesOf, overlapOf } from './conflicts.ts';
 import { wasAbandoned, wasHitByFault, type LoggedStatement, tookEffect } from './statement.ts';
 import { isOnTables, keyMatch, matchOf, type FindingSubject } from './subject.ts';

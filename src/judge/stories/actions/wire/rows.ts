@@ -4,7 +4,7 @@ import { present } from '../../../../core/data/present.ts';
 import type { InterleavingRow } from '../../../../core/findings/statements.ts';
 import { durationText } from '../../../../core/text/duration.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
-import { foldedText } from '../../../../core/wire/folded.ts';
+import { foldedText } from '../../../../wire/folded.ts';
 import { relevanceRanks } from './relevance.ts';
 import { endNs, type LoggedStatement } from './statement.ts';
 import { type Cell, isColumn, resultCells } from './values.ts';

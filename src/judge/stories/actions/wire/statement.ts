@@ -2,10 +2,10 @@
  * Turns the exchanges (requests with their replies) that dsp logged between nodes into statements,
  * which also record what they access and their transaction.
  */
-import { isServiceCall, isSql } from '../../../../core/protocols/registry.ts';
-import { type Access, accessOf } from '../../../../core/wire/access.ts';
-import { briefOf } from '../../../../core/wire/brief.ts';
-import type { Exchange } from '../../../../core/wire/exchange.ts';
+import { isServiceCall, isSql } from '../../../../wire/protocols/registry.ts';
+import { type Access, accessOf } from '../../../../wire/access.ts';
+import { briefOf } from '../../../../wire/brief.ts';
+import type { Exchange } from '../../../../core/model/exchange.ts';
 
 export interface LoggedStatement extends Exchange {
   readonly access: Access;

@@ -7,7 +7,7 @@ import type { Finding } from '../../../../core/findings/verdict.ts';
 import { marksIn } from '../../../../core/history/entry-columns.ts';
 import type { History } from '../../../../core/history/entry.ts';
 import { actionMarks, amountColumn } from '../../../../core/model/action-marks.ts';
-import { accessOf } from '../../../../core/wire/access.ts';
+import { accessOf } from '../../../../wire/access.ts';
 import type { LoggedStatement } from './statement.ts';
 import { type Cell, hasValue, valuesOf } from './values.ts';
 

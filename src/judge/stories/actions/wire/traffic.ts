@@ -6,7 +6,7 @@ import { marksIn } from '../../../../core/history/entry-columns.ts';
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { actionMarks } from '../../../../core/model/action-marks.ts';
 import { clientsHost } from '../../../../core/model/ids.ts';
-import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
+import { isKeyValue, isServiceCall } from '../../../../wire/protocols/registry.ts';
 import { nsPerSecond } from '../../../../core/time.ts';
 import type { StoryInput } from '../../story-input.ts';
 import { attribute } from './attribution.ts';

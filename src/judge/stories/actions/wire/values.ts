@@ -2,17 +2,17 @@
  * Extracts the values from a statement and its result. They show which rows and actions it is
  * about.
  */
-import { dialectOf, isServiceCall } from '../../../../core/protocols/registry.ts';
-import type { Exchange } from '../../../../core/wire/exchange.ts';
-import { nameOf, tablesIn } from '../../../../core/wire/tables.ts';
-import { splitTags } from '../../../../core/wire/tags.ts';
+import { dialectOf, isServiceCall } from '../../../../wire/protocols/registry.ts';
+import type { Exchange } from '../../../../core/model/exchange.ts';
+import { nameOf, tablesIn } from '../../../../sql/tables.ts';
+import { splitTags } from '../../../../sql/tags.ts';
 import {
   type Dialect,
   memoizeSql,
   sqlTokens,
   type Token,
   unquoted,
-} from '../../../../core/wire/tokens.ts';
+} from '../../../../sql/tokens.ts';
 
 /** The column is in lower case, or empty if it is not known. */
 export type Cell = readonly [column: string, value: string];

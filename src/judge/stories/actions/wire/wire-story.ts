@@ -7,7 +7,7 @@ import { clientsHost } from '../../../../core/model/ids.ts';
 import { durationText } from '../../../../core/text/duration.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
 import { nsPerMs } from '../../../../core/time.ts';
-import { tagsOf } from '../../../../core/wire/tags.ts';
+import { tagsOf } from '../../../../sql/tags.ts';
 import { endsProcess, isOn, overlaps, type FaultHit } from '../fault-hits.ts';
 import type { MissedWrite } from './conflicts.ts';
 import {

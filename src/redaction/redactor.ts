@@ -1,0 +1,230 @@
+/**
+ * The one policy for secrets in what dsp writes (docs/reference/host.md). A secret is recognised by
+ * its name, by its format, or by its value once that is known. Equal secrets get equal
+ * placeholders, and different ones different placeholders.
+ */
+import { unescape } from 'node:querystring';
+import { hideDatabaseValues } from './database-messages.ts';
+import { KnownValues } from './known-values.ts';
+import { type Secrecy, SecretNames } from './names.ts';
+import { type Hide, hideFormats, hideNamed, mayHaveFormat } from './patterns.ts';
+import { hasPlaceholder, placeholder, placeholders } from '../core/text/secret-placeholder.ts';
+import { hasDatabaseMessage } from './quoted-values.ts';
+import { hideLiteral, hideQuotedSql } from './sql.ts';
+import {
+  isSearchable,
+  isSecret,
+  isShortWord,
+  looksGenerated,
+  looksRandom,
+  partsOf,
+  secretsInUrl,
+} from './values.ts';
+
+type Variables = Readonly<Record<string, string | undefined>>;
+
+const depthMax = 200;
+const wireSecretsMax = 20_000;
+/**
+ * Matches the line break that ends a log entry. A line that begins with a tab continues the entry,
+ * as in PostgreSQL's log, unless it is a Java stack frame.
+ */
+const entryEnd = /\n(?!\t(?!at ))/;
+const scheme = /^(?:bearer|basic) /i;
+
+export class Redactor {
+  readonly names = new SecretNames();
+  readonly #known = new KnownValues();
+  /** The number in each secret's placeholder. */
+  readonly #numbers = new Map<string, number>();
+  readonly #public = new Set<string>();
+  readonly #knownOnWire = new KnownValues();
+  #isOnWire = false;
+  #lastNumber = 0;
+
+  /**
+   * Runs `redact` in the mode for wire traffic, the requests that dsp reads on the links between
+   * nodes. Secrets learned in this mode are searched for only in other traffic and in logs, so the
+   * history is redacted alike whether or not links are read. To bound memory, secrets beyond a
+   * limit share the placeholder number 0.
+   */
+  onWire<T>(redact: () => T): T {
+    this.#isOnWire = true;
+    try {
+      return redact();
+    } finally {
+      this.#isOnWire = false;
+    }
+  }
+
+  get #isFull(): boolean {
+    return this.#isOnWire && this.#numbers.size >= wireSecretsMax;
+  }
+
+  /**
+   * Registers words that must stay readable, such as a role's name, even if a password equals one.
+   */
+  addPublic(words: Iterable<string>): void {
+    for (const word of words) this.#public.add(word);
+  }
+
+  /** Hides the value wherever it occurs from this call on, unless it is too common for that. */
+  addSecret(value: string): void {
+    if (this.#known.secretOf(value) !== undefined || hasPlaceholder(value) || this.#isFull) return;
+    const known = this.#isOnWire ? this.#knownOnWire : this.#known;
+    // The scheme is removed, so that x has the same placeholder alone and in `Bearer x`.
+    for (const each of [value.replace(scheme, ''), ...partsOf(value)])
+      if (isSearchable(each) && !this.#public.has(each)) known.add(each);
+  }
+
+  /**
+   * Adds the secrets among environment variables. In the `shell`, looking generated is not enough,
+   * since it has many such values that are not secret, such as commits and host names.
+   */
+  addVariables(variables: Variables, source: 'shell' | 'project'): void {
+    for (const [name, value] of Object.entries(variables)) {
+      if (typeof value !== 'string' || name === 'PWD') continue;
+      const isNamed =
+        this.names.isSecretVariable(name) ||
+        (this.names.secrecyOf(name) !== undefined && looksGenerated(value)) ||
+        (/(?:^|_)key$/i.test(name) && looksRandom(value));
+      if (isNamed || (source === 'project' && looksGenerated(value))) this.addSecret(value);
+      for (const secret of secretsInUrl(value)) this.addSecret(secret);
+      if (source === 'project') this.learn(value);
+    }
+  }
+
+  /** Remembers the secrets in data that is not written itself, but may be quoted later. */
+  learn(data: unknown, secrecy?: Secrecy, depth = 0): void {
+    if (typeof data === 'string')
+      this.#hideByContext(this.#remember(data, secrecy), this.#remember, (value) => value);
+    else if (typeof data !== 'object' || data === null || depth > depthMax) return;
+    else if (Array.isArray(data)) for (const item of data) this.learn(item, secrecy, depth + 1);
+    else
+      for (const [name, value] of Object.entries(data))
+        if (typeof value !== 'number')
+          this.learn(value, this.#fieldSecrecy(secrecy, name), depth + 1);
+  }
+
+  /** Continues the numbering after the placeholders that another process has put into `text`. */
+  skipPlaceholdersIn(text: string): void {
+    for (const [found] of text.matchAll(placeholders))
+      this.#lastNumber = Math.max(this.#lastNumber, Number(found.replaceAll(/\D/g, '')));
+  }
+
+  /** Replaces a value with its placeholder if it is secret. A `Bearer` or `Basic` prefix stays. */
+  readonly hide: Hide = (whole, secrecy) => {
+    if (secrecy === undefined) return whole;
+    const value = whole.replace(scheme, '');
+    if (!isSecret(value, secrecy)) return whole;
+    return whole.slice(0, -value.length) + this.#placeholderOf(this.#remember(value, secrecy));
+  };
+
+  /** Redacts free text: known secrets, and those that a name, a format or a message reveals. */
+  text(text: string): string {
+    if (isShortWord(text)) return text;
+    // Known values go first: only they can be followed past a space or a quote.
+    const known = this.knownValues(text);
+    const redacted = this.#hideByContext(known, this.hide, this.#placeholderOf);
+    return redacted === known ? known : this.knownValues(redacted);
+  }
+
+  /** Hides the values and statements that span lines of a log. Each line still needs `text`. */
+  acrossLines(lines: string[]): string[] {
+    const original = lines.join('\n');
+    if (!original.includes('\n\t') && !hasDatabaseMessage(original)) return lines;
+    const { names, hide } = this;
+    const known = lines.map((line) => this.knownValues(line)).join('\n');
+    return hideDatabaseValues(known, { names, hide, conceal: this.#placeholderOf })
+      .split(entryEnd)
+      .flatMap((entry) =>
+        (entry.includes('\n') ? hideQuotedSql(entry, names, hide) : entry).split('\n'),
+      );
+  }
+
+  /**
+   * Hides only known secrets. This suits dsp's own messages, where `password: 'example'` is advice.
+   */
+  knownValues(text: string): string {
+    const partlyHidden = this.#known.replaceIn(text, this.#placeholderOf);
+    return this.#isOnWire
+      ? this.#knownOnWire.replaceIn(partlyHidden, this.#placeholderOf)
+      : partlyHidden;
+  }
+
+  /** Also hides the secrets that only the traffic between nodes has revealed. */
+  allKnownValues(text: string): string {
+    return this.#knownOnWire.replaceIn(this.knownValues(text), this.#placeholderOf);
+  }
+
+  /** Replaces known secrets with something other than their placeholders. */
+  replaceKnown(text: string, replace: (form: string, secret: string) => string): string {
+    return this.#known.replaceIn(text, (form) => replace(form, this.#known.secretOf(form) ?? form));
+  }
+
+  /** False if `text` has no known secret and none of a well-known format. Names are not checked. */
+  mayHaveSecretValue(text: string): boolean {
+    return (
+      mayHaveFormat(text) ||
+      this.#known.occursIn(text) ||
+      (this.#isOnWire && this.#knownOnWire.occursIn(text))
+    );
+  }
+
+  /** Redacts one database value, which may be in quotes. */
+  literal(literal: string, secrecy: Secrecy): string {
+    if (secrecy === undefined) return literal.length < 7 ? literal : this.text(literal);
+    // A truncated secret keeps its number, but a known part must not leave the rest readable.
+    const known = this.knownValues(literal);
+    if (/^'?\[secret-\d+\]…?'?$/.test(known)) return known;
+    return this.text(hideLiteral(literal, secrecy, this.hide));
+  }
+
+  /** A redacted copy of the user's JSON data. */
+  data(data: unknown, secrecy?: Secrecy): unknown {
+    if (typeof data === 'string') return this.text(this.hide(data, secrecy));
+    if (typeof data === 'number' && secrecy === 'always') return this.hide(String(data), secrecy);
+    if (typeof data !== 'object' || data === null) return data;
+    if (Array.isArray(data)) return data.map((item) => this.data(item, secrecy));
+    return Object.fromEntries(
+      Object.entries(data).map(([name, value]) => [
+        this.knownValues(name),
+        this.data(value, this.#fieldSecrecy(secrecy, name)),
+      ]),
+    );
+  }
+
+  /** The secrecy of a field of an object whose own secrecy is `outer`. */
+  #fieldSecrecy(outer: Secrecy, name: string): Secrecy {
+    return this.names.secrecyOf(name) ?? (outer === 'always' ? 'if-random' : undefined);
+  }
+
+  /** Hides the values that a database message, a format, quoted SQL or a name marks as secret. */
+  #hideByContext(text: string, hide: Hide, conceal: (value: string) => string): string {
+    const partlyHidden = hideFormats(
+      hideDatabaseValues(text, { names: this.names, hide, conceal }),
+      hide,
+    );
+    // Skip the slower searches if there is neither a secret name nor SQL's `IDENTIFIED BY`.
+    if (!this.names.mayOccurIn(partlyHidden) && !/identified/i.test(partlyHidden))
+      return partlyHidden;
+    return hideNamed(hideQuotedSql(partlyHidden, this.names, hide), this.names, hide);
+  }
+
+  /**
+   * Registers a secret for hiding everywhere, and returns it unchanged. It registers only
+   * random-looking values, or `{"password":"is required"}` would hide those words.
+   */
+  readonly #remember: Hide = (value, secrecy) => {
+    if (secrecy === undefined || !looksRandom(value)) return value;
+    if (value.includes('%')) this.addSecret(unescape(value));
+    this.addSecret(value);
+    return value;
+  };
+
+  readonly #placeholderOf = (form: string): string => {
+    const secret = this.#known.secretOf(form) ?? form;
+    if (!this.#numbers.has(secret) && !this.#isFull) this.#numbers.set(secret, ++this.#lastNumber);
+    return placeholder(this.#numbers.get(secret) ?? 0);
+  };
+}

@@ -1,0 +1,15 @@
+/** The members of `Protocol` that are the same for every SQL database, given its dialect. */
+import { cachedSqlAccess } from '../../../sql/access.ts';
+import type { Dialect } from '../../../sql/tokens.ts';
+import type { Protocol } from '../protocol.ts';
+import { redactSqlExchange } from './sql-redaction.ts';
+
+type SqlMembers = Pick<Protocol, 'family' | 'dialect' | 'classify' | 'isClaim' | 'redact'>;
+
+export const sqlProtocol = (dialect: Dialect): SqlMembers => ({
+  family: 'sql',
+  dialect,
+  classify: (text) => cachedSqlAccess(text, dialect),
+  isClaim: (text) => /\bSKIP\s+LOCKED\b/i.test(text),
+  redact: (exchange) => redactSqlExchange(exchange, dialect),
+});
