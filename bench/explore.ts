@@ -22,7 +22,7 @@ import pg from 'pg';
 import { checkout } from '../scripts/applications/install.ts';
 import { readGallery } from '../scripts/examples/gallery.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
-import { openState } from '../src/explore/state/state.ts';
+import { openState } from '../src/services/explore/state/state.ts';
 import { temporaryFolder } from '../src/runtimes/leftovers/temporary-folder.ts';
 import { installedMariadb, postgresql, startServer } from '../test/support/driver-servers.ts';
 import { applicationNames, flagsByPlan, measureApplication } from './explore-applications.ts';

@@ -25,7 +25,7 @@ const copied = [
 const entries = ['src/index.ts', 'src/cli/commands/index.ts', 'src/cli/help.ts'];
 const programs = '{src,nodes}/**/{main,*-main}.ts';
 /** A container gets this program without the rest of dsp, so it must share no chunk. */
-const mailProgram = 'src/databases/mail-main.ts';
+const mailProgram = 'src/services/databases/mail-main.ts';
 
 /** Fills `folder`, which is the package's `dist`. */
 export async function buildPackage(folder: string): Promise<void> {

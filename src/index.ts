@@ -47,15 +47,15 @@ export type {
   ReportedStatus,
   Probe,
 } from './config/definitions/define-server.ts';
-export { mail } from './databases/mail.ts';
-export type { MailOptions } from './databases/mail.ts';
-export type { MailMessage } from './databases/mail-messages.ts';
-export { mysql } from './databases/mysql.ts';
-export type { MysqlOptions } from './databases/mysql.ts';
-export { postgres } from './databases/postgres.ts';
-export type { PostgresOptions } from './databases/postgres.ts';
-export { redis } from './databases/redis.ts';
-export type { RedisOptions } from './databases/redis.ts';
+export { mail } from './services/databases/mail.ts';
+export type { MailOptions } from './services/databases/mail.ts';
+export type { MailMessage } from './services/databases/mail-messages.ts';
+export { mysql } from './services/databases/mysql.ts';
+export type { MysqlOptions } from './services/databases/mysql.ts';
+export { postgres } from './services/databases/postgres.ts';
+export type { PostgresOptions } from './services/databases/postgres.ts';
+export { redis } from './services/databases/redis.ts';
+export type { RedisOptions } from './services/databases/redis.ts';
 export { memberLookup } from './network/links/member-lookup.ts';
 export { defineWorkload } from './config/definitions/define-workload.ts';
 export type {
@@ -71,10 +71,10 @@ export type {
   LoginContext,
   ServiceContext,
   ServiceInvariant,
-} from './actions/define-actions.ts';
-export { HttpError } from './actions/exchange.ts';
-export type { Http, HttpOptions, HttpResponse } from './actions/define-http.ts';
-export type { Sql } from './actions/sql.ts';
+} from './services/actions/define-actions.ts';
+export { HttpError } from './services/actions/exchange.ts';
+export type { Http, HttpOptions, HttpResponse } from './services/actions/define-http.ts';
+export type { Sql } from './services/actions/sql.ts';
 export type { PerformedAction } from './core/history/performed-actions.ts';
 export type {
   Asked,

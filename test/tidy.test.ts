@@ -73,9 +73,11 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'checkers',
   ],
   'src/stock-clients': [...src('core network'), 'workloads', 'nodes/etcd', 'nodes/sdk/host'],
-  'src/actions': [...src('core config/definitions databases'), 'checkers'],
+  'src/services/actions': [...src('core config/definitions databases'), 'checkers'],
   // A ready-made database builds its template with the simulator's clock library.
-  'src/databases': src('core config/definitions compose/project network simulator/stepping'),
+  'src/services/databases': src(
+    'core config/definitions compose/project network simulator/stepping',
+  ),
   'src/runtimes': [...src('core assert store network'), 'nodes/sdk'],
   'src/simulator': [...src('core assert store network runtimes'), 'nodes'],
   'src/simulator/stepping': src('core'),
@@ -83,8 +85,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/report': [...src('core store runtimes/leftovers'), 'nodes/patterns'],
   'src/report/brief': src('core store'),
   'src/report/text': src('core store report/brief'),
-  'src/traffic': src('core'),
-  'src/explore': [...src('core network traffic'), 'checkers'],
+  'src/services/traffic': src('core'),
+  'src/services/explore': [...src('core network traffic'), 'checkers'],
   'src/run': [
     ...src('core store config runtimes simulator judge report explore traffic'),
     ...registries,

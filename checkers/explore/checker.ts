@@ -1,6 +1,6 @@
 /**
  * The checker of `dsp explore`. It turns the marks (history entries) that the exploration in
- * `src/explore` recorded into findings and a verdict.
+ * `src/services/explore` recorded into findings and a verdict.
  *
  * A subject is one request or a pair. A trial runs it with an injected failure or a race, and the
  * oracle compares the result with the subject's references, its undisturbed runs. The checker

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { basename, dirname } from 'node:path';
 import { plural } from '../core/findings/explore.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
-import type { SavedRecording } from '../run/exploration/record-traffic.ts';
-import { describeSkipped } from '../traffic/skipping.ts';
+import type { SavedRecording } from '../services/explore/run/record-traffic.ts';
+import { describeSkipped } from '../services/traffic/skipping.ts';
 
 /** `exploreCommand` is the command that explores the same system. */
 export function recordingSummary(recording: SavedRecording, exploreCommand: string): string[] {

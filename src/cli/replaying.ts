@@ -13,7 +13,7 @@ import { modeTraitsOf, trafficOf } from '../core/model/mode-traits.ts';
 import { readHistory } from '../store/read-history.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
-import { chooseTraffic } from '../run/exploration/traffic-choice.ts';
+import { chooseTraffic } from '../services/explore/run/traffic-choice.ts';
 import type { Comparison } from '../run/recording/same-run.ts';
 import { serversIn } from '../run/versions.ts';
 import { print, printMessage, type Lines } from './output.ts';

@@ -68,10 +68,10 @@ export async function plannedTrafficOf(
     throw usageError('--workload selects actions, so it cannot be combined with recorded traffic');
   if (!isByFlag && (selectsWorkload || !hasSource(configured.settings))) return undefined;
 
-  const { chooseTraffic } = await import('../run/exploration/traffic-choice.ts');
+  const { chooseTraffic } = await import('../services/explore/run/traffic-choice.ts');
   const chosen = chooseTraffic(given, configured);
   if (chosen.kind === 'file')
-    await (await import('../traffic/har/read-har.ts')).openHar(chosen.file, chosen);
+    await (await import('../services/traffic/har/read-har.ts')).openHar(chosen.file, chosen);
   const { writingOperationsOf } = await import('./init/openapi/endpoints.ts');
   const api =
     given.openapi === undefined

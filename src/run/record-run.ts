@@ -12,7 +12,7 @@ import { runFiles } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import { startClientProgram } from './clients/client-program.ts';
-import { historyWithoutCluster } from './exploration/deadline.ts';
+import { historyWithoutCluster } from './deadline.ts';
 import { runWithFirstStarts } from './first-start/after-sweep.ts';
 import { historyHeader } from './live-run.ts';
 import { modeOf } from './modes/registry.ts';

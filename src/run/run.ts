@@ -20,7 +20,7 @@ import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts'
 import { openRunLog } from '../store/run-log.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { interceptUncaughtErrors } from './clients/uncaught-errors.ts';
-import { startDeadline } from './exploration/deadline.ts';
+import { startDeadline } from './deadline.ts';
 import { withFoundPorts } from './found-ports.ts';
 import type { PortSearch } from './phases/listening-roles.ts';
 import { recordRun, type RunInFolder } from './record-run.ts';

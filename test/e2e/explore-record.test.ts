@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { installedPaths } from '../../src/core/host/installed.ts';
 import { groupState } from '../../src/runtimes/supervisor/group.ts';
-import { entriesIn } from '../../src/traffic/har/har.fixture.ts';
+import { entriesIn } from '../../src/services/traffic/har/har.fixture.ts';
 import { launcher, nothingLeft, runningWith } from '../support/dsp.ts';
 import { isAvailable } from '../support/needs.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';

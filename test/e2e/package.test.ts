@@ -97,7 +97,10 @@ describe('the packed package', () => {
   });
 
   test('has a mail server without relative imports, because containers mount it alone', () => {
-    const program = join(project, 'node_modules/dsp-harness/dist/src/databases/mail-main.js');
+    const program = join(
+      project,
+      'node_modules/dsp-harness/dist/src/services/databases/mail-main.js',
+    );
     const imports = readFileSync(program, 'utf8').match(/^import .*/gm);
     expect(imports).toContainEqual(expect.stringContaining('"smtp-server"'));
     expect(imports).not.toContainEqual(expect.stringContaining('".'));

@@ -4,14 +4,14 @@ import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { EntryScanner } from '../../src/traffic/har/entry-scanner.ts';
+import { EntryScanner } from '../../src/services/traffic/har/entry-scanner.ts';
 import {
   entriesIn,
   harEntry,
   harFileWith,
   harHeaders,
   harText,
-} from '../../src/traffic/har/har.fixture.ts';
+} from '../../src/services/traffic/har/har.fixture.ts';
 import { damage, damaged } from './damage.ts';
 import { fuzz, told } from './fuzzing.ts';
 

@@ -3,7 +3,7 @@ import { explore } from '../../checkers/explore/checker.ts';
 import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import type { ExploreMarks, Observation, Row, Statement } from '../../src/core/model/explore.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
-import { withTrialPictures } from '../../src/judge/stories/trial-picture.ts';
+import { withTrialPictures } from '../../src/services/stories/trial-picture.ts';
 
 export type Mark = readonly [keyof ExploreMarks, ExploreMarks[keyof ExploreMarks]];
 

@@ -2,7 +2,7 @@
  * Turns a short schedule of actions (calls of the user's service) into a long one: the same clients
  * repeat the same actions with new ids, while the same faults start and stop several times.
  */
-import { loadNumber } from '../../actions/load.ts';
+import { loadNumber } from '../../services/actions/load.ts';
 import type { Key } from '../../core/history/entry.ts';
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import type { Random } from '../../core/random.ts';

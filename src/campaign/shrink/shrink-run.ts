@@ -34,7 +34,7 @@ import { asOrdinaryRun, withOnlyStep } from './sweep-step.ts';
 import { scriptedPlansOf } from './traffic-plans.ts';
 import { timeLimited } from './time-limit.ts';
 import { measureFailureRate, tryCandidate, type CandidateTrials } from './trials.ts';
-import { withOnlySubject } from '../../run/exploration/command.ts';
+import { withOnlySubject } from '../../services/explore/run/command.ts';
 
 export interface FailedRun {
   readonly failure: TargetFailure;

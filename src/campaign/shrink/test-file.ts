@@ -12,7 +12,7 @@ import { visibleLine } from '../../core/text/visible-text.ts';
 import { loadSecondsMaxOf, modeTraitsOf, trafficOf } from '../../core/model/mode-traits.ts';
 import { storyOf } from '../../report/text/story.ts';
 import type { TrafficScript } from '../../core/model/traffic.ts';
-import { secretVariablesOf } from '../../traffic/script.ts';
+import { secretVariablesOf } from '../../services/traffic/script.ts';
 import { planText } from '../../store/plan-text.ts';
 import { type MeasuredRate, rateSentences, runsNeededAt } from './rate.ts';
 

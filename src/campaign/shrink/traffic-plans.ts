@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { usageError } from '../../core/errors.ts';
 import { trafficOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { withOnlySubject } from '../../run/exploration/command.ts';
+import { withOnlySubject } from '../../services/explore/run/command.ts';
 import { readJson } from '../../store/read-json.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import { requestsFileSchema } from '../../store/traffic-schema.ts';
-import { withoutVariants } from '../../traffic/endpoints.ts';
-import { scriptsOf } from '../../traffic/script.ts';
+import { withoutVariants } from '../../services/traffic/endpoints.ts';
+import { scriptsOf } from '../../services/traffic/script.ts';
 
 /** The smallest is first, and may lack a request that the subject needs. There is at least one. */
 export function scriptedPlansOf(folder: string, plan: Plan, subject = ''): Plan[] {

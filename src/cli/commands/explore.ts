@@ -117,7 +117,7 @@ export class Explore extends DspCommand {
       folder: process.cwd(),
     });
     const { definitionsWith } = await import('../../run/plan/definitions.ts');
-    const { explorationPlan } = await import('../../run/exploration/plan.ts');
+    const { explorationPlan } = await import('../../services/explore/run/plan.ts');
     const definitions = definitionsWith(resolved.file);
     // The settings that a flag or a variable gives, as opposed to the configuration file.
     const overrides = Object.keys(sharedSettings).filter(

@@ -7,7 +7,7 @@ import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { redactor } from '../../redaction/current.ts';
-import type { RecordTrafficOptions } from '../../run/exploration/record-traffic.ts';
+import type { RecordTrafficOptions } from '../../services/explore/run/record-traffic.ts';
 import { DspCommand } from '../command.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { print, printMessage } from '../output.ts';
@@ -69,8 +69,9 @@ export class RecordCommand extends DspCommand {
         'dsp init writes one, and --config names one elsewhere',
       );
     const { definitionsWith } = await import('../../run/plan/definitions.ts');
-    const { explorationPlan } = await import('../../run/exploration/plan.ts');
-    const { requireWritableRecording } = await import('../../run/exploration/recording-file.ts');
+    const { explorationPlan } = await import('../../services/explore/run/plan.ts');
+    const { requireWritableRecording } =
+      await import('../../services/explore/run/recording-file.ts');
     const definitions = definitionsWith(resolved.file);
     const configured = definitions.traffic!.settings;
     const file = flags.traffic ?? relative(process.cwd(), configured.file ?? 'traffic.har');
@@ -100,8 +101,8 @@ async function recordUntilEnd(
   plan: Plan,
   options: Pick<RecordTrafficOptions, 'definitions' | 'file' | 'command' | 'port' | 'onOutput'>,
 ): Promise<number> {
-  const { recordTraffic } = await import('../../run/exploration/record-traffic.ts');
-  const { exploreCommand } = await import('../../run/exploration/command.ts');
+  const { recordTraffic } = await import('../../services/explore/run/record-traffic.ts');
+  const { exploreCommand } = await import('../../services/explore/run/command.ts');
   using interruption = listenForInterruption((first) =>
     printMessage(first ? 'ending the recording' : 'stopping at once'),
   );

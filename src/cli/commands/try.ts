@@ -62,7 +62,7 @@ export class Try extends DspCommand {
     if (demoWarning !== undefined) throw usageError(demoWarning);
 
     const { definitionsWith } = await import('../../run/plan/definitions.ts');
-    const { tryoutPlan } = await import('../../run/tryout/plan.ts');
+    const { tryoutPlan } = await import('../tryout-plan.ts');
     const { tryOut } = await import('../../run/tryout/tryout.ts');
     const { announce } = await import('../announce.ts');
     const { withSelection } = await import('../select-pattern.ts');

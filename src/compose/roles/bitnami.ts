@@ -3,7 +3,7 @@
  * official image, which a ready-made role can replace.
  */
 import { present } from '../../core/data/present.ts';
-import type { ImageScript } from '../../databases/postgres-template.ts';
+import type { ImageScript } from '../../services/databases/postgres-template.ts';
 import type { Service } from '../project/service.ts';
 
 export interface BitnamiServer {

@@ -24,7 +24,7 @@ import { type FileSettings, serviceRole } from './service-role.ts';
 import { sharedVolumesOf } from './shared-volumes.ts';
 import type { SharedVolumes } from './storage.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
-import { mail } from '../../databases/mail.ts';
+import { mail } from '../../services/databases/mail.ts';
 import { hostPortsOf } from './host-ports.ts';
 import { withFirstPorts } from './first-ports.ts';
 

@@ -2,8 +2,8 @@
  * Describes what the pgvector, PostGIS and TimescaleDB images add to the official PostgreSQL image.
  */
 import { extensionOf } from '../project/images.ts';
-import type { DatabaseSettings } from '../../databases/options.ts';
-import type { PostgresService } from '../../databases/postgres.ts';
+import type { DatabaseSettings } from '../../services/databases/options.ts';
+import type { PostgresService } from '../../services/databases/postgres.ts';
 
 /**
  * Returns the image's extension, its default settings, and the SQL that stands in for its own init

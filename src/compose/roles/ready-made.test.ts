@@ -5,7 +5,7 @@ import { DspError } from '../../core/errors.ts';
 import { projectFolder, type Files } from '../project/folder.fixture.ts';
 import type { ReadyMade } from '../project/images.ts';
 import { rolesFromCompose } from './compose-roles.ts';
-import { standInFor } from '../../databases/mysql-defaults.ts';
+import { standInFor } from '../../services/databases/mysql-defaults.ts';
 import { additionsOf } from './extensions.ts';
 import { mountedFiles } from './mounted-files.ts';
 import { serverArguments } from './server-command.ts';

@@ -1,6 +1,6 @@
 /**
  * Converts a Compose service with an official database image into a ready-made role
- * (`src/databases`), which can also run the installed server without Docker.
+ * (`src/services/databases`), which can also run the installed server without Docker.
  */
 import { present } from '../../core/data/present.ts';
 import { messageOf, usageError } from '../../core/errors.ts';
@@ -9,11 +9,11 @@ import { imageName, type ReadyMade } from '../project/images.ts';
 import type { Service } from '../project/service.ts';
 import { ownValue } from '../project/values.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
-import type { ServiceVariables } from '../../databases/init-files.ts';
-import { mysqlService } from '../../databases/mysql.ts';
-import type { DatabaseSettings } from '../../databases/options.ts';
-import { type PostgresService, postgresService } from '../../databases/postgres.ts';
-import { redis } from '../../databases/redis.ts';
+import type { ServiceVariables } from '../../services/databases/init-files.ts';
+import { mysqlService } from '../../services/databases/mysql.ts';
+import type { DatabaseSettings } from '../../services/databases/options.ts';
+import { type PostgresService, postgresService } from '../../services/databases/postgres.ts';
+import { redis } from '../../services/databases/redis.ts';
 import { valueFor } from './combine.ts';
 import { additionsOf } from './extensions.ts';
 import { mountedFiles, type MountedFiles } from './mounted-files.ts';

@@ -4,7 +4,7 @@
  */
 import { DspError } from '../../core/errors.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
-import { urlOf } from '../../databases/url.ts';
+import { urlOf } from '../../services/databases/url.ts';
 import type { Group } from '../project/groups.ts';
 import { readyMadeFor } from '../project/images.ts';
 import type { Project } from '../project/project.ts';

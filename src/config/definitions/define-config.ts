@@ -3,7 +3,7 @@
  * checks histories does not need it.
  */
 import type { SettingsInput } from '../schema.ts';
-import type { ActionsDefinition } from '../../actions/define-actions.ts';
+import type { ActionsDefinition } from '../../services/actions/define-actions.ts';
 import type { NemesisDefinition, OneShotDefinition } from './define-nemesis.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import type { TrafficComparison, TrafficDefinition } from './define-traffic.ts';

@@ -9,8 +9,8 @@ import type { CheckerSpec, OwnChecker } from '../../core/seams/checker.ts';
 import type { Generator } from '../../core/seams/generator.ts';
 import type { WorkloadContext } from '../../core/seams/workload.ts';
 import type { Random } from '../../core/random.ts';
-import type { ActionsDefinition } from '../../actions/define-actions.ts';
-import { rememberCallSite } from '../../actions/source-lines.ts';
+import type { ActionsDefinition } from '../../services/actions/define-actions.ts';
+import { rememberCallSite } from '../../services/actions/source-lines.ts';
 import type { Awaitable } from './define-server.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { postgres } from '../../databases/postgres.ts';
+import { postgres } from '../../services/databases/postgres.ts';
 import { checkedSystem } from './system-schema.ts';
 import { systemFrom } from './system.ts';
 

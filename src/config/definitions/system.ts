@@ -16,7 +16,7 @@ import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { ProbeScript, System } from '../../core/seams/system.ts';
 import { soleRole } from '../../core/model/topology.ts';
 import { httpProbe, probesByName, type ProbeName } from '../../network/links/probes-by-name.ts';
-import { withUrls } from '../../actions/nodes.ts';
+import { withUrls } from '../../services/actions/nodes.ts';
 import { calmFrom } from './calm.ts';
 import { isCommand, isStringRecord } from './check-definition.ts';
 import type { RoleDefinition } from './define-role.ts';

@@ -1,7 +1,7 @@
 /** Validates `traffic` and `explore` in a configuration file, and converts them. */
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
-import { actionsWorkloadFrom } from '../../actions/workload.ts';
+import { actionsWorkloadFrom } from '../../services/actions/workload.ts';
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
 import { type TrafficSettings, trafficWorkloadName } from '../../core/model/traffic.ts';

@@ -1,7 +1,7 @@
 /**
  * The interface of an inspection: a check of the system's state outside any client operation. It
  * evaluates an invariant, or a workload's `once`, which checks that each action took effect exactly
- * once. The run decides when to inspect and how long to wait (`src/run/phases/inspector.ts`).
+ * once. The run decides when to inspect and how long to wait (`src/run/inspections/inspector.ts`).
  */
 import type { InspectionEnding, NoteMark } from '../model/action-marks.ts';
 import type { PerformedAction } from '../history/performed-actions.ts';

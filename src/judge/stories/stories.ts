@@ -6,7 +6,7 @@
 import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
 import { sampleFindings } from '../../core/findings/finding-title.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
-import { actionExplainer, updatedSummary } from './actions/action-story.ts';
+import { actionExplainer, updatedSummary } from '../../services/stories/action-story.ts';
 import { storyFaults } from './circumstances.ts';
 import { cluesOf, storyEvents } from './clues.ts';
 import { diskFaultsIn } from './disk-faults.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { depositRace, judgeMarks, type Mark } from '../../../test/support/explored.ts';
 import { hostileTexts, judgedRun } from '../../../test/support/judged-run.ts';
 import type { ExploreMarks } from '../../core/model/explore.ts';
-import { withSubjectCommands } from '../../judge/exploration.ts';
+import { withSubjectCommands } from '../../services/explore/run/verdict.ts';
 import { shownTrial } from './exploration.ts';
 import { coverageRows, tableLines } from './explore-lines.ts';
 import type { JudgedRun } from './judged-run.ts';

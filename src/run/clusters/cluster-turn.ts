@@ -12,7 +12,7 @@ import type { Link } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Handover } from '../../core/model/sweep-handover.ts';
 import { sweepSettingsOf } from '../plan/sweep-settings.ts';
-import { problemIn } from '../sweep/violations.ts';
+import { problemIn } from '../sweeps/violations.ts';
 import { replacesClusters } from '../../core/model/mode-traits.ts';
 
 /** One kind of violation may replace this many clusters, and one more for every `perSteps`. */

@@ -16,7 +16,7 @@ import { type LiveRun, liveRun } from '../live-run.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { sweepsCluster } from '../plan/sweep-settings.ts';
 import { clusterShareOf } from '../shards/cluster-share.ts';
-import { problemIn } from '../sweep/violations.ts';
+import { problemIn } from '../sweeps/violations.ts';
 import { namesFirstStart } from './marks.ts';
 import { runFirstStartSteps } from './steps.ts';
 

@@ -10,7 +10,7 @@ import { validateSweep } from '../plan/sweep-settings.ts';
 import { validateShard } from '../shards/refusals.ts';
 import type { Mode } from './mode.ts';
 import { randomMode } from './random.ts';
-import { sweepMode } from './sweep.ts';
+import { sweepMode } from '../../services/sweep/mode.ts';
 
 /** Enough for requests to be batched, and for readers and writers at each of up to six nodes. */
 const clientsMin = 12;

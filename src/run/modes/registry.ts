@@ -3,10 +3,10 @@ import { type ModeName, modeNameOf, type ModeSelector } from '../../core/model/m
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { sweepsCluster } from '../plan/sweep-settings.ts';
 import { clusterSweepMode } from './cluster-sweep.ts';
-import { explorationMode } from './exploration.ts';
+import { explorationMode } from '../../services/explore/mode.ts';
 import type { Mode } from './mode.ts';
 import { randomMode } from './random.ts';
-import { sweepMode } from './sweep.ts';
+import { sweepMode } from '../../services/sweep/mode.ts';
 
 const modes: Readonly<Record<ModeName, Mode>> = {
   random: randomMode,

@@ -11,7 +11,7 @@ import {
   type Interpreter,
   openInterpreter,
 } from '../interpreter/interpreter.ts';
-import { type ActionsRun, actionsRun } from './actions-run.ts';
+import { type ActionsRun, actionsRun } from '../inspections/actions-run.ts';
 import { trackObservations, type Observations } from './observations.ts';
 import type { RunContext } from './run-context.ts';
 import { type Trials, trialsOf } from './trials.ts';

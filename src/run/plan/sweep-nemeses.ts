@@ -9,7 +9,7 @@ import { damagesFiles } from '../cluster-sweep/damage/survives.ts';
 import { familiesOfPatterns } from '../cluster-sweep/scenarios/patterns/families.ts';
 import { clusterFamilies } from '../cluster-sweep/steps/catalogue.ts';
 import { unreachable, withinReach } from '../external/reach.ts';
-import { sweepFamilies } from '../sweep/steps-faults.ts';
+import { sweepFamilies } from '../../services/sweep/steps-faults.ts';
 import { allNemesesOf, builtIn, type Definitions } from './definitions.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { divideWork } from './division.ts';
-import { serviceShareOf } from './service-share.ts';
+import { serviceShareOf } from '../../services/sweep/service-share.ts';
 
 const shardCounts = fc.integer({ min: 1, max: 9 });
 const runs = { numRuns: scaled(600) };

@@ -1,7 +1,7 @@
 /** The sandbox settings for a service with one database, neither of which runs. */
 import { systemFrom } from '../../config/definitions/system.ts';
 import { topologyOf } from '../../core/model/topology.ts';
-import { postgres } from '../../databases/postgres.ts';
+import { postgres } from '../../services/databases/postgres.ts';
 import type { SandboxSpec } from './spec.ts';
 
 export function sandboxSpec(

@@ -9,7 +9,7 @@ import { withoutConnections } from '../../wire/shell-variables.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { RolesDefinition } from '../../config/definitions/define-system.ts';
-import { postgres } from '../../databases/postgres.ts';
+import { postgres } from '../../services/databases/postgres.ts';
 import { systemFrom } from '../../config/definitions/system.ts';
 import { refuseStrays } from './refuse-strays.ts';
 

@@ -1,6 +1,6 @@
 /**
  * The statement scheduler of `dsp explore`, which records, orders and fails the statements that a
- * service sends. `src/explore/README.md` has an overview.
+ * service sends. `src/services/explore/README.md` has an overview.
  *
  * The relay, dsp's proxy between nodes, passes the data of each connection through this class. Such
  * a connection is a channel, and its tap decodes the protocol. The controller, dsp's main process,

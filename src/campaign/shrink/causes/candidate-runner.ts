@@ -12,7 +12,7 @@ import { lostWrite } from '../../../core/findings/finding-title.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { sweepScenario } from '../../../core/model/scenarios.ts';
 import { sweepKeepGoing, sweepName } from '../../../core/model/sweep.ts';
-import { calmStep } from '../../../run/sweep/steps.ts';
+import { calmStep } from '../../../services/sweep/steps.ts';
 import { runFiles } from '../../../store/run-folder.ts';
 import { testPlanOf } from '../../testing/test-plan.ts';
 import type { RunTestOptions } from '../../testing/test-run.ts';

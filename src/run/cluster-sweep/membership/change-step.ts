@@ -9,7 +9,7 @@ import { evidenceOf } from '../../../core/faults/evidence.ts';
 import type { Entry } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
-import { problemIn } from '../../sweep/violations.ts';
+import { problemIn } from '../../sweeps/violations.ts';
 import type { RoleMembers, StepControls } from '../controls.ts';
 
 const listPollMs = 250;

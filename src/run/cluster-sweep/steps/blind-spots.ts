@@ -7,7 +7,7 @@ import { snapshotInstalled } from '../../../core/model/system-events.ts';
 import type { Workload } from '../../../core/seams/workload.ts';
 import { bindCalls } from '../../clients/session-calls.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
-import { unsweptFaults } from '../../sweep/unswept-faults.ts';
+import { unsweptFaults } from '../../sweeps/unswept-faults.ts';
 import {
   type SweptCluster,
   untriedStep,

@@ -3,7 +3,7 @@ import { notTriedText } from '../../../core/findings/sweep-table.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
 import { clusterShareOf } from '../../shards/cluster-share.ts';
-import { calmStep } from '../../sweep/steps.ts';
+import { calmStep } from '../../../services/sweep/steps.ts';
 import { declaredButUntried } from './blind-spots.ts';
 import { stepNameOf } from './names.ts';
 import { assumedCluster, learnsCrashPoints, plannedSteps } from './plan-steps.ts';

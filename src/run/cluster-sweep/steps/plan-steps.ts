@@ -11,7 +11,7 @@ import { reachOf } from '../../external/reach.ts';
 import { namesFirstStart } from '../../first-start/marks.ts';
 import type { ResolvedPlan } from '../../plan/resolved-plan.ts';
 import { skippedByOption, stepHint, sweepOnly, validateSkip } from '../../plan/sweep-settings.ts';
-import { calmStep } from '../../sweep/steps.ts';
+import { calmStep } from '../../../services/sweep/steps.ts';
 import { fileStepNamed } from '../damage/file-steps.ts';
 import { parsePointStep } from '../points/point-names.ts';
 import { scenarios } from '../scenarios/registry.ts';

@@ -8,7 +8,7 @@ import { evidenceOf } from '../../../core/faults/evidence.ts';
 import type { Entry } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import { type Random, seededRandom } from '../../../core/random.ts';
-import { problemIn } from '../../sweep/violations.ts';
+import { problemIn } from '../../sweeps/violations.ts';
 import type { StepControls } from '../controls.ts';
 import { stormEvidence } from './evidence.ts';
 import {

@@ -1,7 +1,7 @@
 /**
  * What a protocol implements so that `dsp explore` can compare and restore a server's data. That
  * command runs many trials, each from the same saved state of the data (a checkpoint).
- * `src/explore/state` combines the stores of all servers.
+ * `src/services/explore/state` combines the stores of all servers.
  */
 import type { TableShape } from '../../../core/model/explore.ts';
 import type { Ledger, DataSegment } from './ledger.ts';

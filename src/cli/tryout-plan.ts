@@ -1,0 +1,39 @@
+/**
+ * Chooses the plan of a tryout: that of the command which the user runs next. The nodes then start
+ * as they will under that command, with the same network, disks and clock tracer.
+ */
+import type { ResolvedConfig } from '../config/resolve.ts';
+import { settingsFromConfig } from '../config/settings.ts';
+import { DspError } from '../core/errors.ts';
+import type { Plan } from '../core/model/plan.ts';
+import { sweepName } from '../core/model/sweep.ts';
+import { explorationPlan } from '../services/explore/run/plan.ts';
+import type { Definitions } from '../run/plan/definitions.ts';
+import { makePlan } from '../run/plan/plan.ts';
+
+export interface TryoutPlan {
+  readonly plan: Plan;
+  /** The arguments of the dsp command that runs this plan. */
+  readonly nextCommand: readonly string[];
+}
+
+/** Without configured faults the plan is a sweep. Throws the usage errors of `dsp test`. */
+export function tryoutPlan(resolved: ResolvedConfig, definitions: Definitions): TryoutPlan {
+  const { config, file, given } = resolved;
+  const planWith = (nemesis: string[]): Plan =>
+    makePlan(settingsFromConfig({ ...config, nemesis }, given), definitions);
+
+  const hasOnlyTraffic = file?.traffic !== undefined && file.workloads === undefined;
+  if (hasOnlyTraffic) {
+    const exploration = { preemptions: 1, overrides: [], traffic: {} };
+    return { plan: explorationPlan(resolved, exploration, definitions), nextCommand: ['explore'] };
+  }
+  if (config.nemesis.length > 0) return { plan: planWith(config.nemesis), nextCommand: ['test'] };
+  try {
+    return { plan: planWith([sweepName]), nextCommand: ['test', '--nemesis', sweepName] };
+  } catch (thrown) {
+    const hasNothingToSweep = thrown instanceof DspError && thrown.message.startsWith('--nemesis:');
+    if (!hasNothingToSweep) throw thrown;
+    return { plan: planWith([]), nextCommand: ['test'] };
+  }
+}

@@ -1,0 +1,47 @@
+/**
+ * The mode of `dsp explore`: trials of one or two requests, in each order and with each failure
+ * (ADR 32). `src/services/explore/README.md` explains the explorer.
+ */
+import { explorationOf, withSubjectCommands } from './run/verdict.ts';
+import { exploreCommand, withOnlySubject } from './run/command.ts';
+import { decryptedLinks } from './run/decrypted-links.ts';
+import { mailLinks } from './run/mail-links.ts';
+import { ownDataGuard } from './run/own-data.ts';
+import { validateExploration } from './run/refusals.ts';
+import type { Mode } from '../../run/modes/mode.ts';
+import { randomMode } from '../../run/modes/random.ts';
+
+export const explorationMode: Mode = {
+  planning: {
+    ...randomMode.planning,
+    validate: validateExploration,
+    checks: () => [{ checker: 'explore' }, { checker: 'actions', options: { onlyErrors: true } }],
+  },
+  running: {
+    // The run must add no traffic and share no data: a status request may query the database in the
+    // middle of a trial, and other runs must never start from a database with an exploration's
+    // triggers.
+    controlsCluster: true,
+    clusterSpec: (deployment) => ({
+      guard: ownDataGuard(deployment),
+      decrypts: decryptedLinks(deployment),
+      protocolOf: mailLinks(deployment),
+    }),
+    // The service may be unable to start because it rejects dsp's certificate.
+    explainUnsettled: async ({ links }) => links.wire?.requireDecrypted(),
+    clientSettings: (context) => randomMode.running.clientSettings(context),
+    async test(run) {
+      // Loaded here, so that other commands start without the explorer.
+      const { runExploration } = await import('./run/exploration.ts');
+      return runExploration(run);
+    },
+  },
+  judging: {
+    // Crashes and recovery are judged trial by trial.
+    generalCheckers: () => ['assertions'],
+    conclude: (_plan, outline, checks) => ({ checks, exploration: explorationOf(outline.marks) }),
+    withCaseCommands: (plan, verdict) =>
+      withSubjectCommands(verdict, (id) => exploreCommand(withOnlySubject(plan, id))),
+  },
+  replayCommand: exploreCommand,
+};
