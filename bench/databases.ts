@@ -10,7 +10,7 @@ import { execa } from 'execa';
 import { configSchema } from '../src/config/schema.ts';
 import { loadConfig } from '../src/config/load.ts';
 import { settingsFromConfig } from '../src/config/settings.ts';
-import { childrenCpuSeconds } from '../src/core/host/children-cpu.ts';
+import { childrenCpuSeconds } from '../src/campaign/workers/children-cpu.ts';
 import { definitionsWith } from '../src/run/plan/definitions.ts';
 import { makePlan } from '../src/run/plan/plan.ts';
 import { simulate } from '../src/run/simulate.ts';

@@ -39,7 +39,7 @@ import {
 import { signalUntil } from '../campaign/shrink/cluster-pool.ts';
 import { measurePlan } from '../campaign/shrink/measure-plan.ts';
 import { targetFailureOf } from '../campaign/shrink/same-failure.ts';
-import { describeCause, faultCausesIn } from '../core/causes/cause.ts';
+import { describeCause, faultCausesIn } from '../causes/cause.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 import { sweepKeepGoing } from '../core/model/sweep.ts';
 import { readLoad } from '../run/recording/read-load.ts';

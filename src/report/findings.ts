@@ -5,7 +5,7 @@
  */
 import { sentencesOf } from '../core/text/sentences.ts';
 import { fields } from '../core/data/fields.ts';
-import { diskSections } from '../core/findings/disk-text.ts';
+import { diskSections } from './wording/disk-text.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
 import type { BackgroundFaults } from '../core/model/simulated-record.ts';

@@ -13,7 +13,7 @@ import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import { startClientProgram } from './clients/client-program.ts';
 import { historyWithoutCluster } from './deadline.ts';
-import { runWithFirstStarts } from './first-start/after-sweep.ts';
+import { runWithFirstStarts } from '../cluster-sweep/first-start/after-sweep.ts';
 import { historyHeader } from './live-run.ts';
 import { modeOf } from './modes/registry.ts';
 import type { PortSearch } from './phases/listening-roles.ts';

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { type ScenarioScript, scenarioSource, scriptFunctions } from '../core/causes/script.ts';
+import { type ScenarioScript, scenarioSource, scriptFunctions } from '../causes/script.ts';
 import { count, object, oneOf, readJson, stringList, text } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 

@@ -1,5 +1,5 @@
 /** Executes one task inside a worker process. The parent process handles crashes and hangs. */
-import { childrenCpuSeconds } from '../../core/host/children-cpu.ts';
+import { childrenCpuSeconds } from './children-cpu.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { present } from '../../core/data/present.ts';
 import { takeCounts } from '../../runtimes/coverage/session.ts';

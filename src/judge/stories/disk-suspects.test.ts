@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diskSections } from '../../core/findings/disk-text.ts';
+import { diskSections } from '../../report/wording/disk-text.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, type History, phaseProcess } from '../../core/history/entry.ts';
 import { diskFaultsIn } from './disk-faults.ts';

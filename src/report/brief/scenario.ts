@@ -1,7 +1,7 @@
 /** The scenario of a brief: the one that `dsp shrink` has seen fail, or else a suggestion. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suggestScenario } from '../../core/causes/suggestion.ts';
+import { suggestScenario } from '../../causes/suggestion.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { isPlainCommand } from '../../core/text/shell-quoting.ts';

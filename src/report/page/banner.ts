@@ -3,7 +3,7 @@
  * and the commands that repeat, shrink and check it.
  */
 import { headlineLines } from '../../core/findings/headline-lines.ts';
-import { unreadNotes } from '../../core/findings/unread-notes.ts';
+import { unreadNotes } from '../wording/unread-notes.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import { asides } from './asides.ts';
 import type { Context } from './context.ts';

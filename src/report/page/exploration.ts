@@ -5,7 +5,7 @@
  * A subject is the set of requests under test. A trial runs it with one forced order of statements
  * or one fault, and the reference runs show its correct results.
  */
-import { groupFindings } from '../../core/findings/explore-groups.ts';
+import { groupFindings } from '../wording/explore-groups.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import { commandRow } from './copy.ts';
 import { el } from './dom.ts';

@@ -3,7 +3,7 @@
  * time running downwards. Less relevant rows are collapsed.
  */
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
-import { mainRows, rowCount } from '../../core/findings/main-rows.ts';
+import { mainRows, rowCount } from '../wording/main-rows.ts';
 import { el, fill } from './dom.ts';
 import { formatDuration, formatTime } from './format.ts';
 import { statementCell } from './statement.ts';

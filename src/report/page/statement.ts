@@ -5,7 +5,7 @@
  */
 import { shortened } from '../../core/text/visible-text.ts';
 import type { InterleavingRow } from '../../core/findings/statements.ts';
-import { isConflict } from '../../core/findings/main-rows.ts';
+import { isConflict } from '../wording/main-rows.ts';
 import { type DomChild, el, fill } from './dom.ts';
 
 export function statementCell(row: InterleavingRow, namesConnection: boolean): HTMLElement {

@@ -3,7 +3,7 @@
  * a column for each fault, and each cell is a step. Selecting a step shows its findings and
  * command.
  */
-import { auditsText, auditText } from '../../core/findings/audit-text.ts';
+import { auditsText, auditText } from '../wording/audit-text.ts';
 import {
   pointCountsText,
   stateNamesText,

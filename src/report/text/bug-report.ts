@@ -24,7 +24,7 @@ import {
 import { eventLines } from './pattern-lines.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
 import { withoutLocalPaths } from '../brief/portable.ts';
-import { unreadNotes } from '../../core/findings/unread-notes.ts';
+import { unreadNotes } from '../wording/unread-notes.ts';
 import { patternPagePath } from './pattern-results.ts';
 import { occurrencesText } from './occurrences.ts';
 

@@ -1,6 +1,6 @@
 /** What happened to the disks before the leading violation, for terminals and for Markdown. */
 import { changeColumns, type DiskSection } from '../../core/findings/disk-evidence.ts';
-import { diskSections } from '../../core/findings/disk-text.ts';
+import { diskSections } from '../wording/disk-text.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { markdownTable, markdownText } from './markdown.ts';
 import { widthOf, wrapAtWords } from './wrap.ts';

@@ -3,7 +3,7 @@
  * is the requests that were explored, and a trial is one run of them with a forced order of
  * statements or a fault.
  */
-import { type FindingGroup, groupFindings } from '../../core/findings/explore-groups.ts';
+import { type FindingGroup, groupFindings } from '../wording/explore-groups.ts';
 import { plural } from '../../core/findings/explore.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { lineLengthMax } from '../../core/text/sentences.ts';

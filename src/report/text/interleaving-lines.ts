@@ -6,7 +6,7 @@ import type { InterleavingRow } from '../../core/findings/statements.ts';
 import { lineLengthMax } from '../../core/text/sentences.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { mainRows, rowCount } from '../../core/findings/main-rows.ts';
+import { mainRows, rowCount } from '../wording/main-rows.ts';
 import { cutToWidth, widthOf } from './wrap.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 

@@ -2,7 +2,7 @@
  * The table of a sweep, for terminals and for Markdown. A sweep is a run that tests one fault after
  * another. Each step is one fault on one target, except for the calm step, which has no fault.
  */
-import { auditsText } from '../../core/findings/audit-text.ts';
+import { auditsText } from '../wording/audit-text.ts';
 import { stateShareLegend, stateShareText } from '../../core/findings/point-counts.ts';
 import {
   figuresText,

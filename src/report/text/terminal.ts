@@ -2,11 +2,11 @@
  * The text of a run for terminals: the closing lines of `dsp test`, and the details of `dsp show`.
  * Callers must escape control characters (`src/cli/output.ts`).
  */
-import { auditsText } from '../../core/findings/audit-text.ts';
+import { auditsText } from '../wording/audit-text.ts';
 import { pointCountsText } from '../../core/findings/point-counts.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
-import { isUnreadNote, unreadNotes } from '../../core/findings/unread-notes.ts';
+import { isUnreadNote, unreadNotes } from '../wording/unread-notes.ts';
 import { linesOf, sentencesOf } from '../../core/text/sentences.ts';
 import { isLostWrite, sampleFindings } from '../../core/findings/finding-title.ts';
 import { join } from 'node:path';

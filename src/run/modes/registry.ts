@@ -2,7 +2,7 @@
 import { type ModeName, modeNameOf, type ModeSelector } from '../../core/model/mode-traits.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { sweepsCluster } from '../plan/sweep-settings.ts';
-import { clusterSweepMode } from './cluster-sweep.ts';
+import { clusterSweepMode } from '../../cluster-sweep/mode.ts';
 import { explorationMode } from '../../services/explore/mode.ts';
 import type { Mode } from './mode.ts';
 import { randomMode } from './random.ts';

@@ -1,6 +1,6 @@
 /** Reads the marks of a history, and when its writes were acknowledged. */
 import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts';
-import type { RecordedLoad } from '../../core/causes/translate.ts';
+import type { RecordedLoad } from '../../causes/translate.ts';
 import { type Entry, isClient } from '../../core/history/entry.ts';
 import { readHistory } from '../../store/read-history.ts';
 

@@ -32,7 +32,7 @@ import {
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
-import { firstStartFindings } from '../first-start/findings.ts';
+import { firstStartFindings } from './first-start-findings.ts';
 import type { SweepFacts, VerdictFile } from '../../store/verdict-file.ts';
 import { otherShardsNote, shardResultOf } from '../shards/shard-result.ts';
 import { auditFindings } from './audit-findings.ts';

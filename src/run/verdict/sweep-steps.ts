@@ -27,7 +27,7 @@ import { keepsGoing } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { damageTypes } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
-import { firstStartResults } from '../first-start/findings.ts';
+import { firstStartResults } from './first-start-findings.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
 import { otherFaultCommand, singleStepCommand } from '../plan/test-command.ts';
 

@@ -1,12 +1,8 @@
 /** Writes each candidate as a scenario's file, runs that, and compares what it finds. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  scenarioNameOf,
-  type ScenarioScript,
-  scenarioSource,
-} from '../../../core/causes/script.ts';
-import { type RecordedLoad, translateCauses } from '../../../core/causes/translate.ts';
+import { scenarioNameOf, type ScenarioScript, scenarioSource } from '../../../causes/script.ts';
+import { type RecordedLoad, translateCauses } from '../../../causes/translate.ts';
 import { messageOf } from '../../../core/errors.ts';
 import { lostWrite } from '../../../core/findings/finding-title.ts';
 import type { Plan } from '../../../core/model/plan.ts';

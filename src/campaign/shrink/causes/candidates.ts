@@ -1,6 +1,6 @@
 /** What the search for a finding's causes tries, and in which order. */
-import { describeCause, type PossibleCause } from '../../../core/causes/cause.ts';
-import { inHistoryOrder, type Suspects } from '../../../core/causes/suspects.ts';
+import { describeCause, type PossibleCause } from '../../../causes/cause.ts';
+import { inHistoryOrder, type Suspects } from '../../../causes/suspects.ts';
 
 /** Becomes a scenario. */
 export interface ScriptedCandidate {

@@ -1,7 +1,7 @@
 /** Copies a candidate's run to the results. Running it once more there might not fail. */
 import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ScenarioScript } from '../../../core/causes/script.ts';
+import type { ScenarioScript } from '../../../causes/script.ts';
 import { scenarioFileOf } from '../../../core/model/scenarios.ts';
 import { quoted } from '../../../core/text/shell-quoting.ts';
 import { writeGeneratedScenario } from '../../../store/generated-scenario.ts';

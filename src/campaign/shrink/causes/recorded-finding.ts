@@ -1,12 +1,12 @@
 /** Reads what the search for causes needs from the folder of a failed run. */
-import { type Suspects, suspectsOf } from '../../../core/causes/suspects.ts';
-import type { RecordedLoad } from '../../../core/causes/translate.ts';
+import { type Suspects, suspectsOf } from '../../../causes/suspects.ts';
+import type { RecordedLoad } from '../../../causes/translate.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
 import { modeTraitsOf } from '../../../core/model/mode-traits.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { sweepScenario } from '../../../core/model/scenarios.ts';
-import { namesFirstStart } from '../../../run/first-start/marks.ts';
+import { namesFirstStart } from '../../../run/sweeps/first-start-marks.ts';
 import type { Definitions } from '../../../run/plan/definitions.ts';
 import { resolvePlan } from '../../../run/plan/plan.ts';
 import { sweepOnly, sweepsCluster } from '../../../run/plan/sweep-settings.ts';

@@ -1,5 +1,5 @@
 /** The text of the regression test for a failure of a real cluster. */
-import { scenarioExpression, type ScenarioScript } from '../../../core/causes/script.ts';
+import { scenarioExpression, type ScenarioScript } from '../../../causes/script.ts';
 import { lostWrite, staleReadTitle } from '../../../core/findings/finding-title.ts';
 import { redactor } from '../../../redaction/current.ts';
 import { sourceLiteral } from '../../../core/text/literal.ts';

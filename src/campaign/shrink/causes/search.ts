@@ -6,7 +6,7 @@
  * 3. Add rounds until it fails in every one of a few runs.
  * 4. Measure it on further runs. These decide nothing, or the rate would be that of a lucky pick.
  */
-import type { Suspects } from '../../../core/causes/suspects.ts';
+import type { Suspects } from '../../../causes/suspects.ts';
 import { signalUntil } from '../cluster-pool.ts';
 import { type MeasuredRate, rateAmong, sampleSizeFor, sampleSizes } from '../rate.ts';
 import {

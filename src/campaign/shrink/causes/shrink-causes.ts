@@ -6,7 +6,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { scenarioSource } from '../../../core/causes/script.ts';
+import { scenarioSource } from '../../../causes/script.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { seededRandom } from '../../../core/random.ts';

@@ -1,0 +1,33 @@
+/**
+ * A long surge without a restart, and then a kill. It gets to compactions and snapshots that the
+ * other steps are too short for, and shows the sweep how often the load reaches their points.
+ */
+import { counted } from '../../../../checkers/claims/shown.ts';
+import type { Scenario } from '../script.ts';
+import { crashRole, wholeRoleCrash } from './whole-role.ts';
+
+/** It lasts longer than the minimum while a call that was seen earlier has not recurred. */
+const surgeSeconds = {
+  first: { min: 2, max: 2 },
+  reduced: { min: 6, max: 15 },
+  all: { min: 30, max: 60 },
+};
+
+export const surgeAndKill: Scenario = {
+  ...wholeRoleCrash,
+  name: 'surge+kill',
+  condition: 'the nodes are killed after a long surge',
+  faults: [{ family: 'kill', target: 'all' }],
+  async run({ until, load, controls, role }) {
+    const { min, max } = surgeSeconds[controls.environment.depth];
+    load.surge();
+    for (let seconds = 1; seconds <= max && !controls.mustStop(); seconds++) {
+      await until.elapsed(1);
+      const wantsMore = await controls.onSurge(1);
+      if (seconds >= min && !wantsMore) break;
+    }
+    const writes = controls.traffic.writes - controls.record.writesBefore;
+    controls.observe('scenario', `the surge had ${counted(writes, 'write')}`);
+    await crashRole(controls, role, 'kill');
+  },
+};

@@ -1,0 +1,141 @@
+/**
+ * Holds the load during a scenario, and sends single requests to chosen nodes instead. The length
+ * of each node's log is then the scenario's choice.
+ *
+ * Each write goes to a fresh key, which the step's audit reads. A workload that cannot do that runs
+ * its own operations at the node for a moment.
+ */
+import type { Entry, Key } from '../../../core/history/entry.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
+import type { OperationSpec } from '../../../core/seams/generator.ts';
+import type { StepControls } from '../../controls.ts';
+
+const pollMs = 10;
+/** A client waits this long for a node that cannot commit, and is then free for the next write. */
+const impatientMs = 120;
+const strandSecondsMax = 6;
+/** Every key is read again at the end of the run, so a long backlog shares this many. */
+const strandedKeysMax = 4;
+
+export class DirectedLoad {
+  readonly #controls: StepControls;
+  readonly #threads: readonly number[];
+  readonly #homes: readonly NodeId[];
+  #value = 0;
+
+  constructor(controls: StepControls) {
+    const { placement, threads } = controls.environment;
+    this.#controls = controls;
+    this.#threads = Array.from({ length: threads }, (_, thread) => thread);
+    this.#homes = this.#threads.map((thread) => placement.nodeOf(thread));
+  }
+
+  async hold(): Promise<void> {
+    const { driver, traffic, environment } = this.#controls;
+    driver.isHeld = true;
+    const secondsMax = environment.operationTimeoutSeconds;
+    await this.#controls.waitFor(() => !traffic.hasOpenWrites, secondsMax, pollMs);
+  }
+
+  release(): void {
+    const { driver, environment } = this.#controls;
+    if (environment.placement.mayMove)
+      for (const [thread, node] of this.#homes.entries()) environment.placement.move(thread, node);
+    driver.isHeld = false;
+  }
+
+  /** Resolves with the number of writes that the node has accepted. */
+  async write(node: NodeId, count: number): Promise<number> {
+    if (!this.#hasFreshKeys) return this.#runWorkload(node, 'acceptedWritesAt', 1);
+    const writes = this.#freshKeys(count).map((key) => this.#writeOf(key));
+    const results = await this.#send(node, writes);
+    const accepted = results.filter(({ type }) => type === 'ok');
+    this.#controls.record.keys.push(...accepted.map(({ key }) => key!));
+    return accepted.length;
+  }
+
+  /** Leaves writes in the log of a leader without a majority, and resolves with their number. */
+  async strand(node: NodeId, count: number, { mustLead = true } = {}): Promise<number> {
+    const { environment, record } = this.#controls;
+    if (!this.#hasFreshKeys)
+      return this.#runWorkload(node, 'writesAt', Math.min(count, environment.threads >> 1));
+    const keys = this.#freshKeys(Math.min(count, strandedKeysMax));
+    record.keys.push(...keys);
+    const seconds = this.#controls.stopwatch();
+    let stranded = 0;
+    using _ = environment.shortenTimeout(impatientMs);
+    while (stranded < count && seconds() < strandSecondsMax) {
+      // A leader that has resigned may hold requests without a response too.
+      if (mustLead && (await environment.statusOf(node))?.role !== 'leader') break;
+      const length = Math.min(count - stranded, environment.threads);
+      const writes = Array.from({ length }, (__, n) => this.#writeOf(keys[n % keys.length]!));
+      const taken = (await this.#send(node, writes)).filter(({ type }) => type !== 'fail');
+      if (taken.length === 0) break;
+      stranded += taken.length;
+    }
+    return stranded;
+  }
+
+  /** Reads the keys that were written last, and resolves with the number of reads. */
+  async read(node: NodeId, count: number): Promise<number> {
+    const { environment, record } = this.#controls;
+    if (!this.#hasFreshKeys) return this.#runWorkload(node, 'requestsAt', count);
+    const reads = record.keys.slice(-count).map((key) => environment.workload.readOf!(key));
+    return (await this.#send(node, reads)).length;
+  }
+
+  get #hasFreshKeys(): boolean {
+    const { workload } = this.#controls.environment;
+    return workload.overwriteOf !== undefined && workload.readOf !== undefined;
+  }
+
+  #freshKeys(length: number): Key[] {
+    return Array.from({ length }, () => this.#controls.crashWrites.freshKey());
+  }
+
+  #writeOf(key: Key): OperationSpec {
+    return this.#controls.environment.workload.overwriteOf!(key, ++this.#value);
+  }
+
+  async #send(node: NodeId, operations: readonly OperationSpec[]): Promise<Entry[]> {
+    const controls = this.#controls;
+    const { placement, operationTimeoutSeconds } = controls.environment;
+    const results: Entry[] = [];
+    let sent = 0;
+    controls.driver.borrower = (free) => {
+      // A thread that is there already has a session, which a node that is cut off may not open.
+      const there = free.find((each) => placement.nodeOf(each) === node);
+      const thread = there ?? (placement.mayMove ? free[0] : undefined);
+      if (thread === undefined || sent === operations.length) return undefined;
+      placement.move(thread, node);
+      return {
+        operation: { ...operations[sent++]!, thread },
+        onCompletion: (entry) => void results.push(entry),
+      };
+    };
+    await controls.waitFor(() => sent === operations.length, operationTimeoutSeconds, pollMs);
+    controls.driver.borrower = undefined;
+    // The interpreter ends every operation within its timeout.
+    await controls.waitFor(() => results.length === sent, Infinity, pollMs);
+    return results;
+  }
+
+  async #runWorkload(
+    node: NodeId,
+    counter: 'acceptedWritesAt' | 'writesAt' | 'requestsAt',
+    wanted: number,
+  ): Promise<number> {
+    const { driver, environment, traffic } = this.#controls;
+    const { placement, operationTimeoutSeconds } = environment;
+    const counts = traffic.fromNow()[counter];
+    const isEnough = (): boolean => {
+      // Clients leave a node that does not respond, so they are brought back at each poll.
+      if (placement.mayMove) for (const thread of this.#threads) placement.move(thread, node);
+      return (counts.get(node) ?? 0) >= wanted;
+    };
+    driver.isHeld = false;
+    await this.#controls.waitFor(isEnough, operationTimeoutSeconds, pollMs);
+    driver.isHeld = true;
+    return counts.get(node) ?? 0;
+  }
+}

@@ -1,0 +1,67 @@
+/** What scripts need to know about their run, besides what every step does. */
+import { onNemesis } from '../../core/generator/on-threads.ts';
+import { simulate } from '../../core/generator/simulate.ts';
+import type { RoleNodes } from '../../core/model/topology.ts';
+import type { Random } from '../../core/random.ts';
+import { ok } from '../../core/seams/client.ts';
+import type { Nemesis, NemesisContext } from '../../core/seams/nemesis.ts';
+import { nsPerSecond } from '../../core/time.ts';
+import type { ActiveRun } from '../../run/phases/active-run.ts';
+import { faultTargets } from '../../run/phases/generators.ts';
+import { skippedByOption } from '../../run/plan/sweep-settings.ts';
+import { clusterFamilies } from '../steps/catalogue.ts';
+import { readyMadeRoles } from '../../core/model/roles.ts';
+
+export interface ScenarioEnvironment {
+  readonly roles: readonly RoleNodes[];
+  /** The events that the run observes. */
+  readonly eventNames: readonly string[];
+  /** Why `canInject` is false; undefined if the sweep was never asked for that nemesis. */
+  whyNoFault(family: string): string | undefined;
+  isOneShot(family: string): boolean;
+  /** The value of a `start`, as a random run would draw it. */
+  drawFault(family: string, random: Random): object;
+}
+
+export function scenarioEnvironmentOf({
+  plan,
+  resolved,
+  cluster,
+  events,
+}: ActiveRun): ScenarioEnvironment {
+  const nemesisOf = (family: string): Nemesis | undefined =>
+    resolved.nemeses.find((each) => each.family === family);
+  return {
+    roles: cluster.topology.roles,
+    eventNames: events?.observedNames() ?? [],
+    whyNoFault(family) {
+      if (resolved.sweep!.skip?.includes(family)) return skippedByOption;
+      const reasons = nemesisOf(family)?.needs.flatMap((need) => cluster.unavailable?.[need] ?? []);
+      if (reasons !== undefined || !clusterFamilies.some((each) => each === family))
+        return reasons?.[0];
+      return `the runtime ${plan.runtime} cannot inject it into this system`;
+    },
+    isOneShot: (family) => nemesisOf(family)?.isOneShot === true,
+    drawFault: (family, random) =>
+      firstFaultOf(nemesisOf(family)!, {
+        ...faultTargets(plan, cluster.topology),
+        readyMade: readyMadeRoles(resolved.system),
+        // Unlike a draw, a fork does not advance its stream.
+        random: random.fork(String(random.fraction())),
+        stability: { faultSeconds: [1, 1], calmSeconds: [1, 1] },
+        options: plan.options,
+        leaderFirst: false,
+      }),
+  };
+}
+
+function firstFaultOf(nemesis: Nemesis, context: NemesisContext): object {
+  const { history } = simulate({
+    generator: onNemesis(nemesis.family, nemesis.generator(context)),
+    clientThreads: 1,
+    nemeses: [nemesis.family],
+    respond: () => ({ latencyNs: nsPerSecond, completion: ok() }),
+    secondsMax: 60,
+  });
+  return history.entries.find(({ f }) => f === 'start')?.value ?? {};
+}

@@ -1,0 +1,40 @@
+/**
+ * One sync fails, and the next ones work. Linux drops what it could not write, so a node that
+ * retries has a hole in its log. That shows when it has written more, and restarts.
+ */
+import type { NodeId } from '../../../core/model/ids.ts';
+import type { Scenario } from '../script.ts';
+import { patternsOfFamily } from './families.ts';
+import { follows } from './declared.ts';
+import { awaitDiskHit } from './disk-hits.ts';
+import { inRounds } from './rounds.ts';
+
+/** Short, because a snapshot would replace the part of the log with the hole. */
+const writingSeconds = 0.5;
+
+export const failedSync: Scenario = {
+  name: 'failed-sync',
+  target: 'one',
+  group: 'disks',
+  condition: 'a node restarts after one of its syncs has failed',
+  faults: [
+    { family: 'disk-error', target: 'one' },
+    ...['leader', 'follower'].map((target) => ({ family: 'kill', target })),
+  ],
+  appliesTo: (role, run) => follows(role, run, patternsOfFamily['disk-error']),
+  async run({ cluster, until, controls, role }) {
+    const { order, scope } = await controls.membersOf(role);
+    const failed: NodeId[] = [];
+    await inRounds(controls, order.length, async (round) => {
+      const node = order[round]!;
+      const aim = { target: 'one', ...scope, order: [node] };
+      await cluster.inject('disk-error', { ...aim, of: 'sync', lasting: false });
+      if (await awaitDiskHit(controls, node, 'error')) failed.push(node);
+      await until.elapsed(writingSeconds);
+      await cluster.heal('disk-error');
+      controls.record.crashed.add(node);
+    });
+    if (failed.length === 0) return controls.notReached('no node synced while its disk was faulty');
+    controls.observe('scenario', `${failed.toSorted().join(', ')} restarted after a failed sync`);
+  },
+};
