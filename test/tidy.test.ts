@@ -45,59 +45,73 @@ describe('sizes', () => {
 
 const src = (names: string): string[] => names.split(' ').map((name) => `src/${name}`);
 const registries = ['nodes', 'workloads', 'nemeses', 'checkers'];
+const base = src('core sql redaction wire');
+const belowRun = [...base, ...src('causes store config runtimes simulator judge'), ...registries];
 
 /** What each folder may import, besides itself. The longest folder that holds a file decides. */
 const layers: Readonly<Record<string, readonly string[]>> = {
   'src/assert': [],
   'src/core': [],
+  'src/causes': src('core'),
+  'src/sql': src('core'),
+  'src/redaction': src('core sql'),
+  'src/wire': base,
   nemeses: src('core'),
   'nodes/sdk': src('core'),
   'nodes/patterns': [...src('core assert'), 'nodes/sdk'],
   'nodes/kit': [...src('core assert'), 'nodes/sdk', 'nodes/patterns'],
   'nodes/sdk/host': [...src('core'), 'nodes/sdk', 'nodes/kit'],
-  checkers: [...src('core'), 'nodes/patterns'],
+  checkers: [...src('core sql wire'), 'nodes/patterns'],
   workloads: [...src('core'), 'checkers'],
   // A system offers the calls that workloads declare.
   nodes: [...src('core assert'), 'workloads'],
-  'src/store': [...src('core'), 'nodes/patterns'],
+  'src/store': [...base, ...src('causes'), 'nodes/patterns'],
   'src/store/formats': src('core'),
-  'src/network': src('core'),
-  'src/config': src('core'),
+  'src/network': base,
+  'src/config': src('core redaction'),
   'src/compose/project': src('core'),
   'src/compose/procfile': src('core config/definitions compose'),
-  'src/compose/roles': src('core config/definitions compose databases'),
+  'src/compose/roles': src('core sql config/definitions compose services/databases'),
   'src/config/maelstrom': [...src('core'), 'workloads'],
   'src/config/definitions': [
-    ...src('core config network actions databases compose stock-clients'),
+    ...src('core redaction config network services/actions compose stock-clients'),
     'workloads',
     'checkers',
   ],
   'src/stock-clients': [...src('core network'), 'workloads', 'nodes/etcd', 'nodes/sdk/host'],
-  'src/services/actions': [...src('core config/definitions databases'), 'checkers'],
-  // A ready-made database builds its template with the simulator's clock library.
-  'src/services/databases': src(
-    'core config/definitions compose/project network simulator/stepping',
-  ),
-  'src/runtimes': [...src('core assert store network'), 'nodes/sdk'],
-  'src/simulator': [...src('core assert store network runtimes'), 'nodes'],
+  'src/runtimes': [...base, ...src('assert store network'), 'nodes/sdk'],
+  'src/simulator': [...base, ...src('assert store network runtimes'), 'nodes'],
   'src/simulator/stepping': src('core'),
-  'src/judge': [...src('core store config actions'), 'checkers', 'workloads'],
-  'src/report': [...src('core store runtimes/leftovers'), 'nodes/patterns'],
-  'src/report/brief': src('core store'),
-  'src/report/text': src('core store report/brief'),
-  'src/services/traffic': src('core'),
-  'src/services/explore': [...src('core network traffic'), 'checkers'],
-  'src/run': [
-    ...src('core store config runtimes simulator judge report explore traffic'),
-    ...registries,
+  'src/judge': [...base, ...src('store config services/stories'), 'checkers', 'workloads'],
+  'src/report': [...src('core redaction store runtimes/leftovers'), 'nodes/patterns'],
+  'src/report/wording': src('core'),
+  'src/report/brief': src('core causes redaction store'),
+  'src/report/text': src('core redaction store report/brief report/wording'),
+  'src/run': [...belowRun, ...src('cluster-sweep services')],
+  'src/cluster-sweep': [...belowRun, ...src('run services/sweep')],
+  'src/services/traffic': base,
+  // A ready-made database builds its template with the simulator's clock library.
+  'src/services/databases': [
+    ...base,
+    ...src('config/definitions compose/project network simulator/stepping'),
   ],
+  'src/services/actions': [
+    ...base,
+    ...src('config/definitions services/databases services/traffic'),
+    'checkers',
+  ],
+  'src/services/stories': [...base, ...src('judge services/actions'), 'checkers'],
+  'src/services/sweep': [...belowRun, ...src('run services/stories')],
+  // The explorer knows nothing of runs. Its folder `run` connects the two.
+  'src/services/explore': [...base, ...src('services/traffic'), 'checkers'],
+  'src/services/explore/run': [...belowRun, ...src('run services/explore services/traffic')],
   'src/campaign': [
-    ...src('core store config runtimes actions simulator judge report run traffic'),
+    ...src('core causes redaction store config runtimes simulator judge report run services'),
     'nodes/patterns',
     'nemeses',
   ],
   'src/cli': ['src', ...registries],
-  'src/cli/init': src('core config compose'),
+  'src/cli/init': src('core sql wire config compose'),
   // The public API, in one file.
   src: ['src', 'checkers', 'workloads'],
 };
@@ -122,17 +136,15 @@ describe('import layers', () => {
   });
 
   test("other code reaches a protocol's folder through the registry", () => {
-    const folderOf = (path: string) => /^src\/core\/protocols\/(?!common\/)[^/]+\//.exec(path)?.[0];
+    const folderOf = (path: string) => /^src\/wire\/protocols\/(?!common\/)[^/]+\//.exec(path)?.[0];
     const crossesIn = (from: string, to: string) => folderOf(to) && folderOf(to) !== folderOf(from);
     const importers = parts.filter((part) =>
       importsOf(part).some((to) => crossesIn(part.path, to)),
     );
     expect(importers.map(({ path }) => path).toSorted()).toEqual([
-      'src/wire/protocols/registry.ts',
-      // It parses the rows that PostgreSQL prints in its error messages.
-      'src/redaction/database-messages.ts',
       // It terminates TLS on the relay's sockets, in the middle of MySQL's handshake.
       'src/network/relay/mysql-tls.ts',
+      'src/wire/protocols/registry.ts',
     ]);
   });
 
@@ -159,14 +171,14 @@ const banned: readonly {
     in: /./,
     // They show that such a call is noticed, follows the seed, or is replayed.
     except:
-      /^src\/(simulator\/(process\/env-bypass|nodejs\/isolation)|actions\/requests\/requests)\.test\.ts$/,
+      /^src\/(simulator\/(process\/env-bypass|nodejs\/isolation)|services\/actions\/requests\/requests)\.test\.ts$/,
   },
   {
     what: 'the wall clock: time is monotonic, or a stamp that only people read',
     pattern: /\bDate\.now\b|\bnew Date\(\)(?!\.toISOString\(\))/,
     in: /./,
     except:
-      /^src\/(cli|core\/time|run|actions\/requests\/(ambient-values|timing|requests\.test)|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
+      /^src\/(cli|core\/time|run|cluster-sweep|services\/(sweep|explore\/run)|services\/actions\/requests\/(ambient-values|timing|requests\.test)|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
   },
   {
     what: 'node code that bypasses Env',
@@ -185,7 +197,7 @@ const banned: readonly {
   {
     what: "the host's clock or timers in an exploration: its tests run on a virtual clock",
     pattern: /\bperformance\b|\b(hostClock|trueTimeNow)\b|\bset(Timeout|Interval|Immediate)\b/,
-    in: /^src\/(explore\/(?!state\/)|network\/scheduler\/)/,
+    in: /^src\/(services\/explore\/(?!state\/|run\/)|wire\/scheduler\/)/,
   },
   {
     what: "a comparison of a runtime's name: use `traitsOf`",
@@ -197,7 +209,7 @@ const banned: readonly {
     pattern: /\bplan\.(explore|sweep)\b/,
     in: /^src\//,
     except:
-      /\.test\.ts$|^src\/(core\/model\/mode-traits|run\/(modes|exploration|plan\/sweep-settings))/,
+      /\.test\.ts$|^src\/(core\/model\/mode-traits|services\/explore\/run|run\/(modes|plan\/sweep-settings))/,
   },
   {
     what: "a comparison of a protocol's name: ask its object in src/wire/protocols/registry.ts",
@@ -215,7 +227,7 @@ const banned: readonly {
       String.raw`startsWith\('(${databaseSchemes}):|/\^\(?(${databaseSchemes})\b[\w|()?]*:`,
     ),
     in: /^(src|checkers|nemeses|workloads)\//,
-    except: /\.(test|fixture)\.ts$|^src\/core\/protocols\//,
+    except: /\.(test|fixture)\.ts$|^src\/wire\/protocols\//,
   },
   {
     what: 'a default export',
@@ -241,7 +253,8 @@ const banned: readonly {
     pattern: /^import (?!type ).*'node:http'/,
     in: /^src\//,
     // The simulator's servers listen on simulated hosts only, and the others are clients.
-    except: /\.(test|fixture)\.ts$|^src\/(simulator\/nodejs|actions)\/http\.ts$|\/http-client\.ts$/,
+    except:
+      /\.(test|fixture)\.ts$|^src\/(simulator\/nodejs|services\/actions)\/http\.ts$|\/http-client\.ts$/,
   },
 ];
 

@@ -23,7 +23,7 @@ const stages: Readonly<Record<string, readonly string[]>> = {
 const layers: Readonly<Record<string, RegExp>> = {
   oclif: /node_modules\//,
   cli: /^src\/cli\//,
-  core: /^src\/core\//,
+  core: /^src\/(core|causes|sql|redaction|wire)\//,
   store: /^src\/store\//,
   checkers: /^(checkers|nodes)\//,
   judge: /^src\//,

@@ -10,14 +10,13 @@
 import { isReplicated } from '../../nemeses/roles.ts';
 import { present } from '../core/data/present.ts';
 import { keysRetried } from '../core/model/key-retries.ts';
-import type { StepAudit, SweepMarks, SweepStep } from '../core/model/sweep.ts';
+import { calmStep, type StepAudit, type SweepMarks, type SweepStep } from '../core/model/sweep.ts';
 import { snapshotInstalled } from '../core/model/system-events.ts';
 import { clientNodes, type RoleNodes } from '../core/model/topology.ts';
 import { nsPerSecond } from '../core/time.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import type { StatusWatch } from '../run/status-events/status-watch.ts';
 import { recordEarlyLeak } from '../run/phases/held.ts';
-import { calmStep } from '../services/sweep/steps.ts';
 import { type Problem, problemIn } from '../run/sweeps/violations.ts';
 import { Auditor } from './audit/audit.ts';
 import { WriteProbe } from './audit/write-probe.ts';

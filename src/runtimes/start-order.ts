@@ -8,10 +8,11 @@
 import { join } from 'node:path';
 import { DspError, environmentError, messageOf } from '../core/errors.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import { type Deployment, isDatabase } from '../core/model/roles.ts';
+import type { Deployment } from '../core/model/roles.ts';
 import { rulesOf } from '../core/model/rules.ts';
 import type { PrepareContext } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
+import { isDatabase } from '../wire/database-addresses.ts';
 import { type Supervisor, superviseRun } from './supervisor/supervisor.ts';
 import { confineInitFiles } from './user-databases/init-scripts.ts';
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { databaseAddresses, type Variables } from './database-addresses.ts';
+import type { Variables } from '../core/host/confinement.ts';
+import { databaseAddresses } from './database-addresses.ts';
 import { formatOutside } from '../core/model/outside.ts';
 
 function found(setting: string, others?: Variables): string {

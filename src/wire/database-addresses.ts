@@ -3,10 +3,10 @@
  * such as `DB_HOST`. `URL` cannot parse them, because drivers accept several hosts, an empty host
  * after a user, and unescaped passwords.
  */
+import type { Variables } from '../core/host/confinement.ts';
 import type { OutsideAddress } from '../core/model/outside.ts';
+import type { Role } from '../core/seams/role.ts';
 import { restorableProtocols } from './protocols/registry.ts';
-
-export type Variables = Readonly<Record<string, string | undefined>>;
 
 export interface DatabaseAddress {
   /** Its port is 0 if neither the setting nor the product gives one. */
@@ -185,3 +185,7 @@ const inHostList = (list: string, defaultPort: number, port?: string): DatabaseA
       },
     ];
   });
+
+/** Whether the role is a database or broker: it is ready-made, or listens on a well-known port. */
+export const isDatabase = ({ readyMade, ports }: Role): boolean =>
+  ports !== undefined && (readyMade === true || isDatabasePort(ports.client));

@@ -4,7 +4,8 @@
  * connection settings and credentials, which lead to the user's real services and which a container
  * would not get.
  */
-import { databaseAddresses, productIn, type Variables } from './database-addresses.ts';
+import type { Variables } from '../core/host/confinement.ts';
+import { databaseAddresses, productIn } from './database-addresses.ts';
 
 export const withoutConnections = (shell: Variables): Variables =>
   Object.fromEntries(

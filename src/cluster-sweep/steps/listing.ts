@@ -1,9 +1,9 @@
 /** Lists the steps of a cluster's sweep before anything runs, for `--dry-run`. */
 import { notTriedText } from '../../core/findings/sweep-table.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { calmStep } from '../../core/model/sweep.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
 import { clusterShareOf } from '../shards/cluster-share.ts';
-import { calmStep } from '../../services/sweep/steps.ts';
 import { declaredButUntried } from './blind-spots.ts';
 import { stepNameOf } from './names.ts';
 import { assumedCluster, learnsCrashPoints, plannedSteps } from './plan-steps.ts';

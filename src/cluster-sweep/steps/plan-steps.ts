@@ -4,7 +4,7 @@ import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
-import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
+import { calmStep, type SweepMarks, type SweepStep } from '../../core/model/sweep.ts';
 import { type RoleNodes, roleOf, type Topology, topologyOf } from '../../core/model/topology.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
 import { reachOf } from '../../run/external/reach.ts';
@@ -16,7 +16,6 @@ import {
   sweepOnly,
   validateSkip,
 } from '../../run/plan/sweep-settings.ts';
-import { calmStep } from '../../services/sweep/steps.ts';
 import { fileStepNamed } from '../damage/file-steps.ts';
 import { parsePointStep } from '../points/point-names.ts';
 import { scenarios } from '../scenarios/registry.ts';

@@ -1,5 +1,6 @@
 /** The guards that keep a user's program from the user's own data, and the programs without any. */
-import type { Variables } from '../../wire/database-addresses.ts';
+
+export type Variables = Readonly<Record<string, string | undefined>>;
 
 export interface Invocation {
   readonly command: readonly string[];

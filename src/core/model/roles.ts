@@ -2,7 +2,6 @@
  * Looks up the role settings that apply to a node or a link. A role is one program of the system
  * with its nodes, and a link is the directed network path from a node or the clients to a node.
  */
-import { isDatabasePort } from '../../wire/database-addresses.ts';
 import { clientsHost, type Link, type NodeId } from './ids.ts';
 import type { Role, RoleMember, ServerPorts } from '../seams/role.ts';
 import type { NodeAddress, NodeStatus, ProbeScript, System } from '../seams/system.ts';
@@ -103,7 +102,3 @@ export const areSettled = (
     const roleStatuses = statuses.filter(({ node }) => nodes.includes(node));
     return job || system.roles[name]!.settled(roleStatuses, count);
   });
-
-/** Whether the role is a database or broker: it is ready-made, or listens on a well-known port. */
-export const isDatabase = ({ readyMade, ports }: Role): boolean =>
-  ports !== undefined && (readyMade === true || isDatabasePort(ports.client));

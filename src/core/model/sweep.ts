@@ -165,3 +165,6 @@ export interface SweepMarks {
     readonly states?: StepStates;
   };
 }
+
+/** The first step of a sweep. It has no fault, and shows which links carry traffic. */
+export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };

@@ -4,9 +4,10 @@
  */
 import { fields } from '../../core/data/fields.ts';
 import type { Entry } from '../../core/history/entry.ts';
-import { hasExternalRoles, isDatabase } from '../../core/model/roles.ts';
+import { hasExternalRoles } from '../../core/model/roles.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
 import { type CheckResult, unknown } from '../../core/findings/verdict.ts';
+import { isDatabase } from '../../wire/database-addresses.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { RunContext } from './run-context.ts';
 

@@ -5,7 +5,7 @@
  */
 import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import type { Variables } from '../../wire/database-addresses.ts';
+import type { Variables } from '../../core/host/confinement.ts';
 
 /** The variable to add. It overrides `ASAN_OPTIONS`, and the last value of an option counts. */
 export const withoutLeakDetection = (environment: Variables): Record<string, string> => ({

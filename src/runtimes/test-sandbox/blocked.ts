@@ -1,7 +1,8 @@
 /** Explains the connections of a test command that its network has blocked. */
 import { type BlockedTarget, listTargets, outsideLineFor } from '../../core/model/blocked-calls.ts';
-import { type Deployment, isDatabase, roleAt } from '../../core/model/roles.ts';
+import { type Deployment, roleAt } from '../../core/model/roles.ts';
 import { clientNodes } from '../../core/model/topology.ts';
+import { isDatabase } from '../../wire/database-addresses.ts';
 
 export function describeBlockedTests(spec: Deployment, targets: readonly BlockedTarget[]): string {
   const servicePort = roleAt(spec, clientNodes(spec.topology)[0]!).ports?.client;

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import type { Variables } from '../../wire/database-addresses.ts';
+import type { Variables } from '../../core/host/confinement.ts';
 import { decodeText } from '../../core/text/decode-text.ts';
 import { usageError } from '../../core/errors.ts';
 

@@ -6,9 +6,9 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
+import type { Variables } from '../../core/host/confinement.ts';
 import { userNamespaceFlags } from '../../core/host/privileges.ts';
 import { usageError } from '../../core/errors.ts';
-import type { Variables } from '../../wire/database-addresses.ts';
 import type { Confine } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { envFilesIn } from './env-files.ts';

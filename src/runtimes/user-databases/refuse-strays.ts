@@ -4,11 +4,11 @@
  * developer's, and a migration would wipe it.
  */
 import { usageError } from '../../core/errors.ts';
-import { isDatabase } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import type { RuntimeName } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
+import { isDatabase } from '../../wire/database-addresses.ts';
 import type { Launched } from '../launch-spec.ts';
 import { type RoleStray, straysOf } from './role-settings.ts';
 import { describeStray, howToAllow, type StrayAddress } from './stray-addresses.ts';

@@ -2,7 +2,7 @@
  * Finds the stray addresses, those of databases outside the system (`stray-addresses.ts`), that a
  * node would get from its definition, the shell and `.env` files.
  */
-import type { Variables } from '../../wire/database-addresses.ts';
+import type { Variables } from '../../core/host/confinement.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { addressAt, clientPortsOf, roleAt } from '../../core/model/roles.ts';
 import { scratchFolder } from '../../core/host/scratch-folder.ts';

@@ -3,11 +3,8 @@
  * neither a role of the system nor listed in its `outside`.
  */
 import { dirname } from 'node:path';
-import {
-  type DatabaseAddress,
-  databaseAddresses,
-  type Variables,
-} from '../../wire/database-addresses.ts';
+import type { Variables } from '../../core/host/confinement.ts';
+import { type DatabaseAddress, databaseAddresses } from '../../wire/database-addresses.ts';
 import { formatOutside, type OutsideAddress } from '../../core/model/outside.ts';
 import { realPath } from '../../core/host/paths.ts';
 import { hostNamesOf } from '../../core/model/roles.ts';

@@ -1,8 +1,8 @@
 /**
  * Everything that an exploration needs from outside. An exploration runs trials: executions of a
- * subject, one request or a pair, with an injected failure or a race. `src/services/explore/run` builds
- * the context from a real cluster, and the tests build it from an in-memory service on a virtual
- * clock.
+ * subject, one request or a pair, with an injected failure or a race. `src/services/explore/run`
+ * builds the context from a real cluster, and the tests build it from an in-memory service on a
+ * virtual clock.
  */
 import type { Key } from '../../core/history/entry.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';

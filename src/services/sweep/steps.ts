@@ -8,12 +8,12 @@ import { present } from '../../core/data/present.ts';
 import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { isDatabase } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { shardOf, type ShardSteps } from '../../core/model/shard.ts';
-import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
+import { calmStep, type SweepMarks, type SweepStep } from '../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../core/model/topology.ts';
+import { isDatabase } from '../../wire/database-addresses.ts';
 import { isServiceCall, isSql } from '../../wire/protocols/registry.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
 import { reachOf } from '../../run/external/reach.ts';
@@ -34,9 +34,6 @@ export interface PlannedStep extends Fault {
 type NotTried = SweepMarks['sweep-planned']['notTried'];
 /** `why` is the reason why the step cannot run, if there is one. `flags` run it anyway. */
 type Candidate = PlannedStep & { readonly why: string | undefined; readonly flags?: string };
-
-/** The first step of a sweep. It has no fault, and shows which links carry traffic. */
-export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
 
 interface ServiceSteps {
   readonly steps: readonly PlannedStep[];

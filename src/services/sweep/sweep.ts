@@ -16,7 +16,12 @@ import { faultTimeline } from '../../core/faults/timeline.ts';
 import { followsEffects } from '../../core/model/effects.ts';
 import { onThreads } from '../../core/generator/on-threads.ts';
 import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
-import type { Leftover, SweepMarks, SweepStep } from '../../core/model/sweep.ts';
+import {
+  calmStep,
+  type Leftover,
+  type SweepMarks,
+  type SweepStep,
+} from '../../core/model/sweep.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Generator } from '../../core/seams/generator.ts';
@@ -33,7 +38,7 @@ import { type KeyRead, SweepLoad } from './load.ts';
 import { acceptsNewKeys } from './new-keys.ts';
 import { awaitRecovery } from './recovery.ts';
 import { effectBoundSeconds } from './redelivery.ts';
-import { calmStep, type PlannedStep, stepsOf } from './steps.ts';
+import { type PlannedStep, stepsOf } from './steps.ts';
 import { watchStillness } from '../../run/inspections/stillness.ts';
 import { StormProbe } from './storm-probe.ts';
 import { type Problem, problemIn } from '../../run/sweeps/violations.ts';

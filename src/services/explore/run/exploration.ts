@@ -1,8 +1,8 @@
 /**
  * Runs `dsp explore` on a started cluster. It performs the workload's set-up, connects the explorer
- * (`src/services/explore`) to the run's databases, links, requests and history, and lets it run its trials:
- * executions of requests with a race or an injected failure. An `Unexplorable` error becomes an
- * `explore-doubt` entry in the history, which makes the verdict inconclusive.
+ * (`src/services/explore`) to the run's databases, links, requests and history, and lets it run its
+ * trials: executions of requests with a race or an injected failure. An `Unexplorable` error
+ * becomes an `explore-doubt` entry in the history, which makes the verdict inconclusive.
  */
 import type { DspError } from '../../../core/errors.ts';
 import { asUserCode } from '../../../core/host/user-code.ts';

@@ -6,8 +6,9 @@
 import { messageOf } from '../../../core/errors.ts';
 import { coveredByPolicy } from '../../../core/model/explore.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
-import { isDatabase, roleAt } from '../../../core/model/roles.ts';
+import { roleAt } from '../../../core/model/roles.ts';
 import { faultNodes, roleOf } from '../../../core/model/topology.ts';
+import { isDatabase } from '../../../wire/database-addresses.ts';
 import type { ExploreContext } from '../context.ts';
 import type { KillAndRestart } from '../scheduler/pending-kill.ts';
 import { Unexplorable } from '../seams.ts';

@@ -2,14 +2,14 @@
  * The mode of `dsp explore`: trials of one or two requests, in each order and with each failure
  * (ADR 32). `src/services/explore/README.md` explains the explorer.
  */
-import { explorationOf, withSubjectCommands } from './run/verdict.ts';
-import { exploreCommand, withOnlySubject } from './run/command.ts';
-import { decryptedLinks } from './run/decrypted-links.ts';
-import { mailLinks } from './run/mail-links.ts';
-import { ownDataGuard } from './run/own-data.ts';
-import { validateExploration } from './run/refusals.ts';
-import type { Mode } from '../../run/modes/mode.ts';
-import { randomMode } from '../../run/modes/random.ts';
+import { explorationOf, withSubjectCommands } from './verdict.ts';
+import { exploreCommand, withOnlySubject } from './command.ts';
+import { decryptedLinks } from './decrypted-links.ts';
+import { mailLinks } from './mail-links.ts';
+import { ownDataGuard } from './own-data.ts';
+import { validateExploration } from './refusals.ts';
+import type { Mode } from '../../../run/modes/mode.ts';
+import { randomMode } from '../../../run/modes/random.ts';
 
 export const explorationMode: Mode = {
   planning: {
@@ -32,7 +32,7 @@ export const explorationMode: Mode = {
     clientSettings: (context) => randomMode.running.clientSettings(context),
     async test(run) {
       // Loaded here, so that other commands start without the explorer.
-      const { runExploration } = await import('./run/exploration.ts');
+      const { runExploration } = await import('./exploration.ts');
       return runExploration(run);
     },
   },
