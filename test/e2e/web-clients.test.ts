@@ -1,5 +1,5 @@
 /**
- * Workloads with `setUp`, `login`, `prepare` and queries, and the recipes of docs/guides/logins.md.
+ * Workloads with `setUp`, `login`, `prepare` and queries, and the recipes of docs/guides/actions.md.
  */
 import { cpSync, globSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -81,7 +81,7 @@ test.each([
 test.each(['bearer', 'session', 'graphql'])('the recipe works: %s', full, async (name) => {
   const config = `import base from './dsp.config.ts';
     export default { ...base, workloads: { orders: ${name} } };`;
-  project.write('recipe.config.ts', filesIn('docs/guides/logins.md')(`${name}.ts`) + config);
+  project.write('recipe.config.ts', filesIn('docs/guides/actions.md')(`${name}.ts`) + config);
   await verdictOf('--config recipe.config.ts', 0);
 });
 
