@@ -13,7 +13,7 @@ export interface NeverSettled extends Unsettled {
   readonly boundSeconds: number;
 }
 
-const hint = 'status, ready and settled of the system: docs/guides/readiness.md';
+const hint = 'status, ready and settled of the system: docs/reference/systems.md';
 
 /** Advice for a cluster that has not settled, if no error of its status code was found. */
 export function adviceFor({ leaders }: Unsettled): string {
@@ -23,7 +23,7 @@ export function adviceFor({ leaders }: Unsettled): string {
   if (selfLed.length > 1)
     return `${selfLed.join(', ')} each lead: check that only one bootstraps a cluster, and that the others join it`;
   if (selfLed.length === 1 && leaderless.length > 0)
-    return `if ${leaderless.join(', ')} asked to join before ${selfLed[0]} led, join them in setUp, which is retried: docs/guides/readiness.md`;
+    return `if ${leaderless.join(', ')} asked to join before ${selfLed[0]} led, join them in setUp, which is retried: docs/reference/systems.md`;
   return 'the cluster has not formed: check that the nodes get their peers by name and at the right port, and see their logs in nodes/';
 }
 

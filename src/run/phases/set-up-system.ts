@@ -80,7 +80,7 @@ function failed({ system }: SetUpSpec, errors: readonly unknown[]): Error {
     origin !== undefined && `thrown at ${origin}`,
     errors.length > 1 && `it was tried ${errors.length} times within --ready-timeout-ms`,
     later.length > 0 && 'it must be safe to repeat after a partial success',
-    'see docs/guides/readiness.md',
+    'see docs/reference/systems.md',
   ];
   return environmentError(
     `${first} was thrown by setUp of ${system.name}${then}`,

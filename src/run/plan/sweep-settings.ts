@@ -158,4 +158,4 @@ export function validateSkip(skip: readonly string[], valid: readonly string[]):
 }
 
 export const stepHint = (input: string, valid: readonly string[]): string =>
-  briefHint(input, valid, 'the steps in docs/guides/cluster-sweep.md');
+  briefHint(input, valid, 'the steps in docs/reference/sweep-steps.md');

@@ -17,7 +17,7 @@ export async function checkStart({
     if (leader !== undefined && !nodes.ids.includes(leader))
       throw new TryoutProblem(
         `status says that ${node} follows "${leader}", which is not a node`,
-        `\`status\` must return one of ${nodes.ids.join(', ')} as the leader (docs/guides/readiness.md)`,
+        `\`status\` must return one of ${nodes.ids.join(', ')} as the leader (docs/reference/systems.md)`,
       );
   const leaders = [...new Set(statuses.flatMap(({ leader }) => leader ?? []))];
   const mayHaveLeader =
