@@ -27,7 +27,8 @@ function resultOf(nodes: Pick<Assertions, 'listen' | 'flush'>, strictChecks: boo
   const marks: RecordedEntry[] = [];
   const note = (f: string, value: unknown) =>
     marks.push({ process: 'phase', type: 'info', f, value });
-  recordAssertions(nodes as Assertions, { note }, { strictChecks })![Symbol.dispose]();
+  const run = { interpreter: { note }, rules: { strictChecks } };
+  recordAssertions(nodes as Assertions, run)![Symbol.dispose]();
   return assertions.check(inputOf(marks), defaultBudget);
 }
 

@@ -135,4 +135,5 @@ export type {
   ScenarioWaits,
 } from './core/seams/scenario.ts';
 export { replayPlan } from './campaign/regression/replay-plan.ts';
-export type { PlayedPlan, ReplayOptions } from './campaign/regression/replay-plan.ts';
+export type { ReplayOptions } from './campaign/regression/replay-options.ts';
+export type { PlayedPlan } from './campaign/regression/replay-plan.ts';

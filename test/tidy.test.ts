@@ -88,7 +88,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/report/brief': src('core causes redaction store'),
   'src/report/text': src('core redaction store report/brief report/wording'),
   'src/run': [...belowRun, ...src('cluster-sweep services')],
-  'src/cluster-sweep': [...belowRun, ...src('run services/sweep')],
+  'src/cluster-sweep': [...belowRun, ...src('run')],
   'src/services/traffic': base,
   // A ready-made database builds its template with the simulator's clock library.
   'src/services/databases': [
@@ -100,7 +100,11 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     ...src('config/definitions services/databases services/traffic'),
     'checkers',
   ],
-  'src/services/stories': [...base, ...src('judge services/actions'), 'checkers'],
+  'src/services/stories': [
+    ...base,
+    ...src('store judge run/modes simulator/nodejs/calls services/actions'),
+    'checkers',
+  ],
   'src/services/sweep': [...belowRun, ...src('run services/stories')],
   // The explorer knows nothing of runs. Its folder `run` connects the two.
   'src/services/explore': [...base, ...src('services/traffic'), 'checkers'],
@@ -146,6 +150,18 @@ describe('import layers', () => {
       'src/network/relay/mysql-tls.ts',
       'src/wire/protocols/registry.ts',
     ]);
+  });
+
+  test('a run reaches services and the sweep of a cluster only through the registry of modes', () => {
+    const importers = parts
+      .filter(({ path }) => path.startsWith('src/run/'))
+      .filter((part) => importsOf(part).some((to) => /^src\/(services|cluster-sweep)\//.test(to)));
+    expect(importers.map(({ path }) => path)).toEqual(['src/run/modes/registry.ts']);
+  });
+
+  // The linter's rule does not follow `import()`.
+  test('no files import each other in a cycle, not even lazily or for a type', () => {
+    expect(cyclesIn(new Map(parts.map((part) => [part.path, importsOf(part)])))).toEqual([]);
   });
 
   test('nothing but commands and the command line itself imports the command line', () => {
@@ -210,6 +226,11 @@ const banned: readonly {
     in: /^src\//,
     except:
       /\.test\.ts$|^src\/(core\/model\/mode-traits|services\/explore\/run|run\/(modes|plan\/sweep-settings))/,
+  },
+  {
+    what: 'a switch for old rules in the outline of a run: the part that it concerns decides',
+    pattern: /\brules(Of)?\b/,
+    in: /^src\/run\/(run|record-run|live-run|phases\/(phases|under-faults))\.ts$/,
   },
   {
     what: "a comparison of a protocol's name: ask its object in src/wire/protocols/registry.ts",
@@ -330,6 +351,17 @@ function importsOf({ path, text }: Source): string[] {
   return [...text.matchAll(named)].map(([, target]) =>
     relative(root, resolve(root, dirname(path), target!)).replace(/\.js$/, '.ts'),
   );
+}
+
+function cyclesIn(imports: ReadonlyMap<string, readonly string[]>): string[][] {
+  const visited = new Set<string>();
+  const visit = (path: string, importers: readonly string[]): string[][] => {
+    if (importers.includes(path)) return [importers.slice(importers.indexOf(path))];
+    if (visited.has(path)) return [];
+    visited.add(path);
+    return (imports.get(path) ?? []).flatMap((target) => visit(target, [...importers, path]));
+  };
+  return [...imports.keys()].flatMap((path) => visit(path, []));
 }
 
 const opensFunction =

@@ -4,7 +4,7 @@ import type { FailurePolicy } from '../campaign/policy.ts';
 import { violationOptions } from '../campaign/violation-options.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { modeTraitsOf } from '../core/model/mode-traits.ts';
-import type { ExploreProgress } from '../services/explore/context.ts';
+import type { ExploreProgress } from '../core/seams/exploration-watch.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
 import { listenForInterruption } from './interruption.ts';

@@ -25,10 +25,11 @@ import type { ClientPlacement } from '../run/clients/placement.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import { faultTargets, workloadContext } from '../run/phases/generators.ts';
 import { stormSecondsOf } from '../run/plan/sweep-settings.ts';
+import { type BasicFault, rolesAllowing } from '../run/sweeps/skipped-faults.ts';
 import { type DamageEnvironment, damageEnvironmentOf } from './damage/environment.ts';
 import { type SnapshotSenders, watchSnapshotSenders } from './snapshot-senders.ts';
-import { isSkipped, rolesAllowing } from './steps/skip.ts';
-import type { BasicFault, ClusterStep } from './steps/step.ts';
+import { isSkipped } from './steps/skip.ts';
+import type { ClusterStep } from './steps/step.ts';
 import { type ScenarioEnvironment, scenarioEnvironmentOf } from './scenarios/environment.ts';
 
 export type LoadPace = 'lull' | 'usual' | 'surge';

@@ -2,7 +2,10 @@
  * The mode of `--nemesis sweep` for a cluster: a list of steps under one unbroken load (ADR 35). It
  * has the phases and checkers of a random run, and is judged like any sweep.
  */
+import { sweepJudging, sweepPlanning } from '../run/sweeps/common-mode.ts';
+import { withFirstStarts } from './first-start/after-sweep.ts';
 import { clusterSweepLoadOf } from './load.ts';
+import { clusterNemeses } from './nemeses.ts';
 import { listClusterSteps } from './steps/listing.ts';
 import { validateClusterSteps } from './steps/plan-steps.ts';
 import { testUnderFaults } from '../run/phases/under-faults.ts';
@@ -10,21 +13,20 @@ import { validateSweep } from '../run/plan/sweep-settings.ts';
 import { validateShard } from '../run/shards/refusals.ts';
 import type { Mode } from '../run/modes/mode.ts';
 import { randomMode } from '../run/modes/random.ts';
-import { sweepMode } from '../services/sweep/mode.ts';
 
 /** Enough for requests to be batched, and for readers and writers at each of up to six nodes. */
 const clientsMin = 12;
 
 export const clusterSweepMode: Mode = {
-  ...sweepMode,
   planning: {
-    ...sweepMode.planning,
+    ...sweepPlanning,
     validate(plan, resolved) {
       validateSweep(plan);
       validateShard(plan, resolved);
       validateClusterSteps(plan, resolved);
     },
     checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
+    catalogue: clusterNemeses,
     listSteps: listClusterSteps,
   },
   running: {
@@ -35,5 +37,8 @@ export const clusterSweepMode: Mode = {
       keepsHistory: false,
     }),
     test: (run) => testUnderFaults(run, clusterSweepLoadOf),
+    withFurtherClusters: withFirstStarts,
   },
+  judging: sweepJudging,
+  replayCommand: (settings) => randomMode.replayCommand(settings),
 };

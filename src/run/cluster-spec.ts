@@ -5,22 +5,10 @@ import { usesEnv } from '../core/model/roles.ts';
 import { rulesOf } from '../core/model/rules.ts';
 import { topologyOf } from '../core/model/topology.ts';
 import type { Capability, ClusterSpec } from '../core/seams/runtime.ts';
+import type { ClusterOptions } from './cluster-options.ts';
 import { modeOfRun } from './modes/registry.ts';
 import type { ResolvedPlan } from './plan/resolved-plan.ts';
 import { readsLinks } from './plan/wire-options.ts';
-
-/** The settings of a cluster that depend on the caller, not on the plan. */
-export type ClusterOptions = Pick<
-  ClusterSpec,
-  | 'runFolder'
-  | 'keepDisks'
-  | 'imageFolderOf'
-  | 'snapshots'
-  | 'coverage'
-  | 'storage'
-  | 'warn'
-  | 'firstStartCrash'
->;
 
 /** `calm` has the bounds that the system declares for times without a fault. */
 export function clusterSpecOf(

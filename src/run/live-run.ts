@@ -17,11 +17,11 @@ import { prepareRoles } from '../runtimes/start-order.ts';
 import { stampLogs } from '../store/log-times.ts';
 import { countLogLines } from '../store/node-logs.ts';
 import { type UserCode, userSystem } from './clients/user-system.ts';
-import { type ClusterOptions, clusterSpecOf } from './cluster-spec.ts';
+import { clusterSpecOf } from './cluster-spec.ts';
 import { TraceRecorder } from './events/recorder.ts';
 import { suggestedLogs } from './events/suggested-logs.ts';
 import { startWithLedger } from './external/start.ts';
-import type { Interpreter } from './interpreter/interpreter.ts';
+import type { LiveRun } from './live-run-input.ts';
 import type { Mode } from './modes/mode.ts';
 import { modeOfRun } from './modes/registry.ts';
 import { awaitCluster, reportingFailure, unsettledError } from './phases/await-cluster.ts';
@@ -39,31 +39,6 @@ import { WireRecording } from './recording/record-wire.ts';
 import { isFailedStart, suggestProcesses } from './simulated-start.ts';
 import { watchStatuses } from './status-events/watch-statuses.ts';
 import { checkerSpecsOf } from './verdict/checker-specs.ts';
-
-export interface LiveRun extends Pick<
-  RunContext,
-  | 'originNs'
-  | 'record'
-  | 'loadWatch'
-  | 'explorationWatch'
-  | 'deadline'
-  | 'endSteps'
-  | 'program'
-  | 'portSearch'
-  | 'memoryKey'
-  | 'signal'
-  | 'stopNow'
-> {
-  readonly clusterOptions: ClusterOptions;
-  /** Writes one line to the run's log. */
-  readonly log: (line: string) => void;
-  /** Called when the nodes are ready and the set-up phase begins. */
-  readonly onStart: (interpreter: Interpreter, cluster: Cluster) => void;
-  /** The roles' `prepare` has run, for an earlier cluster of this run. */
-  readonly isPrepared?: true;
-  /** Uses the settled cluster instead of the mode's test, as `dsp record` does. */
-  readonly test?: Mode['running']['test'];
-}
 
 /** The header of a run that begins at this moment. */
 export const historyHeader = (runtime: Runtime): HistoryHeader => ({

@@ -12,10 +12,8 @@ import { runFiles } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import { startClientProgram } from './clients/client-program.ts';
-import { historyWithoutCluster } from './deadline.ts';
-import { runWithFirstStarts } from '../cluster-sweep/first-start/after-sweep.ts';
-import { historyHeader } from './live-run.ts';
-import { modeOf } from './modes/registry.ts';
+import { historyHeader, liveRun } from './live-run.ts';
+import { modeOf, modeOfRun } from './modes/registry.ts';
 import type { PortSearch } from './phases/listening-roles.ts';
 import { watchLoad } from './phases/load-watch.ts';
 import { definitionsIn } from './plan/definitions.ts';
@@ -55,8 +53,7 @@ interface RecordingHooks {
 export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promise<void> {
   const { plan, folder, options, storage } = run;
   const { log } = hooks;
-  // An exploration controls all traffic of its cluster, so it gets no live checker and no polls for
-  // the leader.
+  // A mode that controls all traffic gets no live checker and no polls for the leader.
   const { controlsCluster } = modeOf(plan).running;
   const runtime = runtimeOf(plan).make(plan, hooks.onDelivery);
   const header = historyHeader(runtime);
@@ -80,7 +77,8 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
   const { deadline } = options;
   let hasEntries = false;
 
-  await runWithFirstStarts(plan, resolved, runtime, {
+  const runClusters = modeOfRun(plan, resolved).running.withFurtherClusters?.(liveRun) ?? liveRun;
+  await runClusters(plan, resolved, runtime, {
     originNs: header.originNs,
     clusterOptions: {
       runFolder: folder,
@@ -116,9 +114,9 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
     signal: deadline ? AbortSignal.any([options.signal, deadline.signal]) : options.signal,
     stopNow: options.stopNow,
   }).catch((error: unknown) => {
-    if (!(error instanceof TimeLimitReached) || hasEntries) throw error;
-    for (const entry of historyWithoutCluster(error, runtime.clock.now() - header.originNs))
-      writer.append(entry);
+    if (!deadline || !(error instanceof TimeLimitReached) || hasEntries) throw error;
+    const timeNs = runtime.clock.now() - header.originNs;
+    for (const entry of deadline.historyWithoutCluster(error, timeNs)) writer.append(entry);
   });
 
   progress.stopping();

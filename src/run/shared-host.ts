@@ -9,10 +9,10 @@
 import { type DspError, usageError } from '../core/errors.ts';
 import { type Entry, phaseProcess } from '../core/history/entry.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
-import { rolesAllowing } from '../cluster-sweep/steps/skip.ts';
 import type { ResolvedPlan } from './plan/resolved-plan.ts';
 import { sweepsCluster } from './plan/sweep-settings.ts';
 import type { RunOptions } from './run-options.ts';
+import { rolesAllowing } from './sweeps/skipped-faults.ts';
 
 export interface SharedHostWatch extends AsyncDisposable {
   start(cluster: Cluster): void;

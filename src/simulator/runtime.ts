@@ -16,13 +16,12 @@ import { askStatus } from '../../nodes/kit/ask-status.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { usesEnv, nameOfRole } from '../core/model/roles.ts';
 import { rulesOf } from '../core/model/rules.ts';
-import type { Cluster, ClusterSpec, Links, Runtime } from '../core/seams/runtime.ts';
+import type { ClusterSpec, Links, Runtime } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 import type { WithDatabases } from '../core/seams/with-databases.ts';
 import { topologyOf } from '../core/model/topology.ts';
 import { needsRelay } from '../runtimes/capabilities.ts';
 import { type Backend, neverLost, startCluster } from '../runtimes/cluster.ts';
-import type { HealthChecks } from '../runtimes/health.ts';
 import type { Launch } from '../runtimes/running-node.ts';
 import { simulatedAssertions } from './assertions.ts';
 import { simulatedClocks } from './clock/clocks.ts';
@@ -40,7 +39,8 @@ import { commandExecutableOf } from './node-command.ts';
 import { type NodeOutput, outputInFolder, type SimulationOutput } from './output.ts';
 import { handleUncaughtErrors } from './process/uncaught-errors.ts';
 import type { ClientsHost } from './nodejs/clients.ts';
-import { Simulation, type SimulatedProgram } from './simulation.ts';
+import type { SimulatedNodes } from './simulated-nodes.ts';
+import { Simulation } from './simulation.ts';
 import type { SteppedDatabases } from './stepped/databases.ts';
 
 /** Why this system's nodes cannot be simulated; undefined if they can. */
@@ -58,21 +58,6 @@ export function whyNotSimulated(system: System): string | undefined {
     return `${nameOfRole(system, name)} ${problem}, and ${onlyNodeJs}; --runtime process or docker runs it`;
   }
   return undefined;
-}
-
-/** The programs of a cluster's nodes, and how clients and health checks reach them. */
-export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clientAddresses'> {
-  readonly program: SimulatedProgram;
-  readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
-  /** Overrides for the default link probes and faults. */
-  readonly links?: Partial<Links>;
-  /** Further members for the `Cluster` object. */
-  readonly members?: Partial<
-    Pick<Cluster, 'explain' | 'messageCounts' | 'seenTraffic' | 'toxiproxy' | 'listeningPorts'>
-  >;
-  readonly databases?: SteppedDatabases;
-  /** Called once, before any node starts. */
-  join(simulation: Simulation, resources: AsyncDisposableStack): void;
 }
 
 export interface SimRuntimeOptions {

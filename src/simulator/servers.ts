@@ -41,7 +41,7 @@ import { simulatedHost, type SimulatedClusterContext, networkOf } from './nodejs
 import { SimulatedSocket } from './nodejs/socket.ts';
 import { hideEventLoopFrames } from './nodejs/stack-traces.ts';
 import type { SimulatedHostId } from './network/link.ts';
-import type { SimulatedNodes } from './runtime.ts';
+import type { SimulatedNodes } from './simulated-nodes.ts';
 import type { Simulation } from './simulation.ts';
 import { openDatabases } from './stepped/databases.ts';
 import { ServerProcess } from './stepped/server-process.ts';

@@ -20,7 +20,7 @@ import { type NodeJsCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
 import { simulatedHost, type SimulatedClusterContext } from './nodejs/simulated-host.ts';
 import { fileDelayOf, limitsOf } from './options.ts';
-import type { SimulatedNodes } from './runtime.ts';
+import type { SimulatedNodes } from './simulated-nodes.ts';
 import type { Simulation } from './simulation.ts';
 
 /** Roughly the latency of a pipe and of scheduling a process on a real host. */

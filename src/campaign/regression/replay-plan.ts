@@ -4,16 +4,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { planSchema } from '../../store/plan-schema.ts';
 import { checked } from '../../store/read-json.ts';
 import type { BriefVerdict } from '../workers/task.ts';
-
-/** How `replayPlan` searches for a failure that the plan itself no longer shows. */
-export interface ReplayOptions {
-  /** The `type` of the finding to search for [any violation]. */
-  readonly finding?: string;
-  /** The least number of rounds before a pass; 0 turns the search off [3 if simulated, else 1]. */
-  readonly rounds?: number;
-  /** The time for the replay and the search together [50 if simulated, else 120]. */
-  readonly budgetSeconds?: number;
-}
+import type { ReplayOptions } from './replay-options.ts';
 
 /** The result of `replayPlan`. */
 export type PlayedPlan = BriefVerdict;

@@ -10,7 +10,7 @@ import { judgeSimulated, simulate } from '../../run/simulate.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { readHistory } from '../../store/read-history.ts';
 import { toBriefVerdict, type StopSignals } from '../workers/perform.ts';
-import type { ReplayOptions } from './replay-plan.ts';
+import type { ReplayOptions } from './replay-options.ts';
 import { type ReplayedRun, type RetestResult, searchVariations } from './search.ts';
 import { variations } from './variations.ts';
 

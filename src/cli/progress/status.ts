@@ -2,7 +2,7 @@
  * The progress of a run on one line: its step, the rate of operations, their outcomes, the active
  * faults, and the leader if known.
  */
-import type { ExploreProgress } from '../../services/explore/context.ts';
+import type { ExploreProgress } from '../../core/seams/exploration-watch.ts';
 import type { RunSnapshot } from '../../run/watch.ts';
 
 /** The rate is the average between the two snapshots. */

@@ -12,7 +12,7 @@ import { usesEnv } from '../../core/model/roles.ts';
 import type { Cluster, Runtime } from '../../core/seams/runtime.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import type { Interpreter } from '../../run/interpreter/interpreter.ts';
-import { type LiveRun, liveRun } from '../../run/live-run.ts';
+import type { LiveRun, RunCluster } from '../../run/live-run-input.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
 import { sweepsCluster } from '../../run/plan/sweep-settings.ts';
 import { clusterShareOf } from '../shards/cluster-share.ts';
@@ -23,16 +23,21 @@ import { runFirstStartSteps } from './steps.ts';
 /** The run's own start may include the build of an image. */
 const formingMsMax = 60_000;
 
-/** `liveRun`, followed by the steps of the first start if the plan has any. */
-export const runWithFirstStarts: typeof liveRun = (plan, resolved, runtime, run) => {
-  const { sweep, workload, system } = resolved;
-  const isSelected = sweep !== undefined && (sweep.only?.some(namesFirstStart) ?? true);
-  const applies = isSelected && sweepsCluster(workload) && !runtime.isVirtual && !usesEnv(system);
-  const isOwn = applies && (clusterShareOf(plan, resolved)?.hasFirstStart ?? true);
-  return (isOwn ? sweepAndCrash : liveRun)(plan, resolved, runtime, run);
-};
+/** Adds the steps of the first start to `runCluster`, if the plan has any. */
+export const withFirstStarts =
+  (runCluster: RunCluster): RunCluster =>
+  (plan, resolved, runtime, run) => {
+    const { sweep, workload, system } = resolved;
+    const isSelected = sweep !== undefined && (sweep.only?.some(namesFirstStart) ?? true);
+    const applies = isSelected && sweepsCluster(workload) && !runtime.isVirtual && !usesEnv(system);
+    const isOwn = applies && (clusterShareOf(plan, resolved)?.hasFirstStart ?? true);
+    return isOwn
+      ? sweepAndCrash(runCluster, plan, resolved, runtime, run)
+      : runCluster(plan, resolved, runtime, run);
+  };
 
 async function sweepAndCrash(
+  runCluster: RunCluster,
   plan: Plan,
   resolved: ResolvedPlan,
   runtime: Runtime,
@@ -42,7 +47,7 @@ async function sweepAndCrash(
   const started: { interpreter?: Interpreter; cluster?: Cluster } = {};
   let isInterrupted = false;
   try {
-    await liveRun(plan, resolved, runtime, {
+    await runCluster(plan, resolved, runtime, {
       ...run,
       record: (entry) => history.record(entry),
       onStart(interpreter, cluster) {
@@ -60,6 +65,7 @@ async function sweepAndCrash(
       resolved,
       runtime,
       run,
+      runCluster,
       cluster: started.cluster!,
       formingMs: Math.min(loadNs / nsPerMs, formingMsMax),
       deadlineNs: run.originNs + loadNs + timeLimitSeconds * nsPerSecond,

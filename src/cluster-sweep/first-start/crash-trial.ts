@@ -10,9 +10,9 @@ import { redactor } from '../../redaction/current.ts';
 import type { FirstStartCrash, FirstStartPoint } from '../../core/seams/first-start.ts';
 import type { Runtime } from '../../core/seams/runtime.ts';
 import { nsPerMs, sleep } from '../../core/time.ts';
+import type { LiveRun, RunCluster } from '../../run/live-run-input.ts';
 import { outputsSince } from '../../runtimes/error-line.ts';
 import { nodeFolder } from '../../runtimes/nodes.ts';
-import { type LiveRun, liveRun } from '../../run/live-run.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import { setUp } from '../../run/phases/set-up.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
@@ -23,6 +23,7 @@ export interface CrashContext {
   readonly resolved: ResolvedPlan;
   readonly runtime: Runtime;
   readonly run: LiveRun;
+  readonly runCluster: RunCluster;
   /** How long the run's own cluster took from its start to its first write. */
   readonly formingMs: number;
 }
@@ -71,7 +72,7 @@ export class CrashTrial {
   }
 
   #runCluster(): Promise<void> {
-    const { plan, resolved, runtime, run } = this.#context;
+    const { plan, resolved, runtime, run, runCluster } = this.#context;
     const { patterns: _patterns, ...untraced } = plan;
     // The peers wait for two starts of the node, and only the trial's own limit may end that.
     const readyTimeoutMs = Math.max(plan.readyTimeoutMs, 2 * this.#limitMs);
@@ -85,7 +86,7 @@ export class CrashTrial {
       onExit: (how, error) => this.#onExit(error ?? how),
     };
     const { storage, imageFolderOf } = run.clusterOptions;
-    return liveRun({ ...untraced, readyTimeoutMs }, { ...resolved, nemeses }, runtime, {
+    return runCluster({ ...untraced, readyTimeoutMs }, { ...resolved, nemeses }, runtime, {
       originNs: runtime.clock.now(),
       clusterOptions: {
         runFolder: this.#folder,

@@ -1,9 +1,9 @@
 /** Decides what `sweep.skip` leaves out. Its words are compared with names, and never parsed. */
 import type { Plan } from '../../core/model/plan.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
+import { namesOf, rolesAllowing } from '../../run/sweeps/skipped-faults.ts';
 import { stepNameOf } from './names.ts';
-import { type BasicFault, type ClusterStep, crashIn, familiesUsedBy } from './step.ts';
-import { declaredRolesIn } from '../../core/model/seen-traffic.ts';
+import { type ClusterStep, crashIn, familiesUsedBy } from './step.ts';
 
 /** The words that name the step. Without its role, an id names that step of every role. */
 export function wordsFor(step: ClusterStep, plan: Pick<Plan, 'roles'>): string[] {
@@ -18,9 +18,6 @@ export function wordsFor(step: ClusterStep, plan: Pick<Plan, 'roles'>): string[]
   const ofParts = namesOf(role).slice(1).map(idIn);
   return [id, ...faults, stepNameOf(step, {}).id, ...ofRoles, ...ofParts];
 }
-
-/** Its own name, and then those of its parts if it is a joint role. */
-const namesOf = ({ name }: RoleNodes): string[] => [...new Set([name, ...declaredRolesIn(name)])];
 
 /** `roles` are those that faults may target. */
 export function isSkipped(
@@ -57,17 +54,4 @@ function isSkippedAsUnreplicated(
   return [stepNameOf(step, plan).fault, ...familiesUsedBy(step)].some((fault) =>
     scopes.some((scope) => skip.includes(`${fault}${scope}:all`)),
   );
-}
-
-/** Of the roles that the fault would hit, those for which the user has not skipped it. */
-export function rolesAllowing(
-  { family, target, role }: BasicFault,
-  skip: readonly string[],
-  roles: readonly RoleNodes[],
-): RoleNodes[] {
-  return (role ? [role] : roles).filter((each) => {
-    const scoped = namesOf(each).map((name) => `${family}:${name}`);
-    const words = [family, ...scoped].flatMap((word) => [word, `${word}:${target}`]);
-    return !words.some((word) => skip.includes(word));
-  });
 }

@@ -6,6 +6,7 @@ import { isForLeader, type PartitionShapeName } from '../../../nemeses/partition
 import { isReplicated } from '../../../nemeses/roles.ts';
 import { type CrashKind, crashKindAt, type CrashPoint } from '../../core/faults/crash-point.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
+import type { BasicFault } from '../../run/sweeps/skipped-faults.ts';
 import type { ScenarioSpec } from '../scenarios/scenario.ts';
 import type { StormFault } from '../storm/storm-fault.ts';
 
@@ -170,14 +171,6 @@ const familiesOfVariant = {
   kill: ['kill'],
   'catch-up': ['partition', 'kill'],
 } as const;
-
-/** A fault of one nemesis, as a part of a step. */
-export interface BasicFault {
-  readonly family: string;
-  readonly target: string;
-  /** Undefined if it hits every role. */
-  readonly role: RoleNodes | undefined;
-}
 
 /** The crash that the step includes. A system that does not survive it cannot pass the step. */
 export function crashIn(step: ClusterStep): BasicFault | undefined {

@@ -35,6 +35,11 @@ export interface ActionsRun extends ActionNotes {
   afterWarmUp(anySucceeded: boolean, failures: ReadonlyMap<NodeId, unknown>): Promise<boolean>;
   /** Checks the invariants that must hold under load, until the load has ended. */
   during(load: Promise<unknown>): Promise<void>;
+  /**
+   * Checks the invariants although the cluster did not settle: they retry until the bound, and may
+   * need none of the nodes that are down.
+   */
+  readonly inspectUnsettled: (() => Promise<void>) | undefined;
 }
 
 /** Undefined for a workload that does not consist of actions. */
@@ -81,6 +86,7 @@ export function actionsRun(
     setUp: setUp && (() => asUserCode(sink!, () => setUp(signal))),
     log,
     inspector,
+    inspectUnsettled: rulesOf(plan).alwaysInspects ? () => inspector.afterHealing() : undefined,
     async afterWarmUp(anySucceeded, failures) {
       if (hasProblem() || signal.aborted) return true;
       if (anySucceeded) await inspector.beforeLoad();

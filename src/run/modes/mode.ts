@@ -17,9 +17,12 @@ import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Outline } from '../../judge/outline.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { RunCluster } from '../live-run-input.ts';
 import type { ActiveRun, ClientSettings } from '../phases/active-run.ts';
 import type { RunContext } from '../phases/run-context.ts';
-import type { ResolvedPlan } from '../plan/resolved-plan.ts';
+import type { Definitions } from '../plan/definitions.ts';
+import type { ResolvedPlan, Swept } from '../plan/resolved-plan.ts';
+import type { Deadline } from './deadline.ts';
 
 export interface Mode {
   readonly planning: Planning;
@@ -36,6 +39,12 @@ interface Planning {
   listSteps?(plan: Plan, resolved: ResolvedPlan): readonly string[];
   /** The checks that the plan records, and that judge the load. */
   checks(plan: Plan, resolved: ResolvedPlan): readonly CheckerSpec[];
+  /** Present if the mode chooses the nemeses itself: all that its steps may use. */
+  catalogue?(
+    swept: Swept,
+    definitions: Definitions,
+    plan: Pick<Plan, 'rules' | 'given'>,
+  ): readonly Nemesis[];
   /** The nemeses that must work. A mode leaves out others where the cluster cannot have them. */
   requiredNemeses(resolved: ResolvedPlan): readonly Nemesis[];
   /** The names that `--option` accepts for the mode and its faults. */
@@ -48,6 +57,8 @@ interface Running {
    * them: it polls no status, holds no statement and shares no snapshot of a database.
    */
   readonly controlsCluster: boolean;
+  /** Present if the mode can limit the time of the whole run, not only of its load. */
+  startDeadline?(plan: Plan): Deadline | undefined;
   /** What the mode needs from the runtime, besides what the plan says. */
   clusterSpec?(deployment: Deployment): Pick<ClusterSpec, 'guard' | 'decrypts' | 'protocolOf'>;
   /**
@@ -61,6 +72,8 @@ interface Running {
    * that did not stop it, which fails the run once the history is complete.
    */
   test(run: ActiveRun): Promise<DspError | void>;
+  /** Wraps the run of the cluster, for tests that need new clusters within the same history. */
+  withFurtherClusters?(runCluster: RunCluster): RunCluster;
 }
 
 interface Judging {
@@ -72,6 +85,17 @@ interface Judging {
   conclude(plan: Plan, outline: Outline, checks: readonly CheckResult[]): Conclusion;
   /** Gives each finding the command that repeats only the case that it was found in. */
   withCaseCommands?(plan: Plan, verdict: Results): Results;
+  /** Adds to the findings of a simulated run what only a traced replay can show. */
+  readonly explainByReplay?: (verdict: VerdictFile, run: SimulatedRun) => Promise<VerdictFile>;
+}
+
+/** A simulated run that is complete on disk. */
+export interface SimulatedRun {
+  readonly folder: string;
+  /** The memory that reading its history may take. */
+  readonly memoryBytesMax: number;
+  /** Runs it again, and resolves to whether it repeated. `useClock` gets the new run's clock. */
+  readonly replay: (useClock: (nowNs: () => number) => void) => Promise<boolean>;
 }
 
 type Results = Pick<VerdictFile, 'checks' | 'findings'>;

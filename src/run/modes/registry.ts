@@ -1,16 +1,23 @@
-/** The modes of a run, by name. */
+/** The modes of a run, by name. No other file of `src/run` imports a sweep or `src/services`. */
 import { type ModeName, modeNameOf, type ModeSelector } from '../../core/model/mode-traits.ts';
+import { withWireLog } from '../../services/stories/traced-replay.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { sweepsCluster } from '../plan/sweep-settings.ts';
 import { clusterSweepMode } from '../../cluster-sweep/mode.ts';
 import { explorationMode } from '../../services/explore/run/mode.ts';
 import type { Mode } from './mode.ts';
 import { randomMode } from './random.ts';
-import { sweepMode } from '../../services/sweep/mode.ts';
+import { serviceSweepMode } from '../../services/sweep/mode.ts';
+
+/** A service's actions can be simulated in this mode, and their statements then traced. */
+const withTracedActions = (mode: Mode): Mode => ({
+  ...mode,
+  judging: { ...mode.judging, explainByReplay: withWireLog },
+});
 
 const modes: Readonly<Record<ModeName, Mode>> = {
-  random: randomMode,
-  sweep: sweepMode,
+  random: withTracedActions(randomMode),
+  sweep: withTracedActions(serviceSweepMode),
   exploration: explorationMode,
 };
 
@@ -26,5 +33,7 @@ export function modeOfRun(
   { sweep, workload }: Partial<Pick<ResolvedPlan, 'sweep' | 'workload'>>,
 ): Mode {
   const mode = modeOf({ explore: plan.explore, sweep });
-  return mode === sweepMode && workload && sweepsCluster(workload, sweep) ? clusterSweepMode : mode;
+  return mode === modes.sweep && workload && sweepsCluster(workload, sweep)
+    ? clusterSweepMode
+    : mode;
 }

@@ -16,6 +16,7 @@ import { trackObservations, type Observations } from './observations.ts';
 import type { RunContext } from './run-context.ts';
 import { type Trials, trialsOf } from './trials.ts';
 import type { NodeExit } from './first-operation.ts';
+import { usesDatabases } from './unused-databases.ts';
 
 export interface ActiveRun extends RunContext {
   /** Switches that are off for plans recorded by older versions, so that they replay unchanged. */
@@ -28,6 +29,8 @@ export interface ActiveRun extends RunContext {
   readonly trials: Trials;
   /** Only for an actions workload. */
   readonly actions: ActionsRun | undefined;
+  /** Checks after the set-up that a service uses the databases that dsp started for it. */
+  readonly usesDatabases: (() => Promise<boolean>) | undefined;
   /** The unexpected exits of nodes, which may explain why the first operations fail. */
   readonly exits: NodeExit[];
   /** Empty unless the mode keeps the history in memory. */
@@ -96,6 +99,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
   return {
     ...context,
     plan,
+    usesDatabases: rules.databaseChecks ? () => usesDatabases(context, interpreter) : undefined,
     exits: [],
     history,
     listeners,

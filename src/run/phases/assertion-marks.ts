@@ -22,15 +22,19 @@ import type { LoadWatch } from './load-watch.ts';
 const goalsMax = 2000;
 const violationsMax = 200;
 
+interface AssertingRun {
+  readonly interpreter: Pick<Interpreter, 'note'>;
+  readonly rules: Pick<Rules, 'strictChecks'>;
+  readonly loadWatch?: Pick<LoadWatch, 'report'> | undefined;
+}
+
 /**
  * Records assertions until it is disposed of, which writes the totals and is idempotent.
  * `strictChecks` is off for plans of older versions, which do not report misused assertions.
  */
 export function recordAssertions(
   assertions: Assertions | undefined,
-  interpreter: Pick<Interpreter, 'note'>,
-  { strictChecks }: Pick<Rules, 'strictChecks'>,
-  loadWatch?: Pick<LoadWatch, 'report'>,
+  { interpreter, rules: { strictChecks }, loadWatch }: AssertingRun,
 ): Disposable | undefined {
   if (assertions === undefined) return undefined;
   // The keys of the `always` assertions that were evaluated, and of all that were violated.

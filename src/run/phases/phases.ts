@@ -23,12 +23,12 @@ import { beginSetUp } from './set-up.ts';
 
 /** Resolves when the last phase is over, or when an interrupted run has healed. */
 export async function runPhases(context: RunContext, mode: Mode): Promise<void> {
-  const { cluster, neverSettled, userCode, loadWatch } = context;
+  const { cluster, neverSettled, userCode } = context;
   const run = openRun(context, mode.running.clientSettings(context));
   await using interpreter = run.interpreter;
   using _workload = run.actions?.workload;
   beginSetUp(run);
-  using assertions = recordAssertions(cluster.assertions, interpreter, run.rules, loadWatch);
+  using assertions = recordAssertions(cluster.assertions, run);
 
   let deferredError: DspError | undefined;
   if (neverSettled === undefined) {

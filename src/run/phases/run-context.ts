@@ -2,14 +2,14 @@
 import type { CalmBounds } from '../../core/model/calm.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import type { ExplorationWatch } from '../../core/seams/exploration-watch.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { StartGuard } from '../../core/seams/start-guard.ts';
 import type { CheckerSpec } from '../../core/seams/checker.ts';
-import type { ExploreContext } from '../../services/explore/context.ts';
 import type { LineCounts } from '../../store/node-logs.ts';
 import type { RunningProgram } from '../clients/client-program.ts';
-import type { ExplorationDeadline } from '../deadline.ts';
 import type { TraceRecorder } from '../events/recorder.ts';
+import type { Deadline } from '../modes/deadline.ts';
 import type { EventWatch } from './event-watch.ts';
 import type { HostWatch } from './host-lateness.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
@@ -61,11 +61,11 @@ export interface RunContext {
   /** Aborts to let a sweep begin no further step. That is not an interruption. */
   readonly endSteps?: AbortSignal | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */
-  readonly explorationWatch?: Pick<ExploreContext, 'onProgress' | 'onFinding'> | undefined;
+  readonly explorationWatch?: ExplorationWatch | undefined;
   /** The same object in all real clusters of one run, under which they find what they share. */
   readonly memoryKey?: object | undefined;
-  /** Present in an exploration with a time limit. `runPlan` starts it, and `signal` includes it. */
-  readonly deadline?: ExplorationDeadline | undefined;
+  /** Present if the mode limits the whole run. `runPlan` starts it, and `signal` includes it. */
+  readonly deadline?: Deadline | undefined;
   /** Present in an exploration: checks that a database is the run's own. */
   readonly guard?: StartGuard | undefined;
   /** Present if the links of real nodes are read. */

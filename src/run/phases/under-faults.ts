@@ -5,9 +5,8 @@
  * Healing always follows the load, whatever happened in it. An interrupted run ends there: its
  * history is judged for safety, but not for liveness.
  *
- * Recorded simulations must replay exactly, which has two consequences here. Adding or removing an
- * `await` can reorder a simulation, so a step that does not apply is skipped without one. And each
- * `rules.x` is a switch that is off in plans from versions that did not have that step (ADR 21).
+ * One `await` more or less can reorder a recorded simulation, so a part that this run does not have
+ * is skipped without one.
  */
 import { undeclaredPort } from '../../../checkers/availability/failover.ts';
 import { nsPerSecond } from '../../core/time.ts';
@@ -20,17 +19,16 @@ import { recover } from './recover.ts';
 import { hasEndedInSetUp, setUp } from './set-up.ts';
 import { settleAfterHealing } from './settle-phase.ts';
 import { untilRestarted } from './slow-starts.ts';
-import { usesDatabases } from './unused-databases.ts';
 
 export async function testUnderFaults(
   run: ActiveRun,
   loadOf: (run: ActiveRun) => Load,
 ): Promise<void> {
-  const { plan, rules, cluster, interpreter, actions, signal } = run;
+  const { plan, cluster, interpreter, actions, signal } = run;
 
   await setUp(run);
   if (hasEndedInSetUp(run)) return;
-  if (rules.databaseChecks && !(await usesDatabases(run, interpreter))) return;
+  if (run.usesDatabases && !(await run.usesDatabases())) return;
 
   // The scan runs beside the load, because it takes a moment and the first fault comes later.
   const portScan = cluster.undeclaredPorts?.();
@@ -57,9 +55,8 @@ export async function testUnderFaults(
   const isSettled = !signal.aborted && (await settleAfterHealing(run, recovery));
   if (run.statuses && !signal.aborted) await run.statuses.compareIdle();
   if (!isSettled) {
-    // Final reads would prove nothing, because the state may still change. The user's invariants
-    // are still checked: they retry until the bound, and may need none of the nodes that are down.
-    if (rules.alwaysInspects && actions && !signal.aborted) await actions.inspector.afterHealing();
+    // Final reads would prove nothing, because the state may still change.
+    if (actions?.inspectUnsettled && !signal.aborted) await actions.inspectUnsettled();
     return;
   }
 

@@ -19,3 +19,6 @@ export interface ResolvedPlan {
   /** The user's own nemeses that no step of the sweep can use. */
   readonly unsweptNemeses?: readonly string[];
 }
+
+/** The plan of a sweep, before its mode has chosen the nemeses. */
+export type Swept = Omit<ResolvedPlan, 'nemeses'>;

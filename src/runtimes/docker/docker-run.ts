@@ -6,7 +6,7 @@ import type { ServerPorts } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
 import { roleOf } from '../../core/model/topology.ts';
-import type { ContainerSpec } from './container.ts';
+import type { ContainerSpec } from './container-spec.ts';
 import type { Docker } from './daemon.ts';
 import type { RunImages } from './images.ts';
 import type { Labels } from './labels.ts';

@@ -4,7 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { GenericContainer, StartupCheckStrategy, type StartupStatus } from 'testcontainers';
-import type { ContainerSpec } from './container.ts';
+import type { ContainerSpec } from './container-spec.ts';
 import { label } from './labels.ts';
 
 /** A wait strategy that succeeds at once, because dsp runs its own readiness checks. */

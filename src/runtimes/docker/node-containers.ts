@@ -22,8 +22,8 @@ import { hostEntries } from '../network/host-entries.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
 import type { Launch, RunningNode } from '../running-node.ts';
+import type { ContainerSpec } from './container-spec.ts';
 import {
-  type ContainerSpec,
   killContainer,
   type RunningContainer,
   signalContainer,

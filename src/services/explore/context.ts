@@ -8,23 +8,13 @@ import type { Key } from '../../core/history/entry.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import type { ExploreMarks, ExploreSettings } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import type { ExplorationWatch } from '../../core/seams/exploration-watch.ts';
 import type { Requests } from '../../core/seams/requests.ts';
 import type { Clock } from '../../core/time.ts';
 import type { Scheduler, State } from './seams.ts';
 
-export interface ExploreProgress {
-  /** The subject or action that is running now. */
-  readonly subject: string;
-  /** What happens apart from trials, such as `replaying request 120 of 997`. */
-  readonly activity?: string;
-  /** The numbers of trials, over all subjects. */
-  readonly tried: number;
-  readonly planned: number;
-  /** An estimate from the rate of the trials so far, once there is one. */
-  readonly secondsLeft?: number;
-}
-
-export interface ExploreContext {
+/** The summaries that `onFinding` gets here are not yet redacted. */
+export interface ExploreContext extends ExplorationWatch {
   readonly settings: ExploreSettings;
   /** The only source of time and timers. */
   readonly clock: Clock;
@@ -58,8 +48,5 @@ export interface ExploreContext {
   readonly takeCrash: () => Promise<string | undefined>;
   /** Records a mark, a history entry that the checker judges later, with its secrets redacted. */
   readonly note: <Name extends keyof ExploreMarks>(name: Name, value: ExploreMarks[Name]) => void;
-  readonly onProgress: (progress: ExploreProgress) => void;
-  /** Called once for each confirmed finding. The summary is not redacted. */
-  readonly onFinding: (grade: 'violation' | 'warning', summary: string) => void;
   readonly signal: AbortSignal;
 }

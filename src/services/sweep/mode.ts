@@ -2,6 +2,7 @@
  * The mode of `--nemesis sweep` for a service: one fault at a time, on each role and link (ADR 31).
  * It has the phases and checkers of a random run, with another load.
  */
+import { nemeses } from '../../../nemeses/registry.ts';
 import { effectsChecker } from '../../core/model/effects.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -12,17 +13,19 @@ import type { ActiveRun, ClientSettings } from '../../run/phases/active-run.ts';
 import { beginLoad, type Load } from '../../run/phases/load.ts';
 import type { RunContext } from '../../run/phases/run-context.ts';
 import { testUnderFaults } from '../../run/phases/under-faults.ts';
-import { sweepEntry, validateSweep } from '../../run/plan/sweep-settings.ts';
+import { validateSweep } from '../../run/plan/sweep-settings.ts';
 import { validateShard } from '../../run/shards/refusals.ts';
+import { sweepJudging, sweepPlanning } from '../../run/sweeps/common-mode.ts';
 import { firstTimeoutMs, threadCount } from './calibration.ts';
+import { sweepFamilies } from './steps-faults.ts';
 import { listSteps, validateSteps } from './steps.ts';
 import { Sweep } from './sweep.ts';
-import { leftoversCheck, withSweep } from '../../run/verdict/sweep-check.ts';
 import type { Mode } from '../../run/modes/mode.ts';
 import { randomMode } from '../../run/modes/random.ts';
 
-export const sweepMode: Mode = {
+export const serviceSweepMode: Mode = {
   planning: {
+    ...sweepPlanning,
     validate(plan, resolved) {
       validateSweep(plan);
       validateShard(plan, resolved);
@@ -30,19 +33,14 @@ export const sweepMode: Mode = {
     },
     listSteps,
     checks: sweepChecks,
-    requiredNemeses: () => [],
-    optionNames: () => Object.keys(sweepEntry.options),
+    catalogue: () => sweepFamilies.map((family) => nemeses[family]),
   },
   running: {
     controlsCluster: false,
     clientSettings: serviceClients,
     test: (run) => testUnderFaults(run, sweepLoadOf),
   },
-  judging: {
-    generalCheckers: (plan) => randomMode.judging.generalCheckers(plan),
-    recordedChecks: leftoversCheck,
-    conclude: withSweep,
-  },
+  judging: sweepJudging,
   replayCommand: (settings) => randomMode.replayCommand(settings),
 };
 

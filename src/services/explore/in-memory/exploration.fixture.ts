@@ -7,10 +7,11 @@ import type { ExploreMarks, ExploreSettings } from '../../../core/model/explore.
 import type { NodeId } from '../../../core/model/ids.ts';
 import { TimeLimitReached } from '../../../core/model/time-limit.ts';
 import { defaultBudget } from '../../../core/seams/checker.ts';
+import type { ExploreProgress } from '../../../core/seams/exploration-watch.ts';
 import type { ActionCall, PausedAction, Requests } from '../../../core/seams/requests.ts';
 import { clockMs, nsPerMs, nsPerSecond, sleep } from '../../../core/time.ts';
 import { markCompactor } from '../compact-marks.ts';
-import type { ExploreContext, ExploreProgress } from '../context.ts';
+import type { ExploreContext } from '../context.ts';
 import { explore, type OpenSource } from '../explore.ts';
 import { api1, MemoryCluster, type Query } from './cluster.fixture.ts';
 import type { EffectIntents } from '../../../core/model/intent.ts';

@@ -26,7 +26,7 @@ import { directUrl } from '../../../run/inspections/actions-run.ts';
 import type { ActiveRun } from '../../../run/phases/active-run.ts';
 import { hasEndedInSetUp, setUp } from '../../../run/phases/set-up.ts';
 import { usesDatabases } from '../../../run/phases/unused-databases.ts';
-import { outOfTimeIn } from '../../../run/deadline.ts';
+import { outOfTimeIn } from './deadline.ts';
 import { isStore } from './refusals.ts';
 import { restartsOf } from './restarts.ts';
 import { RunTraffic } from './traffic-input.ts';

@@ -2,6 +2,7 @@
  * The mode of `dsp explore`: trials of one or two requests, in each order and with each failure
  * (ADR 32). `src/services/explore/README.md` explains the explorer.
  */
+import { startDeadline } from './deadline.ts';
 import { explorationOf, withSubjectCommands } from './verdict.ts';
 import { exploreCommand, withOnlySubject } from './command.ts';
 import { decryptedLinks } from './decrypted-links.ts';
@@ -22,6 +23,7 @@ export const explorationMode: Mode = {
     // middle of a trial, and other runs must never start from a database with an exploration's
     // triggers.
     controlsCluster: true,
+    startDeadline,
     clusterSpec: (deployment) => ({
       guard: ownDataGuard(deployment),
       decrypts: decryptedLinks(deployment),

@@ -8,20 +8,16 @@ import { actionFindings } from '../../core/findings/sequence.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { eachEntry } from '../../core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../core/history/performed-actions.ts';
-import type { Plan } from '../../core/model/plan.ts';
 import { loadSource } from '../../judge/load-source.ts';
-import { actionExplainer, updatedSummary } from '../../services/stories/action-story.ts';
-import { shownIds } from '../../services/stories/action.ts';
-import { withWireNotes } from '../../services/stories/wire/notes.ts';
+import type { SimulatedRun } from '../../run/modes/mode.ts';
+import { actionExplainer, updatedSummary } from './action-story.ts';
+import { shownIds } from './action.ts';
+import { withWireNotes } from './wire/notes.ts';
 import type { StoryInput } from '../../judge/stories/story-input.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { writeCalls, writeStatements } from '../../store/wire-excerpts.ts';
 import { readWireLog } from '../../store/wire-log.ts';
 import { WireLogWriter } from '../../store/wire-writer.ts';
-import type { Definitions } from '../plan/definitions.ts';
-import { simulate } from '../simulate.ts';
-import { budgetOf } from '../verdict/checker-specs.ts';
-import { compareRuns, linesInFolder, linesOf, type RunLines } from './same-run.ts';
 
 const findingsMax = 20;
 const suspectsMax = 50;
@@ -30,26 +26,25 @@ const findingsAboutActions = ({ findings }: VerdictFile): Finding[] =>
   findings.filter(({ type }) => actionFindings.has(type)).slice(0, findingsMax);
 
 /** Returns the verdict with explained findings. If the replay diverges, it is left unchanged. */
-export async function withWireLog(
-  verdict: VerdictFile,
-  folder: string,
-  plan: Plan,
-  { definitions, signal }: { readonly definitions: Definitions; readonly signal: AbortSignal },
-): Promise<VerdictFile> {
+export async function withWireLog(verdict: VerdictFile, run: SimulatedRun): Promise<VerdictFile> {
   if (findingsAboutActions(verdict).length === 0) return verdict;
   const { traceCalls } = await import('../../simulator/nodejs/calls/trace-calls.ts');
-  const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
+  const { folder, memoryBytesMax } = run;
+  const input = await loadSource({ kind: 'run', folder }, memoryBytesMax);
   /**
    * Replays the run and collects stack frames for the actions with these ids. Writes the wire log,
    * and returns the explained verdict and the ids that got frames; undefined if the replay
    * diverges.
    */
   const replay = async (ids: readonly number[]) => {
-    const { result, exchanges, calls, unread, withFrames } = await traceCalls(ids, (useClock) =>
-      simulate(plan, definitions, { signal, useClock }),
-    );
-    if (!compareRuns(comparable(linesInFolder(folder)), comparable(linesOf(result))).same)
-      return undefined;
+    const {
+      result: isSame,
+      exchanges,
+      calls,
+      unread,
+      withFrames,
+    } = await traceCalls(ids, run.replay);
+    if (!isSame) return undefined;
     const log = new WireLogWriter(folder);
     for (const link of unread) log.addUnread(link);
     for (const exchange of exchanges) log.add(exchange);
@@ -77,16 +72,6 @@ export async function withWireLog(
   const second = await replay(shown.flat());
   return (second ?? first).verdict;
 }
-
-/**
- * Leaves out the marks of server errors before two runs are compared. Their body may have a stack
- * trace, to which tracing adds frames.
- */
-const comparable = (run: RunLines): RunLines =>
-  run.map(([file, lines]) => [
-    file,
-    Iterator.from(lines).filter((line) => !line.includes('"f":"server-error"')),
-  ]);
 
 /**
  * The actions that the report will probably show: those cited, and concurrent ones on their keys.

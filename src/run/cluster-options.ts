@@ -1,0 +1,14 @@
+/** The settings of a cluster that depend on the caller, not on the plan. */
+import type { ClusterSpec } from '../core/seams/runtime.ts';
+
+export type ClusterOptions = Pick<
+  ClusterSpec,
+  | 'runFolder'
+  | 'keepDisks'
+  | 'imageFolderOf'
+  | 'snapshots'
+  | 'coverage'
+  | 'storage'
+  | 'warn'
+  | 'firstStartCrash'
+>;
