@@ -1,5 +1,6 @@
 /**
- * Workloads with `setUp`, `login`, `prepare` and queries, and the recipes of docs/guides/actions.md.
+ * Workloads with `setUp`, `login`, `prepare` and queries, and the recipes of
+ * docs/guides/actions.md.
  */
 import { cpSync, globSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

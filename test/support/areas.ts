@@ -25,7 +25,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
   simulator: ['src/simulator/**/*.test.ts', e2e('simulat* rules')],
   report: ['src/report/**/*.test.ts', e2e('*report* first-screen space-time')],
   services: [
-    below('src/config src/services/actions src/services/databases src/compose src/assert'),
+    below('src/config src/services src/compose src/assert'),
     e2e(`actions* assertions compose databases gallery* lost-reply maelstrom own-database restart
       recovery role* secrets tutorial warnings web-clients lifecycle image-files database-images
       nothing-written mail-and-ports members sweep* leftovers injected-errors`),
