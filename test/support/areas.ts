@@ -53,6 +53,7 @@ const quick = [
     sweep-keep-going user-scenarios`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
+  'src/runtimes/clocks/machine-code.long.test.ts',
   'test/posted-histories.long.test.ts',
   'workloads/workloads.long.test.ts',
 ];

@@ -2,29 +2,28 @@
 
 /** An ELF file, deflated. */
 export const nativeCode: string =
-  'eNrtWF9sW9UZ/2zHicko16AWoglKpN6qFKjdW7UotITZxB5fpVuptCktrCVc2zeJIbEj32NoBxvOkqCceBflBXhC' +
-  '2hMPe5i2CSGEVHpp0pQgbeqqqZoELW1F2ps6U6pJjYwIOdO5vre9vqrLHqbtJd/Lz9/v/Pl+53zfsX3OW0n5536f' +
-  'DxwLwNPAvYuBmh+zeSN8swvEoAOCEIM1cLfVNwiNbShUj2DPw8c1A0D1nppfXV+PHb56dMb5f2TcdahHJ+xzcyTT' +
-  'DP+5OcvdN0cyTXeIF/LVoyOX62xxrRNKtSlb7PbzG9bvu1P8LpcGt93XgD/UgN/UgPc14H/TgH/Fit0MS/YmbnMa' +
-  'cspQtqdPJT3pVE8215u/RbymDBTVnmyOPLHdS6ayfdkc8balir29asE1S7qgKqRuioLal9WIWugZzGeKA2rPa1Jd' +
-  'z95iLk2y+RwAtNfktbhyYuXJxfvd+XbxARff5uKbXHy7i3fX/yMu/nb1xnb88kEAtvHNBwGEh2PANnK/nzfNX2SM' +
-  'sY0F7nPJ82cs/xXuc6nzhuWnuM8lzv/R8l/kPpc2/zvL38d9Lml+kjGG9KoZCwDED8SP80mS0tmkZMS7k9K3SWkW' +
-  '9U6hCeCATE2ZXpHp5f04vDAeABCCu+kp1A+L45+yAIBML8p0EekFIYj0lEyvfMIFyPSyEJQMHPsn0gsooDmTeHwc' +
-  'Sk8DeQzpddTXfRgAmGgdnSVhZAaykx3IyCKymcpXpY6twruG8LFR8UsGDk/zmL84Ej8cPzKFdEU6W3rqfiBBZCcr' +
-  'N2qKk9LsJ3xTTvBFCMGp+PNJaZav5EC8+wDSH/ZLX+HwwiRXpWfEdtS7xTY8nRDbWiyhl2SdiIfMv64wJhm7adMF' +
-  '3HVYbNNie/THL+wub/8a6aJMr5m/XmFszCCbLUqXRUGm15Aumm/X+Hs5L83aZHyFMWRTOPJ9S/H3crlbPCqXR8US' +
-  'j1f+rTgOAFhOiIew3C0OYZmI/Vh+U3xZCHJtYeTbOWM+xOcoJ8QwDk9z8bU9iL80FT+I9F/x563l7Uf6PV+cwGfe' +
-  'JNOLE6HRWbK79F20+LPju24mleeT5/FqLU8j1aowxr/ZUe/c6+ebsAF1rYrURPpGVQjOz3GFzKj8Cek51Nes93PB' +
-  'zThmkE2od97lB0hMtCRHDSJY2Tud6IgxsoD0CxyZCSH9vPI31Luqsv6R+I4AED/BlSBNiOOyvuUbK25CnET6F6Sn' +
-  'J/bA6CxZW/puJxHkJ69rwfGQNeepyhw+eVprnoEoMkOml2ITUmx0idzLO91tdfk8Nj7EKldnXKuUafXmEotrke6S' +
-  'aZWXZ5mI4zJ9tSoES7/i4ff4hLHX+RkYnuZ75+xtvGcKRxbakpKB+pqPfmAMR75kSIkYknVZDKG+Y7MPwPzzci01' +
-  'IRyZbpuKd0tLtUSMLITlcl8blg+GeYGFYs8IgHS7KC2h8Jl/1CD34KtLrchOok6az1SuHf/AnSHpLFLzhDKovMAL' +
-  'YceX1p6ZJwSrqpHOmfuXeakVf8oHOIW/weq1iPScEKycx3IA9TfaUCdTYfPvXL/e+Q4AmCeXGZPpVfPTZYub4Nwf' +
-  'lhlzT/UUP0NvWfOd4zs4HebbMtXaXVDSamFvNrPzLogOFfLpqKYO9EY1opCiBnvj3dgJ0VQ2tzNa1Ar8g+VFtX7Q' +
-  'jmlEHexSBgYgow1teV3JkmyuD9JKLpcn7epRNV0kaju0wqqt2qqt2qqt2v/dbqywvHVvsi8Hzn/4mH0pcP67l+x2' +
-  '5+frfRt/4twPbt6ba2Y+fOv+x23SxrVw617A7QEb/+H/36zXua967W1b+Hs2fmjjxzbO2HjOxme7una2P5JQU1kl' +
-  '1y5ti2yLbN0ibX8so6akbUVps00BRLR+jRSIkoJIX64Y6Ve0fohkjuW0Y4M1JAWIFNQBJTI0QCBC1KMEIoV8RiEK' +
-  'RNT+nt6CMqhaPZXBbBoifXlS65nODw6qOfLf2heexyXG8k4anHpwUIT6fIY849fZc/g99eKg4aoPn2u8UzcP2W1+' +
-  'T/05+P5t7u1u22jfS5/x1JODky79rbeJ/6j7jYK/0wQ82OBdxMGoZ7zzbuTgpqY7699hc857QkuoHjMN1u9gp/3Z' +
-  '3+i9yWNe+llbe8BzTpz3nuue8+15xoK9dnzv+TeFGmKD+A6+YI/f6um3NXzr/eZO6/d53iscO2iPT/1I/fwbPmK0' +
-  'Uw==';
+  'eNrtWF1sFFUUPt3ttkv5mWJAG4PQhCGI4q5jwFSguitdPSRDgrQIKFqn3Wm70O42O3cF/N3alvR2HdIX5cnEJx98' +
+  'MGoMISTYlZZiSTRIDDFBEYiFKVtTYkKzhNJr7uwMzG5Y8MHoS8/Lt+ebe+/5zj1ndvfe90PyC66SErDNDc8C9y64' +
+  'c37A4gcqbw+BANSABwIwD+aaYz1Q3Dq9+QjWOnxeGQBkF+T87NJ8rCnJR3ue6z7zrkE+2mFfGiPhMvjnZqe7dYyE' +
+  'S+8Rz1uSj7ZcrrPckSckc0uWW89/W750673ib3RocNoDRfgdRfiVRfiSIvwHRfjdZuwymLI28Sn7QVTpjDS2qqSx' +
+  'uakxEm2J3SHeVNoTamMkSp5eU0g2RVojUVL4rCnR0qLGHas0x1WF5C0RV1sjGlHjjR2xcKJdbXxTyhvZkog2k0gs' +
+  'CgDVOXnljpqYdXLwLme9HbzbwVc5+FIHX+3gnf3/qIO/W7+xtW8tAWAr3lkCICwLAFvB/Tb+aPwCY4ytiHOfSx4/' +
+  'bfq7uc+ljqdNv4n7XOL4l6b/Cve5tPFPTX8r97mk8QHGGNIrRsANENwWPMYXCUlnQlI62BCS/ghJo6jXCqUA22Rq' +
+  'yPSyTC/VY9dEnxtA8GyiJ1DfJfYdZW4AmV6Q6STS84IH6QmZXj7CBcj0kuCR0tj7J9LzKKAxUre6D5LPAnkc6TXU' +
+  'F3/mBuiv6BkllcjSyI7XICOTyEYy55I1TwofpYXD6YxLSmPXMI/56mvBXcHXhpDOSGeSGx4E4kF2PHM9pzgkjR7h' +
+  'mzLIkxA8Q8GXQ9Ioz2RbsGEb0lv10jnsmhjgqvSwWI16g1iFJ+vEqnJT6EVZJ+IO48cZxqT0Jlp6HtfvEqu0wGZ9' +
+  '9flNqTW/Ip2U6VXjvRnGetNklUnpsijI9CrSSeNAjl/IeWnUIoMzjCEbwu6b5YnP5VSDuE9O9YhJHi/1odgHAJiq' +
+  'E3dgqkHsxBQR2zD1jviG4OHaKpFv54jxCF8jVSdWYtcwF5/bg+DrQ8HtSP8KvmymV4/0Jk9O4CuvlOmFfm/PKNmU' +
+  'vOFPPHds/e2i8nryOl7J1ak7mxV6+Tc76rVbXHwTlqOuZZEaSN/OCp7xMa6QpTNfIT2L+vylLi64DHvTZCXqtXNc' +
+  'AHX95aGeNBHM6p2sqwkwMoH0e+we8SL9LvMT6huzsv6NeFAACA5yJUjrxD5Zf+J3M26dOID0B6Qn+zdDzyhZlLyx' +
+  'jgjyM9c0T5/XXPNEZgyfOamVjYAfWVqmFwP9UqBniizkg+aZQ74L9HWyzJURR5Yyzd5OMbEI6XqZZnl7pojYJ9M9' +
+  'WcGTfJeH31wi9O7l70DXMN87e2+DjUPYPVEVktKoz//mFmPYfYohJaJX1mXRi/raVSUAxtfTudJ4sXu4aijYIE3l' +
+  'CtE9USmnWqswtb2SN5g38LwASNeI0hQK37p60mQB7pmqQHYcdVJ2OnP12CfOCklnkBqDSoeykzfC2lPmnhmDgtnV' +
+  'SMeM+mneaomH+QS78ZeboyaRnhU8md8w5Ub97SrUyVCl8TPXr9ceBADj+DRjMr1iHJ02uX7OfTHNmHOpDfwdet9c' +
+  '7yzfweFKvi1DFQ1xpVmNb4mE180Bf2c81uzX1PYWv0YUktBgS7ABa8HfFImu8ye0OP9gen6tDbT9GlE7Nirt7RDW' +
+  'Op/Yq0RIJNoKzUo0GiPV6j61OUHUaqiAWZu1WZu1WZu1/92uz7CYeW6yDgf2f/iAdSiw/7snref2z9chC+fa54Pb' +
+  '5+acGcvunP/Mc7OFi+DOuYDbQxb+4vpv8rXPq4V2wBL+sYWfWXjYwhELz9oJ+rQ2jcSJ0gS+1mjC16ZobeAL749q' +
+  '+ztySOLgi6vtiq+znYCPqPsI+OKxsEIU8KltjS1xpUM1RyodkWbwtcaIOfJfMl6XKcZi9rba9bVRhPz6eAvmL7bW' +
+  'cBXU38a0o94ljvl2HzxiPXMV9JONh+5yDnfaCuuc+XxBf9g44NBfcZf4jznvHPi9i7sAi9xz2OgvmG/fA9m4svTe' +
+  '+tdanH0/UO7Nx3CR/G2stT67it0fFVgh/aKl3V3Q9/b9zbWC97XgWgq2WPEL32dDyCEWie915OG+i84nrQA771P/' +
+  'vwFSn6av';
