@@ -41,6 +41,7 @@ const setupFiles = ['test/support/seeded.ts'];
 
 const tags = [
   { name: 'full', description: 'Left out of the quick CI run, though its file is in it.' },
+  { name: 'histories', description: 'Reads public histories, which a clone does not have.' },
 ];
 
 const endToEnd = {

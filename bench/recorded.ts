@@ -3,10 +3,10 @@
  * the part of them in `../shared/histories`.
  */
 import { readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, join } from 'node:path';
 import type { History } from '../src/core/history/entry.ts';
 import { parseHistory } from '../src/store/formats/read-history.ts';
+import { etcdVerdicts, publicHistoriesFolder } from '../test/support/public-history-files.ts';
 
 export interface Recorded {
   readonly name: string;
@@ -24,7 +24,7 @@ export interface RecordedSets {
  * and has no verdict.
  */
 export function recordedSets(moduleFolder: string | undefined): RecordedSets {
-  const root = moduleFolder === undefined ? fixtures : join(moduleFolder, 'test_data');
+  const root = moduleFolder === undefined ? publicHistoriesFolder : join(moduleFolder, 'test_data');
   const known = moduleFolder === undefined ? ownVerdicts() : verdictsInTests(moduleFolder);
   const etcd = join(root, moduleFolder === undefined ? 'etcd-jepsen' : 'jepsen');
   return {
@@ -32,8 +32,6 @@ export function recordedSets(moduleFolder: string | undefined): RecordedSets {
     kv: logsIn(join(root, 'kv'), '.txt', (name) => (/bad/.test(name) ? 'invalid' : 'valid')),
   };
 }
-
-const fixtures = fileURLToPath(new URL('../../shared/histories', import.meta.url));
 
 type Known = 'valid' | 'invalid';
 
@@ -52,8 +50,7 @@ function logsIn(
 }
 
 function ownVerdicts(): ReadonlyMap<string, Known> {
-  const text = readFileSync(join(fixtures, 'etcd-jepsen/verdicts.json'), 'utf8');
-  return new Map(Object.entries(JSON.parse(text) as Record<string, Known>));
+  return new Map(Object.entries(etcdVerdicts).map(([path, known]) => [basename(path), known]));
 }
 
 /** Taken from Porcupine's tests, for example `checkJepsen(t, 7, true)`. */

@@ -3,7 +3,8 @@
  * then each failed test, and as its last line `N passed, N failed`.
  *
  * These also count as failures: a flaky test, which failed and then passed when vitest repeated it;
- * a missing result; and with `--no-skips` a test that is skipped in all results.
+ * a missing result; and with `--no-skips` a test that is skipped in all results. With
+ * `--without-histories`, the skipped tests of the public histories are named, and are no failures.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, relative } from 'node:path';
@@ -27,6 +28,7 @@ interface FileResult {
 interface TestResult {
   readonly fullName: string;
   readonly status: string;
+  readonly tags?: readonly string[];
   /** The errors of all attempts, even if the last attempt passed. */
   readonly failureMessages?: readonly string[];
 }
@@ -48,6 +50,8 @@ const isFlaky = ({ status, failureMessages = [] }: TestResult): boolean =>
   status === 'passed' && failureMessages.length > 0;
 
 const hasRun = ({ status }: TestResult): boolean => status === 'passed' || status === 'failed';
+
+const needsHistories = ({ tags = [] }: TestResult): boolean => tags.includes('histories');
 
 /** The tests of one step, each with its file in its name. */
 const testsOf = ({ testResults }: Results): TestResult[] =>
@@ -71,7 +75,7 @@ function printTimes(step: string, results: Results): void {
 }
 
 const { values, positionals } = parseArgs({
-  options: { 'no-skips': { type: 'boolean' } },
+  options: { 'no-skips': { type: 'boolean' }, 'without-histories': { type: 'boolean' } },
   allowPositionals: true,
 });
 const tests: TestResult[] = [];
@@ -85,6 +89,14 @@ for (const path of positionals) {
   printTimes(basename(path, '.json'), results);
   tests.push(...testsOf(results));
 }
+const skipped = namesOf(tests).difference(namesOf(tests.filter(hasRun)));
+const excused = values['without-histories'] === true ? tests.filter(needsHistories) : [];
+const leftOut = skipped.intersection(namesOf(excused));
+for (const name of leftOut) print(`::: left out: ${name}`);
+if (leftOut.size > 0)
+  print(
+    `::: ${leftOut.size} left out, because ../shared/histories is missing; see CONTRIBUTING.md`,
+  );
 for (const { fullName, failureMessages = [] } of tests.filter(isFlaky)) {
   // Vitest prints no error for a test that passes in the end.
   for (const message of failureMessages) print(message);
@@ -95,7 +107,7 @@ for (const { fullName, failureMessages = [] } of tests.filter(isFlaky)) {
 for (const { fullName, status } of tests)
   if (status === 'failed') print(`::: failed in every attempt: ${fullName}`);
 if (values['no-skips'] === true)
-  for (const name of namesOf(tests).difference(namesOf(tests.filter(hasRun)))) {
+  for (const name of skipped.difference(leftOut)) {
     print(`::: skipped in all steps: ${name}`);
     failed++;
   }

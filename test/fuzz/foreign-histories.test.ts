@@ -37,18 +37,19 @@ const losses = {
 } satisfies Record<string, readonly Damage['how'][]>;
 
 describePublicHistories('damaged histories of other tools', () => {
-  const log = text('etcd-jepsen/etcd_002.log');
-  const kv = text('kv/c10-ok.txt').split('\n').slice(0, 300).join('\n');
-  const elle = text('elle/paper-example.edn');
+  const log = (): string => text('etcd-jepsen/etcd_002.log');
+  const kv = (): string => text('kv/c10-ok.txt').split('\n').slice(0, 300).join('\n');
+  const elle = (): string => text('elle/paper-example.edn');
 
-  test.each<[FormatName, string, keyof typeof checks]>([
-    ['jepsen-log', log, 'register'],
-    ['porcupine-kv', kv, 'store'],
-    ['edn', elle, 'append'],
-    ['edn', kv, 'store'],
-    ['jsonl', objects(kv, 'porcupine-kv').join('\n'), 'store'],
-    ['elle-cli-json', `[${objects(elle, 'edn').join(',\n')}]`, 'append'],
-  ])('%s', async (format, whole, kind) => {
+  test.each<[FormatName, keyof typeof checks, () => string]>([
+    ['jepsen-log', 'register', log],
+    ['porcupine-kv', 'store', kv],
+    ['edn', 'append', elle],
+    ['edn', 'store', kv],
+    ['jsonl', 'store', () => objects(kv(), 'porcupine-kv').join('\n')],
+    ['elle-cli-json', 'append', () => `[${objects(elle(), 'edn').join(',\n')}]`],
+  ])('%s, %s', async (format, kind, read) => {
+    const whole = read();
     const checker = makeChecker(checks[kind]);
     const judged = (text: string) =>
       told(async () => {

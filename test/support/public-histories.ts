@@ -1,23 +1,17 @@
-/**
- * Public histories with known verdicts, which are not ours to ship: tests read them where the
- * folder stands beside the checkout, as it does in CI.
- */
-import { existsSync, readdirSync } from 'node:fs';
+/** Tests that read the public histories, and are skipped where that folder is missing. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { describe } from 'vitest';
 import { isAvailable } from './needs.ts';
-
-const folder = fileURLToPath(new URL('../../../shared/histories', import.meta.url));
+import { publicHistoriesFolder as folder } from './public-history-files.ts';
 
 export const publicHistory = (...path: readonly string[]): string => join(folder, ...path);
 
-/** Vitest also runs the body of a skipped suite, and these read their files there. */
+/**
+ * Vitest also runs the body of a skipped suite, so only its tests may read the files. The tag lets
+ * `scripts/sum-tests.ts` tell these skipped tests from others.
+ */
 export function describePublicHistories(name: string, suite: () => void): void {
   const isThere = isAvailable('histories', existsSync(folder) ? undefined : `${folder} is missing`);
-  // It has the same name whether it runs or is skipped, so that CI can compare its steps.
-  test.runIf(isThere)(`${name}: the folder has files`, () => {
-    expect(readdirSync(folder)).not.toEqual([]);
-  });
-  if (isThere) describe(name, suite);
+  describe.runIf(isThere)(name, { tags: 'histories' }, suite);
 }

@@ -1,10 +1,11 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { describePublicHistories, publicHistory } from '../../../test/support/public-histories.ts';
+import { publicHistoryPaths } from '../../../test/support/public-history-files.ts';
 import { scaled } from '../../../test/support/size.ts';
 import { encodeEntry, encodeHeader } from '../../core/history/codec.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -12,8 +13,6 @@ import { pair } from '../../core/history/operation.ts';
 import { detectFormat } from './detect.ts';
 import { formatChoice, formatChoices, parseHistory, readHistoryFile } from './read-history.ts';
 import type { FormatName } from './registry.ts';
-
-const folders = ['etcd-jepsen', 'kv', 'knossos', 'elle'];
 
 const formOf = (path: string): FormatName =>
   path.endsWith('.log') ? 'jepsen-log' : path.endsWith('.txt') ? 'porcupine-kv' : 'edn';
@@ -23,18 +22,7 @@ const own: string =
   encodeEntry({ index: 0, timeNs: 0, process: 0, type: 'invoke', f: 'write', value: 1 });
 
 describePublicHistories('recorded histories', () => {
-  const recorded = folders.flatMap((folder) =>
-    readdirSync(publicHistory(folder), { recursive: true, encoding: 'utf8' })
-      .filter((path) => /\.(log|txt|edn)$/.test(path))
-      .map((path) => join(folder, path)),
-  );
-
-  test('there are some of each foreign form', () => {
-    expect(new Set(recorded.map(formOf)).size).toBe(3);
-    expect(recorded.length).toBe(52 + 4 + 15 + 1);
-  });
-
-  test.each(recorded)('%s is recognised and read', (path) => {
+  test.each(publicHistoryPaths)('%s is recognised and read', (path) => {
     const text = readFileSync(publicHistory(path), 'utf8');
     expect(detectFormat(text, path)).toBe(formOf(path));
     const { entries, torn } = parseHistory(text, path, 'auto');
