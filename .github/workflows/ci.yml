@@ -15,40 +15,41 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
   ci:
-    # The image has Python, Java, Docker and Chromium. .ci/run installs the servers under test.
+    strategy:
+      fail-fast: false
+      # One job for all areas would come close to GitHub's limit of six hours.
+      matrix:
+        selection: >-
+          ${{ fromJSON(
+          (github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
+          && '["quick", "campaign", "checkers", "cli", "demo", "docker", "drivers", "explore",
+          "report", "runtimes", "services", "simulator", "verdicts"]'
+          || '["quick"]') }}
+    # The runner supplies only the kernel and Docker; .ci/in-container brings Debian and its servers.
+    # A job's `container` would not do, because it gets the runner's Docker socket, and the tests
+    # need a daemon that shares their files and network.
     runs-on: ubuntu-24.04
-    # --full takes about 160 minutes on two idle cores, and a slow runner must not block a release.
-    timeout-minutes: 300
+    timeout-minutes: ${{ matrix.selection == 'quick' && 60 || 240 }}
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 24
-      - uses: actions/setup-go@v6
-        with:
-          go-version-file: test/fixtures/antithesis/go.mod
-          cache: false
-      - uses: mamba-org/setup-micromamba@v3
-        with:
-          micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
-          init-shell: none
-      - name: Allow the namespaces that servers need
-        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Install the keys with which debootstrap verifies Debian
-        run: sudo apt-get update -qq && sudo apt-get install -qq --yes debian-archive-keyring
-      # Git refuses a checkout of another user, and some tests run servers as other users.
-      - name: Give the checkout to root
-        run: sudo chown -R root:root . && sudo chmod o+x "$HOME"
-      # The public histories are not in the repository.
-      - name: Run the checks
+      - name: Allow user namespaces, and load the modules that a container cannot load
+        run: |
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+          sudo modprobe --all br_netfilter xfs
+      # GitHub promises only 14 GB.
+      - name: Free disk space for images and servers
+        if: matrix.selection != 'quick'
+        run: sudo rm -rf /usr/local/lib/android
+      - name: Run the quick checks
+        if: matrix.selection == 'quick'
+        run: bash .ci/in-container
+      - name: Run every test of the area
+        if: matrix.selection != 'quick'
         env:
-          FULL: ${{ (github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'yes' || '' }}
-        run: sudo env "PATH=$PATH:$RUNNER_TEMP/bin" DSP_TEST_WITHOUT=histories bash .ci/run ${FULL:+--full}
-      - name: Return the checkout, for the actions' clean-up
-        if: always()
-        run: sudo chown -R "$(id -u):$(id -g)" .
+          AREA: ${{ matrix.selection }}
+        run: bash .ci/in-container --full "$AREA"
       # An artifact cannot have the colons and symbolic links of the run folders.
       - name: Pack the files of the failed tests
         if: failure()
@@ -56,9 +57,10 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: test-failures
+          name: test-failures-${{ matrix.selection }}
           path: test-failures.tgz
           if-no-files-found: ignore
+          overwrite: true
           retention-days: 14
   macos:
     # The README's two commands, with the machine's own Node and nothing else installed.
@@ -104,7 +106,8 @@ jobs:
           if-no-files-found: error
           overwrite: true
   release:
-    needs: [ci, macos, pack]
+    # dsp is released for Linux, so a failure on macOS does not hold a release back.
+    needs: [ci, pack]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
