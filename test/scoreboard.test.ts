@@ -2,11 +2,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { filesOf } from '../bench/verdicts/pair-files.ts';
+import { filesOf, twinKeyOf } from '../bench/verdicts/pair-files.ts';
 import { invocationOf, type Pair, parsePair, readPairs } from '../bench/verdicts/pair.ts';
 import { progressOf, readResults, type Result, saveResult } from '../bench/verdicts/results.ts';
 import { isAsExpected, type Observation, type Outcome, score } from '../bench/verdicts/score.ts';
 import { parseSelection, type Trial, trialName, trialsOf } from '../bench/verdicts/selection.ts';
+import { methodOf, summaryOf, withSummary } from '../bench/verdicts/summary.ts';
 import { withScoreboard } from '../bench/verdicts/table.ts';
 import { readGallery } from '../scripts/examples/gallery.ts';
 import type { Finding } from '../src/core/findings/verdict.ts';
@@ -32,6 +33,9 @@ const resultWith = (fields: Partial<Result>): Result => ({
   outcome: 'found',
   seconds: 10,
   summary: '',
+  run: JSON.stringify(fields),
+  jobs: 3,
+  cores: 2,
   dspDigest: 'd1',
   pairDigest: 'p1',
   ...fields,
@@ -53,6 +57,25 @@ describe('pairs', () => {
       const pair = pairs.find(({ program }) => program === `examples/services/${name}`);
       expect([pair?.needs, pair?.build], name).toEqual([needs, build]);
     }
+  });
+
+  test('a README is no part of a pair', () => {
+    const program = 'bench/verdicts/programs/durability';
+    expect(filesOf(pairWith('race-report', { program }))).not.toContain(`${program}/README.md`);
+  });
+
+  test.each([
+    [{ broken: 'BUG=2', expected: { finding: 'stale' } }, true],
+    [{ deciding: '--time-limit 5' }, false],
+    [{ twin: 'FIXED=1' }, false],
+    [{ prepare: ['dsp known'] }, false],
+    [{ program: 'bench/verdicts/programs/raft' }, false],
+    [{ expected: { twinText: 'assumed' } }, false],
+  ])('pairs that differ in %j share their twin: %s', (fields, isShared) => {
+    const program = 'bench/verdicts/programs/sets';
+    const first = twinKeyOf(pairWith('race-report', { program }), 'deciding');
+    const second = twinKeyOf(pairWith('bad-upgrade', { program, ...fields }), 'deciding');
+    expect(first === second).toBe(isShared);
   });
 
   test('only leading assignments become variables', () => {
@@ -251,5 +274,41 @@ describe("the manual's table", () => {
     expect(extended).not.toContain('not run');
     expect(withScoreboard(page, [loss], [resultWith({})])).not.toContain(lossRow);
     expect(withScoreboard(page, [vote], [])).not.toContain(lossRow);
+  });
+
+  test('a complete board leaves no older row', () => {
+    const broken = resultWith({ form: 'deciding' });
+    const twin = resultWith({ form: 'deciding', side: 'twin', outcome: 'passed' });
+    expect(withScoreboard(page, [loss], [broken])).toContain(lossRow);
+    expect(withScoreboard(page, [loss], [broken, twin])).not.toContain(lossRow);
+  });
+});
+
+describe('the totals', () => {
+  const pairs = [loss, vote, pairWith('late', { deciding: '--time-limit 5' })];
+  const results = [
+    resultWith({}),
+    resultWith({ pair: 'vote' }),
+    resultWith({ pair: 'late', form: 'deciding', seed: 2 }),
+    resultWith({ pair: 'late', form: 'deciding', outcome: 'unknown' }),
+    resultWith({ side: 'twin', outcome: 'accused', run: 'shared' }),
+    resultWith({ pair: 'vote', side: 'twin', outcome: 'accused', run: 'shared' }),
+    resultWith({ pair: 'late', side: 'twin', outcome: 'passed' }),
+  ];
+
+  test('count neither a later seed nor a known miss as found, and a shared twin once', () => {
+    expect(summaryOf(pairs, results)).toContain('| 3 | 1 | 2 | 1 of 2 runs | 1 of 6 runs |');
+  });
+
+  test('say how they were measured', () => {
+    expect(summaryOf(pairs, results)).toContain('For 1 of the pairs, only');
+    expect(summaryOf([loss], [resultWith({ form: 'deciding' })])).not.toContain('only');
+    expect(methodOf(results)).toMatch(/6 runs .* 3 at a time on 2 cores.*`d1`/);
+  });
+
+  test('replace only the text between their markers', () => {
+    const page = 'A\n<!-- scoreboard-summary -->\n\nold\n\n<!-- /scoreboard-summary -->\nB';
+    expect(withSummary(page, 'new')).toBe(page.replace('old', 'new'));
+    expect(() => withSummary('A', 'new')).toThrow('markers');
   });
 });

@@ -1,6 +1,7 @@
 /** `npm run bench:verdicts`: how often dsp is right about broken programs and their twins. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { digestOfSources } from '../../src/cli/build-stamp.ts';
 import { messageOf } from '../../src/core/errors.ts';
 import { digestOfPair } from './pair-files.ts';
 import { invocationOf, readPairs, repository } from './pair.ts';
@@ -8,10 +9,11 @@ import { readResults } from './results.ts';
 import { runBoard } from './run-board.ts';
 import { isAsExpected } from './score.ts';
 import { parseSelection, type Selection, trialsOf, usage } from './selection.ts';
+import { isComplete, methodOf, summaryOf, withSummary } from './summary.ts';
 import { terminalTable, withScoreboard } from './table.ts';
 
 const exitStatus = { unexpected: 1, cannotRun: 64, interrupted: 130 };
-const manualPage = join(repository, 'docs/internals/scoreboard.md');
+const manualPage = 'docs/internals/scoreboard.md';
 
 try {
   const selection = parseSelection(process.argv.slice(2), readPairs());
@@ -66,6 +68,21 @@ function write({ pairs, out }: Selection): void {
   for (const name of new Set(outdated.map(({ pair }) => pair)))
     console.error(`${name} has changed, so its older results are left out`);
   if (current.length === 0) throw new Error(`${out} has no results of the selected pairs`);
-  writeFileSync(manualPage, withScoreboard(readFileSync(manualPage, 'utf8'), readPairs(), current));
+  if (current[0]!.dspDigest !== digestOfSources(repository))
+    console.error('warning: these results are from other sources of dsp than this checkout');
+  const all = readPairs();
+  editPage(manualPage, (page) => withScoreboard(page, all, current));
   console.log(terminalTable(pairs, current));
+  if (!isComplete(all, current)) {
+    console.error('the totals are left as they are, because not every pair has results');
+    return;
+  }
+  const summary = summaryOf(all, current);
+  editPage(manualPage, (page) => withSummary(page, `${summary}\n\n${methodOf(current)}`));
+  editPage('README.md', (page) => withSummary(page, summary));
+}
+
+function editPage(name: string, edit: (page: string) => string): void {
+  const path = join(repository, name);
+  writeFileSync(path, edit(readFileSync(path, 'utf8')));
 }

@@ -11,6 +11,11 @@ export interface Result extends Trial {
   readonly outcome: Outcome;
   readonly seconds: number;
   readonly summary: string;
+  /** The name of the trial that ran. For a shared twin, it may belong to another pair. */
+  readonly run: string;
+  /** How many runs were made at a time, and on how many cores. */
+  readonly jobs: number;
+  readonly cores: number;
   readonly dspDigest: string;
   readonly pairDigest: string;
 }
@@ -43,7 +48,7 @@ export function progressOf(
   pairDigests: ReadonlyMap<string, string>,
 ): Progress {
   if (saved.some((result) => result.dspDigest !== dspDigest))
-    throw new Error('the saved results are from other sources of dsp: choose a new --out folder');
+    throw new Error('the saved results are from other sources of dsp: choose a new folder');
   const selected = new Set(trials.map(trialName));
   const { done = [], outdated = [] } = Object.groupBy(
     saved.filter((result) => selected.has(trialName(result))),

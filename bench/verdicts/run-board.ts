@@ -3,10 +3,10 @@ import { Worker } from 'node:worker_threads';
 import { execa } from 'execa';
 import { isBuildCurrent } from '../../src/cli/build-stamp.ts';
 import { missingPrograms } from '../../src/cli/init/programs.ts';
-import { digestOfPair } from './pair-files.ts';
+import { Board } from './board.ts';
 import { type Pair, repository } from './pair.ts';
-import { progressOf, readResults, type Result, saveResult } from './results.ts';
-import { evidenceFolder, runTrial } from './run-trial.ts';
+import type { Result } from './results.ts';
+import { evidenceFolder } from './run-trial.ts';
 import { isRight } from './score.ts';
 import { type Selection, trialName, trialsOf } from './selection.ts';
 import { Workspace } from './workspace.ts';
@@ -26,21 +26,15 @@ export async function runBoard(
   for (const pair of pairs) requirePrograms(pair);
   await requireBuild(checkout);
   using workspace = new Workspace();
-  const dspDigest = workspace.installDsp(checkout);
-  const pairDigests = new Map(pairs.map((pair) => [pair.name, digestOfPair(pair)]));
+  const board = new Board({ pairs, workspace, checkout, out, jobs });
   const trials = trialsOf(selection);
-  const { done, waiting, changedPairs } = progressOf(
-    trials,
-    readResults(out),
-    dspDigest,
-    pairDigests,
-  );
+  const { done, waiting, changedPairs } = board.progressOf(trials);
   for (const name of changedPairs) console.error(`${name} has changed, so it runs again`);
   console.error(`${done.length} of ${trials.length} results are saved in ${out}`);
 
   const needed = pairs.filter(({ name }) => waiting.some(({ pair }) => pair === name));
-  for (const pair of needed) workspace.copy(pair);
-  for (const pair of needed) if (!signal.aborted) await workspace.build(pair);
+  for (const pair of needed) board.copy(pair);
+  for (const pair of needed) if (!signal.aborted) await board.build(pair);
 
   await using loops = new AsyncDisposableStack();
   for (let count = 0; count < busyLoops; count++)
@@ -52,16 +46,8 @@ export async function runBoard(
   const work = async (): Promise<void> => {
     for (const trial of queue) {
       if (signal.aborted) return;
-      const pair = pairs.find(({ name }) => name === trial.pair)!;
-      const measurement = await runTrial(pair, trial, { workspace, out, signal });
-      if (measurement === undefined) continue;
-      const result = {
-        ...trial,
-        ...measurement,
-        dspDigest,
-        pairDigest: pairDigests.get(pair.name)!,
-      };
-      saveResult(out, result);
+      const result = await board.resultOf(trial, signal);
+      if (result === undefined) continue;
       results.push(result);
       console.error(`[${results.length}/${trials.length}] ${describeResult(result, out)}`);
     }
@@ -89,5 +75,5 @@ function describeResult(result: Result, out: string): string {
   const line = `${trialName(result)}: ${result.outcome} in ${result.seconds.toFixed(0)} s`;
   return isRight(result)
     ? line
-    : `${line}\n    ${result.summary}\n    ${evidenceFolder(out, result)}`;
+    : `${line}\n    ${result.summary}\n    ${evidenceFolder(out, result.run)}`;
 }

@@ -15,7 +15,7 @@ export interface TrialContext {
   readonly signal: AbortSignal;
 }
 
-export type Measurement = Pick<Result, 'outcome' | 'seconds' | 'summary'>;
+type Measurement = Pick<Result, 'outcome' | 'seconds' | 'summary'>;
 
 interface DspRun {
   readonly exitCode?: number;
@@ -25,11 +25,10 @@ interface DspRun {
   readonly durationMs: number;
 }
 
-const runMsMax = 45 * 60_000;
+export const runMsMax = 45 * 60_000;
 const cleanUpMsMax = 60_000;
 
-export const evidenceFolder = (out: string, trial: Trial): string =>
-  join(out, 'runs', trialName(trial));
+export const evidenceFolder = (out: string, run: string): string => join(out, 'runs', run);
 
 /** Returns undefined for an interrupted run, whose verdict says nothing about dsp. */
 export async function runTrial(
@@ -37,7 +36,7 @@ export async function runTrial(
   trial: Trial,
   { workspace, out, signal }: TrialContext,
 ): Promise<Measurement | undefined> {
-  const folder = evidenceFolder(out, trial);
+  const folder = evidenceFolder(out, trialName(trial));
   rmSync(folder, { recursive: true, force: true });
   const inputs = join(folder, 'inputs');
   mkdirSync(inputs, { recursive: true });

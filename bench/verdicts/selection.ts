@@ -12,7 +12,7 @@ export const usage = `npm run bench:verdicts -- [PAIR | GROUP | GLOB]... [FLAG].
   --busy N        busy loops beside the runs [0]
   --out FOLDER    save results there, and resume from them [results/verdicts/TIME]
   --dsp FOLDER    test another checkout of dsp, which must be built
-  --write         run nothing, and write the results in --out into the manual`;
+  --write         run nothing, and write the results in --out into the manual and the README`;
 
 /** One run of dsp. */
 export interface Trial {

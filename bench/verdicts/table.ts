@@ -2,6 +2,7 @@
 import type { Pair } from './pair.ts';
 import type { Result } from './results.ts';
 import type { Outcome } from './score.ts';
+import { isComplete } from './summary.ts';
 
 type Row = readonly string[];
 
@@ -28,7 +29,10 @@ export function terminalTable(pairs: readonly Pair[], results: readonly Result[]
   return rows.map((row) => line(row).trimEnd()).join('\n');
 }
 
-/** Rows without new results are kept, and their last column says which dsp they measured. */
+/**
+ * A complete board replaces the table. Otherwise rows without new results are kept, and their last
+ * column says which dsp they measured.
+ */
 export function withScoreboard(
   page: string,
   pairs: readonly Pair[],
@@ -36,7 +40,8 @@ export function withScoreboard(
 ): string {
   const oldTable = tableInPage.exec(page)?.[0];
   if (oldTable === undefined) throw new Error('the page lacks the markers of the scoreboard');
-  const oldRows = oldTable.split('\n').map((line) => line.slice(2, -2).split(' | '));
+  const keptLines = isComplete(pairs, results) ? [] : oldTable.split('\n');
+  const oldRows = keptLines.map((line) => line.slice(2, -2).split(' | '));
   const rows = pairs.flatMap((pair): Row[] => {
     const old = oldRows.filter(([name, run]) => name === pair.name && run !== notRun);
     const byRun = new Map([...old, ...rowsOf(pair, results)].map((row) => [row[1], row]));

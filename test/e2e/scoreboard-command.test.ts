@@ -28,3 +28,13 @@ test('an interrupted board resumes, and fails on a saved wrong verdict', async (
   expect(stdout).toContain('unexpected: race-report');
   expect(exitCode).toBe(1);
 });
+
+test('a twin that several pairs share runs once, also when the board is resumed', async () => {
+  const out = freshFolder();
+  const flags = [...'--deciding --only twin --seeds 1 --jobs 2 --out'.split(' '), out];
+  const args = ['bench/verdicts/main.ts', ...flags, 'commits-unmatched', 'keeps-conflicts'];
+  await execa(process.execPath, args);
+  await execa(process.execPath, [...args, 'votes-by-length']);
+  const shared = { outcome: 'passed', run: 'commits-unmatched.twin.deciding.seed-1' };
+  expect(readResults(out)).toMatchObject([shared, shared, shared]);
+});

@@ -1,7 +1,13 @@
-/** The deciding step of each pair in `bench/verdicts`: the bug is found, and the twin passes. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+/**
+ * The deciding step of each pair in `bench/verdicts`: the bug is found, and the twin passes.
+ * `DSP_TEST_BOARD` names a folder that keeps every result, for the manual and for resuming.
+ */
+import { resolve } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { Board } from '../../bench/verdicts/board.ts';
 import { type Pair, readPairs, repository, type Side } from '../../bench/verdicts/pair.ts';
-import { type Measurement, runTrial } from '../../bench/verdicts/run-trial.ts';
+import type { Result } from '../../bench/verdicts/results.ts';
+import { runMsMax } from '../../bench/verdicts/run-trial.ts';
 import { Workspace } from '../../bench/verdicts/workspace.ts';
 import { missingPrograms } from '../../src/cli/init/programs.ts';
 import { freshFolder } from '../support/dsp.ts';
@@ -14,47 +20,60 @@ const quickPairs = new Set(['stale-reads-search', 'demo-stale-reads', 'race-repo
 /** The scoreboard allows one miss in ten runs, so three in a row are a regression. */
 const seeds = [1, 2, 3];
 
-const hasDisks = canServeDisks();
+/** A run mostly waits, so three fit on two cores. */
+const jobs = 3;
+vi.setConfig({ maxConcurrency: jobs });
+
+const pairs = readPairs();
 
 let workspace: Workspace;
+let board: Board;
 beforeAll(() => {
   workspace = new Workspace();
-  workspace.installDsp(repository);
+  const out = resolve(process.env['DSP_TEST_BOARD'] || freshFolder());
+  board = new Board({ pairs, workspace, checkout: repository, out, jobs });
 });
 afterAll(() => workspace[Symbol.dispose]());
 
-for (const pair of readPairs()) {
-  const options = { tags: quickPairs.has(pair.name) ? [] : ['full'], timeout: 600_000 };
+describe.runIf(canServeDisks()).concurrent('pair', () => {
+  for (const pair of pairs) {
+    const isQuick = quickPairs.has(pair.name);
+    const options = {
+      tags: isQuick ? [] : ['full'],
+      // A run that reaches its own limit is saved as an error. One that the test ends is not saved.
+      timeout: isQuick ? 600_000 : seeds.length * runMsMax,
+      // A second attempt would only read the saved result.
+      retry: 0,
+    };
 
-  describe.runIf(hasDisks)(pair.name, options, () => {
-    // Checked here, because the quick run does not install what the other pairs need.
-    let isBuilt = false;
-    beforeAll(async () => {
-      if (!hasPrograms(pair)) return;
-      workspace.copy(pair);
-      await workspace.build(pair);
-      isBuilt = true;
-    });
-
-    test.concurrent('the twin passes', async ({ signal, skip }) => {
-      skip(!isBuilt);
+    test(`${pair.name}: the twin passes`, options, async ({ signal, skip }) => {
+      skip(!hasPrograms(pair));
       const result = await run(pair, 'twin', 1, signal);
       expect(result?.outcome, result?.summary).toBe('passed');
     });
 
-    if (pair.knownMiss !== undefined) return;
-    test.concurrent('the bug is found', async ({ signal, skip }) => {
-      skip(!isBuilt);
-      let result: Measurement | undefined;
+    if (pair.knownMiss !== undefined) {
+      test(`${pair.name}: the known miss gets a verdict`, options, async ({ signal, skip }) => {
+        skip(!hasPrograms(pair));
+        const result = await run(pair, 'broken', 1, signal);
+        expect(result?.outcome ?? 'error', result?.summary).not.toBe('error');
+      });
+      continue;
+    }
+
+    test(`${pair.name}: the bug is found`, options, async ({ signal, skip }) => {
+      skip(!hasPrograms(pair));
+      let result: Result | undefined;
       for (const seed of seeds) {
         result = await run(pair, 'broken', seed, signal);
         if (result === undefined || ['found', 'error'].includes(result.outcome)) break;
       }
       expect(result?.outcome, result?.summary).toBe('found');
     });
-  });
-}
+  }
+});
 
+/** Each test checks this, because the quick run does not install what the other pairs need. */
 function hasPrograms({ needs }: Pair): boolean {
   const missing = missingPrograms(needs);
   return missing.length === 0 || isAvailable('pairs', `${missing.join(', ')} is not on PATH`);
@@ -65,7 +84,6 @@ function run(
   side: Side,
   seed: number,
   signal: AbortSignal,
-): Promise<Measurement | undefined> {
-  const trial = { pair: pair.name, side, seed, form: 'deciding', busyLoops: 0 } as const;
-  return runTrial(pair, trial, { workspace, out: freshFolder(), signal });
+): Promise<Result | undefined> {
+  return board.resultOf({ pair: pair.name, side, seed, form: 'deciding', busyLoops: 0 }, signal);
 }
