@@ -1,6 +1,7 @@
 /**
  * Runs that cannot start: each says in one sentence why, with the right exit status, and leaves
- * nothing running.
+ * nothing running. This file runs alone, because a cluster that does not settle on a busy host is
+ * rightly `unknown`.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
