@@ -106,7 +106,7 @@ export class Sweep {
       this.#keys = new SweepKeys(cluster.clock);
       this.#effects = new EffectWatcher(run, {
         read: (reads) => this.#read(reads),
-        keysMax: () => this.#staleKeysMax(),
+        keysMax: (hasStaleRead) => (hasStaleRead ? staleSearch.keysMax : this.#staleKeysMax()),
         spare: (key) => this.#keys!.spare(key),
       });
     }

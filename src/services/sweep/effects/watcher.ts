@@ -19,8 +19,11 @@ import { EffectTraffic } from './traffic.ts';
 export interface KeyReader {
   /** Performs these reads at every instance. */
   read(reads: readonly KeyRead[]): Promise<void>;
-  /** How many keys can be read in a moment. */
-  keysMax(): number;
+  /**
+   * How many keys to read after a step: those that take only a moment, or more after a stale read.
+   * A write in progress may have repaired that read's key, so the proof must come from another.
+   */
+  keysMax(hasStaleRead: boolean): number;
   /** Keeps further writes away from a key, which would repair it. */
   spare(key: Key): void;
 }
@@ -44,6 +47,8 @@ export class EffectWatcher {
   #hasFailed = false;
   /** How many actions preceded the current step. */
   #stepStart = 0;
+  /** Whether a read of the current step has missed a write. */
+  #hasStaleRead = false;
   /** When the last fault was healed. Unlike the sweep's own field, this is in history time. */
   #healedNs = -Infinity;
 
@@ -102,6 +107,7 @@ export class EffectWatcher {
     this.#stepStart = this.#judge.log.actions.length;
     await this.#takeCensus(true, boundSeconds);
     if (!isDecided) await this.#awaitWhile(() => this.#judge.awaited.length > 0, boundSeconds);
+    this.#hasStaleRead = false;
   }
 
   /** Gives the work that is still pending after the last step the whole bound, too. */
@@ -121,7 +127,9 @@ export class EffectWatcher {
       return;
     const recent = this.#judge.log.actions.slice(-recentActionsMax);
     const ended = recent.findLast(({ returnNs }) => returnNs === entry.timeNs);
-    if (ended && this.#judge.reads.isNewlyStale(ended, recent)) this.#reader.spare(ended.key);
+    if (!ended || !this.#judge.reads.isNewlyStale(ended, recent)) return;
+    this.#hasStaleRead = true;
+    this.#reader.spare(ended.key);
   }
 
   /** Waits until no effect changes any more, which shows that the background work is done. */
@@ -162,7 +170,7 @@ export class EffectWatcher {
     const written = log.actions
       .slice(this.#stepStart)
       .filter((each) => writingRequests(each).length > 0);
-    const chosen = keysToRead(written, this.#healedNs, this.#reader.keysMax());
+    const chosen = keysToRead(written, this.#healedNs, this.#reader.keysMax(this.#hasStaleRead));
     return reads.actions.flatMap((action) => chosen.map((key) => ({ action, key })));
   }
 
