@@ -227,6 +227,9 @@ describe.concurrent.each(servers)('on the $name server', (server) => {
       await using proxy = await proxied(api.running.apiUrl);
       await proxy.addToxic(reset(0));
       const pair = await proxy.connect();
+      // Data in the other direction proves that the server joined the ends while it had the toxic.
+      pair.receiver(stream).send('1');
+      await pair.sender(stream).receive(1);
       await proxy.removeToxic('reset');
       pair.sender(stream).send('arrives');
       expect((await pair.receiver(stream).receive(7)).toString()).toBe('arrives');
