@@ -23,7 +23,7 @@ test('an unknown action, strings for ids and the wrong type of key are type erro
   const wrong = {
     'name.ts': config.replace('once: { deposit', 'once: { deposits'),
     'ids.ts': config.replace("'SELECT amount FROM entries'", "() => ['1']"),
-    'key.ts': config.replace('/wallets/${key}`', '/wallets/${key.length}`'),
+    'key.ts': config.replace('/wallets/${key}/', '/wallets/${key.length}/'),
   };
   for (const [name, text] of Object.entries(wrong)) {
     project.write(name, text);
