@@ -46,3 +46,21 @@ test('an entrypoint discards an inherited command, and keeps one of its own stag
 test('an unknown target is a usage error', () => {
   expect(() => parseDockerfile(text, {}, 'test')).toThrow('there is no stage test');
 });
+
+test.each([
+  ['another escape character', '# escape=`\nFROM a\nEXPOSE `\n  80'],
+  ['Windows line ends', 'FROM a\r\nEXPOSE \\\r\n  80\r\n'],
+  ['two heredocs in one instruction', 'FROM a\nEXPOSE 80\nRUN cat <<A <<B\nA\nFROM b\nB\n'],
+  ['a heredoc in a comment', 'FROM a\n# cat <<END\nEXPOSE 80\nRUN <<END\nEND\n'],
+  ['a copied heredoc', 'FROM a\nCOPY --chmod=755 <<END /run.sh\nls\nEND\nEXPOSE 80'],
+])('reads a file with %s', (_, file) => {
+  expect(parseDockerfile(file)).toEqual(parseDockerfile('FROM a\nEXPOSE 80'));
+  expect(parseDockerfile(file).ports).toEqual([80]);
+});
+
+test.each([
+  ['find . \\\n-exec ls {} \\;', 'find . -exec ls {} \\;'],
+  ['serve --port 80', 'serve --port 80'],
+])('keeps every word of the command %j', (command, line) => {
+  expect(parseDockerfile(`FROM a\nCMD ${command}`).command).toEqual(['/bin/sh', '-c', line]);
+});

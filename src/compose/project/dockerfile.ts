@@ -10,6 +10,7 @@ import { isWithin } from '../../core/host/paths.ts';
 import { interpolate } from './interpolate.ts';
 import { shellWords } from '../../core/text/shell-words.ts';
 import { ownValue, unique } from './values.ts';
+import { instructionsIn } from './instructions.ts';
 
 /**
  * The settings of one build stage (from one `FROM` to the next), including those that it inherits
@@ -42,58 +43,81 @@ export interface Copy {
   readonly intoFolder: boolean;
 }
 
-/** Returns the stage called `target`, by default the last. `args` are the build arguments. */
+/** A stage with the words of its `FROM` line. */
+export interface DeclaredStage {
+  readonly name: string | undefined;
+  /** An image, or the name of an earlier stage. */
+  readonly parent: string;
+  readonly stage: DockerfileStage;
+}
+
+type BuildArguments = Readonly<Record<string, string>>;
+
+/** Returns the stage with the name or index `target`, by default the last. */
 export function parseDockerfile(
   text: string,
-  args: Readonly<Record<string, string>> = {},
+  args: BuildArguments = {},
   target?: string,
 ): DockerfileStage {
-  // Each stage is stored under its name and under its index, since `--from` accepts both.
-  const stages = new Map<string, DockerfileStage>();
+  const declared = stagesIn(text, args);
+  if (target === undefined) return declared.at(-1)!.stage;
+  const chosen = stageCalled(target, declared);
+  if (chosen === undefined) throw usageError(`there is no stage ${target}`);
+  return chosen;
+}
+
+/** All stages, in the order of the file. A file without `FROM` has one too. */
+export function stagesIn(text: string, args: BuildArguments = {}): DeclaredStage[] {
+  const finished: DeclaredStage[] = [];
   const declaredArgs = new Map<string, string>();
   let stage = emptyStage('');
-  let stageName = '';
-  let stageIndex = -1;
+  let heading: Omit<DeclaredStage, 'stage'> | undefined;
   // Whether the current stage has a `CMD` of its own.
   let hasCommand = false;
   // Variables come from `ENV` first, then from `ARG`.
   const get = (key: string) => ownValue(stage.environment, key) ?? declaredArgs.get(key);
   const expand = (word: string): string => orElse(word, () => interpolate(word, { get }));
-  for (const [instruction, operands] of instructionsIn(text)) {
-    const words = orElse(operands.split(/\s+/), () => shellWords(protectDollars(operands))).map(
-      expand,
-    );
-    if (instruction === 'FROM') {
-      const [base = '', , alias = ''] = words.filter((word) => !word.startsWith('--'));
-      stage = stages.get(base.toLowerCase()) ?? emptyStage(base);
-      stageName = alias.toLowerCase();
+  for (const { keyword, flags, operands } of instructionsIn(text)) {
+    const words = (jsonList(operands) ?? wordsOf(operands)).map(expand);
+    if (keyword === 'FROM') {
+      if (heading) finished.push({ ...heading, stage });
+      const [parent = '', , name] = words;
+      heading = { name, parent };
+      stage = stageCalled(parent, finished) ?? emptyStage(parent);
       hasCommand = false;
-      stageIndex += 1;
-    } else if (instruction === 'ARG') {
+    } else if (keyword === 'ARG') {
       for (const [key = '', fallback] of words.map((word) => word.split(/=(.*)/s))) {
         const value = ownValue(args, key) ?? fallback;
         if (value !== undefined) declaredArgs.set(key, value);
       }
-    } else if (instruction === 'CMD') {
+    } else if (keyword === 'CMD') {
       stage = { ...stage, command: commandOf(operands, stage) };
       hasCommand = true;
-    } else if (instruction === 'ENTRYPOINT') {
+    } else if (keyword === 'ENTRYPOINT') {
       // ENTRYPOINT discards an inherited CMD, but not one from the same stage.
       stage = {
         ...stage,
         entrypoint: commandOf(operands, stage),
         ...(hasCommand ? {} : { command: [] }),
       };
-    } else if (instruction === 'COPY' || instruction === 'ADD') {
-      const list = jsonList(operands.replace(/^(--\S+\s+)+/, ''))?.map(expand);
-      stage = withCopies(stage, words, list, stages);
-    } else stage = apply(stage, instruction, jsonList(operands)?.map(expand) ?? words);
-    stages.set(stageName, stage).set(String(stageIndex), stage);
+    } else if (keyword === 'COPY' || keyword === 'ADD') {
+      stage = withCopies(stage, flags.flatMap(wordsOf).map(expand), words, finished);
+    } else stage = apply(stage, keyword, words);
   }
-  const chosen = target === undefined ? stage : stages.get(target.toLowerCase());
-  if (chosen === undefined) throw usageError(`there is no stage ${target}`);
-  return chosen;
+  return [...finished, { name: undefined, parent: '', ...heading, stage }];
 }
+
+/** `wanted` is a name, in any case, or an index. */
+const stageCalled = (
+  wanted: string,
+  stages: readonly DeclaredStage[],
+): DockerfileStage | undefined =>
+  stages.findLast(
+    ({ name }, index) => name?.toLowerCase() === wanted.toLowerCase() || String(index) === wanted,
+  )?.stage;
+
+const wordsOf = (operands: string): readonly string[] =>
+  orElse(operands.split(/\s+/), () => shellWords(protectDollars(operands)));
 
 const emptyStage = (base: string): DockerfileStage => ({
   base,
@@ -103,28 +127,13 @@ const emptyStage = (base: string): DockerfileStage => ({
   workingFolder: '/',
 });
 
-/** Splits the file into instructions, after removing heredocs, comments and line continuations. */
-const instructionsIn = (text: string): (readonly [string, string])[] =>
-  text
-    .replaceAll(/<<-?["']?([A-Za-z_]\w*)["']?.*\n[^]*?^\s*\1$/gm, '')
-    .replaceAll(/^[ \t]*(#.*)?\n/gm, '')
-    .replaceAll(/\\[ \t]*\n/g, '')
-    .split('\n')
-    .map((line) => /^\s*(\w+)\s+(.*)/.exec(line))
-    .filter((match) => match !== null)
-    .map(([, instruction = '', operands = '']) => [instruction.toUpperCase(), operands.trim()]);
-
 /**
  * Returns the stage after an instruction that needs only its own words. Unknown instructions change
  * nothing.
  */
-function apply(
-  stage: DockerfileStage,
-  instruction: string,
-  words: readonly string[],
-): DockerfileStage {
+function apply(stage: DockerfileStage, keyword: string, words: readonly string[]): DockerfileStage {
   const [first = '', ...others] = words;
-  switch (instruction) {
+  switch (keyword) {
     case 'ENV': {
       const pairs = first.includes('=')
         ? words.map((word) => word.split(/=(.*)/s))
@@ -158,29 +167,27 @@ function apply(
 const copiesMax = 1000;
 
 /**
- * Adds a `COPY` or `ADD`. `list` has the paths of the JSON form. Copies from other images are
- * skipped, because their files are not available.
+ * Adds a `COPY` or `ADD`. Copies from other images are skipped, because their files are not
+ * available.
  */
 function withCopies(
   stage: DockerfileStage,
-  words: readonly string[],
-  list: readonly string[] | undefined,
-  stages: ReadonlyMap<string, DockerfileStage>,
+  flags: readonly string[],
+  paths: readonly string[],
+  earlier: readonly DeclaredStage[],
 ): DockerfileStage {
   const { copies = [], workingFolder } = stage;
-  const name = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
-  const from = name === undefined ? undefined : stages.get(name.toLowerCase());
-  // `--from` must name an earlier stage of this file.
-  const hasUnavailableSource = name !== undefined && (from === undefined || from === stage);
+  const name = flags.find((flag) => flag.startsWith('--from='))?.slice('--from='.length);
+  const from = name === undefined ? undefined : stageCalled(name, earlier);
+  const hasUnavailableSource = name !== undefined && from === undefined;
   if (hasUnavailableSource || copies.length > copiesMax) return stage;
-  const paths = list ?? words.filter((word) => !word.startsWith('--'));
   const last = paths.at(-1) ?? '';
   const target = posix.resolve(workingFolder, last);
   // The target is a folder if it ends in `/`, `.` or `..`, or is the `WORKDIR` or one of its
   // parents.
   const intoFolder = /(^|\/)\.{0,2}$/.test(last) || isWithin(workingFolder, target);
   // With --parents, every file keeps its path relative to the root.
-  const sources = words.includes('--parents') ? ['.'] : paths.slice(0, -1);
+  const sources = flags.includes('--parents') ? ['.'] : paths.slice(0, -1);
   const added = sources.map((path) => ({
     from,
     pattern: posix.resolve('/', path),

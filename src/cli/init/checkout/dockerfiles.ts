@@ -37,7 +37,7 @@ export const allDockerfilesIn = (tree: ProjectTree): SourceDockerfile[] =>
   tree.matching(dockerfileName).map((path) => withContext(tree, path, stageAt(tree, path)));
 
 const stageAt = (tree: ProjectTree, path: string): DockerfileStage =>
-  parseDockerfile(tree.read(path).replaceAll('\r\n', '\n'));
+  parseDockerfile(tree.read(path));
 
 function sourceDockerfileAt(tree: ProjectTree, path: string): SourceDockerfile | undefined {
   const stage = stageAt(tree, path);
