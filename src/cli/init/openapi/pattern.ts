@@ -1,7 +1,9 @@
 /**
  * Generates strings that match the `pattern` of a JSON Schema, and validates strings against it.
  */
+import { createRequire } from 'node:module';
 import { createContext, Script } from 'node:vm';
+import type RandExp from 'randexp';
 import { scalarString } from './document.ts';
 import { numericKeyword, type FlatSchema } from './schema.ts';
 
@@ -50,74 +52,61 @@ export function stringMatching(schema: FlatSchema): string | undefined {
   const pattern = scalarString(schema.fields['pattern']) ?? '';
   if (pattern.length > 1000) return undefined;
   const minLength = Math.min(numericKeyword(schema, 'minLength') ?? 0, lengthMax);
-  try {
-    const shortest = generate(pattern, 0);
-    const missing = Math.max(minLength - shortest.length, shortest === '' ? 1 : 0);
-    const candidates = [generate(pattern, missing), shortest.padEnd(minLength, 'a'), shortest];
-    return candidates.find((text) => allowsString(schema, text));
-  } catch (thrown) {
-    if (thrown instanceof SyntaxError) return undefined;
-    throw thrown;
-  }
-}
-
-/**
- * One token of a regular expression. Group 1 is the atom: the opening of a group such as `(?:`, a
- * character class, an escape, or any one character, including `)` and `|`. Group 2 is its
- * quantifier, if any.
- */
-const token =
-  /(\((?:\?(?:<?[=!]|:|<\w+>))?|\[(?:\\.|[^\\\]])*\]|\\(?:[pP]\{[^}]*\}|u\w{4}|x\w\w|.)|.)(?:([*+?]|\{\d+(?:,\d*)?\})\??)?/gs;
-
-/** The printable ASCII characters, from `~` down to the space. */
-const ascii = String.fromCodePoint(...Array.from({ length: 95 }, (_, index) => 126 - index));
-const quantifierRanges: Readonly<Record<string, string>> = {
-  '*': '{0,}',
-  '+': '{1,}',
-  '?': '{0,1}',
-};
-
-/**
- * Generates a string for a regular expression. It takes the first alternative and the fewest
- * repeats, and adds `extra` characters where a quantifier allows it. Lookarounds are skipped, so
- * the result must be checked.
- *
- * For example, `^[A-Z]{2}-\d+$` gives `AA-1`, and `AA-111` with an `extra` of 2.
- */
-function generate(pattern: string, extra: number): string {
-  let extraLeft = extra;
-  // The stack of open groups. `isDone` skips the rest of a group: later alternatives, or a
-  // lookaround.
-  const groups = [{ text: '', isDone: false }];
-  for (const [, atom = '', quantifier = '{1}'] of pattern.matchAll(token)) {
-    if (atom.startsWith('('))
-      groups.push({ text: '', isDone: groups.at(-1)!.isDone || /[=!]$/.test(atom) });
-    else if (atom === '|') groups.at(-1)!.isDone = true;
-    else {
-      // The unit to repeat is the text of a group that closes here, or one character.
-      const closesGroup = atom === ')' && groups.length > 1;
-      const unit = closesGroup ? groups.pop()!.text : characterFor(atom);
-      const group = groups.at(-1)!;
-      if (group.isDone || unit === '') continue;
-      // `{2}` gives 2 and 2; `{2,}` gives 2 and an empty `max`, which means no limit.
-      const [min, max = min] = (quantifierRanges[quantifier] ?? quantifier).slice(1, -1).split(',');
-      const optionalRepeats = Number(max || Infinity) - Number(min);
-      const extraRepeats = Math.max(
-        0,
-        Math.min(optionalRepeats, Math.ceil(extraLeft / unit.length)),
+  for (const alphabet of alphabets)
+    for (const text of candidatesFor(pattern, alphabet, minLength)) {
+      const found = [text, text.padEnd(minLength, text.at(-1))].find(
+        (each) => each !== '' && each.length <= lengthMax && allowsString(schema, each),
       );
-      extraLeft -= extraRepeats * unit.length;
-      group.text = (
-        group.text + unit.repeat(Math.min(Number(min) + extraRepeats, lengthMax))
-      ).slice(0, lengthMax);
+      if (found !== undefined) return found;
     }
-  }
-  return groups[0]!.text;
+  return undefined;
 }
 
-/** A character that the atom matches, preferably `a`, `1` or `A`. Anchors give an empty string. */
-function characterFor(atom: string): string {
-  if (/^([$^]|\\[bB])$/.test(atom)) return '';
-  const regExp = regExpOf(atom);
-  return regExp.exec(`a1A${ascii}${atom}`)?.[0] ?? '';
+/** Ranges of characters, each as its first and its last. */
+type Alphabet = readonly string[];
+
+/** Plainest first, because a server often accepts less than its pattern does. */
+const alphabets: readonly Alphabet[] = [
+  ['az'],
+  ['az', '19'],
+  ['az', 'AZ', '19'],
+  ['!~'],
+  [' \ud7ff'],
+];
+
+/** Limits the work for one string, because nested repeats multiply. */
+const stepsMax = 10_000;
+
+/**
+ * Generates the same strings every time: first with the first choices and the fewest repeats, then
+ * with later and more. They must be checked, because randexp skips lookaheads, and classes that
+ * have no character of the alphabet.
+ */
+function* candidatesFor(pattern: string, alphabet: Alphabet, minLength: number): Generator<string> {
+  // Loaded on first use, because few schemas have a pattern and no example.
+  const PatternSampler = createRequire(import.meta.url)('randexp') as typeof RandExp;
+  try {
+    const sampler = new PatternSampler(withSupportedSyntax(pattern));
+    sampler.defaultRange.subtract(sampler.defaultRange.clone());
+    for (const range of alphabet)
+      sampler.defaultRange.add(range.codePointAt(0)!, range.codePointAt(1));
+    for (let offset = 0; offset <= Math.max(minLength, 1); offset++) {
+      let steps = 0;
+      sampler.randInt = (min, max) => {
+        const choice = Math.min(min + offset, max);
+        steps += choice + 1;
+        if (steps > stepsMax) throw new RangeError('the pattern repeats too much');
+        return choice;
+      };
+      yield sampler.gen();
+    }
+  } catch (thrown) {
+    if (!(thrown instanceof SyntaxError || thrown instanceof RangeError)) throw thrown;
+  }
 }
+
+/** randexp knows no lookbehinds and no classes such as `\p{Lu}`, for which one member stands in. */
+const withSupportedSyntax = (pattern: string): string =>
+  pattern
+    .replaceAll(/\(\?<(?=[=!])/g, '(?')
+    .replaceAll(/\\p\{[^}]*\}/gi, (name) => regExpOf(name).exec('a1A_ ~')?.[0] ?? '');
