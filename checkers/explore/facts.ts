@@ -18,6 +18,7 @@ import type {
   RowChange,
   TableShape,
 } from '../../src/core/model/explore.ts';
+import { nounStem, referenceStem } from '../../src/core/text/inflection.ts';
 import { anyValue, json, Masks, type Sample, sortedByJson } from './masks.ts';
 import { delimitedWords, isBookkeepingColumn, isSessionRow } from './names.ts';
 import { symbolOf, unranked } from './symbols.ts';
@@ -391,7 +392,8 @@ const isSameValue = (a: unknown, b: unknown): boolean =>
 
 /** Matches `order_id` with `orders`, for schemas that declare no foreign key. */
 const isNamedAfter = (column: string, table: string): boolean =>
-  delimitedWords(column) === delimitedWords(table).replace(/s?_$/, '_id_');
+  delimitedWords(column).endsWith('_id_') &&
+  referenceStem(column) === nounStem(delimitedWords(table));
 
 /** The facts that `others` lacks. Both lists are multisets, so each fact matches only once. */
 export function subtractFacts(facts: readonly RowFact[], others: readonly RowFact[]): RowFact[] {

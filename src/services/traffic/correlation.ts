@@ -6,6 +6,7 @@
  * up stay as they are, which is right on a fresh database.
  */
 import type { ResponseValue } from '../../core/model/traffic.ts';
+import { nounStem } from '../../core/text/inflection.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isIdName, nounOf } from './nouns.ts';
 import { RecentMap } from './recent-map.ts';
@@ -78,7 +79,10 @@ export class ValueCorrelation<Source> {
       if (!isNew) return;
       if (isFromText(recorded) && !binding.isFromWrite) this.#inPages.set(value, binding);
       else this.#bindings.set(value, [binding]);
-    } else if (isNumericId(binding.live.value) && !known.some(({ live }) => live.noun === noun))
+    } else if (
+      isNumericId(binding.live.value) &&
+      !known.some(({ live }) => nounStem(live.noun) === nounStem(noun))
+    )
       this.#bindings.set(value, [...known, { ...binding, live: { ...binding.live, noun } }]);
   }
 
@@ -104,7 +108,7 @@ export class ValueCorrelation<Source> {
     if (part === 'cookie') return undefined;
     const known = this.#bindings.get(value) ?? [];
     const noun = nounOf(name);
-    const ofNoun = known.findLast(({ live }) => live.noun === noun);
+    const ofNoun = known.findLast(({ live }) => nounStem(live.noun) === noun);
     // A number in a field such as `quantity` is not an id, unless ids of that name exist.
     const isId = part === 'path' || isIdName(name);
     if (isId) return ofNoun ?? known.findLast(({ isFromWrite }) => isFromWrite);

@@ -6,7 +6,7 @@ import { unescape } from 'node:querystring';
 import type { ResponseValue } from '../../core/model/traffic.ts';
 import { forEachScalar, isJsonRecord, jsonOfBody, parsedBytesMax } from './json-body.ts';
 import { headerOf, type TrafficResponse } from './messages.ts';
-import { isCredentialName, isIdName, nounOf } from './nouns.ts';
+import { isCredentialName, isIdName, singularNounOf } from './nouns.ts';
 import { formatSuffix } from './slots.ts';
 import { mapTextIds, textOfBody } from './text-ids.ts';
 
@@ -97,7 +97,7 @@ class FoundValues {
         at: count === 0 ? position : `${position} #${count}`,
         // A slice would keep the whole page in memory.
         value: Buffer.from(value).toString(),
-        noun: isNumericId(value) ? nounOf(name) : '',
+        noun: isNumericId(value) ? singularNounOf(name) : '',
       });
   }
 

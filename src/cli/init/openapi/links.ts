@@ -8,6 +8,7 @@
  */
 import { objectFields } from '../project-files.ts';
 import { accessor, type RawCode } from '../typescript.ts';
+import { nounStem, referenceStem, singularOf } from '../../../core/text/inflection.ts';
 import { type ApiDocument, uriDecoded, type ApiFields, scalarString } from './document.ts';
 import { type ApiOperation, withBraces } from './operations.ts';
 import { flattenSchema } from './schema.ts';
@@ -53,7 +54,7 @@ export function linksOf<Request>(
     // Set first, so that creators which depend on each other do not recurse forever.
     fieldByCreator.set(id, undefined);
     const request = requestOf(creator, of(creator));
-    const noun = nounOf(creator);
+    const noun = singularOf(collectionOf(creator)) || 'object';
     const field = prepared.has(noun) ? `${noun}_${prepared.size}` : noun;
     prepared.set(field, { ...request, isUndescribed: false });
     fieldByCreator.set(id, field);
@@ -145,7 +146,8 @@ function isParent(creator: ApiOperation, consumer: ApiOperation, name: string): 
 
 /** Whether the words name the id of what the creator creates, as `orderId` does for `/orders`. */
 const isIdOf = (words: readonly string[], creator: ApiOperation): boolean =>
-  words.join('') === `${nounOf(creator)}id`;
+  words.join('').endsWith('id') &&
+  referenceStem(words.join('')) === nounStem(collectionOf(creator));
 
 /** Whether the name is one end of a transfer, such as `fromWalletId` or `to_wallet_id`. */
 const isTransferParty = (name: string, creator: ApiOperation): boolean =>
@@ -194,9 +196,6 @@ export function fieldIn(
   return undefined;
 }
 
-/** `category` for `/shops/{id}/categories`. */
-const nounOf = ({ path }: ApiOperation): string =>
-  identifierWords(shapeOf(path).split('/').at(-1)!)
-    .join('')
-    .replace(/ies$/, 'y')
-    .replace(/(?<=ss|x|ch|sh)es$|(?<!s)s$/, '') || 'object';
+/** `categories` for `/shops/{id}/categories`. */
+const collectionOf = ({ path }: ApiOperation): string =>
+  identifierWords(shapeOf(path).split('/').at(-1)!).join('') || 'objects';

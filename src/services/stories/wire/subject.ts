@@ -8,6 +8,7 @@ import { marksIn } from '../../../core/history/entry-columns.ts';
 import type { History } from '../../../core/history/entry.ts';
 import { actionMarks, amountColumn } from '../../../core/model/action-marks.ts';
 import { accessOf } from '../../../wire/access.ts';
+import { nounStem, referenceStem } from '../../../core/text/inflection.ts';
 import type { LoggedStatement } from './statement.ts';
 import { type Cell, hasValue, valuesOf } from './values.ts';
 
@@ -74,7 +75,9 @@ export function matchOf(
     const table = statement.access.writes[0] ?? statement.access.reads[0] ?? '';
     const isNamed = ([name]: Cell): boolean =>
       (columns.length === values.length ? [columns[index]!] : columns).some(
-        (column) => stem(column) === stem(name) || (name === 'id' && stem(column) === stem(table)),
+        (column) =>
+          referenceStem(column) === referenceStem(name) ||
+          (name === 'id' && referenceStem(column) === nounStem(table)),
       );
     const keys = rows.filter((cell) => cell[1] === value);
     if (keys.some(isNamed)) return keyMatch;
@@ -89,6 +92,3 @@ export function matchOf(
     )
     .reduce((sum, score) => sum + score, 0);
 }
-
-/** Returns `product` for `product_id`, `productId` and `products`. */
-const stem = (name: string): string => name.toLowerCase().replaceAll(/_|(?<=.)(id|s)$/g, '');

@@ -7,7 +7,7 @@
  * 3. A slot that is named after such a row's table holds its key. That is a guess.
  */
 import type { ItemList, Item, ValueToken } from './items.ts';
-import { stemOfReference, stemsOfTable } from './key-names.ts';
+import { nounStem, referenceStem } from '../../../core/text/inflection.ts';
 
 /** The ids and the keys of all actions so far. */
 export interface IssuedValues {
@@ -112,10 +112,9 @@ function byRows({ items, table }: ItemList, { byKey, byWord, byCollection }: Own
   if (exact.size > 0) return { byId: exact, isGuess: false };
   const keysByStem = new Map<string, ReadonlyMap<string, number> | undefined>();
   for (const { location, table: owned } of byCollection.keys())
-    if (owned)
-      for (const stem of stemsOfTable(location.label)) keysByStem.set(stem, byKey.get(owned.id));
+    if (owned) keysByStem.set(nounStem(location.label), byKey.get(owned.id));
   const byName = ({ slot, value }: ValueToken): number | undefined =>
-    keysByStem.get(stemOfReference(slot.trim().split(' ').at(-1)!))?.get(value);
+    keysByStem.get(referenceStem(slot.trim().split(' ').at(-1)!))?.get(value);
   return { byId: ownedBy(items, byName), isGuess: true };
 }
 
