@@ -22,6 +22,7 @@ import { nounStem, referenceStem } from '../../src/core/text/inflection.ts';
 import { anyValue, json, Masks, type Sample, sortedByJson } from './masks.ts';
 import { delimitedWords, isBookkeepingColumn, isSessionRow } from './names.ts';
 import { symbolOf, unranked } from './symbols.ts';
+import { changedColumns } from './changed-columns.ts';
 
 /** An inserted row, a deleted row, or an updated cell. */
 export interface RowFact {
@@ -217,7 +218,7 @@ export class FactReader {
     for (const row of this.#withKeylessUpdates(rows.filter(({ table }) => !ignored.has(table))))
       cells.set(
         row,
-        writtenColumns(row)
+        changedColumns(row)
           .map((column) => cellOf(row, column, row.after![column]))
           .filter(({ path }) => !ignored.has(path)),
       );
@@ -382,13 +383,6 @@ const withoutLifetime = (value: unknown): string => json(value).replace(/"origin
 
 const isSameButForLifetime = (a: unknown, b: unknown): boolean =>
   typeof a === 'number' ? a === b : withoutLifetime(a) === withoutLifetime(b);
-
-/** All columns of an inserted row, or the changed columns of an updated one. */
-const writtenColumns = ({ before, after = {} }: RowChange): string[] =>
-  Object.keys(after).filter((column) => !before || !isSameValue(before[column], after[column]));
-
-const isSameValue = (a: unknown, b: unknown): boolean =>
-  a === b || (typeof b === 'object' && json(a) === json(b));
 
 /** Matches `order_id` with `orders`, for schemas that declare no foreign key. */
 const isNamedAfter = (column: string, table: string): boolean =>

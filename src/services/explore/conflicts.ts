@@ -12,6 +12,7 @@
 import { bareName } from '../../../checkers/explore/names.ts';
 import type { References, RowChange, Statement } from '../../core/model/explore.ts';
 import { isSql } from '../../wire/protocols/registry.ts';
+import { changedColumns } from '../../../checkers/explore/changed-columns.ts';
 import { mayCommit } from './disturbances.ts';
 import {
   canConflict,
@@ -162,7 +163,7 @@ export class Conflicts {
     const isRead = (column: string) => readsWholeRows || text.includes(column.toLowerCase());
     return tables
       .flatMap((table) => changes.get(table) ?? [])
-      .some(({ before, after }) => !before || !after || changedColumns(before, after).some(isRead));
+      .some((row) => !row.before || !row.after || changedColumns(row).some(isRead));
   }
 
   #useOf(statement: Statement): Use {
@@ -192,6 +193,3 @@ export class Conflicts {
     return isNew ? newRow : value;
   }
 }
-
-const changedColumns = (before: NonNullable<RowChange['before']>, after: typeof before): string[] =>
-  Object.keys(after).filter((name) => JSON.stringify(before[name]) !== JSON.stringify(after[name]));

@@ -8,6 +8,7 @@ import type { Observation, RowChange, Statement, TableShape } from '../../core/m
 import { isSql } from '../../wire/protocols/registry.ts';
 import { isCurrentTime } from '../../core/text/time-forms.ts';
 import { type Access, accessOf } from '../../wire/access.ts';
+import { changedColumns } from '../../../checkers/explore/changed-columns.ts';
 
 export interface DatabaseSchema {
   readonly tables: Readonly<Record<string, TableShape>>;
@@ -134,8 +135,7 @@ export function changedNames(
       before[column] &&
       after[column] &&
       (wallMs === undefined || isSessionRow(row) || isCurrentTime(after[column] as string, wallMs));
-    return Object.keys(after)
-      .filter((column) => JSON.stringify(before[column]) !== JSON.stringify(after[column]))
+    return changedColumns(row)
       .filter((column) => !isMovedTimestamp(column))
       .map((column) => `${table}.${column}`);
   });

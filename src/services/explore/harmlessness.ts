@@ -11,15 +11,15 @@ import { isStampOf } from '../../core/text/time-forms.ts';
 import { statementAccess } from './footprint.ts';
 import type { State } from './seams.ts';
 import { roleOfNode } from '../../../checkers/intent/effect-names.ts';
+import { changedColumns } from '../../../checkers/explore/changed-columns.ts';
 
 /** The columns to which these executions have written nothing but the current time. */
 export function stampsIn(runs: readonly Observation[], wallMs: number): string[] {
   const isStamp = new Map<string, boolean>();
-  for (const { table, before = {}, after = {} } of runs.flatMap(({ rows }) => rows))
-    for (const [column, value] of Object.entries(after)) {
-      const name = `${table}.${column}`;
-      if (value !== before[column] && isStamp.get(name) !== false)
-        isStamp.set(name, isStampOf(value, wallMs));
+  for (const row of runs.flatMap(({ rows }) => rows))
+    for (const column of changedColumns(row)) {
+      const name = `${row.table}.${column}`;
+      if (isStamp.get(name) !== false) isStamp.set(name, isStampOf(row.after![column], wallMs));
     }
   return [...isStamp.keys()].filter((name) => isStamp.get(name));
 }

@@ -13,6 +13,7 @@ import type { Oracle } from '../../../checkers/explore/oracle.ts';
 import type { Actor, Observation, References } from '../../core/model/explore.ts';
 import { hasWholeSecondTime } from '../../core/text/time-forms.ts';
 import { nsPerMs, sleep } from '../../core/time.ts';
+import { changedColumns } from '../../../checkers/explore/changed-columns.ts';
 import type { ExploreContext } from './context.ts';
 import { changedNames, type DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, PreparedRequests } from './prepared-requests.ts';
@@ -152,8 +153,8 @@ const signature = /[\w=-][.:][\w-]{27}/;
 
 /** Whether a value may depend on the clock, and yet be equal in two executions of one second. */
 function mayFollowClock({ rows, reads }: Observation): boolean {
-  const written = rows.flatMap(({ before = {}, after = {} }) =>
-    Object.entries(after).filter(([column, value]) => before[column] !== value),
+  const written = rows.flatMap((row) =>
+    changedColumns(row).map((column) => [column, row.after![column]]),
   );
   const text = JSON.stringify([written, reads]);
   return hasWholeSecondTime(text) || signature.test(text);

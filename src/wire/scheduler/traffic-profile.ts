@@ -12,7 +12,8 @@ import { isKeyValue } from '../protocols/registry.ts';
 import type { ServiceTimer } from '../../core/seams/statement-scheduler.ts';
 import { accessOf } from '../access.ts';
 import type { Exchange } from '../../core/model/exchange.ts';
-import { isBlockingPop, isClaim, isEmptyResult, withoutTimes } from '../taps/consumers.ts';
+import { isBlockingPop, isClaim, withoutTimes } from '../taps/consumers.ts';
+import { isEmptyResult, changedNoRow } from '../results.ts';
 import type { ClientRequest, TrackedStatement } from './channel.ts';
 import { Rhythm } from './rhythm.ts';
 import { templateOf } from './templates.ts';
@@ -229,7 +230,7 @@ function timerOf(exchange: Exchange, isPoll: boolean, periodMs?: number): Servic
  * are no jobs. So do an INSERT that has selected no row, and a count of zero.
  */
 export function hasEmptyResult({ protocol, text, result = '' }: Exchange): boolean {
-  if (isEmptyResult(result) || /^(INSERT 0|[[\]0, ]*)$/.test(result)) return true;
+  if (isEmptyResult(result) || changedNoRow(result) || /^[[\]0, ]*$/.test(result)) return true;
   // A lock that was refused gives a zero too.
   return /^[\w?]+=('?0'?|NULL)$/.test(result) && !accessOf(protocol, text).locks;
 }

@@ -9,18 +9,12 @@ import { type Link, linkName } from '../../core/model/ids.ts';
 import { isKeyValue } from '../protocols/registry.ts';
 import type { Consumer, IdleTransaction, LinkActivity } from '../../core/seams/activity.ts';
 import type { ProtocolName } from '../../core/model/exchange.ts';
-import {
-  isBlockingPop,
-  isClaim,
-  isEmptyResult,
-  shapeOf,
-  updateSubscriptions,
-  withoutTimes,
-} from './consumers.ts';
+import { isBlockingPop, isClaim, shapeOf, updateSubscriptions, withoutTimes } from './consumers.ts';
 import { isDurable } from './dropper.ts';
 import { LeaseTracker } from './leases.ts';
 import type { OpenExchange } from './policy.ts';
 import type { WireResult } from '../protocols/common/reader.ts';
+import { isEmptyResult } from '../results.ts';
 import type { Chunk, Tap, TapObserver } from './tap.ts';
 
 interface LinkTotals extends Link {

@@ -13,13 +13,6 @@ export const isBlockingPop = ({ protocol, text }: Request): boolean =>
 export const isClaim = ({ protocol, text }: Request): boolean =>
   protocolOfRequest(protocol, text).isClaim?.(text) ?? false;
 
-/**
- * Whether a result shows that nothing was found: no SQL rows, a nil or empty Redis reply, or an
- * HTTP 204 or empty JSON list.
- */
-export const isEmptyResult = (result: string): boolean =>
-  /(^|; )((no|0) rows|(UPDATE|DELETE) 0|nil|\[\])($|; )|^204\b|^200\b.* \[\]$/.test(result);
-
 /** Matches values. A queue's name is captured and kept, since queues may share one statement. */
 const sqlValues = /(\b(?:name|queue\w*)["`]? ?= ?'[^'\d]*')|'[^']*'|\d+/gi;
 

@@ -6,6 +6,7 @@ import { isServiceCall, isSql } from '../../../wire/protocols/registry.ts';
 import { type Access, accessOf } from '../../../wire/access.ts';
 import { briefOf } from '../../../wire/brief.ts';
 import type { Exchange } from '../../../core/model/exchange.ts';
+import { changedNoRow } from '../../../wire/results.ts';
 
 export interface LoggedStatement extends Exchange {
   readonly access: Access;
@@ -57,7 +58,8 @@ export const tookEffect = ({
   access.kind === 'write' &&
   (replacedStatus !== undefined ||
     (!isError &&
-      !/^((INSERT|UPDATE|DELETE) 0|0 rows|nil)$/.test(result) &&
+      !changedNoRow(result) &&
+      result !== 'nil' &&
       transaction.at(-1)!.access.kind !== 'rollback' &&
       !transaction.at(-1)!.isError));
 

@@ -13,10 +13,10 @@ import { protocolNamed } from '../../../wire/protocols/registry.ts';
 import { accessOf } from '../../../wire/access.ts';
 import type { Exchange } from '../../../core/model/exchange.ts';
 import { valuesOf } from '../../stories/wire/values.ts';
+import { foundNoRow } from '../../../wire/results.ts';
 import { isBlind, isConditional } from './assignments.ts';
 import type { OnCommit } from './commits.ts';
 import { tokensOf } from './items.ts';
-import { hasFoundNothing } from './table-use.ts';
 
 interface Grant {
   readonly lease: string;
@@ -81,7 +81,7 @@ export class LeaseWatch {
   /** Returns what to do if the statement is committed. */
   noteStatement(exchange: Exchange): OnCommit | undefined {
     const { protocol, text, isError, result } = exchange;
-    if (this.#grants.size === 0 || isError || result === undefined || hasFoundNothing(exchange))
+    if (this.#grants.size === 0 || isError || result === undefined || foundNoRow(result))
       return undefined;
     const access = accessOf(protocol, text);
     if (access.kind === 'read') this.#noteRead(exchange, access.reads);

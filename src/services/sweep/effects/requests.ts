@@ -7,9 +7,9 @@ import { protocolNamed } from '../../../wire/protocols/registry.ts';
 import { accessOf } from '../../../wire/access.ts';
 import type { Exchange } from '../../../core/model/exchange.ts';
 import { valuesOf } from '../../stories/wire/values.ts';
+import { foundNoRow } from '../../../wire/results.ts';
 import { isAddition } from './assignments.ts';
 import type { OnCommit } from './commits.ts';
-import { hasFoundNothing } from './table-use.ts';
 import {
   type Cells,
   type ItemList,
@@ -67,7 +67,7 @@ export class SeenRequests {
   addUpdate(exchange: Exchange, server: string): OnCommit | undefined {
     const { protocol, text, isError } = exchange;
     const { assigns, writes } = accessOf(protocol, text);
-    if (assigns === undefined || writes.length > 1 || isError || hasFoundNothing(exchange))
+    if (assigns === undefined || writes.length > 1 || isError || foundNoRow(exchange.result))
       return undefined;
     const column = assigns.find((each) => isAddition(text, each));
     if (column === undefined) return undefined;

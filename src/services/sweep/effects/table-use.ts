@@ -9,6 +9,7 @@ import { protocolNamed } from '../../../wire/protocols/registry.ts';
 import { valuesOf } from '../../stories/wire/values.ts';
 import { type TableSchema, tokensOf, withoutNumbers } from './items.ts';
 import { conditionOf, mentionsColumn, rulesOutWord } from '../../../../checkers/intent/polls.ts';
+import { foundNoRow } from '../../../wire/results.ts';
 
 interface TableUse {
   /** The values that the calm step sent, and the columns that it updated. */
@@ -25,9 +26,6 @@ interface TableUse {
 const pollsMax = 200;
 const wordLengthMax = 40;
 
-export const hasFoundNothing = ({ result = '' }: Exchange): boolean =>
-  /^(no rows|(INSERT|UPDATE|DELETE) 0|0 rows)$/.test(result);
-
 export class TableUses {
   /** Until the first fault. */
   isCalm = true;
@@ -41,7 +39,7 @@ export class TableUses {
     const access = accessOf(protocol, text);
     if (isError || (access.kind !== 'read' && access.kind !== 'write')) return;
     const isClaim = protocolNamed(protocol!).isClaim?.(text) === true;
-    if (isClaim || (hasFoundNothing(exchange) && !namesRow(exchange) && isBackground())) {
+    if (isClaim || (foundNoRow(exchange.result) && !namesRow(exchange) && isBackground())) {
       this.#hasOpaquePoll ||= access.isOpaque === true && access.writes.length === 0;
       const poll = withoutNumbers(conditionOf(exchange));
       for (const { polls } of [...access.reads, ...access.writes].map((name) => this.#useOf(name)))

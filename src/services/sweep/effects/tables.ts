@@ -1,4 +1,9 @@
-/** Reads the tables of one SQL database again and again, past all faults, and only what changed. */
+/**
+ * Reads the tables of one SQL database again and again, past all faults, and only what changed.
+ *
+ * An exploration finds changed rows with triggers. A sweep only queries, because triggers would add
+ * writes to the transactions that it tests under load and crashes.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { TableColumn, TableQueries } from '../../../wire/protocols/common/contents.ts';
 import {

@@ -6,12 +6,13 @@ import { isKeyValue, isServiceCall, isSql } from '../../../wire/protocols/regist
 import { accessOf } from '../../../wire/access.ts';
 import type { Exchange, UnreadLink } from '../../../core/model/exchange.ts';
 import type { WireObserver } from '../../../run/recording/record-wire.ts';
+import { foundNoRow } from '../../../wire/results.ts';
 import { Commits } from './commits.ts';
 import { ActionInputs } from './inputs.ts';
 import { LeaseWatch } from './lease-watch.ts';
 import { ReadSources } from './read-sources.ts';
 import { SeenRequests } from './requests.ts';
-import { hasFoundNothing, TableUses } from './table-use.ts';
+import { TableUses } from './table-use.ts';
 
 /** No more actions than this can have started since one that is still running. */
 const recentActionsMax = 200;
@@ -66,7 +67,7 @@ export class EffectTraffic implements WireObserver {
         onCommit.filter((each) => each !== undefined),
       );
       const isWrite = accessOf(protocol, text).kind === 'write';
-      if (isWrite && !exchange.isError && !hasFoundNothing(exchange)) this.writeCount += 1;
+      if (isWrite && !exchange.isError && !foundNoRow(exchange.result)) this.writeCount += 1;
     }
   }
 
