@@ -29,6 +29,12 @@ describe('vacuity', () => {
     expect(await verdict(client(0, 'read', 'ok'))).toBe('valid');
   });
 
+  test.each(['scan', 'listOrders'])('a %s that succeeded does not count as a write', async (f) => {
+    const result = await check([...client(0, f, 'ok'), ...client(1, 'write', 'fail')]);
+    expect(result.summary).toContain('no write succeeded');
+    expect(await verdict([...client(0, f, 'fail'), ...client(1, 'write', 'ok')])).toBe('valid');
+  });
+
   test('a fault in force while an operation is open counts', async () => {
     const during = [...nemesis('start', 'ok'), ...works, ...nemesis('stop', 'ok')];
     expect(await check(during)).toMatchObject({
@@ -228,8 +234,8 @@ describe('clients that are refused after healing', () => {
     expect(await verdict(usual, tries, finalReads(1))).toBe('valid');
   });
 
-  test('prove nothing where no write succeeds from the first fault to the end', async () => {
-    const reads = client(0, 'read', 'ok');
+  test.each(['read', 'scan'])('prove nothing if only a %s succeeds after a fault', async (f) => {
+    const reads = [...client(0, 'read', 'ok'), ...client(0, f, 'ok')];
     const since = (writes: readonly RecordedEntry[]) => [
       ...works,
       ...nemesis('start', 'ok'),

@@ -7,6 +7,7 @@ import { isRefusal } from './error-classes.ts';
 import { mostOften, type OperationCounts } from './counts.ts';
 import type { FaultCoverage, LeaderMissed } from './fault-coverage.ts';
 import { describeIdle } from './idle-nemeses.ts';
+import { isRead, operationKindOf } from './kinds.ts';
 
 /** Returns the reason, or undefined if enough succeeded and faults had an effect. */
 export function vacuityOf(
@@ -49,8 +50,8 @@ export function readOnlySinceFaults(
   const functions = new Set<string>();
   let attempts = 0;
   let refusals = 0;
-  for (const { f, outcome, error, invokeIndex } of eachOperation(history)) {
-    if (invokeIndex < firstFault.index || isRead(f)) continue;
+  for (const { f, input, outcome, error, invokeIndex } of eachOperation(history)) {
+    if (invokeIndex < firstFault.index || isRead(operationKindOf({ f, value: input }))) continue;
     if (outcome === 'ok' || error === otherValue) return undefined;
     functions.add(f);
     attempts += 1;
@@ -66,10 +67,13 @@ const otherValue = 'other value';
 /** `readOnlySinceFaults` needs at least this many refused writes. */
 const refusalsMin = 20;
 
-/** Returns the reads if none of them succeeded, and likewise all other functions. */
+/** The reads whose results checkers judge. Others, such as `getCart`, may rightly find nothing. */
+const judgedReads = new Set(['read', 'get']);
+
+/** Returns the judged reads if none of them succeeded, and likewise the writes. */
 function groupsWithoutSuccess({ byFunction }: OperationCounts) {
   const functions = [...byFunction];
-  return [functions.filter(([f]) => isRead(f)), functions.filter(([f]) => !isRead(f))]
+  return [functions.filter(([f]) => judgedReads.has(f)), functions.filter(([f]) => !isRead(f))]
     .filter((group) => group.length > 0 && group.every(([, { ok }]) => ok === 0))
     .map((group) => group.map(([f]) => f));
 }
@@ -79,5 +83,3 @@ const describeLeaderMissed = ({ nemesis, leaderUnknown }: LeaderMissed): string 
   (leaderUnknown === 0
     ? ''
     : `: ${counted(leaderUnknown, 'time')} no node named a leader within --status-timeout-ms`);
-
-const isRead = (f: string): boolean => f === 'read' || f === 'get';
