@@ -1,9 +1,16 @@
 /** Says whether a poll for work may find a row that was left in some state. */
 import type { Exchange } from '../../src/core/model/exchange.ts';
+import { sqlTokensOf } from '../../src/wire/access.ts';
 
-/** A statement from its first WHERE on, and its parameters, in lower case. */
-export const conditionOf = ({ text, parameters }: Pick<Exchange, 'text' | 'parameters'>): string =>
-  `${text.slice(Math.max(0, text.search(/\bWHERE\b/i)))} ${parameters.join(' ')}`.toLowerCase();
+/** A statement from its first WHERE on, without comments, and its parameters, in lower case. */
+export function conditionOf(poll: Pick<Exchange, 'protocol' | 'text' | 'parameters'>): string {
+  const tokens = sqlTokensOf(poll);
+  const start = tokens.findIndex(({ key }) => key === 'WHERE');
+  const words = tokens
+    .slice(Math.max(0, start))
+    .map(({ text, isSpaced }) => (isSpaced ? ` ${text}` : text));
+  return `${words.join('').trimStart()} ${poll.parameters.join(' ')}`.toLowerCase();
+}
 
 const patternOf = (column: string): string =>
   String.raw`\b${column.toLowerCase().replaceAll(/\W/g, '.')}\b`;

@@ -3,6 +3,7 @@ import { isBuiltInSql } from './built-ins.ts';
 import { endOf, listAt, nameOf, tablesIn, type TableUse, verbs } from './tables.ts';
 import { splitTags } from './tags.ts';
 import { type Dialect, keywords, memoizeSql, sqlTokens, type Token } from './tokens.ts';
+import { assignmentsIn } from './assignments.ts';
 
 export interface Access {
   /** For several statements, the strongest kind. `session` covers a login, `SET` and `PING`. */
@@ -98,7 +99,8 @@ function statementAccess(tokens: readonly Token[]): Access {
     if (kind) return { kind, reads: [], writes: [], ...(transaction && { transaction }) };
   }
   const uses = tablesIn(tokens);
-  const { temporary, targets, locks, callsWriter, callsUnknown } = scan(tokens, uses);
+  const { temporary, locks, callsWriter, callsUnknown } = scan(tokens, uses);
+  const targets = assignmentsIn(tokens);
   const assigns = targets.map(({ column }) => column);
   const isImport = first === 'COPY' && endOf(tokens, 0, keywords('FROM')) < tokens.length;
   const reads: string[] = [];
@@ -126,16 +128,9 @@ function statementAccess(tokens: readonly Token[]): Access {
   };
 }
 
-/** A column that a statement assigns. */
-interface Target {
-  readonly table: string | undefined;
-  readonly column: string;
-}
-
 interface Scanned {
   /** The names that `WITH` defines, each with the offset from which it hides a table's name. */
   readonly temporary: ReadonlyMap<string, number>;
-  readonly targets: readonly Target[];
   /** Whether it has a locking clause such as `FOR UPDATE`, or calls a lock function. */
   readonly locks: boolean;
   /** Whether it calls one of `writeFunctions`. */
@@ -148,25 +143,19 @@ interface Scanned {
 function scan(tokens: readonly Token[], uses: readonly TableUse[]): Scanned {
   const temporary = new Map<string, number>();
   const tableEnds = new Set(uses.map(({ end }) => end));
-  const targets = [] as Target[];
   let locks = false;
   let callsWriter = false;
   let callsUnknown = false;
-  let isUpdate = false;
   for (let i = 0; i < tokens.length; i++) {
     const { key, kind } = tokens[i]!;
     if (kind !== 'word' && kind !== 'name') continue;
     const after = tokens[i + 1]?.key ?? '';
-    isUpdate ||= key === 'UPDATE';
-    // In order: the names that WITH defines, the assignments of `UPDATE … SET` or `ON DUPLICATE KEY
-    // UPDATE`, locking clauses, and function calls.
+    // In order: the names that WITH defines, locking clauses, and function calls.
     if (key === 'WITH')
       for (const item of listAt(tokens, i + (after === 'RECURSIVE' ? 2 : 1))) {
         const name = item.find((token) => token.key !== ',');
         if (name) temporary.set(nameOf(name), after === 'RECURSIVE' ? 0 : definitionEnd(item));
       }
-    else if (key === 'SET' ? isUpdate : key === 'UPDATE' && tokens[i - 2]?.key === 'DUPLICATE')
-      for (const item of listAt(tokens, i + 1)) targets.push(...assignedColumns(item));
     else if (key === 'FOR' || key === 'IN') locks ||= /^(UPDATE|SHARE|NO|KEY)$/.test(after);
     else if (after !== '(') continue;
     else if (lockFunction.test(key)) locks = true;
@@ -175,7 +164,7 @@ function scan(tokens: readonly Token[], uses: readonly TableUse[]): Scanned {
     else if (!tableEnds.has(i + 1) && !temporary.has(nameOf(tokens[i]!)))
       callsUnknown ||= isUnknownCall(tokens, i);
   }
-  return { temporary, targets, locks, callsWriter, callsUnknown };
+  return { temporary, locks, callsWriter, callsUnknown };
 }
 
 /** The offset of the `)` that ends `name AS (…)`. Up to there, the name still means a table. */
@@ -193,13 +182,4 @@ function isUnknownCall(tokens: readonly Token[], index: number): boolean {
   const before = tokens[index - 1]?.key;
   if (before === '.') return tokens[index - 2]?.key !== 'PG_CATALOG';
   return !beforeNonCall.has(before) && !isBuiltInSql(tokens[index]!.key);
-}
-
-/** The columns of `t.a = 1` or `(a, b) = (1, 2)`. */
-function assignedColumns(item: readonly Token[]): Target[] {
-  const end = item.findIndex(({ key }) => key === '=' || key === '[');
-  const table = end > 2 && item[end - 2]!.key === '.' ? nameOf(item[end - 3]!) : undefined;
-  return item
-    .filter(({ kind }, i) => i < end && kind !== 'sign' && item[i + 1]!.key !== '.')
-    .map((token) => ({ table, column: nameOf(token) }));
 }

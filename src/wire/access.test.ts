@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { accessOf } from './access.ts';
+import { accessOf, assignmentsOf, sqlTokensOf, sqlWordsOf } from './access.ts';
 import type { ProtocolName } from '../core/model/exchange.ts';
+import { isAddition, isBlind, isComputed, testsAnyOf } from '../sql/assignments.ts';
 
 /** `<` marks what is read, `>` what is written and `=` what is assigned. */
 function summary(protocol: ProtocolName | undefined, text: string): string {
@@ -115,4 +116,42 @@ test.each([
   ['INSERT INTO "s"."t" (a) VALUES (now()) ON CONFLICT (a) DO NOTHING', undefined],
 ])('%s may touch any table: %s', (text, isOpaque) => {
   expect(accessOf('postgresql', text).isOpaque).toBe(isOpaque);
+});
+
+test.each([
+  ['/* app:shop */ insert into t values (1) on\n conflict do nothing', true],
+  ['-- name: Add\nINSERT INTO t VALUES (1) ON CONFLICT DO NOTHING;', true],
+  [`SELECT 'INSERT', "on conflict" FROM t -- ON CONFLICT`, false],
+])('finds the keywords of an upsert in %j: %s', (text, isFound) => {
+  const words = sqlWordsOf({ protocol: 'postgresql', text });
+  expect([words.startsWith('INSERT'), words.has('ON CONFLICT')]).toEqual([isFound, isFound]);
+  expect(words.statements).toHaveLength(1);
+});
+
+test('finds no SQL keyword in a request of another protocol', () => {
+  expect(sqlWordsOf({ protocol: 'http', text: 'DELETE /a' }).has('DELETE')).toBe(false);
+});
+
+test.each([
+  ['n = $1, m = n', 'blind'],
+  [`n = 'n + 1' /* n */`, 'blind'],
+  ['"n" = t."n" - 1', 'addition computed'],
+  ['n = 1 + n', 'addition computed'],
+  ['n = n * 2', 'computed'],
+  ['n[1] = 2', 'computed'],
+  ['n = (SELECT count(*) FROM u)', 'blind computed'],
+  ['n = EXCLUDED.n, m = 1', ''],
+  ['n = old.next FROM (SELECT n * 2 AS next FROM t) old', ''],
+  ['n = 2 WHERE n = 1', 'blind tested'],
+  [`n = 2 WHERE kind = 'n' RETURNING n`, 'blind'],
+])('reads SET %s as "%s"', (clause, expected) => {
+  const request = { protocol: 'postgresql', text: `UPDATE t SET ${clause}` };
+  const first = assignmentsOf(request)[0]!;
+  const traits = [
+    isBlind(first) && 'blind',
+    isAddition(first) && 'addition',
+    isComputed(first) && 'computed',
+    testsAnyOf(sqlTokensOf(request), ['n']) && 'tested',
+  ];
+  expect(traits.filter(Boolean).join(' ')).toBe(expected);
 });

@@ -7,6 +7,7 @@ import type { CheckFunction } from './check-call.ts';
 import type { RunState } from './run-state.ts';
 import { locatedAt } from './source-lines.ts';
 import type { ResultTable } from '../../wire/protocols/sql-drivers.ts';
+import { sqlTokensOf } from '../../wire/access.ts';
 import { objectsOf } from './sql.ts';
 
 /** The query's first column holds the ids of the actions that took effect. */
@@ -44,8 +45,11 @@ export const settledQuery = (state: RunState, query: string): CheckFunction =>
     if (rows.length !== 1 || others.length > 0) return rows.length === 0;
     // MySQL's true is 1, which may also be the id of the last pending job. So a number counts as a
     // boolean only if the query starts with `SELECT NOT` or `SELECT count(…) = 0`.
-    if (/^\s*select[\s(]+(not\b|count\([^)]*\)\s*=\s*0)/i.test(query)) return Boolean(value);
-    if (value === 0 && /^\s*select\s+count\(/i.test(query))
+    const words = sqlTokensOf({ text: query })
+      .map(({ key, text }) => key || text)
+      .join(' ');
+    if (/^SELECT [( ]*(NOT\b|COUNT \([^)]*\) = 0)/.test(words)) return Boolean(value);
+    if (value === 0 && words.startsWith('SELECT COUNT ('))
       throw new TypeError('a count is always one row: use SELECT count(*) = 0');
     return value === true;
   });

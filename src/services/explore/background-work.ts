@@ -8,6 +8,7 @@ import { isKeyValue, isServiceCall, isSql } from '../../wire/protocols/registry.
 import type { Pace, ServiceTimer } from '../../core/seams/statement-scheduler.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { keyOf } from '../../wire/scheduler/traffic-profile.ts';
+import { sqlWordsOf } from '../../wire/access.ts';
 import { type DatabaseSchema, footprintOf, statementAccess } from './footprint.ts';
 import { mayFindWorkOf } from './timers.ts';
 import { isTrailing, quietMsByTrailing } from './trailing.ts';
@@ -112,6 +113,10 @@ const tablesIn = (requests: readonly Request[], sides: ('reads' | 'writes')[]): 
       .map(bareName),
   );
 
+/** `FOR UPDATE` counts, and the `UPDATE` of an upsert does not. */
+const claimsOrDeletes = (request: Request): boolean =>
+  sqlWordsOf(request).statements.some((words) => /\b(?<!DO |KEY )(UPDATE|DELETE)\b/.test(words));
+
 function tableRolesOf(
   statements: readonly Statement[],
   polls: readonly Statement[],
@@ -120,7 +125,7 @@ function tableRolesOf(
 ): TableRoles {
   const trailing = statements.filter(isTrailing);
   const polled = tablesIn(polls, ['reads', 'writes']);
-  const consuming = trailing.filter(({ text }) => /\b(?<!DO |KEY )(UPDATE|DELETE)\b/i.test(text));
+  const consuming = trailing.filter(claimsOrDeletes);
   const ownWrites = tablesIn(
     statements.filter((each) => !isTrailing(each)),
     ['writes'],

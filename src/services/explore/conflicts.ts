@@ -13,6 +13,7 @@ import { bareName } from '../../../checkers/explore/names.ts';
 import type { References, RowChange, Statement } from '../../core/model/explore.ts';
 import { isSql } from '../../wire/protocols/registry.ts';
 import { changedColumns } from '../../../checkers/explore/changed-columns.ts';
+import { sqlWordsOf } from '../../wire/access.ts';
 import { mayCommit } from './disturbances.ts';
 import {
   canConflict,
@@ -44,10 +45,9 @@ export function isPlainRead(statement: Statement): boolean {
 }
 
 function isPlainInsert(statement: Statement): boolean {
-  const { text, protocol } = statement;
-  const mayUseOldRows = /\b(SELECT|IGNORE|ON\s+(CONFLICT|DUPLICATE))\b/i.test(text);
-  const isInsert = isSql(protocol) && /^\s*INSERT\b/i.test(text);
-  return isInsert && !mayUseOldRows && !statementAccess(statement).isOpaque;
+  const words = sqlWordsOf(statement);
+  const mayUseOldRows = words.has('SELECT', 'IGNORE', 'ON CONFLICT', 'ON DUPLICATE');
+  return words.startsWith('INSERT') && !mayUseOldRows && !statementAccess(statement).isOpaque;
 }
 
 export class Conflicts {
@@ -134,7 +134,7 @@ export class Conflicts {
     const mayCause = own.footprint.writes.size > 0 && this.#hidden.writes.size > 0;
     return this.#others.some((other) => {
       if (isUncommitted && isSql(statement.protocol) && isPlainRead(other.statement))
-        return /^\s*(LOCK|TRUNCATE)\b/i.test(statement.text);
+        return sqlWordsOf(statement).startsWith('LOCK', 'TRUNCATE');
       if (mayCause && canConflict(other.footprint, this.#hidden)) return true;
       if (!canConflict(own.footprint, other.footprint) || this.#areApart(own, other)) return false;
       return !isPlainRead(statement) || this.#changesResultOf(own, other);
@@ -185,7 +185,8 @@ export class Conflicts {
     if (isPlainInsert(statement)) return shape.generated.includes(key) ? newRow : undefined;
     const { assigns = [] } = statementAccess(statement);
     const changesKey = assigns.some((column) => column.toLowerCase() === key.toLowerCase());
-    if (changesKey || /^\s*(INSERT|REPLACE|MERGE)\b/i.test(statement.text)) return undefined;
+    if (changesKey || sqlWordsOf(statement).startsWith('INSERT', 'REPLACE', 'MERGE'))
+      return undefined;
     const value = requiredValueOf(statement, key);
     const isNew = this.#changes
       .get(table)

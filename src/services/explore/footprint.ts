@@ -7,7 +7,7 @@ import { bareName, isSessionRow } from '../../../checkers/explore/names.ts';
 import type { Observation, RowChange, Statement, TableShape } from '../../core/model/explore.ts';
 import { isSql } from '../../wire/protocols/registry.ts';
 import { isCurrentTime } from '../../core/text/time-forms.ts';
-import { type Access, accessOf } from '../../wire/access.ts';
+import { type Access, accessOf, sqlWordsOf } from '../../wire/access.ts';
 import { changedColumns } from '../../../checkers/explore/changed-columns.ts';
 
 export interface DatabaseSchema {
@@ -92,7 +92,8 @@ export function isComparedWrite(statement: Sent, schema: DatabaseSchema): boolea
 /** Only a lone `UPDATE` counts, because an upsert or a second statement may also add rows. */
 function updatesOnlyIgnored(statement: Sent, { tables, ignore }: DatabaseSchema): boolean {
   const { writes, assigns = [] } = statementAccess(statement);
-  const isLoneUpdate = /^\s*UPDATE\b[^;]*;?\s*$/i.test(statement.text);
+  const words = sqlWordsOf(statement);
+  const isLoneUpdate = words.startsWith('UPDATE') && words.statements.length === 1;
   if (!isLoneUpdate || writes.length !== 1 || assigns.length === 0) return false;
   const ignored = new Set(ignore.map((name) => name.toLowerCase()));
   // Several schemas may have a table of this name.

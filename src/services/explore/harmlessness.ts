@@ -12,6 +12,7 @@ import { statementAccess } from './footprint.ts';
 import type { State } from './seams.ts';
 import { roleOfNode } from '../../../checkers/intent/effect-names.ts';
 import { changedColumns } from '../../../checkers/explore/changed-columns.ts';
+import { sqlWordsOf } from '../../wire/access.ts';
 
 /** The columns to which these executions have written nothing but the current time. */
 export function stampsIn(runs: readonly Observation[], wallMs: number): string[] {
@@ -82,7 +83,7 @@ export function mayFindRows(query: Query, rows: readonly RowChange[]): boolean {
   const { isOpaque = false } = statementAccess(query);
   const tables = tablesOf(query);
   // A column in the condition may then be another table's.
-  const isJoin = /\bJOIN\b/i.test(query.text);
+  const isJoin = sqlWordsOf(query).has('JOIN');
   const isSought = ({ table, after = {} }: RowChange): boolean =>
     tables.has(bareName(table)) && (isJoin || !rulesOutRow(conditionOf(query), after));
   return isOpaque || rows.some(isSought);

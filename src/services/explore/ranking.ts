@@ -6,6 +6,8 @@
 import { bareName } from '../../../checkers/explore/names.ts';
 import type { Disturbance, Observation, RowChange, Statement } from '../../core/model/explore.ts';
 import { isServiceCall, isSql } from '../../wire/protocols/registry.ts';
+import { sqlWordsOf, assignmentsOf } from '../../wire/access.ts';
+import { isComputed } from '../../sql/assignments.ts';
 import { mayCommit, type PlannedTrial, trialRanks } from './disturbances.ts';
 import { changedNames, type DatabaseSchema, statementAccess } from './footprint.ts';
 import type { PlannedSubject } from './subjects.ts';
@@ -138,7 +140,7 @@ export function rankRaces(
     if (kind === 'read')
       for (const name of namesIn(statement, 'reads')) if (changes.other.has(name)) stale.add(name);
     const locksRows = namesIn(statement, 'writes').some((name) => changes.other.has(name));
-    const isInsert = /^\s*INSERT\b/i.test(statement.text);
+    const isInsert = sqlWordsOf(statement).startsWith('INSERT');
     if (transaction === 'closed') holdsLock = false;
     else if (locks && takesLocks) holdsLock = true;
     else if (statement.isInTransaction && locksRows && !isInsert) holdsLock = true;
@@ -166,9 +168,9 @@ function scoreOfWrite(
     return stale.size > 0 && written.some((name) => changes.own.has(name))
       ? raceScores.staleDecision
       : 0;
-  const contested = (statementAccess(statement).assigns ?? [])
-    .filter((column) => !isComputed(statement.text, column))
-    .flatMap((column) => checked.map((table) => `${table}.${column.toLowerCase()}`))
+  const contested = assignmentsOf(statement)
+    .filter((assignment) => !isComputed(assignment))
+    .flatMap(({ column }) => checked.map((table) => `${table}.${column.toLowerCase()}`))
     .filter((path) => changes.other.has(path));
   if (contested.length === 0) return raceScores.checkThenAct;
   return contested.every((path) => changes.own.has(path))
@@ -182,19 +184,14 @@ const isRecount = (statement: Statement, changed: ReadonlySet<string>): boolean 
   statementAccess(statement).assigns !== undefined &&
   namesIn(statement, 'reads').some((name) => changed.has(name));
 
-/** Whether the database computes the column, as in `SET n = n + 1` or by a subquery. */
-function isComputed(text: string, column: string): boolean {
-  const name = column.replaceAll(/\W/g, '.');
-  const computation = String.raw`\s*\(\s*SELECT\b|\s*NOT\b|[^,=]*\b${name}\W?\s*[,)+|-]`;
-  return new RegExp(String.raw`\b${name}\W?\s*=(${computation})`, 'i').test(text);
-}
-
 /** A driver resends only outside a transaction, and assigning a constant twice does no harm. */
 function isUnsafeToResend(statement: Statement): boolean {
-  const { protocol, text, isInTransaction } = statement;
+  const { protocol, isInTransaction } = statement;
   if (!isSql(protocol) || isInTransaction) return false;
-  const { assigns = [], isOpaque = false } = statementAccess(statement);
-  return isOpaque || /\bINSERT\b/i.test(text) || assigns.some((column) => isComputed(text, column));
+  const { isOpaque = false } = statementAccess(statement);
+  return (
+    isOpaque || sqlWordsOf(statement).has('INSERT') || assignmentsOf(statement).some(isComputed)
+  );
 }
 
 function writesOnlySessions(statement: Statement): boolean {

@@ -8,6 +8,7 @@
  */
 import type { Race, Statement } from '../../core/model/explore.ts';
 import { isSql } from '../../wire/protocols/registry.ts';
+import { sqlWordsOf } from '../../wire/access.ts';
 import { Conflicts, isPlainRead } from './conflicts.ts';
 import { mayCommit, type PlannedTrial } from './disturbances.ts';
 import { type DatabaseSchema, statementAccess } from './footprint.ts';
@@ -43,7 +44,7 @@ export function reduceFailures(
     const startsSection =
       ['begin', 'rollback', 'other'].includes(kind) ||
       mayCommit(statement) ||
-      /^\s*(SAVEPOINT|RELEASE)\b/i.test(statement.text);
+      sqlWordsOf(statement).startsWith('SAVEPOINT', 'RELEASE');
     if (startsSection) section += 1;
     else if (statement.isInTransaction && isPlainRead(statement))
       classOf.set(statement.id, `${statement.connection} ${section}`);

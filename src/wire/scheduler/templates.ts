@@ -4,7 +4,7 @@
  */
 import { hash } from 'node:crypto';
 import { dialectOf, isSql } from '../protocols/registry.ts';
-import { accessOf } from '../access.ts';
+import { accessOf, sqlWordsOf } from '../access.ts';
 import { isCatalogTable } from '../../sql/built-ins.ts';
 import type { Exchange } from '../../core/model/exchange.ts';
 import { splitTags } from '../../sql/tags.ts';
@@ -51,6 +51,11 @@ const sqlTemplate = memoizeSql((sql, dialect) =>
   ),
 );
 
+const catalogSources = ['FROM', 'JOIN'].flatMap((clause) => [
+  `${clause} PG_CATALOG .`,
+  `${clause} INFORMATION_SCHEMA .`,
+]);
+
 /**
  * Whether a statement touches no application data, like `SET`, `SELECT 1` or a catalog query.
  * Drivers send these on new and idle connections, so they vary between executions.
@@ -58,6 +63,6 @@ const sqlTemplate = memoizeSql((sql, dialect) =>
 export function isHousekeeping({ protocol, text }: Request): boolean {
   const { kind, reads, locks } = accessOf(protocol, text);
   if (kind !== 'read' || locks || !isSql(protocol)) return kind === 'session';
-  const isCatalog = /\b(FROM|JOIN)\s+(pg_catalog|information_schema)\./i.test(text);
+  const isCatalog = sqlWordsOf({ protocol, text }).has(...catalogSources);
   return isCatalog || reads.every(isCatalogTable);
 }

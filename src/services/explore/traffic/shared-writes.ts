@@ -7,6 +7,7 @@ import { isSql } from '../../../wire/protocols/registry.ts';
 import { statementAccess } from '../footprint.ts';
 import { type PlannedSubject, plannedSubjectOf } from '../subjects.ts';
 import type { SurveyedRequest } from '../survey.ts';
+import { sqlWordsOf } from '../../../wire/access.ts';
 
 interface SentWrite {
   readonly request: SurveyedRequest;
@@ -61,7 +62,7 @@ const isOwnWrite = (statement: Statement): boolean =>
 function kindOf(statement: Statement): string {
   const { writes, assigns } = statementAccess(statement);
   return JSON.stringify([
-    /\b(?:INSERT|UPDATE|DELETE)\b/i.exec(statement.text)?.[0],
+    sqlWordsOf(statement).firstOf('INSERT', 'UPDATE', 'DELETE'),
     writes,
     assigns,
   ]);

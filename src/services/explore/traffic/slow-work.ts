@@ -14,6 +14,7 @@ import type { IdleService } from '../request-source.ts';
 import type { SurveyedRequest } from '../survey.ts';
 import { mayFindWorkOf } from '../timers.ts';
 import { isTrailing, quietMsByTrailing, slowStatementsOf } from '../trailing.ts';
+import { sqlWordsOf } from '../../../wire/access.ts';
 
 type Sent = Pick<Statement, 'protocol' | 'text'>;
 
@@ -75,7 +76,7 @@ export class SlowWork {
     const { size } = this.uncompared;
     for (const statement of statements.filter(({ protocol }) => isSql(protocol))) {
       const { writes, assigns = [] } = statementAccess(statement);
-      const isPlainUpdate = assigns.length > 0 && !/\bINSERT\b/i.test(statement.text);
+      const isPlainUpdate = assigns.length > 0 && !sqlWordsOf(statement).has('INSERT');
       const written = Object.keys(tables).filter((table) =>
         writes.some((name) => bareName(name) === bareName(table)),
       );

@@ -4,6 +4,7 @@
  */
 import { type LoggedStatement, tookEffect } from './statement.ts';
 import { valuesOf } from './values.ts';
+import { sqlWordsOf } from '../../../wire/access.ts';
 
 /** A UUID, or another long word with a digit. */
 const randomWord = /\b(?=[\w-]*\d)[\w-]{16,}\b/g;
@@ -25,7 +26,7 @@ export function namesRowOf(
   own: readonly LoggedStatement[],
   earlier: readonly LoggedStatement[],
 ): (statement: LoggedStatement) => boolean {
-  const inserts = own.filter((each) => tookEffect(each) && /^\s*INSERT\b/i.test(each.text));
+  const inserts = own.filter((each) => tookEffect(each) && sqlWordsOf(each).startsWith('INSERT'));
   const words = new Set(inserts.flatMap(wordsOf));
   if (words.size > 0)
     for (const statement of earlier) for (const word of wordsOf(statement)) words.delete(word);

@@ -1,5 +1,5 @@
 /** Holds back what is known about a SQL write until its transaction has ended. */
-import { accessOf } from '../../../wire/access.ts';
+import { accessOf, sqlWordsOf } from '../../../wire/access.ts';
 import type { Exchange } from '../../../core/model/exchange.ts';
 
 /** Called unless the write is rolled back. `isCertain` is false if it may have been. */
@@ -21,10 +21,12 @@ export class Commits {
   note(exchange: Exchange, onCommit: readonly OnCommit[]): void {
     const { protocol, text, connection, isError, result } = exchange;
     const { kind, transaction } = accessOf(protocol, text);
+    const words = sqlWordsOf(exchange);
     const session = this.#sessionOf(connection);
     session.pending.push(...onCommit);
-    session.mayBeUndone ||= isError === true || /^\s*ROLLBACK\s+(\w+\s+)?TO\b/i.test(text);
-    if (transaction !== undefined && /\bAUTOCOMMIT\b/i.test(text))
+    const isPartialRollback = words.startsWith('ROLLBACK') && words.has('TO');
+    session.mayBeUndone ||= isError === true || isPartialRollback;
+    if (transaction !== undefined && words.has('AUTOCOMMIT'))
       session.isImplicit = transaction === 'open';
     else if (kind === 'commit' && !session.isOpen) session.isImplicit = true;
     if (transaction !== undefined) session.isOpen = transaction === 'open';

@@ -10,11 +10,11 @@
  */
 import type { Overwrite } from '../../../core/model/effects.ts';
 import { protocolNamed } from '../../../wire/protocols/registry.ts';
-import { accessOf } from '../../../wire/access.ts';
+import { accessOf, sqlTokensOf } from '../../../wire/access.ts';
 import type { Exchange } from '../../../core/model/exchange.ts';
 import { valuesOf } from '../../stories/wire/values.ts';
 import { foundNoRow } from '../../../wire/results.ts';
-import { isBlind, isConditional } from './assignments.ts';
+import { assignmentsIn, isBlind, testsAnyOf } from '../../../sql/assignments.ts';
 import type { OnCommit } from './commits.ts';
 import { tokensOf } from './items.ts';
 
@@ -111,10 +111,12 @@ export class LeaseWatch {
     tables: readonly string[],
     assigns: readonly string[],
   ): GuardedWrite | undefined {
-    if (isConditional(exchange.text, assigns)) return undefined;
+    const tokens = sqlTokensOf(exchange);
+    if (testsAnyOf(tokens, assigns)) return undefined;
     const [grant, value] = this.#grantFor(exchange) ?? [];
+    const dependent = assignmentsIn(tokens).filter((each) => !isBlind(each));
     const columns = assigns
-      .filter((column) => isBlind(exchange.text, column))
+      .filter((column) => !dependent.some((each) => each.column === column))
       .flatMap((column) => tables.map((table) => `${table}.${column}`.toLowerCase()));
     if (this.isCalm)
       for (const column of columns) {

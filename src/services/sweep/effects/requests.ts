@@ -4,11 +4,11 @@
  */
 import { type Location, locationId, type LocationTraits } from '../../../core/model/effects.ts';
 import { protocolNamed } from '../../../wire/protocols/registry.ts';
-import { accessOf } from '../../../wire/access.ts';
+import { accessOf, assignmentsOf } from '../../../wire/access.ts';
 import type { Exchange } from '../../../core/model/exchange.ts';
 import { valuesOf } from '../../stories/wire/values.ts';
 import { foundNoRow } from '../../../wire/results.ts';
-import { isAddition } from './assignments.ts';
+import { isAddition } from '../../../sql/assignments.ts';
 import type { OnCommit } from './commits.ts';
 import {
   type Cells,
@@ -69,7 +69,7 @@ export class SeenRequests {
     const { assigns, writes } = accessOf(protocol, text);
     if (assigns === undefined || writes.length > 1 || isError || foundNoRow(exchange.result))
       return undefined;
-    const column = assigns.find((each) => isAddition(text, each));
+    const column = assignmentsOf(exchange).find(isAddition)?.column;
     if (column === undefined) return undefined;
     // The values that are compared or assigned have a column, and an operand of the sum has none.
     const { sent, rows } = valuesOf(exchange);

@@ -3,7 +3,7 @@
  * states its rows pass through, and by which states a poll would find a row again.
  */
 import type { LocationTraits } from '../../../core/model/effects.ts';
-import { accessOf } from '../../../wire/access.ts';
+import { accessOf, sqlWordsOf } from '../../../wire/access.ts';
 import type { Exchange } from '../../../core/model/exchange.ts';
 import { protocolNamed } from '../../../wire/protocols/registry.ts';
 import { valuesOf } from '../../stories/wire/values.ts';
@@ -46,13 +46,13 @@ export class TableUses {
         if (polls.size < pollsMax) polls.add(poll);
     }
     for (const use of access.writes.map((name) => this.#useOf(name))) {
-      if (/\b(DELETE\s+FROM|TRUNCATE)\b/i.test(text))
+      if (sqlWordsOf(exchange).has('DELETE FROM', 'TRUNCATE'))
         use.deletedFrom ??= this.isCalm && access.writes.length === 1 ? 'calm' : 'later';
       if (!this.isCalm) continue;
       const { sent } = valuesOf(exchange);
       for (const column of access.assigns ?? []) use.calmColumns.add(column.toLowerCase());
       for (const [, value] of sent) if (value.length <= wordLengthMax) use.calmValues.add(value);
-      if (/\bINSERT\b/i.test(text)) addSenders(use, sent, from);
+      if (sqlWordsOf(exchange).has('INSERT')) addSenders(use, sent, from);
     }
   }
 

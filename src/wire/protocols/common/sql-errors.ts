@@ -5,9 +5,9 @@
  * deadlock.
  */
 import { cachedSqlAccess } from '../../../sql/access.ts';
-import { splitTags } from '../../../sql/tags.ts';
 import { type Dialect, keywords, memoizeSql, sqlTokens } from '../../../sql/tokens.ts';
 import type { ClassifiedRequest, ConflictTracker, ServerErrorCode } from '../protocol.ts';
+import { SqlWords, statementWords } from '../../../sql/words.ts';
 
 /** One database's rule for which conflicts are possible for a request. */
 type ConflictRule = (request: ClassifiedRequest, session: SqlSession) => ServerErrorCode[];
@@ -62,10 +62,13 @@ export class SqlSession implements ConflictTracker {
 }
 
 /** Whether the request is a plain query, which a timeout or an operator could cancel. */
-export const isCancellableRead = ({ exchange, access }: ClassifiedRequest): boolean =>
+export const isCancellableRead = (
+  { exchange, access }: ClassifiedRequest,
+  dialect: Dialect,
+): boolean =>
   access.transaction === undefined &&
   access.kind === 'read' &&
-  /^[\s(]*(SELECT|WITH)\b/i.test(splitTags(exchange.text)[1]);
+  new SqlWords(exchange.text, dialect).startsWith('SELECT', 'WITH');
 
 /** Whether the first statement may wait for row locks, and so could be a deadlock's victim. */
 export const mayWaitForRows = (sql: string, dialect: Dialect): boolean =>
@@ -77,14 +80,6 @@ const roleQuery =
   /pg_is_in_recovery|in_hot_standby|(SHOW\s+|setting\(')transaction_read_only|(@@(global\.)?|LIKE\s+'%?)(innodb_|super_)?read_only/i;
 
 export const asksForSqlRole = (sql: string): boolean => roleQuery.test(sql);
-
-/** Returns each statement in upper case, without comments. Only `SET` keeps its strings. */
-export const statementWords = memoizeSql((sql, dialect): readonly string[] => {
-  const tokens = sqlTokens(sql, dialect);
-  const keepsStrings = tokens[0]?.key === 'SET';
-  const words = tokens.map(({ key, text }) => key || (keepsStrings ? text.toUpperCase() : '?'));
-  return words.join(' ').split(/ ; ?/);
-});
 
 const rowVerbs = keywords('INSERT UPDATE DELETE MERGE REPLACE WITH SELECT');
 

@@ -2,6 +2,7 @@
 import { cachedSqlAccess } from '../../../sql/access.ts';
 import type { Dialect } from '../../../sql/tokens.ts';
 import type { Protocol } from '../protocol.ts';
+import { SqlWords } from '../../../sql/words.ts';
 import { redactSqlExchange } from './sql-redaction.ts';
 
 type SqlMembers = Pick<Protocol, 'family' | 'dialect' | 'classify' | 'isClaim' | 'redact'>;
@@ -10,6 +11,7 @@ export const sqlProtocol = (dialect: Dialect): SqlMembers => ({
   family: 'sql',
   dialect,
   classify: (text) => cachedSqlAccess(text, dialect),
-  isClaim: (text) => /\bSKIP\s+LOCKED\b/i.test(text),
+  // This runs for every statement on a link, so the first test spares most the tokenizer.
+  isClaim: (text) => /LOCKED/i.test(text) && new SqlWords(text, dialect).has('SKIP LOCKED'),
   redact: (exchange) => redactSqlExchange(exchange, dialect),
 });

@@ -35,7 +35,7 @@ const sqlStates: Readonly<Record<ServerErrorCode, string>> = {
 export const mysqlErrors: ProtocolErrors = {
   encode,
   outagesOf: (request) => [
-    ...(isCancellableRead(request) ? [interrupted] : []),
+    ...(isCancellableRead(request, mysqlDialect) ? [interrupted] : []),
     ...(mayWaitForRows(request.exchange.text, mysqlDialect) ? [lockTimeout] : []),
   ],
   timeouts: [lockTimeout, ...Object.values(statementTimeouts)],

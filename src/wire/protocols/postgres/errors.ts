@@ -6,7 +6,6 @@ import {
   mayWaitForRows,
   rowAccessOf,
   SqlSession,
-  statementWords,
 } from '../common/sql-errors.ts';
 import type {
   ClassifiedRequest,
@@ -15,6 +14,7 @@ import type {
   ProtocolErrors,
 } from '../protocol.ts';
 import { postgresDialect } from '../../../sql/postgres-dialect.ts';
+import { SqlWords, statementWords } from '../../../sql/words.ts';
 
 const serializationFailure = '40001';
 const deadlock = '40P01';
@@ -32,7 +32,7 @@ const messages: Readonly<Record<ServerErrorCode, string>> = {
 export const postgresErrors: ProtocolErrors = {
   encode,
   timeouts: [lockTimeout, cancelled],
-  outagesOf: (request) => (isCancellableRead(request) ? [cancelled] : []),
+  outagesOf: (request) => (isCancellableRead(request, postgresDialect) ? [cancelled] : []),
   trackConflicts: () => new SqlSession(postgresDialect, conflictsOf),
   readOnlyErrorOf: ({ exchange }) => rowAccessOf(exchange.text, postgresDialect) && readOnly,
   asksForRole: asksForSqlRole,
@@ -50,7 +50,12 @@ export function postgresSubstitute(isSimple: boolean, rollsBack: boolean): Buffe
 }
 
 function encode(code: ServerErrorCode, request: string): ErrorReply {
-  const verb = /\b(INSERT|UPDATE|DELETE|MERGE)\b/i.exec(request)?.[0].toUpperCase();
+  const verb = new SqlWords(request, postgresDialect).firstOf(
+    'INSERT',
+    'UPDATE',
+    'DELETE',
+    'MERGE',
+  );
   const template = messages[code]!;
   const message = code === readOnly && verb ? template.replace('this statement', verb) : template;
   // Each field starts with its type: S and V severity, C code, M message, D detail.
