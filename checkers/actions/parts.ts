@@ -12,6 +12,7 @@ export interface PartialResult {
   readonly verdict: Verdict;
   readonly summary: string;
   readonly findings?: readonly Finding[];
+  readonly mostActionsFail?: true;
 }
 
 const findingsMax = 20;
@@ -37,6 +38,7 @@ export function combineResults(checker: string, parts: readonly PartialResult[])
   return {
     checker,
     verdict,
+    ...(worst[0]?.mostActionsFail && { mostActionsFail: true }),
     summary: [...summaries.slice(0, summariesMax), ...(more > 0 ? [`${more} more`] : [])].join(
       '; ',
     ),

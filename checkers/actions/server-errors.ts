@@ -61,7 +61,7 @@ export function serverErrors(
       ? []
       : [{ verdict: valid, summary: 'some actions got server errors without a fault', findings }];
   const summary = `most actions fail without a fault: ${grouped(failed)} of ${grouped(calm.length)} got a server error or no response`;
-  return [{ verdict: unknown('vacuous'), summary, findings }];
+  return [{ verdict: unknown('vacuous'), summary, findings, mostActionsFail: true }];
 }
 
 /**

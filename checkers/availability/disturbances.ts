@@ -16,6 +16,8 @@ import { fieldOf } from './marks.ts';
 export interface FaultImpact {
   /** The entry of the history that started it. */
   readonly index: number;
+  /** That of its nemesis, such as `partition`; `exit` for an unexpected exit. */
+  readonly family: string;
   /** For example `partition deaf-leader` or `kill minority`; `exit` for an unexpected exit. */
   readonly what: string;
   readonly fromNs: number;
@@ -44,6 +46,7 @@ export function faultImpactsIn(
     .filter(({ process, f }) => process === phaseProcess && f === nodeExited)
     .map((mark) => ({
       index: mark.index,
+      family: 'exit',
       what: 'exit',
       fromNs: mark.timeNs,
       toNs: recoveredNs.get(mark) ?? Number.POSITIVE_INFINITY,
@@ -78,6 +81,7 @@ function disturbanceOf(fault: Fault, nodes: readonly string[]): FaultImpact {
   return {
     source: fault,
     index: invoke.index,
+    family: fault.family,
     what: [fault.family, aim, firedNames(fault.stop?.completion?.value)].filter(Boolean).join(' '),
     ...(sides && { sides }),
     fromNs: invoke.timeNs,

@@ -86,10 +86,10 @@ const secondsOf = ({ fromNs, toNs }: FaultImpact): number => (toNs - fromNs) / n
  * as cut off only if its links to and from the leader were both cut.
  */
 function isolatesLeader(fault: FaultImpact, leader: string, nodes: readonly string[]): boolean {
-  const { what, touched, source } = fault;
+  const { family, touched, source } = fault;
   if (touched === undefined) return false;
-  if (/^(?:kill|pause|vanish)\b/.test(what)) return touched.has(leader);
-  if (!what.startsWith('partition') || source?.miss) return false;
+  if (['kill', 'pause', 'vanish'].includes(family)) return touched.has(leader);
+  if (family !== 'partition' || source?.miss) return false;
   const reached = nodes.filter(
     (node) => !(touched.has(`${leader}→${node}`) && touched.has(`${node}→${leader}`)),
   );

@@ -16,7 +16,7 @@ export function clocksSkewedTogether(
 ): readonly string[] | undefined {
   const marks = marksIn(history);
   const faults = faultImpactsIn(marks, nodes).filter(
-    ({ what, source }) => what.startsWith('clock') && errorMsOf(source!.start.invoke) > errorMsMax,
+    ({ family, source }) => family === 'clock' && errorMsOf(source!.start.invoke) > errorMsMax,
   );
   const roles = rolesIn(marks, nodes);
   for (const { fromNs } of faults) {

@@ -1,5 +1,9 @@
 /** Converts an isolation anomaly for drawing: its transactions, and their cycle if there is one. */
-import type { IsolationStep, IsolationTransaction } from '../core/findings/isolation.ts';
+import {
+  type IsolationStep,
+  type IsolationTransaction,
+  missingAppendOf,
+} from '../core/findings/isolation.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 import { stepsIn, transactionsIn } from './details-schema.ts';
 import type { DrawnTransaction, DrawnTransactions } from './evidence-model.ts';
@@ -18,12 +22,11 @@ export function drawnTransactions(
   const found = (details ?? {}) as Readonly<Record<string, unknown>>;
   // The steps of a cycle. Each is a dependency from its transaction to that of the next step.
   const steps = stepsIn(found['shortProof'] ?? found['steps']);
-  if (steps !== undefined)
-    return drawn(
-      steps.map(({ from }) => from),
-      steps,
-      shown,
-    );
+  if (steps !== undefined) {
+    const cycle = steps.map(({ from }) => from);
+    const missingAppend = missingAppendOf({ details });
+    return { ...drawn(cycle, steps, shown), ...(missingAppend && { missingAppend }) };
+  }
   const transactions = transactionsIn(found['transactions']);
   return transactions && drawn(transactions, [], shown);
 }

@@ -2,7 +2,7 @@
  * Types for the evidence of a finding, in the shapes that the page can draw. The conventions for
  * strings and times in `model.ts` apply.
  */
-import type { DependencyName } from '../core/findings/isolation.ts';
+import type { DependencyName, MissingAppend } from '../core/findings/isolation.ts';
 import type { Mark } from './time-model.ts';
 
 /** Details without a specific shape are shown as JSON. */
@@ -83,6 +83,7 @@ export interface DrawnTransactions {
   /** Empty if the anomaly is not a cycle. */
   readonly dependencies: readonly DrawnDependency[];
   readonly transactionsLeftOut: number;
+  readonly missingAppend?: MissingAppend;
 }
 
 export interface DrawnTransaction {

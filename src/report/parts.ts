@@ -36,28 +36,10 @@ export const reportCheck = (check: CheckResult): ReportCheck => ({
 });
 
 /** Whether a check found nothing to judge. `judged` counts the things that it checked. */
-function hasJudgedNothing({ checker, verdict, summary, judged }: CheckResult): boolean {
+function hasJudgedNothing({ verdict, judged }: CheckResult): boolean {
   if (verdict.verdict === 'unknown') return verdict.reason === 'vacuous';
-  if (verdict.verdict !== 'valid') return false;
-  return judged === undefined
-    ? countOnlyInSummary.has(checker) && /\b0 /.test(summary)
-    : judged === 0;
+  return verdict.verdict === 'valid' && judged === 0;
 }
-
-/** In older verdict files these checkers have no `judged` field; their count is in the summary. */
-const countOnlyInSummary = new Set([
-  'discarded-entries-are-covered',
-  'joins-move-their-share',
-  'leases-last-their-time',
-  'log-patterns',
-  'movers-have-leases',
-  'owners-serve',
-  'ranges-do-not-overlap',
-  'snapshots-agree',
-  'times-come-from-dates',
-  'told-times-are-over',
-  'versions-never-go-back',
-]);
 
 const levels = (name: string, excluded: readonly string[] = []): Fact[] =>
   excluded.length === 0 ? [] : [fact(name, excluded)];

@@ -7,9 +7,10 @@ import { withPlainCommands } from './run-commands.ts';
 import { runFiles } from './run-folder.ts';
 import type { VerdictFile } from './verdict-file.ts';
 import { verdictSchema } from './verdict-schema.ts';
+import { withDerivedFields } from './derived-fields.ts';
 
 export const readPlan = (folder: string, name: string = runFiles.plan): Plan =>
   readJson(join(folder, name), planSchema);
 
 export const readVerdict = (folder: string, name: string = runFiles.verdict): VerdictFile =>
-  withPlainCommands(readJson(join(folder, name), verdictSchema), folder);
+  withPlainCommands(withDerivedFields(readJson(join(folder, name), verdictSchema)), folder);

@@ -136,6 +136,7 @@ const check = object({
   summary: text,
   findings,
   notApplicable: z.literal(true, 'true').exactOptional(),
+  mostActionsFail: z.literal(true, 'true').exactOptional(),
   judged: count.exactOptional(),
   pattern: text.exactOptional(),
   idleRoles: stringList.exactOptional(),

@@ -10,7 +10,11 @@
 import { durationText } from '../../../src/core/text/duration.ts';
 import { eachEntry } from '../../../src/core/history/entry-columns.ts';
 import type { History } from '../../../src/core/history/entry.ts';
-import type { IsolationCycle, IsolationStep } from '../../../src/core/findings/isolation.ts';
+import type {
+  IsolationCycle,
+  IsolationStep,
+  MissingAppend,
+} from '../../../src/core/findings/isolation.ts';
 import type { CheckResult, Finding } from '../../../src/core/findings/verdict.ts';
 import { excludedBy } from '../levels/levels.ts';
 
@@ -58,17 +62,22 @@ function asLostAppend(finding: Finding, history: History, levelHasRealTime: bool
   const visiblePart = steps.find(
     ({ from, because }) => from.invokeIndex === write.invokeIndex && because === 'wr',
   );
+  const missingAppend: MissingAppend = {
+    anomaly: neverRead ? 'lost' : 'missed',
+    reader: read.invokeIndex,
+    writer: write.invokeIndex,
+  };
   const ago = timeBetween(history, write.completeIndex!, read.invokeIndex);
   return {
     ...finding,
-    summary: `${neverRead ? 'lost' : 'missed'} append: ${reader} read key ${key} without ${values![1]}, which ${writer} had appended ${ago}before`,
+    summary: `${missingAppend.anomaly} append: ${reader} read key ${key} without ${values![1]}, which ${writer} had appended ${ago}before`,
     story: [
       `${neverRead ? 'No read ever' : 'Another read'} shows ${values![1]}${visiblePart ? `; another part of ${writer} took effect: ${visiblePart.description}` : ''}.`,
     ],
     entries: [
       ...new Set([read.invokeIndex, write.invokeIndex, ...(isShortened ? [] : finding.entries)]),
     ],
-    details: isShortened ? { steps, shortProof: [missed, order] } : { steps },
+    details: { steps, ...(isShortened && { shortProof: [missed, order] }), missingAppend },
   };
 }
 

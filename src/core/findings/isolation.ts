@@ -3,6 +3,7 @@
  * details of the isolation checkers' findings, and which levels all findings together exclude.
  */
 import type { ProcessId } from '../history/entry.ts';
+import { fields } from '../data/fields.ts';
 
 /** What the anomalies found say about isolation levels. */
 export interface IsolationSummary {
@@ -22,6 +23,26 @@ export interface IsolationCycle {
   readonly steps: readonly IsolationStep[];
   /** A cycle of two transactions that also violates the claimed level, where `steps` are more. */
   readonly shortProof?: readonly IsolationStep[];
+  readonly missingAppend?: MissingAppend;
+}
+
+/** A read lacks an append that had completed before it. If that is `lost`, no read ever shows it. */
+export interface MissingAppend {
+  readonly anomaly: 'lost' | 'missed';
+  /** Each transaction is given by the index of its invocation. */
+  readonly reader: number;
+  readonly writer: number;
+}
+
+/** It checks the shape, because a custom checker may put anything into `details`. */
+export function missingAppendOf({
+  details,
+}: {
+  readonly details?: unknown;
+}): MissingAppend | undefined {
+  const { anomaly, reader, writer } = fields(fields(details)['missingAppend']);
+  if (typeof reader !== 'number' || typeof writer !== 'number') return undefined;
+  return anomaly === 'lost' || anomaly === 'missed' ? { anomaly, reader, writer } : undefined;
 }
 
 /**

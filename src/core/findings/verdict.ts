@@ -171,6 +171,8 @@ export interface CheckResult {
    * clients. The verdict is `unknown (vacuous)`, and does not affect a run that others judged.
    */
   readonly notApplicable?: true;
+  /** The check `actions` is vacuous because the service fails most of them without a fault. */
+  readonly mostActionsFail?: true;
   /** How many cases a valid check judged. The report greys the check out if this is 0. */
   readonly judged?: number;
   /** For an invariant of a user's system, the declared pattern that it belongs to. */

@@ -4,6 +4,7 @@
  */
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { brokenAtNs } from '../../core/findings/event-evidence.ts';
+import { missingAppendOf } from '../../core/findings/isolation.ts';
 
 /**
  * Adds the invariant that broke first to the story (the sentences below the headline) of each
@@ -51,12 +52,17 @@ export function causesFirst(findings: readonly Finding[]): Finding[] {
     findings.find(({ type, kind }) => type === 'pool-starved' && kind === 'liveness');
   if (cause !== undefined && findings[0]!.kind === 'liveness')
     return [...new Set([cause, ...findings])];
-  // A lost append is a cycle too, but its summary does name the damage.
-  const harm = findings
-    .slice(0, 1)
-    .filter(({ type, summary }) => !cycleType.test(type) || summary.startsWith('lost append'));
+  const harm = findings.slice(0, 1).filter(namesDamage);
   return [...new Set([...harm, ...brokenInvariants(findings), ...findings])];
 }
+
+/**
+ * A lost append is a cycle too, but does name the damage. In a sweep it still follows the broken
+ * invariants, because the leading finding gives the run's fingerprint, which must stay stable.
+ */
+const namesDamage = (finding: Finding): boolean =>
+  !cycleType.test(finding.type) ||
+  (missingAppendOf(finding)?.anomaly === 'lost' && finding.step === undefined);
 
 /** Adya's names for cycles of dependencies between transactions. */
 const cycleType = /^G(0|1c|2|-single|-nonadjacent)/;

@@ -119,10 +119,10 @@ export function completionOfInvocation(invoke: Entry, history: HistoryEntries): 
  * own name. A history that is checked without its run's folder has no nodes.
  */
 export function faultInWords(
-  { what, touched, sides }: FaultImpact,
+  { family, what, touched, sides }: FaultImpact,
   nodes: readonly string[],
 ): string {
-  if (!what.startsWith('partition') || touched === undefined) return what;
+  if (family !== 'partition' || touched === undefined) return what;
   const groups = sides ?? groupsOf(nodes, touched);
   return groups.length < 2 ? what : `partition ${sidesText(groups)}`;
 }

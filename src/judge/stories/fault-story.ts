@@ -34,7 +34,7 @@ export function faultStory(
   const name = (fault: FaultImpact) => faultName(fault, nodes, input.nodes);
   const started = faults.filter((fault) => fault.fromNs < toNs);
   if (started.length === 0)
-    return faults.some(({ what }) => what !== 'exit')
+    return faults.some(({ family }) => family !== 'exit')
       ? ['It happened before the first fault.']
       : [];
   // No client observed it: the evidence is inside the nodes.
@@ -84,19 +84,17 @@ function progressAt(timeNs: number, fault: FaultImpact): string {
   const started = `started ${offsetText(fault.fromNs, timeNs)}`;
   const stop = fault.source?.stop?.invoke;
   if (stop === undefined || stop.timeNs > timeNs) return started;
-  const healing = familyOf(fault) === 'clock' ? 'the clocks were set right' : 'its healing began';
+  const healing = fault.family === 'clock' ? 'the clocks were set right' : 'its healing began';
   return `${started}; ${healing} ${offsetText(stop.timeNs, timeNs)}`;
 }
 
 /** Picks the first fault of each family, so that many partitions do not hide one power loss. */
 function mostVaried(faults: readonly FaultImpact[]): FaultImpact[] {
-  const families = [...Map.groupBy(faults, familyOf).values()];
+  const families = [...Map.groupBy(faults, ({ family }) => family).values()];
   return families.length === 1
     ? faults.slice(0, 2)
     : families.slice(0, faultsMax).map(([first]) => first!);
 }
-
-const familyOf = ({ what }: FaultImpact): string => what.split(' ', 1)[0]!;
 
 const callName = ({ invoke, completion }: CompletedCall): string =>
   `client ${invoke.process}'s ${invoke.f}${completion.node === undefined ? '' : ` at ${completion.node}`}`;
@@ -128,9 +126,7 @@ function faultName(
     const crashName = crash === 'kill' ? 'kill' : 'power loss';
     return `${crashName} of ${targets.join(' ')} ${point}${lost === undefined ? '' : ` (${lost})`}`;
   }
-  const family = familyOf(fault)
-    .replaceAll('-', ' ')
-    .replace(/^clock$/, 'clock skew');
+  const family = fault.family.replaceAll('-', ' ').replace(/^clock$/, 'clock skew');
   const loss = lossText(targets.map((target) => effects[target]));
   if (loss !== undefined) {
     // Besides the total, says which files the involved node lost or got back.

@@ -16,6 +16,7 @@ function storyAfter(touched: string, node = 'n1'): string[] {
   const history = { header, entries: [], torn: false };
   const fault = {
     index: 0,
+    family: 'pause',
     what: 'pause one',
     fromNs: 2e9,
     toNs: 3e9,

@@ -20,6 +20,7 @@ import { measuredScenario, originalScenario, suggestedScenario } from './scenari
 import { suspectFaults } from './suspect-faults.ts';
 import { symptomOf } from './symptom.ts';
 import { clusterFolder } from '../../store/clusters.ts';
+import { hasSimulatorFault, isAbout } from '../../core/findings/story-topics.ts';
 
 interface Run {
   readonly folder: string;
@@ -102,13 +103,11 @@ function briefOf(run: Run, finding: Finding, cluster: ClusterRecord): FindingBri
 /** A story ends with log lines and faults, which a brief has in more detail. */
 function withoutRetold(story: readonly string[]): string[] {
   const end = story.findIndex((sentence) =>
-    /^(Last lines of |The last fault of |Faults |No fault was active |It happened before the first)/.test(
-      sentence,
-    ),
+    isAbout(sentence, 'log-lines', 'last-fault', 'faults', 'no-fault'),
   );
   return story
-    .filter((sentence, index) => end < 0 || index < end || /the simulator/i.test(sentence))
-    .filter((sentence) => !/^Client \d+ asked \S+\.$/.test(sentence));
+    .filter((sentence, index) => end < 0 || index < end || hasSimulatorFault(sentence))
+    .filter((sentence) => !isAbout(sentence, 'asked-node'));
 }
 
 function shown(text: string, field: string): string {

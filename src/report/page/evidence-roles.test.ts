@@ -23,9 +23,9 @@ test.each([
 });
 
 test('a lost append marks its reader and its writer, and another cycle none', () => {
-  const lost = 'lost append: T14 read key "a" without 6, which T9 had appended 6.3 s before';
-  const kinds = (summary: string) =>
-    ['T14', 'T9', 'T1'].map((name) => transactionRole(summary, name)?.kind);
+  const lost = { anomaly: 'lost', reader: 14, writer: 9 } as const;
+  const kinds = (append?: typeof lost) =>
+    [14, 9, 1].map((index) => transactionRole(append, index)?.kind);
   expect(kinds(lost)).toEqual(['wrong', 'culprit', undefined]);
-  expect(kinds('write skew: T14 and T9')).toEqual([undefined, undefined, undefined]);
+  expect(kinds()).toEqual([undefined, undefined, undefined]);
 });

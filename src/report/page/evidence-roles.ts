@@ -3,6 +3,8 @@
  * decides whether the picture shows leaders.
  */
 import type { ReportFinding } from '../model.ts';
+import type { MissingAppend } from '../../core/findings/isolation.ts';
+import { isAbout } from '../../core/findings/story-topics.ts';
 
 /**
  * A `wrong` operation observed the failure. A `culprit` is one whose effect was lost or repeated.
@@ -53,12 +55,13 @@ export function evidenceRole(
   return rolesByType.get(type)?.[rank];
 }
 
-/** The role of a transaction, such as `T6`, in a lost or missed append, parsed from the summary. */
-export function transactionRole(summary: string, name: string): EvidenceRole | undefined {
-  const [, anomaly, reader, writer] =
-    /^(lost|missed) append: (T\d+) read .* which (T\d+) had appended/.exec(summary) ?? [];
-  if (name === reader) return wrong('missing');
-  return name === writer ? culprit(anomaly!) : undefined;
+/** The role of a transaction in a lost or missed append. */
+export function transactionRole(
+  append: MissingAppend | undefined,
+  invokeIndex: number,
+): EvidenceRole | undefined {
+  if (invokeIndex === append?.reader) return wrong('missing');
+  return invokeIndex === append?.writer ? culprit(append.anomaly) : undefined;
 }
 
 /**
@@ -77,7 +80,7 @@ export function leadersMatter(
   leadershipCount: number,
 ): boolean {
   // Sentences that only list the faults may name a leader as a target, so they are skipped.
-  const text = [summary, ...story.filter((each) => !/^(Faults|No fault)/.test(each))].join(' ');
+  const text = [summary, ...story.filter((each) => !isAbout(each, 'faults', 'no-fault'))].join(' ');
   const routine = /which (acted as the leader|followed)/;
   if (/\b(leaders?|led|elect\w+|generation|ballot|step down)\b/.test(text.replace(routine, '')))
     return true;

@@ -41,7 +41,7 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
     if (finding.evidence.shape === 'counterexample')
       return indexes.length === 2 ? contradiction.other : undefined;
     return finding.evidence.shape === 'transactions'
-      ? transactionRole(finding.summary, `T${operations.invokeIndex[index]}`)
+      ? transactionRole(finding.evidence.missingAppend, operations.invokeIndex[index]!)
       : evidenceRole(finding, rank, operations.text(index, 'functions'));
   };
   const calls = indexes.map((index): SceneRow => {

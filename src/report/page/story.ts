@@ -2,6 +2,7 @@
 import { linesOf } from '../../core/text/sentences.ts';
 import { lineBreak } from '../../core/text/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
+import { isAbout } from '../../core/findings/story-topics.ts';
 import type { Context } from './context.ts';
 import { diskParts } from './disks.ts';
 import { el } from './dom.ts';
@@ -74,10 +75,9 @@ function picturesOf(context: Context, finding: ReportFinding): (HTMLElement | un
 
 /** Renders a sentence of the story. Log lines that it quotes go into a block below it. */
 function renderSentence(sentence: string): (HTMLElement | string)[] {
-  const [, opening, lines] = /^(Last lines of \S+:) (.*)$/.exec(sentence) ?? [];
-  return lines === undefined
-    ? linesOf(sentence).map((line) => el('div', {}, line))
-    : [opening!, el('pre', {}, lines.replaceAll(lineBreak, '\n'))];
+  if (!isAbout(sentence, 'log-lines')) return linesOf(sentence).map((line) => el('div', {}, line));
+  const [opening, lines] = sentence.split(/(?<=:) (.*)/s);
+  return [opening!, el('pre', {}, lines!.replaceAll(lineBreak, '\n'))];
 }
 
 export function logLines({ logs }: ReportFinding): HTMLElement | undefined {

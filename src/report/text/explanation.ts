@@ -1,6 +1,9 @@
 /** The sentences below a run's headline, the same in every output. */
 import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { StepResult } from '../../core/findings/sweep-table.ts';
+import { isUserScenario } from '../../core/model/scenarios.ts';
+import { sweepName } from '../../core/model/sweep.ts';
 
 /**
  * Returns the story of the leading finding, or what to do about an unknown verdict. Special causes
@@ -13,6 +16,7 @@ export function explanationOf({
   findings,
   checks,
   exploration,
+  sweep = [],
 }: VerdictFile): readonly string[] {
   if (verdict === 'invalid') return findings[0]?.story ?? [];
   // A run of `dsp explore` may be out of budget either for its trials or for its check.
@@ -26,7 +30,7 @@ export function explanationOf({
   const actions = checks.find(({ checker }) => checker === 'actions');
   if (actions?.verdict.verdict === 'unknown' && actions.verdict.reason === reason)
     return [
-      actions.summary.startsWith('most actions fail')
+      actions.mostActionsFail
         ? 'Next: look for the cause in the logs, or lower --concurrency if the service is overloaded.'
         : 'Next: fix the workload, or the service if it fails even for one client (more in docs/guides/actions.md).',
     ];
@@ -44,14 +48,20 @@ export function explanationOf({
     ];
   if (checks.some((check) => check.checker === 'event-sources' && check.summary === summary))
     return ['Next: fix that line or its entry in `events` (more in docs/guides/patterns.md).'];
-  if (reason === 'vacuous' && summary.startsWith('scenario:'))
+  const isAboutSweep = checks.some(
+    (check) => check.checker === sweepName && summary.includes(check.summary),
+  );
+  const stepsWith = (outcome: StepResult['outcome']): StepResult[] =>
+    sweep.filter((step) => isAboutSweep && step.outcome === outcome);
+  if (reason === 'vacuous' && stepsWith('hit-nothing').some(isUserScenario))
     return [
       'Next: check that the system can get there, or raise `secondsMax` (more in docs/guides/scenarios.md).',
     ];
-  // This summary gets no general advice.
-  if (reason === 'undecided' && summary.includes('the sweep was cut off')) return [];
-  const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
-  return verdict === 'unknown' && step !== undefined ? [`Next: ${step}.`] : [];
+  // The headline of a sweep that was cut off has its own advice. An undecided step comes before it.
+  const isCutOff = stepsWith('cut-off').length > 0 && stepsWith('undecided').length === 0;
+  if (reason === 'undecided' && isCutOff) return [];
+  const advice = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
+  return verdict === 'unknown' && advice !== undefined ? [`Next: ${advice}.`] : [];
 }
 
 const nextSteps = {

@@ -37,6 +37,7 @@ import { commandsWithShrink, findingCommands } from './command-labels.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
 import { clusterFolder } from '../../store/clusters.ts';
+import { hasSimulatorFault, isAbout } from '../../core/findings/story-topics.ts';
 import { occurrencesText, withOccurrences } from './occurrences.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */
@@ -179,10 +180,9 @@ const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
 /** Shortens a story to its first two sentences, its last one, and those about faults. */
 const shortStory = (story: readonly string[]): string[] =>
   sentencesOf(story).filter(
-    (sentence, i, { length }) => i < 2 || i === length - 1 || aboutFaults.test(sentence),
+    (sentence, i, { length }) =>
+      i < 2 || i === length - 1 || isAbout(sentence, 'faults', 'simulator'),
   );
-
-const aboutFaults = /^(Faults |The simulator had|Meanwhile the simulator)/;
 
 /** The verdict and its headline, then the given sentences, any tables, and the warnings. */
 function openingLines(
@@ -253,9 +253,7 @@ function warningLines({ findings, sweep }: VerdictFile, paint: Paint, columns: n
  * faults at random, in which case the story mentions them.
  */
 const noneText = (sentences: readonly string[]): string =>
-  sentences.some((sentence) => /the simulator (had )?(reset|delayed)/i.test(sentence))
-    ? 'none by a nemesis'
-    : 'none were injected';
+  sentences.some(hasSimulatorFault) ? 'none by a nemesis' : 'none were injected';
 
 /** `1 of 24 checks failed · 3,187 operations · 6 faults · seed 1` */
 function totalsOf({ verdict, checks, counts, seed }: VerdictFile): string {

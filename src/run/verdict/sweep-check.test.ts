@@ -12,6 +12,7 @@ import { plain } from '../../report/text/terminal.ts';
 import { withStepCommands } from '../../store/run-commands.ts';
 import { verdictSchema } from '../../store/verdict-schema.ts';
 import { simPlan } from '../plan/plan.fixture.ts';
+import { explanationOf } from '../../report/text/explanation.ts';
 import { verdictFrom } from './verdict-from.ts';
 
 const steps = [
@@ -92,6 +93,21 @@ const leftover = (isCertain: boolean): Step => ({
 });
 const hanging = { during: order(9, 'timeout') };
 const error500 = [...order(9, 'HTTP 500'), ...phase('server-error', { id: 9, status: 500 })];
+
+test('a sweep that was cut off gets no general advice, whatever its headline says', async () => {
+  const passed = await judged([{}, {}, {}]);
+  const { summary } = passed.checks.find(({ checker }) => checker === 'sweep')!;
+  const adviceFor = (outcome: 'cut-off' | 'undecided') =>
+    explanationOf({
+      ...passed,
+      verdict: 'unknown',
+      reason: 'undecided',
+      summary,
+      sweep: [{ ...passed.sweep![1]!, outcome }],
+    });
+  expect(adviceFor('cut-off')).toEqual([]);
+  expect(adviceFor('undecided')).toHaveLength(1);
+});
 
 describe('the steps of a sweep', () => {
   test.for<[string, Step[], string]>([

@@ -107,15 +107,15 @@ const instant = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefine
  * anyway: duplicates, lost replies, failpoints and restarts. The hits of lost replies and
  * failpoints are recorded only if the fault has ended.
  */
-const isReportedInDetail = ({ what, toNs, touched }: FaultImpact): boolean =>
-  what.startsWith('duplicate-request') ||
-  (/^(lost-reply|failpoint)/.test(what) && toNs < Infinity) ||
-  (what.startsWith('restart') && touched !== undefined);
+const isReportedInDetail = ({ family, toNs, touched }: FaultImpact): boolean =>
+  family === 'duplicate-request' ||
+  ((family === 'lost-reply' || family === 'failpoint') && toNs < Infinity) ||
+  (family === 'restart' && touched !== undefined);
 
 function nameOf(fault: FaultImpact, nodes: readonly string[]): string {
   const targets = nodes.filter((node) => fault.touched?.has(node));
-  if (targets.length === 0 || fault.what.startsWith('partition')) return faultInWords(fault, nodes);
-  return `${fault.what.split(' ', 1)[0]} of ${targets.join(' ')}`;
+  if (targets.length === 0 || fault.family === 'partition') return faultInWords(fault, nodes);
+  return `${fault.family} of ${targets.join(' ')}`;
 }
 
 /**
