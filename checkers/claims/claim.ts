@@ -16,6 +16,7 @@ import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import { splitByObject } from '../linearizability/split.ts';
 import type { NamedChecker } from '../spec.ts';
 import { BudgetEnded, meterOf } from '../meter.ts';
+import { EntryError } from '../../src/core/history/entry-error.ts';
 import type { Claim } from './definition.ts';
 import { historyEndingOf } from './ending.ts';
 import { type JudgedObject, claimResultOf } from './results.ts';
@@ -31,7 +32,7 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
       const ending = historyEndingOf(history);
       const { operations, problems } = pair(eachEntry(history, 0, ending.finalWritesFrom));
       const [problem] = problems;
-      if (problem !== undefined) throw dataError(`entry ${problem.index}: ${problem.problem}`);
+      if (problem !== undefined) throw new EntryError(problem.index, problem.problem);
       rejectUnknownFunctions(claim, operations);
       rejectDurationsWithoutTimes(options, history);
       const objects =
@@ -71,9 +72,12 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
 function rejectUnknownFunctions({ name, reads }: Claim, operations: readonly Operation[]): void {
   const other = operations.find(({ f }) => !reads.includes(f));
   if (other === undefined) return;
-  throw dataError(
-    `entry ${other.invokeIndex}: the checker ${name} does not know the function ${other.f}`,
-    `it reads ${reads.join(', ')}; if ${other.f} is one of them, use --rename ${other.f}=${likeliestFunction(reads, operations)}`,
+  throw new EntryError(
+    other.invokeIndex,
+    `the checker ${name} does not know the function ${other.f}`,
+    {
+      hint: `it reads ${reads.join(', ')}; if ${other.f} is one of them, use --rename ${other.f}=${likeliestFunction(reads, operations)}`,
+    },
   );
 }
 

@@ -2,8 +2,8 @@
  * Returns an operation's output as the type that a claim needs, or throws a `data` error that names
  * the entry.
  */
-import { dataError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
+import { EntryError } from '../../src/core/history/entry-error.ts';
 import { truncatedJson } from './shown.ts';
 
 export function listOutput(operation: Operation): readonly unknown[] {
@@ -29,5 +29,5 @@ export function unexpectedValueError(
   expected: string,
   index: number = invokeIndex,
 ): Error {
-  return dataError(`entry ${index}: ${f} has ${truncatedJson(value)}, expected ${expected}`);
+  return new EntryError(index, `${f} has ${truncatedJson(value)}, expected ${expected}`);
 }

@@ -1,8 +1,8 @@
 /** Parses transactions with their timestamps for `external-times`. */
-import { dataError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { truncatedJson } from '../claims/shown.ts';
 import { unexpectedValueError } from '../claims/values.ts';
+import { EntryError } from '../../src/core/history/entry-error.ts';
 
 export interface TimedTransaction {
   readonly operation: Operation;
@@ -57,8 +57,9 @@ function effectsOf(operation: Operation, steps: unknown): Omit<Contents, 'time'>
   for (const [f, key, value] of steps as readonly (readonly [unknown, string, unknown])[]) {
     if (f === 'w') writes.set(key, value);
     else if (f !== 'r')
-      throw dataError(
-        `entry ${operation.invokeIndex}: unknown step ${truncatedJson(f)}, expected r or w`,
+      throw new EntryError(
+        operation.invokeIndex,
+        `unknown step ${truncatedJson(f)}, expected r or w`,
       );
     else if (!writes.has(key)) reads.push([key, value]);
   }

@@ -10,7 +10,7 @@
  * error reports a malformed history to the user. `meter` counts work and bytes of memory, and
  * throws when the check's budget is spent.
  */
-import { dataError, type DspError } from '../../src/core/errors.ts';
+import { type DspError } from '../../src/core/errors.ts';
 import {
   clientsIn,
   entryTypes,
@@ -30,6 +30,7 @@ import { pairEntries } from '../../src/core/history/paired-entries.ts';
 import { numberOfSmall, numbering } from '../../src/core/data/numbering.ts';
 import { atom } from '../linearizability/models/values.ts';
 import type { Meter } from '../meter.ts';
+import { EntryError } from '../../src/core/history/entry-error.ts';
 import { outcomeCodes } from './transactions.ts';
 
 /** Transactions in the order of their invocations, by the positions of their entries. */
@@ -90,7 +91,7 @@ function rejectNonTransactions(entries: EntryColumns): void {
 }
 
 export const entryError = (entries: EntryColumns, position: number, problem: string): DspError =>
-  dataError(`entry ${indexAt(entries, position)}: ${problem}`);
+  new EntryError(indexAt(entries, position), problem);
 
 /** The list of micro-operations in an entry. Throws a `data` error for anything else. */
 export function mopListAt(entries: EntryColumns, position: number): number {

@@ -9,6 +9,7 @@
  */
 import { DspError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
+import { EntryError } from '../../src/core/history/entry-error.ts';
 import { type CallEffects, callEffectsOf } from './effects.ts';
 import type { Model } from './model.ts';
 import { twins } from './twins.ts';
@@ -109,7 +110,7 @@ export function modelCallOf(
 function atEntry(operation: Operation, thrown: unknown): unknown {
   if (!(thrown instanceof DspError)) return thrown;
   const hint = thrown.hint === undefined ? {} : { hint: thrown.hint };
-  return new DspError('data', `entry ${operation.invokeIndex}: ${thrown.message}`, {
+  return new EntryError(operation.invokeIndex, thrown.message, {
     ...hint,
     cause: thrown,
   });

@@ -7,13 +7,14 @@
  * run is still judged.
  */
 import { flushCompileCache } from 'node:module';
-import { dataError, DspError } from '../core/errors.ts';
+import { dataError } from '../core/errors.ts';
 import { eachEntry, operationCount } from '../core/history/entry-columns.ts';
 import { HistoryTooLarge } from '../core/history/lists.ts';
 import type { Budget } from '../core/seams/checker.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { checkerNameOf } from '../config/definitions/custom-checker-spec.ts';
 import type { ReadHistory } from '../store/formats/history-builder.ts';
+import { EntryError } from '../core/history/entry-error.ts';
 import { serializeError } from './failure.ts';
 import { reportUnexpectedExit } from './unexpected-exit.ts';
 import { importAllCheckers, loadChecker } from './load-checker.ts';
@@ -133,10 +134,8 @@ const tooLarge = (checker: string): TimedCheck => ({
 
 /** Checkers name an invalid entry by its index. For a file, this replaces it with the line. */
 function withLine(thrown: unknown, path: string, { lineOf }: ReadHistory): unknown {
-  if (!(thrown instanceof DspError) || thrown.code !== 'data') return thrown;
-  const [prefix, index] = /^entry (\d+): /.exec(thrown.message) ?? [];
-  if (prefix === undefined) return thrown;
-  const message = `${path}:${lineOf(Number(index))}: ${thrown.message.slice(prefix.length)}`;
+  if (!(thrown instanceof EntryError)) return thrown;
+  const message = `${path}:${lineOf(thrown.index)}: ${thrown.problem}`;
   return dataError(message, thrown.hint, thrown);
 }
 

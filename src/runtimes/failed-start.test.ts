@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
 import { namedPeers } from '../../test/support/named-peers.ts';
 import { nodeId } from '../core/model/ids.ts';
+import { UnansweredProbe } from '../core/host/start-error.ts';
 import { exitedDuringStartup, didNotRespond } from './failed-start.ts';
 
 const server = { node: nodeId(1), system: namedPeers, folder: 'n1' };
@@ -25,12 +26,10 @@ test('the hint for an unexpected response points to the status settings', () => 
 });
 
 test('a port that accepts the probe and does not reply may use TLS; a closed port does not', () => {
-  const hintFor = (cause: string) => didNotRespond(server, 5, new Error(cause)).hint;
-  expect(hintFor('n1:443 did not respond to the probe')).toContain("probe: 'tls'");
-  expect(hintFor('n1:443 closed the connection and did not respond to the probe')).toMatch(
-    /probe: 'tls'.*listenHost/,
-  );
-  expect(hintFor('the connection to n1:443 was refused')).not.toContain('tls');
+  const hintFor = (cause: Error) => didNotRespond(server, 5, cause).hint;
+  expect(hintFor(new UnansweredProbe('n1:443', 'silent'))).toContain("probe: 'tls'");
+  expect(hintFor(new UnansweredProbe('n1:443', 'closed'))).toMatch(/probe: 'tls'.*listenHost/);
+  expect(hintFor(new Error('the connection to n1:443 was refused'))).not.toContain('tls');
 });
 
 test('our own programs get no hint, nor does a server that failed for another reason', () => {

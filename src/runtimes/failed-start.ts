@@ -4,7 +4,7 @@ import { errorOriginOf } from '../core/host/origin.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { usesEnv } from '../core/model/roles.ts';
 import type { System } from '../core/seams/system.ts';
-import { StartError } from '../core/host/start-error.ts';
+import { StartError, UnansweredProbe } from '../core/host/start-error.ts';
 import { isAddressProblem } from './error-line.ts';
 import { hasPlaceholderAddress } from './network/egress/names.ts';
 
@@ -85,7 +85,7 @@ export function didNotRespond(start: FailedStart, timeoutMs: number, reason: unk
       `thrown at ${origin}`,
     );
   const isWrongPort = start.system.plannedRoles !== undefined && /refused/i.test(cause);
-  const advice = isWrongPort ? portHint : withManualLink(silenceHint(cause));
+  const advice = isWrongPort ? portHint : withManualLink(silenceHint(reason));
   return failed(
     start,
     'not-ready',
@@ -94,12 +94,13 @@ export function didNotRespond(start: FailedStart, timeoutMs: number, reason: unk
   );
 }
 
-/** Chooses the advice for a node that did not respond, by the text of the error. */
-function silenceHint(cause: string): string {
-  if (!cause.endsWith('did not respond to the probe'))
-    return /refused|closed/i.test(cause) ? listenHint : statusHint;
+/** Chooses the advice for a node that did not respond. The error may be that of any driver. */
+function silenceHint(reason: unknown): string {
+  const error = rootErrorOf(reason);
+  if (!(error instanceof UnansweredProbe))
+    return /refused|closed/i.test(rootCauseOf(error)) ? listenHint : statusHint;
   // Docker's port forwarding also accepts and closes while the server does not listen.
-  return cause.includes('closed') ? `${probeHint}; otherwise ${listenHint}` : probeHint;
+  return error.ending === 'closed' ? `${probeHint}; otherwise ${listenHint}` : probeHint;
 }
 
 const probeHint = "set probe to the port's protocol, such as probe: 'tls' if it uses TLS";

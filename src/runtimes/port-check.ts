@@ -13,6 +13,7 @@ import type { ClusterSpec } from '../core/seams/runtime.ts';
 import { formatAddress } from '../network/links/addresses.ts';
 import { tryEmptyConnection } from '../network/links/empty-connection.ts';
 import { probeLink } from '../network/links/probe.ts';
+import { UnansweredProbe } from '../core/host/start-error.ts';
 import type { RunningNode } from './running-node.ts';
 
 /** What a runtime can see of a node's client port. */
@@ -49,13 +50,13 @@ export function portCheck(deployment: Deployment, view: PortView): PortCheck {
     const refusal = `the connection to ${endpoint} was refused`;
     if (running.probe) {
       if (await running.probe()) return;
-      throw new Error(`${endpoint} did not respond to the probe`);
+      throw new UnansweredProbe(endpoint, 'silent');
     }
     if (getsHttp(deployment, node)) {
       const link = { from: clientsHost, to: node } as const;
       const probed = await probeLink(link, address, roleAt(deployment, node).probe, timeoutMs);
       if (probed.forward === 'open') return;
-      if (probed.forward === 'silent') throw new Error(`${endpoint} did not respond to the probe`);
+      if (probed.forward === 'silent') throw new UnansweredProbe(endpoint, 'silent');
       if (probed.unconnected) throw new Error(refusal);
       // The port has closed the connection, as it does if it uses TLS.
     }

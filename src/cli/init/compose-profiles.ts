@@ -1,7 +1,7 @@
 /** Chooses a profile for a Compose file in which every service needs one. */
 import { readyMadeFor } from '../../compose/project/images.ts';
-import { noServiceEnabled } from '../../compose/project/profiles.ts';
-import { DspError } from '../../core/errors.ts';
+import { NoServiceEnabled } from '../../compose/project/profiles.ts';
+import { DspError, rootErrorOf } from '../../core/errors.ts';
 import { readWithSamples } from './compose-files.ts';
 import { isTool } from './stock-servers.ts';
 
@@ -21,7 +21,7 @@ export function readWithProfile(
   try {
     return { ...readWithSamples(files, root), profiles: [] };
   } catch (thrown) {
-    if (!(thrown instanceof DspError && thrown.message.endsWith(noServiceEnabled))) throw thrown;
+    if (!(rootErrorOf(thrown) instanceof NoServiceEnabled)) throw thrown;
   }
   const read = (profile: string): Loaded => readWithSamples({ files, profiles: [profile] }, root);
   const profiles = read('*')

@@ -72,9 +72,7 @@ export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefi
     sharesData: compose.stock.length > 0 || addedDatabase !== undefined,
     usesDocker: runtime.usesDocker,
   };
-  const hasProjectCode = roles.some(
-    ({ kind, origin }) => kind === 'own' || origin.startsWith('built '),
-  );
+  const hasProjectCode = roles.some(({ kind, isBuilt }) => kind === 'own' || isBuilt);
   const isService =
     !clientRole ||
     surveyed.api !== undefined ||

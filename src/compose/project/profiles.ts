@@ -1,5 +1,5 @@
 /** Selects the services that run, and checks that their dependencies can be satisfied. */
-import { usageError } from '../../core/errors.ts';
+import { usageError, DspError } from '../../core/errors.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import type { Model } from './model.ts';
 import { dependenciesOf } from './service.ts';
@@ -10,7 +10,11 @@ interface Selection {
   readonly exclude?: readonly string[];
 }
 
-export const noServiceEnabled = 'no service is enabled';
+export class NoServiceEnabled extends DspError {
+  constructor(hint: string) {
+    super('usage', 'no service is enabled', { hint });
+  }
+}
 
 /**
  * Returns the model with only the services that are not excluded, and that have no profile or an
@@ -39,8 +43,7 @@ export function enabledServices(
   if (enabled.length === 0)
     throw all.length === 0
       ? usageError('there are no services')
-      : usageError(
-          noServiceEnabled,
+      : new NoServiceEnabled(
           knownProfiles.length > 0
             ? `check \`exclude\`, or set \`profiles\` to some of: ${knownProfiles.join(', ')}`
             : 'check `exclude`',

@@ -11,6 +11,7 @@ import { realSurroundings, type Surroundings } from '../../core/seams/surroundin
 import type { Address, NodeStatus, ProbeScript } from '../../core/seams/system.ts';
 import { formatAddress } from '../../network/links/addresses.ts';
 import { probeLink } from '../../network/links/probe.ts';
+import { UnansweredProbe } from '../../core/host/start-error.ts';
 import { nodeStatusOf } from './reported-status.ts';
 
 type HealthFunctions = {
@@ -75,12 +76,10 @@ async function requireResponse(
   const { forward, unconnected } = await probeLink(link, address, script, timeoutMs, surroundings);
   if (forward === 'open') return;
   const endpoint = formatAddress(address);
-  if (forward === 'silent') throw new Error(`${endpoint} did not respond to the probe`);
-  throw new Error(
-    unconnected
-      ? `the connection to ${endpoint} was refused`
-      : `${endpoint} closed the connection and did not respond to the probe`,
-  );
+  if (forward === 'silent') throw new UnansweredProbe(endpoint, 'silent');
+  throw unconnected
+    ? new Error(`the connection to ${endpoint} was refused`)
+    : new UnansweredProbe(endpoint, 'closed');
 }
 
 const rejectOnAbort = (signal: AbortSignal): Promise<never> =>

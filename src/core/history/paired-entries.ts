@@ -1,5 +1,4 @@
 /** Converts a history into columns, and pairs its entries. */
-import { dataError } from '../errors.ts';
 import {
   absent,
   clientsIn,
@@ -13,6 +12,7 @@ import {
 } from './entry-columns.ts';
 import type { Entry, EntryColumns } from './entry.ts';
 import { type Operation, operationAt } from './operation.ts';
+import { EntryError } from './entry-error.ts';
 
 /** The history in columns. Throws a `data` error if indexes do not increase or are too large. */
 export const columnsOf = (history: HistoryEntries): EntryColumns =>
@@ -28,9 +28,9 @@ export function columnsOfEntries(entries: readonly Entry[]): EntryColumns {
   for (const [row, entry] of entries.entries()) {
     const { index } = entry;
     if (!(index > lastIndex && index <= indexMax && Number.isInteger(index)))
-      throw dataError(`entry ${index}: indexes of entries must be whole numbers that grow`);
+      throw new EntryError(index, 'indexes of entries must be whole numbers that grow');
     if (!Object.hasOwn(typeNumbers, entry.type))
-      throw dataError(`entry ${index}: type is ${entry.type}, not invoke, ok, fail or info`);
+      throw new EntryError(index, `type is ${entry.type}, not invoke, ok, fail or info`);
     indexes[row] = lastIndex = index;
     pushEntry(columns, entry, numberOfValue(columns, entry.value), entry.timeNs);
   }
@@ -59,7 +59,7 @@ export function pairEntries(columns: EntryColumns): PairedEntries {
   /** By process number: the index in `invoked` of its open operation plus 1, or 0 for none. */
   const open = new Int32Array(processes.length);
   const pairingError = (row: number, problem: string) =>
-    dataError(`entry ${indexAt(columns, row)}: process ${processes[process[row]!]} ${problem}`);
+    new EntryError(indexAt(columns, row), `process ${processes[process[row]!]} ${problem}`);
   let operationCount = 0;
   for (let row = 0; row < length; row++) {
     const processNumber = process[row]!;

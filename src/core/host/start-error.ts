@@ -14,3 +14,14 @@ export class StartError extends DspError {
     this.failure = failure;
   }
 }
+
+/** A port has accepted the connection of a probe, and has sent no response. */
+export class UnansweredProbe extends Error {
+  readonly ending: 'silent' | 'closed';
+
+  constructor(endpoint: string, ending: UnansweredProbe['ending']) {
+    const closing = ending === 'closed' ? 'closed the connection and ' : '';
+    super(`${endpoint} ${closing}did not respond to the probe`);
+    this.ending = ending;
+  }
+}

@@ -4,7 +4,7 @@
  * returns a valid type, and report a failed read as having changed nothing.
  */
 import { asRead } from '../../core/model/error-registry.ts';
-import { harnessError } from '../../core/errors.ts';
+import { DspError, type DspErrorOptions } from '../../core/errors.ts';
 import type { CallInfo, CallTable } from '../../core/seams/calls.ts';
 import type { Session, System } from '../../core/seams/system.ts';
 import type { Substitute, Workload } from '../../core/seams/workload.ts';
@@ -52,7 +52,7 @@ function checkedCall(
 ): (...args: unknown[]) => Promise<unknown> {
   const call = session[name];
   if (typeof call !== 'function')
-    throw harnessError(`${system} offers ${name}, and its session has no such call`);
+    throw new CallMismatch(`${system} offers ${name}, and its session has no such call`);
   return async (...args) => {
     let value: unknown;
     try {
@@ -61,9 +61,16 @@ function checkedCall(
       throw readOnly === true ? asRead(thrown) : thrown;
     }
     if (returns.accepts(value)) return value;
-    throw harnessError(
+    throw new CallMismatch(
       `${system}: ${name} must return ${returns.description}, and returned ${JSON.stringify(value) ?? typeof value}`,
-      'the session that connect opens turns responses of the server into such values',
+      { hint: 'the session that connect opens turns responses of the server into such values' },
     );
   };
+}
+
+/** A session lacks a call that its system offers, or the call returned a value of another type. */
+export class CallMismatch extends DspError {
+  constructor(message: string, options?: DspErrorOptions) {
+    super('harness', message, options);
+  }
 }

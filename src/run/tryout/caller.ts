@@ -1,6 +1,5 @@
 /** The clients of a tryout, which perform a workload's operations at a chosen node. */
 import { isTimeout } from '../../../checkers/availability/error-classes.ts';
-import { DspError } from '../../core/errors.ts';
 import { onThreads } from '../../core/generator/on-threads.ts';
 import { untilCompletion } from '../../core/generator/until.ts';
 import { type Entry, isClient } from '../../core/history/entry.ts';
@@ -9,6 +8,7 @@ import { clientNodes } from '../../core/model/topology.ts';
 import type { Generator } from '../../core/seams/generator.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { type ActiveRun, openRun } from '../phases/active-run.ts';
+import { CallMismatch } from '../clients/session-calls.ts';
 import { CallLog } from './call-log.ts';
 import { TryoutProblem } from './stage.ts';
 
@@ -46,7 +46,7 @@ export function openCaller(run: ActiveRun, workload: Workload, label: string): T
  * further threads use the nodes after `node`.
  */
 export async function performAt(
-  { cluster, clients, interpreter, listeners, resolved, signal }: ActiveRun,
+  { cluster, clients, interpreter, listeners, signal }: ActiveRun,
   node: NodeId,
   operations: Generator,
   threads = 1,
@@ -64,8 +64,7 @@ export async function performAt(
       signal,
     );
   } catch (thrown) {
-    // `checkedCalls` reports a missing call or a wrong return type under the system's name.
-    if (thrown instanceof DspError && thrown.message.startsWith(resolved.system.name))
+    if (thrown instanceof CallMismatch)
       throw new TryoutProblem(
         thrown.message,
         'check `offers`, and the calls that `connect` returns (docs/guides/clients.md)',

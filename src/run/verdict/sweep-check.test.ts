@@ -95,7 +95,7 @@ const hanging = { during: order(9, 'timeout') };
 const error500 = [...order(9, 'HTTP 500'), ...phase('server-error', { id: 9, status: 500 })];
 
 test('a sweep that was cut off gets no general advice, whatever its headline says', async () => {
-  const passed = await judged([{}, {}, {}]);
+  const passed = await judged({}, {}, {});
   const { summary } = passed.checks.find(({ checker }) => checker === 'sweep')!;
   const adviceFor = (outcome: 'cut-off' | 'undecided') =>
     explanationOf({

@@ -3,11 +3,11 @@
  * not start. The links (the proxies that inject network faults) listen on this host, and forward to
  * the nodes' real addresses.
  */
-import { DspError, environmentError } from '../../core/errors.ts';
+import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { clientPortsOf, type Deployment, roleAt, startsNoNode } from '../../core/model/roles.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
-import { freeAddresses } from '../network/loopback.ts';
+import { freeAddresses, PortInUse } from '../network/loopback.ts';
 import { loopbackPerNode, type AddressPlan } from '../network/address-plan.ts';
 
 export const addressPlanWithExternal = (deployment: Deployment): Promise<AddressPlan> =>
@@ -60,7 +60,7 @@ async function atFreePorts(deployment: Deployment): Promise<AddressPlan> {
 /** For mixed runs. Nodes that dsp starts reach an external node by name, at its role's ports. */
 async function besideStarted(deployment: Deployment): Promise<AddressPlan> {
   const addressPlan = await loopbackPerNode(deployment).catch((error: unknown) => {
-    if (!(error instanceof DspError) || !error.message.startsWith('port ')) throw error;
+    if (!(error instanceof PortInUse)) throw error;
     throw environmentError(
       error.message,
       'if a role with addresses listens there, put that port into its addresses, and a free one into ports.client',

@@ -6,7 +6,7 @@
  * ports of 127.0.0.1 are used.
  */
 import { createServer } from 'node:net';
-import { environmentError } from '../../core/errors.ts';
+import { environmentError, DspError } from '../../core/errors.ts';
 import type { Address } from '../../core/seams/system.ts';
 
 export async function freeAddresses(count: number): Promise<Address[]> {
@@ -27,12 +27,18 @@ export async function freeHosts(count: number, ports: readonly number[]): Promis
     takenEverywhere = takenEverywhere.difference(new Set(free));
   }
   const [port] = takenEverywhere;
+  const hint = 'stop the server that listens there; dsp clean ends what earlier runs left behind';
+  if (port !== undefined) throw new PortInUse(port, hint);
   throw environmentError(
-    port === undefined
-      ? `no ${count} loopback addresses with the ports ${ports.join(', ')} free were found in ${hostsTried} tries`
-      : `port ${port} is in use at every loopback address`,
-    'stop the server that listens there; dsp clean ends what earlier runs left behind',
+    `no ${count} loopback addresses with the ports ${ports.join(', ')} free were found in ${hostsTried} tries`,
+    hint,
   );
+}
+
+export class PortInUse extends DspError {
+  constructor(port: number, hint: string) {
+    super('environment', `port ${port} is in use at every loopback address`, { hint });
+  }
 }
 
 /**

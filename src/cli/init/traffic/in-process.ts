@@ -38,11 +38,15 @@ function callsApplicationObject(code: string): boolean {
   return target !== '' && !/url|uri|host|http:|endpoint/i.test(target + definition);
 }
 
-/** Why the code's requests would not pass through dsp; undefined if nothing shows that. */
-export function inProcessReason(file: string, code: string): string | undefined {
-  const client = callsApplicationObject(code)
+/** The name of the test client with which the code calls the application in its own process. */
+export const testClientIn = (file: string, code: string): string | undefined =>
+  callsApplicationObject(code)
     ? 'supertest'
     : testClients.find(([, name, pattern]) => name.test(file) && pattern.test(code))?.[0];
+
+/** Why the code's requests would not pass through dsp; undefined if nothing shows that. */
+export function inProcessReason(file: string, code: string): string | undefined {
+  const client = testClientIn(file, code);
   if (client !== undefined) return `calls the application in process (${client})`;
   return startsServer.test(code) || importsApplication.test(code)
     ? 'starts its own server'

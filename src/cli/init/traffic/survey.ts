@@ -3,7 +3,7 @@ import type { Sourced } from '../detected-facts.ts';
 import { depthOf, type ProjectTree } from '../project-tree.ts';
 import { browserSuites } from './browser-suites.ts';
 import { collectionSuites } from './collections.ts';
-import { inProcessReason } from './in-process.ts';
+import { inProcessReason, testClientIn } from './in-process.ts';
 import { likeliestFirst, sourceSuites } from './source-suites.ts';
 import type { HttpSuite, TestedApplication } from './suite.ts';
 
@@ -53,9 +53,9 @@ function inProcessTest(tree: ProjectTree): Sourced<string> | undefined {
   let fallback: Sourced<string> | undefined;
   for (const from of likeliestFirst(tree.matching(anyTest))) {
     const value = inProcessReason(from, tree.code(from));
-    if (value?.includes('in process')) return { value, from };
-    if (value !== undefined && /\b(fetch|get|post)\(/i.test(tree.code(from)))
-      fallback ??= { value, from };
+    if (value === undefined) continue;
+    if (testClientIn(from, tree.code(from)) !== undefined) return { value, from };
+    if (/\b(fetch|get|post)\(/i.test(tree.code(from))) fallback ??= { value, from };
   }
   return fallback;
 }
