@@ -2,7 +2,7 @@
 import type { RowChange } from '../../src/core/model/explore.ts';
 import { json } from './masks.ts';
 
-/** All columns of an inserted row, those that differ in an updated one, and none of a deleted one. */
+/** All columns of an inserted row, or those that differ in an updated one. */
 export const changedColumns = ({ before, after = {} }: RowChange): string[] =>
   Object.keys(after).filter((column) => !before || !isSameValue(before[column], after[column]));
 

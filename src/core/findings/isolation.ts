@@ -26,7 +26,7 @@ export interface IsolationCycle {
   readonly missingAppend?: MissingAppend;
 }
 
-/** A read lacks an append that had completed before it. If that is `lost`, no read ever shows it. */
+/** A read lacks an append that had completed before it. No read shows one that is `lost`. */
 export interface MissingAppend {
   readonly anomaly: 'lost' | 'missed';
   /** Each transaction is given by the index of its invocation. */
