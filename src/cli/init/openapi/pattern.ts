@@ -52,14 +52,14 @@ export function stringMatching(schema: FlatSchema): string | undefined {
   const pattern = scalarString(schema.fields['pattern']) ?? '';
   if (pattern.length > 1000) return undefined;
   const minLength = Math.min(numericKeyword(schema, 'minLength') ?? 0, lengthMax);
-  for (const alphabet of alphabets)
-    for (const text of candidatesFor(pattern, alphabet, minLength)) {
-      const found = [text, text.padEnd(minLength, text.at(-1))].find(
-        (each) => each !== '' && each.length <= lengthMax && allowsString(schema, each),
-      );
-      if (found !== undefined) return found;
-    }
-  return undefined;
+  const isAllowed = (text: string): boolean =>
+    text !== '' && text.length <= lengthMax && allowsString(schema, text);
+  return (
+    candidatesFor(pattern, minLength).find(isAllowed) ??
+    candidatesFor(pattern, 0)
+      .map((text) => text.padEnd(minLength, text.at(-1)))
+      .find(isAllowed)
+  );
 }
 
 /** Ranges of characters, each as its first and its last. */
@@ -75,34 +75,38 @@ const alphabets: readonly Alphabet[] = [
 ];
 
 /** Limits the work for one string, because nested repeats multiply. */
-const stepsMax = 10_000;
+const stepsMax = 100_000;
 
 /**
  * Generates the same strings every time: first with the first choices and the fewest repeats, then
  * with later and more. They must be checked, because randexp skips lookaheads, and classes that
  * have no character of the alphabet.
  */
-function* candidatesFor(pattern: string, alphabet: Alphabet, minLength: number): Generator<string> {
-  // Loaded on first use, because few schemas have a pattern and no example.
-  const PatternSampler = createRequire(import.meta.url)('randexp') as typeof RandExp;
+function* candidatesFor(pattern: string, minLength: number): Generator<string> {
   try {
-    const sampler = new PatternSampler(withSupportedSyntax(pattern));
-    sampler.defaultRange.subtract(sampler.defaultRange.clone());
-    for (const range of alphabet)
-      sampler.defaultRange.add(range.codePointAt(0)!, range.codePointAt(1));
-    for (let offset = 0; offset <= Math.max(minLength, 1); offset++) {
-      let steps = 0;
-      sampler.randInt = (min, max) => {
-        const choice = Math.min(min + offset, max);
-        steps += choice + 1;
-        if (steps > stepsMax) throw new RangeError('the pattern repeats too much');
-        return choice;
-      };
-      yield sampler.gen();
-    }
+    for (let offset = 0; offset <= Math.max(minLength, 1); offset++)
+      for (const alphabet of alphabets) yield generate(pattern, alphabet, offset);
   } catch (thrown) {
     if (!(thrown instanceof SyntaxError || thrown instanceof RangeError)) throw thrown;
   }
+}
+
+/** Wherever randexp would draw a number, it gets the one `offset` above the lowest. */
+function generate(pattern: string, alphabet: Alphabet, offset: number): string {
+  // Loaded on first use, because few schemas have a pattern and no example.
+  const PatternSampler = createRequire(import.meta.url)('randexp') as typeof RandExp;
+  const sampler = new PatternSampler(withSupportedSyntax(pattern));
+  sampler.defaultRange.subtract(sampler.defaultRange.clone());
+  for (const range of alphabet)
+    sampler.defaultRange.add(range.codePointAt(0)!, range.codePointAt(1));
+  let steps = 0;
+  sampler.randInt = (min, max) => {
+    const choice = Math.min(min + offset, max);
+    steps += choice + 1;
+    if (steps > stepsMax) throw new RangeError('the pattern repeats too much');
+    return choice;
+  };
+  return sampler.gen();
 }
 
 /** randexp knows no lookbehinds and no classes such as `\p{Lu}`, for which one member stands in. */
