@@ -190,6 +190,15 @@ describe('prepare', () => {
     expect(sent.at(-1)).toEqual(['put', '/pets/42', { id: 42, name: '17' }]);
   });
 
+  test.each([
+    ['/movies', 'movieId', ['movie']],
+    ['/statuses', 'status_id', ['status']],
+    ['/roles', 'roleSid', []],
+  ])('calls %s for the field %s to create %j', (path, field, created) => {
+    const paths = { '/a': { post: { requestBody: json({ [field]: {} }) } }, [path]: { post: {} } };
+    expect([...described({ paths }).api!.prepared.keys()]).toEqual(created);
+  });
+
   test('creates both ends of a transfer', async () => {
     const post = { requestBody: json({ slug: {} }), responses: { 201: json({ id: {} }) } };
     const transfer = { requestBody: json({ toWalletId: {}, from_wallet_id: {} }) };

@@ -145,9 +145,13 @@ function isParent(creator: ApiOperation, consumer: ApiOperation, name: string): 
 }
 
 /** Whether the words name the id of what the creator creates, as `orderId` does for `/orders`. */
-const isIdOf = (words: readonly string[], creator: ApiOperation): boolean =>
-  words.join('').endsWith('id') &&
-  referenceStem(words.join('')) === nounStem(collectionOf(creator));
+function isIdOf(words: readonly string[], creator: ApiOperation): boolean {
+  const name = words.join('');
+  const collection = collectionOf(creator);
+  // Without a separate `id`, a plural does not count: `roleSid` is not `rolesId`.
+  if (words.at(-1) !== 'id') return name === `${singularOf(collection)}id`;
+  return referenceStem(name) === nounStem(collection);
+}
 
 /** Whether the name is one end of a transfer, such as `fromWalletId` or `to_wallet_id`. */
 const isTransferParty = (name: string, creator: ApiOperation): boolean =>
