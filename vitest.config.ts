@@ -15,7 +15,7 @@ const alone = ['test/e2e/{bad-starts,clean,docker-host,kills,overloaded-host}.te
 
 /** End-to-end files that take minutes. One that started late would run on while cores are idle. */
 const longest =
-  /\/(docker-ci-jobs|docker-other-daemons|gallery-languages|installation|tutorial)\.test\.ts$/;
+  /\/(docker-ci-jobs|docker-other-daemons|gallery-languages|installation|readme|(raft-)?tutorial)\.test\.ts$/;
 
 /** Files that depend on many parts at once. A long run should show their failures early. */
 const broadest =

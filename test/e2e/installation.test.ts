@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { hasDatabases } from '../support/database-project.ts';
-import { fromCache, packInto, pinVersions } from '../support/npm.ts';
+import { fromCache, gitUrlIn, packInto, pinVersions } from '../support/npm.ts';
 import { blocksOf, runLine } from '../support/walkthrough.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -120,16 +120,6 @@ describe('the path of a clone', () => {
   });
 });
 
-/** A repository of the working tree, so that uncommitted changes are tested too. */
-async function gitUrl(): Promise<string> {
-  const repository = join(folder, 'dsp.git');
-  await execa('git', ['init', '--bare', repository]);
-  const git = execa({ cwd: root, env: { GIT_DIR: repository, GIT_WORK_TREE: root } });
-  await git`git add --all`;
-  await git`git -c user.name=test -c user.email=test@example.com commit -qn --no-gpg-sign -m test`;
-  return `git+file://${repository}`;
-}
-
 /** Runs the commands of a section of the page, in a new project with the packed file. */
 async function follow(heading: string, files: Readonly<Record<string, string>>): Promise<string> {
   const project = fs.mkdtempSync(join(folder, 'project-'));
@@ -151,7 +141,7 @@ test.runIf(canSimulate).each([
     'the packed file',
     () => follow('With a package.json', { 'package.json': '{}', 'dsp.config.mts': config }),
   ],
-  ['a git URL', async () => install(await gitUrl())],
+  ['a git URL', async () => install(await gitUrlIn(folder))],
 ])('%s has types and simulates a database', slow, async (_, installed) => {
   const project = await installed();
   await expectTypes(project);

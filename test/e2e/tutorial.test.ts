@@ -1,58 +1,38 @@
-/** docs/start/tutorial.md, followed block by block in an empty folder, with the packed package. */
+/** docs/start/tutorial.md, followed block by block in an empty folder. */
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { hasDatabases } from '../support/database-project.ts';
 import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.ts';
-import { packInto, pinVersions } from '../support/npm.ts';
-import { applyDiff, blocksOf, runLine } from '../support/walkthrough.ts';
+import { pinVersions } from '../support/npm.ts';
+import { copyProject, follow, install } from '../support/tutorial.ts';
+import { blocksOf, runLine } from '../support/walkthrough.ts';
 
 const [installation, ...steps] = blocksOf('docs/start/tutorial.md');
 const docker = await dockerForTests();
 const timeout = 900_000;
 
 let folder: string;
+let installed: string;
 beforeAll(async () => {
   folder = fs.mkdtempSync(join(tmpdir(), 'dsp-tutorial-'));
-  const project = join(folder, 'checkout');
-  fs.mkdirSync(project);
-  await packInto(project);
-  pinVersions(project);
-  for (const line of installation!.lines) await runLine(line, project);
+  installed = join(folder, 'checkout');
+  await install(installation!.lines, installed);
 }, timeout);
 afterAll(() => fs.rmSync(folder, { recursive: true }));
 
-/** The copies share one installation through hard links. */
-async function copyProject(name: string): Promise<string> {
-  const filter = (path: string): boolean => !path.endsWith('node_modules');
-  fs.cpSync(join(folder, 'checkout'), join(folder, name), { recursive: true, filter });
-  await runLine(`cp -al checkout/node_modules ${name}`, folder);
-  return join(folder, name);
-}
-
 /** Runs only the step that finds the bug, and waits less for the lost payments. */
 const shortSweep = { DSP_OPTION: 'sweep.only=kill:db', DSP_RECOVERY_BOUND_SECONDS: '10' };
-
-const withoutNumbers = (text: string): string => text.replaceAll(/\d[\d,.]*/g, 'N');
-
-/** The first line of each output on the page must be in the real output. */
-async function follow(project: string, envOf: (line: string) => NodeJS.ProcessEnv): Promise<void> {
-  let output = '';
-  for (const { language, lines } of steps) {
-    if (language === 'diff') applyDiff(lines, project);
-    else if (language === 'sh')
-      for (const line of lines) output = await runLine(line, project, envOf(line));
-    else expect(withoutNumbers(output)).toContain(withoutNumbers(lines[0]!));
-  }
-}
 
 const lastPlan = (project: string): unknown =>
   JSON.parse(fs.readFileSync(join(project, 'results/latest/plan.json'), 'utf8'));
 
 test.runIf(hasDatabases())('finds and fixes both bugs as processes', { timeout }, async () => {
-  const project = await copyProject('processes');
-  await follow(project, (line) => (/dsp test +# exit status 1/.test(line) ? shortSweep : {}));
+  const project = await copyProject(installed, 'processes');
+  await follow(steps, project, {
+    envOf: (line) => (/dsp test +# exit status 1/.test(line) ? shortSweep : {}),
+  });
   expect(lastPlan(project)).toMatchObject({ runtime: 'process' });
 });
 
@@ -72,16 +52,18 @@ async function buildWithoutRegistry(project: string, base: string): Promise<void
 }
 
 test.runIf(docker)('finds and fixes both bugs in containers', { timeout }, async () => {
-  const project = await copyProject('containers');
+  const project = await copyProject(installed, 'containers');
   if (imagesForTests['base']) await buildWithoutRegistry(project, imagesForTests['base']);
   const images = Object.entries({ ...imagesForTests, db: process.env['DSP_TEST_POSTGRES_IMAGE'] })
     .flatMap(([name, image]) => (image ? [`${name}=${image}`] : []))
     .join(',');
-  await follow(project, (line) => ({
-    DSP_RUNTIME: 'docker',
-    ...(images !== '' && { DSP_IMAGE: images }),
-    ...(line.includes('dsp test') && shortSweep),
-  }));
+  await follow(steps, project, {
+    envOf: (line) => ({
+      DSP_RUNTIME: 'docker',
+      ...(images !== '' && { DSP_IMAGE: images }),
+      ...(line.includes('dsp test') && shortSweep),
+    }),
+  });
   expect(lastPlan(project)).toMatchObject({ runtime: 'docker' });
   expect(await leftInDocker(docker!, project)).toEqual([]);
 });

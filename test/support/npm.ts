@@ -26,6 +26,16 @@ export async function packInto(folder: string): Promise<string> {
   return join(folder, stdout.trim());
 }
 
+/** A repository of the working tree, so that uncommitted changes are tested too. */
+export async function gitUrlIn(folder: string): Promise<string> {
+  const repository = join(folder, 'dsp.git');
+  await execa('git', ['init', '--bare', repository]);
+  const git = execa({ cwd: root, env: { GIT_DIR: repository, GIT_WORK_TREE: root } });
+  await git`git add --all`;
+  await git`git -c user.name=test -c user.email=test@example.com commit -qn --no-gpg-sign -m test`;
+  return `git+file://${repository}`;
+}
+
 /** The next `npm install` takes what it needs from the checkout's lock, and prunes the rest. */
 export function pinVersions(project: string): void {
   const lock = readFileSync(join(root, 'package-lock.json'), 'utf8');
