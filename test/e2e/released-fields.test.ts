@@ -98,3 +98,11 @@ test.runIf(hasDatabases() && hasNetworks)('an exploration keeps its fields', ful
   await run('explore --only like+like,deposit --seed 1');
   expect(missingFields('explorations')).toEqual([]);
 });
+
+test('a sweep of a cluster keeps its fields', full, async () => {
+  const steps = '--option sweep.only=kill:follower,partition:leader-alone';
+  const sweep = `${simulated} --nemesis sweep ${steps} --nodes 3 --rate 30 --seed 1`;
+  await run(sweep);
+  await run(`${sweep} --bug leader-and-followers/stale-leader-reads --keep-going`);
+  expect(missingFields('clusters')).toEqual([]);
+});
