@@ -6,25 +6,27 @@
  * traces and plain-text errors span many lines. Prose is skipped with a remark. A line that may be
  * a damaged operation is a problem of the file, since skipping it could change the verdict.
  */
-import { errorAtLine, shortJson } from './foreign.ts';
+import type { Scan } from './edn-tokens.ts';
+import { errorAtLine, type RawOperation, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperationLines } from './lines.ts';
 import { isComment, operationWords, plainLine, operationOfLogLine } from './log-line.ts';
 import type { Pieces } from './pieces.ts';
 import { isGap, isProse, noteProse } from './prose.ts';
+import { type LogContext, quickLogReader } from './quick/log-reader.ts';
 
 export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
   const { source } = builder;
-  /** Whether the last log message may continue in the next line. */
-  let isInMessage = false;
+  const context: LogContext = {
+    lastOperation: { text: '', line: 0, prefix: '' },
+    isInMessage: false,
+  };
   /**
    * Whether Jepsen's operation logger has printed an operation yet. From then on, an operation in a
    * line of another logger may be an echo, and is not read.
    */
   let hasOperationLogger = false;
-  /** The last line that was read as an operation. */
-  let lastOperation = { text: '', line: 0 };
-  const last = readOperationLines(pieces, builder, ({ text: raw, line }) => {
+  const readLine = ({ text: raw, line }: Scan): RawOperation | undefined => {
     const text = plainLine(raw);
     if (text === '' || (isComment(text) && !operationLogger.test(text))) return undefined;
     const words = operationWords(text);
@@ -35,30 +37,34 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
       (isFromOperationLogger || !(hasOperationLogger || isMidMessage(words.prefix)))
     ) {
       hasOperationLogger ||= isFromOperationLogger;
-      lastOperation = { text, line };
-      isInMessage = false;
+      context.lastOperation = { text, line, prefix: words.prefix };
+      context.isInMessage = false;
       const operation = operationOfLogLine(words, source, line);
       // An error in plain text, unlike a keyword, may continue in the next lines.
-      isInMessage = typeof operation.error === 'string' && !text.endsWith(`:${operation.error}`);
+      context.isInMessage =
+        typeof operation.error === 'string' && !text.endsWith(`:${operation.error}`);
       return operation;
     }
     // The line is not an operation. Decide whether it is harmless or may be a damaged one.
     const logger = anyLogger.exec(text);
-    isInMessage ||= logger !== null;
-    const isIndented = hasOperationLogger && isInMessage && /^\s/.test(raw);
+    context.isInMessage ||= logger !== null;
+    const isIndented = hasOperationLogger && context.isInMessage && /^\s/.test(raw);
     // Three cases: a new log message, the indented continuation of one, or any other line.
     const mayBeOperation =
       logger !== null
-        ? isDamagedMessage(logger, lastOperation.text, hasOperationLogger)
+        ? isDamagedMessage(logger, context.lastOperation.text, hasOperationLogger)
         : isIndented
           ? typeAndFunction.test(text)
-          : isDamaged(text, lastOperation.text) && !(isInMessage && isPrintedEllipsis(text));
-    if (mayBeOperation || !(isInMessage || isProse(text)))
+          : isDamaged(text, context.lastOperation.text) &&
+            !(context.isInMessage && isPrintedEllipsis(text));
+    if (mayBeOperation || !(context.isInMessage || isProse(text)))
       throw errorAtLine(source, line, `is not a line of a Jepsen log: ${shortJson(text)}`);
-    if (!isInMessage) noteProse(builder, text, line);
+    if (!context.isInMessage) noteProse(builder, text, line);
     return undefined;
-  });
-  if (lastOperation.line === 0 && builder.log.problems.count === 0)
+  };
+  const quick = builder.entries && quickLogReader(builder.entries, context);
+  const last = readOperationLines(pieces, builder, readLine, quick);
+  if (context.lastOperation.line === 0 && builder.log.problems.count === 0)
     throw errorAtLine(
       source,
       1,
@@ -66,7 +72,7 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
       'expected lines such as: 0 :invoke :write 1',
     );
   // A last line without a line break may be cut off: `:ok :read 2` may have been `:ok :read 23`.
-  if (lastOperation.line === last.line)
+  if (context.lastOperation.line === last.line)
     builder.log.remark(
       `${source}:${last.line}: the last line has no line break and may be cut off`,
     );

@@ -14,9 +14,9 @@ export function* piecesOfText(text: string, bytesMax = pieceBytes): Pieces {
   for (let at = 0; at < bytes.length; at += bytesMax) yield bytes.subarray(at, at + bytesMax);
 }
 
-/** An open file, from its current position. */
-export function* piecesOfFile(descriptor: number): Pieces {
-  const buffer = Buffer.allocUnsafe(pieceBytes);
+/** An open file, from its current position. A small `sizeBytes`, if known, saves memory. */
+export function* piecesOfFile(descriptor: number, sizeBytes = 0): Pieces {
+  const buffer = Buffer.allocUnsafe(Math.min(sizeBytes || pieceBytes, pieceBytes));
   for (;;) {
     const bytes = readWhenReady(descriptor, buffer);
     if (bytes === 0) break;
@@ -60,12 +60,13 @@ function* prepend(first: Buffer, others: Pieces): Pieces {
   yield* remaining(others);
 }
 
-/** Copies pieces until there are `bytesMin` bytes, or all. */
+/** At least `bytesMin` bytes, or all. Like a piece, they are valid until the next is read. */
 function firstBytes(pieces: Pieces, bytesMin: number): Buffer {
   let first = Buffer.alloc(0);
   while (first.length < bytesMin) {
     const { value } = pieces.next();
     if (value === undefined) break;
+    if (first.length === 0 && value.length >= bytesMin) return value;
     first = Buffer.concat([first, value]);
   }
   return first;

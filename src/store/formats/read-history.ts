@@ -56,10 +56,13 @@ export function readHistoryFile(
   try {
     if (path === standardInput)
       return readPieces(unpacked(piecesOfFile(0), path), path, format, options);
-    const files = filesOf(path);
+    const stats = statSync(path);
+    const files = filesOf(path, stats.isDirectory());
     const source = files.length === 1 ? files[0]! : path;
-    const bytes = files.reduce((sum, file) => sum + statSync(file).size, 0);
-    const pieces = piecesOfFiles(files);
+    const bytes = stats.isFile()
+      ? stats.size
+      : files.reduce((sum, file) => sum + statSync(file).size, 0);
+    const pieces = piecesOfFiles(files, stats.isFile() ? bytes : undefined);
     try {
       const remark = choiceAmongTests(path, source);
       return readPieces(unpacked(pieces, source), source, format, options, { bytes, remark });
@@ -129,13 +132,13 @@ const capacityFor = (bytes: number, bytesEach: number, roomMax: number): number 
 // initial capacities ("room") for both.
 const bytesPerEntry = 48;
 const bytesPerItem = 6;
-const roomMin = 2 ** 10;
+const roomMin = 2 ** 8;
 const roomMax = 2 ** 23;
 const listRoomMax = 2 ** 26;
 
 /** The files to read, in order: the history in a folder, or the file itself. */
-function filesOf(path: string): readonly string[] {
-  if (statSync(path).isDirectory()) {
+function filesOf(path: string, isFolder: boolean): readonly string[] {
+  if (isFolder) {
     const candidates = historyCandidatesIn(path);
     if (candidates.length === 0) throw dataError(`${path}: is a folder, not a history file`);
     const headOf = (name: string): Buffer => headOfFile(join(path, name));
@@ -165,11 +168,11 @@ function headOfFile(file: string): Buffer {
   return head;
 }
 
-function* piecesOfFiles(files: readonly string[]): Pieces {
+function* piecesOfFiles(files: readonly string[], sizeBytes?: number): Pieces {
   for (const file of files) {
     const descriptor = openSync(file, 'r');
     try {
-      yield* Iterator.from(piecesOfFile(descriptor));
+      yield* Iterator.from(piecesOfFile(descriptor, sizeBytes));
     } finally {
       closeSync(descriptor);
     }

@@ -31,6 +31,9 @@ function readQuickly(text: string, format: FormatName) {
 const readCompletely = (text: string, format: FormatName) =>
   read(text, format, () => ({ entries: undefined }));
 
+const usually = <T>(...[usual, ...others]: readonly [T, ...T[]]) =>
+  fc.oneof({ weight: 12, arbitrary: fc.constant(usual) }, fc.constantFrom(usual, ...others));
+
 /** Mostly a plain operation, so that both readers have their turns. */
 const operations = (format: FormatName, isOwn: boolean) => {
   const isEdn = format === 'edn' || format === 'porcupine-kv';
@@ -43,8 +46,6 @@ const operations = (format: FormatName, isOwn: boolean) => {
     process: String(index % 3),
     f: word(functions[0]!),
   });
-  const usually = <T>(...[usual, ...others]: readonly [T, ...T[]]) =>
-    fc.oneof({ weight: 12, arbitrary: fc.constant(usual) }, fc.constantFrom(usual, ...others));
   const values = fc.oneof(
     fc.nat(9).map(String),
     fc.constantFrom(
@@ -110,7 +111,74 @@ describe.each([
   });
 });
 
+const logPrefixes = [
+  '',
+  'INFO  jepsen.util - ',
+  'INFO app - ',
+  'INFO [2020-01-02 03:04:05,678] jepsen.util - ',
+];
+
+/** Mostly an operation that fits those before it. */
+const logLines = (usualPrefix: string) =>
+  fc
+    .record({
+      prefix: usually(
+        usualPrefix,
+        ...logPrefixes,
+        '; ',
+        '  ',
+        '12 ',
+        'INFO jepsen.core - saw ',
+        'é ',
+      ),
+      process: usually('', '0', '07', '-1', '9999999', '99999999', ':nemesis'),
+      type: usually('', 'invoke', 'ok', 'OK'),
+      outcome: fc.constantFrom('ok', 'fail', 'info'),
+      f: usually('read', 'write', 'a/b', 'cas?'),
+      value: fc.oneof(
+        fc.constantFrom('nil', '3', '[1 2]', '[4 nil]', ':timed-out'),
+        fc.constantFrom('', '-7', '"x"', ':nil', ':1', '[[:r 1 [2]]]', '[1 2', ':a :b'),
+        ednValues.map(({ text }) => text),
+      ),
+      space: usually('\t', ' ', ' \t '),
+      end: usually('\n', '\r\n', ' \n', '', '\t:timeout\n', '\tno leader\n', ']\n'),
+      after: usually(
+        '',
+        '\n',
+        'WARN jepsen.core - failed\n',
+        '\tat a.b(C)\n',
+        'Some words here.\n',
+        `${usualPrefix}1\n`,
+      ),
+    })
+    .map(({ prefix, process, type, outcome, f, value, space, end, after }) => (index: number) => {
+      const usualType = Math.floor(index / 3) % 2 === 0 ? 'invoke' : outcome;
+      const words = [process || index % 3, `:${type || usualType}`, `:${f}`, value];
+      return prefix + words.join(space) + end + after;
+    });
+
+test.each(logPrefixes)(
+  'both readers give the same history of a log with the prefix "%s"',
+  (prefix) => {
+    const lines = fc.array(logLines(prefix), { minLength: 6, maxLength: 20 });
+    fc.assert(
+      fc.property(lines, (written) => {
+        const first = `${prefix}:nemesis :info :start nil\n`;
+        const text = first + written.map((line, index) => line(index)).join('');
+        expect(readQuickly(text, 'jepsen-log').history).toEqual(readCompletely(text, 'jepsen-log'));
+      }),
+      { numRuns: scaled(2000) },
+    );
+  },
+);
+
 test.each([
+  ['jepsen-log', '0\t:invoke\t:cas\t[1 2]', '0\t:ok\t:cas\t[1 2]'],
+  [
+    'jepsen-log',
+    'INFO jepsen.util - 0 :invoke :read nil',
+    'INFO jepsen.util - 0 :fail :read :timed-out',
+  ],
   [
     'edn',
     '{:process 0, :type :invoke, :f :write, :value [7 1]}',

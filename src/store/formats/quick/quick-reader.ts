@@ -14,8 +14,7 @@ import { leftOut } from '../admission.ts';
 import type { HistoryInProgress } from '../in-progress.ts';
 import { needsValue } from '../needed-values.ts';
 import { bits, emptyQuickRecord, type QuickRecord, readQuickRecord, tablesOf } from './record.ts';
-import { textNumbers } from './text-numbers.ts';
-import { codes, type ByteCursor, unusual } from './values.ts';
+import { codes, type ByteCursor, byteCursor, pointAt } from './values.ts';
 
 export interface QuickForm {
   readonly notation: 'edn' | 'json';
@@ -40,15 +39,7 @@ export interface QuickReader {
 export function quickReader(entries: HistoryInProgress | undefined, form: QuickForm): QuickReader {
   if (entries === undefined) return { line: 0, read: (_, from) => from };
   const { columns } = entries;
-  const cursor: ByteCursor = {
-    bytes: Buffer.alloc(0),
-    view: new DataView(new ArrayBuffer(0)),
-    at: 0,
-    isJson: form.notation === 'json',
-    columns,
-    strings: textNumbers(columns.numberings.values, true),
-    nullNumber: unusual,
-  };
+  const cursor = byteCursor(columns, form.notation === 'json');
   const tables = tablesOf(columns);
   const record = emptyQuickRecord();
   /** Adds the operation at the cursor. Returns false, and adds no entry, if it is not simple. */
@@ -68,10 +59,7 @@ export function quickReader(entries: HistoryInProgress | undefined, form: QuickF
   const reader: QuickReader = {
     line: 0,
     read(bytes, from, end) {
-      if (cursor.bytes !== bytes) {
-        cursor.bytes = bytes;
-        cursor.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-      }
+      if (cursor.bytes !== bytes) pointAt(cursor, bytes);
       cursor.at = from;
       for (;;) {
         const begin = cursor.at;

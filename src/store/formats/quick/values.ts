@@ -12,7 +12,7 @@ import { numberOfPlain, type GrowingColumns } from '../../../core/history/entry-
 import { addItem, beginList, endList, noValue } from '../../../core/history/lists.ts';
 import { isSmall, numberOfSmall, smallMax } from '../../../core/data/numbering.ts';
 import { isDelimiter } from '../edn-tokens.ts';
-import { hashed, numberOfText, type TextNumbers } from './text-numbers.ts';
+import { hashed, numberOfText, type TextNumbers, textNumbers } from './text-numbers.ts';
 
 /** A position in a buffer. There is a line break at or after it, which stops every loop. */
 export interface ByteCursor {
@@ -29,6 +29,22 @@ export interface ByteCursor {
 
 /** Returned for a value that is not simple. The cursor's position is then unspecified. */
 export const unusual = noValue;
+
+/** A cursor that has no bytes until `pointAt` is called. */
+export const byteCursor = (columns: GrowingColumns, isJson: boolean): ByteCursor => ({
+  bytes: Buffer.alloc(0),
+  view: new DataView(new ArrayBuffer(0)),
+  at: 0,
+  isJson,
+  columns,
+  strings: textNumbers(columns.numberings.values, true),
+  nullNumber: unusual,
+});
+
+export function pointAt(cursor: ByteCursor, bytes: Buffer): void {
+  cursor.bytes = bytes;
+  cursor.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+}
 
 export const codes = {
   tab: 9,
