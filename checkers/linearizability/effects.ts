@@ -33,12 +33,11 @@ export function callEffectsOf(
     return known ?? numbers.size - 1;
   };
   const effects = noEffects(calls.length);
-  let anyUndeclared = false;
   for (let number = 0; number < calls.length; number++) {
     const effect = model.effect(calls[number]);
     if (effect === undefined) {
       effects.undeclared[number] = 1;
-      anyUndeclared = true;
+      effects.anyUndeclared = true;
       continue;
     }
     if ('needs' in effect) effects.needs[number] = numberOf(effect.needs);
@@ -46,7 +45,8 @@ export function callEffectsOf(
     if ('leaves' in effect && readOnly[number] === 0)
       effects.leaves[number] = numberOf(effect.leaves);
   }
-  return { ...effects, values: numbers.size, anyUndeclared };
+  effects.values = numbers.size;
+  return effects;
 }
 
 const noEffects = (length: number) => ({
@@ -54,19 +54,21 @@ const noEffects = (length: number) => ({
   forbids: new Int32Array(length).fill(noState),
   leaves: new Int32Array(length).fill(noState),
   undeclared: new Uint8Array(length),
+  values: 0,
+  anyUndeclared: false,
 });
 
 /** The effects of the operations with these numbers, in this order. */
 export function effectsAt(effects: CallEffects, numbers: Int32Array): CallEffects {
   const picked = noEffects(numbers.length);
-  let anyUndeclared = false;
+  picked.values = effects.values;
   for (let i = 0; i < numbers.length; i++) {
     const number = numbers[i]!;
     picked.needs[i] = effects.needs[number]!;
     picked.forbids[i] = effects.forbids[number]!;
     picked.leaves[i] = effects.leaves[number]!;
     picked.undeclared[i] = effects.undeclared[number]!;
-    if (effects.undeclared[number] === 1) anyUndeclared = true;
+    if (effects.undeclared[number] === 1) picked.anyUndeclared = true;
   }
-  return { ...picked, values: effects.values, anyUndeclared };
+  return picked;
 }

@@ -24,17 +24,22 @@ export const headNode = 0;
 export function entryList(events: Int32Array, operations: number): EntryList {
   const nodes = events.length + 1;
   const list: EntryList = {
-    next: Int32Array.from({ length: nodes }, (_, node) => (node + 1) % nodes),
-    previous: Int32Array.from({ length: nodes }, (_, node) => (node + nodes - 1) % nodes),
+    next: new Int32Array(nodes),
+    previous: new Int32Array(nodes),
     at: new Int32Array(nodes),
     callOf: new Int32Array(operations),
     returnOf: new Int32Array(operations),
   };
-  for (const [index, event] of events.entries()) {
-    list.at[index + 1] = event;
-    if (event >= 0) list.callOf[event] = index + 1;
-    else list.returnOf[~event] = index + 1;
+  for (let node = 1; node < nodes; node++) {
+    const event = events[node - 1]!;
+    list.next[node - 1] = node;
+    list.previous[node] = node - 1;
+    list.at[node] = event;
+    if (event >= 0) list.callOf[event] = node;
+    else list.returnOf[~event] = node;
   }
+  list.next[nodes - 1] = headNode;
+  list.previous[headNode] = nodes - 1;
   return list;
 }
 

@@ -39,19 +39,40 @@ export interface ProblemParts extends Omit<Problem, 'operations' | 'calls'> {
   readonly calls: () => readonly unknown[];
 }
 
-/** A problem that computes its operations and calls on first use. */
-export function problemWith(parts: ProblemParts): Problem {
-  let operations: readonly Operation[] | undefined;
-  let calls: readonly unknown[] | undefined;
-  return {
-    ...parts,
-    get operations() {
-      return (operations ??= parts.operations());
-    },
-    get calls() {
-      return (calls ??= parts.calls());
-    },
-  };
+/** A problem that computes its operations and calls on first use. A spread omits those two. */
+export const problemWith = (parts: ProblemParts): Problem => new LazyProblem(parts);
+
+/** A class, because V8 stores an object literal with getters as a slow dictionary. */
+class LazyProblem implements Problem {
+  readonly model: Model;
+  readonly size: number;
+  readonly required: number;
+  readonly readOnly: Uint8Array;
+  readonly effects: CallEffects | undefined;
+  readonly twin: Int32Array;
+  readonly events: Int32Array;
+  readonly #parts: ProblemParts;
+  #operations: readonly Operation[] | undefined;
+  #calls: readonly unknown[] | undefined;
+
+  constructor(parts: ProblemParts) {
+    this.model = parts.model;
+    this.size = parts.size;
+    this.required = parts.required;
+    this.readOnly = parts.readOnly;
+    this.effects = parts.effects;
+    this.twin = parts.twin;
+    this.events = parts.events;
+    this.#parts = parts;
+  }
+
+  get operations(): readonly Operation[] {
+    return (this.#operations ??= this.#parts.operations());
+  }
+
+  get calls(): readonly unknown[] {
+    return (this.#calls ??= this.#parts.calls());
+  }
 }
 
 /** An operation that may become part of a problem. */

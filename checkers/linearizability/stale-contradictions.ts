@@ -41,5 +41,6 @@ function withEarlyReads(problem: Problem): Problem {
     ...problem.events.filter((event) => !isReadCall(event)),
   ]);
   // This renumbers the operations in the new order of their calls, as the engines expect.
-  return relax({ ...problem, events }, everythingOf(problem)).problem;
+  const reordered = { ...problem, operations: problem.operations, calls: problem.calls, events };
+  return relax(reordered, everythingOf(problem)).problem;
 }

@@ -27,15 +27,17 @@ export function usefulOperations(
     if (undeclared[number] === 1 || forbids[number]! >= 0) return numbers;
     if (needs[number]! >= 0) needed[needs[number]!]!++;
   }
-  let useful = numbers;
+  const useful = numbers.slice();
+  let length = useful.length;
   // Repeat until nothing more is removed, because a removed operation no longer needs its value.
-  for (let before = -1; useful.length !== before;) {
-    before = useful.length;
-    useful = useful.filter((number, i) => {
-      if (i < required || leaves[number]! < 0 || needed[leaves[number]!]! > 0) return true;
-      if (needs[number]! >= 0) needed[needs[number]!]!--;
-      return false;
-    });
+  for (let before = -1; length !== before;) {
+    before = length;
+    length = required;
+    for (let i = required; i < before; i++) {
+      const number = useful[i]!;
+      if (leaves[number]! < 0 || needed[leaves[number]!]! > 0) useful[length++] = number;
+      else if (needs[number]! >= 0) needed[needs[number]!]!--;
+    }
   }
-  return useful;
+  return length === useful.length ? useful : useful.slice(0, length);
 }

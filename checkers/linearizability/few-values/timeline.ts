@@ -45,13 +45,13 @@ export function timelineOf({ effects, events, size, required }: Problem): Timeli
   const returns: Return[] = [];
   const writers: number[][] = [];
   for (let value = 0; value < effects.values; value++) writers.push([]);
-  const open: number[] = [];
+  let open: number[] = [];
   let bitsInUse = 0;
   for (let event = 0; event < events.length; event++) {
     const operation = events[event]!;
     if (operation < 0) {
-      open.splice(open.indexOf(~operation), 1);
-      returns.push({ operation: ~operation, event, open: [~operation].concat(open) });
+      returns.push({ operation: ~operation, event, open: withFirst(open, ~operation) });
+      open = returns.at(-1)!.open.slice(1);
       bitsInUse &= ~bitOf[~operation]!;
       continue;
     }
@@ -67,4 +67,12 @@ export function timelineOf({ effects, events, size, required }: Problem): Timeli
     bitsInUse |= lowestFreeBit;
   }
   return { needs, forbids, leaves, calledAt, bitOf, returns, writers };
+}
+
+/** A copy in which `first` has moved to the front. */
+function withFirst(operations: readonly number[], first: number): number[] {
+  const moved = operations.slice();
+  for (let i = operations.indexOf(first); i > 0; i--) moved[i] = moved[i - 1]!;
+  moved[0] = first;
+  return moved;
 }

@@ -99,7 +99,7 @@ export const entryCount = (history: HistoryEntries): number =>
 
 /** Indexed by a process's number: 1 for a client. */
 export const clientsIn = ({ processes }: EntryColumns): Uint8Array =>
-  Uint8Array.from(processes, (each) => (isClient(each) ? 1 : 0));
+  new Uint8Array(processes.map((each) => (isClient(each) ? 1 : 0)));
 
 export function operationCount(columns: EntryColumns): number {
   const { length, type, process } = columns;
