@@ -8,9 +8,9 @@
  */
 import { unclassified } from '../../src/core/findings/finding-title.ts';
 import { usageError } from '../../src/core/errors.ts';
-import { entryCount, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import { entryCount } from '../../src/core/history/entry-columns.ts';
 import { nearestHint } from '../../src/core/text/nearest.ts';
-import type { Budget, PartialResultListener } from '../../src/core/seams/checker.ts';
+import type { Budget, CheckInput, PartialResultListener } from '../../src/core/seams/checker.ts';
 import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import { BudgetEnded } from '../meter.ts';
@@ -66,9 +66,9 @@ export function linearizable<State, Call>(
     ...(typeof model === 'string'
       ? { spec: { checker: 'linearizable', options: { model, ...options } } }
       : {}),
-    check({ history }, budget, found) {
-      const fitting = model === 'kv' && hasVersionedCalls(history) ? versionedKv : chosen;
-      return judge(fitting, history, options, budget, found);
+    check(input, budget, found) {
+      const fitting = model === 'kv' && hasVersionedCalls(input.history) ? versionedKv : chosen;
+      return judge(fitting, input, options, budget, found);
     },
   };
 }
@@ -91,18 +91,19 @@ function registeredModel(model: ModelName, options: ModelOptions): Model {
  */
 function judge(
   model: Model,
-  history: HistoryEntries,
+  input: CheckInput,
   { engine = 'dsp', failedIsEvidence = false, counterexamples = true }: LinearizableOptions,
   budget: Budget,
   found: PartialResultListener = () => undefined,
 ): CheckResult {
+  const { history } = input;
   const limits = searchLimitsOf(budget);
   try {
     const decided = decide(model, history, { engine, failedIsEvidence }, budget);
     if (decided.isVacuous) return vacuousResult(decided.operations);
     // A user's own model may be inconsistent, so its violations are reported only once proven.
     if (decided.violations.length > 0 && model.isOwn !== true) found(unexplained(decided));
-    return explain(engine, history, decided, limits, counterexamples);
+    return explain(engine, input, decided, limits, counterexamples);
   } catch (thrown) {
     if (!(thrown instanceof BudgetEnded)) throw thrown;
     return unread(entryCount(history));
@@ -131,7 +132,7 @@ function unexplained(decided: Decided): CheckResult {
  */
 function explain(
   engine: EngineName,
-  history: HistoryEntries,
+  { history, isSummaryOnly = false }: CheckInput,
   decided: Decided,
   limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
@@ -143,11 +144,12 @@ function explain(
     const unconfirmedCount = findings.length - proven.length;
     const count = violations.length - unconfirmedCount;
     if (!counterexamples) return violatedResult(decided, count, proven);
-    const all = findingsOfEveryKind(history, decided, proven, {
+    const search = {
       engine: engines[engine],
       limits,
       explain: explainer(engine, parts, limits, true),
-    });
+    };
+    const all = findingsOfEveryKind(history, decided, proven, search, isSummaryOnly);
     const isCutShort =
       performance.now() > limits.deadlineMs ||
       decided.undecided.some(({ outcome }) => outcome.by !== 'steps');

@@ -14,16 +14,22 @@ import { registerLosses } from './lost-writes.ts';
 import { findingsOfOtherTitles, type TitleSearch } from './other-titles.ts';
 import { withStaleTitle } from './stale-contradictions.ts';
 
-/** `first` are the earliest violations. The result begins with a violation. */
+/**
+ * `first` are the earliest violations. The result begins with a violation, which becomes the
+ * summary and does not depend on `isSummaryOnly`.
+ */
 export function findingsOfEveryKind(
   history: HistoryEntries,
   decided: Decided,
   first: readonly Finding[],
   search: TitleSearch,
+  isSummaryOnly: boolean,
 ): Finding[] {
   // The history of another tool has no phases, and no gate depends on its kinds.
   if (!marksIn(history).some(({ process }) => process === phaseProcess))
-    return [...first, ...findingsOfOtherTitles(decided, first, search)];
+    return isSummaryOnly
+      ? [...first]
+      : [...first, ...findingsOfOtherTitles(decided, first, search)];
   const { limits, explain } = search;
   const meter = meterOf({ ...limits, timeMsMax: limits.deadlineMs - performance.now() });
   const losses = registerLosses(history, decided, explain, meter);

@@ -11,13 +11,17 @@ import { terminalLine } from './paint.ts';
  * removed.
  */
 export function textTableLines(rows: readonly (readonly string[])[], indent = ''): string[] {
+  const cellWidths = rows.map((row) => row.map(width));
   const widths: number[] = [];
-  for (const row of rows) {
-    for (const [column, cell] of row.entries())
-      widths[column] = Math.max(widths[column] ?? 0, width(cell));
-  }
+  for (const row of cellWidths)
+    for (const [column, cellWidth] of row.entries())
+      widths[column] = Math.max(widths[column] ?? 0, cellWidth);
+  const padding = (row: number, column: number): string =>
+    ' '.repeat(widths[column]! - cellWidths[row]![column]!);
   return rows
-    .map((row) => indent + row.map((cell, column) => pad(cell, widths[column]!)).join('  '))
+    .map(
+      (cells, row) => indent + cells.map((cell, column) => cell + padding(row, column)).join('  '),
+    )
     .map((line) => line.trimEnd());
 }
 
@@ -47,6 +51,3 @@ export function wrappedTable(
 }
 
 const width = (cell: string): number => stripVTControlCharacters(terminalLine(cell)).length;
-
-const pad = (cell: string, columnWidth: number): string =>
-  cell + ' '.repeat(columnWidth - width(cell));

@@ -40,6 +40,8 @@ export interface CheckFileOptions extends ReadOptions {
    * The folder of the run that the history belongs to; checkers then also get its traces and logs.
    */
   readonly runFolder?: string;
+  /** The row's findings will not be shown, so those after the first may be left out. */
+  readonly isSummaryOnly?: boolean;
   /** Called when a violation is certain, before its counterexample is searched for. */
   readonly onViolation?: (() => void) | undefined;
 }
@@ -95,7 +97,8 @@ export async function checkFileBy(
       runFolder === undefined
         ? { kind: 'file', path: file, format, strict, independent, rename }
         : { kind: 'run', folder: runFolder };
-    const request = { source, checks: [specOf(options)], budget };
+    const { isSummaryOnly = false } = options;
+    const request = { source, checks: [specOf(options)], budget, isSummaryOnly };
     const judgement = await judge.judge(request, options.onViolation);
     const row = toRow(file, judgement);
     return runFolder === undefined ? withNilHint(row) : row;

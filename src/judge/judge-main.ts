@@ -51,7 +51,13 @@ const importCodeForRuns = () =>
   ]);
 
 /** Loads the history, runs the checks, and sends each result to the parent. */
-async function judge({ source, checks, budget, config }: JudgeRequest): Promise<void> {
+async function judge({
+  source,
+  checks,
+  budget,
+  config,
+  isSummaryOnly = false,
+}: JudgeRequest): Promise<void> {
   await parentWatchStarted;
   const checkers = await Promise.all(
     checks.map((spec) => loadChecker(spec, () => workloadsOf(config))),
@@ -68,7 +74,7 @@ async function judge({ source, checks, budget, config }: JudgeRequest): Promise<
   await send({ kind: 'loaded', operations, torn, problems, ...runFields });
   await runChecks(
     checkers,
-    { ...input, checkers: checks.map(checkerNameOf) },
+    { ...input, checkers: checks.map(checkerNameOf), isSummaryOnly },
     budgetBeside(input, budget),
     (check) => send({ kind: 'checked', check: toSendable(check, source, input.history) }),
     // Sent at once, because the checker may exhaust the memory without returning to the event loop.

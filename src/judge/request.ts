@@ -2,14 +2,14 @@
  * A request to the judge and its response. Both are plain data, because they are sent between
  * processes. The judge turns names into checkers and paths into histories.
  */
-import type { Budget, CheckerSpec } from '../core/seams/checker.ts';
+import type { Budget, CheckerSpec, CheckInput } from '../core/seams/checker.ts';
 import type { CheckResult } from '../core/findings/verdict.ts';
 import type { Problems } from '../store/formats/problems.ts';
 import type { SerializedError } from './failure.ts';
 import type { Outline } from './outline.ts';
 import type { FormatChoice, ReadOptions } from '../store/formats/read-history.ts';
 
-export interface JudgeRequest {
+export interface JudgeRequest extends Pick<CheckInput, 'isSummaryOnly'> {
   readonly source: CheckSource;
   readonly checks: readonly CheckerSpec[];
   /** The path of the configuration file with user-defined checkers. */

@@ -130,8 +130,9 @@ export class Check extends DspCommand {
       if (standardInputs.has(path)) return standardInput;
       return meansRun(path) ? findRun(path, out) : path;
     });
+    const hasRuns = paths.some(isDspFolder);
     // Histories need no configuration file, so a broken one must not fail their check.
-    const needsConfig = flags.config !== undefined || paths.some(isDspFolder);
+    const needsConfig = flags.config !== undefined || hasRuns;
     const options = {
       checker: flags.checker,
       ...present({
@@ -147,6 +148,7 @@ export class Check extends DspCommand {
       strict: flags.strict,
       independent: independentOf(flags.independent),
       onViolation: paths.length === 1 ? noteViolation : undefined,
+      isSummaryOnly: paths.length > 1 && !flags.json,
       planned: present({ checkBudgetSeconds: seconds, checkMemoryMegabytes: megabytes }),
       budget: {
         timeMsMax: (seconds ?? secondsDefault) * 1000,
@@ -180,6 +182,8 @@ export class Check extends DspCommand {
     }
     await using judge = judgingSmallFilesHere(
       openJudge({ ...options.budget, stdin: piped > 0 ? 'inherit' : 'ignore' }),
+      // Judging a run is not a short job, so files beside it are checked one by one.
+      hasRuns ? [] : paths,
     );
     const rows: CheckRow[] = [];
     let reportStatus: number = exitStatus.valid;

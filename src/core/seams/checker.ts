@@ -23,6 +23,8 @@ export interface CheckInput {
   readonly logs?: () => readonly NodeLog[];
   /** The names of all checkers that get this input. Those that read the traces share one pass. */
   readonly checkers?: readonly string[];
+  /** Only the verdict and the summary are shown, so findings after the first may be left out. */
+  readonly isSummaryOnly?: boolean;
 }
 
 /** One log file of one node. */
