@@ -1,11 +1,12 @@
 /**
  * CPU seconds of whole processes of the packed package, beside a peer:
- * `npm run bench:whole-process -- [OPERATIONS] [ROUNDS]`, by default a million and 5.
+ * `npm run bench:whole-process -- [OPERATIONS] [ROUNDS]`, by default a million and 5. `--only PART`
+ * measures one of these parts:
  *
- * - The start of dsp, beside a bare Node.
- * - Two key-value logs, beside Porcupine with a reader that was written for them.
- * - The etcd logs that come with Porcupine: their verdicts, and dsp's counterexamples beside
- *   Porcupine's visualizations.
+ * - `start`: the start of dsp, beside a bare Node.
+ * - `large`: two key-value logs, beside Porcupine with a reader that was written for them.
+ * - `etcd`: the etcd logs that come with Porcupine: their verdicts, and dsp's counterexamples
+ *   beside Porcupine's visualizations.
  */
 import {
   closeSync,
@@ -20,12 +21,20 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { installPacked } from './packed.ts';
 import { hasIt, openPorcupine, type Porcupine } from './porcupine.ts';
 import { compare, type Contender } from './side-by-side.ts';
 import { simulatedHistory, type SimulatedHistory } from './simulated-history.ts';
 
-const [operations = 1_000_000, rounds = 5] = process.argv.slice(2).map(Number);
+const parts = ['start', 'large', 'etcd'];
+const { values: flags, positionals } = parseArgs({
+  options: { only: { type: 'string' } },
+  allowPositionals: true,
+});
+const chosen = parts.filter((part) => part === (flags.only ?? part));
+if (chosen.length === 0) throw new Error(`--only takes one of ${parts.join(', ')}`);
+const [operations = 1_000_000, rounds = 5] = positionals.map(Number);
 const project = mkdtempSync(join(tmpdir(), 'dsp-bench-'));
 
 const firstWord = (stdout: string): string => /^[\w-]*/.exec(stdout)![0];
@@ -116,6 +125,18 @@ function compareEtcdLogs(dsp: readonly string[], { program, moduleFolder }: Porc
       ...contender('dsp check', ...dsp, 'check', ...logs, '--model', 'cas-register'),
       verdictOf: (stdout: string) => String(stdout.match(/^invalid/gm)?.length),
     },
+    {
+      ...contender(
+        'dsp check --json',
+        ...dsp,
+        'check',
+        ...logs,
+        '--model',
+        'cas-register',
+        '--json',
+      ),
+      verdictOf: (stdout: string) => String(stdout.match(/"verdict": "invalid"/g)?.length),
+    },
     library('dsp as a library', `linearizable('cas-register')`, ...logs),
   ];
   compare('the same with counterexamples', explained, rounds, project);
@@ -126,9 +147,9 @@ try {
   await using porcupine = hasIt(rival) ? rival : undefined;
   if (!hasIt(rival)) console.warn(`!!! ${rival.missing}; only our own times are measured`);
   const dsp = [process.execPath, await installPacked(project)];
-  compareStarts(dsp);
-  compareLargeLogs(dsp, porcupine);
-  if (porcupine !== undefined) compareEtcdLogs(dsp, porcupine);
+  if (chosen.includes('start')) compareStarts(dsp);
+  if (chosen.includes('large')) compareLargeLogs(dsp, porcupine);
+  if (chosen.includes('etcd') && porcupine !== undefined) compareEtcdLogs(dsp, porcupine);
 } finally {
   rmSync(project, { recursive: true });
 }
