@@ -33,7 +33,8 @@ export async function staleRows(input: CheckInput, budget: Budget): Promise<read
     const history = { header: input.history.header, entries, torn: false };
     const timeMsMax = deadlineMs - performance.now();
     if (timeMsMax <= 0) return [...sample(), unfinishedNote()];
-    const result = await register.check({ ...input, history }, { ...budget, timeMsMax });
+    const rowInput = { ...input, history, isSummaryOnly: false };
+    const result = await register.check(rowInput, { ...budget, timeMsMax });
     findings.push(...result.findings.filter(({ kind }) => kind === 'safety'));
   }
   return sample();

@@ -8,7 +8,7 @@
  * `node --print-flag-values`.
  */
 const settings = [
-  { flag: 'invocation-count-for-maglev', usual: 400, short: 4000 },
+  { flag: 'invocation-count-for-maglev', usual: 400, short: 10_000 },
   { flag: 'invocation-count-for-maglev-osr', usual: 100, short: 4000 },
   { flag: 'invocation-count-for-turbofan', usual: 10_000, short: 200_000 },
   { flag: 'invocation-count-for-osr', usual: 800, short: 80_000 },
