@@ -4,9 +4,9 @@
  */
 import type { ResolvedConfig } from '../config/resolve.ts';
 import { settingsFromConfig } from '../config/settings.ts';
-import { DspError } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { sweepName } from '../core/model/sweep.ts';
+import { NothingToSweep } from '../run/sweeps/nothing-to-sweep.ts';
 import { explorationPlan } from '../services/explore/run/plan.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { makePlan } from '../run/plan/plan.ts';
@@ -32,8 +32,7 @@ export function tryoutPlan(resolved: ResolvedConfig, definitions: Definitions): 
   try {
     return { plan: planWith([sweepName]), nextCommand: ['test', '--nemesis', sweepName] };
   } catch (thrown) {
-    const hasNothingToSweep = thrown instanceof DspError && thrown.message.startsWith('--nemesis:');
-    if (!hasNothingToSweep) throw thrown;
+    if (!(thrown instanceof NothingToSweep)) throw thrown;
     return { plan: planWith([]), nextCommand: ['test'] };
   }
 }

@@ -3,9 +3,10 @@
  * may be the cause, so the user should try real processes.
  */
 import { DspError, firstFailure } from '../core/errors.ts';
-import { StartError } from '../core/host/start-error.ts';
+import { SetUpTimeout, StartError } from '../core/host/start-error.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { conditionsOf } from '../simulator/options.ts';
+import { SimulatorRefusal } from '../simulator/simulator-refusal.ts';
 
 const advice = 'try --runtime process, to see whether only the simulator fails';
 
@@ -17,11 +18,12 @@ export function suggestProcesses(thrown: unknown, plan?: Plan): void {
   const error = firstFailure(thrown);
   if (!(error instanceof DspError)) return;
   if (`${error.message} ${error.hint}`.includes('--runtime process')) return;
-  // The message of a timeout says that something did not happen "within" its limit.
-  const isTimeout = plan !== undefined && error.message.includes(' within ');
-  const hints = [error.hint, isTimeout && slowNetworkHint(plan), advice];
+  const hints = [error.hint, plan && isTimeout(error) && slowNetworkHint(plan), advice];
   Object.assign(error, { hint: hints.filter(Boolean).join('; ') });
 }
+
+const isTimeout = (error: DspError): boolean =>
+  error instanceof SetUpTimeout || (error instanceof StartError && error.failure.kind !== 'exited');
 
 /** At this latency, the hundreds of statements of a migration or an ORM take seconds. */
 const slowMs = 5;
@@ -40,5 +42,5 @@ export function isFailedStart(thrown: unknown, areNodesReady: boolean): boolean 
   const error = firstFailure(thrown);
   if (error instanceof StartError) return true;
   if (areNodesReady || !(error instanceof DspError)) return false;
-  return error.code === 'environment' || error.message.startsWith('--runtime sim');
+  return error.code === 'environment' || error instanceof SimulatorRefusal;
 }

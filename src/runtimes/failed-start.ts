@@ -4,7 +4,7 @@ import { errorOriginOf } from '../core/host/origin.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { usesEnv } from '../core/model/roles.ts';
 import type { System } from '../core/seams/system.ts';
-import { StartError, UnansweredProbe } from '../core/host/start-error.ts';
+import { SetUpTimeout, StartError, UnansweredProbe } from '../core/host/start-error.ts';
 import { isAddressProblem } from './error-line.ts';
 import { hasPlaceholderAddress } from './network/egress/names.ts';
 
@@ -42,7 +42,7 @@ export const jobFailed = (
   );
 
 export const jobTimedOut = ({ node, folder }: FailedStart, timeoutMs: number): DspError =>
-  environmentError(
+  new SetUpTimeout(
     `job ${node} did not finish within ${timeoutMs} ms`,
     `--ready-timeout-ms gives it more time; see ${folder}/stderr.log`,
   );

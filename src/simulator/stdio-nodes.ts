@@ -3,7 +3,6 @@
  * nodes of a simulation.
  */
 import type { Env } from '../../nodes/sdk/env.ts';
-import { usageError } from '../core/errors.ts';
 import { rulesOf } from '../core/model/rules.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
@@ -22,6 +21,7 @@ import { simulatedHost, type SimulatedClusterContext } from './nodejs/simulated-
 import { fileDelayOf, limitsOf } from './options.ts';
 import type { SimulatedNodes } from './simulated-nodes.ts';
 import type { Simulation } from './simulation.ts';
+import { SimulatorRefusal } from './simulator-refusal.ts';
 
 /** Roughly the latency of a pipe and of scheduling a process on a real host. */
 const jitterMs = 1;
@@ -105,8 +105,8 @@ async function commandsFor(command: readonly string[]): Promise<(node: NodeId) =
   if (words === undefined) {
     // Throws for a missing file, which is the likelier error and has a better message.
     executableOf(command);
-    throw usageError(
-      `--runtime sim: ${command[0]} is not a program for Node.js, and only those can be simulated`,
+    throw new SimulatorRefusal(
+      `${command[0]} is not a program for Node.js, and only those can be simulated`,
       'leave --runtime out',
     );
   }

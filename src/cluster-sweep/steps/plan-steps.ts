@@ -16,6 +16,7 @@ import {
   sweepOnly,
   validateSkip,
 } from '../../run/plan/sweep-settings.ts';
+import { NothingToSweep } from '../../run/sweeps/nothing-to-sweep.ts';
 import { fileStepNamed } from '../damage/file-steps.ts';
 import { parsePointStep } from '../points/point-names.ts';
 import { scenarios } from '../scenarios/registry.ts';
@@ -110,10 +111,7 @@ export function validateClusterSteps(plan: Plan, resolved: ResolvedPlan): void {
   validateSkip(skipped, [...clusterFamilies, ...all.flatMap((step) => wordsFor(step, plan))]);
   const { steps, notTried } = selectRunnable(all, cluster);
   if (steps.length === 0 && whyNotInjectable('crash-point', undefined, cluster) !== undefined)
-    throw usageError(
-      `--nemesis: sweep has no fault to try: ${notTried[0]?.why ?? 'no role allows faults'}`,
-      '--nemesis none',
-    );
+    throw new NothingToSweep(notTried[0]?.why);
   for (const id of only.filter((each) => each !== calmStep.id)) {
     const step = stepNamed(id, all, plan);
     const why = namesFirstStart(id)

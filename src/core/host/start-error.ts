@@ -15,6 +15,13 @@ export class StartError extends DspError {
   }
 }
 
+/** A job or a node's set-up took too long. */
+export class SetUpTimeout extends DspError {
+  constructor(message: string, hint: string) {
+    super('environment', message, { hint });
+  }
+}
+
 /** A port has accepted the connection of a probe, and has sent no response. */
 export class UnansweredProbe extends Error {
   readonly ending: 'silent' | 'closed';

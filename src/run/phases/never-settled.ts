@@ -4,6 +4,7 @@
  * of the configuration, which are not findings about the system.
  */
 import { environmentError, rootCauseOf } from '../../core/errors.ts';
+import { SetUpTimeout } from '../../core/host/start-error.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { originInUserCode } from '../../runtimes/failed-start.ts';
 import { tryFirstOperation, type FirstOperation } from './first-operation.ts';
@@ -50,7 +51,7 @@ export async function throwIfMisconfigured(
     // Only a system with a `setUp` gets this far before its nodes have responded.
     const hasSetUp = system.setUp !== undefined || system.setUpClient !== undefined;
     if (hasSetUp && reason !== undefined)
-      throw environmentError(
+      throw new SetUpTimeout(
         `${rootCauseOf(reason)}: node ${node} gave no status within ${boundSeconds} s of its set-up`,
         hint,
       );

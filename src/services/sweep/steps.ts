@@ -5,7 +5,6 @@
  */
 import { nemeses } from '../../../nemeses/registry.ts';
 import { present } from '../../core/data/present.ts';
-import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { rulesOf } from '../../core/model/rules.ts';
@@ -13,6 +12,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { shardOf, type ShardSteps } from '../../core/model/shard.ts';
 import { calmStep, type SweepMarks, type SweepStep } from '../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../core/model/topology.ts';
+import { NothingToSweep } from '../../run/sweeps/nothing-to-sweep.ts';
 import { isDatabase } from '../../wire/database-addresses.ts';
 import { isServiceCall, isSql } from '../../wire/protocols/registry.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
@@ -110,8 +110,7 @@ export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
   const all = candidates(plan, resolved, topology, possibleLinks(topology));
   validateSkip(resolved.sweep?.skip ?? [], all.flatMap(namesOf));
   const valid = all.filter(({ why }) => why === undefined).map(({ step }) => step.id);
-  if (valid.length === 0)
-    throw usageError(`--nemesis: sweep has no fault to try: ${all[0]!.why}`, '--nemesis none');
+  if (valid.length === 0) throw new NothingToSweep(all[0]!.why);
   const wrong = resolved.sweep?.only?.find((id) => id !== calmStep.id && !valid.includes(id));
   if (wrong === undefined) return;
   const why = all.find(({ step }) => step.id === wrong)?.why;

@@ -4,8 +4,8 @@ import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { shellWords } from '../../core/text/shell-words.ts';
-import { usageError } from '../../core/errors.ts';
 import type { ProgramEntry } from '../nodejs/program-entry.ts';
+import { SimulatorRefusal } from '../simulator-refusal.ts';
 import { type NodeCall, nodeCallOf } from './launchers.ts';
 import { type NodeOptions, nodeOptionsOf } from './node-options.ts';
 
@@ -26,7 +26,7 @@ export function parseCommand(command: NodeCall, cwd: string, label: string): Par
   const [name, ...programArgs] = rest;
   const file = name === undefined ? undefined : resolveEntryFile(resolve(cwd, name));
   if (file === undefined)
-    throw usageError(`--runtime sim: ${label} has no program: ${command.words.join(' ')}`);
+    throw new SimulatorRefusal(`${label} has no program: ${command.words.join(' ')}`);
   const entry = {
     file,
     preloads: options.preloads,
@@ -48,8 +48,7 @@ function readEnvFiles(
   for (const { path, isOptional } of files) {
     if (existsSync(resolve(cwd, path)))
       Object.assign(variables, parseEnv(readFileSync(resolve(cwd, path), 'utf8')));
-    else if (!isOptional)
-      throw usageError(`--runtime sim: ${label} has no file ${path} for --env-file`);
+    else if (!isOptional) throw new SimulatorRefusal(`${label} has no file ${path} for --env-file`);
   }
   return variables;
 }

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { shellWords } from '../../core/text/shell-words.ts';
-import { usageError } from '../../core/errors.ts';
+import { SimulatorRefusal } from '../simulator-refusal.ts';
 
 export interface NodeCall {
   /** The words of a command line. In the result of `nodeCallOf`, only the arguments of `node`. */
@@ -145,4 +145,4 @@ function readPackageJson(folder: string, label: string): Package {
 }
 
 const commandError = (message: string): Error =>
-  usageError(`--runtime sim: ${message}`, "command: ['node', 'server.js'], or --runtime process");
+  new SimulatorRefusal(message, "command: ['node', 'server.js'], or --runtime process");

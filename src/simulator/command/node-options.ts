@@ -1,6 +1,6 @@
 /** Splits the command line of `node` into Node's options, the program and its arguments. */
-import { usageError } from '../../core/errors.ts';
 import type { Preload } from '../nodejs/program-entry.ts';
+import { SimulatorRefusal } from '../simulator-refusal.ts';
 
 export interface NodeOptions {
   /** Node's options, exactly as written. */
@@ -78,7 +78,7 @@ function isSimulated(name: string, value: string): boolean {
 }
 
 const unsupportedOptionError = (option: string, label: string): Error =>
-  usageError(
-    `--runtime sim: ${label} is started with ${option}, an option of Node.js that is not simulated`,
+  new SimulatorRefusal(
+    `${label} is started with ${option}, an option of Node.js that is not simulated`,
     'leave it out for this test; or --runtime process runs the command as it is',
   );

@@ -8,8 +8,8 @@
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import { Worker } from 'node:worker_threads';
-import { usageError } from '../../core/errors.ts';
 import { exitImmediately } from '../../core/host/fatal.ts';
+import { SimulatorRefusal } from '../simulator-refusal.ts';
 import { LeakFinder } from './leak-finder.ts';
 import { userCallSite } from './stack-traces.ts';
 import { beforeEachCallback, currentProcess } from '../process/node-process.ts';
@@ -107,15 +107,15 @@ export function enforceLimits(limits: ProgramLimits): Disposable {
     const leak = isTooLarge ? sampleLeak(`${culprit} was running${location}`) : undefined;
     if (leak !== undefined)
       exitImmediately(
-        usageError(
-          `--runtime sim: the run has taken ${megabytesMax} MB of memory; ${leak}`,
+        new SimulatorRefusal(
+          `the run has taken ${megabytesMax} MB of memory; ${leak}`,
           'look there for memory that only grows, or raise --option sim.memory-megabytes',
         ),
       );
     if (isTooBusy)
       exitImmediately(
-        usageError(
-          `--runtime sim: ${culprit} has computed for ${limits.busySeconds} s without a pause${location}`,
+        new SimulatorRefusal(
+          `${culprit} has computed for ${limits.busySeconds} s without a pause${location}`,
           'look there for an endless loop, or raise --option sim.busy-seconds',
         ),
       );

@@ -6,7 +6,7 @@
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type DspError, usageError } from '../../core/errors.ts';
+import type { DspError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { installedPaths } from '../../core/host/installed.ts';
 import { addressAt, roleAt } from '../../core/model/roles.ts';
@@ -17,6 +17,7 @@ import type { Random } from '../../core/random.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { holdPolicy } from '../../wire/taps/holds.ts';
 import { legacyHolds } from '../network/legacy-wire.ts';
+import { SimulatorRefusal } from '../simulator-refusal.ts';
 import { steppingTools, processRuntimeHint } from '../stepping/build.ts';
 import { Conductor, serverFolderPath } from '../stepping/conductor.ts';
 import { refuseUnsteppable } from '../stepping/steppable.ts';
@@ -133,5 +134,5 @@ function launchOf(spec: ClusterSpec, node: NodeId) {
 function withProgramPath([program = '', ...words]: readonly string[]): readonly string[] {
   const [path] = program.includes('/') ? [resolve(program)] : installedPaths(program);
   if (path !== undefined && existsSync(path)) return [path, ...words];
-  throw usageError(`--runtime sim: the program ${program} is not installed`, processRuntimeHint);
+  throw new SimulatorRefusal(`the program ${program} is not installed`, processRuntimeHint);
 }
