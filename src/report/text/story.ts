@@ -5,6 +5,7 @@ import { evidenceOf } from '../../core/faults/evidence.ts';
 import { faultOutcomes } from '../../core/faults/timeline.ts';
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import { pair, type Operation } from '../../core/history/operation.ts';
+import { linksUsed } from '../../core/model/seen-traffic.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import { withRunTimes } from '../../core/text/timestamps.ts';
 
@@ -21,7 +22,7 @@ export function storyOf(entries: readonly Entry[], originUs?: number): string[] 
   // Marks are the entries that start a phase or report an event such as a node's exit. Each heads a
   // section.
   const marks = entries.filter(
-    (entry) => entry.process === phaseProcess && entry.index >= load.index,
+    (entry) => entry.process === phaseProcess && entry.index >= load.index && entry.f !== linksUsed,
   );
   const isClientOrNemesis = ({ process }: Entry): boolean =>
     isClient(process) || isNemesis(process);
