@@ -58,7 +58,9 @@ export function stringMatching(schema: FlatSchema): string | undefined {
     candidatesFor(pattern, minLength).find(isAllowed) ??
     candidatesFor(pattern, 0)
       .map((text) => text.padEnd(minLength, text.at(-1)))
-      .find(isAllowed)
+      .find(isAllowed) ??
+    // Last, because many servers take an empty string for a missing one.
+    (allowsString(schema, '') ? '' : undefined)
   );
 }
 
