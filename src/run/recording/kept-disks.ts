@@ -15,7 +15,7 @@ import {
   readImage,
   restoreImage,
 } from '../../runtimes/disks/served/restore-image.ts';
-import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
+import { reapedFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
 import { readHistory } from '../../store/read-history.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
@@ -25,7 +25,7 @@ const keptBytesMax = 400_000_000;
 export class DiskKeeper implements Disposable {
   readonly #runFolder: string;
   readonly #keepsSecrets: boolean;
-  #images: ReturnType<typeof temporaryFolder> | undefined;
+  #images: ReturnType<typeof reapedFolder> | undefined;
   #keptBytes = 0;
 
   /** `keepsSecrets` is for `--keep`, whose disks are not redacted. */
@@ -35,7 +35,7 @@ export class DiskKeeper implements Disposable {
   }
 
   imageFolderOf(node: string): string {
-    this.#images ??= temporaryFolder();
+    this.#images ??= reapedFolder();
     return resolve(this.#images.path, node);
   }
 
