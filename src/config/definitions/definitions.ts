@@ -3,6 +3,7 @@
  * into the harness's own types.
  */
 import { dirname } from 'node:path';
+import { copyCallSite } from '../../services/actions/source-lines.ts';
 import type { LoadedConfig } from '../load.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
@@ -56,6 +57,7 @@ export const workloadsIn = (
         ...value,
         effects: { ...(file && sharedIntentsIn(file)), ...value.effects },
       };
+      copyCallSite(value, actions);
       return actionsWorkloadFrom(configPath, name, systemOf(value), actions, surroundings);
     }
     const definition = checkedWorkload(configPath, value);

@@ -13,6 +13,12 @@ export function rememberCallSite(definition: unknown): void {
   if (typeof definition === 'object' && definition !== null) callSites.set(definition, new Error());
 }
 
+/** Lets errors in a changed copy of a definition point to the lines of the original. */
+export function copyCallSite(original: object, copy: object): void {
+  const callSite = callSites.get(original);
+  if (callSite !== undefined) callSites.set(copy, callSite);
+}
+
 /**
  * Points the error's stack at the field with this path, or else at the call of `defineWorkload`.
  */
