@@ -55,6 +55,19 @@ describe('two logged leaders', () => {
   });
 });
 
+test('an election is only partly judged if the commits before it are known from statuses', () => {
+  const name = 'leaders-hold-committed-entries';
+  const commits = (mark: number) => event('n1', 'high-water-mark-moved', { mark, generation: 4 });
+  const term = [leads('n1', 4), commits(6), commits(7)];
+  const election = (lastIndex: number) => [
+    event('n2', 'election-started', { generation: 5, lastIndex, lastGeneration: 4 }),
+    leads('n2', 5),
+  ];
+  expect(outcomeOf(name, [...polled(...term), ...election(6)])).toMatch(/^note: .*last commits/);
+  expect(outcomeOf(name, [...polled(...term), ...election(5)])).toBe('violated');
+  expect(outcomeOf(name, [...polled(...term), ...term, ...election(7)])).toBe('held');
+});
+
 test('a generation that goes back during a custom fault is undecided', () => {
   const steps = [enters('n1', 5), enters('n1', 4)];
   expect(outcomeOf('generation-never-goes-back', steps, { fault: 'opaque' })).toMatch(/^undecided/);

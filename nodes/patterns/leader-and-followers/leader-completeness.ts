@@ -7,7 +7,7 @@
  */
 import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { isFromStatus, type Observed } from '../../../src/core/model/observed.ts';
-import { violated } from '../../../src/core/seams/invariant.ts';
+import { type Caveat, violated } from '../../../src/core/seams/invariant.ts';
 import { observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
 import { firstViolation } from '../observed-judges.ts';
 
@@ -42,6 +42,7 @@ export const leadersHoldCommittedEntries = observedInvariant({
     /** By generation, the candidacy that won it, and the last mark of its leader. */
     const won = new Map<number, Candidacy>();
     const marks = new Map<number, Mark>();
+    let hasLoggedMarks = false;
     const judge = (candidacy: Candidacy) => {
       const earlier = [...marks.values()].filter((mark) => {
         if (mark.generation >= candidacy.generation) return false;
@@ -60,6 +61,7 @@ export const leadersHoldCommittedEntries = observedInvariant({
         const state = getOrAdd(streams, group.streamOf(event), () => ({}));
         if (event.event === 'high-water-mark-moved') {
           if (event.generation !== state.led) return undefined;
+          hasLoggedMarks ||= !isFromStatus(event);
           const mark = isFromStatus(event) ? state.unconfirmed : event;
           state.unconfirmed = event;
           if (mark?.generation === state.led) marks.set(mark.generation, mark);
@@ -72,9 +74,25 @@ export const leadersHoldCommittedEntries = observedInvariant({
         return undefined;
       },
       atEnd: () => firstViolation(won.values(), judge),
+      caveat: () => (hasLoggedMarks ? undefined : sampledMarks(won, marks)),
     };
   },
 });
+
+/** A status is a sample, so it can miss the very commits that the next leader lacks. */
+function sampledMarks(
+  won: ReadonlyMap<number, Candidacy>,
+  marks: ReadonlyMap<number, Mark>,
+): Caveat | undefined {
+  const candidacy = won.get(Math.max(...won.keys()));
+  if (candidacy === undefined) return undefined;
+  const mark = [...marks.values()].findLast(({ generation }) => generation < candidacy.generation);
+  if (mark === undefined) return undefined;
+  return {
+    summary: "a status can miss a leader's last commits: map the log line of high-water-mark-moved",
+    events: [mark, candidacy],
+  };
+}
 
 /** `committer` is the candidacy of the leader that moved the mark, if that was observed. */
 function isBehind(candidacy: Candidacy, mark: Mark, committer: Candidacy | undefined): boolean {
