@@ -115,7 +115,9 @@ describe('dsp merge', { ...full, timeout: 300_000 }, () => {
   });
 
   test('a missing shard is unknown', async () => {
-    expect((await merge(`${artifacts}/1`)).exitCode).toBe(2);
+    const { exitCode, stdout } = await merge(`${artifacts}/1`);
+    expect(exitCode).toBe(2);
+    expect(stdout).toContain('Next: let every shard finish');
     expect(verdictIn(out).summary).toContain('shard 2 of 2 is missing');
   });
 

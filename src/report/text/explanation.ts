@@ -16,6 +16,7 @@ export function explanationOf({
   findings,
   checks,
   exploration,
+  interrupted,
   sweep = [],
 }: VerdictFile): readonly string[] {
   if (verdict === 'invalid') return findings[0]?.story ?? [];
@@ -51,6 +52,9 @@ export function explanationOf({
   const isAboutSweep = checks.some(
     (check) => check.checker === sweepName && summary.includes(check.summary),
   );
+  // The check of a sweep is torn only if it lacks a shard.
+  if (reason === 'torn' && isAboutSweep && !interrupted)
+    return ['Next: let every shard finish, and merge them again.'];
   const stepsWith = (outcome: StepResult['outcome']): StepResult[] =>
     sweep.filter((step) => isAboutSweep && step.outcome === outcome);
   if (reason === 'vacuous' && stepsWith('hit-nothing').some(isUserScenario))
