@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../core/model/ids.ts';
 import { roleAt } from '../core/model/roles.ts';
+import { rulesOf } from '../core/model/rules.ts';
 import type { HealthRequest, Role } from '../core/seams/role.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type {
@@ -81,6 +82,7 @@ export function nodeHealth(
   running: ReadonlyMap<NodeId, RunningNode>,
   onStatus: (node: NodeId, instance: RunningNode) => void,
 ): NodeHealth {
+  const { emptyLeaders } = rulesOf(spec);
   const errors = new Map<NodeId, unknown>();
   const replies = new StatusReplies(clock);
   // The processes that have returned a status at least once.
@@ -105,7 +107,8 @@ export function nodeHealth(
     try {
       const isWorker = roleAt(spec, node).ports === undefined;
       if (isWorker || (instance.checkHealth && !healthy.has(instance))) await check(instance);
-      const result = await requestStatus(instance, timeoutMs, node, digest);
+      const reported = await requestStatus(instance, timeoutMs, node, digest);
+      const result = emptyLeaders ? withoutEmptyLeader(reported) : reported;
       healthy.add(instance);
       onStatus(node, instance);
       const { leader, generation } = result;
@@ -139,4 +142,10 @@ export function nodeHealth(
     lastError: (node) => errors.get(node),
     lastKnownLeader: () => lastLeader?.leader,
   };
+}
+
+/** During an election, many servers report null or an empty string, and `status` passes it on. */
+function withoutEmptyLeader(status: NodeStatus): NodeStatus {
+  if (status.leader === undefined || status.leader) return status;
+  return { ...status, role: 'member', leader: undefined, asReported: status };
 }

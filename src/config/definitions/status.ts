@@ -53,13 +53,18 @@ export const statusCallOf =
  * By default a cluster has settled when every node responds and, if they report a leader, all name
  * the same one.
  */
-export const settledOf = ({ status, settled }: HealthFunctions): Role['settled'] =>
-  settled ??
-  ((statuses, nodes) => {
+export const settledOf =
+  ({ status, settled }: HealthFunctions): Role['settled'] =>
+  (statuses, nodes) => {
+    if (settled !== undefined) {
+      // It may compare `leader` with the null or empty string that its own `status` returned.
+      const reported = statuses.map((each) => each.asReported ?? each);
+      return settled(reported, nodes);
+    }
     if (statuses.length < nodes) return false;
     const leaders = new Set(statuses.map(({ leader }) => leader));
     return status === undefined || (leaders.size === 1 && !leaders.has(undefined));
-  });
+  };
 
 /**
  * Probes the node, and throws unless it responds. An open port alone proves nothing, because a

@@ -70,6 +70,7 @@ const introducedIn = {
   comparesBehind: 19, // An idle replica that stays behind is compared at its own index.
   userScenarios: 19, // A cluster's sweep includes the scenarios of the configuration.
   freshClusters: 19, // A sweep that keeps going replaces a broken cluster, and lists findings once.
+  emptyLeaders: 20, // A status whose `leader` is null or empty names no leader.
 };
 
 /**

@@ -42,6 +42,8 @@ export interface NodeStatus {
   readonly state?: StateDigest;
   /** Describes a field to which the user's `status` gave the wrong type. */
   readonly typeError?: string;
+  /** The original, if its `leader` was null or empty and has been replaced with undefined. */
+  readonly asReported?: NodeStatus;
   /** What the node holds in memory and on disk, by kind: `waiting requests`. */
   readonly held?: Readonly<Record<string, Held>>;
 }
