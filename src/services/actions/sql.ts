@@ -6,6 +6,8 @@ import { fields } from '../../core/data/fields.ts';
 import { messageOf } from '../../core/errors.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { WorkloadRunContext } from '../../core/seams/workload.ts';
+import { changesSession } from '../../sql/session.ts';
+import { protocolOfUrl } from '../../wire/protocols/registry.ts';
 import {
   type SqlConnection,
   driverFor,
@@ -25,10 +27,6 @@ export class SqlError extends Error {
 }
 
 type Cluster = Pick<WorkloadRunContext, 'nodes' | 'replicaNodes' | 'directUrl'>;
-
-/** These statements leave state in their session, so their connection must not be reused. */
-const changesSession =
-  /(^|;)\s*(begin|start|set|lock|use|create|prepare|declare)\b|_lock\(|set_config/i;
 
 export class SqlDatabases {
   /**
@@ -68,12 +66,13 @@ export class SqlDatabases {
   ): Promise<ResultTable[]> {
     if (typeof text !== 'string' || !Array.isArray(values ?? []))
       throw new TypeError('sql takes a query as a string, and optionally a list of values');
-    const driver = driverFor(this.#cluster.nodes[node]?.url);
+    const url = this.#cluster.nodes[node]?.url ?? '';
+    const driver = driverFor(url);
     if (driver === undefined) throw new TypeError(`${node} is not a SQL database: ${urlHint}`);
     // The error is created here, where the stack still has the user's line.
     const error = new SqlError();
     this.queries += 1;
-    const reuses = this.reusesConnections && !changesSession.test(text);
+    const reuses = this.reusesConnections && !changesSession(text, protocolOfUrl(url)!.dialect!);
     let connection: SqlConnection | undefined;
     try {
       const loaded = await this.#load(driver.packageName);
