@@ -87,6 +87,13 @@ describe('pairs', () => {
     expect(invocationOf(pair, 'twin', 'whole')).toEqual({ env: { A: 'b=c' }, args: ['test'] });
   });
 
+  test('a twin may have its own deciding step', () => {
+    const pair = pairWith('a', { deciding: '--only file', twinDeciding: '--only file.tmp' });
+    expect(invocationOf(pair, 'broken', 'deciding').args.at(-1)).toBe('file');
+    expect(invocationOf(pair, 'twin', 'deciding').args.at(-1)).toBe('file.tmp');
+    expect(invocationOf(pair, 'twin', 'whole').args).not.toContain('--only');
+  });
+
   test('flags go before a test command', () => {
     const pair = pairWith('a', { command: 'dsp explore -- npm test -- a', deciding: '--only b' });
     expect(invocationOf(pair, 'twin', 'deciding').args.join(' ')).toBe(

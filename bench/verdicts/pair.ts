@@ -34,10 +34,12 @@ const pairFile = z.strictObject({
    * side. In all of them, `{inputs}` stands for an empty folder that belongs to this run.
    */
   prepare: z.array(dspCommand).default([]),
-  /** It must not hint at the bug. Like the next three, it may begin with `NAME=value` words. */
+  /** It must not hint at the bug. Like the next four, it may begin with `NAME=value` words. */
   command: dspCommand,
   /** Added to the command to run only its deciding step. */
   deciding: z.string().default(''),
+  /** Replaces `deciding` for a twin that never makes the call at which the bug shows. */
+  twinDeciding: z.string().optional(),
   /** Added to the command to select each side. */
   broken: z.string().default(''),
   twin: z.string().default(''),
@@ -95,8 +97,10 @@ export function parsePair(name: string, json: string): Pair {
   }
 }
 
-export const invocationOf = (pair: Pair, side: Side, form: Form): Invocation =>
-  parseCommand(pair.command, pair[side], form === 'deciding' ? pair.deciding : '');
+export function invocationOf(pair: Pair, side: Side, form: Form): Invocation {
+  const deciding = side === 'twin' ? (pair.twinDeciding ?? pair.deciding) : pair.deciding;
+  return parseCommand(pair.command, pair[side], form === 'deciding' ? deciding : '');
+}
 
 /** No shell is involved: words are separated by spaces, and cannot be quoted. */
 export function parseCommand(...parts: readonly string[]): Invocation {
