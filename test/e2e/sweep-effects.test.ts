@@ -1,6 +1,7 @@
 /** What a sweep finds with actions alone, on real databases. */
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
+import type { Entry } from '../../src/core/history/entry.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { hasDatabases } from '../support/database-project.ts';
 import { hasNetworks } from '../support/networks.ts';
@@ -47,6 +48,21 @@ describe.runIf(hasDatabases())('a sweep with actions alone', () => {
       expect(findings.map(({ type }) => type)).toContain('effects-checked');
     },
   );
+
+  test('reads keys after a fault before a burst of writes can repair them', full, async () => {
+    await dsp(sweepOf('cached', 'names', 'kill:cache'), 0);
+    const history = readFileSync(`${project.folder}/results/latest/history.jsonl`, 'utf8');
+    const entries = history
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line) as Entry);
+    // At least five keys are read, at both instances.
+    const firstCalls = entries
+      .slice(entries.findLastIndex(({ f }) => f === 'sweep-recovered'))
+      .filter(({ type }) => type === 'invoke')
+      .slice(0, 10);
+    expect(firstCalls.map(({ f }) => f)).toEqual(Array(10).fill('name'));
+  });
 
   test('blames the workload for a once that repeats rows itself', full, async () => {
     const { summary } = await dsp(sweepOf('plain', 'wrong-once', 'calm'), 2);

@@ -347,6 +347,7 @@ export class Sweep {
     let seconds = await recover();
     if (seconds !== undefined && !this.#mustStop()) {
       const actionsBefore = actions!.log.actions.length;
+      if (!isCalm && this.#effects) await this.#effects.beforeBursts();
       // The calm step shows what is normal, and later steps are compared with it.
       if (isCalm) await this.#leakWatcher.baseline();
       else this.#noteLeftovers(await this.#leakWatcher.check());

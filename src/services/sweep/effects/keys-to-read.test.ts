@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keysToRead } from './keys-to-read.ts';
+import { keysToRead, lastWrittenKeys } from './keys-to-read.ts';
 
 /** The nth write is at the time n. */
 const writesOf = (keys: readonly number[]) => keys.map((key, callNs) => ({ key, callNs }));
@@ -23,4 +23,9 @@ test.each([
   ['without a write after the fault', 99],
 ])('spreads all its reads over a step %s', (_, healedNs) => {
   expect(keysToRead(writesOf(upTo(12)), healedNs, 4)).toEqual([0, 3, 6, 9]);
+});
+
+test('the keys that are still in use come before the retired ones', () => {
+  const written = [1, 2, 3, 4, 3, 1, 1].map((key) => ({ key }));
+  expect(lastWrittenKeys(written, 3)).toEqual([1, 3, 4]);
 });

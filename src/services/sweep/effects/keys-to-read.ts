@@ -28,6 +28,12 @@ export function keysToRead(
   return [...preferred, ...others].map(({ key }) => key);
 }
 
+/** Up to `countMax` keys, the one written last first. `writes` is in the order of their calls. */
+export const lastWrittenKeys = (
+  writes: readonly Pick<PerformedAction, 'key'>[],
+  countMax: number,
+): Key[] => [...new Set(writes.map(({ key }) => key).toReversed())].slice(0, countMax);
+
 function sampleEvenly<T>(items: readonly T[], countMax: number): T[] {
   const length = Math.min(items.length, countMax);
   return Array.from({ length }, (_, index) => items[Math.floor((index * items.length) / length)]!);

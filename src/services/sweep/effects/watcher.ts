@@ -6,13 +6,14 @@
 import { EffectJudge } from '../../../../checkers/effects/judge.ts';
 import { writingRequests } from '../../../../checkers/effects/usual.ts';
 import { type Entry, isClient, isNemesis, type Key } from '../../../core/history/entry.ts';
+import type { PerformedAction } from '../../../core/history/performed-actions.ts';
 import { type Census, locationId } from '../../../core/model/effects.ts';
 import { nsPerSecond, sleep } from '../../../core/time.ts';
 import type { ActiveRun } from '../../../run/phases/active-run.ts';
 import { directUrl } from '../../../run/inspections/actions-run.ts';
 import type { KeyRead } from '../load.ts';
 import { CensusTaker } from './census.ts';
-import { keysToRead } from './keys-to-read.ts';
+import { keysToRead, lastWrittenKeys } from './keys-to-read.ts';
 import { EffectStores } from './stores.ts';
 import { EffectTraffic } from './traffic.ts';
 
@@ -101,6 +102,15 @@ export class EffectWatcher {
     this.traffic.endCalm();
   }
 
+  /**
+   * Reads the keys that are still in use after a fault, so that the stale ones are spared. The
+   * bursts that look for leaks would otherwise repair them before `afterStep`.
+   */
+  async beforeBursts(): Promise<void> {
+    const keys = lastWrittenKeys(this.#writesOfStep(), this.#reader.keysMax(false));
+    await this.#read(this.#readsOf(keys));
+  }
+
   /** If the step has failed already (`isDecided`), nothing is awaited. */
   async afterStep(isDecided: boolean, boundSeconds?: number): Promise<void> {
     if (!isDecided) await this.#read(this.#readsOfWrittenKeys());
@@ -166,12 +176,17 @@ export class EffectWatcher {
 
   /** The reading actions on the keys that this step wrote, the earliest retired first. */
   #readsOfWrittenKeys(): KeyRead[] {
-    const { log, reads } = this.#judge;
-    const written = log.actions
-      .slice(this.#stepStart)
-      .filter((each) => writingRequests(each).length > 0);
-    const chosen = keysToRead(written, this.#healedNs, this.#reader.keysMax(this.#hasStaleRead));
-    return reads.actions.flatMap((action) => chosen.map((key) => ({ action, key })));
+    const countMax = this.#reader.keysMax(this.#hasStaleRead);
+    return this.#readsOf(keysToRead(this.#writesOfStep(), this.#healedNs, countMax));
+  }
+
+  #writesOfStep(): PerformedAction[] {
+    const actions = this.#judge.log.actions.slice(this.#stepStart);
+    return actions.filter((each) => writingRequests(each).length > 0);
+  }
+
+  #readsOf(keys: readonly Key[]): KeyRead[] {
+    return this.#judge.reads.actions.flatMap((action) => keys.map((key) => ({ action, key })));
   }
 
   #staleReads(): KeyRead[] {
