@@ -149,6 +149,7 @@ export const methodLimitsOf = ({ preemptions }: ExploreSettings): string[] => [
   `races that need more than --preemptions ${preemptions}`,
   'crashes of databases',
   'stored times that follow the clock',
+  'leaked transactions that other work ends during a race or a slow response',
 ];
 
 /** What this run has not tested because of its service or its workload, each as a phrase. */

@@ -41,6 +41,8 @@ export interface TrackedStatement {
    * owner was known, so a planned failure or pause that aims at it acts on this statement instead.
    */
   beginId?: string;
+  /** On a BEGIN inside an open request's SQL transaction, that transaction's first statement. */
+  nestedIn?: TrackedStatement;
   /** Whether the scheduler has released the statement to its receiver. */
   isDelivered?: boolean;
 }

@@ -6,8 +6,8 @@
  *
  * Every chunk of data takes the same path. The recorder identifies its statements, an armed failure
  * may drop it, and then it joins its channel's queue. It leaves the queue at once, unless a race is
- * under way and the race scheduler holds it, an intervention holds it, or it is a poll that must
- * wait for another worker's job.
+ * under way and the race scheduler holds it, an intervention holds it, it is a poll that must
+ * wait for another worker's job, or it is a BEGIN whose sender is in doubt.
  */
 import {
   type Actor,
@@ -31,6 +31,7 @@ import type { ClientRequest, HeldChunk, ScheduledChannel, TrackedStatement } fro
 import { ArmedFailure, injectableErrors, outageErrorsOf } from './failures.ts';
 import { type ArmedIntervention, armIntervention, Kill } from './interventions.ts';
 import { type Contender, KnownLocks, LockWatch } from './known-locks.ts';
+import { NestedBeginHold } from './nested-begin.ts';
 import { PollGate } from './poll-gate.ts';
 import { type PreemptionPoint, RaceScheduler } from './race-scheduler.ts';
 import { StatementRecorder } from './statement-recorder.ts';
@@ -57,6 +58,7 @@ export class ScheduledExecution {
   readonly intervention: ArmedIntervention | undefined;
   readonly #gate: PollGate | undefined;
   readonly #callbacks: Callbacks;
+  readonly #nestedBegin: NestedBeginHold;
   #hasEnded = false;
   #isTickDue = false;
   readonly #clock: Clock;
@@ -95,6 +97,7 @@ export class ScheduledExecution {
       const context = { clock, recorder, callbacks, pace: pace ?? promptPace };
       this.intervention = armIntervention(disturbance, context);
     }
+    this.#nestedBegin = new NestedBeginHold(clock, () => this.releaseChunks());
     if (pace) this.#gate = new PollGate(clock, recorder, pace.gapMs);
   }
 
@@ -167,6 +170,11 @@ export class ScheduledExecution {
       request.isAccepted = isAccepted;
     }
     this.recorder.markActive(request);
+    const foreignBegin = request && this.#nestedBegin.responded(request);
+    if (foreignBegin) {
+      this.recorder.attributeToNextBorrower(foreignBegin);
+      this.releaseChunks();
+    }
   }
 
   /**
@@ -220,6 +228,7 @@ export class ScheduledExecution {
       this.#callbacks.capture(channel, bytes, statements, decodedStatements.length > 0);
       if (this.intervention.intercept(channel, statements)) return this.closed(channel);
     }
+    if (this.#armed?.hasFired) this.#nestedBegin.consider(statements);
     const polls = this.#pollsAmong(decodedStatements);
     channel.outbound.push({ statements, release, polls });
     this.releaseChunks();
@@ -385,7 +394,7 @@ export class ScheduledExecution {
 
   #holdsBackgroundWork(chunk: HeldChunk, isReply: boolean): boolean {
     if (this.#hasEnded) return false;
-    if (this.intervention?.holds(chunk, isReply)) return true;
+    if (this.#nestedBegin.holds(chunk) || this.intervention?.holds(chunk, isReply)) return true;
     // A stalled job is meant to meet the other workers.
     return !this.intervention?.isStalling && this.#gate?.holds(chunk.polls ?? []) === true;
   }

@@ -126,6 +126,15 @@ export class StatementRecorder {
     return statement;
   }
 
+  /** Records a leak: this nested BEGIN came from the connection's next borrower. */
+  attributeToNextBorrower(begin: TrackedStatement): void {
+    // A connection that has closed meanwhile may be the reason for the response.
+    if (!this.pending.delete(begin)) return;
+    this.tracked.delete(begin.decoded);
+    this.#changeCount(begin.decoded, begin.owner, -1);
+    this.inheritedTransaction ??= begin.nestedIn;
+  }
+
   hasOpenRequestAt(node: string): boolean {
     return this.#requestsAt(node).some(isOpen);
   }
@@ -199,7 +208,10 @@ export class StatementRecorder {
     }
     // A poll is not the owner's. It proves no leak either, because a job may send the same query.
     if (mayBeLentAgain && isBackground && !isEnd(decoded)) return undefined;
-    return this.#add(first.channel, decoded, first.owner);
+    const statement = this.#add(first.channel, decoded, first.owner);
+    if (first.owner && isBegin(decoded) && !isKeyValue(decoded.exchange.protocol))
+      statement.nestedIn = first;
+    return statement;
   }
 
   /** In MySQL, a statement may start or end a transaction, and only its reply shows that. */

@@ -421,3 +421,50 @@ describe('failures', () => {
     expect(await alone(1)).toMatchObject({ statuses: ['200'], balance: 10 });
   });
 });
+
+describe('a BEGIN inside the transaction of a failed request', () => {
+  const ignore = (): void => {};
+
+  async function beginThenRollBack(query: Query): Promise<void> {
+    await query('BEGIN').catch(ignore);
+    await query('ROLLBACK');
+  }
+
+  /** Fails the request's write. The request responds 10 ms after `onError` has ended. */
+  function failWrite(onError: (query: Query) => Promise<void>) {
+    const cluster = new MemoryCluster();
+    const handler: Handler = async (query) => {
+      try {
+        for (const sql of ['BEGIN', addTen(1), 'COMMIT']) await query(sql);
+      } catch (error) {
+        await onError(query);
+        await cluster.sleep(10);
+        throw error;
+      }
+    };
+    const request = scenario([handler], undefined, cluster);
+    return request.fail('A UPDATE', { kind: 'error', error: '40P01' });
+  }
+
+  test('shows a leak if the next borrower sends it before the response', async () => {
+    const { openTransaction, order } = await failWrite(
+      async (query) => void beginThenRollBack(query),
+    );
+    expect(openTransaction).toBe(addTen(1));
+    expect(order.filter((label) => label === 'A BEGIN')).toHaveLength(1);
+  });
+
+  test('is no leak if the request waits for it', async () => {
+    const { openTransaction, order } = await failWrite(beginThenRollBack);
+    expect(openTransaction).toBeUndefined();
+    expect(order).toEqual(['A BEGIN', 'A UPDATE', 'A BEGIN', 'A ROLLBACK']);
+  });
+
+  test('delays a loop of retries only once', async () => {
+    const { statements } = await failWrite(async (query) => {
+      for (let attempt = 0; attempt < 10; attempt++) await query('BEGIN').catch(ignore);
+      await query('ROLLBACK');
+    });
+    expect(msBetween(statements, 0, statements.length - 1)).toBeLessThan(500);
+  });
+});
