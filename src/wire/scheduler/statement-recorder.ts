@@ -206,6 +206,8 @@ export class StatementRecorder {
       if (!isKeyValue(decoded.exchange.protocol)) this.inheritedTransaction ??= first;
       return undefined;
     }
+    // Shown as the owner's, the next borrower's rollback would seem to disprove the leak.
+    if (first === this.inheritedTransaction && decoded.access.kind === 'rollback') return undefined;
     // A poll is not the owner's. It proves no leak either, because a job may send the same query.
     if (mayBeLentAgain && isBackground && !isEnd(decoded)) return undefined;
     const statement = this.#add(first.channel, decoded, first.owner);

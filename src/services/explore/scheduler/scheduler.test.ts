@@ -451,7 +451,7 @@ describe('a BEGIN inside the transaction of a failed request', () => {
       async (query) => void beginThenRollBack(query),
     );
     expect(openTransaction).toBe(addTen(1));
-    expect(order.filter((label) => label === 'A BEGIN')).toHaveLength(1);
+    expect(order).toEqual(['A BEGIN', 'A UPDATE']);
   });
 
   test('is no leak if the request waits for it', async () => {
