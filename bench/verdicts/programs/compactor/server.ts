@@ -30,7 +30,8 @@ let index = new Map(
   journal.records.slice(start).flatMap((record) => (record === 'checkpoint' ? [] : record)),
 );
 let version = 0;
-let maintainedMs = performance.now();
+/** Infinity during maintenance, because a second rebuild could undo the damage of a stalled one. */
+let maintenanceDueMs = performance.now() + maintenanceMs;
 let rebuilding = Promise.resolve();
 
 function checkpoint(): void {
@@ -45,6 +46,7 @@ async function rebuildIndex(): Promise<void> {
   // Another thread writes this line, so requests go on meanwhile.
   await promisify(write)(1, `installing rebuilt index at version ${version}\n`);
   if (version === copiedVersion || bug === 'installs-stale-index') index = copy;
+  maintenanceDueMs = performance.now() + maintenanceMs;
 }
 
 function execute({ key, from, value }: Request): unknown {
@@ -54,8 +56,8 @@ function execute({ key, from, value }: Request): unknown {
   journal.append([[key, value]]);
   index.set(key, value);
   version += 1;
-  if (performance.now() - maintainedMs > maintenanceMs) {
-    maintainedMs = performance.now();
+  if (performance.now() > maintenanceDueMs) {
+    maintenanceDueMs = Infinity;
     setImmediate(maintain);
   }
   return true;
