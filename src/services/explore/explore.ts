@@ -25,6 +25,7 @@ import { untracedWritesIn } from './delayed-work.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import type { SharedExploration } from './pass.ts';
 import { isQuotaGap, quotaMaxOf, QuotaSearch } from './quotas/quota-search.ts';
+import { RepairWatch } from './repair-watch.ts';
 import { ServiceRestarts } from './service-restarts.ts';
 import type { RequestSource, SourceHost, TrialResults } from './request-source.ts';
 import { Rounds } from './rounds.ts';
@@ -68,6 +69,7 @@ class Explorer {
   #untracedWrites: readonly ServiceTimer[] = [];
   readonly #suspicions: Suspicions;
   readonly #restarts: ServiceRestarts;
+  readonly #repairs: RepairWatch;
   readonly #budget: TimeBudget;
   /** The rounds of the present plan. */
   #rounds: Rounds | undefined;
@@ -87,6 +89,7 @@ class Explorer {
     this.#context = context;
     this.#suspicions = new Suspicions(context.onFinding);
     this.#restarts = new ServiceRestarts(context);
+    this.#repairs = new RepairWatch(context);
     this.#budget = new TimeBudget(context);
     this.#source = openSource(context, {
       markInconclusive: (subject, type, why) => this.#markInconclusive(subject, type, why),
@@ -213,7 +216,9 @@ class Explorer {
     if (needsTimers && (await this.#timers.findSlowTimer(surveyed, schema))) return true;
     const writes = untracedWritesIn(await this.#context.scheduler.timers(), surveyed, schema);
     this.#untracedWrites = writes;
-    return mayReplan && writes.length > 0 && (await this.#source.traceDelayedWrites(writes));
+    // A repair follows a failure, so sending the requests undisturbed would not find its cause.
+    const delayed = writes.filter(({ key }) => !this.#repairs.repairers.has(key));
+    return mayReplan && delayed.length > 0 && (await this.#source.traceDelayedWrites(delayed));
   }
 
   /** Surveys the service, and fills a trial queue for each selected subject. */
@@ -241,6 +246,7 @@ class Explorer {
       provenReaders: this.#provenReaders,
       suspicions: this.#suspicions,
       restarts: this.#restarts,
+      repairs: this.#repairs,
       budget: this.#budget,
       markUntested: (subject, why) =>
         this.#untestedWork.set(subject + why, { subject: `work of ${subject}`, why }),

@@ -8,6 +8,7 @@ import { describeStrayCrash, describeUnreadLink } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import { requireQuota } from './quotas/refusal.ts';
+import type { RepairWatch } from './repair-watch.ts';
 import type { Preparer, RequestSetup } from './request-preparer.ts';
 import { Unexplorable } from './seams.ts';
 import type { ServiceRestarts } from './service-restarts.ts';
@@ -27,6 +28,7 @@ export interface SharedExploration {
   readonly provenReaders: Set<string>;
   readonly suspicions: Suspicions;
   readonly restarts: ServiceRestarts;
+  readonly repairs: RepairWatch;
   readonly budget: TimeBudget;
   /** Records why a subject cannot pass. Its trials may continue. */
   readonly markInconclusive: (subject: string, type: string, why: string) => void;
@@ -78,7 +80,7 @@ export async function runPass<T>(shared: SharedExploration, pass: Pass<T>): Prom
 }
 
 async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise<Attempt<T>> {
-  const { context, schema, readers, restarts, markInconclusive } = shared;
+  const { context, readers, restarts, markInconclusive } = shared;
   const { subject, leadersIn } = pass;
   const preparer = subject.quotaPreparer ?? shared.preparer;
   let isSetUp = false;
@@ -86,7 +88,7 @@ async function attemptPass<T>(shared: SharedExploration, pass: Pass<T>): Promise
   try {
     const ran = await preparer.withPreparedRequests(setupOf(subject, readers), async (prepared) => {
       try {
-        const runner = await TrialRunner.open(context, prepared, subject, schema, leadersIn);
+        const runner = await TrialRunner.open(shared, prepared, subject, leadersIn);
         // One client that has lost its session is enough to make every race pass.
         const isChecked =
           !subject.quotaPreparer && (restarts.mayHaveEndedSessions || preparer.isExact);

@@ -29,9 +29,9 @@ interface Surveyed {
 /** The first watch is just long enough for a timer that fires each second. */
 const firstWatchMs = 1100;
 /** Each execution waits for the timers that matter to it, so slower ones are not scheduled. */
-const periodMsMax = 11_000;
+export const periodMsMax = 11_000;
 /** The least time in which a slow timer can show itself, before a short exploration ends. */
-const lookoutMsMin = 5500;
+export const lookoutMsMin = 5500;
 
 /** A long poll of another service is not periodic: it returns as soon as there is work. */
 const lacksPeriod = ({ isPoll, periodMs, protocol }: ServiceTimer): boolean =>

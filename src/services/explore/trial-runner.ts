@@ -25,6 +25,7 @@ import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, ExecutionResult, PreparedRequests } from './prepared-requests.ts';
 import { outsideStateHint, ReferenceCollector, requireUsableReferences } from './references.ts';
+import { awaitsTimer, type RepairWatch } from './repair-watch.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
 
@@ -42,11 +43,18 @@ export interface TrialOutcome {
   readonly isWaiting: boolean;
 }
 
+/** What the runners of all subjects share. */
+interface TrialBasis {
+  readonly context: ExploreContext;
+  readonly schema: DatabaseSchema;
+  readonly repairs: RepairWatch;
+}
+
 type Purpose = 'new-trials' | 'confirmation';
 
 /** The pauses before each attempt at an execution. A driver may reconnect only after a delay. */
 const retryPausesMs = [0, 50, 250, 1000];
-/** How long the service gets to repair a difference by itself. */
+/** How long the service gets to repair any difference by itself. Its timers may get longer. */
 const repairMs = 400;
 /**
  * How many repetitions the references gain once they are in question. A random choice of two looks
@@ -68,6 +76,7 @@ export class TrialRunner {
   readonly #collector: ReferenceCollector;
   readonly #context: ExploreContext;
   readonly #prepared: PreparedRequests;
+  readonly #repairs: RepairWatch;
   readonly #subject: Subject;
   /** The indexes of the subject's requests: `[0]` or `[0, 1]`. */
   readonly #allActors: readonly Actor[];
@@ -77,12 +86,12 @@ export class TrialRunner {
    * Rejects with an `Unexplorable` if the references cannot be used.
    */
   static async open(
-    context: ExploreContext,
+    basis: TrialBasis,
     prepared: PreparedRequests,
     planned: PlannedSubject,
-    schema: DatabaseSchema,
     leadersIn: (references: References) => readonly Actor[],
   ): Promise<TrialRunner> {
+    const { context, schema } = basis;
     const requests = prepared.participants.actors.map(({ action: { line }, node }, actor) => {
       const { id, action, isRead } = planned.requests[actor]!;
       const name = { id, action, line: line!, node, isRead };
@@ -92,14 +101,14 @@ export class TrialRunner {
     const collector = new ReferenceCollector(context, prepared);
     const references = await collector.collect(planned, schema, leadersIn);
     const subject = { id: planned.id, requests };
-    const runner = new TrialRunner(context, prepared, collector, subject, references);
+    const runner = new TrialRunner(basis, prepared, collector, subject, references);
     if (runner.oracle.needsMoreRepetitions) await runner.extendReferences();
     requireUsableReferences(runner.references, runner.oracle, planned, context.wallMs());
     return runner;
   }
 
   private constructor(
-    context: ExploreContext,
+    { context, repairs }: TrialBasis,
     prepared: PreparedRequests,
     collector: ReferenceCollector,
     subject: Subject,
@@ -107,6 +116,7 @@ export class TrialRunner {
   ) {
     this.#context = context;
     this.#prepared = prepared;
+    this.#repairs = repairs;
     this.#collector = collector;
     this.#subject = subject;
     this.references = references;
@@ -279,7 +289,8 @@ export class TrialRunner {
     if (differences.length === 0 && !this.oracle.dependsOnRetry(first)) return first;
     // A new difference may be temporary, so the service gets time to repair it.
     const canRepair = !needsRestart(first) || isCoveredCrash(first.observed.crash);
-    const trial = differences.some(isNew) && canRepair ? await this.#afterRepair(first) : first;
+    const trial =
+      differences.some(isNew) && canRepair ? await this.#afterRepair(first, isNew) : first;
     const isSettled = this.oracle.judge(trial).length === 0 && !this.oracle.dependsOnRetry(trial);
     if (needsRestart(trial) || isSettled) return trial;
     const retry = await this.#executeUndisturbed({ skipsReset: true });
@@ -346,11 +357,26 @@ export class TrialRunner {
     return undefined;
   }
 
+  /** Returns the trial as it is once the service has had time to repair it. */
+  async #afterRepair(first: Trial, isNew: (found: TrialDifference) => boolean): Promise<Trial> {
+    const { work } = this.#prepared.participants;
+    let trial = await this.#afterPause(first);
+    if (work === undefined) return trial;
+    const isWaiting = (): boolean =>
+      this.oracle.judge(trial).some((each) => isNew(each) && awaitsTimer(each, trial, work));
+    if (isWaiting())
+      await this.#repairs.awaitRepair(trial.observed.rows, work, async () => {
+        trial = await this.#afterPause(trial);
+        return !isWaiting();
+      });
+    return trial;
+  }
+
   /**
    * Observes the trial again after a pause. The later observation counts only if it shows a repair
    * or a crash. Otherwise it would merely add what the service's timers have written.
    */
-  async #afterRepair(trial: Trial): Promise<Trial> {
+  async #afterPause(trial: Trial): Promise<Trial> {
     const observed = await this.#prepared.observeAgain(trial.observed, repairMs);
     const later = { ...trial, observed };
     const keysOf = (each: Trial) => new Set(this.oracle.judge(each).map(({ key }) => key));

@@ -148,6 +148,7 @@ export const methodLimitsOf = ({ preemptions }: ExploreSettings): string[] => [
   'three requests at once',
   `races that need more than --preemptions ${preemptions}`,
   'crashes of databases',
+  'wrong rows that the service repairs within seconds',
   'stored times that follow the clock',
   'leaked transactions that other work ends during a race or a slow response',
 ];
