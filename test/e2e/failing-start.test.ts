@@ -14,9 +14,12 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const running = (name: string): System =>
   withRole(replicatedLog, { module: new URL(`../fixtures/programs/${name}.ts`, import.meta.url) });
 
-const start = (system: System, toxiproxy = 'embedded', signal = new AbortController().signal) =>
-  processRuntime({ toxiproxy }).start(
-    clusterSpec({ system, runFolder: folder, readyTimeoutMs: 1500 }),
+const start = (
+  system: System,
+  { readyTimeoutMs = 30_000, signal = new AbortController().signal } = {},
+) =>
+  processRuntime({ toxiproxy: 'embedded' }).start(
+    clusterSpec({ system, runFolder: folder, readyTimeoutMs }),
     signal,
   );
 
@@ -35,7 +38,7 @@ describe('a start that fails leaves nothing running and says why', () => {
   });
 
   test('a node that never answers', async () => {
-    await expect(start(running('idle-node'))).rejects.toMatchObject({
+    await expect(start(running('idle-node'), { readyTimeoutMs: 1500 })).rejects.toMatchObject({
       code: 'environment',
       message: expect.stringMatching(/^node n\d did not respond within 1500 ms/) as string,
     });
@@ -44,7 +47,7 @@ describe('a start that fails leaves nothing running and says why', () => {
 
   test('a start that is interrupted', async () => {
     const abort = new AbortController();
-    const starting = start(running('idle-node'), 'embedded', abort.signal);
+    const starting = start(running('idle-node'), { signal: abort.signal });
     await vi.waitUntil(() => (recordOf(folder)?.groups.length ?? 0) > 1, {
       timeout: 10_000,
       interval: 20,

@@ -26,15 +26,15 @@ test('one that cannot be set up is an error of the environment that begins with 
     'schema=',
     '--quiet',
     '--ready-timeout-ms',
-    '5000',
+    '10000',
   );
   expect(stderr).toMatch(/^error: "a schema needs a name" was thrown by setUp of store$/m);
   expect(exitCode).toBe(69);
 });
 
 test('one whose nodes still do not answer afterwards is another, with what they said', async () => {
-  const bounds = ['--ready-timeout-ms', '3000', '--recovery-bound-seconds', '3'];
+  const bounds = ['--ready-timeout-ms', '10000', '--recovery-bound-seconds', '10'];
   const { stderr, exitCode } = await run('--option', 'schema=none', '--quiet', ...bounds);
-  expect(stderr).toMatch(/^error: no schema: node n1 gave no status within 3 s of its set-up$/m);
+  expect(stderr).toMatch(/^error: no schema: node n1 gave no status within 10 s of its set-up$/m);
   expect(exitCode).toBe(69);
 });

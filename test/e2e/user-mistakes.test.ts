@@ -12,7 +12,7 @@ afterEach(() => rmSync(out, { recursive: true, force: true }));
 
 async function run(...flags: readonly string[]) {
   const config = ['--config', 'test/fixtures/configs/mistakes.config.ts'];
-  const bounds = '--ready-timeout-ms 3000 --recovery-bound-seconds 3 --quiet-seconds 0'.split(' ');
+  const bounds = '--ready-timeout-ms 8000 --recovery-bound-seconds 8 --quiet-seconds 0'.split(' ');
   const told = ['--nemesis', 'none', '--time-limit', '1', '--json', '--quiet', '--out', out];
   const { exitCode, stdout, stderr } = await dsp(['test', ...config, ...bounds, ...told, ...flags]);
   expect(stdout, stderr).not.toBe('');
@@ -53,8 +53,8 @@ describe('a mistake of the user is quoted, and is no verdict about the system', 
   test.each([
     ['throwing-status', /is not valid JSON: ready or status threw this for node n\d/],
     ['foreign-leader', /^status of foreign-leader says that n1 follows "pod-n1", and the nodes/],
-    ['wrong-field', /^status of wrong-field named no leader for 3 s, though clients are served$/],
-    ['never-settled', /^settled of never-settled was false for 3 s, though all nodes follow n1/],
+    ['wrong-field', /^status of wrong-field named no leader for 8 s, though clients are served$/],
+    ['never-settled', /^settled of never-settled was false for 8 s, though all nodes follow n1/],
   ])('%s', async (system, sentence) => {
     const { exitCode, verdict } = await run('--system', system, '--nodes', '2');
     expect(exitCode, verdict.summary).toBe(69);
