@@ -62,6 +62,11 @@ const strings = [
 const bare = /()((?![[{(])(?:\[secret-\d+\]|[^\s\p{Cc}"'\\&,;)\]}<…]){1,16384})/uy;
 /** One segment of a URL's path. */
 const segment = /()([\w.~%-]+)/y;
+/** A run's folder looks generated, and its parent may have a name like `store-session-none`. */
+const runFolderName = /^\d{8}T\d{6}-\d{3}Z-/;
+
+const mayBeSecretSegment = (value: string): boolean =>
+  looksGenerated(value) && !runFolderName.test(value);
 
 /** Hides the values of secret names in JSON, queries, forms, headers, flags and log lines. */
 export function hideNamed(text: string, names: SecretNames, hide: Hide): string {
@@ -87,7 +92,7 @@ export function hideNamed(text: string, names: SecretNames, hide: Hide): string 
       const isData = quote !== '' || isJsonNumber || sign === '=' || sign === '>';
       // Outside of data, a value that starts like `12/…` or `//…` is left visible.
       const isHarmless =
-        sign === '/' ? !looksGenerated(value) : /^\d+\/|^\/\//.test(value) && !isData;
+        sign === '/' ? !mayBeSecretSegment(value) : /^\d+\/|^\/\//.test(value) && !isData;
       const hidden = isHarmless ? value : hide(value, isData ? secrecy : 'if-random');
       const end: number = start + quote.length + value.length;
       // Searching inside every long value would take quadratic time on `token:token:…`.

@@ -14,6 +14,7 @@ test.each([
   'GET /a?api_key=‹x›&page=2&key=7',
   'GET /maps?key=‹AIzaSyD4f8h2kq9›',
   'POST /reset-token/‹9f86d081884c7d65›/confirm',
+  'GET /session/‹20270101T221936f8h2kq9›',
   'user%5Bpassword%5D=‹a%20b›&name=ann',
   String.raw`{"id":1,"clientSecret":"‹a \" b›","token_type":"bearer"}`,
   String.raw`{"body":"{\"password\":\"‹a b›\",\"id\":1}"}`,
@@ -40,6 +41,7 @@ test.each([
   'cannot read password: permission denied',
   'bad token: AssertionError',
   'at /app/auth/loginController.js, POST /password/reset, http://auth:3000/v1/users',
+  'see results/store-session-none/20270101T221936-980Z-7/nodes/n1/stderr.log',
   '{"token":17,"key":"a1b2c3d4","session":"client-3","password":null}',
 ])('redacts %s', (marked) => {
   const text = marked.replaceAll(/[‹›]/g, '');

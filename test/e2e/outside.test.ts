@@ -1,9 +1,9 @@
 /** What nodes can reach outside their cluster. All of it is a mock that the test starts. */
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { realpathSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { dockerForTests, leftInDocker } from '../support/docker.ts';
@@ -92,6 +92,12 @@ describe.runIf(hasNetworks)('a service that calls a server of this host', () => 
     const { exitCode, output, requests, line } = await run('test');
     expect({ exitCode, requests }, output).toEqual({ exitCode: 69, requests: 0 });
     expect(output).toContain(line);
+  });
+
+  test('prints the folder of a failed start, though its path has "session"', full, async () => {
+    const { exitCode, output } = await run('test --ready-timeout-ms 1');
+    expect(exitCode, output).toBe(69);
+    expect(output).toContain(`${basename(realpathSync(join(folder, 'latest')))}/report.html`);
   });
 
   test('works with that line', async () => {
