@@ -36,6 +36,22 @@ export interface SweepStep {
   readonly isScenario?: boolean;
 }
 
+/**
+ * Why the planner left steps out: the user `skipped` them, they are beyond the `depth`, the system
+ * has not promised to survive them, they `equal` a step that runs, or they are `impossible` here.
+ */
+type OmissionCause = 'skipped' | 'depth' | 'unpromised' | 'equal' | 'impossible';
+
+/** Steps that a sweep leaves out for one reason, or something that no step covers. */
+interface Omission extends SweepStep {
+  readonly why: string;
+  /** The flags of `dsp test` that try it, if there are any. */
+  readonly flags?: string;
+  /** The ids of all its steps. Both fields are absent if it stands for no step, and in old runs. */
+  readonly steps?: readonly string[];
+  readonly cause?: OmissionCause;
+}
+
 export const leftoverTypes = [
   'idle-in-transaction',
   'pool-shrunk',
@@ -112,7 +128,8 @@ export interface AuditDamage {
  * its `sweep-step` to the next.
  */
 export interface SweepMarks {
-  'sweep-step': SweepStep;
+  /** `after` is an earlier step whose fault is still active, so a repetition needs it too. */
+  'sweep-step': SweepStep & { readonly after?: string };
   /** After the calm step: what was derived from it, and the steps that follow. */
   'sweep-planned': {
     readonly clients: number;
@@ -127,8 +144,7 @@ export interface SweepMarks {
     readonly withoutPartition?: string;
     /** Present in a shard, whose `steps` are only those that it runs. */
     readonly shard?: ShardSteps;
-    /** With the flags of `dsp test` that try it, if there are any. */
-    readonly notTried: readonly (SweepStep & { readonly why: string; readonly flags?: string })[];
+    readonly notTried: readonly Omission[];
   };
   /** Further steps, for crash points or traffic that a step has shown. */
   'sweep-extended': Pick<SweepMarks['sweep-planned'], 'steps' | 'notTried'>;
@@ -153,6 +169,10 @@ export interface SweepMarks {
     readonly id: string;
     /** From healing until every action worked at every instance; absent if that never happened. */
     readonly recoverySeconds?: number;
+    /** A recovery that took longer than the default bound, and the nodes that came last. */
+    readonly slowRecovery?: { readonly seconds: number; readonly nodes: readonly string[] };
+    /** Present if the step was tried more than once. */
+    readonly attempts?: number;
     /** Whether all checks of the workload (`once` and invariants) gave a result. */
     readonly isInspected: boolean;
     /** What the step did not reach, although one of its faults may have hit something. */
