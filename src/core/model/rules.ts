@@ -71,6 +71,7 @@ const introducedIn = {
   userScenarios: 19, // A cluster's sweep includes the scenarios of the configuration.
   freshClusters: 19, // A sweep that keeps going replaces a broken cluster, and lists findings once.
   emptyLeaders: 20, // A status whose `leader` is null or empty names no leader.
+  oneSweep: 21, // Clusters and services share one sweep. Older sweeps replay by their steps' names.
 };
 
 /**
