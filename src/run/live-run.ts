@@ -31,6 +31,7 @@ import { watchHost } from './phases/host-lateness.ts';
 import { searchingPorts } from './phases/listening-roles.ts';
 import { runPhases } from './phases/phases.ts';
 import type { RunContext } from './phases/run-context.ts';
+import { watchSimulatedSweep } from './phases/simulated-watch.ts';
 import { occupiedMs } from './phases/thread-time.ts';
 import { hasBuiltInClients } from './plan/definitions.ts';
 import type { ResolvedPlan } from './plan/resolved-plan.ts';
@@ -139,8 +140,10 @@ async function startAndRun(
 
   if (!mode.running.controlsCluster) statuses?.start();
   using events = watchEvents(system, cluster, { runFolder, isVirtual, given: plan.given });
+  const simulatedWatch = isVirtual ? watchSimulatedSweep(plan) : undefined;
   const context: RunContext = {
     ...passedToPhases(run),
+    loadWatch: simulatedWatch ?? loadWatch,
     plan,
     resolved,
     cluster,
@@ -162,6 +165,7 @@ async function startAndRun(
       if (isNemesis(entry.process)) cluster.nodes.supervision?.endStartup();
       wire?.note(entry);
       run.record(entry);
+      simulatedWatch?.note(entry);
     },
     onStart: (interpreter) => run.onStart(interpreter, cluster),
     signal: untilLost,
@@ -178,11 +182,10 @@ function logReady({ nodes, toxiproxy, network }: Cluster, log: LiveRun['log']): 
 
 /** The caller's inputs that the phases get unchanged. */
 function passedToPhases(run: LiveRun) {
-  const { originNs, loadWatch, program, explorationWatch, deadline, portSearch, memoryKey } = run;
+  const { originNs, program, explorationWatch, deadline, portSearch, memoryKey } = run;
   return {
     endSteps: run.endSteps,
     originNs,
-    loadWatch,
     program,
     explorationWatch,
     deadline,

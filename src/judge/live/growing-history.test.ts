@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { earlyCheck } from '../../../checkers/early.ts';
 import type { Entry } from '../../core/history/entry.ts';
-import { defaultBudget } from '../../core/seams/checker.ts';
+import { valid } from '../../core/findings/verdict.ts';
+import { type Checker, defaultBudget } from '../../core/seams/checker.ts';
 import { growingHistory } from './growing-history.ts';
 
 const registers = earlyCheck({ checker: 'linearizable', options: { model: 'register' } })!;
@@ -75,4 +76,34 @@ describe('a history that grows', () => {
       expect(await history.found()).toHaveLength(violations);
     }
   });
+});
+
+/** The number of entries that a check reads in a sweep that uses one key. */
+async function entriesJudged(steps: number, entriesPerStep: number, throws = false) {
+  let judged = 0;
+  const checker: Checker = {
+    name: 'counting',
+    description: '',
+    check({ history: { entries } }) {
+      judged += entries.length;
+      if (throws) throw new Error('malformed');
+      return { checker: 'counting', verdict: valid, summary: '', findings: [] };
+    },
+  };
+  const history = growingHistory([{ ...registers, checker }], defaultBudget);
+  for (let step = 0; step < steps; step++) {
+    for (let index = 0; index < entriesPerStep; index++)
+      history.add({ index, timeNs: 0, process: 0, type: 'ok', f: 'read', value: 1 });
+    await Array.fromAsync(history.judge({ isAwaited: true }));
+  }
+  return judged;
+}
+
+test('a short sweep is judged after every step, and a long one with linear work', async () => {
+  expect(await entriesJudged(30, 1)).toBe((30 * 31) / 2);
+  expect(await entriesJudged(200, 1000)).toBeLessThan(12 * 200 * 1000);
+});
+
+test('a check that throws does not end the sweep, and is not awaited again', async () => {
+  expect(await entriesJudged(3, 1, true)).toBe(1);
 });

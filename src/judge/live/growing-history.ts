@@ -17,14 +17,20 @@ import type { LiveRequest, Violation } from './messages.ts';
 
 export interface GrowingHistory {
   add(entry: Entry): void;
-  /** Judges what has grown since the last call; yields each violation once. */
-  judge(): AsyncGenerator<Violation, void>;
+  /**
+   * Judges what has grown since the last call; yields each violation once. If the run waits for the
+   * result, a long part is left until it has grown by a tenth, which keeps the total work linear.
+   */
+  judge(options?: { readonly isAwaited: boolean }): AsyncGenerator<Violation, void>;
 }
 
 export interface GrowingOptions extends Pick<LiveRequest, 'everyKind'> {
   /** How many entries are kept in memory. */
   readonly entriesMax?: number;
 }
+
+const shortEntriesMax = 20_000;
+const growthMin = 1.1;
 
 /**
  * `checks` are those that can judge an unfinished history. `byKey` says whether a check judges each
@@ -69,15 +75,24 @@ export function growingHistory(
       if (needs(false)) keep(wholeHistory, entry);
       if (entryCount > entriesMax) forgetIdle();
     },
-    async *judge() {
+    async *judge({ isAwaited } = { isAwaited: false }) {
       for (const part of [...partsByKey.values(), wholeHistory]) {
         if (!part.hasGrown || part.entries === undefined) continue;
+        const { length } = part.entries;
+        if (isAwaited && length > shortEntriesMax && length < part.judgedLength * growthMin)
+          continue;
         part.hasGrown = false;
+        part.judgedLength = length;
         for (const check of activeChecks) {
           // A check by key judges only the parts of single keys, and any other only the whole.
           if (check.byKey === (part === wholeHistory)) continue;
+          if (isAwaited && part.undecided.has(check)) continue;
           const checker = check.checker.name;
           const findings = await violationsIn(part.entries, check, budget);
+          if (findings === undefined) {
+            part.undecided.add(check);
+            continue;
+          }
           if (findings.length > 0 && !everyKind) activeChecks.delete(check);
           for (const finding of everyKind ? findings : findings.slice(0, 1)) {
             const kind = `${checker} ${signatureOf(finding)}`;
@@ -102,16 +117,34 @@ interface Part {
   entries: Entry[] | undefined;
   /** An operation has succeeded since the part was last judged. */
   hasGrown: boolean;
+  /** The number of its entries when it was last judged. */
+  judgedLength: number;
+  /** The checks that have failed on it or used up their budget. No run waits for them again. */
+  readonly undecided: Set<EarlyCheck>;
 }
 
-const newPart = (): Part => ({ entries: [], hasGrown: false });
+const newPart = (): Part => ({
+  entries: [],
+  hasGrown: false,
+  judgedLength: 0,
+  undecided: new Set(),
+});
 
+/** Undefined if the check did not finish. The final check reports why. */
 async function violationsIn(
   entries: readonly Entry[],
   { checker, violationsIn }: EarlyCheck,
   budget: Budget,
-): Promise<readonly Finding[]> {
+): Promise<readonly Finding[] | undefined> {
   const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
   const history = { header, entries, torn: false };
-  return violationsIn(await checker.check({ history, trace: traceOf([]), nodes: [] }, budget));
+  try {
+    const result = await checker.check({ history, trace: traceOf([]), nodes: [] }, budget);
+    const { verdict } = result;
+    return verdict.verdict === 'unknown' && verdict.reason === 'budget'
+      ? undefined
+      : violationsIn(result);
+  } catch {
+    return undefined;
+  }
 }

@@ -17,7 +17,7 @@ import { endWithParent } from '../orphan-watch.ts';
 import { GrowingFile } from './growing-file.ts';
 import { growingHistory } from './growing-history.ts';
 import { growingTraces } from './growing-traces.ts';
-import type { LiveRequest, Violation } from './messages.ts';
+import type { FromLiveJudge, LiveRequest, ToLiveJudge } from './messages.ts';
 
 /** Lower than nodes and clients, but high enough to get CPU time on a busy host. */
 const niceness = 5;
@@ -34,7 +34,12 @@ flushCompileCache();
 reportUnexpectedExit();
 const parentWatchStarted = endWithParent();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
-process.on('message', (request: LiveRequest) => void follow(request));
+/** Aborted while the parent waits for an answer. */
+let sleeping = new AbortController();
+process.on('message', (message: ToLiveJudge) => {
+  if (message === 'judge-now') sleeping.abort();
+  else void follow(message);
+});
 
 /** Follows the run's files until the load ends. */
 async function follow(request: LiveRequest): Promise<void> {
@@ -45,25 +50,30 @@ async function follow(request: LiveRequest): Promise<void> {
   const traces = growingTraces(request);
   for (let isLoad = true; isLoad;) {
     const startMs = performance.now();
+    const isAwaited = sleeping.signal.aborted;
+    if (isAwaited) sleeping = new AbortController();
     isLoad = readEntries(file, (entry) => {
       history.add(entry);
       traces.noteEntry(entry);
     });
     traces.judge(trueTimeNow() - writeDelayNs).forEach(report);
-    for await (const violation of history.judge()) report(violation);
-    await after(Math.max(sleepMsMin, sleepPerWork * (performance.now() - startMs)));
+    for await (const violation of history.judge({ isAwaited })) report(violation);
+    if (isAwaited) report('judged');
+    const sleepMs = Math.max(sleepMsMin, sleepPerWork * (performance.now() - startMs));
+    await after(sleepMs, undefined, { signal: sleeping.signal }).catch(() => undefined);
   }
 }
 
 /** Reads the new entries. Returns false once the load has ended. */
 function readEntries(file: GrowingFile, add: (entry: Entry) => void): boolean {
-  for (const line of file.read().toString().split('\n')) {
-    if (line === '' || line.startsWith('{"format"')) continue;
-    const entry = decodeEntry(line, 'history', 0);
-    if (entry.process === phaseProcess && entry.f === 'heal') return false;
-    add(entry);
-  }
+  for (let lines; (lines = file.read()).length > 0;)
+    for (const line of lines.toString().split('\n')) {
+      if (line === '' || line.startsWith('{"format"')) continue;
+      const entry = decodeEntry(line, 'history', 0);
+      if (entry.process === phaseProcess && entry.f === 'heal') return false;
+      add(entry);
+    }
   return true;
 }
 
-const report = (violation: Violation): void => void process.send!(violation);
+const report = (message: FromLiveJudge): void => void process.send!(message);

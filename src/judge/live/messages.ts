@@ -2,6 +2,10 @@
 import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { ClusterSize } from '../../core/model/topology.ts';
 
+/** `judge-now` is answered with `judged`, after the violations of all that is on disk. */
+export type ToLiveJudge = LiveRequest | 'judge-now';
+export type FromLiveJudge = Violation | 'judged';
+
 export interface LiveRequest extends ClusterSize {
   /** The folder of a run whose load has started. */
   readonly folder: string;

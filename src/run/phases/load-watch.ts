@@ -2,13 +2,14 @@
  * Reports violations during the load, and optionally stops the load at the first one. Such a run is
  * healed and judged like any other, and its plan stays the same.
  */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Plan } from '../../core/model/plan.ts';
 import { type Clock, nsPerSecond } from '../../core/time.ts';
 import type { CheckerSpec } from '../../core/seams/checker.ts';
 import { type LiveJudge, openLiveJudge } from '../../judge/live/live-judge.ts';
 import type { Violation } from '../../judge/live/messages.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
-import { replacesClusters } from '../../core/model/mode-traits.ts';
+import { modeNameOf } from '../../core/model/mode-traits.ts';
 
 export interface LoadWatchOptions {
   /** Called within a second or two after a violation has happened. */
@@ -33,12 +34,17 @@ export interface LoadWatch extends AsyncDisposable {
   begin(interpreter: Pick<Interpreter, 'note'>, clock: Clock, originNs: number): AbortSignal;
   /** Reports a violation found by the run, not by the checker process. Ignored outside the load. */
   report(violation: Violation): void;
+  /**
+   * Judges the history so far, and marks its violations before it resolves. Never rejects, and does
+   * nothing outside the load.
+   */
+  judgeNow(): Promise<void>;
   /** Called when the load has ended. */
   end(): Promise<void>;
 }
 
 /** The mark of a reported violation in the history. */
-const violationSeen = 'violation-seen';
+export const violationSeen = 'violation-seen';
 
 /**
  * A shorter load is watched only if it must stop at a violation. Its verdict comes soon enough, and
@@ -54,7 +60,7 @@ export function watchLoad(
   { onViolation, stopOnViolation = false, isExcused }: LoadWatchOptions,
 ): LoadWatch | undefined {
   const isShort = plan.timeLimitSeconds < loadSecondsMin;
-  const mustKnow = stopOnViolation || replacesClusters(plan);
+  const mustKnow = stopOnViolation || modeNameOf(plan) === 'sweep';
   if (!mustKnow && (onViolation === undefined || isShort)) return undefined;
   let judge: LiveJudge | undefined;
   const started = () => (judge ??= openLiveJudge());
@@ -89,6 +95,11 @@ export function watchLoad(
       return ending.signal;
     },
     report: (violation) => report?.(violation),
+    async judgeNow() {
+      // The history's writer collects entries for one turn of the event loop.
+      await nextTurn();
+      if (report !== undefined) await judge?.judgeNow();
+    },
     end,
     [Symbol.asyncDispose]: end,
   };
