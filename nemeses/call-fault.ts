@@ -10,6 +10,7 @@ import {
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import { type Random, seededRandom } from '../src/core/random.ts';
+import type { FaultVariant, NameTypes } from '../src/core/seams/fault-schema.ts';
 import type { CallFaults } from '../src/core/seams/host-faults.ts';
 import type { FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
@@ -20,6 +21,7 @@ import { healingAfterApply } from './heal-after-apply.ts';
 import { lineNote } from './line-notes.ts';
 import { nodeStates } from './node-states.ts';
 import { type PointApproach, type Reached, unreachedReport } from './reach-point.ts';
+import { parsedString, pointFields } from './schema/common.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -39,6 +41,8 @@ export type CallFault = TargetedFault &
 
 interface CallFaultKind<Fields> extends Pick<Nemesis, 'family' | 'description' | 'heal'> {
   readonly calls: readonly DiskCallName[];
+  /** The types of `Fields`. */
+  fields(names: NameTypes): Record<keyof Fields, FaultVariant[string]>;
   inject(
     cluster: Cluster,
     targets: readonly NodeId[],
@@ -57,8 +61,10 @@ export function callFaultNemesis<Fields>(kind: CallFaultKind<Fields>): Nemesis {
   /** For each cluster, how often each call has been tried. */
   const attempts = new WeakMap<CallFaults, Map<string, number>>();
 
+  const isCall = (name: string): boolean =>
+    calls.some((call) => call === parseDiskCall(name)?.call);
   const checkedName = (name: string): string => {
-    if (calls.some((call) => call === parseDiskCall(name)?.call)) return name;
+    if (isCall(name)) return name;
     const hint = `write one of ${calls.join(', ')}, and a file: sync:wal/*.wal`;
     throw usageError(`option ${option}: ${name} is not a call`, hint);
   };
@@ -83,6 +89,17 @@ export function callFaultNemesis<Fields>(kind: CallFaultKind<Fields>): Nemesis {
     family,
     description: `${kind.description} (targets: ${targetNames.join(', ')})`,
     needs: ['nodes.kill', 'disks.lose-power', 'disks.crash-points'],
+    schema: {
+      variants: (names) => [
+        {
+          ...pointFields(names),
+          at: parsedString('a call such as `sync:wal/*.wal`', isCall)
+            .optional()
+            .describe('the call that is hit'),
+          ...kind.fields(names),
+        },
+      ],
+    },
     isOnlyByName: true,
     options: {
       [option]: 'the calls to draw from, such as sync:wal/*.wal [all, in turn]',

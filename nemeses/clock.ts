@@ -6,6 +6,7 @@
  * to be the same on all nodes breaks under `drift`. A fault is proved by comparing the clocks with
  * true time for a second.
  */
+import { z } from 'zod';
 import type { Clocks } from '../src/core/seams/host-faults.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
@@ -24,6 +25,7 @@ import { observeClock, type ObservedClock } from './clock-readings.ts';
 import { clocksOf } from './clocks-and-disks.ts';
 import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
+import { nodeAimFields } from './schema/common.ts';
 
 /** These have had a drift or a strobe, whose end takes the whole second to verify. */
 const unsteadyClocks = new WeakSet<Clocks>();
@@ -32,6 +34,19 @@ export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
   family: 'clock',
   description: `skews the clocks of nodes (modes: ${clockModes.join(', ')}; ${clockBounds})`,
   needs: ['clocks.offset', 'clocks.drift', 'clocks.strobe'],
+  schema: {
+    variants(names) {
+      const aim = nodeAimFields(names);
+      const offsetMs = z.number().describe('how far the wall clock is ahead; negative for behind');
+      const rate = z.number().positive().describe('the speed of the clocks; 1 is correct');
+      const periodMs = z.number().positive().describe('the period of the jumps');
+      return [
+        { ...aim, mode: z.literal('offset').describe('the clock jumps once'), offsetMs },
+        { ...aim, mode: z.literal('drift').describe('the clocks run fast or slow'), rate },
+        { ...aim, mode: z.literal('strobe').describe('it jumps to and fro'), offsetMs, periodMs },
+      ];
+    },
+  },
   options: { 'clock.mode': `the modes to draw from: ${clockModes.join(', ')}` },
   drawFaults(options) {
     const modes = choice(options, 'clock.mode', clockModes);

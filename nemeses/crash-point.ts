@@ -6,6 +6,7 @@
  * Which calls a server makes is known only once it runs. So unless a fault names its point, it
  * takes one of those that have been tried least often.
  */
+import { z } from 'zod';
 import { diskModelOption } from '../src/core/faults/disk-model.ts';
 import { present } from '../src/core/data/present.ts';
 import { usageError } from '../src/core/errors.ts';
@@ -23,6 +24,7 @@ import {
 } from '../src/core/faults/crash-point.ts';
 import { allKept } from '../src/core/faults/crash-state.ts';
 import type { StateChoice } from '../src/core/faults/point-states.ts';
+import { harshestState } from '../src/core/faults/point-states.ts';
 import { roleOf } from '../src/core/model/topology.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import { type Random, seededRandom } from '../src/core/random.ts';
@@ -39,6 +41,7 @@ import { choice } from './options.ts';
 import { untilPassed } from './passed-point.ts';
 import { powerLoss } from './power-loss.ts';
 import { crashPointsOf, type PointApproach, reachPoint, unreachedReport } from './reach-point.ts';
+import { crashStateType, parsedString, pointFields, switchField } from './schema/common.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -71,6 +74,30 @@ export const crashPoint: Nemesis = healingAfterApply({
   family,
   description: `kills nodes or cuts their power just before or after a write, sync, rename or removal of a file, and later restarts them (targets: ${targetNames.join(', ')})`,
   needs: ['nodes.kill', 'disks.lose-power', 'disks.crash-points'],
+  schema: {
+    variants: (names) => [
+      {
+        ...pointFields(names),
+        at: parsedString(
+          'a point such as `after-rename:snap/*.tmp`',
+          (name) => parseCrashPoint(name) !== undefined,
+        )
+          .optional()
+          .describe('where the nodes crash'),
+        crash: z.enum(crashKinds).optional().describe('by default, the one that suits the point'),
+        state: z
+          .strictObject({
+            name: crashStateType().or(z.literal(harshestState)),
+            except: z.array(z.string()).optional(),
+            patienceMs: z.number().min(0).optional(),
+          })
+          .optional()
+          .describe('the state that a power loss leaves'),
+        withReplicas: switchField('targets that do not reach the point lose power too'),
+        passesOnce: switchField('stops waiting once the nodes have passed the point'),
+      },
+    ],
+  },
   isOnlyByName: true,
   options: {
     'crash-point.at': 'the points to draw from, such as after-rename:snap/*.tmp [all, in turn]',

@@ -9,6 +9,7 @@
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { type Link, linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
+import type { FaultSchema } from '../src/core/seams/fault-schema.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type {
   Cluster,
@@ -35,6 +36,7 @@ import { asksForLeader } from './targets.ts';
 export interface Degradation<Fault extends LinkFault> {
   readonly family: string;
   readonly description: string;
+  readonly schema: FaultSchema;
   readonly kind: Fault['kind'] & LinkFaultKind;
   drawFault(random: Random): Fault;
   /** How much a probe must send for the fault to show. */
@@ -59,6 +61,7 @@ export function degradedLinkNemesis<Fault extends LinkFault>(
     family,
     description,
     needs: [`links.${kind}`],
+    schema: degradation.schema,
     options: linkTargetOption(family),
     asksForLeader: (options) => asksForLeader(family, options),
     generator(context: NemesisContext) {

@@ -10,7 +10,9 @@
  * A truncation and lasting damage are different: the node may run on with less than it had. So they
  * hit the same minority throughout a run, and the others always have a whole copy.
  */
+import { z } from 'zod';
 import { harnessError, usageError } from '../src/core/errors.ts';
+import { fileDamages } from '../src/core/faults/disk-damage.ts';
 import { majorityOf } from '../src/core/model/ids.ts';
 import type { DamageRequest } from '../src/core/seams/host-faults.ts';
 import type { Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
@@ -21,6 +23,7 @@ import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-d
 import { hostFaultNemesis } from './host-fault.ts';
 import { choice } from './options.ts';
 import { isReplicated } from './roles.ts';
+import { nodeAimFields, switchField } from './schema/common.ts';
 
 const targetOption = 'disk-damage.target';
 const damageOptions = {
@@ -34,6 +37,29 @@ const damageAnyTarget = hostFaultNemesis<DamageRequest, FaultyDisk>({
   description:
     'flips a bit on the disks of nodes and restarts them on it; a node that refuses to start stays down until the bit is flipped back',
   needs: ['nodes.kill', 'disks.damage'],
+  schema: {
+    variants: (names) => [
+      {
+        ...nodeAimFields(names),
+        files: z.string().optional().describe('a glob of the files to damage'),
+        truncates: switchField('cuts a file off instead of flipping a bit'),
+        lasting: switchField('the damage stays while the node runs on it'),
+        ofKind: z
+          .strictObject({
+            name: z.enum(fileDamages),
+            pattern: z.string(),
+            prefersNewest: z.boolean(),
+            needsSettledData: z.boolean(),
+            keys: z.array(z.string()),
+          })
+          .optional()
+          .describe("a sweep's damage to one kind of file, instead of the three above"),
+      },
+    ],
+    // The other nodes must keep a whole copy.
+    implied: ({ truncates, lasting, order }) =>
+      (truncates === true || lasting === true) && order === undefined ? { target: 'one' } : {},
+  },
   options: damageOptions,
   drawFaults(options) {
     const request = requestIn(options);

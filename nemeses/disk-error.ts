@@ -6,12 +6,14 @@
  * rely only on what it reads after a restart. Healing restarts every node whose disk had errors,
  * including those that kept running.
  */
+import { z } from 'zod';
 import type { DiskErrors } from '../src/core/seams/host-faults.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-disk.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 import { choice } from './options.ts';
+import { nodeAimFields, switchField } from './schema/common.ts';
 
 const operations = ['sync', 'write'] as const satisfies DiskErrors['of'][];
 
@@ -19,6 +21,15 @@ export const diskError = hostFaultNemesis<DiskErrors, FaultyDisk>({
   family: 'disk-error',
   description: `makes syncs or writes of nodes' disks fail, once or until healed, and restarts these nodes afterwards`,
   needs: ['nodes.kill', 'disks.fail'],
+  schema: {
+    variants: (names) => [
+      {
+        ...nodeAimFields(names),
+        of: z.enum(operations).describe('the calls that fail'),
+        lasting: switchField('all fail until healing, not only the next'),
+      },
+    ],
+  },
   options: { 'disk-error.of': `which operations fail: ${operations.join(', ')}` },
   drawFaults(options) {
     const allowed = choice(options, 'disk-error.of', operations);

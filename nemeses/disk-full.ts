@@ -9,6 +9,7 @@ import type { NodeState } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { hostFaultNemesis } from './host-fault.ts';
+import { nodeAimFields } from './schema/common.ts';
 
 interface Space extends Pick<DiskReading, 'isFull'> {
   readonly state: NodeState;
@@ -19,6 +20,7 @@ export const diskFull = hostFaultNemesis<object, Space>({
   description:
     "leaves no free space on nodes' disks until healed, and then restarts the nodes that have exited",
   needs: ['nodes.kill', 'disks.fill'],
+  schema: { variants: (names) => [nodeAimFields(names)] },
   options: {},
   drawFaults: () => () => ({}),
   install: (cluster, node) => disksOf(cluster).fill(node),

@@ -3,6 +3,7 @@
  * click does. It finds handlers whose idempotency key is checked and stored in separate steps, or
  * is kept in the memory of one instance.
  */
+import { z } from 'zod';
 import type { DuplicateMode, FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import { faultCycle } from './cycle.ts';
 import { choice } from './options.ts';
@@ -17,6 +18,13 @@ export const duplicateRequest: Nemesis = {
   family: 'duplicate-request',
   description: `sends idempotent actions twice with one id (modes: ${allModes.join(', ')})`,
   needs: [],
+  schema: {
+    variants: () => [
+      {
+        modes: z.array(z.enum(allModes)).describe('when and where the second request is sent'),
+      },
+    ],
+  },
   needsIdempotentActions: true,
   options: {
     'duplicate-request.mode':

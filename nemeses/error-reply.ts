@@ -3,6 +3,7 @@
  * with 500, 503 or 429, and may have done the work. A database reports a deadlock or a
  * serialization failure, and the transaction is lost.
  */
+import { z } from 'zod';
 import { usageError } from '../src/core/errors.ts';
 import type { Random } from '../src/core/random.ts';
 import { type ErrorFault, errorMoments, errorStatuses } from '../src/core/seams/errors.ts';
@@ -11,6 +12,7 @@ import { faultCycle } from './cycle.ts';
 import { dependencyOption, drawDependencies, injectErrors } from './injected-errors.ts';
 import type { TargetedLinks } from './link-targets.ts';
 import { choice } from './options.ts';
+import { linkAimFields, shareField } from './schema/common.ts';
 import { asksForLeader } from './targets.ts';
 
 const family = 'error-reply';
@@ -21,6 +23,20 @@ export const errorReply: Nemesis = {
   family,
   description: `fails ${percentMin} to ${percentMax} % of the requests to dependencies: HTTP 500, 503 or 429, a deadlock or a serialization failure`,
   needs: ['links.errors'],
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        share: shareField('the share of requests that fail'),
+        statuses: z.array(z.literal(errorStatuses)).min(1).optional().describe('the HTTP statuses'),
+        moments: z
+          .array(z.enum(errorMoments))
+          .min(1)
+          .optional()
+          .describe('whether an HTTP request fails before or after its work'),
+      },
+    ],
+  },
   isOnlyByName: true,
   options: {
     ...dependencyOption(family),

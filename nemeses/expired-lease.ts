@@ -2,6 +2,7 @@
  * expired-lease: the owner of a lock in Redis stands still between its read and its write, until
  * the lock has expired and another owner has had it. It finds writes that rely on the lock alone.
  */
+import { z } from 'zod';
 import { clientsHost, linkName } from '../src/core/model/ids.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { StalledOwners } from '../src/core/seams/stalls.ts';
@@ -20,6 +21,16 @@ export const expiredLease: Nemesis = {
   family: 'expired-lease',
   description: 'holds a write of the owner of a Redis lock until another owner has had the lock',
   needs: ['links.stall'],
+  schema: {
+    variants: (names) => [
+      {
+        leaseMsMax: z.number().min(0).describe('longer leases are left alone'),
+        senders: z.array(names.host).optional().describe('the nodes that take the leases'),
+        order: z.array(names.node).optional().describe('the servers that grant them'),
+        target: z.literal('all').optional().describe('always this value'),
+      },
+    ],
+  },
   isOnlyByName: true,
   options: {},
   generator(context) {

@@ -4,6 +4,7 @@
  * The node may exit, hang or refuse work, so healing restarts it in any case. It may not lose or
  * invent data, as it does if it takes a log that it cannot read for an empty one.
  */
+import { z } from 'zod';
 import { changesDisk, type DiskCall, diskCalls } from '../src/core/faults/crash-point.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
@@ -11,6 +12,7 @@ import { callFaultNemesis, callFaultsOf } from './call-fault.ts';
 import { powerLoss } from './power-loss.ts';
 import { reachPoint } from './reach-point.ts';
 import { isReplicated } from './roles.ts';
+import { switchField } from './schema/common.ts';
 
 interface FailureFields {
   /** The nodes that do not promise to survive a power loss. Their failed sync drops nothing. */
@@ -27,6 +29,10 @@ export const failedCall = callFaultNemesis<FailureFields>({
   description:
     'fails one call to a file, such as an open, read, write, sync or rename, and restarts these nodes afterwards',
   calls: diskCalls.filter((call) => call !== 'line'),
+  fields: ({ node }) => ({
+    keepingWrites: z.array(node).optional().describe('nodes whose failed sync drops nothing'),
+    sparesReplicas: switchField('a read fails on only one node of each replicated role'),
+  }),
 
   inject(cluster, targets, call, fault) {
     const { keepingWrites = [], sparesReplicas } = fault;

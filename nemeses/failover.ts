@@ -7,6 +7,7 @@ import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { faultCycle } from './cycle.ts';
 import { dependencyOption, drawDependencies, injectErrors } from './injected-errors.ts';
 import type { TargetedLinks } from './link-targets.ts';
+import { linkAimFields } from './schema/common.ts';
 import { asksForLeader } from './targets.ts';
 
 const family = 'failover';
@@ -16,6 +17,7 @@ export const failover: Nemesis = {
   description:
     'makes the open connections to PostgreSQL, MySQL and Redis read-only for good; new ones work',
   needs: ['links.errors'],
+  schema: { variants: (names) => [linkAimFields(names)] },
   isOnlyByName: true,
   options: dependencyOption(family),
   asksForLeader: (options) => asksForLeader(family, options),

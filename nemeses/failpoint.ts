@@ -5,11 +5,13 @@
  * `cluster.assertions` keeps the active failpoints and counts their firings. Its `remote`, if
  * present, exchanges both with the nodes.
  */
+import { z } from 'zod';
 import { usageError } from '../src/core/errors.ts';
 import type { Random } from '../src/core/random.ts';
 import type { ActiveFailpoints } from '../src/core/seams/assertions.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import { faultCycle } from './cycle.ts';
+import { shareField } from './schema/common.ts';
 
 /** The shares of calls that fire, one of which is drawn for each fault. */
 const shares = [0.05, 0.2, 0.5];
@@ -20,6 +22,17 @@ export const failpoint: Nemesis = {
   family: 'failpoint',
   description: 'makes 5 to 50 % of the calls of failpoint() in the nodes return true',
   needs: ['code.failpoints'],
+  schema: {
+    variants: () => [
+      {
+        share: shareField('the share of calls that fire'),
+        names: z
+          .union([z.enum(['all', 'half']), z.array(z.string())])
+          .describe('the active failpoints'),
+        draw: z.number().describe('selects the failpoints of `half`'),
+      },
+    ],
+  },
   needsFailpoints: true,
   options: {
     'failpoint.name': 'the failpoints that may fire [all, or half of them, by the seed]',

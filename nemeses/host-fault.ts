@@ -5,6 +5,7 @@
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
+import type { FaultSchema } from '../src/core/seams/fault-schema.ts';
 import type {
   FaultEffect,
   FaultReport,
@@ -29,6 +30,7 @@ import { unlessUnused } from './unused-role.ts';
 export interface HostFault<Fault extends object, Reading> {
   readonly family: string;
   readonly description: string;
+  readonly schema: FaultSchema;
   readonly needs: readonly Capability[];
   /** The options besides `FAMILY.target`. */
   readonly options: Readonly<Record<string, string>>;
@@ -74,6 +76,7 @@ export function hostFaultNemesis<Fault extends object, Reading>(
     family,
     description: `${description} (targets: ${targetNames.join(', ')})`,
     needs,
+    schema: host.schema,
     options: { ...options, ...targetOption(family) },
     asksForLeader: (userOptions) => asksForLeader(family, userOptions),
     generator(context: NemesisContext) {

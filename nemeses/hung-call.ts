@@ -4,6 +4,7 @@
  *
  * Some servers exit when their disk stalls, which is a way to step down. Healing restarts them.
  */
+import { z } from 'zod';
 import {
   describeDiskCall,
   type DiskCall,
@@ -18,6 +19,7 @@ import { diskCallsOf } from './crash-point.ts';
 import { nodeStates } from './node-states.ts';
 import { powerLoss } from './power-loss.ts';
 import { reachPoint } from './reach-point.ts';
+import { switchField } from './schema/common.ts';
 
 interface HoldFields {
   /** The target is whichever node of `order` makes the call first. */
@@ -33,6 +35,10 @@ export const hungCall = callFaultNemesis<HoldFields>({
   family: 'hung-call',
   description: 'holds a call to a file, such as a sync, as a hung disk does',
   calls: diskCalls,
+  fields: ({ node }) => ({
+    onlyFirst: switchField('hits whichever node of `order` makes the call first'),
+    preferred: z.array(node).optional().describe('the nodes to wait for, if they make the call'),
+  }),
 
   async inject(cluster, targets, call, fault) {
     const faults = callFaultsOf(cluster);

@@ -6,6 +6,7 @@
  * that a quorum had. A member of a consensus group also forgets its vote, so it may elect a leader
  * that lacks acknowledged data. That is not a bug, so this fault is never drawn by default.
  */
+import { z } from 'zod';
 import { usageError } from '../src/core/errors.ts';
 import { unusedDisks } from './disk-effect.ts';
 import { healingAfterApply } from './heal-after-apply.ts';
@@ -14,6 +15,7 @@ import { noteRestartDelay, restartAfterDelay } from './restart-delay.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
 import { isReplicated } from './roles.ts';
+import { nodeAimFields, switchField } from './schema/common.ts';
 import { faultRoles, type ClusterLayout, requireScope } from './scopes.ts';
 import { targetNames } from './targets.ts';
 
@@ -25,6 +27,21 @@ const killNodes = nodeFaultNemesis({
   family: 'kill',
   description: 'kills nodes without warning and later restarts them on their old disk',
   needs: ['nodes.kill'],
+  schema: {
+    variants: (names) => [
+      {
+        ...nodeAimFields(names),
+        disk: z.enum(disks).optional().describe('`empty`: the node returns without its data'),
+        again: switchField('kills the nodes again while they recover'),
+        restartDelayMs: z.number().min(0).optional().describe('delays their restart at healing'),
+      },
+    ],
+    implied(given, drawn) {
+      if (!isEmptying(given)) return {};
+      // Two lost copies may be all that a quorum had.
+      return { target: 'one', ...('again' in drawn && { again: false }) };
+    },
+  },
   stateAfter: 'dead',
   variants: {
     options: {

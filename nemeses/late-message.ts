@@ -2,6 +2,7 @@
  * late-message: single messages arrive seconds late, in one direction, while all others flow. The
  * sender may have given up by then, or have lost an election.
  */
+import { z } from 'zod';
 import { type HostPair, linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
@@ -14,6 +15,7 @@ import {
   resolveLinks,
   type TargetedLinks,
 } from './link-targets.ts';
+import { linkAimFields } from './schema/common.ts';
 import { asksForLeader } from './targets.ts';
 
 const family = 'late-message';
@@ -30,6 +32,15 @@ export const lateMessage: Nemesis = {
   family,
   description: 'makes single messages 1 to 3 s late, one way; the rest of their connection waits',
   needs: ['links.late'],
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        delayMs: z.number().min(0).describe('how late a message is'),
+        direction: z.enum(['from', 'to']).describe('delays what the target sends, or receives'),
+      },
+    ],
+  },
   options: linkTargetOption(family),
   asksForLeader: (options) => asksForLeader(family, options),
   generator(context) {

@@ -6,6 +6,7 @@
  * The sender cannot distinguish such a request from one that never arrived. It must either report
  * an unknown outcome, or retry in a way that the receiver recognises as a duplicate.
  */
+import { z } from 'zod';
 import { present } from '../src/core/data/present.ts';
 import { linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
@@ -19,6 +20,7 @@ import {
   type TargetedLinks,
 } from './link-targets.ts';
 import { choice } from './options.ts';
+import { linkAimFields, shareField, switchField } from './schema/common.ts';
 import { asksForLeader } from './targets.ts';
 
 const family = 'lost-reply';
@@ -44,6 +46,19 @@ export const lostReply: Nemesis = {
   family,
   description: `delivers requests, and drops ${percentMin} to ${percentMax} % of their replies`,
   needs: ['links.lose-replies'],
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        mode: z.enum(modes).describe('what becomes of the connection'),
+        share: shareField('the share of replies that are lost'),
+        durableShare: shareField(
+          'the share for commits and for writes outside a transaction',
+        ).optional(),
+        alsoCloses: switchField('with `reset`, half of the connections are closed instead'),
+      },
+    ],
+  },
   isForServers: true,
   options: {
     ...linkTargetOption(family),

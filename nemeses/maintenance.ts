@@ -1,4 +1,5 @@
 /** Turns a maintenance task of a built-in system, such as a compaction, into a nemesis. */
+import { z } from 'zod';
 import { messageOf } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
@@ -29,6 +30,14 @@ export function maintenanceNemesis(system: string, family: string, task: Mainten
     family,
     description: `${task.description} (--system ${system})`,
     needs: task.replacesNode ? ['nodes.kill', 'nodes.replace'] : [],
+    schema: {
+      variants: (names) => [
+        {
+          order: z.array(names.node).describe('the nodes to choose from, the preferred one first'),
+          target: z.literal('one').optional().describe('a task runs on one node'),
+        },
+      ],
+    },
     onlyFor: system,
     nodesMin: task.nodesMin ?? 1,
     isOneShot: true,

@@ -14,6 +14,7 @@ import {
   resolveLinks,
   type TargetedLinks,
 } from './link-targets.ts';
+import { linkAimFields, shareField } from './schema/common.ts';
 import { asksForLeader } from './targets.ts';
 
 interface MessageFaultStart extends TargetedLinks {
@@ -33,6 +34,14 @@ const messageNemesis = (
   family,
   description: `${descriptionTemplate.replace('SHARE', `${percentMin} to ${percentMax} % of the messages between nodes`)} (dsp maelstrom)`,
   needs: [`messages.${fault}`],
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        share: shareField('the share of messages that are affected'),
+      },
+    ],
+  },
   options: linkTargetOption(family),
   asksForLeader: (options) => asksForLeader(family, options),
   generator(context) {

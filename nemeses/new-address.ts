@@ -14,6 +14,7 @@ import { attemptAll } from './attempt.ts';
 import { faultCycle } from './cycle.ts';
 import { healingAfterApply } from './heal-after-apply.ts';
 import { callersIn, whyImmovable, whyPinned } from './name-use.ts';
+import { nodeAimFields } from './schema/common.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -34,6 +35,7 @@ export const newAddress: Nemesis = healingAfterApply({
   family,
   description: `kills nodes and restarts them at a new IP address, under the same name (targets: ${targetNames.join(', ')})`,
   needs: ['nodes.kill', 'names.move'],
+  schema: { variants: (names) => [nodeAimFields(names)] },
   isOnlyByName: true,
   options: targetOption(family),
   asksForLeader: (options) => asksForLeader(family, options),

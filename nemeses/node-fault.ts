@@ -6,6 +6,7 @@
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
+import type { FaultSchema } from '../src/core/seams/fault-schema.ts';
 import type {
   FaultEffect,
   FaultReport,
@@ -35,6 +36,7 @@ import { effectTimeFrom } from './effect-time.ts';
 export interface NodeFault {
   readonly family: string;
   readonly description: string;
+  readonly schema: FaultSchema;
   readonly needs: readonly Capability[];
   readonly needsCalls?: readonly string[];
   /** The state of a running node after the fault. */
@@ -83,6 +85,7 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
     family,
     description: `${description} (targets: ${targetNames.join(', ')})`,
     needs,
+    schema: fault.schema,
     needsCalls,
     options: { ...targetOption(family), ...variants?.options },
     asksForLeader: (options) => asksForLeader(family, options),

@@ -31,6 +31,7 @@ import {
   shapeNames,
   type Split,
 } from './partition-roles.ts';
+import { partitionModes as modes, partitionSchema } from './partition-schema.ts';
 import {
   bothWays,
   firstCandidates,
@@ -42,8 +43,6 @@ import {
 import { healPartition, rewire, type Wiring } from './partition-wiring.ts';
 import { restrictToRole } from './roles.ts';
 import { effectTimeFrom } from './effect-time.ts';
-
-const modes = ['blackhole', 'disconnect'] as const;
 
 /** The fields of a `start`. */
 type PartitionFault = { readonly mode: Mode } & (DrawnSplit | GroupSplit);
@@ -59,6 +58,7 @@ export const partition = {
   family: 'partition',
   description: `cuts links between nodes (shapes: ${partitionShapeNames.join(', ')}; modes: ${modes.join(', ')})`,
   needs: ['links.blackhole', 'links.disconnect'],
+  schema: partitionSchema,
   options: {
     'partition.shape': `the shapes to draw from: ${partitionShapeNames.join(', ')}; between roles also ${roleShapeNames.join(', ')}`,
     'partition.mode': `the modes to draw from: ${modes.join(', ')}`,

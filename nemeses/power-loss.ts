@@ -18,6 +18,7 @@ import { nearestHint } from '../src/core/text/nearest.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
+import { crashStateType, nodeAimFields } from './schema/common.ts';
 
 /** The fields of a `start`, besides its targets. */
 interface PowerLossFields {
@@ -32,6 +33,14 @@ export const powerLoss = nodeFaultNemesis({
   description:
     'stops nodes as a power failure does, losing what they had not synced, and later restarts them on what is left',
   needs: ['nodes.kill', 'disks.lose-power'],
+  schema: {
+    variants: (names) => [
+      {
+        ...nodeAimFields(names),
+        state: crashStateType().optional().describe('what is left of unsynced changes'),
+      },
+    ],
+  },
   stateAfter: 'dead',
   variants: {
     options: {

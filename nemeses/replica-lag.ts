@@ -5,6 +5,7 @@
  * A primary that waits for its replicas would then stop committing, and no read could be stale. So
  * those replicas get their stream, and only stop applying it.
  */
+import { z } from 'zod';
 import { messageOf } from '../src/core/errors.ts';
 import { type Link, linkName } from '../src/core/model/ids.ts';
 import type { LinkActivity } from '../src/core/seams/activity.ts';
@@ -22,6 +23,15 @@ export const replicaLag: Nemesis = {
   family: 'replica-lag',
   description: 'holds back what PostgreSQL, MySQL and Redis stream to their replicas',
   needs: ['links.stall'],
+  schema: {
+    variants: (names) => [
+      {
+        senders: z.array(names.host).optional().describe('the replicas that fall behind'),
+        order: z.array(names.node).optional().describe('their primaries, for reports only'),
+        target: z.literal('all').optional().describe('always this value'),
+      },
+    ],
+  },
   isOnlyByName: true,
   options: {},
   generator: (context) => faultCycle({ ...context, draw: (): LagFault => ({}) }),

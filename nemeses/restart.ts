@@ -3,6 +3,7 @@
  * has not exited after a grace period, and is started again. The next node follows once it is
  * ready.
  */
+import { z } from 'zod';
 import { messageOf, usageError } from '../src/core/errors.ts';
 import { clientsHost, type NodeId } from '../src/core/model/ids.ts';
 import { present } from '../src/core/data/present.ts';
@@ -43,6 +44,14 @@ export const restart = {
   description:
     'restarts one node after the other as a deployment does: SIGTERM, a grace period, then SIGKILL',
   needs: ['nodes.terminate'],
+  schema: {
+    variants: (names) => [
+      {
+        order: z.array(names.node).describe('the nodes to restart, in turn'),
+        graceSeconds: z.number().min(0).optional().describe('the time from SIGTERM to SIGKILL'),
+      },
+    ],
+  },
   isForServers: true,
   options: {
     'restart.grace': `seconds from SIGTERM to SIGKILL, up to ${graceSecondsMax} [the role's stopGraceSeconds, or ${defaultGraceSeconds}]`,

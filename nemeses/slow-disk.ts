@@ -1,9 +1,11 @@
 /** slow-disk: syncs take as long as on a worn or shared disk. */
+import { z } from 'zod';
 import { logUniform } from '../src/core/random.ts';
 import type { DiskReading } from '../src/core/seams/host-faults.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
+import { nodeAimFields, switchField } from './schema/common.ts';
 
 /** The fields of a `start`, besides its target. */
 interface SlowDiskFault {
@@ -19,6 +21,15 @@ export const slowDisk = hostFaultNemesis<SlowDiskFault, DiskReading>({
   family: 'slow-disk',
   description: `makes every sync of nodes' disks take ${syncMsMin} to ${syncMsMax} ms`,
   needs: ['disks.slow'],
+  schema: {
+    variants: (names) => [
+      {
+        ...nodeAimFields(names),
+        syncMs: z.number().min(0).describe('how long each sync takes'),
+        overlaps: switchField('writes to a file can finish during its sync'),
+      },
+    ],
+  },
   options: {},
   drawFaults: (_, isReal) => (random) => ({
     syncMs: Math.round(logUniform(random.fork('sync'), syncMsMin, syncMsMax)),

@@ -2,8 +2,10 @@
  * slow-link: messages between hosts are delayed, each by a different time; proved by how long the
  * response to a probe takes.
  */
+import { z } from 'zod';
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
+import { linkAimFields } from './schema/common.ts';
 
 /**
  * The one-way latency ranges from that between cities to more than an election timeout allows.
@@ -19,6 +21,21 @@ export const slowLink = degradedLinkNemesis({
   family: 'slow-link',
   description: `delays what is sent over links by ${latencyMsMin} to ${latencyMsMax} ms each way, with jitter of up to half as much`,
   kind: 'delay',
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        kind: z.literal('delay').describe('always this value'),
+        latencyMs: z.number().min(0).describe('the delay each way'),
+        jitterMs: z.number().min(0).describe('how much the delay varies'),
+      },
+    ],
+    implied({ latencyMs }, drawn) {
+      if (typeof latencyMs !== 'number') return {};
+      const jitterShare = Number(drawn['jitterMs']) / Number(drawn['latencyMs']);
+      return { jitterMs: Math.floor(latencyMs * jitterShare) };
+    },
+  },
   drawFault(random) {
     const latencyMs = Math.round(logUniform(random.fork('latency'), latencyMsMin, latencyMsMax));
     const jitterMs = Math.round(latencyMs * jitterShareMax * random.fork('jitter').fraction());

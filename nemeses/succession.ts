@@ -6,6 +6,7 @@
  * a leader must fail between two of its own messages; this nemesis chooses the moment. Figure 8 of
  * the Raft paper is such a case, with four leaders.
  */
+import { z } from 'zod';
 import { usageError } from '../src/core/errors.ts';
 import { type Link, majorityOf, type NodeId } from '../src/core/model/ids.ts';
 import { logUniform } from '../src/core/random.ts';
@@ -19,6 +20,7 @@ import { runningStatuses } from './leader.ts';
 import { linkEffect } from './link-effect.ts';
 import { bothWays } from './partition-shapes.ts';
 import { isReplicated, restrictToRole } from './roles.ts';
+import { orderFields, switchField } from './schema/common.ts';
 import { type TargetScope, scopesOf } from './scopes.ts';
 
 /** The fields of a `start`. */
@@ -54,6 +56,22 @@ export const succession = {
   family: 'succession',
   description: 'cuts off each new leader soon after its election, and reconnects the one before',
   needs: ['links.blackhole'],
+  schema: {
+    variants: (names) => [
+      {
+        ...orderFields(names),
+        termsMs: z.array(z.number().min(0)).describe('how long each leader may lead'),
+        withFollower: z.array(z.boolean()).describe('whether a follower is cut off with each'),
+        electionMs: z.number().min(0).optional().describe('how long to wait for each new leader'),
+        alsoFrom: z
+          .array(names.node)
+          .optional()
+          .describe('nodes of other roles that each leader loses too'),
+        mayLackGenerations: switchField('a leader also counts as new if a majority names it'),
+        comparesClaims: switchField('without generations, stale claims to lead are ignored'),
+      },
+    ],
+  },
   needsLeader: true,
   options: { 'succession.target': 'the roles whose leaders are cut off' },
 

@@ -14,6 +14,7 @@ import { faultCycle } from './cycle.ts';
 import { healingAfterApply } from './heal-after-apply.ts';
 import { kill } from './kill.ts';
 import { isReplicated } from './roles.ts';
+import { nodeAimFields, switchField } from './schema/common.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -39,6 +40,15 @@ export const unresolvedName: Nemesis = healingAfterApply({
   family,
   description: `kills nodes, lets look-ups of their names fail, and restarts a peer meanwhile (targets: ${targetNames.join(', ')})`,
   needs: ['nodes.kill', 'names.withdraw'],
+  schema: {
+    variants: (names) => [
+      {
+        ...nodeAimFields(names),
+        peer: names.node.optional().describe('the node to restart meanwhile'),
+        resolves: switchField('the nodes are down, but their names still resolve'),
+      },
+    ],
+  },
   isOnlyByName: true,
   options: targetOption(family),
   asksForLeader: (options) => asksForLeader(family, options),

@@ -5,6 +5,7 @@
  * when the cluster has settled, as an operator would wait. With `upgrade.back=no` the nodes stay at
  * the new version, for systems whose old version cannot read what the new one has written.
  */
+import { z } from 'zod';
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { harnessError, messageOf, usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
@@ -22,6 +23,7 @@ import { faultCycle } from './cycle.ts';
 import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
 import { faultableNodes } from './roles.ts';
+import { switchField } from './schema/common.ts';
 import { scopesOf } from './scopes.ts';
 
 /** The value of a `start`. */
@@ -41,6 +43,14 @@ export const upgrade = {
   description:
     'restarts one node after the other with the next version of the system, and later with the old one again',
   needs: ['nodes.kill', 'nodes.upgrade'],
+  schema: {
+    variants: (names) => [
+      {
+        order: z.array(names.node).describe('the nodes to upgrade, in turn'),
+        back: switchField('healing returns them to the old version'),
+      },
+    ],
+  },
   needsNextVersion: true,
   options: {
     'upgrade.back': 'yes, or no if nodes stay at the next version [yes]',

@@ -3,18 +3,29 @@
  * the kernel closes the node's connections. Here the other ends are not notified, so they keep
  * their locks, sessions and pool slots.
  */
+import { z } from 'zod';
 import { usageError } from '../src/core/errors.ts';
 import type { HalfOpenMode } from '../src/core/seams/connections.ts';
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
+import { nodeAimFields } from './schema/common.ts';
 
 const option = 'vanish.connections';
+const modes = ['reset', 'stay', 'silent'] as const satisfies HalfOpenMode[];
 
 const nodeFault = nodeFaultNemesis({
   family: 'vanish',
   description: 'ends nodes without closing their connections, and later restarts them',
   needs: ['nodes.kill', 'links.half-open'],
+  schema: {
+    variants: (names) => [
+      {
+        ...nodeAimFields(names),
+        connections: z.enum(modes).optional().describe('what becomes of half-open connections'),
+      },
+    ],
+  },
   stateAfter: 'dead',
   variants: {
     options: {
@@ -23,7 +34,7 @@ const nodeFault = nodeFaultNemesis({
     },
     choose(options) {
       const [connections, ...others] =
-        option in options ? choice(options, option, ['reset', 'stay', 'silent']) : ['reset'];
+        option in options ? choice(options, option, modes) : ['reset'];
       if (others.length > 0)
         throw usageError(`option ${option} takes one of reset, stay and silent`);
       return { fields: { connections }, options };

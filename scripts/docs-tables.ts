@@ -15,6 +15,7 @@ import { highlights, trackRecord } from './examples/track-record.ts';
 import { shippedPages } from './reference/pages.ts';
 import { callsTable } from './tables/calls.ts';
 import { code, codes, codesOrDash, type Row } from './tables/cells.ts';
+import { aimFieldsTable, faultFieldsTable } from './tables/fault-fields.ts';
 import { nemesesTable, nemesisLimitsTable, partitionShapesTable } from './tables/nemeses.ts';
 import {
   historyPatternsTable,
@@ -68,6 +69,8 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
   nemeses: nemesesTable,
   nemesisLimits: nemesisLimitsTable,
   partitionShapes: partitionShapesTable,
+  aimFields: aimFieldsTable,
+  faultFields: faultFieldsTable,
   calls: callsTable,
   applicationDefects: () => defectsTable(readApplications()),
   applicationPasses: () => passesTable(readApplications()),

@@ -2,6 +2,7 @@
  * member-change: removes and adds members through a role's `membership`; healing brings all of them
  * back. Only the sweep's scripts use it, because a change is safe only in a known situation.
  */
+import { z } from 'zod';
 import { nothing } from '../../src/core/generator/step.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { FaultReport, Nemesis } from '../../src/core/seams/nemesis.ts';
@@ -46,6 +47,13 @@ export const memberChangeNemesis: Nemesis = healingAfterApply({
   family: memberChangeFamily,
   description: 'removes members of a consensus group, and adds them again',
   needs: ['nodes.kill'],
+  schema: {
+    variants: ({ node }) => [
+      { kind: z.enum(['remove', 'add']), member: node, witnesses: z.array(node) },
+      { kind: z.literal('request-removal'), member: node, at: node },
+      { kind: z.literal('stop'), member: node },
+    ],
+  },
   options: {},
   generator: () => nothing,
   apply({ value }, { clock }) {

@@ -112,7 +112,7 @@ export class ToyCluster {
       eventNames: [],
       whyNoFault: () => undefined,
       isOneShot: () => false,
-      drawFault: () => ({ order: nodes }),
+      completeFault: (_, given) => given ?? { order: nodes },
       depth: 'reduced',
       allowsStep: () => true,
       diskCalls: async () => [],

@@ -110,12 +110,27 @@ test('configured scenarios are steps of the sweep, and one that is not reached s
 test.each([
   ["await step('kil:all');", '', 'own.ts:3: "kil:all" is not a step'],
   ["await cluster.inject('lost-reply');", '', "needs: { faults: ['lost-reply'] }"],
+  ["await cluster.inject('kill', { disk: 'emptied' });", '', 'own.ts:3: disk of kill cannot be'],
   ['', 'repeats: 2,', 'repeats is not a field of a scenario'],
   ['', 'needs: { nodesMin: 5 },', 'scenario:own cannot run: it needs 5 nodes'],
   ['await (;', '', 'own.ts cannot be loaded'],
 ])('%s%s is a usage error', async (script, members, message) => {
   const result = await run(`${simulated} --scenario ${fileWith(script, members)}`);
   expect(result).toMatchObject({ exitCode: 64, stderr: expect.stringContaining(message) });
+});
+
+test.each([
+  ['kill', { target: 'leader' }],
+  ['partition', { shape: 'halves' }],
+  ['slow-link', { latencyMs: 300 }],
+])('inject draws the fields that %s lacks beside %j', async (family, given) => {
+  const inject = `await cluster.inject('${family}', ${JSON.stringify(given)});`;
+  const file = fileWith(`${inject} await until.elapsed(1);`);
+  expect(await run(`${simulated} --scenario ${file}`)).toMatchObject({ exitCode: 0 });
+  const entries = recorded('history.jsonl').trim().split('\n');
+  expect(entries.map((line): unknown => JSON.parse(line))).toContainEqual(
+    expect.objectContaining({ type: 'ok', f: 'start', value: expect.objectContaining(given) }),
+  );
 });
 
 test('runScenario runs a script of the test on fresh clusters', async () => {

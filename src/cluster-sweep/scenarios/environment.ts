@@ -1,11 +1,8 @@
 /** What scripts need to know about their run, besides what every step does. */
-import { onNemesis } from '../../core/generator/on-threads.ts';
-import { simulate } from '../../core/generator/simulate.ts';
+import { completeFault } from '../../../nemeses/schema/complete.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { Random } from '../../core/random.ts';
-import { ok } from '../../core/seams/client.ts';
-import type { Nemesis, NemesisContext } from '../../core/seams/nemesis.ts';
-import { nsPerSecond } from '../../core/time.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import { faultTargets } from '../../run/phases/generators.ts';
 import { skippedByOption } from '../../run/plan/sweep-settings.ts';
@@ -19,8 +16,8 @@ export interface ScenarioEnvironment {
   /** Why `canInject` is false; undefined if the sweep was never asked for that nemesis. */
   whyNoFault(family: string): string | undefined;
   isOneShot(family: string): boolean;
-  /** The value of a `start`, as a random run would draw it. */
-  drawFault(family: string, random: Random): object;
+  /** The value of a `start`: checks the given fields, and draws the missing ones. */
+  completeFault(family: string, given: object | undefined, random: Random): object;
 }
 
 export function scenarioEnvironmentOf({
@@ -31,6 +28,7 @@ export function scenarioEnvironmentOf({
 }: ActiveRun): ScenarioEnvironment {
   const nemesisOf = (family: string): Nemesis | undefined =>
     resolved.nemeses.find((each) => each.family === family);
+  const names = { roles: cluster.topology.roles, hasRoles: plan.roles !== undefined };
   return {
     roles: cluster.topology.roles,
     eventNames: events?.observedNames() ?? [],
@@ -42,8 +40,8 @@ export function scenarioEnvironmentOf({
       return `the runtime ${plan.runtime} cannot inject it into this system`;
     },
     isOneShot: (family) => nemesisOf(family)?.isOneShot === true,
-    drawFault: (family, random) =>
-      firstFaultOf(nemesisOf(family)!, {
+    completeFault: (family, given, random) =>
+      completeFault(nemesisOf(family)!, given, names, () => ({
         ...faultTargets(plan, cluster.topology),
         readyMade: readyMadeRoles(resolved.system),
         // Unlike a draw, a fork does not advance its stream.
@@ -51,17 +49,6 @@ export function scenarioEnvironmentOf({
         stability: { faultSeconds: [1, 1], calmSeconds: [1, 1] },
         options: plan.options,
         leaderFirst: false,
-      }),
+      })),
   };
-}
-
-function firstFaultOf(nemesis: Nemesis, context: NemesisContext): object {
-  const { history } = simulate({
-    generator: onNemesis(nemesis.family, nemesis.generator(context)),
-    clientThreads: 1,
-    nemeses: [nemesis.family],
-    respond: () => ({ latencyNs: nsPerSecond, completion: ok() }),
-    secondsMax: 60,
-  });
-  return history.entries.find(({ f }) => f === 'start')?.value ?? {};
 }

@@ -9,6 +9,7 @@ import type { FaultEvidence } from '../faults/evidence.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { Random } from '../random.ts';
 import type { Topology } from '../model/topology.ts';
+import type { FaultSchema } from './fault-schema.ts';
 import type { Generator, OperationSpec } from './generator.ts';
 import type { Capability, Cluster } from './runtime.ts';
 import type { Stability } from './stability.ts';
@@ -92,6 +93,8 @@ export interface Nemesis {
   readonly family: string;
   readonly description: string;
   readonly needs: readonly Capability[];
+  /** The fields of its `start`. */
+  readonly schema: FaultSchema;
   readonly custom?: CustomNemesis;
   /** The built-in system whose maintenance it performs, and the only one that it runs on. */
   readonly onlyFor?: string;

@@ -2,9 +2,11 @@
  * Converts the user's `defineNemesis` into a nemesis of the harness. Its faults go through the
  * ledger, which records each before it begins, so that it can be undone however the run ends.
  */
+import { z } from 'zod';
 import { attemptAll } from '../../../nemeses/attempt.ts';
 import { faultCycle } from '../../../nemeses/cycle.ts';
 import { faultableNodes } from '../../../nemeses/roles.ts';
+import { nodeAimFields } from '../../../nemeses/schema/common.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -42,6 +44,14 @@ export function customNemesis(defined: DefinedNemesis): Nemesis {
     family,
     description,
     needs: [],
+    schema: {
+      variants: (names) => [
+        {
+          ...nodeAimFields(names),
+          seed: z.string().describe('the seed that `start` and `stop` receive'),
+        },
+      ],
+    },
     ...(definition.verify === undefined && { isOneShot: true }),
     ...(runsAlone && { runsAlone: true, isOnlyByName: true }),
     options: targetOption(family),

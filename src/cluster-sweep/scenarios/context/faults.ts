@@ -27,7 +27,7 @@ export class ScriptFaults {
     const { order, groups } = fields(value);
     // A cut between groups leaves out the links that allow no faults by itself.
     if (order !== undefined && groups === undefined) targetsNamed(controls, order as NodeNames);
-    const fault = value ?? controls.environment.drawFault(family, controls.random);
+    const fault = controls.environment.completeFault(family, value, controls.random);
     this.forgetEvents();
     await (isOptional ? controls.attempt(family, fault) : controls.start(family, fault));
     if (controls.environment.isOneShot(family)) await controls.stop(family);
