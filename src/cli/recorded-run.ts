@@ -4,16 +4,21 @@
  */
 import type { Plan } from '../core/model/plan.ts';
 import { type Definitions, definitionsFor } from '../run/plan/definitions.ts';
+import { isOldSweep, oldSweepNote, replayablePlan } from '../run/plan/old-sweep.ts';
 import { checkPlan } from '../run/plan/plan.ts';
-import { readPlan } from '../store/read-run.ts';
+import { readPlan, readVerdict } from '../store/read-run.ts';
+import { hasVerdict } from '../store/run-folder.ts';
 import { generatedScenarioIn } from '../store/generated-scenario.ts';
 import { finishedRun } from './finished-run.ts';
+import { printMessage } from './output.ts';
 import type { ParsedFlags } from './select-pattern.ts';
 import { trustedPlan } from './trusted-plan.ts';
 
 export interface RecordedRun {
   readonly folder: string;
   readonly plan: Plan;
+  /** The run is an earlier version's sweep, so `plan` differs from the recorded one. */
+  readonly isConverted: boolean;
   readonly definitions: Definitions;
 }
 
@@ -28,8 +33,12 @@ export async function recordedRun(
 ): Promise<RecordedRun> {
   const folder = finishedRun(wanted, outFolder);
   const scenario = flags['scenario'] ?? generatedScenarioIn(folder);
-  const plan = await trustedPlan(readPlan(folder), { ...flags, scenario });
+  const recorded = await trustedPlan(readPlan(folder), { ...flags, scenario });
+  const isConverted = isOldSweep(recorded);
+  const steps = isConverted && hasVerdict(folder) ? readVerdict(folder).sweep : undefined;
+  const plan = replayablePlan(recorded, steps);
+  if (isConverted) printMessage(oldSweepNote(plan));
   const definitions = await definitionsFor(plan, process.cwd());
   checkPlan(plan, definitions);
-  return { folder, plan, definitions };
+  return { folder, plan, isConverted, definitions };
 }

@@ -69,6 +69,7 @@ const plan = object({
   format: z.literal('dsp-plan', '"dsp-plan"'),
   version: z.literal(1, '1'),
   rules: z.int('a whole number').min(1, 'at least 1').exactOptional(),
+  originalRules: z.int('a whole number').min(1, 'at least 1').exactOptional(),
   system: text,
   workload: text,
   nemeses: stringList,

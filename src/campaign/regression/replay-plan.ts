@@ -17,14 +17,17 @@ export type PlayedPlan = BriefVerdict;
  * could be shown.
  */
 export async function replayPlan(given: Plan, options: ReplayOptions = {}): Promise<PlayedPlan> {
-  const plan = checked(given, planSchema, 'the plan');
+  const recorded = checked(given, planSchema, 'the plan');
   const { rounds = 0, budgetSeconds = 1 } = options;
   if (!Number.isInteger(rounds) || rounds < 0)
     throw usageError(`replayPlan: rounds is ${rounds}, not a whole number of at least 0`);
   if (!(budgetSeconds > 0))
     throw usageError(`replayPlan: budgetSeconds is ${budgetSeconds}, not a positive number`);
-  // Imported here, because a configuration file that imports dsp-harness does not need it.
+  // Imported here, because a configuration file that imports dsp-harness does not need them.
   const { retest } = await import('./retest.ts');
+  const { isOldSweep, oldSweepNote, replayablePlan } = await import('../../run/plan/old-sweep.ts');
+  const plan = replayablePlan(recorded);
+  if (isOldSweep(recorded)) process.stderr.write(`dsp: ${oldSweepNote(plan)}\n`);
   const result = await retest(plan, options);
   if (result.outcome === 'inconclusive') throw harnessError(result.message);
   const { verdict, message } = result;

@@ -54,19 +54,21 @@ export async function retest(
   // A cluster that dsp did not start must not get any faults besides those in the plan.
   const mayVary = rounds > 0 && !roles.some(({ external }) => external);
   const shouldSearch = schedule !== undefined && mayVary;
-  // A fault that hit nothing makes the run vacuous, but the search can still reach a result.
-  if (verdict.verdict === 'unknown' && !(shouldSearch && verdict.reason === 'vacuous')) {
-    const message = `the plan's run could not be judged: ${verdict.summary}`;
-    return { outcome: 'inconclusive', message };
-  }
+  const shouldReseed = modeNameOf(plan) === 'sweep' && mayVary;
+  // A fault that hit nothing makes the run vacuous, but further runs can still reach a result.
+  const mayRetry = (shouldSearch || shouldReseed) && verdict.reason === 'vacuous';
+  if (verdict.verdict === 'unknown' && !mayRetry) return resultOf(plan, verdict);
   // A sweep chooses its own load and has no schedule to vary, so it is repeated with other seeds.
-  if (modeNameOf(plan) === 'sweep' && mayVary) {
+  if (shouldReseed) {
     const hasTime = () => performance.now() - startMs < budgetSeconds * 1000;
+    let result = resultOf(plan, verdict);
     for (let round = 1; round <= rounds && hasTime(); round++) {
       const other = { ...plan, seed: `${plan.seed}~${round}` };
-      const { verdict: found } = await play(other);
-      if (found.verdict === 'invalid') return { outcome: 'failed', plan: other, verdict: found };
+      const next = resultOf(other, (await play(other)).verdict);
+      if (next.outcome === 'failed') return next;
+      if (result.outcome === 'inconclusive') result = next;
     }
+    return result;
   }
   if (!shouldSearch) return { outcome: 'passed', plan, verdict };
   const resolved = resolvePlan(plan, definitions);
@@ -82,6 +84,13 @@ export async function retest(
   // If everything passed, report the plan's own run, with the search's message.
   const bothPass = result.outcome === 'passed' && verdict.verdict === 'valid';
   return bothPass ? { ...result, plan, verdict } : result;
+}
+
+function resultOf(plan: Plan, verdict: ReplayedRun['verdict']): RetestResult {
+  if (verdict.verdict === 'invalid') return { outcome: 'failed', plan, verdict };
+  if (verdict.verdict === 'valid') return { outcome: 'passed', plan, verdict };
+  const message = `the plan's run could not be judged: ${verdict.summary}`;
+  return { outcome: 'inconclusive', message };
 }
 
 async function playOnce(

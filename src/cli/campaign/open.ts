@@ -32,6 +32,7 @@ import {
   builtIn,
 } from '../../run/plan/definitions.ts';
 import { hasPreview } from '../../run/external/previews.ts';
+import { isOldSweep, oldSweepNote, onCurrentEngine } from '../../run/plan/old-sweep.ts';
 import { checkPlan } from '../../run/plan/plan.ts';
 import { versions } from '../../run/versions.ts';
 import { announce } from '../announce.ts';
@@ -169,12 +170,14 @@ async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<Opene
   const recorded = readCampaign(folder);
   const cells: CampaignCell[] = [];
   for (const cell of recorded.cells)
-    cells.push({ ...cell, plan: await trustedPlan(cell.plan, flags) });
+    cells.push({ ...cell, plan: onCurrentEngine(await trustedPlan(cell.plan, flags)) });
   const campaign = { ...recorded, cells };
   if (campaign.dsp !== versions().dsp)
     printMessage(
       `dsp: this campaign was started by dsp ${campaign.dsp}, and this is dsp ${versions().dsp}`,
     );
+  const oldSweep = recorded.cells.find(({ plan }) => isOldSweep(plan));
+  if (oldSweep) printMessage(`dsp: ${oldSweepNote(oldSweep.plan)}`);
   // Only plans with external nodes or custom nemeses are announced, which needs their definitions.
   const plansToAnnounce = cells.map(({ plan }) => plan).filter(hasPreview);
   const definitions = plansToAnnounce[0]

@@ -46,6 +46,8 @@ export interface Plan {
   readonly version: 1;
   /** The version of the procedure that the run follows; absent means 1. See `rules.ts`. */
   readonly rules?: number;
+  /** Present if the plan was converted from an earlier version's sweep: the `rules` of that. */
+  readonly originalRules?: number;
   readonly system: string;
   readonly workload: string;
   /** Families, in the order given; empty for none. */

@@ -87,3 +87,12 @@ export function rulesOf({ rules = 1 }: { readonly rules?: number | undefined }):
   const version = { isCurrent: rules === currentRules, isKnown: rules <= currentRules };
   return { ...Object.fromEntries(settings), ...version } as Rules;
 }
+
+/**
+ * The settings under which the plan was first made. A converted sweep runs under the current ones,
+ * but these still decide what its roles are, and whether every named step must be reached.
+ */
+export const originalRulesOf = (plan: {
+  readonly rules?: number | undefined;
+  readonly originalRules?: number | undefined;
+}): Rules => rulesOf({ rules: plan.originalRules ?? plan.rules });

@@ -4,7 +4,7 @@
  */
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { rulesOf } from '../../core/model/rules.ts';
+import { originalRulesOf } from '../../core/model/rules.ts';
 import { leftoverTypes } from '../../core/model/sweep.ts';
 import { type PlannedRole, stemOf } from '../../core/model/topology.ts';
 import { unlinkedRole } from '../../../checkers/availability/failover.ts';
@@ -16,7 +16,7 @@ export function withFormerTitles(
   plan: Pick<Plan, 'rules'> & { readonly roles?: Roles },
 ): CheckResult {
   const { roles } = plan;
-  if (roles === undefined || !rulesOf(plan).readsMembers) return check;
+  if (roles === undefined || !originalRulesOf(plan).readsMembers) return check;
   const complete = (finding: Finding): Finding => {
     const titles = new Set(titlesOf(finding, roles));
     const formerTitles = [...titles].filter((title) => title !== finding.title);
