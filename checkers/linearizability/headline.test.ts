@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { titleFromSummary } from '../../src/core/findings/finding-title.ts';
 import { check } from './check.fixture.ts';
 import { linearizable } from './checker.ts';
 import { historyFrom } from './histories.fixture.ts';
@@ -37,9 +38,23 @@ test('a value without a write is impossible', async () => {
   );
 });
 
-test('where writes are still going on, the operations that contradict each other are named', async () => {
-  const open = ['5 invoke write 1', '6 invoke write 2'];
-  expect(await headline(...open, ...read(1, 1), ...read(2, 2), ...read(3, 1))).toBe(
-    'read → 1 by client 3 (operation 6) contradicts read → 1 by client 1 (operation 2), read → 2 by client 2 (operation 4)',
+const open = ['5 invoke write 1', '6 invoke write 2'];
+
+test('a value that comes back during its write is named, and keeps its title', async () => {
+  const history = historyFrom([...open, ...read(1, 1), ...read(2, 2), ...read(3, 1)]);
+  const [finding] = (await check(linearizable('cas-register'), history)).findings;
+  expect(finding).toMatchObject({
+    title: 'contradiction',
+    summary: 'a write took effect twice, or a read was stale: 1 came back after 2 had replaced it',
+  });
+  expect(titleFromSummary(finding!.type, finding!.summary)).toBe('contradiction');
+  expect(finding!.story).toContain(
+    'Read → 1 by client 3 (operation 6) contradicts read → 1 by client 1 (operation 2), read → 2 by client 2 (operation 4).',
   );
+});
+
+test('otherwise the operations that contradict each other are named', async () => {
+  const ended = [...open, '5 ok write 1', '6 ok write 2'];
+  const reads = ['1 invoke read', '2 invoke read', '1 ok read 1', '2 ok read 2'];
+  expect(await headline(...ended, ...reads)).toMatch(/^read → 2 by client 2 .* contradicts /);
 });

@@ -10,14 +10,14 @@
  * counterexample only as context: its result is not part of the contradiction.
  */
 import { staleReadTitle, unclassified } from '../../src/core/findings/finding-title.ts';
-import { firstHeadline, isHeadline } from '../../src/core/text/sentences.ts';
+import { asSentence, firstHeadline, isHeadline } from '../../src/core/text/sentences.ts';
 import type { CounterexampleOperation } from '../../src/core/findings/counterexample.ts';
 import type { Key } from '../../src/core/history/entry.ts';
 import { hasTime } from '../../src/core/history/operation.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
-import type { Effect } from './model.ts';
+import type { Effect, Model } from './model.ts';
 import type { Problem } from './problem.ts';
 
 type Headline = Pick<Finding, 'title' | 'summary' | 'story'>;
@@ -46,7 +46,8 @@ export function violationHeadline(
     return { title, summary: `${title}${ofKey}: ${found}, which no write before it explains` };
   }
   const newer = newerValue(effect.needs, blocked, others);
-  if (newer === undefined) return contradiction(key, blocked, others);
+  if (newer === undefined)
+    return repeatedWrite(model, key, blocked, others) ?? contradiction(key, blocked, others);
   const after = `${hasTime(blocked) ? durationOf(blocked.callNs - newer.returnNs!) : ''}after`;
   const state = model.describeState(stateAfter(newer));
   const title = isRead ? staleReadTitle : 'lost update';
@@ -88,6 +89,39 @@ function newerValue(
   return needed
     .filter((each) => each.callNs > writtenNs && ![undefined, found].includes(stateAfter(each)))
     .toSorted((a, b) => a.returnNs! - b.returnNs!)[0];
+}
+
+/**
+ * The headline for a value that was seen, replaced and seen again, one after the other, while the
+ * only write of it in the counterexample was open. A stale read looks the same from outside. It has
+ * the title of any contradiction, by which `--known` files list it.
+ */
+function repeatedWrite(
+  model: Model,
+  key: Key | undefined,
+  blocked: Explained,
+  others: readonly Explained[],
+): Headline | undefined {
+  const value = blocked.effect!.needs;
+  const precedes = (a: Explained, b: Explained): boolean => (a.returnNs ?? Infinity) < b.callNs;
+  const [write, ...otherWrites] = others.filter(({ effect }) => effect?.leaves === value);
+  if (write === undefined || otherWrites.length > 0 || precedes(write, blocked)) return undefined;
+  const earlier = others.filter((each) => !each.supporting && precedes(each, blocked));
+  const sightings = earlier.filter(({ effect }) => effect?.needs === value);
+  const replacement = earlier.find(
+    (each) =>
+      ![undefined, value].includes(stateAfter(each)) &&
+      sightings.some((sighting) => sighting === each || precedes(sighting, each)),
+  );
+  if (replacement === undefined) return undefined;
+  const what = `a write took effect twice, or ${blocked.isRead ? 'a read was stale' : 'an update was lost'}`;
+  const newer = model.describeState(stateAfter(replacement));
+  const evidence = contradiction(undefined, blocked, others);
+  return {
+    title: unclassified,
+    summary: `${onKey(key)}${what}: ${model.describeState(value)} came back after ${newer} had replaced it`,
+    story: [asSentence(evidence.summary), ...(evidence.story ?? [])],
+  };
 }
 
 /**

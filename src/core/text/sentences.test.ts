@@ -32,3 +32,13 @@ test('the lines of a sentence are joined again, and separate sentences are not',
   expect(story.flatMap(linesOf)).toHaveLength(5);
   expect(sentencesOf(story.flatMap(linesOf))).toEqual(story);
 });
+
+test.each(['in step partition:leader-alone, ', 'without any fault, '])(
+  'a headline that begins with "%s" and a key also says what happened',
+  (step) => {
+    const start = `${step}key 174: read → 4 by client 7 (operation 812) contradicts write 5`;
+    const summary = `${start} by client 1 (operation 790), write 6 by client 2 (operation 791)`;
+    expect(headlineAndRest(summary)[0]).toContain(start);
+    expect(headlineAndRest(`${step}key 174: {"a":1} was lost`)[0]).toContain('was lost');
+  },
+);

@@ -23,7 +23,10 @@ export const firstHeadline = (...wordings: readonly string[]): string =>
 export const asSentence = (clause: string): string =>
   `${clause.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase())}.`;
 
-/** Splits a summary into a headline and further lines. */
+/** The start of a summary that says only where something happened. It may be empty. */
+const location = /^(in step \S+, |without any fault, )?(key .{1,60}?: )?/;
+
+/** Splits a summary into a headline, which goes beyond its location, and further lines. */
 export function headlineAndRest(summary: string): [headline: string, ...rest: string[]] {
   if (isHeadline(summary)) return [summary];
   const jsonAt = summary.search(jsonStart);
@@ -31,9 +34,11 @@ export function headlineAndRest(summary: string): [headline: string, ...rest: st
   // dropped. Otherwise it is cut one earlier, to leave room for an ellipsis.
   const aroundLimit = summary.slice(headlineLengthMax - 1, headlineLengthMax + 2);
   const cutMax = headlineLengthMax + (/[,:;] /.test(aroundLimit) ? 1 : -1);
+  const cutMin = location.exec(summary)![0].length + clauseLengthMin;
   const [head, rest] = splitAtClause(
     summary,
-    jsonAt < clauseLengthMin ? cutMax : Math.min(jsonAt, cutMax),
+    jsonAt < cutMin ? cutMax : Math.min(jsonAt, cutMax),
+    cutMin,
   );
   // A cut at the end of a clause needs no ellipsis.
   const isClause = /[.,:;…]$/.test(head) || rest === '' || rest.startsWith('(');
@@ -80,13 +85,16 @@ const breaks = [
 ];
 
 /** Splits off at most `lengthMax` characters, at the last break of the best kind that fits. */
-function splitAtClause(text: string, lengthMax: number): [string, string] {
+function splitAtClause(
+  text: string,
+  lengthMax: number,
+  lengthMin = clauseLengthMin,
+): [string, string] {
   if (text.length <= lengthMax) return [text, ''];
   for (const pattern of breaks) {
     const matches = [...text.slice(0, 2 * lengthMax).matchAll(pattern)];
     const breakIndex = matches.findLast(({ index }) => index <= lengthMax)?.index ?? 0;
-    if (breakIndex >= clauseLengthMin)
-      return [text.slice(0, breakIndex), text.slice(breakIndex + 1)];
+    if (breakIndex >= lengthMin) return [text.slice(0, breakIndex), text.slice(breakIndex + 1)];
   }
   // No break fits, so a word is cut. The ellipsis at the end of `head` is not part of `text`.
   const head = shortened(text, lengthMax);
