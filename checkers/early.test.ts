@@ -31,6 +31,12 @@ const registers = fc.oneof(
 );
 /** Each write has a value of its own. */
 const versions = fc.oneof(call('read', nothing, fc.nat(9)), call('write', fc.constant(unique)));
+/** The numbers of the first steps, which are the likeliest to have been written. */
+const written = fc.nat(4);
+const anyTime = fc.nat(9);
+const row = fc.constantFrom('a', 'b');
+const pairOf = (a: fc.Arbitrary<unknown>, b: fc.Arbitrary<unknown>) => fc.tuple(a, b);
+const uniqueValue = fc.constant(unique);
 const elements = fc.uniqueArray(small);
 const sets = fc.oneof(call('add', small), call('read', nothing, elements));
 const locks = fc.oneof(
@@ -42,6 +48,55 @@ const balances = fc.record({ a: fc.integer({ min: -1, max: 1 }), b: fc.constant(
 const cases: readonly (readonly [CheckerSpec, fc.Arbitrary<Call>])[] = [
   [{ checker: 'linearizable', options: { model: 'cas-register' } }, registers],
   [{ checker: 'session-guarantees' }, versions],
+  [{ checker: 'causal' }, versions],
+  [
+    { checker: 'causal-times' },
+    fc.oneof(
+      call('read', nothing, pairOf(written, anyTime)),
+      call('write', uniqueValue, pairOf(uniqueValue, anyTime)),
+    ),
+  ],
+  [
+    { checker: 'siblings' },
+    fc.oneof(
+      call('read', nothing, fc.uniqueArray(written, { maxLength: 2 })),
+      call('write', uniqueValue),
+      call('blind-write', uniqueValue),
+      call('delete', nothing),
+    ),
+  ],
+  [{ checker: 'snapshots' }, call('read', nothing, pairOf(anyTime, fc.tuple(small)))],
+  [{ checker: 'echo' }, call('echo', small)],
+  [
+    { checker: 'scans' },
+    fc.oneof(
+      row.chain((name) => call('write', fc.constant([name, unique]))),
+      call('scan', fc.constant(['a', 'c']), fc.array(pairOf(row, written), { maxLength: 1 })),
+    ),
+  ],
+  [
+    { checker: 'log', options: { consumersAlone: true } },
+    fc.oneof(
+      call(
+        'send',
+        fc.constant([['send', 'a', unique]]),
+        small.map((offset) => [['send', 'a', [offset, unique]]]),
+      ),
+      call(
+        'poll',
+        fc.constant([['poll']]),
+        fc.array(pairOf(small, written), { maxLength: 2 }).map((a) => [['poll', { a }]]),
+      ),
+    ),
+  ],
+  [
+    { checker: 'external-times' },
+    call(
+      'txn',
+      fc.constant([['w', 'a', unique]]),
+      pairOf(anyTime, fc.constant([['w', 'a', unique]])),
+    ),
+  ],
   [{ checker: 'set-full' }, sets],
   [{ checker: 'set-full', options: { eventual: true } }, sets],
   [{ checker: 'set-full', options: { staleIsViolation: true } }, sets],
@@ -91,8 +146,7 @@ const historiesOf = (calls: fc.Arbitrary<Call>) =>
       const processes = [0, 1, 2];
       return historyOf(
         steps.map(({ client, call: next, type }, at) => {
-          const value = next[1] === unique ? at : next[1];
-          const begun: Call = [next[0], value, next[2] === unique ? at : next[2]];
+          const begun = JSON.parse(JSON.stringify(next).replaceAll(`"${unique}"`, `${at}`)) as Call;
           const [f, input, output] = open.get(client) ?? begun;
           const entry = { process: processes[client]!, f, timeNs: at * nsPerMs };
           if (!open.delete(client)) {

@@ -13,6 +13,7 @@ import type { Invariant } from '../src/core/seams/invariant.ts';
 import { invariantCheckers } from './invariants.ts';
 import { declaredIn, declaredInvariants } from './observed/declared.ts';
 import { makeChecker } from './registry.ts';
+import { siblingsSoFar } from './siblings/siblings.ts';
 
 export interface EarlyCheck {
   readonly checker: Checker;
@@ -28,6 +29,10 @@ interface EarlyRule {
   readonly notYet?: (options: Options) => readonly string[];
   /** Overrides for the run's options. */
   readonly options?: (options: Options) => Options;
+  /** Replaces a checker that would take the last reads so far for final ones. */
+  readonly checker?: Checker;
+  /** False for options with which later entries can excuse any violation. */
+  readonly appliesTo?: (options: Options) => boolean;
 }
 
 type Options = Readonly<Record<string, unknown>>;
@@ -57,15 +62,35 @@ const earlyRules: Readonly<Record<string, EarlyRule>> = {
   'rw-register': { byKey: false },
   watch: { byKey: false },
   revisions: { byKey: false },
+  siblings: { byKey: true, checker: siblingsSoFar },
+  snapshots: { byKey: true },
+  echo: { byKey: true },
+  causal: { byKey: false },
+  'causal-times': { byKey: false },
+  scans: { byKey: false },
+  // In a group, another consumer may still poll what one has skipped.
+  log: {
+    byKey: false,
+    appliesTo: ({ consumersAlone }) => consumersAlone === true,
+    notYet: () => ['offset-never-committed'],
+  },
+  // A skew beyond `clockErrorMs` excuses the store. An open write may get any timestamp.
+  'external-times': {
+    byKey: false,
+    appliesTo: ({ clockErrorMs }) => clockErrorMs === undefined,
+    notYet: () => ['wrong-snapshot'],
+  },
 };
 
 /** Undefined for a check that needs the whole history. */
 export function earlyCheck({ checker: name, options = {} }: CheckerSpec): EarlyCheck | undefined {
   const rule = Object.hasOwn(earlyRules, name) ? earlyRules[name] : undefined;
-  if (rule === undefined) return undefined;
+  if (rule === undefined || rule.appliesTo?.(options) === false) return undefined;
   const notYet = rule.notYet?.(options) ?? [];
   return {
-    checker: makeChecker({ checker: name, options: { ...options, ...rule.options?.(options) } }),
+    checker:
+      rule.checker ??
+      makeChecker({ checker: name, options: { ...options, ...rule.options?.(options) } }),
     byKey: rule.byKey,
     violationsIn: ({ verdict, findings }) =>
       verdict.verdict === 'invalid'

@@ -4,6 +4,7 @@
  * verdict, and an unfinished object prevents `valid`.
  */
 import { firstWhere } from '../../src/core/data/sorted.ts';
+import { firstWitnessOf } from '../../src/core/findings/revealing-entry.ts';
 import type { Key } from '../../src/core/history/entry.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import {
@@ -97,10 +98,12 @@ export function claimResultOf(
   }
 }
 
-/** Sorts each type's findings by their last entry, because the earliest is nearest to the cause. */
+/** Sorts each type's findings by when they showed, because the earliest is nearest to the cause. */
 const earliestFirst = (findings: readonly Finding[]): Finding[] =>
   [...Map.groupBy(findings, ({ type }) => type).values()].flatMap((sameType) =>
-    sameType.toSorted((a, b) => lastEntryOf(a) - lastEntryOf(b)),
+    sameType.toSorted(
+      (a, b) => (a.firstWitness ?? lastEntryOf(a)) - (b.firstWitness ?? lastEntryOf(b)),
+    ),
   );
 
 function keyedFindings({ key, judgement }: JudgedObject): Finding[] {
@@ -116,7 +119,9 @@ function keyedFindings({ key, judgement }: JudgedObject): Finding[] {
 function firstOfEach(findings: readonly Finding[], stepStarts: readonly number[]): Finding[] {
   const seen = new Map<string, number>();
   const seenInStep = new Set<string>();
-  const kept = findings.filter(({ type, entries: [entry = 0] }) => {
+  const kept = findings.filter((finding) => {
+    const { type } = finding;
+    const entry = firstWitnessOf(finding) ?? 0;
     const before = seen.get(type) ?? 0;
     seen.set(type, before + 1);
     const inStep = `${type} ${firstWhere(0, stepStarts.length, (i) => stepStarts[i]! > entry)}`;

@@ -8,6 +8,7 @@
  * (`src/run/phases/convergence-reads.ts`). Data that all nodes have lost is not detected.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { present } from '../../src/core/data/present.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
@@ -29,6 +30,7 @@ import type { NamedChecker } from '../spec.ts';
 import { compareNodeResults, type NodeAgreement } from './compare.ts';
 import { differenceOf } from './difference.ts';
 import { finalResultsIn, finalReadsIn, type LastResult, type ReadObject } from './last-results.ts';
+import { type Witnesses, witnessesIn } from './witnesses.ts';
 
 const checker = 'converged';
 
@@ -58,8 +60,11 @@ export function convergedFrom(options: RawCheckerOptions): NamedChecker {
           compared.filter(({ agreement }) => agreement === wanted).map(({ object }) => object),
       };
       const figures = { objects: objects.length, nodesAnswering: responders.size };
-      const atEnd = { checker, findings: [], figures, ...judge(found) };
-      const [earlier] = auditDamageIn(entries, 'not-converged');
+      const witnesses = witnessesIn(entries);
+      const atEnd = { checker, findings: [], figures, ...judge(found, witnesses) };
+      const [earlier] = auditDamageIn(entries, 'not-converged', (keys, index) =>
+        witnesses?.ofDisagreement(keys, index),
+      );
       if (earlier === undefined) return atEnd;
       const findings = [earlier, ...atEnd.findings];
       return { checker, verdict: invalid('liveness'), summary: earlier.summary, findings, figures };
@@ -96,7 +101,7 @@ interface FinalReadSummary {
 type Judged = Pick<CheckResult, 'verdict' | 'summary'> &
   Partial<Pick<CheckResult, 'findings' | 'notApplicable'>>;
 
-function judge(found: FinalReadSummary): Judged {
+function judge(found: FinalReadSummary, witnesses: Witnesses | undefined): Judged {
   const { objects, responders, silent, allGotResponses, wasCutShort, objectsThatAre } = found;
   const result = (verdict: Verdict, summary: string): Judged => ({ verdict, summary });
   if (objects.length === 0)
@@ -115,7 +120,9 @@ function judge(found: FinalReadSummary): Judged {
   const changing = objectsThatAre('changing');
   const reordered = objectsThatAre('reordered');
   if (contradicting.length > 0 && !wasCutShort) {
-    const findings = contradicting.map(toFinding);
+    const findings = contradicting
+      .map((object) => toFinding(object, witnesses))
+      .toSorted((a, b) => (a.firstWitness ?? 0) - (b.firstWitness ?? 0));
     const more = findings.length > 1 ? ` (and ${counted(findings.length - 1, 'other')})` : '';
     const summary = `${findings[0]!.summary}${more}`;
     return { verdict: invalid('liveness'), summary, findings: findings.slice(0, findingsMax) };
@@ -167,12 +174,19 @@ function wasCutShort(entries: readonly Entry[]): boolean {
   return (entries.at(-1)?.timeNs ?? 0) < mark.timeNs + boundSeconds * nsPerSecond;
 }
 
-const toFinding = (object: ReadObject): Finding => ({
-  type: 'not-converged',
-  kind: 'liveness',
-  summary: describeDifference(object),
-  entries: object.results.map(({ entry }) => entry),
-});
+function toFinding(object: ReadObject, witnesses: Witnesses | undefined): Finding {
+  const reads = object.results.map(({ entry }) => entry);
+  const until = Math.max(...reads);
+  // If no step of a sweep has read the key, its last write points to the likeliest one.
+  const write = witnesses?.lastWriteTo(object.key, until);
+  return {
+    type: 'not-converged',
+    kind: 'liveness',
+    summary: describeDifference(object),
+    entries: write === undefined ? reads : [...reads, write],
+    ...present({ firstWitness: witnesses?.ofDisagreement([object.key], until) }),
+  };
+}
 
 /** `key 3: n1 returns 45, n2 and n3 return 47` */
 function describeDifference({ key, results }: ReadObject): string {

@@ -18,20 +18,23 @@ export function offsetConflicts(key: string, { sends, polls }: LogOfKey): Findin
   // The first occurrence of each offset, and of each value.
   const atOffset = new Map<number, Occurrence>();
   const ofValue = new Map<string, Occurrence>();
-  // The keys ensure that each problem is reported only once.
+  // The keys ensure that each problem is reported only once, with its first occurrence.
   const findings = new Map<string, Finding>();
+  const report = (problem: string, finding: Finding): void => {
+    if (!findings.has(problem)) findings.set(problem, finding);
+  };
   for (const seen of occurrences(sends, polls)) {
     const { name, offset, operation } = seen;
     const other = atOffset.get(offset) ?? seen;
     atOffset.set(offset, other);
-    if (other.name !== name) findings.set(`offset ${offset}`, conflicting(key, other, seen));
+    if (other.name !== name) report(`offset ${offset}`, conflicting(key, other, seen));
     const firstOfValue = ofValue.get(name) ?? seen;
     ofValue.set(name, firstOfValue);
     const senders = sent.get(name) ?? [];
     if (firstOfValue.offset !== offset && senders.filter(mayHaveHappened).length <= 1)
-      findings.set(`value ${name}`, duplicated(key, firstOfValue, seen));
+      report(`value ${name}`, duplicated(key, firstOfValue, seen));
     if (!senders.some((send) => explains(send, operation)))
-      findings.set(`unexpected ${name}`, unexpected(key, seen, senders));
+      report(`unexpected ${name}`, unexpected(key, seen, senders));
   }
   return [...findings.values()];
 }

@@ -43,8 +43,8 @@ export function skippedRecords(
         (each) => each !== undefined,
       );
       const evidence = [operation, ...others];
-      if (!polled.has(offset)) findings.set(offset, lost(key, offset, evidence));
-      else if (!findings.has(offset)) findings.set(offset, skipped(key, offset, evidence));
+      const toFinding = polled.has(offset) ? skipped : lost;
+      if (!findings.has(offset)) findings.set(offset, toFinding(key, offset, evidence));
     }
   }
   return findings;

@@ -13,11 +13,13 @@
  * A write of unknown outcome may have replaced values, but then its own value is present, or was
  * replaced too. A deletion leaves no evidence of whether it happened.
  */
+import { present } from '../../src/core/data/present.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { claimChecker } from '../claims/claim.ts';
 import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
+import { type Witnesses, witnessesIn } from '../converged/witnesses.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
@@ -32,12 +34,12 @@ import {
   type Write,
 } from './writes.ts';
 
-const claimOver = (agreed: AgreedReads): Claim => ({
+const claimOver = (agreed: AgreedReads, witnesses?: Witnesses): Claim => ({
   name: 'siblings',
   description: 'no value is lost unless a write replaced it, and no replaced value stays',
   reads: siblingFunctions,
   objects: 'by-key',
-  judge: (operations, meter) => judge(operations, agreed, meter),
+  judge: (operations, meter) => judge(operations, agreed, meter, witnesses),
   held: ({ valuesAcknowledged = 0, siblingsMax = 0 }) =>
     `${counted(valuesAcknowledged, 'value')} kept until replaced, up to ${siblingsMax} side by side`,
   violated: {
@@ -46,19 +48,27 @@ const claimOver = (agreed: AgreedReads): Claim => ({
   },
 });
 
-const { name, description } = claimOver(new Map());
+/** Judges no final values, so that it suits an unfinished history. */
+export const siblingsSoFar = claimChecker(claimOver(new Map()));
+
+const { name, description } = siblingsSoFar;
 
 export const siblings: NamedChecker = {
   name,
   description,
   spec: { checker: name },
-  check: (input, ...rest) => claimChecker(claimOver(agreedReads(input))).check(input, ...rest),
+  check: (input, ...rest) =>
+    claimChecker(claimOver(agreedReads(input), witnessesIn(input.history.entries))).check(
+      input,
+      ...rest,
+    ),
 };
 
 function judge(
   operations: readonly Operation[],
   agreed: AgreedReads,
   meter: Meter,
+  witnesses: Witnesses | undefined,
 ): ClaimJudgement {
   const history = historyOfKey(operations);
   const { writes, responses, ambiguous } = history;
@@ -78,7 +88,7 @@ function judge(
   const findings = [
     ...responses.flatMap(unwrittenIn),
     ...responses.flatMap((response) => replacedIn(response, meter)),
-    ...(last === undefined ? [] : checkFinalValues(history, acknowledged, last, meter)),
+    ...(last === undefined ? [] : checkFinalValues(history, acknowledged, last, meter, witnesses)),
   ];
   if (writes.length === 0) return { findings, figures, vacuous: 'nothing was written' };
   if (acknowledged.length === 0 && figures.siblingsMax === 0)
@@ -129,6 +139,7 @@ function checkFinalValues(
   acknowledged: readonly Write[],
   last: SiblingsResponse,
   meter: Meter,
+  witnesses: Witnesses | undefined,
 ): Finding[] {
   const replaced = replacedBy(acknowledged, meter);
   // An acknowledged write replaced these values, so they must be gone.
@@ -147,11 +158,32 @@ function checkFinalValues(
   );
   const most = responses.reduce((max, response) => Math.max(max, response.writes.length), 0);
   const story = `Concurrent writes must be kept side by side; reads of this key had at most ${counted(most, 'value')} at once.`;
-  return [
-    ...resurrected.map((write) => replacedFinding(last.operation, write, replaced.get(write)!)),
-    ...lost.map((write) => withStory(lostFinding(last, write), story)),
-  ];
+  const returned = new Map(
+    responses.map((response) => [response.operation.invokeIndex, response.writes]),
+  );
+  const witnessesFor = (position: number) => (position < witnessedMax ? witnesses : undefined);
+  const toResurrected = (write: Write, position: number): Finding => {
+    const by = replaced.get(write)!;
+    const isGone = (read: Operation): boolean =>
+      returned.get(read.invokeIndex)?.includes(write) !== true;
+    const firstWitness = witnessesFor(position)?.ofUndoneWrite(by.operation, isGone);
+    return { ...replacedFinding(last.operation, write, by), ...present({ firstWitness }) };
+  };
+  const toLost = (write: Write, position: number): Finding => {
+    const isKeptOrReplaced = (read: Operation): boolean => {
+      const values = returned.get(read.invokeIndex) ?? [];
+      return (
+        values.includes(write) || replacedBy(values, meter, write.operation.invokeIndex).has(write)
+      );
+    };
+    const firstWitness = witnessesFor(position)?.ofUndoneWrite(write.operation, isKeptOrReplaced);
+    return { ...withStory(lostFinding(last, write), story), ...present({ firstWitness }) };
+  };
+  return [...resurrected.map(toResurrected), ...lost.map(toLost)];
 }
+
+/** Each search for a witness reads the whole key, so only its first few findings get one. */
+const witnessedMax = 10;
 
 /** Its evidence ends with the writes that were kept instead. */
 const lostFinding = (last: SiblingsResponse, { operation, value }: Write): Finding =>

@@ -1,16 +1,17 @@
 /**
  * Assigns the findings of a sweep to its steps. A sweep injects one fault per step, and a finding
- * belongs to the step during which its evidence was recorded, unless its checker has named one.
+ * belongs to the step of its first witness, unless its checker has named one.
  */
 import { fields } from '../core/data/fields.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import { eachEntry, marksIn } from '../core/history/entry-columns.ts';
 import { spanAt, type StepSpan, stepSpans } from '../core/history/sweep-spans.ts';
+import { withLastingStep } from '../core/history/lasting-step.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
 import { brokenAtNs } from '../core/findings/event-evidence.ts';
-import { revealingEntryOf } from '../core/findings/revealing-entry.ts';
+import { firstWitnessOf } from '../core/findings/revealing-entry.ts';
 import { isCalm } from '../core/findings/sweep-table.ts';
-import { type History, isNemesis } from '../core/history/entry.ts';
+import { type Entry, type History, isNemesis } from '../core/history/entry.ts';
 import { completionOfInvocation } from './stories/circumstances.ts';
 
 /** Sets `step` in each finding. The result of any other kind of run is returned unchanged. */
@@ -21,8 +22,8 @@ export function withSteps(result: CheckResult, { history, logs }: CheckInput): C
   // the log line in the finding's details, of its last trace event, or the end of its period.
   const spanOf = (finding: Finding): StepSpan | undefined => {
     const { markIndex, node, file, line, toNs } = fields(finding.details);
-    if (typeof markIndex === 'number') return spanAt(spans, markIndex);
-    const index = revealingEntryOf(finding);
+    if (typeof markIndex === 'number') return spanAt(spans, finding.firstWitness ?? markIndex);
+    const index = firstWitnessOf(finding);
     if (index !== undefined) {
       const span = spanAt(spans, index);
       const blamesCalm = span !== undefined && isCalm(span) && finding.kind === 'safety';
@@ -38,6 +39,37 @@ export function withSteps(result: CheckResult, { history, logs }: CheckInput): C
     return step === undefined ? finding : { ...finding, step };
   };
   return { ...result, findings: result.findings.map(withStep) };
+}
+
+/**
+ * Names the likeliest step if only the checks after the last one have failed, so that a failed
+ * sweep has a failed step. That is the latest step with a part of the evidence, such as the write
+ * that was lost, and otherwise the last step. Evidence in the calm step points to the first fault.
+ */
+export function withSuspectedStep(
+  checks: readonly CheckResult[],
+  marks: readonly Entry[],
+): readonly CheckResult[] {
+  const violations = checks
+    .flatMap(({ findings }) => findings)
+    .filter(({ kind }) => kind !== 'note');
+  const finding = violations.find(({ kind }) => kind === 'safety') ?? violations[0];
+  if (finding === undefined || violations.some(({ step }) => step !== undefined)) return checks;
+  const spans = stepSpans(marks);
+  if (spans.length === 0) return checks;
+  const position = spans.findLastIndex(({ from, to }) =>
+    finding.entries.some((index) => from <= index && index < to),
+  );
+  const { id } = (position === 0 ? spans[1] : spans[position]) ?? spans.at(-1)!;
+  const reason = position < 0 ? 'ran last' : 'is nearest to the evidence';
+  const caveat = `No step showed it, so any may have caused it; ${id} ${reason}.`;
+  const story = [...(finding.story ?? []), caveat];
+  const suspected: Finding = { ...finding, step: id, isStepSuspected: true, story };
+  const withSuspect = (check: CheckResult): CheckResult => ({
+    ...check,
+    findings: check.findings.map((each) => (each === finding ? suspected : each)),
+  });
+  return checks.map(withSuspect);
 }
 
 /** An operation of the calm step, such as a watch, may return what a later fault has caused. */
@@ -59,12 +91,19 @@ function spanOfLateResponse(
 export const stepOf = ({ step }: Finding, { history }: CheckInput): StepSpan | undefined =>
   step === undefined ? undefined : stepSpans(marksIn(history)).find(({ id }) => id === step);
 
-/** The faults that began in the finding's step; all of them if it has none. */
+/**
+ * The faults that began in the finding's step, or in an earlier one that left its fault active. All
+ * of them if the finding has no step.
+ */
 export function inStep<Fault extends { readonly fromNs: number }>(
   faults: readonly Fault[],
   finding: Finding,
   input: CheckInput,
 ): readonly Fault[] {
   const span = stepOf(finding, input);
-  return span ? faults.filter(({ fromNs }) => span.fromNs <= fromNs && fromNs < span.toNs) : faults;
+  if (span === undefined) return faults;
+  const spans = withLastingStep(span, stepSpans(marksIn(input.history)));
+  return faults.filter(({ fromNs }) =>
+    spans.some((each) => each.fromNs <= fromNs && fromNs < each.toNs),
+  );
 }

@@ -99,6 +99,8 @@ const finding = object({
   warning: z.literal(true, 'true').exactOptional(),
   summary: text,
   step: text.exactOptional(),
+  isStepSuspected: z.literal(true, 'true').exactOptional(),
+  firstWitness: count.exactOptional(),
   steps: stringList.exactOptional(),
   cluster: count.exactOptional(),
   story: stringList.exactOptional(),

@@ -108,6 +108,10 @@ export interface Finding {
   readonly warning?: true;
   /** In a sweep, the id of the step in which it happened. */
   readonly step?: string;
+  /** Only the checks after the last step showed it, so `step` is merely the likeliest one. */
+  readonly isStepSuspected?: true;
+  /** In a sweep, the first operation that showed it, if only later ones could prove it. */
+  readonly firstWitness?: number;
   /** If a sweep lists it once for several occurrences, all steps that showed it. */
   readonly steps?: readonly string[];
   /** In a sweep of several clusters, the one that its entries, times and logs belong to, from 1. */

@@ -23,6 +23,8 @@ import {
   type Finding,
   severityOf,
 } from '../../core/findings/verdict.ts';
+import { rulesOf } from '../../core/model/rules.ts';
+import { withSuspectedStep } from '../../judge/finding-steps.ts';
 import { causesFirst, withInsideStory } from '../../judge/stories/causes.ts';
 import { type Outline, outlineOf } from '../../judge/outline.ts';
 import type { RunCounts, VerdictFile } from '../../store/verdict-file.ts';
@@ -93,7 +95,8 @@ export function verdictFrom(
     phases,
     error,
   );
-  const { checks: concluded, ...modeFields } = judging.conclude(plan, outline, judged);
+  const blamed = rulesOf(plan).oneSweep ? withSuspectedStep(judged, outline.marks) : judged;
+  const { checks: concluded, ...modeFields } = judging.conclude(plan, outline, blamed);
   const checks = concluded.map((check) => withFormerTitles(check, plan));
 
   // Combine the results. Operations of the warm-up, before the load, do not show that the load had
