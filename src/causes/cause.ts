@@ -20,6 +20,8 @@ interface CauseSpan {
 export interface StepCause extends CauseSpan {
   /** As `sweep.only` takes it. A crash at a point has its state: `before-sync:wal@torn`. */
   readonly id: string;
+  /** How many faults it injected, with those of its audit [1]. */
+  readonly faults?: number;
   /** It did not observe its condition, though its faults may have done harm. */
   readonly hasMissed?: boolean;
 }
@@ -58,6 +60,7 @@ export function wholeStepOf({ id, from, to, marks, ended }: StepSpan): StepCause
   const end = marks.find(({ f }) => f === 'sweep-step-ended' || f === 'heal') ?? marks.at(-1)!;
   return {
     id,
+    faults: faults.length,
     hasMissed: ended?.missed !== undefined,
     from,
     to,

@@ -5,7 +5,8 @@
 import { fields } from '../core/data/fields.ts';
 import { type Finding, lastEntryOf } from '../core/findings/verdict.ts';
 import type { Entry } from '../core/history/entry.ts';
-import { type StepSpan, stepSpans } from '../core/history/sweep-spans.ts';
+import { withLastingStep } from '../core/history/lasting-step.ts';
+import { spanAt, type StepSpan, stepSpans } from '../core/history/sweep-spans.ts';
 import { type PossibleCause, faultCausesIn, stepCausesOf, wholeStepOf } from './cause.ts';
 
 /** Each list is in the order of the history. All are empty if no fault came before the finding. */
@@ -31,7 +32,8 @@ const overlappingMax = 4;
 /** `marks` are the entries of phases and nemeses, from the history of the finding's cluster. */
 export function suspectsOf(finding: Finding, marks: readonly Entry[]): Suspects {
   const spans = stepSpans(marks);
-  const span = spans.find(({ id }) => id === finding.step);
+  const named = spans.find(({ id }) => id === finding.step);
+  const span = finding.isStepSuspected ? undefined : named;
   const seenAt = indexOfSymptom(finding, marks, span);
   const all = spans.length === 0 ? faultCausesIn(marks) : spans.slice(1).flatMap(causesOfStep);
   const prefix = all.filter(({ from }) => from <= seenAt);
@@ -39,7 +41,11 @@ export function suspectsOf(finding: Finding, marks: readonly Entry[]): Suspects 
   if (last === undefined) return { own: [], blamed: [], related: [], prefix, variants: [] };
   const own = prefix.filter((cause) => cause === last || cause.to > last.from);
   const earlier = prefix.filter((cause) => !own.includes(cause));
-  const blamed = blamedBy(finding, prefix).filter((cause) => !own.includes(cause));
+  const needed = named ? withLastingStep(named, spans).filter((each) => each !== span) : [];
+  const ofNeeded = prefix.filter(({ from }) => spanAt(needed, from) !== undefined);
+  const blamed = inHistoryOrder(blamedBy(finding, prefix), ofNeeded).filter(
+    (cause) => !own.includes(cause),
+  );
   const others = earlier.filter((cause) => !blamed.includes(cause));
   return {
     own: own.slice(-overlappingMax),
@@ -63,7 +69,7 @@ function indexOfSymptom(finding: Finding, marks: readonly Entry[], span?: StepSp
   const { markIndex, toNs } = fields(finding.details);
   const byTime = marks.findLast(({ timeNs }) => timeNs <= Number(toNs))?.index ?? Infinity;
   const byEntries = finding.entries.length > 0 ? lastEntryOf(finding) : byTime;
-  const index = typeof markIndex === 'number' ? markIndex : byEntries;
+  const index = finding.firstWitness ?? (typeof markIndex === 'number' ? markIndex : byEntries);
   if (span === undefined) return index;
   return index >= span.from && index < span.to ? index : span.to - 1;
 }

@@ -67,23 +67,29 @@ const needsReason = ({ result }: CandidateRun): boolean => result !== 'same' && 
 
 function reportNoFailure(
   runs: readonly CandidateRun[],
-  { folder, plan, signal, deadlineMs, budgetSeconds }: ScenarioShrinking,
+  { folder, plan, signal, deadlineMs, budgetSeconds, faultsMax }: ScenarioShrinking,
 ): ScenarioEnding {
   const isSweep = modeNameOf(plan) === 'sweep';
   // A timer may fire a little early.
   const isOutOfTime = performance.now() >= deadlineMs - 100;
   const unclear = runs.filter(needsReason);
+  const hasLarger = runs.some(({ result }) => result === 'same');
+  const outcome = hasLarger
+    ? `showed only with more than its ${countWithPlural(faultsMax, 'fault')}`
+    : 'did not show again';
   printMessage(
-    `the finding of ${folder} did not show again in ${countWithPlural(runs.length, 'run')}, so no scenario was written`,
+    `the finding of ${folder} ${outcome} in ${countWithPlural(runs.length, 'run')}, so no scenario was written`,
   );
   if (unclear.length > 0)
     printMessage(`${unclear.length} of them did not pass either: ${unclear.at(-1)!.summary}`);
   if (signal.aborted) return exitStatus.interrupted;
-  if (isOutOfTime)
+  if (isOutOfTime) {
     printMessage(`the search ended after ${budgetSeconds} s; raise --budget-seconds`);
-  else if (isSweep) printMessage('if the bug is still there, more --trials may find it');
-  else return 'shrink-operations';
-  return isSweep ? 'write-step' : exitStatus.invalid;
+    return exitStatus.invalid;
+  }
+  if (!isSweep) return 'shrink-operations';
+  printMessage('if the bug is still there, more --trials may find it');
+  return 'write-step';
 }
 
 async function finish(

@@ -29,7 +29,8 @@ import {
   type FailedRun,
 } from '../campaign/shrink/shrink-run.ts';
 import type { Shrunk } from '../campaign/shrink/shrink.ts';
-import { writeShrunk } from '../campaign/shrink/write-shrunk.ts';
+import { faultCountOf } from '../campaign/shrink/fault-count.ts';
+import { writeWithin } from '../campaign/shrink/write-within.ts';
 import { suitsScenario } from '../campaign/shrink/causes/recorded-finding.ts';
 import {
   chooseFinding,
@@ -75,6 +76,8 @@ interface TimedOptions extends Omit<ShrinkingOptions, 'finding'> {
   readonly budgetSeconds: number;
   /** A `performance.now()` time. */
   readonly deadlineMs: number;
+  /** The number of faults in the original run. */
+  readonly faultsMax: number;
   /** No scenario has failed, so the sweep's step is run only once, for its folder and test. */
   readonly hasSearched: boolean;
 }
@@ -85,12 +88,19 @@ export async function shrinkRecorded(
   requested: ShrinkingOptions,
 ): Promise<number> {
   const { budgetSeconds = budgetSecondsOf(recorded.plan.runtime) } = requested;
-  const deadlineMs = performance.now() + budgetSeconds * 1000;
+  const closingSeconds = Math.min(budgetSeconds * closing.share, closing.secondsMax);
+  const deadlineMs = performance.now() + (budgetSeconds - closingSeconds) * 1000;
   const verdict = await failedVerdict(recorded.folder);
   const { findings } = verdict;
   const chosen =
     requested.finding === undefined ? undefined : chooseFinding(findings, requested.finding);
-  const options = { ...requested, budgetSeconds, deadlineMs, finding: chosen ?? findings[0]! };
+  const options = {
+    ...requested,
+    budgetSeconds,
+    deadlineMs,
+    faultsMax: faultCountOf(verdict),
+    finding: chosen ?? findings[0]!,
+  };
   using interruption = listenForInterruption((first) =>
     printMessage(first ? firstSignalMessage : secondSignalMessage),
   );
@@ -147,9 +157,7 @@ async function shrinkOperations(
         `nothing smaller than ${recorded.folder} fails, of ${shrunk.candidates} candidates`,
       );
     else if (!interruption.graceful.aborted)
-      printMessage(
-        `no smaller run than ${recorded.folder} was found within ${budgetSeconds} s; raise --budget-seconds`,
-      );
+      printMessage(outOfTimeMessage(recorded.folder, budgetSeconds));
     return interruption.status ?? exitStatus.invalid;
   }
   try {
@@ -160,6 +168,9 @@ async function shrinkOperations(
   }
 }
 
+const outOfTimeMessage = (folder: string, budgetSeconds: number): string =>
+  `no smaller run than ${folder} was found within ${budgetSeconds} s; raise --budget-seconds`;
+
 const firstSignalMessage =
   'interrupted: writing the smallest run so far; press Ctrl-C again to abort';
 const secondSignalMessage = 'stopping at once';
@@ -169,6 +180,9 @@ const secondSignalMessage = 'stopping at once';
  * least the time to start its processes.
  */
 const budgetSecondsOf = (runtime: string): number => (traitsOf(runtime).isVirtual ? 120 : 900);
+
+/** The part of the time limit that is kept for stopping clusters and writing reports. */
+const closing = { share: 0.1, secondsMax: 10 };
 
 /** Of the time for real nodes. The rest is for measuring how often the result fails. */
 const searchShare = 0.8;
@@ -207,21 +221,43 @@ async function write(
   { folder: from, definitions }: RecordedRun,
   failed: FailedRun,
   shrunk: Shrunk | undefined,
-  { out, trials, json, deadlineMs, jobs, finding, hasSearched }: TimedOptions,
+  {
+    out,
+    trials,
+    json,
+    budgetSeconds,
+    deadlineMs,
+    faultsMax,
+    jobs,
+    finding,
+    hasSearched,
+  }: TimedOptions,
   interruption: Interruption,
 ): Promise<number> {
   const smallest = shrunk?.smallest ?? failed.narrowed!;
-  const { folder, verdict, fails, test, rate } = await writeShrunk(smallest, failed.failure, {
+  const written = await writeWithin(smallest, failed.failure, {
     definitions,
     outFolder: out,
     trials,
     deadlineMs,
+    faultsMax,
+    // The search has timed its result and left room for it. A narrowed plan has never run.
+    abandonAtMs: shrunk ? Infinity : deadlineMs,
     runsOnce: hasSearched,
     fallback: failed.fallback,
     stopNow: interruption.now,
     measure: (plan) =>
       measurePlan(plan, failed.failure, jobs, signalUntil(deadlineMs, interruption.graceful)),
   });
+  if (typeof written === 'string') {
+    printMessage(
+      written === 'out-of-time'
+        ? outOfTimeMessage(from, budgetSeconds)
+        : `no smaller run than ${from} was found: its repetition had more faults`,
+    );
+    return interruption.status ?? exitStatus.invalid;
+  }
+  const { folder, verdict, fails, test, rate } = written;
   if (rate) {
     const steps = faultCausesIn(readLoad(folder).marks).map(describeCause);
     const measured = { steps, ...rate, command: verdict.replay };

@@ -149,7 +149,7 @@ export function folderName(startedAt: Date, seed: string): string {
 }
 
 /** Creates a new link and renames it, so that `latest` always exists, even with concurrent runs. */
-function pointLatest(outFolder: string, folder: string): void {
+export function pointLatest(outFolder: string, folder: string): void {
   const link = join(outFolder, `.latest-${process.pid}`);
   rmSync(link, { force: true });
   symlinkSync(relative(outFolder, folder), link);

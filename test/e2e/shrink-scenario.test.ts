@@ -3,6 +3,8 @@ import { appendFileSync, cpSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { faultCountOf } from '../../src/campaign/shrink/fault-count.ts';
+import { readVerdict } from '../../src/store/read-run.ts';
 import { readReproductions } from '../../src/store/reproduction.ts';
 import { ownProject } from '../support/own-project.ts';
 
@@ -29,7 +31,14 @@ test('a finding that does not recur gets a test, but no reproduction', { timeout
   const server = readFileSync(join(project.folder, 'server.ts'), 'utf8');
   project.write('server.ts', server.replaceAll('loses-last-write', 'fixed'));
 
-  const shrink = await project.dsp('shrink', '--json', '--budget-seconds', '1');
+  const late = await project.dsp('shrink', '--budget-seconds', '1');
+  expect([late.exitCode, late.stderr]).toEqual([
+    1,
+    expect.stringContaining('raise --budget-seconds'),
+  ]);
+  expect(latestIn(project.folder)).toBe(original);
+
+  const shrink = await project.dsp('shrink', '--json', '--trials', '1');
   expect(shrink.exitCode, shrink.stderr).toBe(2);
   expect(JSON.parse(shrink.stdout)).toMatchObject({ verdict: 'valid' });
   const written = latestIn(project.folder);
@@ -53,6 +62,9 @@ test('a finding becomes a short test that fails until the bug is fixed', { timeo
   expect(shrink.stdout).toMatch(/fails \d+ times in \d+/);
   expect(readReproductions(original)).toMatchObject([{ steps: ['kill:all'] }]);
   const shrunk = latestIn(folder);
+  expect(faultCountOf(readVerdict(shrunk))).toBeLessThanOrEqual(
+    faultCountOf(readVerdict(original)),
+  );
   const summaries = [original, shrunk].map((run) => readFileSync(join(run, 'summary.md'), 'utf8'));
   for (const summary of summaries) expect(summary).toMatch(/This fails [^]*step\('kill:all'\)/);
   expect(summaries.map((summary) => summary.includes('first found by'))).toEqual([true, false]);

@@ -6,6 +6,7 @@
  * steps), or an exploration (which reorders the queries of a few requests, its subject).
  */
 import { usageError } from '../../core/errors.ts';
+import { isClient } from '../../core/history/entry.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasSteppedRoles } from '../../core/model/roles.ts';
@@ -30,7 +31,7 @@ import { renumbered } from './renumber.ts';
 import { targetFailureOf, isFindingOf, type TargetFailure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 import { shrinkPlan, type ShrinkProgress, type Shrunk } from './shrink.ts';
-import { asOrdinaryRun, withOnlyStep } from './sweep-step.ts';
+import { asOrdinaryRun, stepsToRepeat, withOnlySteps } from './sweep-step.ts';
 import { scriptedPlansOf } from './traffic-plans.ts';
 import { timeLimited } from './time-limit.ts';
 import { measureFailureRate, tryCandidate, type CandidateTrials } from './trials.ts';
@@ -118,12 +119,16 @@ function wholeLoad({ plan, history, findings }: RecordedFailure): StartingPoint 
 
 function failedStep({ plan, history, findings, chosen }: RecordedFailure): StartingPoint {
   const step = (chosen ?? findings[0])?.step;
-  const { plan: ordinary, entries } = asOrdinaryRun(plan, history.entries, step);
+  const marks = Array.from(
+    Iterator.from(history.entries).filter(({ process }) => !isClient(process)),
+  );
+  const steps = stepsToRepeat(chosen ?? findings[0], marks);
+  const { plan: ordinary, entries } = asOrdinaryRun(plan, history.entries, steps);
   const findingsOfStep = findings.filter((finding) => finding.step === step);
   return {
     start: { ...ordinary, schedule: scheduleOf(entries, ordinary.concurrency) },
     evidence: locateFailure(findingsOfStep, { ...history, entries }),
-    narrowed: withOnlyStep(plan, step),
+    narrowed: withOnlySteps(plan, steps),
   };
 }
 

@@ -3,6 +3,9 @@
  * another. Its history has a mark, an entry of `phaseProcess`, at the start of each step.
  */
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import { withLastingStep } from '../../core/history/lasting-step.ts';
+import { stepSpans } from '../../core/history/sweep-spans.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { effectsChecker } from '../../core/model/effects.ts';
@@ -16,30 +19,47 @@ import { giveUp } from '../../services/sweep/steps-faults.ts';
 /** Lets delayed clients finish their schedule. */
 const spareSeconds = 5;
 
-export const withOnlyStep = (plan: Plan, step: string | undefined): Plan =>
-  step === undefined
+/** The steps that repeat a finding; undefined if any step may have caused it. */
+export function stepsToRepeat(
+  finding: Finding | undefined,
+  marks: readonly Entry[],
+): string[] | undefined {
+  if (finding?.step === undefined || finding.isStepSuspected) return undefined;
+  const spans = stepSpans(marks);
+  const span = spans.find(({ id }) => id === finding.step);
+  return span ? withLastingStep(span, spans).map(({ id }) => id) : [finding.step];
+}
+
+export const withOnlySteps = (plan: Plan, steps: readonly string[] | undefined): Plan =>
+  steps === undefined
     ? plan
-    : { ...plan, options: { ...withoutShard(plan).options, [sweepOnly]: step } };
+    : { ...plan, options: { ...withoutShard(plan).options, [sweepOnly]: steps.join() } };
 
 /**
- * Converts one step of a sweep, or all if `step` is undefined, into an ordinary plan and its load.
+ * Converts a sweep from the first of `steps` to the last, or else all of it, into an ordinary plan
+ * and its load.
  */
 export function asOrdinaryRun(
   recorded: Plan,
   history: Iterable<Entry>,
-  step: string | undefined,
+  steps: readonly string[] | undefined,
 ): { readonly plan: Plan; readonly entries: readonly Entry[] } {
   const { sweep: _, ...plan } = recorded;
   // Collect the step's entries. Its first, the mark, becomes the mark that starts an ordinary load.
   const stepEntries: Entry[] = [];
   let planned: SweepMarks['sweep-planned'] | undefined;
+  const step = steps?.at(-1);
+  let current: string | undefined;
   let isInStep = false;
   for (const entry of history) {
     const mark = entry.process === phaseProcess ? entry.f : undefined;
     if (mark === 'heal') break;
     if (mark === 'sweep-planned') planned = entry.value as SweepMarks[typeof mark];
-    if (mark === 'sweep-step')
-      isInStep = step === undefined || (entry.value as SweepMarks[typeof mark]).id === step;
+    if (mark === 'sweep-step') {
+      if (current === step) isInStep = false;
+      current = (entry.value as SweepMarks[typeof mark]).id;
+      isInStep ||= steps === undefined || current === steps[0];
+    }
     if (isInStep) stepEntries.push(stepEntries.length === 0 ? { ...entry, f: 'load' } : entry);
   }
   const { entries, concurrency } = onFewThreads(stepEntries, clientNodes(topologyOf(plan)));

@@ -3,6 +3,7 @@
  */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { present } from '../../core/data/present.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { modeTraitsOf } from '../../core/model/mode-traits.ts';
@@ -10,6 +11,7 @@ import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../../run/run.ts';
 import { runFiles } from '../../store/run-folder.ts';
+import { faultCountOf } from './fault-count.ts';
 import type { MeasuredRate } from './rate.ts';
 import { failsAs, type TargetFailure } from './same-failure.ts';
 import { testFile } from './test-file.ts';
@@ -29,6 +31,10 @@ export interface WriteOptions {
   readonly fallback?: Plan | undefined;
   /** Measures how often the plan fails, if the run is not deterministic and has failed. */
   readonly measure?: (plan: Plan) => Promise<MeasuredRate>;
+  /** Called with the folder of each attempt. */
+  readonly onFolder?: (folder: string) => void;
+  /** A run with more faults than this is repeated like one that passed. */
+  readonly faultsMax?: number;
   /** Aborts to end at once, without a verdict. */
   readonly stopNow: AbortSignal;
 }
@@ -50,12 +56,14 @@ export async function writeShrunk(
   failure: TargetFailure,
   options: WriteOptions,
 ): Promise<WrittenRun> {
-  const { trials, deadlineMs = Infinity } = options;
+  const { trials, deadlineMs = Infinity, faultsMax = Infinity } = options;
+  const isResult = ({ verdict }: RunResult): boolean =>
+    failsAs(failure, verdict) && faultCountOf(verdict) <= faultsMax;
   const isRepeatable = traitsOf(plan.runtime).isVirtual || modeTraitsOf(plan).isExhaustive;
   let runsLeft = isRepeatable || options.runsOnce ? 1 : trials * attemptsPerTrial;
   let startedMs = performance.now();
   let result = await runOnce(plan, options);
-  while (!failsAs(failure, result.verdict) && --runsLeft > 0) {
+  while (!isResult(result) && --runsLeft > 0) {
     const nowMs = performance.now();
     // Assume that the next run takes as long as the last.
     if (nowMs + (nowMs - startedMs) > deadlineMs) break;
@@ -72,7 +80,7 @@ export async function writeShrunk(
   const { summary, replay } = result.verdict;
   const finding = failure.finding;
   const fails = failsAs(failure, result.verdict);
-  const rate = fails && !isRepeatable ? await options.measure?.(plan) : undefined;
+  const rate = isResult(result) && !isRepeatable ? await options.measure?.(plan) : undefined;
   writeFileSync(test, testFile({ plan, entries, finding, summary, replay, trials, rate, fails }));
   return { ...result, test, fails, rate };
 }
@@ -82,12 +90,13 @@ const attemptsPerTrial = 3;
 
 const runOnce = (
   plan: Plan,
-  { definitions, outFolder, stopNow }: WriteOptions,
+  { definitions, outFolder, stopNow, onFolder }: WriteOptions,
 ): Promise<RunResult> =>
   runPlan(plan, {
     definitions,
     outFolder,
+    ...present({ onFolder }),
     keep: false,
-    signal: new AbortController().signal,
+    signal: stopNow,
     stopNow,
   });

@@ -13,6 +13,7 @@ import { testPlanOf } from '../../testing/test-plan.ts';
 import type { RunTestOptions } from '../../testing/test-run.ts';
 import type { BriefVerdict, TaskOutcome } from '../../workers/task.ts';
 import type { ClusterPool } from '../cluster-pool.ts';
+import { faultCountOf } from '../fault-count.ts';
 import { isFindingOf, type TargetFailure } from '../same-failure.ts';
 import type { CauseCandidate, ScriptedCandidate } from './candidates.ts';
 import { type CandidateRun, hasFailed } from './search.ts';
@@ -79,7 +80,13 @@ export class CandidateRunner {
   }
 
   #runOf(candidate: CauseCandidate, outcome: TaskOutcome): CandidateRun {
-    const run = { candidate, seconds: outcome.wallSeconds, isInCalm: false, folder: undefined };
+    const run = {
+      candidate,
+      seconds: outcome.wallSeconds,
+      faults: 0,
+      isInCalm: false,
+      folder: undefined,
+    };
     if (outcome.how !== 'judged') return { ...run, result: 'unjudged', summary: outcome.message };
     const { verdict, folder } = outcome;
     const { failure } = this.#context;
@@ -89,6 +96,7 @@ export class CandidateRunner {
     return {
       ...run,
       result: compareWithFailure(verdict, failure, this.ignoresOthers || isCalm(candidate)),
+      faults: faultCountOf(verdict),
       isInCalm,
       summary: verdict.error ?? verdict.summary,
       folder: verdict.verdict === 'error' ? undefined : folder,

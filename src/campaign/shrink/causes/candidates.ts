@@ -8,7 +8,7 @@ export interface ScriptedCandidate {
   readonly repeat: number;
 }
 
-/** A step that no script can perform: a first start, or a user's scenario. */
+/** A step that no script can perform: a first start, a user's scenario, or one under a skew. */
 export interface SelectedStep {
   readonly step: string;
   /** The options that make a sweep run only that step. */
@@ -43,6 +43,12 @@ export function repeatedCauses(causes: readonly PossibleCause[], effort = 1): Sc
   // A second round lets a step meet what it has left behind.
   const roundsMin = causes.length <= 2 ? 2 : 1;
   return { causes, repeat: Math.max(roundsMin, Math.min(rounds, effort * roundsMax)) };
+}
+
+/** The most rounds of the causes that stay within `faultsMax`, and at least one. */
+export function roundsWithin(causes: readonly PossibleCause[], faultsMax: number): number {
+  const faults = causes.reduce((sum, cause) => sum + ('id' in cause ? (cause.faults ?? 1) : 1), 0);
+  return faults === 0 ? Infinity : Math.max(1, Math.floor(faultsMax / faults));
 }
 
 /**

@@ -12,6 +12,7 @@ import { resolvePlan } from '../../../run/plan/plan.ts';
 import { sweepOnly, sweepsCluster } from '../../../run/plan/sweep-settings.ts';
 import { readLoad } from '../../../run/recording/read-load.ts';
 import { clusterFolder } from '../../../store/clusters.ts';
+import { stepsToRepeat } from '../sweep-step.ts';
 import type { SelectedStep } from './candidates.ts';
 
 export interface RecordedFinding {
@@ -38,10 +39,21 @@ export function readFinding(folder: string, plan: Plan, finding: Finding): Recor
   const load = namesFirstStart(finding.step ?? '')
     ? { marks: [] }
     : readLoad(clusterFolder(folder, finding.cluster));
-  return { load, suspects: suspectsOf(finding, load.marks), selected: selectionOf(plan, finding) };
+  return {
+    load,
+    suspects: suspectsOf(finding, load.marks),
+    selected: selectionOf(plan, finding, load),
+  };
 }
 
-function selectionOf({ options }: Plan, { step = '' }: Finding): SelectedStep | undefined {
+function selectionOf(
+  { options }: Plan,
+  finding: Finding,
+  { marks }: RecordedLoad,
+): SelectedStep | undefined {
+  const steps = stepsToRepeat(finding, marks) ?? [];
+  if (steps.length > 1) return { step: steps.join(', '), options: { [sweepOnly]: steps.join() } };
+  const { step = '' } = finding;
   if (!namesFirstStart(step) && !step.startsWith('scenario:')) return undefined;
   const scenario = options[sweepScenario];
   return { step, options: scenario ? { [sweepScenario]: scenario } : { [sweepOnly]: step } };

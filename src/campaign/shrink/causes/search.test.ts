@@ -16,16 +16,21 @@ const prefix = 'abcdefghijkl'
 const suspects = { own: prefix.slice(-1), blamed: [], related: [prefix[8]!], prefix, variants: [] };
 
 /** Searches a system that fails if `fails` says so. */
-async function search(fails: (steps: string, repeat: number, stage: SearchStage) => boolean) {
+async function search(
+  fails: (steps: string, repeat: number, stage: SearchStage) => boolean,
+  { faultsMax = Infinity, faultsPerStep = 1 } = {},
+) {
   const run = async (candidate: CauseCandidate, stage: SearchStage): Promise<CandidateRun> => {
     const repeat = 'repeat' in candidate ? candidate.repeat : 1;
     const result = fails(stepsOfCandidate(candidate).join(''), repeat, stage) ? 'same' : 'passed';
-    return { candidate, result, isInCalm: false, seconds: 1, summary: '', folder: '' };
+    const faults = stepsOfCandidate(candidate).length * repeat * faultsPerStep;
+    return { candidate, result, faults, isInCalm: false, seconds: 1, summary: '', folder: '' };
   };
   const found = await searchCauses(await run(withoutFaults, 'search'), {
     suspects,
     selected: undefined,
     passes: 3,
+    faultsMax,
     deadlineMs: Infinity,
     signal: AbortSignal.any([]),
     run,
@@ -53,6 +58,20 @@ test('adds rounds to a step that failed by luck', async () => {
     (steps, repeat, stage) => steps === 'l' && (stage === 'search' || repeat > 10),
   );
   expect(found).toEqual({ steps: 'l × 15', failures: 10, runs: 10 });
+});
+
+test('adds no rounds beyond the faults of the original', async () => {
+  const found = await search(
+    (steps, repeat, stage) => steps === 'il' && (stage === 'search' || repeat > 5),
+    { faultsMax: 4 },
+  );
+  expect(found?.steps).toBe('i, l × 2');
+});
+
+test('returns no run whose steps injected more faults than the original', async () => {
+  expect(
+    await search((steps) => steps === 'l', { faultsMax: 4, faultsPerStep: 11 }),
+  ).toBeUndefined();
 });
 
 test('restores a step whose removal failed by luck', async () => {

@@ -5,6 +5,9 @@
  * 2. Drop the causes that it fails without.
  * 3. Add rounds until it fails in every one of a few runs.
  * 4. Measure it on further runs. These decide nothing, or the rate would be that of a lucky pick.
+ *
+ * No candidate has more rounds than the original's faults allow. A step may inject more faults than
+ * it did there, so a run that has done so is never the result.
  */
 import type { Suspects } from '../../../causes/suspects.ts';
 import { signalUntil } from '../cluster-pool.ts';
@@ -15,6 +18,7 @@ import {
   keyOfCauses,
   repeatedCauses,
   roundSecondsOf,
+  roundsWithin,
   type SelectedStep,
 } from './candidates.ts';
 
@@ -26,6 +30,7 @@ export interface CandidateRun {
   readonly result: 'same' | 'similar' | 'other' | 'passed' | 'unjudged';
   /** The finding came before the first fault. */
   readonly isInCalm: boolean;
+  readonly faults: number;
   readonly seconds: number;
   readonly summary: string;
   /** Undefined if the run ended in an error. */
@@ -36,6 +41,8 @@ export interface CauseSearch {
   readonly suspects: Suspects;
   readonly selected: SelectedStep | undefined;
   readonly passes: number;
+  /** The number of faults in the original run. */
+  readonly faultsMax: number;
   /** A `performance.now()` time, at which `signal` aborts at the latest. */
   readonly deadlineMs: number;
   readonly signal: AbortSignal;
@@ -64,7 +71,10 @@ export async function searchCauses(
   search: CauseSearch,
 ): Promise<FoundCauses | undefined> {
   const tried = new Set([keyOfCauses([])]);
-  const first = calm.result === 'same' ? calm : await firstFailure(search, tried);
+  const first =
+    calm.result === 'same' && calm.faults <= search.faultsMax
+      ? calm
+      : await firstFailure(search, tried);
   if (first === undefined) return undefined;
   // The measurement keeps the time that it needs, or half of what is left.
   const leftMs = search.deadlineMs - performance.now();
@@ -121,18 +131,29 @@ async function reduce(
 async function firstFailing(
   candidates: readonly CauseCandidate[],
   stage: SearchStage,
-  { run, signal }: CauseSearch,
+  { run, signal, faultsMax }: CauseSearch,
   tried: Set<string>,
 ): Promise<CandidateRun | undefined> {
+  const isResult = (ended: CandidateRun | undefined): boolean =>
+    ended?.result === 'same' && ended.faults <= faultsMax;
   const stops = candidates.map(() => new AbortController());
   const runs = candidates.map(async (candidate, index) => {
-    const ended = await run(candidate, stage, AbortSignal.any([signal, stops[index]!.signal]));
-    if (ended?.result === 'same') for (const later of stops.slice(index + 1)) later.abort();
+    const stop = AbortSignal.any([signal, stops[index]!.signal]);
+    const ended = await run(withinFaults(candidate, faultsMax), stage, stop);
+    if (isResult(ended)) for (const later of stops.slice(index + 1)) later.abort();
     else if (ended && 'causes' in candidate) tried.add(keyOfCauses(candidate.causes));
     return ended;
   });
-  return (await Promise.all(runs)).find((ended) => ended?.result === 'same');
+  return (await Promise.all(runs)).find(isResult);
 }
+
+const withinFaults = (candidate: CauseCandidate, faultsMax: number): CauseCandidate =>
+  'causes' in candidate
+    ? {
+        ...candidate,
+        repeat: Math.min(candidate.repeat, roundsWithin(candidate.causes, faultsMax)),
+      }
+    : candidate;
 
 /** A failing run with the most rounds that were needed; undefined if none has failed. */
 async function raiseRounds(
@@ -141,12 +162,15 @@ async function raiseRounds(
 ): Promise<CandidateRun | undefined> {
   if (!('causes' in start.candidate)) return start;
   const { causes } = start.candidate;
-  const roundsMax = Math.floor(loadSecondsMax / roundSecondsOf(causes));
+  const roundsMax = Math.min(
+    Math.floor(loadSecondsMax / roundSecondsOf(causes)),
+    roundsWithin(causes, search.faultsMax),
+  );
   let { repeat } = start.candidate;
   let failing: CandidateRun | undefined;
   for (let raises = 0; raises <= raisesMax; raises++) {
     const runs = await runTimes(confirmations, { causes, repeat }, 'repeat', search);
-    failing = bestOf(raises === 0 && runs.some(hasFailed) ? [start] : runs) ?? failing;
+    failing = bestOf(raises === 0 && runs.some(hasFailed) ? [start] : runs, search) ?? failing;
     if (runs.every(hasFailed) || repeat >= roundsMax) break;
     repeat = Math.min(repeat * raiseFactor, roundsMax);
   }
@@ -157,7 +181,7 @@ async function measure(chosen: CandidateRun, search: CauseSearch): Promise<Found
   const size = sampleSizeFor(chosen.seconds / search.clustersAtOnce());
   const runs = await runTimes(size, chosen.candidate, 'measure', search);
   return {
-    failing: bestOf([chosen, ...runs])!,
+    failing: bestOf([chosen, ...runs], search)!,
     rate: rateAmong(runs.map((ended) => ended && hasFailed(ended))),
   };
 }
@@ -174,7 +198,12 @@ export const hasFailed = (run: CandidateRun | undefined): boolean =>
   run?.result === 'same' || run?.result === 'similar';
 
 /** The shortest run has the report that is easiest to read. */
-function bestOf(runs: readonly (CandidateRun | undefined)[]): CandidateRun | undefined {
-  const failing = runs.filter(hasFailed).toSorted((a, b) => a!.seconds - b!.seconds);
+function bestOf(
+  runs: readonly (CandidateRun | undefined)[],
+  { faultsMax }: CauseSearch,
+): CandidateRun | undefined {
+  const failing = runs
+    .filter((run) => hasFailed(run) && run!.faults <= faultsMax)
+    .toSorted((a, b) => a!.seconds - b!.seconds);
   return failing.find((run) => run!.result === 'same') ?? failing[0];
 }

@@ -36,7 +36,10 @@ import {
 } from './search.ts';
 import { settingsForTest, withTestOptions } from './test-settings.ts';
 
-export interface CauseShrinkOptions extends Pick<CauseSearch, 'passes' | 'deadlineMs' | 'signal'> {
+export interface CauseShrinkOptions extends Pick<
+  CauseSearch,
+  'passes' | 'faultsMax' | 'deadlineMs' | 'signal'
+> {
   readonly folder: string;
   readonly plan: Plan;
   readonly definitions: Definitions;
@@ -67,7 +70,7 @@ export type CauseShrinkResult =
 
 /** Leaves no process behind, and no folder but that of the result. */
 export async function shrinkCauses(options: CauseShrinkOptions): Promise<CauseShrinkResult> {
-  const { plan, failure, passes, deadlineMs } = options;
+  const { plan, failure, passes, faultsMax, deadlineMs } = options;
   const { load, suspects, selected } = readFinding(options.folder, plan, options.finding);
   const signal = signalUntil(deadlineMs, options.signal);
   const settings = settingsForTest(plan, options.definitions);
@@ -93,7 +96,7 @@ export async function shrinkCauses(options: CauseShrinkOptions): Promise<CauseSh
   if (pool.collision !== undefined) options.onCollision(pool.collision);
   runner.ignoresOthers ||= calm.result === 'other';
   const clustersAtOnce = (): number => pool.peak;
-  const search = { suspects, selected, passes, deadlineMs, signal, run, clustersAtOnce };
+  const search = { suspects, selected, passes, faultsMax, deadlineMs, signal, run, clustersAtOnce };
   const found = await searchCauses(calm, search);
   if (found === undefined) return { outcome: 'not-failed' };
   return {
