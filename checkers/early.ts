@@ -25,7 +25,7 @@ export interface EarlyCheck {
 
 interface EarlyRule {
   readonly byKey: boolean;
-  /** Types of findings that only the end of a run proves. */
+  /** Types or titles of findings that only the end of a run proves. */
   readonly notYet?: (options: Options) => readonly string[];
   /** Overrides for the run's options. */
   readonly options?: (options: Options) => Options;
@@ -67,7 +67,8 @@ const earlyRules: Readonly<Record<string, EarlyRule>> = {
   echo: { byKey: true },
   causal: { byKey: false },
   'causal-times': { byKey: false },
-  scans: { byKey: false },
+  // Without real time, even a write that begins later may explain a row.
+  scans: { byKey: false, notYet: () => ['thin-air-read', 'impossible read'] },
   // In a group, another consumer may still poll what one has skipped.
   log: {
     byKey: false,
@@ -94,7 +95,10 @@ export function earlyCheck({ checker: name, options = {} }: CheckerSpec): EarlyC
     byKey: rule.byKey,
     violationsIn: ({ verdict, findings }) =>
       verdict.verdict === 'invalid'
-        ? findings.filter(({ kind, type }) => kind === 'safety' && !notYet.includes(type))
+        ? findings.filter(
+            ({ kind, type, title }) =>
+              kind === 'safety' && !notYet.some((name) => name === type || name === title),
+          )
         : [],
   };
 }
