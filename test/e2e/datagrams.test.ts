@@ -170,7 +170,7 @@ describe('a slow link between members that speak only UDP', () => {
 
   test.each(['process', 'sim'])('counts under --runtime %s', async (runtime) => {
     const { stdout, stderr } = await run(`--runtime ${runtime} --option slow-link.target=peers`);
-    expect(stdout, stderr).toMatch(/^valid: .* (which|all) took effect$/m);
+    expect(stdout, stderr).toMatch(/^valid: (.*\n)?.* (which|all) took effect$/m);
   });
 
   test.runIf(hasNetworks && hasUserNamespaces())(

@@ -62,6 +62,10 @@ describe('the headline of a valid run', () => {
     expect(headline({ findings: [note] })).toMatch(/, the counter's bounds were too wide to show/);
   });
 
+  test('begins with how little of the load ran', () => {
+    expect(headline({ shortfall: 'only 9 ran' })).toMatch(/^only 9 ran; 3,100 of /);
+  });
+
   test('says that no leader was replaced', () => {
     const note: Finding = { type: 'no-failover', kind: 'note', summary: 'n1 led on', entries: [] };
     expect(headline({ findings: [note] })).toMatch(/, no leader was replaced$/);

@@ -28,6 +28,8 @@ export interface Judged {
   readonly counts: RunCounts;
   /** The number of keys that clients used. */
   readonly keys: number;
+  /** Says how little of the planned load has run, if that is remarkable. */
+  readonly shortfall?: string | undefined;
 }
 
 /**
@@ -78,7 +80,7 @@ const quotesLog = new Set([
  * The headline of a valid run. An exploration and a sweep (one fault per step) have a check whose
  * summary says what was tested. Other runs list their operations, faults and caveats.
  */
-function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): string {
+function describeCoverage({ plan, deciding, findings, counts, keys, shortfall }: Judged): string {
   const explored = deciding.find(({ checker }) => checker === 'explore');
   if (explored !== undefined) return explored.summary;
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
@@ -93,7 +95,7 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
       ...unreachedEvents(findings),
       ...assumedOrder(findings),
     ].join('; ');
-  return [
+  const coverage = [
     keys === 0 ? succeeded : `${succeeded} on ${quantity(keys, 'key')}`,
     ...faultsOf(plan.nemeses, counts),
     ...idleNemeses(findings),
@@ -105,6 +107,7 @@ function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): s
     ...unreachedEvents(findings),
     ...assumedOrder(findings),
   ].join(', ');
+  return shortfall === undefined ? coverage : `${shortfall}; ${coverage}`;
 }
 
 /** Notes that limit what a valid run has shown, by the type of their finding. */

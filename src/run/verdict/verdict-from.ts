@@ -32,6 +32,7 @@ import { isInterrupted, withCompleteness } from './completeness.ts';
 import { diskModelNotes } from './disk-model-notes.ts';
 import { eventNotes, malformedEventsCheck } from './event-notes.ts';
 import { headlineOf } from './headline.ts';
+import { loadShortfall } from './load-shortfall.ts';
 import { clientsWaited, slowClientProgram } from '../clients/client-admission.ts';
 import { hostLate } from '../phases/host-lateness.ts';
 import { withOverload } from './overload.ts';
@@ -110,11 +111,12 @@ export function verdictFrom(
       bySeverity,
     ),
   );
+  const shortfall = loadShortfall(plan, counts.operations, hostLateness);
   return {
     format: 'dsp-verdict',
     version: 1,
     ...verdict,
-    summary: headlineOf({ plan, verdict, deciding, findings, counts, keys }),
+    summary: headlineOf({ plan, verdict, deciding, findings, counts, keys, shortfall }),
     interrupted: isInterrupted(phases),
     seed: plan.seed,
     replay: replayCommand(plan),
