@@ -7,8 +7,8 @@ import { z } from 'zod';
 import { currentFindingName } from '../core/findings/finding-names.ts';
 import { amount, count, flag, object, oneOf, text, stringList } from './read-json.ts';
 import type { VerdictFile } from './verdict-file.ts';
-import { sweepDepths } from '../core/model/sweep.ts';
-import { stepOutcomes } from '../core/findings/sweep-table.ts';
+import { omissionCauses, sweepDepths } from '../core/model/sweep.ts';
+import { stepOutcomes, stepStatuses } from '../core/findings/sweep-table.ts';
 import { handoverSchema } from './handover-schema.ts';
 
 /** Reads names of earlier versions as current ones, so that old runs compare with new ones. */
@@ -170,7 +170,14 @@ const sweepStep = object({
   target: text,
   group: text.exactOptional(),
   isScenario: z.boolean('true or false').exactOptional(),
+  isCustom: z.boolean('true or false').exactOptional(),
   outcome: oneOf(...stepOutcomes),
+  status: oneOf(...stepStatuses).exactOptional(),
+  steps: stringList.exactOptional(),
+  cause: oneOf(...omissionCauses).exactOptional(),
+  after: text.exactOptional(),
+  attempts: count.exactOptional(),
+  slowRecovery: object({ seconds: z.number('a number'), nodes: stringList }).exactOptional(),
   cluster: count.exactOptional(),
   why: text.exactOptional(),
   requests: count.exactOptional(),

@@ -55,14 +55,19 @@ test.each([
   );
 });
 
-test('a scenario that the design rules out is listed, and cannot pass by itself', async () => {
+test('a scenario that the design rules out is listed without a warning, and cannot pass if named', async () => {
   // The demo has pre-votes.
   const flags = '--system replicated-log';
-  const { checks } = await sweep(['shorter-log', 'late-votes'], `${flags} --fail-on warning`, 0);
+  const { checks, verdict } = await sweep(
+    ['shorter-log', 'late-votes'],
+    `${flags} --fail-on invalid,warning`,
+    0,
+  );
+  expect(verdict).toBe('unknown');
   expect(checks.flatMap(({ findings }) => findings)).toContainEqual(
     expect.objectContaining({
       type: 'not-tested',
-      summary: expect.stringMatching(/late-votes:leader was not reached: n. began no generation/),
+      summary: expect.stringMatching(/late-votes:leader: n. began no generation/),
     }),
   );
   const alone = await sweep(['late-votes'], flags, 2);

@@ -93,7 +93,7 @@ test('a sweep whose only step cannot be tried is unknown', { tags: 'full' }, asy
     env: { NO_STATUS: '1' },
     reject: false,
   });
-  expect(stdout).toContain('step pause:leader was not tried: no node names a leader');
+  expect(stdout).toContain('step pause:leader was not tested: no node names a leader');
   expect(exitCode).toBe(2);
 });
 

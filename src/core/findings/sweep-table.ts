@@ -3,9 +3,14 @@
  * share for them.
  */
 import { diskCalls } from '../faults/crash-point.ts';
-import type { StepAudit, StepStates, SweepStep } from '../model/sweep.ts';
+import type {
+  OmissionCause,
+  StepAudit,
+  StepStates,
+  SweepMarks,
+  SweepStep,
+} from '../model/sweep.ts';
 import { grouped } from '../text/numbers.ts';
-import { stateShareText } from './point-counts.ts';
 
 export const stepOutcomes = [
   'passed',
@@ -18,12 +23,25 @@ export const stepOutcomes = [
   'not-tried',
 ] as const;
 
+export const stepStatuses = ['passed', 'failed', 'skipped', 'not-tested'] as const;
+export type StepStatus = (typeof stepStatuses)[number];
+
 /** One cell of a sweep's table. */
 export interface StepResult extends SweepStep {
   readonly outcome: (typeof stepOutcomes)[number];
+  /** For readers of `verdict.json`. Older files lack it, so code calls `statusOf`. */
+  readonly status?: StepStatus;
+  /** With `not-tried`: the steps that this row stands for, and why the planner left them out. */
+  readonly steps?: readonly string[];
+  readonly cause?: OmissionCause;
+  /** An earlier step whose fault was still active. */
+  readonly after?: string;
+  /** Present if it was tried more than once. */
+  readonly attempts?: number;
+  readonly slowRecovery?: NonNullable<SweepMarks['sweep-step-ended']['slowRecovery']>;
   /** In a sweep of several clusters, the one in which it ran, from 1. */
   readonly cluster?: number;
-  /** Why it hit nothing, is undecided or was not tried, or why a scenario was not reached. */
+  /** Why it was skipped or not tested. */
   readonly why?: string;
   /** With `hit-nothing`: the faults of a scenario took effect, but its situation did not arise. */
   readonly isUnreached?: boolean;
@@ -43,13 +61,6 @@ export interface StepResult extends SweepStep {
 
 /** Whether this is the first step, which runs without a fault as a baseline. */
 export const isCalm = ({ id }: Pick<SweepStep, 'id'>): boolean => id === 'calm';
-
-export const outcomeText = ({ outcome, isUnreached }: StepResult): string =>
-  isUnreached ? 'not reached' : outcome.replace('-', ' ');
-
-/** `passed`, or at a crash point `passed, 2 of 5 states tried`. */
-export const resultText = (step: StepResult): string =>
-  `${outcomeText(step)}${step.states ? `, ${stateShareText(step.states)} states tried` : ''}`;
 
 /** Only these outcomes are shown with figures. */
 export const stepSigns: Partial<Record<StepResult['outcome'], string>> = {
@@ -132,9 +143,6 @@ export const scenarioGroupsOf = (steps: readonly StepResult[]): [string, StepRes
   ),
 ];
 
-/** Why a scenario proves nothing, or else the evidence that it was reached. */
-export const scenarioText = ({ why, observed }: StepResult): string => why ?? observed ?? '';
-
 export const notTriedOf = (steps: readonly StepResult[]): StepResult[] =>
   steps.filter(({ outcome }) => outcome === 'not-tried');
 
@@ -149,7 +157,10 @@ export const stepCommand = (
 
 /** Tables leave out the steps that did not run, and only count them. */
 export const stepsThatRan = (steps: readonly StepResult[]): StepResult[] =>
-  steps.filter(({ outcome }) => outcome !== 'not-run' && outcome !== 'not-tried');
+  steps.filter((step) => step.outcome !== 'not-tried' && !isUnstarted(step));
 
-export const notRunOf = (steps: readonly StepResult[]): StepResult[] =>
-  steps.filter(({ outcome }) => outcome === 'not-run');
+/** The steps that were planned, but that the sweep did not get to. */
+export const notRunOf = (steps: readonly StepResult[]): StepResult[] => steps.filter(isUnstarted);
+
+const isUnstarted = ({ outcome, requests }: StepResult): boolean =>
+  outcome === 'not-run' || (outcome === 'cut-off' && requests === undefined);

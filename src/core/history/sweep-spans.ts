@@ -62,8 +62,13 @@ export const sweepMarks = <Name extends keyof SweepMarks>(
     );
 
 export function stepIn(value: unknown): SweepStep {
-  const { id, fault, target, group, isScenario } = fields(value);
-  const step = { id: String(id), fault: String(fault), target: String(target) };
+  const { id, fault, target, group, isScenario, isCustom } = fields(value);
+  const step = {
+    id: String(id),
+    fault: String(fault),
+    target: String(target),
+    ...(isCustom === true && { isCustom }),
+  };
   return typeof group === 'string'
     ? { ...step, group, ...(isScenario === true && { isScenario }) }
     : step;
@@ -91,6 +96,23 @@ export function statesIn({ ended }: StepSpan): StepStates | undefined {
   const { tried, equal, left } = fields(ended?.states);
   const states = { tried: namesIn(tried), equal: namesIn(equal), left: namesIn(left) };
   return Object.values(states).some(({ length }) => length > 0) ? states : undefined;
+}
+
+export function slowRecoveryIn({
+  ended,
+}: StepSpan): SweepMarks['sweep-step-ended']['slowRecovery'] {
+  const { seconds, nodes } = fields(ended?.slowRecovery);
+  return Number.isFinite(seconds) ? { seconds: Number(seconds), nodes: namesIn(nodes) } : undefined;
+}
+
+/** Undefined for a step that was tried once. */
+export const attemptsIn = ({ ended }: StepSpan): number | undefined =>
+  countIn(ended?.attempts) > 1 ? ended?.attempts : undefined;
+
+/** The earlier step whose fault was still active in this one. */
+export function afterIn({ marks }: StepSpan): string | undefined {
+  const after: unknown = sweepMarks(marks, 'sweep-step')[0]?.after;
+  return typeof after === 'string' ? after : undefined;
 }
 
 /** The sum of the `sweep-points` marks; undefined if the sweep saw no point. */

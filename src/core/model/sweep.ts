@@ -34,13 +34,16 @@ export interface SweepStep {
   readonly group?: string;
   /** It combines several faults, so results list it with what it observed. */
   readonly isScenario?: boolean;
+  /** It is the user's own fault, so the sweep cannot pass unless it is tested or skipped. */
+  readonly isCustom?: boolean;
 }
 
 /**
  * Why the planner left steps out: the user `skipped` them, they are beyond the `depth`, the system
  * has not promised to survive them, they `equal` a step that runs, or they are `impossible` here.
  */
-type OmissionCause = 'skipped' | 'depth' | 'unpromised' | 'equal' | 'impossible';
+export const omissionCauses = ['skipped', 'depth', 'unpromised', 'equal', 'impossible'] as const;
+export type OmissionCause = (typeof omissionCauses)[number];
 
 /** Steps that a sweep leaves out for one reason, or something that no step covers. */
 interface Omission extends SweepStep {

@@ -10,7 +10,7 @@ export interface ScenarioDefinition {
   readonly name: string;
   /** The role of `cluster.nodes` and `cluster.leader()` [the first replicated one]. */
   readonly role?: string;
-  /** A sweep that lacks one of these lists the scenario as not tried. */
+  /** A sweep that lacks one of these cannot test the scenario, and is `unknown`. */
   readonly needs?: {
     readonly nodesMin?: number;
     /** Names of nemeses. Required for those that a cluster's sweep lacks, such as `lost-reply`. */
@@ -95,7 +95,7 @@ export interface PowerLossOptions extends CrashOptions {
 }
 
 export interface WaitOptions {
-  /** After this long, the scenario is not reached [30]. */
+  /** After this long, the scenario counts as not tested [30]. */
   readonly secondsMax?: number;
 }
 
@@ -105,7 +105,7 @@ export interface PlacedWaitOptions extends WaitOptions {
   readonly notAt?: NodeNames;
 }
 
-/** What a scenario can wait for. A wait in vain ends the round as not reached. */
+/** What a scenario can wait for. A wait in vain ends the round as not tested. */
 export interface ScenarioWaits {
   /** This many writes [1] begin from now on, and are acknowledged. */
   writes(count?: number, options?: PlacedWaitOptions): Promise<void>;

@@ -10,16 +10,21 @@ import {
   stateShareLegend,
 } from '../../core/findings/point-counts.ts';
 import {
+  notRunText,
+  resultText,
+  scenarioText,
+  statusLabel,
+  stepText,
+} from '../wording/step-text.ts';
+import { stepRemedy, tallyOf } from '../../core/findings/sweep-account.ts';
+import {
   figuresText,
   gridsOf,
   isCalm,
   notRunOf,
   notTriedOf,
   notTriedText,
-  outcomeText,
-  resultText,
   scenarioGroupsOf,
-  scenarioText,
   type StepGrid,
   type StepResult,
   stepSigns,
@@ -28,7 +33,6 @@ import {
 import type { Report } from '../model.ts';
 import { commandRow, stepRow } from './copy.ts';
 import { type DomChild, el, fill } from './dom.ts';
-import { countWithNoun } from './format.ts';
 import { stepsShowing } from '../../core/findings/distinct-findings.ts';
 import './styles/sweep.css';
 
@@ -43,7 +47,7 @@ export function sweepTable(report: Report): HTMLElement | undefined {
     fill(
       detail,
       findingIndex < 0
-        ? el('p', {}, `Step ${step.id}: ${step.why ?? outcomeText(step)}`)
+        ? el('p', {}, stepText(step))
         : el('a', { href: `#finding-${findingIndex + 1}` }, findings[findingIndex]!.summary),
       labelled('States', step.states && stateNamesText(step.states)),
       labelled('Observed', step.observed),
@@ -64,6 +68,8 @@ export function sweepTable(report: Report): HTMLElement | undefined {
   return el(
     'section',
     { class: 'sweep', 'aria-label': 'The steps of the sweep' },
+    labelled('Next', findings.find(({ type }) => type === stepRemedy)?.summary),
+    labelled('Steps', tallyOf(steps)),
     el(
       'div',
       { class: 'step-grid' },
@@ -81,7 +87,7 @@ export function sweepTable(report: Report): HTMLElement | undefined {
     labelled('Points', sweepPoints && pointCountsText(sweepPoints)),
     labelled('Audit', auditsText(steps)),
     ...notTriedOf(steps).flatMap((step) => [
-      labelled('Not tried', notTriedText(step)),
+      labelled(statusLabel(step), notTriedText(step)),
       commandRow('Try it', step.replay),
     ]),
   );
@@ -93,14 +99,14 @@ const notRunLine = (steps: readonly StepResult[]): DomChild =>
     : el(
         'details',
         { class: 'not-run' },
-        el('summary', {}, `${countWithNoun(steps.length, 'step')} not run`),
+        el('summary', {}, notRunText(steps)),
         steps.map(({ id }) => id).join(', '),
       );
 
 const labelled = (label: string, text: string | undefined): DomChild =>
   text === undefined ? undefined : el('p', {}, el('b', {}, `${label}: `), text);
 
-/** A row for each scenario, with what it observed or why it was not reached. */
+/** A row for each scenario, with what it observed or why it was not tested. */
 function scenarioTable(
   steps: readonly StepResult[],
   cell: (step: StepResult) => DomChild,

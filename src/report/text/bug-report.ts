@@ -2,7 +2,14 @@
  * The `summary.md` of a run with a violation. It is written for the maintainers of the tested
  * system, who have neither the run's folder nor any knowledge of dsp.
  */
-import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
+import { statusOf } from '../../core/findings/sweep-account.ts';
+import { notRunText, statusLabel, stepText } from '../wording/step-text.ts';
+import {
+  notTriedOf,
+  notTriedText,
+  stepsThatRan,
+  stepCommand,
+} from '../../core/findings/sweep-table.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
 import { sampleFindings } from '../../core/findings/finding-title.ts';
 import { headlineAndRest } from '../../core/text/sentences.ts';
@@ -199,7 +206,17 @@ function remainingFindings({ verdict }: JudgedRun, briefCount: number): string[]
 
 /** A run whose failures are all known passes in CI, so its summary must say what it left out. */
 function blindSpots({ verdict }: JudgedRun): string[] {
-  const items = [...unreadNotes(verdict), ...notTriedOf(verdict.sweep ?? []).map(notTriedText)];
+  const { sweep = [] } = verdict;
+  const items = [
+    ...unreadNotes(verdict),
+    ...stepsThatRan(sweep)
+      .filter((step) => statusOf(step) === 'not-tested')
+      .map(stepText),
+    notRunText(sweep),
+    ...notTriedOf(sweep)
+      .filter((step) => statusOf(step) !== undefined)
+      .map((step) => `${statusLabel(step)}: ${notTriedText(step)}`),
+  ].filter((item) => item !== undefined);
   const list = items.map((item) => `- ${markdownLine(item)}`).join('\n');
   return list === ''
     ? []

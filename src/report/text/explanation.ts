@@ -1,6 +1,7 @@
 /** The sentences below a run's headline, the same in every output. */
 import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import { stepRemedy } from '../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
 import { sweepName } from '../../core/model/sweep.ts';
@@ -55,6 +56,8 @@ export function explanationOf({
   // The check of a sweep is torn only if it lacks a shard.
   if (reason === 'torn' && isAboutSweep && !interrupted)
     return ['Next: let every shard finish, and merge them again.'];
+  const remedy = findings.find(({ type }) => type === stepRemedy);
+  if (remedy !== undefined && isAboutSweep) return [`Next: ${remedy.summary}.`];
   const stepsWith = (outcome: StepResult['outcome']): StepResult[] =>
     sweep.filter((step) => isAboutSweep && step.outcome === outcome);
   if (reason === 'vacuous' && stepsWith('hit-nothing').some(isUserScenario))

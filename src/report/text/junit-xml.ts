@@ -13,7 +13,7 @@ export interface Suite {
 export interface Case {
   readonly name: string;
   readonly seconds: number;
-  readonly outcome: 'passed' | 'failure' | 'error';
+  readonly outcome: 'passed' | 'failure' | 'error' | 'skipped';
   /** `invalid (safety)`. */
   readonly type: string;
   readonly message: string;
@@ -52,7 +52,7 @@ function suiteXml(suite: Suite): string {
     tests: cases.length,
     failures: failuresOf(suite),
     errors: errorsOf(suite),
-    skipped: 0,
+    skipped: cases.filter((each) => each.outcome === 'skipped').length,
     time: suite.seconds.toFixed(3),
   });
   return [
@@ -74,6 +74,8 @@ function caseXml(className: string, testCase: Case): string {
     return output === undefined
       ? `    <testcase${attributeText}/>`
       : `    <testcase${attributeText}><system-out>${escaped(visibleLine(output))}</system-out></testcase>`;
+  if (outcome === 'skipped')
+    return `    <testcase${attributeText}><skipped${attributes({ message })}/></testcase>`;
   // GitLab shows the element's content and not its message.
   const content = `${visibleLine(message)}\n${visibleText(text)}`;
   return [

@@ -1,6 +1,6 @@
 /**
- * Builds `junit.xml`: a test suite for each run, with a test case for each checker and one for the
- * run itself.
+ * Builds `junit.xml`: a test suite for each run, with a test case for each checker, each step of a
+ * sweep, and the run itself.
  *
  * `invalid` is a JUnit failure. `unknown` and a failure of the harness are JUnit errors, which mean
  * that a test could not be carried out. `unknown` is not reported as `skipped`, because CI counts
@@ -17,7 +17,13 @@ import { eventLines, pageReference, patternText } from './pattern-lines.ts';
 import { judgedInvariant, patternResults } from './pattern-results.ts';
 import { commandsWithShrink, labelledCommand } from './command-labels.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
-import { distinctFindings } from '../../core/findings/distinct-findings.ts';
+import {
+  accountOf,
+  type CountedStep,
+  reasonOf,
+  statusText,
+} from '../../core/findings/sweep-account.ts';
+import { distinctFindings, stepsShowing } from '../../core/findings/distinct-findings.ts';
 import { withOccurrences } from './occurrences.ts';
 
 /** What `--known` and `--fail-on` change in the file. */
@@ -54,6 +60,7 @@ function suiteOf(run: JudgedRun, gate?: JunitGate): Suite {
     cases: [
       caseOfRun(run),
       ...verdict.checks.map((each) => caseOfCheck(run, each, gate)),
+      ...accountOf(verdict.sweep ?? []).map((step) => caseOfStep(run, step, gate)),
       ...(gate?.failingWarnings(verdict) ?? []).map(({ fingerprint, summary }) =>
         caseOfWarning(fingerprint, summary, verdict.replay),
       ),
@@ -128,6 +135,37 @@ function caseOfCheck(run: JudgedRun, check: CheckResult, gate?: JunitGate): Case
     text: [...findings, ...commands, `re-check: ${verdict.recheck}`].join('\n'),
   };
 }
+
+/** An untested step is `skipped`. If that blocks the run, the case `sweep` is an error. */
+function caseOfStep(
+  { verdict }: JudgedRun,
+  { id, status, row }: CountedStep,
+  gate?: JunitGate,
+): Case {
+  const base = { name: `step ${id}`, seconds: 0, type: status, message: '', text: '' };
+  if (status === 'passed') return { ...base, outcome: 'passed' };
+  if (status !== 'failed')
+    return { ...base, outcome: 'skipped', message: `${statusText(row)}: ${reasonOf(row)}` };
+  const failed = verdict.checks
+    .map((check) => withViolationsOf(id, check))
+    .filter(({ findings }) => findings.length > 0);
+  const failing = failed.filter((check) => gate?.isExcused(check, verdict) !== true);
+  if (failed.length > 0 && failing.length === 0)
+    return { ...base, name: `excused: ${base.name}`, outcome: 'passed' };
+  return {
+    ...base,
+    outcome: 'failure',
+    message: withoutFloods(failing[0]?.findings[0]?.summary ?? verdict.summary),
+    text: `try step: ${row.replay ?? verdict.replay}`,
+  };
+}
+
+const withViolationsOf = (step: string, check: CheckResult): CheckResult => ({
+  ...check,
+  findings: check.findings.filter(
+    (each) => each.kind !== 'note' && stepsShowing(each).includes(step),
+  ),
+});
 
 /** An invariant that judged nothing does not fail, so only this shows that it has not held. */
 function invariantOutput(check: CheckResult): string {

@@ -1,4 +1,5 @@
 /** The part of a bug report that says what was tested, and how. */
+import { tallyOf } from '../../core/findings/sweep-account.ts';
 import { describeCluster } from '../../core/model/cluster-size.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { grouped } from '../../core/text/numbers.ts';
@@ -41,16 +42,9 @@ export function setUpMarkdown(run: JudgedRun, { versions, starts, host }: Tested
 
 function loadRows({ plan, verdict: { counts, sweep = [], exploration } }: JudgedRun): string[][] {
   if (exploration) return [];
-  const outcomes = Map.groupBy(sweep, ({ outcome }) =>
-    outcome
-      .replace('violation', 'failed')
-      .replace('hit-nothing', 'without effect')
-      .replace('-', ' '),
-  );
-  const steps = Array.from(outcomes, ([outcome, { length }]) => `${length} ${outcome}`);
   return [
     ['load', `${grouped(counts.operations)} operations of the workload "${plan.workload}"`],
-    ...(steps.length > 0 ? [['test steps', steps.join(', ')]] : []),
+    ...(sweep.length > 0 ? [['test steps', tallyOf(sweep)]] : []),
   ];
 }
 

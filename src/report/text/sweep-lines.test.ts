@@ -26,17 +26,17 @@ test('the terminal lists the scenarios that ran', () => {
   expect(sweepLines(steps, {}, plain, 80).slice(3, 9)).toEqual([
     '  votes',
     '    stale-lease:leader     ✓ 2 / 0.5',
-    '    late-votes:leader      not reached',
+    '    late-votes:leader      not tested',
     '    voter-restart:leader   ✗ 2 / 0.5',
     '      n3 restarted',
     '',
   ]);
 });
 
-test('the summary says what each scenario observed, or why it was not reached', () => {
+test('the summary says what each scenario observed, or why it was not tested', () => {
   const markdown = sweepMarkdown(steps).join('\n');
   expect(markdown).toContain('| ✓ passed, 2 of 9 failed, 0.5 s | n1 got 3 reads |');
-  expect(markdown).toContain('| not reached | no node stood |');
+  expect(markdown).toContain('| not tested | no node stood |');
 });
 
 test('twenty kinds of points and a long log line fit into 100 columns', () => {

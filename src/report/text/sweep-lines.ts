@@ -5,16 +5,21 @@
 import { auditsText } from '../wording/audit-text.ts';
 import { stateShareLegend, stateShareText } from '../../core/findings/point-counts.ts';
 import {
+  notRunText,
+  resultText,
+  scenarioText,
+  statusLabel,
+  stepText,
+} from '../wording/step-text.ts';
+import { statusText, tallyOf } from '../../core/findings/sweep-account.ts';
+import {
   figuresText,
   gridsOf,
   isCalm,
   notRunOf,
   notTriedOf,
   notTriedText,
-  outcomeText,
-  resultText,
   scenarioGroupsOf,
-  scenarioText,
   type StepGrid,
   type StepResult,
   stepSigns,
@@ -27,7 +32,7 @@ import { cutToWidth, widthOf, wrapAtWords } from './wrap.ts';
 
 type Paint = (style: 'dim' | 'green' | 'red' | 'yellow', text: string) => string;
 
-const colours = { passed: 'green', violation: 'red', 'not-run': 'dim' } as const;
+const colours = { passed: 'green', violation: 'red' } as const;
 const colourOf = ({ outcome }: StepResult) =>
   outcome in colours ? colours[outcome as keyof typeof colours] : 'yellow';
 
@@ -53,19 +58,21 @@ export function sweepLines(
     gridLines(grid, grid.title === '' ? common : layoutOf(cellsOf(grid), width), paint),
   );
   grids.push(...scenarioLines(tried, width, paint));
-  const notRun = notRunOf(steps).length;
+  const notRun = notRunText(steps);
   const notes = [
-    grids.length > 0 &&
-      '✓ passed  ✗ violation  ! warning; then failed requests / seconds to recover',
+    grids.length > 0 && '✓ passed  ✗ failed  ! warning; then failed requests / seconds to recover',
     steps.some(({ states }) => states) && stateShareLegend,
-    notRun > 0 && `${notRun} not run; ${notRunHint(steps, options)}`,
+    notRun !== undefined && `${notRun}; ${notRunHint(steps, options)}`,
   ];
   return [
     '',
     rowLine('no fault', [paint(colourOf(calm), longText(calm))], common),
     ...grids,
     ...(grids.length > 0 ? [''] : []),
-    ...notes.filter((note) => note !== false).map((note) => `  ${paint('dim', note)}`),
+    ...notes
+      .filter((note) => note !== false)
+      .flatMap((note) => wrapAtWords(`  ${note}`, columns))
+      .map((line) => paint('dim', line)),
     '',
   ];
 }
@@ -149,21 +156,21 @@ function gridLines(grid: StepGrid, layout: Layout, paint: Paint, from = 0): stri
 const notRunHint = (steps: readonly StepResult[], options: Plan['options']): string =>
   options[sweepKeepGoing] !== 'true' && steps.some(({ outcome }) => outcome === 'violation')
     ? '--keep-going continues after a violation'
-    : `--option sweep.only=${steps.find(({ outcome }) => outcome === 'not-run')?.id} runs the next step`;
+    : `--only ${notRunOf(steps)[0]?.id} runs the next step`;
 
 const padded = (text: string, width: number): string => text + ' '.repeat(width - widthOf(text));
 
 /** A cell such as `✓ 12 / 0.4`: the outcome, failed requests and seconds to recover. */
 function cellText(step: StepResult): string {
   const sign = stepSigns[step.outcome];
-  if (sign === undefined) return outcomeText(step);
+  if (sign === undefined) return statusText(step);
   if (step.states) return `${sign} ${stateShareText(step.states)}`;
   return `${sign} ${step.failed} / ${step.recoverySeconds?.toFixed(1) ?? '–'}`;
 }
 
 function longText(step: StepResult): string {
   const sign = stepSigns[step.outcome];
-  return sign ? `${sign} ${resultText(step)}, ${figuresText(step)}` : outcomeText(step);
+  return sign ? `${sign} ${resultText(step)}, ${figuresText(step)}` : statusText(step);
 }
 
 /** The sweep as Markdown paragraphs; empty for a run that is not a sweep. */
@@ -173,7 +180,9 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
   const withCommand = (text: string, { replay }: StepResult): string[] =>
     replay === undefined ? [markdownText(text)] : [markdownText(text), codeBlock(replay, 'sh')];
   const audits = auditsText(steps);
+  const notRun = notRunText(steps);
   return [
+    `${tallyOf(steps)}.`,
     `Without a fault: ${longText(calm)}. Each step has its failed requests and the time to recover.`,
     ...gridsOf(stepsThatRan(steps)).map(({ title, faults, rows }) =>
       markdownTable(
@@ -184,15 +193,14 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
       ),
     ),
     ...scenarioMarkdown(stepsThatRan(steps)),
-    ...(notRunOf(steps).length > 0 ? [`Steps not run: ${notRunOf(steps).length}.`] : []),
-    ...steps
-      .filter(
-        ({ outcome, isUnreached }) =>
-          /^(violation|warning|hit-nothing)$/.test(outcome) && !isUnreached,
-      )
-      .flatMap((step) => withCommand(`Step ${step.id} (${outcomeText(step)})`, step)),
+    ...(notRun === undefined ? [] : [markdownText(`${notRun}.`)]),
+    ...stepsThatRan(steps)
+      .filter((step) => step.outcome !== 'passed' && !(step.isScenario && step.isUnreached))
+      .flatMap((step) => withCommand(stepText(step), step)),
     ...(audits === undefined ? [] : [markdownText(`Audit: ${audits}`)]),
-    ...notTriedOf(steps).flatMap((step) => withCommand(`Not tried: ${notTriedText(step)}`, step)),
+    ...notTriedOf(steps).flatMap((step) =>
+      withCommand(`${statusLabel(step)}: ${notTriedText(step)}`, step),
+    ),
   ];
 }
 

@@ -26,6 +26,7 @@ import { explanationOf } from './explanation.ts';
 import { interleavingLines } from './interleaving-lines.ts';
 import { type JudgedRun, verdictWords } from './judged-run.ts';
 import { wrapAtWords } from './wrap.ts';
+import { statusText, tallyOf } from '../../core/findings/sweep-account.ts';
 import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
 import { isEffectNote, labelledEffectNotes, notTested } from '../../core/findings/effect-notes.ts';
 import { sweepLines } from './sweep-lines.ts';
@@ -94,6 +95,7 @@ export function closingText(
     ...clusterLines(verdict, columns),
     ...otherViolationLines(run, columns),
     ...(verdict.verdict === 'unknown' ? effectLines(verdict, paint, columns) : []),
+    ...(verdict.verdict === 'unknown' ? notTriedLines(verdict, paint, columns) : []),
     ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint, columns),
     `  ${paint('dim', totalsOf(verdict))}`,
     ...fieldLines(
@@ -103,11 +105,10 @@ export function closingText(
   ];
 }
 
-/** Explains a cluster's table in which every step has passed, although the run has not. */
+/** Explains a table in which every step has passed, although the run has not. */
 function lateViolationLines({ verdict, sweep = [] }: VerdictFile, columns: number): string[] {
-  const isCluster = sweep.some(({ group }) => group !== undefined);
   const isInNoStep = sweep.every(({ outcome }) => outcome !== 'violation');
-  if (verdict !== 'invalid' || !isCluster || !isInNoStep) return [];
+  if (verdict !== 'invalid' || sweep.length === 0 || !isInNoStep) return [];
   const text = 'the violation was seen after the last step, and any step may have caused it';
   return wrapAtWords(field('note', text, plain), columns);
 }
@@ -160,12 +161,16 @@ function auditLines({ sweep = [] }: VerdictFile, columns: number): string[] {
   return text === undefined ? [] : wrapAtWords(field('audit', text, plain), columns);
 }
 
+/** The headline of a valid sweep has these counts. */
+const tallyLines = ({ verdict, sweep }: VerdictFile, columns: number): string[] =>
+  sweep && verdict !== 'valid' ? wrapAtWords(field('sweep', tallyOf(sweep), plain), columns) : [];
+
 const pointLines = ({ sweepPoints }: VerdictFile, columns: number): string[] =>
   sweepPoints ? wrapAtWords(field('points', pointCountsText(sweepPoints), plain), columns) : [];
 
 const notTriedLines = ({ sweep = [] }: VerdictFile, paint: Paint, columns: number): string[] =>
   notTriedOf(sweep).flatMap((step) =>
-    wrapAtWords(field('not tried', notTriedText(step), plain), columns).concat(
+    wrapAtWords(field(statusText(step), notTriedText(step), plain), columns).concat(
       commandLines(step.replay, paint),
     ),
   );
@@ -214,6 +219,7 @@ function openingLines(
     ...interleavingLines(verdict, columns),
     ...(intent.length > 0 ? ['', ...intent.map((text) => `  ${text}`)] : []),
     ...sweepLines(verdict.sweep ?? [], plan.options, paint, columns),
+    ...tallyLines(verdict, columns),
     ...pointLines(verdict, columns),
     ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
       ? [

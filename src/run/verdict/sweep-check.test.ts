@@ -1,85 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { uncheckedStepNote } from '../../core/findings/unfinished-check.ts';
 import { nemesis, phase } from '../../../checkers/availability/history.fixture.ts';
-import { historyOf, type RecordedEntry } from '../../../checkers/check-history.ts';
-import { makeChecker } from '../../../checkers/registry.ts';
-import { type CheckResult, type Finding, invalid } from '../../core/findings/verdict.ts';
-import { traceOf } from '../../core/model/trace.ts';
-import { defaultBudget } from '../../core/seams/checker.ts';
-import { runChecks } from '../../judge/run-checks.ts';
+import { historyOf } from '../../../checkers/check-history.ts';
+import { type Finding, invalid } from '../../core/findings/verdict.ts';
 import { sweepLines, sweepMarkdown } from '../../report/text/sweep-lines.ts';
 import { plain } from '../../report/text/terminal.ts';
 import { withStepCommands } from '../../store/run-commands.ts';
-import { verdictSchema } from '../../store/verdict-schema.ts';
 import { simPlan } from '../plan/plan.fixture.ts';
 import { explanationOf } from '../../report/text/explanation.ts';
 import { verdictFrom } from './verdict-from.ts';
-
-const steps = [
-  { id: 'calm', fault: 'calm', target: '' },
-  { id: 'kill:db', fault: 'kill', target: 'db' },
-  { id: 'slow:api:db', fault: 'slow', target: 'api → db' },
-];
-const failover = {
-  id: 'failover:db',
-  fault: 'failover',
-  target: 'db',
-  why: 'most services fail it',
-  flags: '--nemesis failover',
-};
-
-const order = (id: number, error?: string): RecordedEntry[] => [
-  { process: id, type: 'invoke', f: 'order', value: id },
-  { process: id, f: 'order', value: null, type: 'ok', ...(error && { type: 'info', error }) },
-];
-
-interface Step {
-  readonly fault?: string;
-  readonly ids?: readonly number[];
-  readonly during?: readonly RecordedEntry[];
-  readonly invariant?: object;
-  readonly hit?: boolean;
-  readonly ended?: object | false;
-}
-
-/** Step n has order n, and passes unless it is changed. */
-const entriesOf = ({ fault, ids, during = [], invariant, hit = true, ended }: Step, at: number) => [
-  ...phase('sweep-step', { ...steps[at], ...(fault && { fault }) }),
-  ...(at === 0 ? [] : nemesis('start', 'ok', { effect: 'pending' })),
-  ...order(at),
-  ...during,
-  ...(at === 0 ? [] : nemesis('stop', 'ok', { effect: { hit, why: 'no traffic' } })),
-  ...phase('once', { action: 'order', ids: ids ?? [0, 1, 2].slice(0, at + 1) }),
-  ...phase('invariant', { name: 'stock', ...invariant }),
-  ...(ended === false
-    ? []
-    : phase('sweep-step-ended', { recoverySeconds: 0.5, isInspected: true, ...ended })),
-  ...(at === 0 ? phase('sweep-planned', { steps: steps.slice(1), notTried: [failover] }) : []),
-];
-
-async function judged(...ran: readonly Step[]) {
-  const history = historyOf([
-    ...phase('load'),
-    ...ran.flatMap(entriesOf),
-    ...phase('heal'),
-    ...phase('done'),
-  ]);
-  const checkers = [
-    'once',
-    'service-invariants',
-    'actions',
-    'availability',
-    'unexpected-exits',
-  ].map((checker) => makeChecker({ checker }));
-  const results: CheckResult[] = [];
-  await runChecks(
-    checkers,
-    { history, trace: traceOf([]), nodes: [] },
-    defaultBudget,
-    ({ result }) => void results.push(result),
-  );
-  return verdictSchema.parse({ ...verdictFrom(simPlan(), history, results, 0), recheck: '' });
-}
+import { judged, order, type Step, steps } from './sweep.fixture.ts';
 
 const broken = { invariant: { failure: { message: 'oversold' } } };
 const leftover = (isCertain: boolean): Step => ({
@@ -114,6 +44,11 @@ describe('the steps of a sweep', () => {
     ['later actions are not lost', [{}, {}, {}], 'valid: passed passed passed'],
     ['a slow link explains a timeout', [{}, {}, hanging], 'valid: passed passed passed'],
     ['a reset does not', [{}, {}, { ...hanging, fault: 'reset' }], 'valid: passed passed warning'],
+    [
+      'a cluster may time out after a reset',
+      [{ planned: { latencyMs: undefined } }, {}, { ...hanging, fault: 'reset' }],
+      'valid: passed passed passed',
+    ],
     ['a violation stops it', [{}, { ids: [0, 1, 1] }], 'invalid: passed violation not-run'],
     [
       'a duplicate counts once',
@@ -231,15 +166,15 @@ describe('the steps of a sweep', () => {
 
   test.each([
     ['violation', 'false', '--keep-going'],
-    ['violation', 'true', '--option sweep.only=kill:api'],
-    ['cut-off', 'false', '--option sweep.only=kill:api'],
+    ['violation', 'true', '--only kill:api'],
+    ['cut-off', 'false', '--only kill:api'],
   ] as const)('after %s with keep-going=%s, suggests %s', async (outcome, keepGoing, hint) => {
     const { sweep = [] } = await judged({}, {}, {});
     const steps = sweep
       .with(1, { ...sweep[1]!, outcome })
       .with(2, { ...sweep[2]!, id: 'kill:api', outcome: 'not-run' });
-    const lines = sweepLines(steps, { 'sweep.keep-going': keepGoing }, plain, 80);
-    expect(lines.at(-2)).toContain(`1 not run; ${hint} `);
+    const lines = sweepLines(steps, { 'sweep.keep-going': keepGoing }, plain, 100);
+    expect(lines.at(-2)).toContain(`1 not tested: the sweep stopped early; ${hint} `);
   });
 
   test('the table has failed requests and recovery, and fits 80 columns', async () => {

@@ -11,7 +11,8 @@ import { counted, shownList } from '../../../checkers/claims/shown.ts';
 import { present } from '../../core/data/present.ts';
 import { effectNotes, notTested } from '../../core/findings/effect-notes.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { isCalm, outcomeText, type StepResult } from '../../core/findings/sweep-table.ts';
+import { stepIdsOf, stepRemedy, tallyOf } from '../../core/findings/sweep-account.ts';
+import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
 import { unfinishedNote } from '../../core/findings/unfinished-check.ts';
 import {
   type CheckResult,
@@ -19,12 +20,12 @@ import {
   type Finding,
   invalid,
   unknown,
-  type UnknownReason,
   valid,
 } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import {
   pointCountsIn,
+  slowRecoveryIn,
   type StepSpan,
   stepSpans,
   sweepMarks,
@@ -40,9 +41,7 @@ import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
 import { sweepFactsIn } from './sweep-facts.ts';
 import { isUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
-
-/** Why a sweep is incomplete: the reason of its unknown verdict, and a description. */
-export type Gap = [reason: UnknownReason, description: string];
+import { type Gap, whyRequiredUntested } from './sweep-required.ts';
 
 /**
  * Reports the leaks that the steps recorded. It runs before the allowances for an overloaded host
@@ -94,8 +93,12 @@ export function withSweep(
   checks: readonly CheckResult[],
 ): Pick<VerdictFile, 'checks' | 'sweep' | 'sweepPoints' | 'sweepFacts' | 'shard'> {
   if (outline.steps.length === 0) return { checks };
-  const hangs = hangWarnings(outline);
-  const findings = [...checks.flatMap((check) => check.findings), ...hangs];
+  const isService = sweepsService(outline.marks);
+  const warnings = [
+    ...(isService ? hangWarnings(outline) : []),
+    ...stepSpans(outline.marks).flatMap(slowRecoveryWarnings),
+  ];
+  const findings = [...checks.flatMap((check) => check.findings), ...warnings];
   const sweep = stepResults(plan, outline, findings);
   const sweepFacts = sweepFactsIn(outline.marks);
   const steps = triedSteps(sweep);
@@ -105,11 +108,11 @@ export function withSweep(
     whyUndecided(steps) ??
     whyUnfinished(steps, sweepFacts, isInterrupted(outline.marks)) ??
     (shard ? undefined : whyVacuous(plan, sweep, [sweepFacts!]));
-  const notes = traitsOf(plan.runtime).isVirtual && isService(steps) ? [effectsUntested] : [];
+  const notes = traitsOf(plan.runtime).isVirtual && isService ? [effectsUntested] : [];
   if (shard) notes.push(otherShardsNote(shard));
   const complete = (check: CheckResult): CheckResult =>
     check.checker === sweepName
-      ? withCoverage({ ...check, findings: [...check.findings, ...hangs, ...notes] }, steps, gap)
+      ? withCoverage({ ...check, findings: [...check.findings, ...warnings, ...notes] }, sweep, gap)
       : check;
   const sweepPoints = pointCountsIn(outline.marks);
   return {
@@ -119,9 +122,28 @@ export function withSweep(
   };
 }
 
-/** Only the steps of a cluster's sweep are in groups. */
-const isService = (steps: readonly StepResult[]): boolean =>
-  steps.length > 1 && steps.every(({ group }) => group === undefined);
+/** Only the sweep of a service measures the latency. */
+const sweepsService = (marks: readonly Entry[]): boolean =>
+  sweepMarks(marks, 'sweep-planned')[0]?.latencyMs !== undefined;
+
+function slowRecoveryWarnings(span: StepSpan): Finding[] {
+  const slow = slowRecoveryIn(span);
+  if (slow === undefined) return [];
+  const { id } = span;
+  const nodes = slow.nodes.join(', ') || 'the system';
+  const summary = `in step ${id}, ${nodes} took ${slow.seconds.toFixed(1)} s to recover`;
+  return [
+    {
+      type: 'slow-recovery',
+      kind: 'note',
+      warning: true,
+      summary,
+      title: id,
+      step: id,
+      entries: [],
+    },
+  ];
+}
 
 const effectsUntested: Finding = {
   type: effectNotes.untested,
@@ -187,14 +209,23 @@ export function withCoverage(
   steps: readonly StepResult[],
   gap: Gap | undefined,
 ): CheckResult {
-  const unfinished = gap && check.verdict.verdict === 'invalid' ? [unfinishedNote(...gap)] : [];
+  const unfinished =
+    gap && check.verdict.verdict === 'invalid' ? [unfinishedNote(gap[0], gap[1])] : [];
+  const remedy = gap?.[2] === undefined ? [] : [remedyNote(gap[2])];
   return {
     ...check,
     verdict: combine([check.verdict, gap ? unknown(gap[0]) : valid]),
     summary: check.summary || (gap?.[1] ?? tallyOf(steps)),
-    findings: [...check.findings, ...missNotes(steps), ...unfinished],
+    findings: [...check.findings, ...missNotes(steps), ...unfinished, ...remedy],
   };
 }
+
+const remedyNote = (summary: string): Finding => ({
+  type: stepRemedy,
+  kind: 'note',
+  summary,
+  entries: [],
+});
 
 export const missNotes = (steps: readonly StepResult[]): Finding[] =>
   steps
@@ -203,7 +234,7 @@ export const missNotes = (steps: readonly StepResult[]): Finding[] =>
 
 export function whyUndecided(steps: readonly StepResult[]): Gap | undefined {
   const step = steps.find(({ outcome, why }) => outcome === 'undecided' && why !== alreadyBroken);
-  return step && ['undecided', `after step ${step.id}, ${step.why}`];
+  return step && ['undecided', `step ${step.id} was not tested: ${step.why}`];
 }
 
 /**
@@ -217,19 +248,21 @@ export function whyUnfinished(
 ): Gap | undefined {
   const withOutcome = (outcome: StepResult['outcome']) =>
     steps.filter((step) => step.outcome === outcome);
-  const countOfAll = ({ length }: readonly StepResult[]) =>
-    `${length} of ${counted(steps.length, 'step')}`;
+  const untested = ({ length }: readonly StepResult[]) =>
+    `${counted(length, 'step')} ${length === 1 ? 'was' : 'were'} not tested`;
   const cut = withOutcome('cut-off');
   const notRun = withOutcome('not-run');
   const advice = wasInterrupted ? '' : ': raise or remove --time-limit';
-  if (cut.length > 0) return ['undecided', `the sweep was cut off at step ${cut[0]!.id}${advice}`];
-  if (notRun.length > 0) return ['undecided', `${countOfAll(notRun)} did not run`];
-  if (facts === undefined) return ['undecided', 'no step ran after the calm one'];
-  if (facts.handover) return ['undecided', 'the last steps did not run'];
+  if (cut.length > 0)
+    return ['undecided', `${untested(cut)}, because the sweep ended at ${cut[0]!.id}${advice}`];
+  if (notRun.length > 0)
+    return ['undecided', `${untested(notRun)}, because the sweep stopped early`];
+  if (facts === undefined) return ['undecided', 'no step was tested after the calm one'];
+  if (facts.handover) return ['undecided', 'the last steps were not tested'];
   const unreached = [...withOutcome('hit-nothing'), ...withOutcome('violation')].find(
     (step) => isUserScenario(step) && step.why !== undefined,
   );
-  return unreached && ['vacuous', `${unreached.id} was not reached: ${unreached.why}`];
+  return unreached && ['vacuous', `step ${unreached.id} was not tested: ${unreached.why}`];
 }
 
 export const triedSteps = (sweep: readonly StepResult[]): StepResult[] =>
@@ -241,16 +274,16 @@ export const whyVacuous = (
   sweep: readonly StepResult[],
   facts: readonly SweepFacts[],
 ): Gap | undefined =>
-  whyNoneHit(triedSteps(sweep)) ?? whyNoneTried(plan, sweep) ?? whyNoPartition(facts);
+  whyRequiredUntested(plan, sweep) ??
+  whyNoneHit(triedSteps(sweep)) ??
+  whyNoneTried(plan, sweep) ??
+  whyNoPartition(facts);
 
 /** The sweep is vacuous only if every step missed, except the calm one, which has no fault. */
 function whyNoneHit(steps: readonly StepResult[]): Gap | undefined {
   const missed = steps.filter(({ outcome }) => outcome === 'hit-nothing');
   if (missed.length === 0 || missed.length < steps.length - 1) return undefined;
-  const what = missed.every(({ isUnreached }) => isUnreached)
-    ? 'no scenario was reached'
-    : 'no fault hit anything';
-  return ['vacuous', `${what}: ${shownList(missed.map(({ id }) => id))}`];
+  return ['vacuous', `no fault was tested: ${shownList(missed.map(({ id }) => id))}`];
 }
 
 /** A sweep has tested no fault if all the steps that the user selected turned out impossible. */
@@ -259,9 +292,11 @@ function whyNoneTried({ options }: Plan, sweep: readonly StepResult[]): Gap | un
   const faults = sweep.filter((step) => !isCalm(step));
   if (faults.some(({ outcome }) => outcome !== 'not-tried')) return undefined;
   const untried = faults.find(
-    ({ id }) => selected.includes(id) || (sweepScenario in options && id.startsWith('scenario:')),
+    (row) =>
+      stepIdsOf(row).some((id) => selected.includes(id)) ||
+      (sweepScenario in options && row.id.startsWith('scenario:')),
   );
-  return untried && ['vacuous', `step ${untried.id} was not tried: ${untried.why}`];
+  return untried && ['vacuous', `step ${untried.id} was not tested: ${untried.why}`];
 }
 
 /** Several nodes have not been tested as a cluster until a link between them was cut. */
@@ -271,22 +306,10 @@ function whyNoPartition(facts: readonly SweepFacts[]): Gap | undefined {
   return ['vacuous', `no partition was tested: ${advice}`];
 }
 
-/** Counts the steps by outcome: `13 of 14 steps passed (1 with a warning), 1 hit nothing`. */
-function tallyOf(steps: readonly StepResult[]): string {
-  const { passed = [], warning = [], ...others } = Object.groupBy(steps, outcomeText);
-  const warned = warning.length === 0 ? '' : ` (${warning.length} with a warning)`;
-  return [
-    `${passed.length + warning.length} of ${counted(steps.length, 'step')} passed${warned}`,
-    ...Object.entries(others).map(
-      ([text, some = []]) => `${some.length} ${text.replace('violation', 'failed')}`,
-    ),
-  ].join(', ');
-}
-
-const unreachedNote = ({ id, why, isScenario }: StepResult): Finding => ({
+const unreachedNote = ({ id, why }: StepResult): Finding => ({
   type: notTested,
   kind: 'note',
-  summary: `the ${isScenario ? 'scenario' : 'step'} ${id} was not reached: ${why}`,
+  summary: `step ${id}: ${why}`,
   entries: [],
 });
 
@@ -295,7 +318,7 @@ const missWarning = ({ id, why }: StepResult): Finding => ({
   title: id,
   kind: 'note',
   warning: true,
-  summary: `step ${id} hit nothing: ${why}`,
+  summary: `step ${id} was not tested: ${why}`,
   step: id,
   entries: [],
 });

@@ -10,12 +10,16 @@
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
 import { type Fault, faultTimeline } from '../../core/faults/timeline.ts';
+import { statusOf } from '../../core/findings/sweep-account.ts';
 import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
 import { uncheckedStep } from '../../core/findings/unfinished-check.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
 import {
+  afterIn,
+  attemptsIn,
   auditIn,
   marksBeforeAudit,
+  slowRecoveryIn,
   statesIn,
   stepIn,
   type StepSpan,
@@ -25,11 +29,13 @@ import {
 import { actionMarks } from '../../core/model/action-marks.ts';
 import { keepsGoing } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { damageTypes } from '../../core/model/sweep.ts';
+import { damageTypes, omissionCauses } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { firstStartResults } from './first-start-findings.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
 import { otherFaultCommand, singleStepCommand } from '../plan/test-command.ts';
+import { skippedByOption } from '../plan/sweep-settings.ts';
+import { namedSteps } from './sweep-required.ts';
 
 type Outcome = Pick<StepResult, 'outcome' | 'why' | 'isUnreached'>;
 
@@ -68,6 +74,9 @@ export function stepResults(
       observed: typeof observed === 'string' ? observed : undefined,
       audit: auditIn(span),
       states: statesIn(span),
+      after: afterIn(span),
+      attempts: attemptsIn(span),
+      slowRecovery: slowRecoveryIn(span),
     });
     return Object.assign(stepIn(span), outcome, { requests, failed, ...evidence }, recovery);
   });
@@ -91,7 +100,10 @@ export function stepResults(
   // Give each step the command that repeats it alone.
   const withCommand = (step: StepResult): StepResult => ({
     ...step,
-    replay: singleStepCommand(plan, step.id),
+    replay: singleStepCommand(
+      plan,
+      step.after === undefined ? step.id : `${step.after},${step.id}`,
+    ),
   });
   const notTried = planned
     .flatMap((each) => each.notTried ?? [])
@@ -100,8 +112,13 @@ export function stepResults(
     ...ran.concat(skipped).map(withCommand),
     ...firstStartResults(plan, marks, findings),
     ...notTried,
-  ];
+  ].map(withStatus);
 }
+
+const withStatus = (row: StepResult): StepResult => ({
+  ...row,
+  ...present({ status: statusOf(row) }),
+});
 
 /**
  * A user's scenario that went on past its violation keeps why it was not reached. Otherwise a known
@@ -191,7 +208,7 @@ function vainFaultOutcome(faults: readonly Fault[]): Outcome | undefined {
       .values()
       .find((same) => same.every(({ miss }) => miss !== undefined)) ?? [];
   return (
-    vain && { outcome: 'hit-nothing', why: `its ${vain.family} hit nothing: ${vain.miss!.why}` }
+    vain && { outcome: 'hit-nothing', why: `its ${vain.family} had no effect: ${vain.miss!.why}` }
   );
 }
 
@@ -200,7 +217,17 @@ function vainFaultOutcome(faults: readonly Fault[]): Outcome | undefined {
  * ordinary run, the row gets that command.
  */
 function notTriedResult(plan: Plan, step: unknown): StepResult {
-  const { why, flags } = fields(step);
-  const result = { ...stepIn(step), outcome: 'not-tried', why: String(why) } as const;
+  const { why, flags, steps, cause } = fields(step);
+  const name = stepIn(step);
+  const result: StepResult = {
+    ...name,
+    outcome: 'not-tried',
+    why: String(why),
+    // These two apply to a mark that has neither steps nor a cause.
+    ...(namedSteps(plan).includes(name.id) && { steps: [name.id] }),
+    ...(why === skippedByOption && { cause: 'skipped' }),
+    ...(Array.isArray(steps) && { steps: steps.map(String) }),
+    ...present({ cause: omissionCauses.find((each) => each === cause) }),
+  };
   return typeof flags === 'string' ? { ...result, replay: otherFaultCommand(plan, flags) } : result;
 }

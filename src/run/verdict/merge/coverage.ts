@@ -1,4 +1,5 @@
 /** The check `sweep` over several clusters: whether every step has run in one of them. */
+import { stepRemedy } from '../../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import { unfinishedCheck } from '../../../core/findings/unfinished-check.ts';
 import type { CheckResult } from '../../../core/findings/verdict.ts';
@@ -7,7 +8,6 @@ import { sweepName } from '../../../core/model/sweep.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import { sweepSettingsOf } from '../../plan/sweep-settings.ts';
 import {
-  type Gap,
   missNotes,
   sweepCheckOf,
   triedSteps,
@@ -16,6 +16,7 @@ import {
   whyVacuous,
   withCoverage,
 } from '../sweep-check.ts';
+import type { Gap } from '../sweep-required.ts';
 import { mergeSteps } from './steps.ts';
 import { partCountOf, shardOf } from '../../../core/model/shard.ts';
 import { gapsAmongShards, unfinishedShards } from '../../shards/completeness.ts';
@@ -34,7 +35,7 @@ export function mergedSweepCheck(
   const findings = verdicts
     .flatMap(({ checks }) => checks.find(({ checker }) => checker === sweepName)?.findings ?? [])
     .filter(({ type, summary }) => type !== unfinishedCheck && !misses.has(summary))
-    .filter(({ title }) => title !== otherShards)
+    .filter(({ type, title }) => type !== stepRemedy && title !== otherShards)
     .concat(isShard ? otherShardsNote(shardOf(plan)!) : []);
   const facts = verdicts.flatMap(({ sweepFacts }) => sweepFacts ?? []);
   const gap =
@@ -42,7 +43,7 @@ export function mergedSweepCheck(
     whyUndecided(allSteps) ??
     chainsOf(clusters).map(whyChainUnfinished).find(Boolean) ??
     (isShard ? undefined : whyVacuous(plan, sweep, facts));
-  return withCoverage(sweepCheckOf(findings), triedSteps(sweep), gap);
+  return withCoverage(sweepCheckOf(findings), sweep, gap);
 }
 
 function whyShardsIncomplete(plan: Plan, clusters: readonly JudgedCluster[]): Gap | undefined {

@@ -28,10 +28,28 @@ export function mergeSteps(verdicts: readonly VerdictFile[]): StepResult[] {
   const isInAll = (id: string) => tables.every((table) => table.some((step) => step.id === id));
   const untried = new Map(
     others
+      .filter(({ steps }) => steps === undefined || steps.length === 0)
       .filter(({ id }) => !due.has(id) && (id !== 'torn-writes' || isInAll(id)))
       .map((step) => [`${step.id} ${step.fault} ${step.target}`, step]),
   );
-  return [...ran.values().map(decidingResult), ...due.values(), ...untried.values()];
+  const planned = [...ran.values().map(decidingResult), ...due.values()];
+  return [...planned, ...omittedSteps(all, planned), ...untried.values()];
+}
+
+/** Clusters may leave out different steps. Lists each once, unless it was planned. */
+function omittedSteps(rows: readonly StepResult[], planned: readonly StepResult[]): StepResult[] {
+  const listed = new Set(planned.map(({ id }) => id));
+  const omitted: StepResult[] = [];
+  for (const row of rows) {
+    const steps = row.steps?.filter((id) => !listed.has(id)) ?? [];
+    if (steps.length === 0) continue;
+    for (const id of steps) listed.add(id);
+    const isWhole = steps.length === row.steps?.length;
+    omitted.push(
+      isWhole ? row : { ...row, id: steps[0]!, fault: steps.join(', '), target: '', steps },
+    );
+  }
+  return omitted;
 }
 
 function decidingResult(results: readonly StepResult[]): StepResult {
