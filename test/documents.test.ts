@@ -132,7 +132,7 @@ test.each([...readExamples(examples)])(
   'the README of %s has the commands of its findings',
   (name, findings) => {
     const readme = readFileSync(new URL(`${name}/README.md`, examples), 'utf8');
-    const shown = [...readme.matchAll(/^(npx dsp test.*?) +# exit status (\d)/gm)].map(
+    const shown = [...readme.matchAll(/^(npx dsp (?:test|sweep).*?) +# exit status (\d)/gm)].map(
       ([, command, status]) => `${withTimeLimitLast(command!)}: ${status}`,
     );
     const claimed = findings.flatMap(({ unsafe, safe, seconds }) => [

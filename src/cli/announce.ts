@@ -6,8 +6,6 @@
 import type { Plan } from '../core/model/plan.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { previewsOf } from '../run/external/previews.ts';
-import { modeOfRun } from '../run/modes/registry.ts';
-import { resolvePlan } from '../run/plan/plan.ts';
 import { undoLines, unfinishedRecords } from '../runtimes/leftovers/undo-record.ts';
 import { printMessage, printMessageSync } from './output.ts';
 
@@ -16,13 +14,6 @@ export function announce(plans: readonly Plan[], definitions: Definitions): void
   const lines = previewsOf(plans, definitions);
   if (lines.length > 0) printMessage(lines);
   process.off('exit', warnOfActiveFaults).on('exit', warnOfActiveFaults);
-}
-
-/** Lists the steps of a sweep, and nothing for other runs. */
-export function announceSteps(plan: Plan, definitions: Definitions): void {
-  const resolved = resolvePlan(plan, definitions);
-  const lines = modeOfRun(plan, resolved).planning.listSteps?.(plan, resolved);
-  if (lines !== undefined) printMessage(lines);
 }
 
 function warnOfActiveFaults(): void {

@@ -22,29 +22,31 @@ class ExamplesFirst extends CommandHelp {
 const rank = (header: string): number => (header === 'EXAMPLES' ? 0 : 1);
 
 const examples = {
-  'TEST YOUR SERVICE': [
-    ['init', 'write dsp.config.ts for this project'],
-    ['explore', 'try every race and every failed statement'],
-    ['test --nemesis sweep', 'try every fault, one at a time'],
-  ],
   'TEST A CLUSTER (a five-node demo, unless you configure your own)': [
+    ['sweep', 'try every fault in turn'],
     ['test --nemesis partition', 'one run of 30 s'],
     ['campaign --runtime sim --nemesis kill --seeds 20', '20 simulated runs'],
+  ],
+  'TEST YOUR SERVICE': [
+    ['init', 'write dsp.config.ts for this project'],
+    ['sweep', 'try every fault, one at a time'],
+    ['explore', 'try every race and every failed statement'],
   ],
 } as const;
 
 /** The help section of each command, in display order. The type ensures that none is left out. */
 const tasks: Record<CommandName | 'autocomplete' | 'help', string> = {
-  init: 'SET UP',
-  try: 'SET UP',
-  doctor: 'SET UP',
-  list: 'SET UP',
+  sweep: 'RUN TESTS',
   explore: 'RUN TESTS',
   record: 'RUN TESTS',
   test: 'RUN TESTS',
   campaign: 'RUN TESTS',
   merge: 'RUN TESTS',
   maelstrom: 'RUN TESTS',
+  init: 'SET UP',
+  try: 'SET UP',
+  doctor: 'SET UP',
+  list: 'SET UP',
   show: 'INVESTIGATE A RUN',
   open: 'INVESTIGATE A RUN',
   replay: 'INVESTIGATE A RUN',

@@ -30,7 +30,7 @@ export function tryoutPlan(resolved: ResolvedConfig, definitions: Definitions): 
   }
   if (config.nemesis.length > 0) return { plan: planWith(config.nemesis), nextCommand: ['test'] };
   try {
-    return { plan: planWith([sweepName]), nextCommand: ['test', '--nemesis', sweepName] };
+    return { plan: planWith([sweepName]), nextCommand: ['sweep'] };
   } catch (thrown) {
     if (!(thrown instanceof NothingToSweep)) throw thrown;
     return { plan: planWith([]), nextCommand: ['test'] };

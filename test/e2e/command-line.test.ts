@@ -294,7 +294,7 @@ describe('help', () => {
     'try',
     'doctor',
   ];
-  test.each([...commands, 'clean', 'known', 'record', 'toxiproxy', 'worker'])(
+  test.each([...commands, 'clean', 'known', 'record', 'sweep', 'toxiproxy', 'worker'])(
     'dsp %s --help',
     async (command) => {
       const { stdout, stderr, exitCode } = await dsp(

@@ -30,7 +30,7 @@ test('a working configuration gets each stage and the next command, but no verdi
   expect(stagesIn(stdout), stdout).toMatch(
     /^✓ start, ✓ calls, ✓ cut, ✓ restart, ✓ data, . faults$/,
   );
-  expect(stdout).toContain(`npx dsp test --nemesis sweep ${config} --nodes 3`);
+  expect(stdout).toContain(`npx dsp sweep ${config} --nodes 3`);
   expect(stdout).not.toMatch(/valid|passed/);
   expect(exitCode).toBe(0);
   expect(nodeLogs()).toEqual([]);

@@ -50,7 +50,7 @@ const quick = [
     database-images server-stdin wire statements-report simulated-wire sweep leftovers call-faults
     injected-errors explore explore-command sweep-cluster simulated-files released-fields
     explore-test-command scoreboard-pairs election-scenarios sweep-points
-    sweep-keep-going user-scenarios`),
+    sweep-command sweep-keep-going user-scenarios`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'src/runtimes/clocks/machine-code.long.test.ts',

@@ -39,7 +39,7 @@ export function findShards(paths: readonly string[]): FoundRuns {
   if (shards.length === 0)
     throw usageError(
       `there is no shard of a sweep in ${paths.join(', ')}`,
-      'dsp test --nemesis sweep --shard 1/4 runs one; dsp campaign --merge merges campaigns',
+      'dsp sweep --shard 1/4 runs one; dsp campaign --merge merges campaigns',
     );
   return { shards: shards.toSorted((a, b) => a.shard.index - b.shard.index), others };
 }

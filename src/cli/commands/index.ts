@@ -3,6 +3,7 @@ import { Command } from '@oclif/core';
 import { type CommandName, summaries } from './summaries.ts';
 
 const loaders: Record<CommandName, () => Promise<Command.Class>> = {
+  sweep: async () => (await import('./sweep.ts')).Sweep,
   test: async () => (await import('./test.ts')).Test,
   explore: async () => (await import('./explore.ts')).Explore,
   record: async () => (await import('./record.ts')).RecordCommand,

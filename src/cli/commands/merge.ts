@@ -8,7 +8,7 @@ import { summaries } from './summaries.ts';
 export class MergeCommand extends DspCommand {
   static override summary = summaries.merge;
   static override description =
-    'It finds the runs of dsp test --shard below the folders, and leaves them unchanged. A missing shard makes the verdict unknown. ' +
+    'It finds the runs of dsp sweep --shard below the folders, and leaves them unchanged. A missing shard makes the verdict unknown. ' +
     'Exits with 0 valid, 1 invalid, 2 unknown, 64 usage, 65 a damaged run, 69 environment, 70 harness.';
   static override usage = 'merge FOLDER... [FLAGS]';
   static override examples = ['dsp merge artifacts', 'dsp merge shard-1 shard-2 --known known.txt'];

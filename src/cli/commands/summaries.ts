@@ -3,6 +3,7 @@
  * needs none of their code.
  */
 export const summaries = {
+  sweep: 'try every fault on a cluster or service, one step at a time',
   test: 'run a system under faults and check what its clients saw',
   explore: "try every race and failed statement of a service's requests",
   record: "record a service's HTTP traffic, for dsp explore",

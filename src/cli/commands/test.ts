@@ -2,14 +2,15 @@
  * `dsp test`: runs a system under a workload and nemeses, and reports a verdict. It resolves the
  * configuration and builds the plans; `../run-all.ts` runs them.
  */
-import { Flags } from '@oclif/core';
+import { Flags, type Interfaces } from '@oclif/core';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';
 import { shardFrom } from '../numbers.ts';
-import { printJson, printMessage } from '../output.ts';
+import { print, printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { parallelFlags } from '../shards/flags.ts';
+import { stepFlags, stepOptions } from '../step-flags.ts';
 import { demoWarningOf, systemNotes } from '../system-notes.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
@@ -28,10 +29,7 @@ export class Test extends DspCommand {
   static override usage = 'test [FLAGS]';
   static override examples = [
     'dsp test --nemesis partition',
-    'dsp test --nemesis sweep',
     'dsp test --scenario scenario.ts',
-    'dsp test --nemesis sweep --jobs 4',
-    'dsp test --nemesis sweep --shard 2/4',
     'dsp test --pattern quorum',
     'dsp test --nemesis partition,kill,pause --time-limit 60 --seed 42',
     'dsp test --nemesis partition --bug quorum/half-is-enough --until-fail',
@@ -49,11 +47,12 @@ export class Test extends DspCommand {
       helpValue: 'dsp.config.ts',
       summary: 'the configuration file [the one in the working folder, if any]',
     }),
+    ...stepFlags,
     depth: Flags.option({
       options: sweepDepths,
       helpValue: 'all',
       summary:
-        "the disk and log points of a cluster's sweep: first (a few), reduced (the likeliest) or all [reduced]",
+        'how far a sweep goes: first (one step of each family), reduced (every step, with the likeliest disk and log points) or all [reduced]',
     })(),
     'keep-going': Flags.boolean({
       summary: 'continue a sweep after a violation, on a fresh cluster if need be',
@@ -74,79 +73,99 @@ export class Test extends DspCommand {
   };
 
   override async run(): Promise<number> {
-    const flags = withScenarioFlag((await this.parse(Test)).flags);
-    const { policyOf } = await import('../policy.ts');
-    const policy = policyOf(flags);
-    const resolved = await resolveWithFile({
-      flags: typedSettings(flags),
-      environment: process.env,
-      path: flags.config,
-      folder: process.cwd(),
-    });
-    const { plansOf } = await import('../plans.ts');
-    const { definitionsWith, withScenarioFile } = await import('../../run/plan/definitions.ts');
-    const { withAddedPattern, withSelection } = await import('../select-pattern.ts');
-    const definitions = await withScenarioFile(
-      definitionsWith(resolved.file),
-      resolved.config.option,
-    );
-    const selection = withAddedPattern(resolved, flags, definitions);
-    const config = withSelection(resolved, selection.flags, definitions);
-    const { isSweep, pastKnownFailures, sweepDepth } =
-      await import('../../run/plan/sweep-settings.ts');
-    if (flags.depth && !isSweep(config.nemesis, definitions))
-      throw usageError('--depth: only a sweep has a depth', '--nemesis sweep');
-    if (flags['keep-going'] && !isSweep(config.nemesis, definitions))
-      throw usageError('--keep-going: only a sweep has steps to continue with', '--nemesis sweep');
-    const shard = shardFrom(flags.shard);
-    if (shard && !isSweep(config.nemesis, definitions))
-      throw usageError(
-        '--shard: only a sweep has steps to divide',
-        '--nemesis sweep; dsp campaign --shard divides runs with random faults',
-      );
-    // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
-    // that the later faults are still tried.
-    const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
-    const option = {
-      ...(continuesPastKnown && pastKnownFailures),
-      ...config.option,
-      ...(flags['keep-going'] && { [sweepKeepGoing]: 'true' }),
-      ...(flags.depth && { [sweepDepth]: flags.depth }),
-      ...(shard && { [sweepShard]: shardName(shard) }),
-    };
-    const demoWarning = demoWarningOf(resolved, flags);
-    const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
-    const plans = plansOf({ ...config, option }, definitions, given);
-    const { announceShards, divisionOf } = await import('../shards/division.ts');
-    const division = divisionOf(flags, plans.first, { ...config, definitions });
-    if (demoWarning) printMessage(`warning: ${demoWarning}`);
-    if (!flags.quiet) printMessage(systemNotes([config], definitions));
-    if (flags['dry-run']) {
-      const plan = plans.first;
-      const { announce } = await import('../announce.ts');
-      announce([plan], definitions);
-      printJson(plan);
-      if (!flags.quiet) announceShards(plan, division, definitions);
-      return exitStatus.valid;
-    }
-    const checkDeterminism = flags['check-determinism'] ?? false;
-    if (checkDeterminism && !traitsOf(config.runtime).isVirtual)
-      throw usageError(
-        `--check-determinism: runs of --runtime ${config.runtime} do not repeat exactly`,
-        '--runtime sim',
-      );
-    const { runAll } = await import('../run-all.ts');
-    const { runShards } = await import('../shards/run-shards.ts');
-    const { json, quiet, verbose } = flags;
-    return runAll(plans, {
-      ...config,
-      definitions,
-      json,
-      quiet,
-      verbose,
-      checkDeterminism,
-      policy,
-      execute: division && ((plan, options) => runShards(plan, options, division)),
-    });
+    return runTest((await this.parse(Test)).flags);
   }
+}
+
+type TestFlags = Interfaces.InferredFlags<typeof Test.flags> & {
+  readonly nemesis?: readonly string[];
+  readonly list?: boolean;
+};
+
+/** Also runs `dsp sweep`. Resolves to the exit status. */
+export async function runTest(typed: TestFlags): Promise<number> {
+  const flags = withScenarioFlag(typed);
+  const { policyOf } = await import('../policy.ts');
+  const policy = policyOf(flags);
+  const resolved = await resolveWithFile({
+    flags: typedSettings(flags),
+    environment: process.env,
+    path: flags.config,
+    folder: process.cwd(),
+  });
+  const { plansOf } = await import('../plans.ts');
+  const { definitionsWith, withScenarioFile } = await import('../../run/plan/definitions.ts');
+  const { withAddedPattern, withSelection } = await import('../select-pattern.ts');
+  const definitions = await withScenarioFile(
+    definitionsWith(resolved.file),
+    resolved.config.option,
+  );
+  const selection = withAddedPattern(resolved, flags, definitions);
+  const config = withSelection(resolved, selection.flags, definitions);
+  const { isSweep, pastKnownFailures, sweepDepth } =
+    await import('../../run/plan/sweep-settings.ts');
+  if (flags.depth && !isSweep(config.nemesis, definitions))
+    throw usageError('--depth: only a sweep has a depth', 'dsp sweep');
+  if (flags['keep-going'] && !isSweep(config.nemesis, definitions))
+    throw usageError('--keep-going: only a sweep has steps to continue with', 'dsp sweep');
+  if ((flags.only ?? flags.skip) && !isSweep(config.nemesis, definitions))
+    throw usageError(
+      `${flags.only ? '--only' : '--skip'}: only a sweep has steps to select`,
+      'dsp sweep',
+    );
+  const shard = shardFrom(flags.shard);
+  if (shard && !isSweep(config.nemesis, definitions))
+    throw usageError(
+      '--shard: only a sweep has steps to divide',
+      'dsp sweep; dsp campaign --shard divides runs with random faults',
+    );
+  // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
+  // that the later faults are still tried.
+  const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
+  const option = {
+    ...(continuesPastKnown && pastKnownFailures),
+    ...config.option,
+    ...stepOptions(flags, config.option),
+    ...(flags['keep-going'] && { [sweepKeepGoing]: 'true' }),
+    ...(flags.depth && { [sweepDepth]: flags.depth }),
+    ...(shard && { [sweepShard]: shardName(shard) }),
+  };
+  const demoWarning = demoWarningOf(resolved, flags);
+  const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
+  const plans = plansOf({ ...config, option }, definitions, given);
+  const { divisionOf, stepLinesOf } = await import('../shards/division.ts');
+  const division = divisionOf(flags, plans.first, { ...config, definitions });
+  if (demoWarning) printMessage(`warning: ${demoWarning}`);
+  if (!flags.quiet) printMessage(systemNotes([config], definitions));
+  if (flags.list) {
+    print(stepLinesOf(plans.first, division, definitions));
+    return exitStatus.valid;
+  }
+  if (flags['dry-run']) {
+    const plan = plans.first;
+    const { announce } = await import('../announce.ts');
+    announce([plan], definitions);
+    printJson(plan);
+    if (!flags.quiet) printMessage(stepLinesOf(plan, division, definitions));
+    return exitStatus.valid;
+  }
+  const checkDeterminism = flags['check-determinism'] ?? false;
+  if (checkDeterminism && !traitsOf(config.runtime).isVirtual)
+    throw usageError(
+      `--check-determinism: runs of --runtime ${config.runtime} do not repeat exactly`,
+      '--runtime sim',
+    );
+  const { runAll } = await import('../run-all.ts');
+  const { runShards } = await import('../shards/run-shards.ts');
+  const { json, quiet, verbose } = flags;
+  return runAll(plans, {
+    ...config,
+    definitions,
+    json,
+    quiet,
+    verbose,
+    checkDeterminism,
+    policy,
+    execute: division && ((plan, options) => runShards(plan, options, division)),
+  });
 }

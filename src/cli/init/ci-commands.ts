@@ -98,13 +98,13 @@ function whyNotExplored(code: string, folder: string): string | undefined {
  * them. The sweep runs if there are none, and for a cluster also after them.
  */
 function faultCommands(code: string): CiCommand[] {
-  if (/\bnemesis\s*:\s*\[?\s*['"]sweep['"]/.test(code)) return [sweepCommand(code, [])];
-  const addedSweep = sweepCommand(code, [
-    '--nemesis',
+  if (/\bnemesis\s*:\s*\[?\s*['"]sweep['"]/.test(code)) return [sweepCommand(code, 'test', [])];
+  // A time limit that was meant for random faults would cut off most steps.
+  const addedSweep = sweepCommand(
+    code,
     'sweep',
-    // A time limit that was meant for random faults would cut off most steps.
-    ...(hasTimeLimit(code) ? ['--time-limit', '3000'] : []),
-  ]);
+    hasTimeLimit(code) ? ['--time-limit', '3000'] : [],
+  );
   const hasFaults = /\bnemesis\s*([,}]|:(?!\s*\[\s*(['"]none['"]\s*)?\]))/.test(code);
   if (!hasFaults) return [addedSweep];
   // A running cluster gets no faults besides those that its owner has chosen.
@@ -115,10 +115,13 @@ const isOwnCluster = (code: string): boolean => !hasActions(code) && !hasAddress
 
 const hasTimeLimit = (code: string): boolean => /\btimeLimit\s*[:,}]/.test(code);
 
-const sweepCommand = (code: string, flags: readonly string[]): CiCommand =>
-  isSimulated(code)
-    ? campaignCommand('the sweep', [...flags, '--seeds', '5'])
-    : { name: 'test', flags, why: 'the sweep, one fault at a time', mayShard: isOwnCluster(code) };
+/** `test` leaves the choice of the sweep to the configuration. */
+function sweepCommand(code: string, name: 'sweep' | 'test', flags: readonly string[]): CiCommand {
+  if (!isSimulated(code))
+    return { name, flags, why: 'the sweep, one fault at a time', mayShard: isOwnCluster(code) };
+  const nemesis = name === 'sweep' ? ['--nemesis', 'sweep'] : [];
+  return campaignCommand('the sweep', [...nemesis, ...flags, '--seeds', '5']);
+}
 
 function randomFaultsCommand(code: string): CiCommand {
   const faults = 'the configured faults';

@@ -22,7 +22,7 @@ import type { WrittenExample } from './write-example.ts';
 
 const sweepPurpose = 'whether it keeps its promises under each fault';
 const tryRow: InitRow = ['next', 'npx dsp try', 'whether it starts, and its client works'];
-const sweepRow: InitRow = ['next', 'npx dsp test --nemesis sweep', sweepPurpose];
+const sweepRow: InitRow = ['next', 'npx dsp sweep', sweepPurpose];
 
 /** The project's files that could not be read, each with its error. */
 export const brokenRows = ({ parseErrors }: ProjectSurvey): readonly InitRow[] =>

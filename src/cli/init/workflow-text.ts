@@ -11,7 +11,7 @@ import type { Installation } from './package-manager.ts';
 export type CiService = 'github' | 'gitlab';
 
 export interface CiCommand {
-  readonly name: 'explore' | 'test' | 'campaign';
+  readonly name: 'explore' | 'sweep' | 'test' | 'campaign';
   readonly flags: readonly string[];
   /** Why the job runs it. */
   readonly why: string;
@@ -300,7 +300,7 @@ function gitlab(job: Job): string {
   const { folder, packages, servers, usesDocker } = job;
   const needs = usesDocker
     ? "Docker-in-Docker needs a privileged runner, as GitLab.com's are.\n" +
-      '# Its containers get no clock or disk faults, which the sweep lists as not tried.'
+      '# Its containers get no clock or disk faults, which the sweep lists as not tested.'
     : 'A runner that is not privileged limits what can be tested; npx dsp doctor says how.';
   const reports = resultFolders(job).map((each) => yamlPattern(folder, `${each}/junit.xml`));
   const list = reports.map((each) => `\n        - ${each}`).join('');

@@ -43,7 +43,7 @@ test('an existing configuration and pipeline are kept', () => {
   expect(read('.gitlab-ci.yml')).toEqual({ ours: 1 });
   expect(read('.gitlab/dsp.yml')).toMatchObject({
     dsp: {
-      script: [...apt, 'npm ci', expect.stringContaining('dsp test')],
+      script: [...apt, 'npm ci', expect.stringContaining('dsp sweep')],
       artifacts: { when: 'always' },
     },
   });
@@ -53,7 +53,7 @@ test('the job of a service leaves nemeses and time limit to its configuration', 
   for (const files of [{}, { 'server.js': '' }]) {
     const { init, read } = project(files);
     init('gitlab');
-    expect(/--nemesis|--time-limit/.test(JSON.stringify(read('.gitlab-ci.yml')))).toBe(
+    expect(/dsp sweep|--nemesis|--time-limit/.test(JSON.stringify(read('.gitlab-ci.yml')))).toBe(
       !('server.js' in files),
     );
   }
@@ -76,7 +76,7 @@ test.each<[CiService, string, string | undefined]>([
 
 const shop = 'db: postgres(), actions: { pay }, once: { pay }';
 const sweep = `${shop}, nemesis: ['sweep']`;
-const faults = 'test --nemesis sweep';
+const faults = 'sweep';
 
 test.each([
   [sweep, ['explore', 'test']],
@@ -208,7 +208,7 @@ test.each([
   ['github', false],
 ] as const)('the job for %s runs Compose services in containers: %s', (service, expected) => {
   const { init, read } = project({ 'dsp.config.ts': "compose: 'compose.yaml'" });
-  expect(JSON.stringify(read(init(service)[0]!)).includes('test --runtime docker')).toBe(expected);
+  expect(JSON.stringify(read(init(service)[0]!)).includes('sweep --runtime docker')).toBe(expected);
 });
 
 test('nothing is written where the workflow exists', () => {
@@ -241,7 +241,7 @@ test('the workflow of a member of a workspace is in the root, and names its fold
     { with: { cache: 'pnpm', 'cache-dependency-path': 'js/pnpm-lock.yaml' } },
     { run: 'pnpm install --frozen-lockfile', 'working-directory': 'js' },
     { run: 'pnpm exec dsp --version', ...inMember },
-    { run: expect.stringMatching(/^sudo .*"PATH=\$PATH".* pnpm exec dsp test /), ...inMember },
+    { run: expect.stringMatching(/^sudo .*"PATH=\$PATH".* pnpm exec dsp sweep /), ...inMember },
     { run: expect.stringContaining('sudo chown'), if: 'always()', ...inMember },
     {
       with: {
@@ -267,7 +267,7 @@ test('so is its job for GitLab', () => {
         'cd js',
         'pnpm install --frozen-lockfile',
         'cd apps/api',
-        expect.stringMatching(/^pnpm exec dsp test /),
+        expect.stringMatching(/^pnpm exec dsp sweep /),
       ],
       artifacts: {
         exclude: ['js/apps/api/results/**/requests.json', 'js/apps/api/results/**/*.har'],

@@ -5,8 +5,8 @@ import { usageError } from '../../core/errors.ts';
 import { modeNameOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
-import { checkPlan } from '../../run/plan/plan.ts';
-import { announceSteps } from '../announce.ts';
+import { checkPlan, resolvePlan } from '../../run/plan/plan.ts';
+import { modeOfRun } from '../../run/modes/registry.ts';
 import { coordinatorFlags } from '../campaign/queue-flags.ts';
 import { coordinatorLimits, takeQueueSettings } from '../campaign/queue-settings.ts';
 import { wholeNumberFlag } from '../numbers.ts';
@@ -37,20 +37,22 @@ export function divisionOf(
   if (modeNameOf(plan) !== 'sweep')
     throw usageError(
       `${division.isLocal ? '--jobs' : '--shards'}: only a sweep has steps to divide`,
-      '--nemesis sweep; dsp campaign makes runs with random faults side by side',
+      'dsp sweep; dsp campaign makes runs with random faults side by side',
     );
   checkPlan(splitPlan(plan, division.parts)[0]!, options.definitions);
   return division;
 }
 
-/** For `--dry-run`: lists the steps of each shard, or else those of the plan. */
-export function announceShards(
+/** Lists the steps of each shard, or else those of the plan. Empty unless it is a sweep. */
+export function stepLinesOf(
   plan: Plan,
   division: Division | undefined,
   definitions: Definitions,
-): void {
-  for (const each of division ? splitPlan(plan, division.parts) : [plan])
-    announceSteps(each, definitions);
+): string[] {
+  return (division ? splitPlan(plan, division.parts) : [plan]).flatMap((each) => {
+    const resolved = resolvePlan(each, definitions);
+    return modeOfRun(each, resolved).planning.listSteps?.(each, resolved) ?? [];
+  });
 }
 
 function amongJobs(flags: ParsedFlags): Division | undefined {

@@ -1,0 +1,61 @@
+/** `dsp sweep`: tries every fault, one step at a time. It equals `dsp test --nemesis sweep`. */
+import { Flags } from '@oclif/core';
+import { sweepName } from '../../core/model/sweep.ts';
+import { DspCommand } from '../command.ts';
+import { settingFlags } from '../setting-flags.ts';
+import { summaries } from './summaries.ts';
+import { runTest, Test } from './test.ts';
+
+/** The steps decide which faults happen, and when. */
+const randomFaultFlags = new Set(['nemesis', 'fault-seconds', 'calm-seconds']);
+
+/** The help of the settings whose defaults are not those of `dsp test`. */
+const ownSummaries = {
+  concurrency: 'client threads: a number, or a multiple of the nodes such as 2n [automatic]',
+  rate: 'operations per second of all clients together; max for no limit [automatic]',
+  'time-limit': 'seconds for all steps; any that are left make the verdict unknown [none]',
+  'operation-timeout-ms': 'how long a client waits for a response [automatic]',
+};
+
+const { only, skip, depth, ...otherFlags } = Test.flags;
+const sharedFlags = Object.fromEntries(
+  Object.entries(otherFlags).filter(([name]) => !randomFaultFlags.has(name)),
+) as typeof otherFlags;
+
+export class Sweep extends DspCommand {
+  static override summary = summaries.sweep;
+  static override description =
+    'Each step passes, fails, is skipped or is not tested. The verdict is unknown if a step that you named or wrote was not tested. ' +
+    'Reads its settings and exits as dsp test does; the nemesis of the configuration does not apply.';
+  static override usage = 'sweep [--only STEPS] [--skip STEPS] [--list] [FLAGS]';
+  static override examples = [
+    'dsp sweep',
+    'dsp sweep --list',
+    'dsp sweep --depth first',
+    'dsp sweep --only kill:leader,partition:halves',
+    'dsp sweep --skip power-loss --keep-going',
+    'dsp sweep --jobs 4',
+    'dsp sweep --shard 2/4',
+  ];
+  static override flags = {
+    only,
+    skip,
+    list: Flags.boolean({
+      summary: 'print the steps and start nothing',
+      exclusive: ['dry-run', 'json'],
+    }),
+    depth,
+    ...sharedFlags,
+    ...Object.fromEntries(
+      Object.entries(ownSummaries).map(([name, summary]) => [
+        name,
+        { ...settingFlags[name]!, summary },
+      ]),
+    ),
+  };
+
+  override async run(): Promise<number> {
+    const { flags } = await this.parse(Sweep);
+    return runTest({ ...flags, nemesis: [sweepName] });
+  }
+}
