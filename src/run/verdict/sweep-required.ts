@@ -8,7 +8,7 @@ import {
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { rulesOf } from '../../core/model/rules.ts';
+import { originalRulesOf } from '../../core/model/rules.ts';
 import { scenarioStepName, sweepScenario } from '../../core/model/scenarios.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { sweepSettingsOf } from '../plan/sweep-settings.ts';
@@ -30,7 +30,8 @@ export const namedSteps = (plan: Plan): readonly string[] =>
 
 /** `rows` are those of a whole sweep, because a shard or a later cluster has only some steps. */
 export function whyRequiredUntested(plan: Plan, rows: readonly StepResult[]): Gap | undefined {
-  if (!rulesOf(plan).oneSweep || sweepSettingsOf(plan).continued !== undefined) return undefined;
+  if (!originalRulesOf(plan).oneSweep || sweepSettingsOf(plan).continued !== undefined)
+    return undefined;
   const named = namedSteps(plan);
   const untested =
     named.length > 0 ? named.flatMap((id) => untestedNamed(id, rows)) : untestedCustom(rows);
