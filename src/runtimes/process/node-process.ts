@@ -18,6 +18,7 @@ import {
   cpuSecondsOf,
   groupState,
   type GroupState,
+  pausedState,
   signalLeader,
   signalNode,
   unpausedState,
@@ -86,7 +87,7 @@ export function startNodeProcess(
     ...(hasEnded ? [] : signalNode(pid, signal)),
     ...(command.daemons === 'private' ? signalTagged(tag, signal) : []),
   ];
-  const stateNow = (): GroupState => (isPaused ? groupState(pid) : unpausedState(pid));
+  const stateNow = (): GroupState => (isPaused ? pausedState(pid) : unpausedState(pid));
   return {
     pid,
     stdin: subprocess.stdin,

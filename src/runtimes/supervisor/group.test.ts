@@ -1,8 +1,9 @@
 /** Real processes, one of them in a group of its own, as PostgreSQL's backends are. */
 import { once } from 'node:events';
 import { spawn } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { groupState, groupMembersOf, signalLeader, signalNode } from './group.ts';
+import { groupState, groupMembersOf, pausedState, signalLeader, signalNode } from './group.ts';
 import { psRows } from './process-table.ts';
 
 const server = `
@@ -47,6 +48,24 @@ test.runIf(process.platform === 'linux').each([
   signalLeader(leader.pid!, 'SIGTERM');
   expect(await once(leader, 'exit')).toEqual(exit);
 });
+
+test.runIf(process.platform === 'linux')(
+  'a shell that is paused while it starts a command counts as paused',
+  async () => {
+    const script = 'while :; do /bin/true; done';
+    const pid = spawn('sh', ['-c', script], { detached: true, stdio: 'ignore' }).pid!;
+    onTestFinished(() => void signalNode(pid, 'SIGKILL'));
+    const polling = { interval: 1, timeout: 3000 };
+    // Only some pauses fall between `vfork` and `exec`.
+    for (let pause = 0; pause < 50; pause++) {
+      process.kill(-pid, 'SIGSTOP');
+      await expect.poll(() => pausedState(pid), polling).toBe('stopped');
+      process.kill(-pid, 'SIGCONT');
+      await sleep(2);
+    }
+  },
+  30_000,
+);
 
 test('there is nobody to signal in a group that is gone', async () => {
   const child = spawn(process.execPath, ['-e', ''], { detached: true });

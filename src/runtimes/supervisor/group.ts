@@ -89,6 +89,17 @@ export function unpausedState(leader: number): GroupState {
   return letter === 't' ? 'running' : stateOf(letter);
 }
 
+/**
+ * Like `groupState`, for a group that was sent SIGSTOP. A process in an uninterruptible wait stops
+ * only when that wait ends. A shell waits so in `vfork` until its child calls `exec`, which a
+ * stopped child never does. If it counted as running, healing would not resume it.
+ */
+export function pausedState(leader: number): GroupState {
+  const letter = processStatus(leader)?.state;
+  // macOS calls this state U.
+  return letter === 'D' || letter === 'U' ? 'stopped' : stateOf(letter);
+}
+
 function stateOf(letter: string | undefined): GroupState {
   if (letter === undefined || letter === 'Z' || letter === 'X') return 'gone';
   return letter === 'T' || letter === 't' ? 'stopped' : 'running';
