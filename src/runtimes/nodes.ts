@@ -262,11 +262,12 @@ export function launchedNodes(
     holdExits: (node) => heldExits.hold(node),
     startAll(signal, checkGuarded) {
       const order = memberOrderOf(spec, checks.clock);
+      const activities = new Map(spec.topology.roles.map(({ name }) => [name, { signs: 0 }]));
       const startOnce = async (node: NodeId, isJob: boolean): Promise<void> => {
         if (order) await order.turnOf(node);
         signal.throwIfAborted();
         const started = await withLock(node, () => start(node));
-        const alone = allowingSlowStart(startupOf(node, started), spec, running);
+        const alone = allowingSlowStart(startupOf(node, started), spec, running, activities);
         const startup = order?.withTimeForPeers(alone) ?? alone;
         const starting = isJob
           ? untilFinished(startup, signal)

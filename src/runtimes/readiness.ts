@@ -16,7 +16,7 @@ import {
   jobTimedOut,
 } from './failed-start.ts';
 import type { RunningNode } from './running-node.ts';
-import { type Activity, StartDeadline } from './start-activity.ts';
+import { type Activity, type RoleActivity, StartDeadline } from './start-activity.ts';
 
 /** How often `untilReadyOrLater` polls, and how long its caller waits. */
 const dependentPollMs = 100;
@@ -35,11 +35,12 @@ export interface Startup extends FailedStart {
   hasFaultyDisk(): boolean;
 }
 
-/** Extends a first start by the role's start period, and for as long as the node is active. */
+/** Extends a first start by the role's start period, and for as long as its role is active. */
 export function allowingSlowStart(
   startup: Startup,
   spec: ClusterSpec,
   running: ReadonlyMap<NodeId, RunningNode>,
+  roles: ReadonlyMap<string, RoleActivity>,
 ): Startup {
   const { node, started } = startup;
   if (!spec.awaitsSlowStarts || roleAt(spec, node).external) return startup;
@@ -54,6 +55,8 @@ export function allowingSlowStart(
       .catch(() => 0)) ?? 0;
   const activity: Activity = {
     output: startup.output,
+    // Recorded simulations keep the deadline of each node.
+    ...(started.cpuSeconds && { role: roles.get(roleOf(spec.topology, node)!.name)! }),
     cpuSeconds: async () =>
       (await Promise.all([node, ...dependencies].map(cpuOf))).reduce((a, b) => a + b),
     onProgress(seconds) {
@@ -93,6 +96,7 @@ export async function untilReady(
     if (deadline.hasPassed()) throw didNotRespond(startup, deadline.limitMs, startup.lastError());
     await deadline.pause();
   }
+  deadline.noteReady();
   return true;
 }
 

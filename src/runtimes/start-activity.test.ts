@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Clock, nsPerSecond } from '../core/time.ts';
+import { VirtualClock } from '../run/interpreter/virtual-clock.fixture.ts';
 import { StartDeadline } from './start-activity.ts';
 
 interface Behaviour {
@@ -36,4 +37,22 @@ test.each<[string, number, Behaviour]>([
 test('early activity does not shorten a start period, and the wait is reported', async () => {
   const result = await neverReady({ cpu: (s) => Math.min(s, 8) }, 50_000);
   expect(result).toEqual({ seconds: 50, progress: [15, 30, 45] });
+});
+
+test.each([
+  ['computes for 40 s', 55, (seconds: number) => Math.min(seconds, 40)],
+  ['is idle too', 15, () => 0],
+])('an idle start whose sibling %s fails after %i s', async (_, seconds, siblingCpu) => {
+  const clock = new VirtualClock();
+  const beganNs = clock.now();
+  const role = { signs: 0 };
+  const limitMsWith = async (cpu: (seconds: number) => number): Promise<number> => {
+    const cpuSeconds = async () => cpu((clock.now() - beganNs) / nsPerSecond);
+    const activity = { role, cpuSeconds, output: () => [], onProgress() {} };
+    const deadline = new StartDeadline(clock, 15_000, activity);
+    while (!deadline.hasPassed()) await deadline.pause();
+    return deadline.limitMs;
+  };
+  const limits = await clock.until(Promise.all([limitMsWith(siblingCpu), limitMsWith(() => 0)]));
+  expect(limits[1]).toBe(seconds * 1000);
 });

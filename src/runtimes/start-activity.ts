@@ -1,6 +1,8 @@
 /**
  * Tells a slow start from a stuck one. A node is active while it logs new messages, or while it or
  * a dependency uses the CPU: a migration is silent and idle while its database builds an index.
+ * It also gets more time while another starting node of its role is active: replicas wait idly for
+ * the one that bootstraps the cluster.
  */
 import { defaultReadyTimeoutMs, slowStartSecondsMax } from '../core/model/plan.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
@@ -11,6 +13,13 @@ export interface Activity {
   /** The CPU time of the node and its dependencies. */
   cpuSeconds(): Promise<number>;
   onProgress(seconds: number): void;
+  readonly role?: RoleActivity;
+}
+
+/** Shared by the first starts of one role. */
+export interface RoleActivity {
+  /** How often one of them was seen active, or has become ready. */
+  signs: number;
 }
 
 const pollMs = 20;
@@ -28,9 +37,11 @@ export class StartDeadline {
   readonly #beganNs: number;
   readonly #limitMsMax: number;
   readonly #activity: Activity | undefined;
+  readonly #role: RoleActivity;
   /** The log lines seen so far, without times and ids. */
   readonly #messages = new Set<string>();
   #reportedMs = 0;
+  #roleSigns: number | undefined;
   /** The deadline, in milliseconds after the start. */
   limitMs: number;
 
@@ -39,11 +50,17 @@ export class StartDeadline {
     this.#beganNs = clock.now();
     this.#limitMsMax = Math.max(timeoutMs, slowStartSecondsMax * 1000);
     this.#activity = activity;
+    this.#role = activity?.role ?? { signs: 0 };
     this.limitMs = timeoutMs;
   }
 
   hasPassed(): boolean {
     return this.#clock.now() > this.#beganNs + this.limitMs * nsPerMs;
+  }
+
+  /** The others of its role may have been waiting for this node. */
+  noteReady(): void {
+    this.#role.signs += 1;
   }
 
   /** Waits until the next readiness check is due. */
@@ -62,10 +79,14 @@ export class StartDeadline {
       this.#reportedMs += progressMs;
       activity.onProgress(this.#reportedMs / 1000);
     }
+    const role = this.#role;
+    this.#roleSigns ??= role.signs;
     const before = await activity.cpuSeconds();
     await sleep(this.#clock, sampleMs * nsPerMs, signal);
     const isBusy = (await activity.cpuSeconds()) - before >= (busyShareMin * sampleMs) / 1000;
-    if (!this.#hasNewMessage(activity.output()) && !isBusy) return;
+    if (this.#hasNewMessage(activity.output()) || isBusy) role.signs += 1;
+    if (role.signs === this.#roleSigns) return;
+    this.#roleSigns = role.signs;
     const extendedMs = Math.round(this.#elapsedMs() / 1000) * 1000 + defaultReadyTimeoutMs;
     this.limitMs = Math.min(this.#limitMsMax, Math.max(this.limitMs, extendedMs));
   }
