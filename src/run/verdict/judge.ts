@@ -4,6 +4,7 @@
  * short.
  */
 import { dataError } from '../../core/errors.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { binFlagOf } from '../../core/text/bin-flag.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { present } from '../../core/data/present.ts';
@@ -17,6 +18,7 @@ import { budgetOf, checkerSpecsOf } from './checker-specs.ts';
 import { recheckCommand, replayFolderCommand, withStepCommands } from '../../store/run-commands.ts';
 import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
 import { canRepeatByFlags, replayCommand } from '../plan/replay.ts';
+import { nodeErrorsIn } from './node-errors.ts';
 import { verdictFrom } from './verdict-from.ts';
 import { modeOf } from '../modes/registry.ts';
 import {
@@ -81,8 +83,12 @@ async function judgeCluster(
   });
   const results = checks.map(({ result }) => result);
   const checkSeconds = (performance.now() - started) / 1000;
+  // A simulation is also judged without a folder, and must get the same verdict there.
+  const nodeErrors = traitsOf(plan.runtime).isVirtual
+    ? undefined
+    : nodeErrorsIn(folder, history.header.originNs);
   // The outline is a summary of the history, which saves reading it again.
-  const verdict = verdictFrom(plan, outline ?? history, results, checkSeconds, error);
+  const verdict = verdictFrom(plan, outline ?? history, results, checkSeconds, error, nodeErrors);
   const mayShowFlags = canShowFlags(plan);
   const redacted = mayHaveSecrets(plan) ? redactStored(verdict) : verdict;
   return {

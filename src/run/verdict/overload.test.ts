@@ -1,9 +1,14 @@
-import { describe, expect, test } from 'vitest';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Entry } from '../../core/history/entry.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import { type CheckResult, invalid, type InvalidKind } from '../../core/findings/verdict.ts';
+import { logStamper } from '../../store/log-times.ts';
 import { slowClientProgram } from '../clients/client-admission.ts';
-import { withOverload } from './overload.ts';
+import { nodeErrorsIn } from './node-errors.ts';
+import { withNodeErrors, withOverload } from './overload.ts';
 
 const mark = (f: string, seconds: number, value: unknown = null): Entry => ({
   index: seconds,
@@ -96,4 +101,41 @@ describe('a system that did not get on in time', () => {
 test('what does not depend on time stands on any host', () => {
   for (const check of [violation('lost', 'safety'), violation('unexpected-exit')])
     expect(judged(check, late(22, 4000))).toEqual(check);
+});
+
+describe("a node's own error", () => {
+  const error = 'ERROR: postmaster is not running';
+
+  /** A failed recovery, in a run whose node logs `linesAt` in each second. */
+  function notRecovered(linesAt: (second: number) => string): CheckResult {
+    const folder = mkdtempSync(join(tmpdir(), 'dsp-test-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    mkdirSync(join(folder, 'nodes/db-1'), { recursive: true });
+    const log = join(folder, 'nodes/db-1/stderr.log');
+    const originNs = 1000 * nsPerSecond;
+    for (let second = 10; second < 45; second++) {
+      appendFileSync(log, `2027-01-02 10:00:${second},000 ${linesAt(second)}\n`);
+      logStamper(() => originNs + second * nsPerSecond)(log);
+    }
+    return withNodeErrors(violation('not-recovered'), marks, nodeErrorsIn(folder, originNs));
+  }
+
+  test('is quoted before an overloaded host, and in place of failed connections', () => {
+    const check = notRecovered((second) => (second % 4 === 0 ? error : 'ERROR: cannot connect'));
+    const { summary, findings } = judged(check, late(22, 5000));
+    expect(summary).toContain(`again; db-1 logged "${error}" 6 times; this may not be`);
+    expect(findings[0]!.summary).toContain(error);
+  });
+
+  test('is in the story on a quiet host', () => {
+    expect(judged(notRecovered(() => error))).toMatchObject({
+      verdict: invalid('liveness'),
+      findings: [{ story: [`Meanwhile db-1 logged "${error}" 21 times.`] }],
+    });
+  });
+
+  test('is not quoted if it ended with the fault', () => {
+    const check = notRecovered((second) => (second <= 20 ? error : 'INFO: no action'));
+    expect(check).toEqual(violation('not-recovered'));
+  });
 });

@@ -2,6 +2,8 @@
  * Decides whether a liveness violation may be the host's fault: a system without CPU time cannot
  * respond in time. If dsp's timers were late while the system made no progress, the cause is
  * uncertain and the verdict is unknown. Safety does not depend on time, so its violations stand.
+ *
+ * A busy host is only one possible cause, so the nodes' own errors are quoted before it.
  */
 import { fields } from '../../core/data/fields.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
@@ -10,11 +12,7 @@ import { nsPerMs, nsPerSecond } from '../../core/time.ts';
 import { type CheckResult, type Finding, unknown } from '../../core/findings/verdict.ts';
 import type { Lateness } from '../phases/host-lateness.ts';
 import { stepSpans } from '../../core/history/sweep-spans.ts';
-
-interface Span {
-  readonly fromNs: number;
-  readonly toNs: number;
-}
+import type { NodeErrors, Span } from './node-errors.ts';
 
 /**
  * The host counts as overloaded if timers were late by at least this in total, and for at least
@@ -75,17 +73,43 @@ export function withOverload(
     return {
       ...check,
       verdict: unknown('undecided'),
-      summary: describe(first, summary),
+      summary: describe(first, withQuotedErrors(summary, findings)),
       findings: findings.map(asNote),
     };
   });
+}
+
+/** Adds to the story of each missed deadline the errors that nodes logged meanwhile. */
+export function withNodeErrors(
+  check: CheckResult,
+  marks: readonly Entry[],
+  errorsDuring: NodeErrors,
+): CheckResult {
+  const explain = (finding: Finding): Finding => {
+    const span = finding.kind === 'liveness' ? spanOf(finding, marks) : undefined;
+    const errors = span === undefined ? [] : errorsDuring(span);
+    if (errors.length === 0) return finding;
+    return {
+      ...finding,
+      story: [...(finding.story ?? []), ...errors.map((error) => `Meanwhile ${error}.`)],
+      details: { ...fields(finding.details), nodeErrors: errors },
+    };
+  };
+  return { ...check, findings: check.findings.map(explain) };
+}
+
+function withQuotedErrors(summary: string, findings: readonly Finding[]): string {
+  const [error] = findings.flatMap(({ details }) => fields(details)['nodeErrors'] ?? []);
+  return typeof error === 'string' ? `${summary}; ${error}` : summary;
 }
 
 const neverSettled = (marks: readonly Entry[]): boolean =>
   marks.some(({ f }) => f === notSettled) && !marks.some(({ f }) => f === 'load');
 
 const asNote = (finding: Finding): Finding =>
-  finding.kind === 'liveness' ? { ...finding, kind: 'note' } : finding;
+  finding.kind === 'liveness'
+    ? { ...finding, kind: 'note', summary: withQuotedErrors(finding.summary, [finding]) }
+    : finding;
 
 /**
  * For each type of finding, the phases between whose beginnings the system had to meet the deadline

@@ -35,7 +35,8 @@ import { headlineOf } from './headline.ts';
 import { loadShortfall } from './load-shortfall.ts';
 import { clientsWaited, slowClientProgram } from '../clients/client-admission.ts';
 import { hostLate } from '../phases/host-lateness.ts';
-import { withOverload } from './overload.ts';
+import type { NodeErrors } from './node-errors.ts';
+import { withNodeErrors, withOverload } from './overload.ts';
 import { patternsCheck } from './pattern-check.ts';
 import { replayCommand } from '../plan/replay.ts';
 import { uncaughtError, uncaughtErrorNote } from '../clients/uncaught-errors.ts';
@@ -57,6 +58,7 @@ export function verdictFrom(
   results: readonly CheckResult[],
   checkSeconds: number,
   error?: string,
+  nodeErrors: NodeErrors = () => [],
 ): RunVerdict {
   // Pick the marks from the outline, which is a summary of the history.
   const outline = 'entries' in history ? outlineOf(history.entries) : history;
@@ -86,7 +88,8 @@ export function verdictFrom(
   const allResults = [...explained, ...recorded, ...patternsCheck(plan, usable, outline.marks)];
 
   // Weaken liveness violations that a late host, a slow client program or an early end may explain.
-  const withHostAllowance = withOverload(allResults, marks, hostLateness);
+  const quoting = allResults.map((check) => withNodeErrors(check, marks, nodeErrors));
+  const withHostAllowance = withOverload(quoting, marks, hostLateness);
   const judged = withCompleteness(
     [
       ...unusedDatabasesCheck(marks),
