@@ -3,7 +3,8 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { present } from '../../core/data/present.ts';
-import { messageOf } from '../../core/errors.ts';
+import { DspError, firstFailure, messageOf } from '../../core/errors.ts';
+import { isOwnBug } from '../../core/host/own-bug.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { redactor } from '../../redaction/current.ts';
@@ -52,7 +53,7 @@ export class CrashTrial {
     this.#context = context;
     this.#crash = crash;
     this.#folder = join(context.run.clusterOptions.runFolder, firstStart);
-    this.#limitMs = Math.max(10_000, 5 * context.formingMs);
+    this.#limitMs = Math.max(10_000, Math.ceil(5 * context.formingMs));
   }
 
   /** Resolves when the cluster is gone. The result means nothing if the run was interrupted. */
@@ -61,7 +62,10 @@ export class CrashTrial {
     // A late point may never come, so it is not awaited for long.
     this.#restartLimit(this.#crash.point.isLate ? this.#context.formingMs + 2000 : this.#limitMs);
     try {
-      const error = await this.#runCluster().then(() => undefined, messageOf);
+      const error = await this.#runCluster().then(
+        () => undefined,
+        (thrown: unknown) => this.#failureOfNode(firstFailure(thrown)),
+      );
       const result = this.#giveUp(error);
       if (result.outcome !== 'works') this.#keepOutput(result);
       return result;
@@ -69,6 +73,14 @@ export class CrashTrial {
       this.#cancelLimit?.();
       await rm(this.#folder, { recursive: true, force: true, maxRetries: 3 });
     }
+  }
+
+  /** Throws a failure of dsp again, because it says nothing about the node. */
+  #failureOfNode(thrown: unknown): string {
+    const isOfDsp = thrown instanceof DspError ? thrown.code === 'harness' : isOwnBug(thrown);
+    const hasEnded = this.#result !== undefined || this.#context.run.signal.aborted;
+    if (isOfDsp && !hasEnded) throw thrown;
+    return messageOf(thrown);
   }
 
   #runCluster(): Promise<void> {

@@ -39,6 +39,8 @@ export interface InterpreterOptions extends ClientSource {
   readonly applyNemesis: ApplyNemesis;
   /** Receives every entry, in order. An error that it throws ends the run. */
   readonly record: (entry: Entry) => void;
+  /** Whether an exception in dsp makes a fault indeterminate, instead of ending the run. */
+  readonly recordsNemesisBugs?: boolean;
   readonly limits?: Partial<InterpreterLimits>;
 }
 
@@ -354,7 +356,12 @@ function performersOf(
   for (const family of nemeses)
     performers.set(
       `nemesis:${family}`,
-      new NemesisThread(family, limits.nemesisTimeoutMs * nsPerMs, applyNemesis),
+      new NemesisThread(
+        family,
+        limits.nemesisTimeoutMs * nsPerMs,
+        applyNemesis,
+        options.recordsNemesisBugs,
+      ),
     );
   return performers;
 }

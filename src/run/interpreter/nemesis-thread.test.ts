@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { attemptAll } from '../../../nemeses/attempt.ts';
 import { ok } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { FaultReport } from '../../core/seams/nemesis.ts';
@@ -51,6 +52,21 @@ describe('what a nemesis reports', () => {
   test('an error is info with its message, for a part may have been done', async () => {
     const report = Promise.reject(new Error('proxy gone'));
     expect(await applied(report)).toMatchObject({ type: 'info', error: 'proxy gone' });
+  });
+
+  test('an exception in dsp ends the run, also if it concerns only one node', async () => {
+    const report = attemptAll([0.5], async (ms) => void AbortSignal.timeout(ms)).then(
+      (failures): FaultReport => ({ outcome: 'indeterminate', evidence: { failures } }),
+    );
+    await expect(applied(report)).rejects.toMatchObject({
+      code: 'harness',
+      message: expect.stringContaining('dsp failed at the start of partition: RangeError'),
+    });
+  });
+
+  test('a failed fetch is info, although it is a TypeError', async () => {
+    const report = Promise.reject(new TypeError('fetch failed', { cause: new Error('refused') }));
+    expect(await applied(report)).toMatchObject({ type: 'info', error: 'fetch failed' });
   });
 
   test('a nemesis is never retired', async () => {

@@ -2,7 +2,8 @@
  * The thread of one nemesis family: applies its operations, and converts their outcomes to those of
  * the history.
  */
-import { messageOf } from '../../core/errors.ts';
+import { harnessError, messageOf } from '../../core/errors.ts';
+import { isOwnBug } from '../../core/host/own-bug.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { FaultReport } from '../../core/seams/nemesis.ts';
 import type { AbandonReason, RecordedCompletion, Performer } from './performer.ts';
@@ -20,11 +21,13 @@ export class NemesisThread implements Performer {
   readonly node = undefined;
   readonly #family: string;
   readonly #apply: ApplyNemesis;
+  readonly #recordsBugs: boolean;
 
-  constructor(family: string, timeoutNs: number, apply: ApplyNemesis) {
+  constructor(family: string, timeoutNs: number, apply: ApplyNemesis, recordsBugs = false) {
     this.#family = family;
     this.timeoutNs = timeoutNs;
     this.#apply = apply;
+    this.#recordsBugs = recordsBugs;
   }
 
   async perform(
@@ -35,6 +38,11 @@ export class NemesisThread implements Performer {
     try {
       return outcomeOf(operation, await this.#apply(this.#family, operation, signal));
     } catch (thrown) {
+      // A fault that dsp has failed to heal would look like a system that does not recover.
+      if (isOwnBug(thrown) && !this.#recordsBugs) {
+        const problem = `dsp failed at the ${operation.f} of ${this.#family}: ${String(thrown)}`;
+        throw harnessError(problem, 'this is a bug in dsp, not in the system', thrown);
+      }
       // The operation may have taken effect in part before it threw.
       return { type: 'info', value: operation.value, error: messageOf(thrown), node: undefined };
     }

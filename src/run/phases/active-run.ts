@@ -81,6 +81,8 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
     mayOpen: (thread: number) => program?.admission.mayOpen(thread) ?? true,
     takeMove: (thread: number) => clients.placement.takeMove(thread),
     classify: rules.marksFollowerErrors ? classifyWithFollowers : classify,
+    // Shrinking may leave a fault in a schedule without the nodes that it needs.
+    recordsNemesisBugs: !rules.oneSweep || plan.schedule !== undefined,
     async applyNemesis(family, operation) {
       const nemesis = families.get(family)!;
       return operation.f === 'start'
