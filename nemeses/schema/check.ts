@@ -6,7 +6,7 @@ import { nearestHint } from '../../src/core/text/nearest.ts';
 import { shown } from '../../src/core/text/shown.ts';
 import { describeValues } from './describe.ts';
 
-/** The variants that accept all given fields, though they may need more. Throws if there is none. */
+/** The variants that accept all given fields, though they may need more. Throws if none does. */
 export function variantsAccepting(
   family: string,
   variants: readonly FaultVariant[],

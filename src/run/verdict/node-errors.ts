@@ -53,7 +53,7 @@ function quoteErrors(records: readonly LoggedRecord[]): string[] {
     .filter((same) => same.length >= repeatsMin || fatalWords.test(same[0]!.text));
   const causes = kinds.filter(([first]) => !symptomWords.test(first!.text));
   return (causes.length > 0 ? causes : kinds)
-    .toSorted(longestFirst)
+    .toSorted((a, b) => Number(hasErrorLevel(b)) - Number(hasErrorLevel(a)) || longestFirst(a, b))
     .slice(0, quotesMax)
     .map((same) => {
       const { node, timeNs, text } = same.at(-1)!;
@@ -63,6 +63,9 @@ function quoteErrors(records: readonly LoggedRecord[]): string[] {
       return `${node} logged "${shortened(line, lengthMax)}"${times}`;
     });
 }
+
+const hasErrorLevel = ([first]: readonly LoggedRecord[]): boolean =>
+  /\b(ERROR|FATAL|PANIC|CRITICAL)\b|level\W+(error|fatal|panic)/.test(first!.text);
 
 const ofLoudestNode = (records: readonly LoggedRecord[]): LoggedRecord[] =>
   [...Map.groupBy(records, ({ node }) => node).values()].toSorted(longestFirst)[0]!;

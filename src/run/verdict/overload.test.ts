@@ -127,6 +127,11 @@ describe("a node's own error", () => {
     expect(findings[0]!.summary).toContain(error);
   });
 
+  test('comes before a more frequent line of a lower level', () => {
+    const check = notRecovered((second) => (second % 4 === 0 ? error : 'INFO: after a failure'));
+    expect(judged(check, late(22, 5000)).summary).toContain(error);
+  });
+
   test('is in the story on a quiet host', () => {
     expect(judged(notRecovered(() => error))).toMatchObject({
       verdict: invalid('liveness'),
