@@ -23,8 +23,7 @@ import {
   parseCrashPoint,
 } from '../src/core/faults/crash-point.ts';
 import { allKept } from '../src/core/faults/crash-state.ts';
-import type { StateChoice } from '../src/core/faults/point-states.ts';
-import { harshestState } from '../src/core/faults/point-states.ts';
+import { harshestState, type StateChoice } from '../src/core/faults/point-states.ts';
 import { roleOf } from '../src/core/model/topology.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import { type Random, seededRandom } from '../src/core/random.ts';

@@ -21,11 +21,11 @@ import { isRequired } from './describe.ts';
 import { type ClusterNames, nameTypesOf } from './names.ts';
 
 /** A value that was copied from the completion of a `start` also has these. */
-const resultFields = ['evidence', 'effect'];
+const resultFields = new Set(['evidence', 'effect']);
 /** The choices on which other fields depend. */
 const choiceFields = ['role', 'target', 'shape', 'mode'];
 /** These are drawn for one `order`, and are wrong for any other. */
-const fieldsOfOrder = ['role', 'order', 'fallbacks', 'alsoFrom', 'peer'];
+const fieldsOfOrder = new Set(['role', 'order', 'fallbacks', 'alsoFrom', 'peer']);
 /** Enough virtual time for about a hundred faults. */
 const drawSeconds = 400;
 
@@ -72,7 +72,7 @@ function givenFields(family: string, value: unknown): FaultFields {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw usageError(`the fields of ${family} are ${shown(value)}, not an object`);
   const all = fields(value);
-  return selectFields(all, (name) => all[name] !== undefined && !resultFields.includes(name));
+  return selectFields(all, (name) => all[name] !== undefined && !resultFields.has(name));
 }
 
 const missingIn = (variant: FaultVariant, fault: FaultFields): string[] =>
@@ -114,7 +114,7 @@ function* drawFaults(nemesis: Nemesis, context: NemesisContext): Iterable<FaultF
 }
 
 function usablePart(drawn: FaultFields, fixed: FaultFields): FaultFields {
-  if ('order' in fixed) return selectFields(drawn, (name) => !fieldsOfOrder.includes(name));
+  if ('order' in fixed) return selectFields(drawn, (name) => !fieldsOfOrder.has(name));
   const choice = ['target', 'shape'].find((name) => name in fixed);
   const { fallbacks, ...rest } = drawn;
   if (choice === undefined || !Array.isArray(fallbacks)) return drawn;
