@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { type CrashContext, CrashTrial } from '../src/cluster-sweep/first-start/crash-trial.ts';
+import { type CrashContext, CrashTrial } from '../src/sweep/steps/first-start/crash-trial.ts';
 import { environmentError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Plan } from '../src/core/model/plan.ts';

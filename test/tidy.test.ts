@@ -87,8 +87,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/report/wording': src('core'),
   'src/report/brief': src('core causes redaction store'),
   'src/report/text': src('core redaction store report/brief report/wording'),
-  'src/run': [...belowRun, ...src('cluster-sweep services')],
-  'src/cluster-sweep': [...belowRun, ...src('run')],
+  'src/run': [...belowRun, ...src('sweep services')],
+  'src/sweep': [...belowRun, ...src('run')],
   'src/services/traffic': base,
   // A ready-made database builds its template with the simulator's clock library.
   'src/services/databases': [
@@ -105,7 +105,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     ...src('store judge run/modes simulator/nodejs/calls services/actions'),
     'checkers',
   ],
-  'src/services/sweep': [...belowRun, ...src('run services/stories')],
+  'src/services/sweep': [...belowRun, ...src('run sweep services/stories')],
   // The explorer knows nothing of runs. Its folder `run` connects the two.
   'src/services/explore': [...base, ...src('services/traffic'), 'checkers'],
   'src/services/explore/run': [...belowRun, ...src('run services/explore services/traffic')],
@@ -155,7 +155,7 @@ describe('import layers', () => {
   test('a run reaches services and the sweep of a cluster only through the registry of modes', () => {
     const importers = parts
       .filter(({ path }) => path.startsWith('src/run/'))
-      .filter((part) => importsOf(part).some((to) => /^src\/(services|cluster-sweep)\//.test(to)));
+      .filter((part) => importsOf(part).some((to) => /^src\/(services|sweep)\//.test(to)));
     expect(importers.map(({ path }) => path)).toEqual(['src/run/modes/registry.ts']);
   });
 
@@ -194,7 +194,7 @@ const banned: readonly {
     pattern: /\bDate\.now\b|\bnew Date\(\)(?!\.toISOString\(\))/,
     in: /./,
     except:
-      /^src\/(cli|core\/time|run|cluster-sweep|services\/(sweep|explore\/run)|services\/actions\/requests\/(ambient-values|timing|requests\.test)|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
+      /^src\/(cli|core\/time|run|sweep|services\/(sweep|explore\/run)|services\/actions\/requests\/(ambient-values|timing|requests\.test)|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
   },
   {
     what: 'node code that bypasses Env',

@@ -1,7 +1,7 @@
 /** Each scenario that a pattern brings finds a planted bug, and passes without it. */
 import { rmSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { patternScenarios } from '../../src/cluster-sweep/scenarios/patterns/registry.ts';
+import { patternScenarios } from '../../src/sweep/steps/patterns/registry.ts';
 import { triggerSettings } from '../../src/run/plan/bug-settings.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';

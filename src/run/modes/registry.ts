@@ -3,7 +3,7 @@ import { type ModeName, modeNameOf, type ModeSelector } from '../../core/model/m
 import { withWireLog } from '../../services/stories/traced-replay.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { sweepsCluster } from '../plan/sweep-settings.ts';
-import { clusterSweepMode } from '../../cluster-sweep/mode.ts';
+import { clusterSweepMode } from '../../sweep/cluster/mode.ts';
 import { explorationMode } from '../../services/explore/run/mode.ts';
 import type { Mode } from './mode.ts';
 import { randomMode } from './random.ts';

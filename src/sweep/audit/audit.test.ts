@@ -1,0 +1,123 @@
+import { expect, test } from 'vitest';
+import type { Entry } from '../../core/history/entry.ts';
+import type { AuditDamage } from '../../core/model/sweep.ts';
+import { seededRandom } from '../../core/random.ts';
+import { fail, ok } from '../../core/seams/client.ts';
+import { performStep } from '../perform.ts';
+import type { ClusterStep } from '../planner/step.ts';
+import { role, ToyCluster, type ToyOptions } from '../toy-cluster.fixture.ts';
+import { Auditor } from './audit.ts';
+import { WrittenKeys } from './written-keys.ts';
+
+const step: ClusterStep = { fault: 'kill', role, target: 'leader', observes: 'failover' };
+
+interface Scenario extends ToyOptions {
+  /** For how long `respond` applies, from the start of the audit. */
+  readonly damageSeconds?: number;
+  readonly mustConverge?: boolean;
+}
+
+/** Kills n1 when the load has left the keys 0 to 4 behind, and audits the cluster. */
+async function audited({
+  respond,
+  damageSeconds = Infinity,
+  mustConverge = false,
+  ...options
+}: Scenario) {
+  let secondsOfAudit: (() => number) | undefined;
+  const cluster = new ToyCluster({
+    ...options,
+    respond: (...request) =>
+      secondsOfAudit && secondsOfAudit() < damageSeconds ? respond?.(...request) : undefined,
+  });
+  const damage: AuditDamage[] = [];
+  const auditor = new Auditor(cluster.controls, {
+    nodes: role.nodes,
+    threadsPerNode: 2,
+    mustConverge,
+    awaitRecovery: () => cluster.controls.wait(3).then(() => true),
+    onDamage: (each) => damage.push(each),
+  });
+  const audit = await cluster.run(async (controls) => {
+    await controls.wait(14);
+    await auditor.audit('calm', undefined);
+    auditor.beginStep();
+    await performStep(controls, step);
+    await controls.wait(1);
+    secondsOfAudit = controls.stopwatch();
+    return auditor.audit('kill:leader', step);
+  });
+  return { audit, damage };
+}
+
+test.each([6, 1])(
+  '%i clients read every key through every node that serves reads',
+  async (threads) => {
+    const { audit, damage } = await audited({ followersServeReads: true, threads });
+    expect(audit).toMatchObject({ keys: audit.writtenKeys, nodes: role.nodes, unreadNodes: [] });
+    expect(audit.keys).toBeGreaterThan(10);
+    expect(audit.promoted).toBeUndefined();
+    expect(damage).toEqual([]);
+  },
+);
+
+test('where only the leader serves reads, the crashed node is made the leader', async () => {
+  const { audit } = await audited({});
+  expect(audit).toMatchObject({ promoted: 'n1', nodes: ['n1', 'n3'], unreadNodes: [] });
+});
+
+const failsAtFirstNode: ToyOptions['respond'] = (node) =>
+  node === 'n1' ? fail('loading') : undefined;
+
+test('a node that serves reads late is awaited, and one that never does is named', async () => {
+  const scenario = { followersServeReads: true, respond: failsAtFirstNode };
+  const { audit } = await audited({ ...scenario, damageSeconds: 1 });
+  expect([audit.nodes, audit.promoted]).toEqual([role.nodes, undefined]);
+  expect((await audited(scenario)).audit.unreadNodes).toEqual(['n1']);
+});
+
+const failsOneKey: ToyOptions['respond'] = (_, { key }) =>
+  key === 2 ? fail('corrupt') : undefined;
+
+test('a key is damaged only if it stays unreadable for the whole bound', async () => {
+  const lasting = await audited({ respond: failsOneKey });
+  expect(lasting.damage).toMatchObject([{ type: 'unreadable-key', keys: [2], error: 'corrupt' }]);
+  const brief = await audited({ respond: failsOneKey, damageSeconds: 8 });
+  expect(brief).toMatchObject({ damage: [], audit: { unreadKeys: 0 } });
+});
+
+test('an outage of the whole store is not blamed on keys', async () => {
+  const { audit, damage } = await audited({ respond: () => fail('overloaded') });
+  expect([audit.keys, damage]).toEqual([0, []]);
+});
+
+test('nodes that may be stale must converge within the bound', async () => {
+  const scenario: Scenario = {
+    followersServeReads: true,
+    mustConverge: true,
+    respond: (node, { key }) => (node === 'n1' && key === 2 ? ok(null) : undefined),
+  };
+  expect((await audited(scenario)).damage).toMatchObject([{ type: 'not-converged', keys: [2] }]);
+  expect((await audited({ ...scenario, damageSeconds: 8 })).damage).toEqual([]);
+});
+
+test('a sample is bounded, and has the last keys before the fault as well as old ones', () => {
+  const written = new WrittenKeys({});
+  for (let key = 0; key < 5000; key++) {
+    for (const type of ['invoke', 'ok'])
+      written.note({ process: 0, type, f: 'write', key } as Entry);
+    if (key === 4000)
+      written.note({
+        process: 'nemesis:kill',
+        type: 'ok',
+        f: 'start',
+        value: null,
+        index: 0,
+        timeNs: 0,
+      });
+  }
+  const sample = written.sample(seededRandom('1'));
+  expect(new Set(sample).size).toBe(48);
+  expect(sample).toEqual(expect.arrayContaining([4999, 4000, 3990]));
+  expect(sample.some((key) => Number(key) < 2000)).toBe(true);
+});

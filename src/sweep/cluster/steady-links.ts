@@ -1,0 +1,31 @@
+/**
+ * Suspends the simulator's random connection resets during a scenario. They would drop the messages
+ * that it holds, and fail the few requests that it sends.
+ */
+import { randomResets } from '../../core/model/simulated-record.ts';
+import type { ActiveRun } from '../../run/phases/active-run.ts';
+import type { StepControls } from '../controls.ts';
+import type { ClusterStep } from '../planner/step.ts';
+
+/** Time to replace a connection that has just been reset. */
+const reconnectSeconds = 0.5;
+
+export const needsSteadyLinks = ({ rules, cluster }: ActiveRun, step: ClusterStep): boolean =>
+  rules.patternScenarios && cluster.allowResets !== undefined && step.fault === 'scenario';
+
+export async function withSteadyLinks(
+  { cluster, interpreter }: ActiveRun,
+  controls: StepControls,
+  perform: () => Promise<void>,
+): Promise<void> {
+  const allowResets = (areAllowed: boolean): void => {
+    cluster.allowResets!(areAllowed);
+    interpreter.note(randomResets, { areAllowed });
+  };
+  allowResets(false);
+  await controls.wait(reconnectSeconds);
+  await perform();
+  // No mark of a step may follow the load.
+  controls.environment.signal.throwIfAborted();
+  allowResets(true);
+}

@@ -1,0 +1,111 @@
+/** The context of a script: the public interface of scenarios, on the controls of a sweep. */
+import { usageError } from '../../core/errors.ts';
+import type { RoleNodes } from '../../core/model/topology.ts';
+import type {
+  NodeNames,
+  ScenarioCluster,
+  ScenarioContext,
+  ScenarioLoad,
+} from '../../core/seams/scenario.ts';
+import type { StepControls } from '../controls.ts';
+import { slowSyncMs } from '../steps/node-faults.ts';
+import {
+  allowOptions,
+  memberNamed,
+  nodesNamed,
+  numberAtLeast,
+  roleNamed,
+  targetsNamed,
+} from './arguments.ts';
+import { performCrash } from './crashes.ts';
+import { ScriptFaults } from './faults.ts';
+import { awaitLeader, electNode, runningFollowers } from './members.ts';
+import { awaitCheckpoint, waitsOf } from './waits.ts';
+
+export function scenarioContextOf(controls: StepControls, role: RoleNodes): ScenarioContext {
+  const faults = new ScriptFaults(controls);
+  return {
+    cluster: clusterOf(controls, role, faults),
+    until: waitsOf(controls, role, faults),
+    load: paceOf(controls),
+    step(id, options) {
+      faults.forgetEvents();
+      return controls.runStep(id, options);
+    },
+    audit: () => awaitCheckpoint(controls, 'audit'),
+  };
+}
+
+function clusterOf(controls: StepControls, main: RoleNodes, faults: ScriptFaults): ScenarioCluster {
+  const { environment } = controls;
+  const roleOr = (name?: string): RoleNodes =>
+    name === undefined ? main : roleNamed(environment.roles, name);
+  const targets = (names: NodeNames) => targetsNamed(controls, names);
+  const hit = (family: string, names: NodeNames, fields = {}): Promise<void> =>
+    faults.inject(family, { target: 'all', order: targets(names), ...fields });
+  return {
+    nodes: [...main.nodes],
+    leader: (role) => awaitLeader(controls, roleOr(role)),
+    follower: async (role) => (await runningFollowers(controls, roleOr(role)))[0]!,
+    followers: (role) => runningFollowers(controls, roleOr(role)),
+    status: (name) => environment.statusOf(memberNamed(controls, main, name).node),
+    isolate(names, options = {}) {
+      allowOptions(options, 'from', 'mode');
+      const { from = environment.faultNodes, mode = 'disconnect' } = options;
+      if (!['disconnect', 'blackhole'].includes(mode))
+        throw usageError(`mode is ${mode}`, 'disconnect or blackhole');
+      const side = targets(names);
+      const others = nodesNamed(controls, from).filter((node) => !side.includes(node));
+      if (others.length === 0) throw usageError('no node is on the other side of the cut');
+      const groups = [side, others];
+      return faults.inject('partition', { groups, mode, order: groups.flat() });
+    },
+    kill(names, options = {}) {
+      allowOptions(options, 'at', 'during', 'secondsMax');
+      return performCrash(controls, faults, { ...options, kind: 'kill', order: targets(names) });
+    },
+    losePower(names, options = {}) {
+      allowOptions(options, 'at', 'during', 'secondsMax', 'state');
+      return performCrash(controls, faults, {
+        ...options,
+        kind: 'power-loss',
+        order: targets(names),
+      });
+    },
+    pause: (names) => hit('pause', names),
+    async restart(names) {
+      await faults.inject('restart', { order: targets(names) });
+      await controls.stop('restart');
+    },
+    slowDisk: (names, syncMs = slowSyncMs) =>
+      hit('slow-disk', names, { syncMs: numberAtLeast(1, 'syncMs', syncMs) }),
+    shiftClock: (names, offsetMs) =>
+      hit('clock', names, {
+        mode: 'offset',
+        offsetMs: numberAtLeast(-Infinity, 'offsetMs', offsetMs),
+      }),
+    makeLeader(name) {
+      const { role, node } = memberNamed(controls, main, name);
+      return electNode(controls, role, node);
+    },
+    inject(family, fields, options = {}) {
+      allowOptions(options, 'optional');
+      return faults.inject(family, fields, options.optional);
+    },
+    heal: (family) => faults.heal(family),
+  };
+}
+
+const paceOf = (controls: StepControls): ScenarioLoad => ({
+  surge() {
+    controls.driver.isHeld = false;
+    controls.surge();
+  },
+  hold() {
+    controls.driver.isHeld = true;
+  },
+  usual() {
+    controls.driver.isHeld = false;
+    controls.calmDown();
+  },
+});

@@ -1,0 +1,73 @@
+/** Starts and ends the faults of one script. */
+import { fields } from '../../core/data/fields.ts';
+import { usageError } from '../../core/errors.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import type { NodeNames } from '../../core/seams/scenario.ts';
+import type { StepControls } from '../controls.ts';
+import { Unreached } from '../unreached.ts';
+import { targetsNamed } from './arguments.ts';
+
+/** Healing these starts nodes, which may need their links and their peers to become ready. */
+const healedLast = new Set(['kill', 'power-loss', 'crash-point']);
+
+export class ScriptFaults {
+  readonly #controls: StepControls;
+  /** By event and node, the count when the last fault or healing began. */
+  readonly #eventsBefore = new Map<string, number>();
+
+  constructor(controls: StepControls) {
+    this.#controls = controls;
+    this.forgetEvents();
+  }
+
+  /** A fault that is not confirmed makes the step a miss, unless it is optional. */
+  async inject(family: string, value: object | undefined, isOptional = false): Promise<void> {
+    const controls = this.#controls;
+    this.require(family);
+    const { order, groups } = fields(value);
+    // A cut between groups leaves out the links that allow no faults by itself.
+    if (order !== undefined && groups === undefined) targetsNamed(controls, order as NodeNames);
+    const fault = controls.environment.completeFault(family, value, controls.random);
+    this.forgetEvents();
+    await (isOptional ? controls.attempt(family, fault) : controls.start(family, fault));
+    if (controls.environment.isOneShot(family)) await controls.stop(family);
+  }
+
+  async heal(family?: string): Promise<void> {
+    const controls = this.#controls;
+    if (family !== undefined) this.require(family);
+    // A crash at a point is a `kill` or a `power-loss` to the script.
+    const isMeant = (active: string): boolean =>
+      family === undefined ||
+      active === family ||
+      (active === 'crash-point' && healedLast.has(family));
+    const families = controls.activeFamilies
+      .filter(isMeant)
+      .toSorted((a, b) => Number(healedLast.has(a)) - Number(healedLast.has(b)));
+    this.forgetEvents();
+    for (const each of families) await controls.stop(each);
+  }
+
+  require(family: string): void {
+    const { environment } = this.#controls;
+    if (environment.canInject(family)) return;
+    const why = environment.whyNoFault(family);
+    if (why !== undefined)
+      throw new Unreached(`${family} cannot be used: ${why}`, { isFinal: true });
+    throw usageError(`this run has no nemesis ${family}`, `needs: { faults: ['${family}'] }`);
+  }
+
+  /** Confirming a fault or its healing takes time, in which the nodes may already react to it. */
+  newEvents(name: string, nodes: readonly NodeId[]): number {
+    const before = nodes.reduce((sum, node) => sum + this.#eventsBefore.get(`${name} ${node}`)!, 0);
+    return this.#controls.environment.countEvent(name, nodes)! - before;
+  }
+
+  forgetEvents(names = this.#controls.environment.eventNames): void {
+    const { environment } = this.#controls;
+    for (const name of names) {
+      for (const node of environment.roles.flatMap(({ nodes }) => nodes))
+        this.#eventsBefore.set(`${name} ${node}`, environment.countEvent(name, [node])!);
+    }
+  }
+}

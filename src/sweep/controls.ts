@@ -1,0 +1,290 @@
+/**
+ * What the script of a step can do: inject faults, change the load, wait, and record what it has
+ * observed. One instance serves all steps of a sweep. Every promise rejects when the run is
+ * interrupted, which ends the step.
+ */
+import { evidenceOf } from '../core/faults/evidence.ts';
+import type { Entry, Key } from '../core/history/entry.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import type { StepStates } from '../core/model/sweep.ts';
+import type { RoleNodes } from '../core/model/topology.ts';
+import { type Random, seededRandom } from '../core/random.ts';
+import type { Generator } from '../core/seams/generator.ts';
+import { nsPerMs, nsPerSecond, sleep } from '../core/time.ts';
+import { CrashWrites } from './audit/crash-writes.ts';
+import { SweepDriver } from './driver.ts';
+import type { LoadPace, StepEnvironment } from './environment.ts';
+import { TriedStates } from './steps/points/tried-states.ts';
+import type { ClusterStep, Condition, PointStep } from './planner/step.ts';
+import { Timings } from './timings.ts';
+import { ClientTraffic } from './traffic.ts';
+
+const defaultPollMs = 50;
+/** For a condition that only reads counters, and so asks no node. */
+const counterPollMs = 10;
+
+/** The members of a role at the moment. */
+export interface RoleMembers {
+  readonly leader: NodeId | undefined;
+  /** The followers in an order drawn from the seed, and then the known or presumed leader. */
+  readonly order: readonly NodeId[];
+  /** The field that names the role in a fault; empty in a system without roles. */
+  readonly scope: { readonly role?: string };
+}
+
+/** What has happened in the current step. */
+interface StepRecord {
+  readonly writesBefore: number;
+  /** The conditions that were seen, each with its evidence in words. */
+  readonly observed: Map<Condition, string>;
+  readonly crashed: Set<NodeId>;
+  /** Why it has not tested what it is meant to. */
+  missed?: string;
+  isUnreached?: true;
+  /** For the audit: keys that a scenario wrote, and a node that may have diverged. */
+  readonly keys: Key[];
+  suspect?: NodeId;
+  states?: StepStates;
+}
+
+export class StepControls {
+  readonly environment: StepEnvironment;
+  readonly driver: SweepDriver;
+  readonly traffic: ClientTraffic;
+  readonly timings: Timings;
+  readonly crashWrites: CrashWrites;
+  triedStates: TriedStates;
+  record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set(), keys: [] };
+  /** Whether the sweep has seen a problem at which it stops. */
+  mustStop = (): boolean => false;
+  /** Written keys, as an audit would choose them; none if the workload cannot read them. */
+  sampleKeys = (): readonly Key[] => [];
+  /** Between the faults of one step: waits for recovery, and resolves with whether to go on. */
+  checkpoint: (upTo: 'recovery' | 'audit', innerStep?: ClusterStep) => Promise<boolean> =
+    async () => true;
+  /** Performs a step by its id, as a part of a scenario. */
+  runStep: (id: string, options?: { readonly optional?: boolean }) => Promise<void> =
+    async () => {};
+  /** No fault has started or ended since the last checkpoint with an audit. */
+  isAudited = false;
+  /** These teach the sweep its points. `onSurge` resolves with whether it wants a longer one. */
+  onSurge: (seconds: number) => Promise<boolean> = async () => false;
+  onRecovery: (crash: PointStep) => Promise<void> = async () => {};
+  /** Rejects when the load ends. */
+  readonly #interrupted: Promise<never>;
+  #random: Random;
+  #pace: LoadPace = 'usual';
+  readonly #activeFamilies = new Set<string>();
+  /** By id, how often a step has run as a part of a scenario. */
+  readonly #innerRuns = new Map<string, number>();
+  readonly #startSeconds = new Map<string, number>();
+  /** The nemeses whose last undisturbed `start` was not confirmed. */
+  readonly #failingFamilies = new Set<string>();
+
+  /** `operations` are those of the workload. The caller runs `driver`, which emits them. */
+  constructor(environment: StepEnvironment, operations: Generator) {
+    const { seed, signal, placement, threads, listeners, provesSteps, workload } = environment;
+    this.environment = environment;
+    this.#random = seededRandom(seed);
+    this.triedStates = new TriedStates(environment.depth);
+    this.timings = new Timings(environment);
+    this.traffic = new ClientTraffic((process) => placement.nodeOf(process % threads));
+    this.crashWrites = new CrashWrites(provesSteps ? workload : {});
+    this.driver = new SweepDriver(operations, seededRandom(seed).fork('pace'), (operation) =>
+      this.crashWrites.replace(operation),
+    );
+    this.#setRate();
+    this.#interrupted = new Promise((_, reject) => {
+      signal.addEventListener('abort', () => reject(signal.reason), { once: true });
+    });
+    this.#interrupted.catch(() => {});
+    listeners.add((entry) => {
+      this.traffic.note(entry);
+      this.crashWrites.note(entry);
+    });
+  }
+
+  /** Each step draws from its own stream, so it picks the same nodes when it runs alone. */
+  beginStep(id: string): void {
+    this.#random = seededRandom(this.environment.seed).fork(`sweep/${id}`);
+    this.record = {
+      writesBefore: this.traffic.writes,
+      observed: new Map(),
+      crashed: new Set(),
+      keys: [],
+    };
+    this.traffic.closeWindows();
+    this.crashWrites.reset();
+  }
+
+  /**
+   * Gives `perform` a record of its own, and resolves with that. The first run of an id draws what
+   * the step would in a sweep, and each tries all its states.
+   */
+  async asInnerStep(id: string, perform: () => Promise<void>): Promise<StepRecord> {
+    const { record, triedStates, random } = this;
+    const runs = this.#innerRuns.get(id) ?? 0;
+    this.#innerRuns.set(id, runs + 1);
+    this.beginStep(runs === 0 ? id : `${id}/${runs}`);
+    this.triedStates = new TriedStates(this.environment.depth);
+    try {
+      await perform();
+      return this.record;
+    } finally {
+      this.record = record;
+      this.triedStates = triedStates;
+      this.#random = random;
+    }
+  }
+
+  /** The stream of the current step. */
+  get random(): Random {
+    return this.#random;
+  }
+
+  /** The nemeses that have had a `start` and no `stop`, the earliest first. */
+  get activeFamilies(): readonly string[] {
+    return [...this.#activeFamilies];
+  }
+
+  /**
+   * Injects a fault, and resolves with its completion. The step is a miss unless the fault is
+   * confirmed, or begins and `mayFail`.
+   */
+  async start(family: string, value: object, mayFail = false): Promise<Entry> {
+    const seconds = this.stopwatch();
+    const completion = await this.#perform(family, 'start', value);
+    const { why } = evidenceOf(completion.value);
+    this.#noteStart(family, completion);
+    if (completion.type === 'ok') {
+      this.#startSeconds.set(family, seconds());
+      this.#failingFamilies.delete(family);
+      return completion;
+    }
+    if (!mayFail) this.#failingFamilies.add(family);
+    // An action that fails without a crash too has not been interrupted by one.
+    if (completion.type === 'fail' || this.#failingFamilies.has(family))
+      this.miss(why ?? `the ${family} could not be confirmed`);
+    return completion;
+  }
+
+  /** Like `start`, for a fault that the step can do without. */
+  async attempt(family: string, value: object): Promise<Entry> {
+    const completion = await this.#perform(family, 'start', value);
+    this.#noteStart(family, completion);
+    return completion;
+  }
+
+  async stop(family: string): Promise<void> {
+    await this.heal(family);
+  }
+
+  /** Like `stop`, and resolves with the completion, which is `ok` if healing was confirmed. */
+  heal(family: string): Promise<Entry> {
+    this.#activeFamilies.delete(family);
+    this.#setRate();
+    return this.#perform(family, 'stop', null);
+  }
+
+  /** How long the last confirmed `start` of the nemesis took; undefined if there was none. */
+  secondsOfStart(family: string): number | undefined {
+    return this.#startSeconds.get(family);
+  }
+
+  observe(condition: Condition, evidence: string): void {
+    this.record.observed.set(condition, evidence);
+  }
+
+  miss(why: string): void {
+    this.record.missed ??= why;
+  }
+
+  /** For a situation that a correct design may rule out. The run lists it, but does not warn. */
+  notReached(why: string): void {
+    if (this.record.missed === undefined) this.record.isUnreached = true;
+    this.miss(why);
+  }
+
+  /** Raises the rate of the load until `calmDown`, or the end of the step. */
+  surge(): void {
+    this.#pace = 'surge';
+    this.#setRate();
+  }
+
+  /** Lowers the rate until `calmDown`, so that a node can be down without falling behind. */
+  lull(): void {
+    this.#pace = 'lull';
+    this.#setRate();
+  }
+
+  calmDown(): void {
+    this.#pace = 'usual';
+    this.#setRate();
+  }
+
+  /** Returns a function that gives the seconds since this call. */
+  stopwatch(): () => number {
+    const { clock } = this.environment;
+    const beganNs = clock.now();
+    return () => (clock.now() - beganNs) / nsPerSecond;
+  }
+
+  wait(seconds: number): Promise<void> {
+    const { clock, signal } = this.environment;
+    return sleep(clock, Math.max(0, seconds) * nsPerSecond, signal);
+  }
+
+  /** Resolves with whether the condition became true in time. */
+  async waitFor(
+    condition: () => boolean | Promise<boolean>,
+    secondsMax: number,
+    pollMs?: number,
+  ): Promise<boolean> {
+    const { clock, signal } = this.environment;
+    const deadlineNs = clock.now() + secondsMax * nsPerSecond;
+    for (let isMet = condition(); !(await isMet); isMet = condition()) {
+      if (clock.now() >= deadlineNs) return false;
+      const isCheap = isMet === false && this.environment.isRealTime === true;
+      await sleep(clock, (pollMs ?? (isCheap ? counterPollMs : defaultPollMs)) * nsPerMs, signal);
+    }
+    return true;
+  }
+
+  /** Waits for this many more accepted writes. */
+  waitForWrites(count: number, secondsMax: number): Promise<boolean> {
+    const wanted = this.traffic.writes + count;
+    return this.waitFor(() => this.traffic.writes >= wanted, secondsMax);
+  }
+
+  async membersOf(role: RoleNodes): Promise<RoleMembers> {
+    const leader = await this.environment.leaderOf(role);
+    const { presumesLeader, placement } = this.environment;
+    const presumed = presumesLeader ? placement.presumedLeader() : undefined;
+    const last = leader ?? role.nodes.find((node) => node === presumed);
+    const followers = this.#random.shuffle(role.nodes).filter((node) => node !== last);
+    return {
+      leader,
+      order: last === undefined ? followers : [...followers, last],
+      scope: this.environment.hasRoles ? { role: role.name } : {},
+    };
+  }
+
+  #perform(family: string, f: 'start' | 'stop', value: object | null): Promise<Entry> {
+    this.environment.signal.throwIfAborted();
+    this.isAudited = false;
+    return Promise.race([this.driver.perform(family, f, value), this.#interrupted]);
+  }
+
+  #noteStart(family: string, completion: Entry): void {
+    const { after = {} } = evidenceOf(completion.value);
+    this.#activeFamilies.add(family);
+    this.#setRate();
+    const dead = this.environment.faultNodes.filter((node) => after[node] === 'dead');
+    for (const node of dead) this.record.crashed.add(node);
+    if (dead.length > 0) this.crashWrites.afterCrash();
+  }
+
+  #setRate(): void {
+    this.driver.rateOpsPerSec = this.environment.rateOf(this.#pace, this.#activeFamilies.size > 0);
+  }
+}

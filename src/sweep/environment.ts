@@ -1,0 +1,238 @@
+/** What the steps of a sweep know about their run. Tests supply one without a cluster. */
+import { disksOf } from '../../nemeses/clocks-and-disks.ts';
+import { diskCallsOf } from '../../nemeses/crash-point.ts';
+import { findLeader } from '../../nemeses/leader.ts';
+import { openRosters } from '../../nemeses/member-change/nemesis.ts';
+import type { Roster } from '../../nemeses/member-change/roster.ts';
+import { callersIn, type CallersOf } from '../../nemeses/name-use.ts';
+import { crashPointsOf } from '../../nemeses/reach-point.ts';
+import { restrictToRole } from '../../nemeses/roles.ts';
+import type { CountedDiskCall } from '../core/faults/crash-point.ts';
+import type { PointStates } from '../core/faults/point-states.ts';
+import type { Entry } from '../core/history/entry.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import { usesEnv } from '../core/model/roles.ts';
+import type { Leftover, SweepDepth } from '../core/model/sweep.ts';
+import { faultNodes, type RoleNodes } from '../core/model/topology.ts';
+import { seededRandom } from '../core/random.ts';
+import type { DiskActivity } from '../core/seams/host-faults.ts';
+import type { Names } from '../core/seams/names.ts';
+import type { Nodes } from '../core/seams/runtime.ts';
+import type { NodeStatus } from '../core/seams/system.ts';
+import type { Workload } from '../core/seams/workload.ts';
+import { type Clock, nsPerSecond } from '../core/time.ts';
+import type { ClientPlacement } from '../run/clients/placement.ts';
+import type { ActiveRun } from '../run/phases/active-run.ts';
+import { faultTargets, workloadContext } from '../run/phases/generators.ts';
+import { stormSecondsOf } from '../run/plan/sweep-settings.ts';
+import { type BasicFault, rolesAllowing } from '../run/sweeps/skipped-faults.ts';
+import { type DamageEnvironment, damageEnvironmentOf } from './steps/damage/environment.ts';
+import { type SnapshotSenders, watchSnapshotSenders } from './snapshot-senders.ts';
+import { isSkipped } from './planner/skip.ts';
+import type { ClusterStep } from './planner/step.ts';
+import { type ScenarioEnvironment, scenarioEnvironmentOf } from './context/environment.ts';
+
+export type LoadPace = 'lull' | 'usual' | 'surge';
+
+export interface StepEnvironment extends ScenarioEnvironment {
+  readonly clock: Clock;
+  /** Aborts when the load ends. */
+  readonly signal: AbortSignal;
+  readonly seed: string;
+  /** Off for plans of older versions, whose steps wait for fixed times and audit nothing. */
+  readonly provesSteps: boolean;
+  readonly comparesClaims: boolean;
+  readonly presumesLeader: boolean;
+  readonly needsFirstWrite: boolean;
+  /** Waits cost time here. A simulation takes no shortcuts, so that its recorded runs replay. */
+  readonly isRealTime?: boolean;
+  readonly snapshotSenders?: SnapshotSenders;
+  readonly hasRoles: boolean;
+  readonly threads: number;
+  readonly placement: ClientPlacement;
+  readonly workload: Pick<
+    Workload,
+    'readOf' | 'overwriteOf' | 'finalWrite' | 'keysOf' | 'refusalsMayLast'
+  >;
+  /** Called with every entry of the history. */
+  readonly listeners: Set<(entry: Entry) => void>;
+  readonly recoveryBoundSeconds: number;
+  readonly operationTimeoutSeconds: number;
+  /** How long a node must stay down for the workload to judge that. */
+  readonly outageSecondsMin: number;
+  /** How long a client's lease lasts, if the workload's options say so. */
+  readonly leaseSeconds?: number | undefined;
+  /** How long the system may stall, if it declares that. */
+  readonly stallSecondsMax: number | undefined;
+  /** The storm begins no round after this time. */
+  readonly stormSeconds: number;
+  /** The nodes that faults may target. */
+  readonly faultNodes: readonly NodeId[];
+  readonly faultRoles: readonly RoleNodes[];
+  /** Members of a role with clients that serve none themselves, even as the leader. */
+  readonly withoutClients: readonly NodeId[];
+  /** The nodes that the fault would hit, and for which the user has not skipped it. */
+  nodesAllowing(fault: BasicFault): readonly NodeId[];
+  canInject(family: string): boolean;
+  /** Operations per second; 0 is unlimited. */
+  rateOf(pace: LoadPace, isFaultActive: boolean): number;
+  leaderOf(role: RoleNodes): Promise<NodeId | undefined>;
+  readonly statusOf: (node: NodeId) => Promise<NodeStatus | undefined>;
+  /** Records the replicas' digests, if they have any. The load must be held. */
+  readonly compareReplicas?: () => Promise<unknown>;
+  areSettled(): Promise<boolean>;
+  /** Clients give up this soon on the operations that begin until it is disposed. */
+  shortenTimeout(timeoutMs: number): Disposable;
+  readonly depth: SweepDepth;
+  /** False if the user has skipped it. */
+  allowsStep(step: ClusterStep): boolean;
+  /** These two need the nemesis `crash-point`. */
+  diskCalls(nodes: readonly NodeId[]): Promise<readonly CountedDiskCall[]>;
+  pointStates(): Promise<readonly PointStates[]>;
+  diskHitsOf(node: NodeId): Promise<DiskActivity['hits']>;
+  /** The longest time that a restarted node has taken to start. */
+  startSeconds(): number;
+  /** How often an event has happened at these nodes; undefined if the run does not observe it. */
+  countEvent(name: string, nodes: readonly NodeId[]): number | undefined;
+  /** The value of a `start` of a nemesis that draws its own. It is the same in every step. */
+  faultOf(family: string): { readonly order: readonly NodeId[] };
+  /** Absent if the run has no faults of names or addresses. */
+  readonly naming?: NamingEnvironment | undefined;
+  readonly stateOf: Nodes['state'];
+  readonly holdExits?: Nodes['holdExits'] | undefined;
+  readonly membership?: MembershipEnvironment;
+  readonly damage?: DamageEnvironment;
+}
+
+interface MembershipEnvironment {
+  /** By node, for the roles that declare `membership`. */
+  readonly rosters: ReadonlyMap<NodeId, Roster>;
+  readonly report: (failure: Leftover) => void;
+}
+
+export interface NamingEnvironment {
+  readonly names: Pick<Names, 'lookUps' | 'moves' | 'undoIfPinned'>;
+  readonly nodes: Pick<Nodes, 'state' | 'status' | 'areSettled'>;
+  readonly callers: () => Promise<CallersOf>;
+  readonly report: (failure: Leftover) => void;
+}
+
+/** Operations per second in a surge. In a simulation they cost CPU time, while seconds are free. */
+const surgeRate = { real: 2000, virtual: 300 };
+const lullRate = 20;
+
+export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironment {
+  const { plan, resolved, cluster, events } = run;
+  const { options } = workloadContext(plan, resolved, 'load');
+  const { skip = [] } = resolved.sweep!;
+  const nemesisOf = (family: string) => resolved.nemeses.find((each) => each.family === family);
+  const targets = faultNodes(cluster.topology);
+  const report = (failure: Leftover): void => {
+    signal.throwIfAborted();
+    run.interpreter.note('sweep-leftover', failure);
+  };
+  return {
+    clock: cluster.clock,
+    signal,
+    seed: plan.seed,
+    provesSteps: run.rules.provesSteps,
+    comparesClaims: run.rules.comparesClaims,
+    presumesLeader: run.rules.presumesLeader,
+    needsFirstWrite: run.rules.needsFirstWrite,
+    ...(!run.isVirtual && { isRealTime: true, snapshotSenders: watchSnapshotSenders(run) }),
+    hasRoles: plan.roles !== undefined,
+    threads: plan.concurrency,
+    placement: run.clients.placement,
+    workload: resolved.workload,
+    listeners: run.listeners,
+    recoveryBoundSeconds: plan.recoveryBoundSeconds,
+    operationTimeoutSeconds: plan.operationTimeoutMs / 1000,
+    outageSecondsMin: resolved.workload.outageSecondsMin?.(options) ?? 0,
+    leaseSeconds: Number(options['lease-ms']) / 1000 || undefined,
+    stallSecondsMax: resolved.system.stallSecondsMax?.(plan.options),
+    stormSeconds: stormSecondsOf(plan.options, run.isVirtual),
+    faultNodes: targets,
+    faultRoles: cluster.topology.roles.filter(({ job, faults }) => !job && faults),
+    withoutClients: resolved.system.withoutClients ?? [],
+    nodesAllowing: (fault) =>
+      rolesAllowing(fault, skip, cluster.topology.roles)
+        .flatMap(({ nodes }) => nodes)
+        .filter((node) => targets.includes(node)),
+    canInject: (family) =>
+      !skip.includes(family) &&
+      nemesisOf(family)?.needs.every((need) => cluster.unavailable?.[need] === undefined) === true,
+    rateOf: (pace, isFaultActive) => rateOf(run, pace, isFaultActive),
+    async leaderOf(role) {
+      const { leader, isKnown } = await findLeader(restrictToRole(cluster, role.name).nodes);
+      return isKnown ? leader : undefined;
+    },
+    stateOf: (node) => cluster.nodes.state(node),
+    statusOf: (node) => cluster.nodes.status(node),
+    compareReplicas: async () => run.statuses?.compareIdle(),
+    areSettled: () => cluster.nodes.areSettled(),
+    shortenTimeout(timeoutMs) {
+      const { interpreter } = run;
+      interpreter.setOperationTimeout(Math.min(timeoutMs, plan.operationTimeoutMs));
+      return { [Symbol.dispose]: () => interpreter.setOperationTimeout(plan.operationTimeoutMs) };
+    },
+    ...diskEnvironmentOf(run),
+    ...scenarioEnvironmentOf(run),
+    startSeconds() {
+      const durationsNs = (cluster.nodes.restarts?.() ?? []).map((each) =>
+        each.readyNs === undefined ? each.firstStartNs : each.readyNs - each.launchedNs,
+      );
+      return Math.max(0, ...durationsNs) / nsPerSecond;
+    },
+    countEvent(name, nodes) {
+      if (events?.isObserved(name) !== true) return undefined;
+      return nodes.reduce((sum, node) => sum + events.countOf(name, node), 0);
+    },
+    faultOf: (family) =>
+      nemesisOf(family)!.drawFault!({
+        ...faultTargets(plan, cluster.topology),
+        random: seededRandom(plan.seed).fork(`nemesis/${family}`),
+        stability: plan.stability,
+        options: plan.options,
+        leaderFirst: false,
+      }),
+    naming: cluster.names && {
+      names: cluster.names,
+      nodes: cluster.nodes,
+      callers: () => callersIn(cluster),
+      report,
+    },
+    // dsp's own programs never need a peer to start.
+    holdExits: usesEnv(resolved.system) ? undefined : cluster.nodes.holdExits,
+    damage: damageEnvironmentOf(run),
+    membership: { rosters: openRosters(cluster, resolved.system, plan.options), report },
+  };
+}
+
+type DiskEnvironment = Pick<
+  StepEnvironment,
+  'depth' | 'allowsStep' | 'diskCalls' | 'pointStates' | 'diskHitsOf'
+>;
+
+const diskEnvironmentOf = ({ cluster, plan, resolved }: ActiveRun): DiskEnvironment => ({
+  depth: resolved.sweep!.depth,
+  allowsStep: (step) => !isSkipped(step, resolved.sweep!.skip ?? [], plan, cluster.topology.roles),
+  diskCalls: async (nodes) => [...(await diskCallsOf(cluster, nodes)).values()],
+  async pointStates() {
+    const nodes = faultNodes(cluster.topology);
+    return (await Promise.all(nodes.map((node) => crashPointsOf(cluster).states(node)))).flat();
+  },
+  diskHitsOf: async (node) => (await disksOf(cluster).activity(node)).hits,
+});
+
+/**
+ * The load never exceeds a rate that the user has set. A system's bounds for calm times are meant
+ * for the plan's rate, so with such bounds a surge lasts only while a fault is active.
+ */
+function rateOf(run: ActiveRun, pace: LoadPace, isFaultActive: boolean): number {
+  const { plan, resolved, calm, isVirtual } = run;
+  const usual = plan.rateOpsPerSec;
+  if (pace === 'lull') return Math.min(usual || Infinity, lullRate);
+  const hasCalmBounds = Object.keys(calm).length > 0;
+  const maySurge = resolved.sweep!.rateOpsPerSec === undefined && (!hasCalmBounds || isFaultActive);
+  return pace === 'surge' && maySurge ? surgeRate[isVirtual ? 'virtual' : 'real'] : usual;
+}

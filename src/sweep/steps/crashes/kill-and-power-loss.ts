@@ -1,0 +1,91 @@
+/**
+ * A kill leaves unsynced data in the operating system's cache. The next process reads it, and may
+ * take it for durable. A power loss then removes what that process has built on, or has served.
+ */
+import { isRead, operationKindOf } from '../../../../checkers/availability/kinds.ts';
+import { counted } from '../../../../checkers/claims/shown.ts';
+import { crashPointName } from '../../../core/faults/crash-point.ts';
+import { evidenceOf } from '../../../core/faults/evidence.ts';
+import { type Entry, isClient, type Key } from '../../../core/history/entry.ts';
+import type { RoleNodes } from '../../../core/model/topology.ts';
+import { runRound } from '../../audit/round.ts';
+import type { StepControls } from '../../controls.ts';
+import { beforeMainSync } from '../points/main-sync.ts';
+import { writeFreshKeys } from '../points/occasions.ts';
+import type { Scenario } from '../script.ts';
+import { crashRole, wholeRoleCrash } from './whole-role.ts';
+
+const faults = ['kill', 'power-loss'].map((family) => ({ family, target: 'all' }));
+const keysMax = 32;
+
+export const killAndPowerLoss: Scenario = {
+  ...wholeRoleCrash,
+  name: 'kill+power-loss',
+  condition: 'the power fails soon after the recovery from a kill',
+  faults,
+  async run({ controls, role }) {
+    await controls.stop(await killBeforeSync(controls, role));
+    if (!(await controls.checkpoint('recovery'))) return;
+    await writeFreshKeys(controls);
+    controls.observe('scenario', 'the clients worked between the kill and the power loss');
+    await crashRole(controls, role, 'power-loss');
+  },
+};
+
+/** No write comes between the crashes, because its sync would save the data in the cache too. */
+export const killReadAndPowerLoss: Scenario = {
+  ...wholeRoleCrash,
+  name: 'kill+read+power-loss',
+  condition: 'interrupted writes are read between a kill and a power loss',
+  faults,
+  whyNot(_role, { resolved: { sweep, workload } }) {
+    if (workload.readOf === undefined) return `the workload ${workload.name} has no read for that`;
+    if (sweep?.depth === 'all' || sweep?.only !== undefined) return undefined;
+    return 'it finds only the loss of a write that was read but never acknowledged; try --depth all';
+  },
+  async run({ controls, role }) {
+    const { environment, driver, timings } = controls;
+    const interrupted = new Set<Key>();
+    const note = (entry: Entry): void => {
+      const { process, type, key } = entry;
+      if (!isClient(process) || key === undefined || isRead(operationKindOf(entry))) return;
+      if (type === 'info' && interrupted.size < keysMax) interrupted.add(key);
+    };
+    environment.listeners.add(note);
+    const family = await killBeforeSync(controls, role);
+    driver.isHeld = true;
+    await controls.stop(family);
+    await controls.waitFor(() => environment.areSettled(), timings.restartSecondsMax());
+    environment.listeners.delete(note);
+    const keys = [...interrupted];
+    const nodes = role.nodes.filter(
+      (node) => role.servesClients && !environment.withoutClients.includes(node),
+    );
+    const operationOf = environment.workload.readOf!;
+    // The first round may only find that its connections have ended.
+    const round = { keys, nodes, threadsPerNode: 1, operationOf };
+    await runRound(controls, round);
+    const served = (await runRound(controls, round)).filter(
+      ({ completion }) => completion.type === 'ok',
+    );
+    if (served.length === 0) controls.notReached('no interrupted write could be read');
+    else controls.observe('scenario', `${counted(served.length, 'read')} came between the crashes`);
+    controls.record.keys.push(...keys);
+    await crashRole(controls, role, 'power-loss');
+  },
+};
+
+/** Kills the role, if possible before its most frequent sync. Returns the nemesis to stop. */
+async function killBeforeSync(controls: StepControls, { nodes }: RoleNodes): Promise<string> {
+  const all = { target: 'all', order: nodes };
+  const point = await beforeMainSync(controls.environment, nodes);
+  await writeFreshKeys(controls);
+  if (point !== undefined) {
+    const at = crashPointName(point);
+    const { value } = await controls.attempt('crash-point', { ...all, at, crash: 'kill' });
+    if (evidenceOf(value).reachedBy !== undefined) return 'crash-point';
+    await controls.stop('crash-point');
+  }
+  await controls.start('kill', all);
+  return 'kill';
+}

@@ -1,0 +1,27 @@
+/**
+ * The power fails while no client is working. Under load, the sync of each write also covers those
+ * before it, and so hides a store that leaves its last writes unsynced.
+ */
+import { finishWrites } from '../node-faults.ts';
+import type { Scenario } from '../script.ts';
+import { crashRole, wholeRoleCrash } from './whole-role.ts';
+
+/** The second pause leaves time for work that a store does when it is idle. */
+const quietSeconds = [0.05, 1.5];
+
+export const quietPowerLoss: Scenario = {
+  ...wholeRoleCrash,
+  name: 'quiet-power-loss',
+  condition: 'the power fails while no write is open',
+  faults: [{ family: 'power-loss', target: 'all' }],
+  async run({ until, controls, role }) {
+    for (const [index, seconds] of quietSeconds.entries()) {
+      if (index > 0 && !(await controls.checkpoint('audit'))) return;
+      await finishWrites(controls);
+      await until.elapsed(seconds);
+      if (!controls.traffic.hasOpenWrites)
+        controls.observe('scenario', `the clients had paused for ${seconds} s`);
+      await crashRole(controls, role, 'power-loss');
+    }
+  },
+};

@@ -1,0 +1,125 @@
+/**
+ * Adds the steps of the first start to a cluster's sweep.
+ *
+ * A cluster cannot go back to its first start: its jobs have run, its members know each other, and
+ * its history has writes. So each crash gets a new cluster, after the run's own has stopped. Only
+ * the results enter the history, as marks before `done`.
+ */
+import { fields } from '../../../core/data/fields.ts';
+import { type Entry, phaseProcess } from '../../../core/history/entry.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import { usesEnv } from '../../../core/model/roles.ts';
+import type { Cluster, Runtime } from '../../../core/seams/runtime.ts';
+import { nsPerMs, nsPerSecond } from '../../../core/time.ts';
+import type { Interpreter } from '../../../run/interpreter/interpreter.ts';
+import type { LiveRun, RunCluster } from '../../../run/live-run-input.ts';
+import type { ResolvedPlan } from '../../../run/plan/resolved-plan.ts';
+import { sweepsCluster } from '../../../run/plan/sweep-settings.ts';
+import { clusterShareOf } from '../../planner/share.ts';
+import { problemIn } from '../../../run/sweeps/violations.ts';
+import { namesFirstStart } from '../../../run/sweeps/first-start-marks.ts';
+import { runFirstStartSteps } from './steps.ts';
+
+/** The run's own start may include the build of an image. */
+const formingMsMax = 60_000;
+
+/** Adds the steps of the first start to `runCluster`, if the plan has any. */
+export const withFirstStarts =
+  (runCluster: RunCluster): RunCluster =>
+  (plan, resolved, runtime, run) => {
+    const { sweep, workload, system } = resolved;
+    const isSelected = sweep !== undefined && (sweep.only?.some(namesFirstStart) ?? true);
+    const applies = isSelected && sweepsCluster(workload) && !runtime.isVirtual && !usesEnv(system);
+    const isOwn = applies && (clusterShareOf(plan, resolved)?.hasFirstStart ?? true);
+    return isOwn
+      ? sweepAndCrash(runCluster, plan, resolved, runtime, run)
+      : runCluster(plan, resolved, runtime, run);
+  };
+
+async function sweepAndCrash(
+  runCluster: RunCluster,
+  plan: Plan,
+  resolved: ResolvedPlan,
+  runtime: Runtime,
+  run: LiveRun,
+): Promise<void> {
+  const history = new OpenHistory(run.record);
+  const started: { interpreter?: Interpreter; cluster?: Cluster } = {};
+  let isInterrupted = false;
+  try {
+    await runCluster(plan, resolved, runtime, {
+      ...run,
+      record: (entry) => history.record(entry),
+      onStart(interpreter, cluster) {
+        Object.assign(started, { interpreter, cluster });
+        run.onStart(interpreter, cluster);
+      },
+    });
+    const { loadNs, hasProblem, hasSettled } = history;
+    if (loadNs === undefined || !history.isAtEnd || run.signal.aborted) return;
+    // They run once, after the sweep's last cluster.
+    if (history.hasHandedOver) return;
+    const { keepsGoing, timeLimitSeconds = Infinity } = resolved.sweep!;
+    await runFirstStartSteps({
+      plan,
+      resolved,
+      runtime,
+      run,
+      runCluster,
+      cluster: started.cluster!,
+      formingMs: Math.min(loadNs / nsPerMs, formingMsMax),
+      deadlineNs: run.originNs + loadNs + timeLimitSeconds * nsPerSecond,
+      hasFailed: !keepsGoing && (hasProblem || !hasSettled),
+      note: (name, value) => history.note(name, value),
+      showStep: (id) => started.interpreter!.showStep(id),
+    });
+    isInterrupted = run.signal.aborted;
+  } finally {
+    history.complete(isInterrupted);
+  }
+}
+
+/** Holds back the mark `done`, so that more marks can come before it. */
+class OpenHistory {
+  loadNs: number | undefined;
+  hasProblem = false;
+  hasSettled = false;
+  hasHandedOver = false;
+  readonly #append: LiveRun['record'];
+  /** `done`, and the marks of the cluster's stop, if there are any. */
+  readonly #held: Entry[] = [];
+  #added = 0;
+
+  constructor(append: LiveRun['record']) {
+    this.#append = append;
+  }
+
+  get isAtEnd(): boolean {
+    return this.#held.length > 0;
+  }
+
+  record(entry: Entry): void {
+    const mark = entry.process === phaseProcess ? entry.f : undefined;
+    if (mark === 'load') this.loadNs = entry.timeNs;
+    if (mark === 'sweep-handover') this.hasHandedOver = true;
+    if (mark === 'final-reads') this.hasSettled = true;
+    if (problemIn(entry) !== undefined) this.hasProblem = true;
+    if (mark === 'done' || this.isAtEnd) this.#held.push(entry);
+    else this.#append(entry);
+  }
+
+  /** It gets the time of `done`, so that no checker sees a period without progress. */
+  note(name: string, value: unknown): void {
+    const done = this.#held[0]!;
+    this.#append({ ...done, index: done.index + this.#added, f: name, value });
+    this.#added += 1;
+  }
+
+  complete(interrupted: boolean): void {
+    for (const entry of this.#held) {
+      const value =
+        interrupted && entry.f === 'done' ? { ...fields(entry.value), interrupted } : entry.value;
+      this.#append({ ...entry, index: entry.index + this.#added, value });
+    }
+  }
+}

@@ -1,0 +1,185 @@
+/** Starts a new cluster, crashes one node in its first start, and checks that it recovers. */
+import { appendFileSync, mkdirSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { present } from '../../../core/data/present.ts';
+import { DspError, firstFailure, messageOf } from '../../../core/errors.ts';
+import { isOwnBug } from '../../../core/host/own-bug.ts';
+import type { NodeId } from '../../../core/model/ids.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import { redactor } from '../../../redaction/current.ts';
+import type { FirstStartCrash, FirstStartPoint } from '../../../core/seams/first-start.ts';
+import type { Runtime } from '../../../core/seams/runtime.ts';
+import { nsPerMs, sleep } from '../../../core/time.ts';
+import type { LiveRun, RunCluster } from '../../../run/live-run-input.ts';
+import { outputsSince } from '../../../runtimes/error-line.ts';
+import { nodeFolder } from '../../../runtimes/nodes.ts';
+import type { ActiveRun } from '../../../run/phases/active-run.ts';
+import { setUp } from '../../../run/phases/set-up.ts';
+import type { ResolvedPlan } from '../../../run/plan/resolved-plan.ts';
+import { type CrashResult, firstStart, firstStartId } from '../../../run/sweeps/first-start-marks.ts';
+
+export interface CrashContext {
+  readonly plan: Plan;
+  readonly resolved: ResolvedPlan;
+  readonly runtime: Runtime;
+  readonly run: LiveRun;
+  readonly runCluster: RunCluster;
+  /** How long the run's own cluster took from its start to its first write. */
+  readonly formingMs: number;
+}
+
+type Crash = Pick<FirstStartCrash, 'node' | 'state'> & { readonly point: FirstStartPoint };
+
+const exitsMin = 3;
+/** A node that has exited must then respond for this long: it may listen before it reads. */
+const steadyMs = 1500;
+const pollMs = 100;
+
+export class CrashTrial {
+  readonly #context: CrashContext;
+  readonly #crash: Crash;
+  readonly #folder: string;
+  /** The time to reach the point, and again the time to work after it. */
+  readonly #limitMs: number;
+  readonly #ended = new AbortController();
+  #cancelLimit: (() => void) | undefined;
+  #crashed: { readonly state: string; readonly atNs: number; readonly loss: unknown } | undefined;
+  #exits = 0;
+  #lastExit: string | undefined;
+  #result: CrashResult | undefined;
+
+  constructor(context: CrashContext, crash: Crash) {
+    this.#context = context;
+    this.#crash = crash;
+    this.#folder = join(context.run.clusterOptions.runFolder, firstStart);
+    this.#limitMs = Math.max(10_000, Math.ceil(5 * context.formingMs));
+  }
+
+  /** Resolves when the cluster is gone. The result means nothing if the run was interrupted. */
+  async run(): Promise<CrashResult> {
+    mkdirSync(this.#folder);
+    // A late point may never come, so it is not awaited for long.
+    this.#restartLimit(this.#crash.point.isLate ? this.#context.formingMs + 2000 : this.#limitMs);
+    try {
+      const error = await this.#runCluster().then(
+        () => undefined,
+        (thrown: unknown) => this.#failureOfNode(firstFailure(thrown)),
+      );
+      const result = this.#giveUp(error);
+      if (result.outcome !== 'works') this.#keepOutput(result);
+      return result;
+    } finally {
+      this.#cancelLimit?.();
+      await rm(this.#folder, { recursive: true, force: true, maxRetries: 3 });
+    }
+  }
+
+  /** Throws a failure of dsp again, because it says nothing about the node. */
+  #failureOfNode(thrown: unknown): string {
+    const isOfDsp = thrown instanceof DspError ? thrown.code === 'harness' : isOwnBug(thrown);
+    const hasEnded = this.#result !== undefined || this.#context.run.signal.aborted;
+    if (isOfDsp && !hasEnded) throw thrown;
+    return messageOf(thrown);
+  }
+
+  #runCluster(): Promise<void> {
+    const { plan, resolved, runtime, run, runCluster } = this.#context;
+    const { patterns: _patterns, ...untraced } = plan;
+    // The peers wait for two starts of the node, and only the trial's own limit may end that.
+    const readyTimeoutMs = Math.max(plan.readyTimeoutMs, 2 * this.#limitMs);
+    const nemeses = resolved.nemeses.filter(({ family }) => family === 'crash-point');
+    const firstStartCrash: FirstStartCrash = {
+      ...this.#crash,
+      onCrash: (state, loss) => {
+        this.#crashed = { state, loss, atNs: runtime.clock.now() };
+        this.#restartLimit(this.#limitMs);
+      },
+      onExit: (how, error) => this.#onExit(error ?? how),
+    };
+    const { storage, imageFolderOf } = run.clusterOptions;
+    return runCluster({ ...untraced, readyTimeoutMs }, { ...resolved, nemeses }, runtime, {
+      originNs: runtime.clock.now(),
+      clusterOptions: {
+        runFolder: this.#folder,
+        keepDisks: false,
+        storage,
+        imageFolderOf,
+        firstStartCrash,
+      },
+      isPrepared: true,
+      program: run.program,
+      signal: AbortSignal.any([run.signal, this.#ended.signal]),
+      stopNow: run.stopNow,
+      record() {},
+      log() {},
+      onStart() {},
+      test: async (active) => {
+        await setUp(active);
+        await this.#untilSteady(active, this.#crash.node);
+        this.#end('works', undefined);
+      },
+    });
+  }
+
+  async #untilSteady(
+    { cluster: { nodes, clock }, signal }: ActiveRun,
+    node: NodeId,
+  ): Promise<void> {
+    for (;;) {
+      const exits = this.#exits;
+      await sleep(clock, (exits === 0 ? pollMs : steadyMs) * nsPerMs, signal);
+      if ((await nodes.status(node)) !== undefined && this.#exits === exits) return;
+    }
+  }
+
+  #onExit(error: string): void {
+    this.#exits += 1;
+    this.#lastExit = error;
+    // With other nodes, it may only be waiting for one of them.
+    const { plan, formingMs } = this.#context;
+    const isAlone = plan.roles === undefined && plan.nodes === 1;
+    if (this.#exits >= exitsMin && (isAlone || this.#msSinceCrash() > 2 * formingMs))
+      this.#end('exits', error);
+  }
+
+  #restartLimit(limitMs: number): void {
+    const { clock } = this.#context.runtime;
+    this.#cancelLimit?.();
+    this.#cancelLimit = clock.after(limitMs * nsPerMs, () => this.#giveUp(this.#lastExit));
+  }
+
+  #giveUp(error: string | undefined): CrashResult {
+    return this.#end(this.#crashed ? 'stalls' : 'not-reached', error);
+  }
+
+  /** Only the first outcome counts. */
+  #end(outcome: CrashResult['outcome'], error: string | undefined): CrashResult {
+    this.#result ??= {
+      outcome,
+      state: this.#crashed?.state ?? this.#crash.state,
+      seconds: Math.round(this.#msSinceCrash()) / 1000,
+      exits: this.#exits,
+      ...(this.#crashed && {
+        crashedNs: this.#crashed.atNs - this.#context.run.originNs,
+        loss: this.#crashed.loss,
+      }),
+      ...present({ error: error && redactor().text(error) }),
+    };
+    this.#ended.abort(new Error('the trial has ended'));
+    return this.#result;
+  }
+
+  #msSinceCrash(): number {
+    return this.#crashed ? (this.#context.runtime.clock.now() - this.#crashed.atNs) / nsPerMs : 0;
+  }
+
+  #keepOutput({ state }: CrashResult): void {
+    const { node, point } = this.#crash;
+    const outputs = outputsSince(nodeFolder(this.#folder, node), { stderr: 0, stdout: 0 });
+    appendFileSync(
+      join(nodeFolder(this.#context.run.clusterOptions.runFolder, node), `${firstStart}.log`),
+      [`--- ${firstStartId(point)}, ${state}`, ...outputs, ''].join('\n'),
+    );
+  }
+}

@@ -1,0 +1,68 @@
+/** The steps for a role that declares `membership`. Any other role lists them as not tried. */
+import { memberChangeFamily } from '../../../../nemeses/member-change/nemesis.ts';
+import { missingCapabilities } from '../../../runtimes/capabilities.ts';
+import type { Scenario } from '../script.ts';
+import { survivesOneLoss } from '../../planner/catalogue.ts';
+import { ChangeStep } from './change-step.ts';
+import { replaceFollower, shrinkAtLoneLeader, splitWithRemoved } from './scripts.ts';
+
+const whyNot: NonNullable<Scenario['whyNot']> = (role, { plan, resolved }) => {
+  const { system, runtime, nemeses } = resolved;
+  const membership = system.roles[role.name]?.membership;
+  if (membership === undefined) return 'changes of members need a declared membership';
+  if (runtime.isVirtual) return 'it needs real nodes';
+  if (nemeses.some(({ family, custom }) => custom && family === memberChangeFamily))
+    return 'a custom nemesis has the same name';
+  const canReplace = missingCapabilities(runtime, system, ['nodes.replace']).length === 0;
+  if (membership.disk === 'empty' && !canReplace)
+    return `the runtime ${plan.runtime} cannot replace a member`;
+  return undefined;
+};
+
+const common = {
+  name: memberChangeFamily,
+  group: 'membership',
+  needsLeader: true,
+  appliesTo: (role, { resolved }) =>
+    role.hasPeers && survivesOneLoss(role) && resolved.system.leaderless !== true,
+  whyNot,
+} satisfies Partial<Scenario>;
+
+/** With the removed nodes, a majority of the former members is away. */
+const killsAfterRemoval = ['leader', 'majority'].map((target) => ({ family: 'kill', target }));
+
+/** The first shows that `remove` works, so that a refusal counts in the second. */
+export const membershipScenarios: readonly Scenario[] = [
+  {
+    ...common,
+    target: 'follower',
+    condition: 'a follower is removed while it is cut off, and then the leader is killed',
+    faults: [{ family: 'partition', target: 'one' }, ...killsAfterRemoval],
+    run: ({ controls, role }) => new ChangeStep(controls, role).run(replaceFollower),
+  },
+  {
+    ...common,
+    target: 'leader',
+    condition: 'a leader that is cut off is asked to remove the others, replaced and killed',
+    faults: [
+      { family: 'partition', target: 'leader-alone' },
+      { family: 'kill', target: 'leader' },
+    ],
+    run: ({ controls, role }) => new ChangeStep(controls, role).run(shrinkAtLoneLeader),
+  },
+  {
+    ...common,
+    target: 'minority',
+    condition: 'a write is accepted while two removed nodes are cut off with a minority',
+    faults: [{ family: 'partition', target: 'leader-in-minority' }, ...killsAfterRemoval],
+    whyNot(role, run) {
+      const why = whyNot(role, run);
+      if (why !== undefined) return why;
+      // A new member of etcd starts only if its command lists exactly the current members.
+      if (run.resolved.system.roles[role.name]!.membership!.disk === 'empty')
+        return 'members that return with an empty disk are removed one at a time';
+      return role.nodes.length < 5 ? 'it needs 5 nodes' : undefined;
+    },
+    run: ({ controls, role }) => new ChangeStep(controls, role).run(splitWithRemoved),
+  },
+];

@@ -1,0 +1,50 @@
+/**
+ * A node announces that it leaves, and stops. Unlike after a crash, the others count one member
+ * less, and every key must still be found.
+ */
+import { counted } from '../../../../checkers/claims/shown.ts';
+import { fields } from '../../../core/data/fields.ts';
+import { evidenceOf } from '../../../core/faults/evidence.ts';
+import { survivesOneLoss } from '../../planner/catalogue.ts';
+import { exceptNodes } from '../elections/stage.ts';
+import type { Scenario } from '../script.ts';
+import { follows } from './declared.ts';
+import { patternsOfFamily } from './families.ts';
+
+export const leave: Scenario = {
+  name: 'leave',
+  target: 'one',
+  group: 'ownership',
+  condition: 'a write is accepted after a node has left the cluster',
+  faults: [
+    { family: 'membership', target: 'one' },
+    { family: 'kill', target: 'follower' },
+  ],
+  appliesTo: (role, run) =>
+    survivesOneLoss(role) &&
+    role.servesClients &&
+    run.resolved.system.offers.includes('leave-cluster') &&
+    follows(role, run, patternsOfFamily.membership),
+  async run({ cluster, until, controls, role }) {
+    const { environment, timings, traffic } = controls;
+    const { order, scope } = await controls.membersOf(role);
+    const node = exceptNodes(order, ...environment.withoutClients)[0]!;
+    const { value } = await controls.start('membership', {
+      target: 'one',
+      ...scope,
+      order: [node],
+    });
+    const window = traffic.fromNow();
+    await until.elapsed(Math.max(timings.outageSeconds(role), environment.outageSecondsMin));
+    const writes = window.writesAcceptedElsewhere([node]);
+    await cluster.heal('membership');
+    const response = String(fields(evidenceOf(value).struck?.[node])['leave']);
+    if (response !== 'answered')
+      return controls.notReached(`${node} was asked to leave: ${response}`);
+    if (writes === 0) return controls.notReached(`no write was accepted without ${node}`);
+    controls.observe(
+      'scenario',
+      `${node} left, and the others accepted ${counted(writes, 'write')}`,
+    );
+  },
+};

@@ -1,0 +1,41 @@
+/**
+ * One clock is wrong by a fraction of a second. A node notices a jump of a minute, or passes it on
+ * with its next message. A small error only makes it wait too briefly.
+ */
+import { counted } from '../../../../checkers/claims/shown.ts';
+import { survivesOneLoss } from '../../planner/catalogue.ts';
+import { exceptNodes } from '../elections/stage.ts';
+import type { Scenario } from '../script.ts';
+import { follows } from './declared.ts';
+import { inRounds } from './rounds.ts';
+
+/** Around the bounds that stores commonly assume. */
+const offsetsMs = [-50, -200, -450, 50, 200, 450];
+const skewSeconds = 1;
+
+export const smallSkew: Scenario = {
+  name: 'small-skew',
+  target: 'one',
+  group: 'timestamps',
+  condition: 'clients ask a node whose clock is wrong by less than a second',
+  faults: [{ family: 'clock', target: 'one' }],
+  // The pattern guarantees nothing unless most clocks are right.
+  appliesTo: (role, run) =>
+    survivesOneLoss(role) && role.servesClients && follows(role, run, ['clock-bound-wait']),
+  async run({ cluster, until, controls, role }) {
+    const { order, scope } = await controls.membersOf(role);
+    const serving = exceptNodes(order, ...controls.environment.withoutClients);
+    let requests = 0;
+    await inRounds(controls, offsetsMs.length, async (round) => {
+      const node = serving[round % serving.length]!;
+      const skew = { mode: 'offset', offsetMs: offsetsMs[round] };
+      await cluster.inject('clock', { target: 'one', ...scope, order: [node], ...skew });
+      const { requestsAt } = controls.traffic.fromNow();
+      await until.elapsed(skewSeconds);
+      requests += requestsAt.get(node) ?? 0;
+      await cluster.heal('clock');
+    });
+    if (requests === 0) return controls.notReached('no client asked a node with clock skew');
+    controls.observe('scenario', `nodes with clock skew got ${counted(requests, 'request')}`);
+  },
+};

@@ -1,0 +1,128 @@
+/**
+ * Decides which faults the storm may combine. It takes them from the steps that the sweep can run
+ * one at a time, so it has the same limits of privileges, roles and `sweep.skip`.
+ *
+ * Overlapping faults can add up to one that the user has skipped. In a store that keeps its data in
+ * memory, cut off n3, let n1 and n2 accept a write, and restart n2 and then n1: only one node was
+ * ever down, and the write is gone. So a skipped crash confines all faults to a few followers, and
+ * skipping one target of another fault leaves out its other targets too.
+ */
+import type { PartitionShapeName } from '../../../../nemeses/partition-shapes.ts';
+import { declaredRolesIn } from '../../../core/model/seen-traffic.ts';
+import type { RoleNodes } from '../../../core/model/topology.ts';
+import { skippedByOption } from '../../../run/plan/sweep-settings.ts';
+import type { ClusterStep } from '../../planner/step.ts';
+import type { BackgroundKind, StormFault, StormRole } from './storm-fault.ts';
+
+type WhyNot = (step: ClusterStep) => string | undefined;
+
+/** Describes the steps of a role and its parts. Without a target, it covers all targets. */
+interface RoleSteps {
+  readonly skips: (fault: ClusterStep['fault'], target?: string) => boolean;
+  /** At least one can run, and none is skipped. */
+  readonly allows: (fault: ClusterStep['fault'], target?: string) => boolean;
+  readonly shapes: readonly PartitionShapeName[];
+}
+
+/**
+ * Adds the storm before the steps that change the cluster for good. After them it would test the
+ * next version, or be blamed for a stale address, and would not repeat with `sweep.only`.
+ */
+export function withStorm(steps: readonly ClusterStep[], whyNot: WhyNot): ClusterStep[] {
+  if (!steps.some(({ fault }) => fault === 'kill')) return [...steps];
+  const index = steps.findIndex(({ fault }) => fault === 'new-address' || fault === 'upgrade');
+  const storm: ClusterStep = { ...stormOf(steps, whyNot), observes: 'faults-overlap' };
+  return steps.toSpliced(index < 0 ? steps.length : index, 0, storm);
+}
+
+function stormOf(steps: readonly ClusterStep[], whyNot: WhyNot): StormFault {
+  const kills = steps.filter(({ fault }) => fault === 'kill');
+  const all = [...new Map(kills.map(({ role }) => [role!.name, role!])).values()];
+  // The parts of a joint role hold copies of the same data, so they share one allowance.
+  const isPart = ({ name }: RoleNodes): boolean =>
+    all.some((other) => other.name !== name && declaredRolesIn(other.name).includes(name));
+  const roles = all
+    .filter((role) => !isPart(role))
+    .map((role) => allowanceOf(role, stepsOf(role, steps, whyNot)));
+  const actions = steps.flatMap((step) =>
+    step.fault === 'action' && step.variant === 'kill' && whyNot(step) === undefined
+      ? [step.family]
+      : [],
+  );
+  const reasons = kills.map(whyNot).filter((why) => why !== undefined);
+  const whyNoCrash = reasons.includes(skippedByOption) ? skippedByOption : reasons[0];
+  return {
+    fault: 'storm',
+    roles,
+    // An action chooses its own nodes, so it cannot be confined.
+    actions: roles.every(({ reach }) => reach === 'all') ? actions : [],
+    whyNot: roles.some(({ reach }) => reach !== 'none') ? undefined : whyNoCrash,
+  };
+}
+
+function stepsOf({ name }: RoleNodes, steps: readonly ClusterStep[], whyNot: WhyNot): RoleSteps {
+  const names = new Set([name, ...declaredRolesIn(name)]);
+  const own = steps.filter(({ role }) => role && names.has(role.name));
+  const reasonsOf = (fault: ClusterStep['fault'], target?: string): (string | undefined)[] =>
+    own
+      .filter((step) => step.fault === fault)
+      .filter((step) => target === undefined || ('target' in step && step.target === target))
+      .map(whyNot);
+  const skips: RoleSteps['skips'] = (fault, target) =>
+    reasonsOf(fault, target).includes(skippedByOption);
+  return {
+    skips,
+    allows: (fault, target) =>
+      reasonsOf(fault, target).includes(undefined) && !skips(fault, target),
+    shapes: own.flatMap((step) =>
+      step.fault === 'partition' && whyNot(step) === undefined ? [step.target] : [],
+    ),
+  };
+}
+
+function allowanceOf(role: RoleNodes, steps: RoleSteps): StormRole {
+  const reach = reachOf(role, steps);
+  const isFree = reach === 'all';
+  return {
+    role,
+    reach,
+    crashes: isFree && steps.allows('power-loss') ? ['kill', 'power-loss'] : ['kill'],
+    // The commands of a running cluster take too long to interrupt a start.
+    killsStarts: !role.external && steps.allows('kill-again', isFree ? undefined : 'follower'),
+    shapes: shapesOf(isFree, steps),
+    background: backgroundOf(isFree, steps),
+  };
+}
+
+function reachOf(role: RoleNodes, { allows, skips }: RoleSteps): StormRole['reach'] {
+  // A follower of a joint role may belong to any part.
+  if (declaredRolesIn(role.name).length > 1 && skips('kill')) return 'none';
+  // A `start` command may wait for a quorum, and its failure would end the run.
+  if (role.external && allows('kill', 'follower')) return 'one';
+  const needsItsLeader = skips('kill', 'leader') || skips('kill-successor');
+  if (allows('kill') && !needsItsLeader) return 'all';
+  if (!allows('kill', 'follower')) return 'none';
+  return allows('kill', 'majority') && !needsItsLeader && role.nodes.length > 2
+    ? 'majority'
+    : 'one';
+}
+
+function shapesOf(isFree: boolean, { skips, shapes }: RoleSteps): readonly PartitionShapeName[] {
+  if (isFree && !skips('partition')) return shapes;
+  // Amid crashes, any node may be the leader by the time it is cut off.
+  if (isFree && skips('partition', 'leader-alone')) return [];
+  return shapes.filter((shape) => shape === 'one');
+}
+
+function backgroundOf(isFree: boolean, { allows }: RoleSteps): BackgroundKind[] {
+  const candidates: readonly [BackgroundKind, boolean][] = [
+    ['pause', isFree && allows('pause')],
+    ['slow-disk', isFree && allows('slow-crash')],
+    // Healing a jump is a jump in the other direction.
+    ['clock', allows('clock-ahead') && allows('clock-back')],
+    ['slow-peers', isFree && allows('slow-link', 'peers')],
+    ['flaky-peers', isFree && allows('flaky-link', 'peers')],
+    ['slow-clients', allows('slow-link', 'clients')],
+  ];
+  return candidates.filter(([, isAllowed]) => isAllowed).map(([kind]) => kind);
+}
