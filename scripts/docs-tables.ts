@@ -9,10 +9,13 @@ import { patterns } from '../nodes/patterns/registry.ts';
 import type { Pattern } from '../src/core/seams/pattern.ts';
 import type { BugTrigger } from '../src/core/seams/system.ts';
 import { nodeEvents, type EventLabels } from '../src/core/model/trace.ts';
+import { serviceCatalogue } from '../src/services/sweep/catalogue.ts';
+import { clusterCatalogue } from '../src/sweep/cluster/catalogue.ts';
 import { readApplications } from './applications/manifest.ts';
 import { defectsTable, passesTable } from './applications/tables.ts';
 import { highlights, trackRecord } from './examples/track-record.ts';
 import { shippedPages } from './reference/pages.ts';
+import { stepFamiliesTable } from './tables/sweep-steps.ts';
 import { callsTable } from './tables/calls.ts';
 import { code, codes, codesOrDash, type Row } from './tables/cells.ts';
 import { aimFieldsTable, faultFieldsTable } from './tables/fault-fields.ts';
@@ -71,6 +74,8 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
   partitionShapes: partitionShapesTable,
   aimFields: aimFieldsTable,
   faultFields: faultFieldsTable,
+  clusterSteps: () => stepFamiliesTable(clusterCatalogue),
+  serviceSteps: () => stepFamiliesTable(serviceCatalogue),
   calls: callsTable,
   applicationDefects: () => defectsTable(readApplications()),
   applicationPasses: () => passesTable(readApplications()),

@@ -251,6 +251,11 @@ const banned: readonly {
     except: /\.(test|fixture)\.ts$|^src\/wire\/protocols\//,
   },
   {
+    what: 'a wait of a step that ignores its timeout: use `until`, `requireWrites` or `lastUntil`',
+    pattern: /^\s*(?:if .*\) |else )?await [\w.#]*controls\.waitFor/,
+    in: /^src\/(services\/)?sweep\//,
+  },
+  {
     what: 'a default export',
     pattern: /^export default /,
     in: /^(src|nodes|workloads|checkers|nemeses)\//,

@@ -102,7 +102,8 @@ export class EffectJudge {
     const step = this.#steps.at(-1)!;
     const lost = this.#ledger.add(census.locations, {
       isOverdue: (id) => calmIds.has(id),
-      stoppedServer: step.fault === 'kill' || step.fault === 'restart' ? step.target : undefined,
+      stoppedServer:
+        step.fault.startsWith('kill') || step.fault === 'restart' ? step.target : undefined,
     });
     for (const id of lost) this.#lostIn.set(id, step);
     for (const source of census.reads ?? []) this.#sources.set(source.id, source);

@@ -8,20 +8,27 @@ import type { Entry, Key } from '../core/history/entry.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { StepStates } from '../core/model/sweep.ts';
 import type { RoleNodes } from '../core/model/topology.ts';
-import { type Random, seededRandom } from '../core/random.ts';
+import { seededRandom, type Random } from '../core/random.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../core/time.ts';
 import { CrashWrites } from './audit/crash-writes.ts';
 import { SweepDriver } from './driver.ts';
 import type { LoadPace, StepEnvironment } from './environment.ts';
+import type { StepSpec } from './step-spec.ts';
+import type { PointFault } from './steps/points/point-fault.ts';
 import { TriedStates } from './steps/points/tried-states.ts';
-import type { ClusterStep, Condition, PointStep } from './planner/step.ts';
-import { Timings } from './timings.ts';
+import type { TimedFault } from './timed-fault.ts';
+import { Timings, type StepRecovery } from './timings.ts';
 import { ClientTraffic } from './traffic.ts';
+import { Unreached } from './unreached.ts';
 
 const defaultPollMs = 50;
 /** For a condition that only reads counters, and so asks no node. */
 const counterPollMs = 10;
+/**
+ * `loadFor` expects half of the rate, up to this much, and stretches its time by at most so much.
+ */
+const expectedLoad = { opsPerSecMax: 100, stretchMax: 10 };
 
 /** The members of a role at the moment. */
 export interface RoleMembers {
@@ -35,12 +42,14 @@ export interface RoleMembers {
 /** What has happened in the current step. */
 interface StepRecord {
   readonly writesBefore: number;
-  /** The conditions that were seen, each with its evidence in words. */
-  readonly observed: Map<Condition, string>;
+  /** The evidence that its condition was met. */
+  observed?: string;
   readonly crashed: Set<NodeId>;
   /** Why it has not tested what it is meant to. */
   missed?: string;
   isUnreached?: true;
+  /** Another attempt would not get further. */
+  isFinal?: true;
   /** For the audit: keys that a scenario wrote, and a node that may have diverged. */
   readonly keys: Key[];
   suspect?: NodeId;
@@ -54,26 +63,37 @@ export class StepControls {
   readonly timings: Timings;
   readonly crashWrites: CrashWrites;
   triedStates: TriedStates;
-  record: StepRecord = { writesBefore: 0, observed: new Map(), crashed: new Set(), keys: [] };
+  record: StepRecord = { writesBefore: 0, crashed: new Set(), keys: [] };
   /** Whether the sweep has seen a problem at which it stops. */
   mustStop = (): boolean => false;
   /** Written keys, as an audit would choose them; none if the workload cannot read them. */
   sampleKeys = (): readonly Key[] => [];
   /** Between the faults of one step: waits for recovery, and resolves with whether to go on. */
-  checkpoint: (upTo: 'recovery' | 'audit', innerStep?: ClusterStep) => Promise<boolean> =
-    async () => true;
+  checkpoint: (upTo: 'recovery' | 'audit', innerStep?: StepSpec) => Promise<boolean> = async () =>
+    true;
   /** Performs a step by its id, as a part of a scenario. */
   runStep: (id: string, options?: { readonly optional?: boolean }) => Promise<void> =
     async () => {};
+  /** Injects and heals one fault. A service replaces this, to shape its load around the fault. */
+  underFault = async ({ family, value, seconds, isLong }: TimedFault): Promise<void> => {
+    await this.start(family, value);
+    if (isLong) this.lull();
+    await this.lastUntil(() => this.mustStop(), seconds);
+    this.calmDown();
+    await this.stop(family);
+  };
   /** No fault has started or ended since the last checkpoint with an audit. */
   isAudited = false;
   /** These teach the sweep its points. `onSurge` resolves with whether it wants a longer one. */
   onSurge: (seconds: number) => Promise<boolean> = async () => false;
-  onRecovery: (crash: PointStep) => Promise<void> = async () => {};
+  onRecovery: (crash: PointFault) => Promise<void> = async () => {};
   /** Rejects when the load ends. */
   readonly #interrupted: Promise<never>;
   #random: Random;
   #pace: LoadPace = 'usual';
+  /** The nemeses that the current step has declared. */
+  #declared: readonly string[] = [];
+  #slowestRecovery: StepRecovery | undefined;
   readonly #activeFamilies = new Set<string>();
   /** By id, how often a step has run as a part of a scenario. */
   readonly #innerRuns = new Map<string, number>();
@@ -83,13 +103,13 @@ export class StepControls {
 
   /** `operations` are those of the workload. The caller runs `driver`, which emits them. */
   constructor(environment: StepEnvironment, operations: Generator) {
-    const { seed, signal, placement, threads, listeners, provesSteps, workload } = environment;
+    const { seed, signal, placement, threads, listeners, workload } = environment;
     this.environment = environment;
     this.#random = seededRandom(seed);
     this.triedStates = new TriedStates(environment.depth);
     this.timings = new Timings(environment);
     this.traffic = new ClientTraffic((process) => placement.nodeOf(process % threads));
-    this.crashWrites = new CrashWrites(provesSteps ? workload : {});
+    this.crashWrites = new CrashWrites(workload);
     this.driver = new SweepDriver(operations, seededRandom(seed).fork('pace'), (operation) =>
       this.crashWrites.replace(operation),
     );
@@ -105,11 +125,11 @@ export class StepControls {
   }
 
   /** Each step draws from its own stream, so it picks the same nodes when it runs alone. */
-  beginStep(id: string): void {
+  beginStep(id: string, declared: readonly string[]): void {
+    this.#declared = declared;
     this.#random = seededRandom(this.environment.seed).fork(`sweep/${id}`);
     this.record = {
       writesBefore: this.traffic.writes,
-      observed: new Map(),
       crashed: new Set(),
       keys: [],
     };
@@ -125,7 +145,7 @@ export class StepControls {
     const { record, triedStates, random } = this;
     const runs = this.#innerRuns.get(id) ?? 0;
     this.#innerRuns.set(id, runs + 1);
-    this.beginStep(runs === 0 ? id : `${id}/${runs}`);
+    this.beginStep(runs === 0 ? id : `${id}/${runs}`, this.#declared);
     this.triedStates = new TriedStates(this.environment.depth);
     try {
       await perform();
@@ -135,6 +155,26 @@ export class StepControls {
       this.triedStates = triedStates;
       this.#random = random;
     }
+  }
+
+  /** Allows further nemeses until it is disposed, for the faults of an audit. */
+  declare(families: readonly string[]): Disposable {
+    const before = this.#declared;
+    this.#declared = [...before, ...families];
+    return { [Symbol.dispose]: () => void (this.#declared = before) };
+  }
+
+  noteRecovery(recovery: StepRecovery): void {
+    this.timings.noteRecovery(recovery.seconds);
+    if (recovery.seconds > (this.#slowestRecovery?.seconds ?? 0)) this.#slowestRecovery = recovery;
+  }
+
+  /** The slowest recovery since the last call, if it exceeded the default bound. */
+  takeSlowRecovery(): StepRecovery | undefined {
+    const { isBoundFixed, recoveryBoundSeconds } = this.environment;
+    const slowest = this.#slowestRecovery;
+    this.#slowestRecovery = undefined;
+    return !isBoundFixed && slowest && slowest.seconds > recoveryBoundSeconds ? slowest : undefined;
   }
 
   /** The stream of the current step. */
@@ -191,8 +231,8 @@ export class StepControls {
     return this.#startSeconds.get(family);
   }
 
-  observe(condition: Condition, evidence: string): void {
-    this.record.observed.set(condition, evidence);
+  observe(evidence: string): void {
+    this.record.observed = evidence;
   }
 
   miss(why: string): void {
@@ -200,7 +240,8 @@ export class StepControls {
   }
 
   /** For a situation that a correct design may rule out. The run lists it, but does not warn. */
-  notReached(why: string): void {
+  notReached(why: string, { isFinal = false } = {}): void {
+    if (isFinal) this.record.isFinal = true;
     if (this.record.missed === undefined) this.record.isUnreached = true;
     this.miss(why);
   }
@@ -229,12 +270,16 @@ export class StepControls {
     return () => (clock.now() - beganNs) / nsPerSecond;
   }
 
+  unlessInterrupted<Result>(promise: Promise<Result>): Promise<Result> {
+    return Promise.race([promise, this.#interrupted]);
+  }
+
   wait(seconds: number): Promise<void> {
     const { clock, signal } = this.environment;
     return sleep(clock, Math.max(0, seconds) * nsPerSecond, signal);
   }
 
-  /** Resolves with whether the condition became true in time. */
+  /** Resolves with whether the condition became true in time. The caller must act on that. */
   async waitFor(
     condition: () => boolean | Promise<boolean>,
     secondsMax: number,
@@ -250,16 +295,78 @@ export class StepControls {
     return true;
   }
 
-  /** Waits for this many more accepted writes. */
-  waitForWrites(count: number, secondsMax: number): Promise<boolean> {
-    const wanted = this.traffic.writes + count;
-    return this.waitFor(() => this.traffic.writes >= wanted, secondsMax);
+  /** A timeout ends the step as not reached, with `event` in its reason. */
+  async until(
+    event: string,
+    hasHappened: () => boolean | Promise<boolean>,
+    secondsMax: number,
+    pollMs?: number,
+  ): Promise<void> {
+    if (!(await this.waitFor(hasHappened, secondsMax, pollMs)))
+      throw new Unreached(`waited ${Math.round(secondsMax)} s in vain until ${event}`);
+  }
+
+  /** Lets the present state last this long. It may end early, but nothing has to happen. */
+  async lastUntil(
+    mayEnd: () => boolean | Promise<boolean>,
+    seconds: number,
+    pollMs?: number,
+  ): Promise<void> {
+    await this.waitFor(mayEnd, seconds, pollMs);
+  }
+
+  /**
+   * Lets the load do the work of this many seconds. A busy host needs longer for as many
+   * operations, and gets that time while they succeed.
+   */
+  async loadFor(seconds: number, mayEnd = (): boolean => false, pollMs?: number): Promise<void> {
+    const { traffic, driver, environment } = this;
+    const opsPerSec = Math.min(driver.rateOpsPerSec / 2 || Infinity, expectedLoad.opsPerSecMax);
+    const wanted = traffic.completions + Math.floor(opsPerSec * seconds);
+    const isDone = (): boolean =>
+      mayEnd() || traffic.completions >= wanted || !environment.isRealTime;
+    let { successes } = traffic;
+    await this.lastUntil(mayEnd, seconds, pollMs);
+    for (
+      let stretch = 1;
+      stretch < expectedLoad.stretchMax && traffic.successes > successes;
+      stretch++
+    ) {
+      successes = traffic.successes;
+      if (await this.waitFor(isDone, seconds, pollMs)) return;
+    }
+  }
+
+  /** Resolves with whether this many more writes were accepted, each within `secondsMax`. */
+  async waitForWrites(count: number, secondsMax: number): Promise<boolean> {
+    const { traffic } = this;
+    // Some workloads only read.
+    const wanted = traffic.writes === 0 ? 0 : traffic.writes + count;
+    while (traffic.writes < wanted) {
+      const before = traffic.writes;
+      await this.lastUntil(() => traffic.writes > before || this.mustStop(), secondsMax);
+      if (traffic.writes === before) return false;
+    }
+    return true;
+  }
+
+  /** Like `waitForWrites`, but a timeout makes the step a miss. Its script may still clean up. */
+  async requireWrites(count: number): Promise<boolean> {
+    const secondsMax = this.timings.restartSecondsMax();
+    if (await this.waitForWrites(count, secondsMax)) return true;
+    if (!this.mustStop()) this.notReached(`no write was accepted for ${Math.round(secondsMax)} s`);
+    return false;
+  }
+
+  /** Holds the load until its writes have ended, which the interpreter's timeout ensures. */
+  holdLoad(): Promise<void> {
+    this.driver.isHeld = true;
+    return this.until('no write was open', () => !this.traffic.hasOpenWrites, Infinity, 2);
   }
 
   async membersOf(role: RoleNodes): Promise<RoleMembers> {
     const leader = await this.environment.leaderOf(role);
-    const { presumesLeader, placement } = this.environment;
-    const presumed = presumesLeader ? placement.presumedLeader() : undefined;
+    const presumed = this.environment.placement.presumedLeader();
     const last = leader ?? role.nodes.find((node) => node === presumed);
     const followers = this.#random.shuffle(role.nodes).filter((node) => node !== last);
     return {
@@ -271,8 +378,10 @@ export class StepControls {
 
   #perform(family: string, f: 'start' | 'stop', value: object | null): Promise<Entry> {
     this.environment.signal.throwIfAborted();
+    if (f === 'start' && !(this.#declared.includes(family) && this.environment.canInject(family)))
+      throw new Error(`a step may not inject ${family}: it is undeclared, skipped or impossible`);
     this.isAudited = false;
-    return Promise.race([this.driver.perform(family, f, value), this.#interrupted]);
+    return this.unlessInterrupted(this.driver.perform(family, f, value));
   }
 
   #noteStart(family: string, completion: Entry): void {

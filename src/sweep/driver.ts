@@ -1,14 +1,14 @@
 /**
- * The generator of a cluster's sweep. It runs the workload without a break from the first step to
- * the last, and between its operations emits those that the steps and audits request. So a
- * step can be an ordinary async function, and the checkers see an ordinary load.
+ * The generator of a sweep. It runs the workload, and between its operations emits those that the
+ * steps and audits request. So a step can be an ordinary async function, and the checkers see an
+ * ordinary load.
  *
  * Unlike other generators it has state, which is safe only because it is the outermost one: the
  * interpreter invokes every operation that it returns.
  */
 import { onClients } from '../core/generator/on-threads.ts';
 import { done, earliest, nothing, operationStep, pending } from '../core/generator/step.ts';
-import { type Entry, nemesisProcess } from '../core/history/entry.ts';
+import { isClient, nemesisProcess, type Entry } from '../core/history/entry.ts';
 import type { Random } from '../core/random.ts';
 import type {
   Generator,
@@ -47,6 +47,9 @@ export class SweepDriver implements Generator {
   readonly #waiting: DriverRequest[] = [];
   readonly #invoked = new Map<ThreadId, DriverRequest>();
   #hasEnded = false;
+  #openOperations = 0;
+  /** Present during `play`. */
+  #endPlay: (() => void) | undefined;
 
   constructor(operations: Generator, random: Random, replace: Replace) {
     this.#load = onClients(operations);
@@ -59,6 +62,23 @@ export class SweepDriver implements Generator {
     return new Promise((onCompletion) => {
       this.#waiting.push({ operation: { f, value, thread: nemesisProcess(family) }, onCompletion });
     });
+  }
+
+  /** Runs `load` at its own pace instead of the workload, until its operations have ended. */
+  play(load: Generator): Promise<void> {
+    const usual = this.#load;
+    this.#load = load;
+    return new Promise((resolve) => {
+      this.#endPlay = () => {
+        this.#load = usual;
+        this.#endPlay = undefined;
+        resolve();
+      };
+    });
+  }
+
+  begin(): void {
+    this.#hasEnded = false;
   }
 
   end(): void {
@@ -82,6 +102,7 @@ export class SweepDriver implements Generator {
   update(context: GeneratorContext, entry: Entry): Generator {
     const thread = context.threadOf(entry.process)!;
     const request = this.#invoked.get(thread);
+    if (isClient(entry.process)) this.#openOperations += entry.type === 'invoke' ? 1 : -1;
     // The workload's generator sees only its own operations.
     if (request === undefined) this.#load = this.#load.update(context, entry);
     else if (entry.type !== 'invoke') {
@@ -99,12 +120,16 @@ export class SweepDriver implements Generator {
     const step = this.#load.step(context);
     if (step.kind !== 'operation') {
       this.#load = step.kind === 'done' ? nothing : step.next;
+      if (step.kind === 'done' && this.#openOperations === 0) this.#endPlay?.();
       return pollAt(step.kind === 'pending' ? step.untilNs : undefined);
     }
     // The workload's generator is pure, so it offers an operation that is not due yet again.
-    if (timeNs < this.#dueNs && step.operation.atOnce !== true) return pollAt(this.#dueNs);
+    const isPaced = this.#endPlay === undefined;
+    if (isPaced && timeNs < this.#dueNs && step.operation.atOnce !== true)
+      return pollAt(this.#dueNs);
     this.#load = step.next;
-    this.#dueNs = Math.max(this.#dueNs, timeNs - latenessNsMax) + this.#drawIntervalNs();
+    if (isPaced)
+      this.#dueNs = Math.max(this.#dueNs, timeNs - latenessNsMax) + this.#drawIntervalNs();
     const operation = this.#replace(step.operation);
     return operation === undefined ? pollAt(this.#dueNs) : operationStep(operation, this);
   }

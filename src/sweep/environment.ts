@@ -11,6 +11,7 @@ import type { CountedDiskCall } from '../core/faults/crash-point.ts';
 import type { PointStates } from '../core/faults/point-states.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { NodeId } from '../core/model/ids.ts';
+import { hasFixedBound } from '../core/model/plan.ts';
 import { usesEnv } from '../core/model/roles.ts';
 import type { Leftover, SweepDepth } from '../core/model/sweep.ts';
 import { faultNodes, type RoleNodes } from '../core/model/topology.ts';
@@ -20,17 +21,17 @@ import type { Names } from '../core/seams/names.ts';
 import type { Nodes } from '../core/seams/runtime.ts';
 import type { NodeStatus } from '../core/seams/system.ts';
 import type { Workload } from '../core/seams/workload.ts';
-import { type Clock, nsPerSecond } from '../core/time.ts';
+import { nsPerSecond, type Clock } from '../core/time.ts';
 import type { ClientPlacement } from '../run/clients/placement.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import { faultTargets, workloadContext } from '../run/phases/generators.ts';
-import { stormSecondsOf } from '../run/plan/sweep-settings.ts';
-import { type BasicFault, rolesAllowing } from '../run/sweeps/skipped-faults.ts';
-import { type DamageEnvironment, damageEnvironmentOf } from './steps/damage/environment.ts';
-import { type SnapshotSenders, watchSnapshotSenders } from './snapshot-senders.ts';
+import { stormSecondsOf, sweepsCluster } from '../run/plan/sweep-settings.ts';
+import { rolesAllowing, type BasicFault } from '../run/sweeps/skipped-faults.ts';
+import { scenarioEnvironmentOf, type ScenarioEnvironment } from './context/environment.ts';
 import { isSkipped } from './planner/skip.ts';
-import type { ClusterStep } from './planner/step.ts';
-import { type ScenarioEnvironment, scenarioEnvironmentOf } from './context/environment.ts';
+import { watchSnapshotSenders, type SnapshotSenders } from './snapshot-senders.ts';
+import type { StepSpec } from './step-spec.ts';
+import { damageEnvironmentOf, type DamageEnvironment } from './steps/damage/environment.ts';
 
 export type LoadPace = 'lull' | 'usual' | 'surge';
 
@@ -39,12 +40,11 @@ export interface StepEnvironment extends ScenarioEnvironment {
   /** Aborts when the load ends. */
   readonly signal: AbortSignal;
   readonly seed: string;
-  /** Off for plans of older versions, whose steps wait for fixed times and audit nothing. */
-  readonly provesSteps: boolean;
-  readonly comparesClaims: boolean;
-  readonly presumesLeader: boolean;
-  readonly needsFirstWrite: boolean;
-  /** Waits cost time here. A simulation takes no shortcuts, so that its recorded runs replay. */
+  /**
+   * A role without a status may still have a leader with a lease. A service's instances have none.
+   */
+  readonly awaitsHiddenLeaders: boolean;
+  /** Waits cost time here, and the host's speed matters. */
   readonly isRealTime?: boolean;
   readonly snapshotSenders?: SnapshotSenders;
   readonly hasRoles: boolean;
@@ -57,6 +57,8 @@ export interface StepEnvironment extends ScenarioEnvironment {
   /** Called with every entry of the history. */
   readonly listeners: Set<(entry: Entry) => void>;
   readonly recoveryBoundSeconds: number;
+  /** The user has set that bound, so no measurement extends it. */
+  readonly isBoundFixed: boolean;
   readonly operationTimeoutSeconds: number;
   /** How long a node must stay down for the workload to judge that. */
   readonly outageSecondsMin: number;
@@ -64,8 +66,8 @@ export interface StepEnvironment extends ScenarioEnvironment {
   readonly leaseSeconds?: number | undefined;
   /** How long the system may stall, if it declares that. */
   readonly stallSecondsMax: number | undefined;
-  /** The storm begins no round after this time. */
-  readonly stormSeconds: number;
+  /** The storm begins no round after this time. Without one, it counts its rounds. */
+  readonly stormSeconds: number | undefined;
   /** The nodes that faults may target. */
   readonly faultNodes: readonly NodeId[];
   readonly faultRoles: readonly RoleNodes[];
@@ -85,7 +87,7 @@ export interface StepEnvironment extends ScenarioEnvironment {
   shortenTimeout(timeoutMs: number): Disposable;
   readonly depth: SweepDepth;
   /** False if the user has skipped it. */
-  allowsStep(step: ClusterStep): boolean;
+  allowsStep(step: StepSpec): boolean;
   /** These two need the nemesis `crash-point`. */
   diskCalls(nodes: readonly NodeId[]): Promise<readonly CountedDiskCall[]>;
   pointStates(): Promise<readonly PointStates[]>;
@@ -121,7 +123,12 @@ export interface NamingEnvironment {
 const surgeRate = { real: 2000, virtual: 300 };
 const lullRate = 20;
 
-export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironment {
+/** A scenario may use the nemeses `usualFamilies` without naming them. */
+export function environmentOf(
+  run: ActiveRun,
+  signal: AbortSignal,
+  usualFamilies: readonly string[],
+): StepEnvironment {
   const { plan, resolved, cluster, events } = run;
   const { options } = workloadContext(plan, resolved, 'load');
   const { skip = [] } = resolved.sweep!;
@@ -135,10 +142,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     clock: cluster.clock,
     signal,
     seed: plan.seed,
-    provesSteps: run.rules.provesSteps,
-    comparesClaims: run.rules.comparesClaims,
-    presumesLeader: run.rules.presumesLeader,
-    needsFirstWrite: run.rules.needsFirstWrite,
+    awaitsHiddenLeaders: sweepsCluster(resolved.workload),
     ...(!run.isVirtual && { isRealTime: true, snapshotSenders: watchSnapshotSenders(run) }),
     hasRoles: plan.roles !== undefined,
     threads: plan.concurrency,
@@ -146,6 +150,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
     workload: resolved.workload,
     listeners: run.listeners,
     recoveryBoundSeconds: plan.recoveryBoundSeconds,
+    isBoundFixed: hasFixedBound(plan),
     operationTimeoutSeconds: plan.operationTimeoutMs / 1000,
     outageSecondsMin: resolved.workload.outageSecondsMin?.(options) ?? 0,
     leaseSeconds: Number(options['lease-ms']) / 1000 || undefined,
@@ -176,7 +181,7 @@ export function environmentOf(run: ActiveRun, signal: AbortSignal): StepEnvironm
       return { [Symbol.dispose]: () => interpreter.setOperationTimeout(plan.operationTimeoutMs) };
     },
     ...diskEnvironmentOf(run),
-    ...scenarioEnvironmentOf(run),
+    ...scenarioEnvironmentOf(run, usualFamilies),
     startSeconds() {
       const durationsNs = (cluster.nodes.restarts?.() ?? []).map((each) =>
         each.readyNs === undefined ? each.firstStartNs : each.readyNs - each.launchedNs,
@@ -213,9 +218,9 @@ type DiskEnvironment = Pick<
   'depth' | 'allowsStep' | 'diskCalls' | 'pointStates' | 'diskHitsOf'
 >;
 
-const diskEnvironmentOf = ({ cluster, plan, resolved }: ActiveRun): DiskEnvironment => ({
+const diskEnvironmentOf = ({ cluster, resolved }: ActiveRun): DiskEnvironment => ({
   depth: resolved.sweep!.depth,
-  allowsStep: (step) => !isSkipped(step, resolved.sweep!.skip ?? [], plan, cluster.topology.roles),
+  allowsStep: (step) => !isSkipped(step, { resolved, topology: cluster.topology }),
   diskCalls: async (nodes) => [...(await diskCallsOf(cluster, nodes)).values()],
   async pointStates() {
     const nodes = faultNodes(cluster.topology);

@@ -2,14 +2,14 @@
  * What a sweep has learned on one real cluster, for the one that replaces it. A simulated cluster
  * must follow from its plan alone, so it gets none of this.
  */
+import type { Step } from './step.ts';
 import type { PointKnowledge } from './steps/points/learned-points.ts';
-import type { ClusterStep } from './planner/step.ts';
 import type { Timings } from './timings.ts';
 
 /** Empty in the first cluster. Each one that hands over fills it. */
-export interface SweepMemory {
+interface SweepMemory {
   /** The steps that were left. A fresh cluster may not show the files or calls that led to them. */
-  steps?: readonly ClusterStep[];
+  steps?: readonly Step[];
   points?: PointKnowledge | undefined;
   timings?: Timings;
 }

@@ -1,22 +1,24 @@
 import { expect, test } from 'vitest';
-import { type Entry, isClient, isNemesis } from '../core/history/entry.ts';
+import { isClient, isNemesis, type Entry } from '../core/history/entry.ts';
 import { fail } from '../core/seams/client.ts';
-import { type LeaderKnowledge, stepsOfRole, upgradeStep } from './planner/catalogue.ts';
-import { stepNameOf } from './planner/names.ts';
+import { LastingFault } from './cluster/lasting-fault.ts';
+import { performStep, requireCondition, requireWrite } from './perform.ts';
+import { stepNamed } from './planner/system.fixture.ts';
+import type { LeaderKnowledge } from './planner/system.ts';
+import { nemesesOf } from './step-spec.ts';
 import { role, ToyCluster, type ToyOptions } from './toy-cluster.fixture.ts';
-import { performStep, requireCondition } from './perform.ts';
 
 /** Runs the steps, and returns what happened in the last one. */
 async function run(ids: string[], options: ToyOptions = {}, leadership: LeaderKnowledge = 'named') {
   const cluster = new ToyCluster(options);
-  const all = stepsOfRole(role, leadership);
   await cluster.run(async (controls) => {
     for (const id of ids) {
-      const step = all.find((each) => stepNameOf(each, {}).id === id)!;
-      controls.beginStep(id);
+      const step = stepNamed(id, { hasLeader: () => leadership === 'named' });
+      controls.beginStep(id, nemesesOf(step));
       await performStep(controls, step);
       await controls.wait(3);
-      await requireCondition(controls, step);
+      await requireWrite(controls);
+      requireCondition(controls, step);
     }
   });
   const { history, controls } = cluster;
@@ -25,7 +27,7 @@ async function run(ids: string[], options: ToyOptions = {}, leadership: LeaderKn
     history.slice(from, to).filter(({ process }) => isClient(process));
   return {
     missed: controls.record.missed,
-    observed: [...controls.record.observed.values()].join(),
+    observed: controls.record.observed,
     seconds: (stop!.timeNs - start!.timeNs) / 1e9,
     before: between(0, start!.index),
     during: between(start!.index, stop!.index),
@@ -78,10 +80,10 @@ test('two clients find the new leader, but cannot ask the old one too', async ()
   expect(missed).toMatch(/but no client asked n1 after that$/);
 });
 
-test('a script that does not observe its condition cannot pass', async () => {
+test('a script that does not observe its condition cannot pass', () => {
   const cluster = new ToyCluster();
-  await cluster.run((controls) => requireCondition(controls, upgradeStep(role)));
-  expect(cluster.controls.record.missed).toMatch(/^it was not seen that .* the next version$/);
+  requireCondition(cluster.controls, stepNamed('kill:leader'));
+  expect(cluster.controls.record.missed).toMatch(/^it was not seen that .* is down$/);
 });
 
 test.each([
@@ -128,3 +130,69 @@ test('a step misses if writes were sent, and none has ever been accepted', async
     f === 'write' ? fail('no-leader') : undefined;
   expect((await run(['pause:follower'], { respond })).missed).toBe('no write succeeded');
 });
+
+test('a failover beyond the default bound is awaited, and later faults outlast it', async () => {
+  const options = { electionSeconds: 30, isBoundFixed: false };
+  expect((await run(['partition:leader-alone'], options)).missed).toBeUndefined();
+  expect((await run(['kill:leader', 'pause:follower'], options)).seconds).toBeCloseTo(45, 0);
+  const bounded = await run(['partition:leader-alone'], { ...options, isBoundFixed: true });
+  expect(bounded.missed).toBe('no other node took over from n1');
+});
+
+test('without a bound, a role gets 90 s to fail over, once', async () => {
+  const options = { electionSeconds: Infinity, isBoundFixed: false };
+  expect((await run(['pause:leader'], options)).seconds).toBeCloseTo(90, 0);
+  expect((await run(['pause:leader', 'kill:leader'], options)).seconds).toBeCloseTo(2, 0);
+});
+
+test('a cut lasts until a read at the old leader has ended', async () => {
+  const { during } = await run(['partition:leader-alone']);
+  const write = during.find((entry) => isAcceptedWrite(entry) && entry.node === 'n3')!;
+  const atOld = during.filter(
+    ({ process, index }) => index > write.index && Number(process) % 6 === 3,
+  );
+  expect(atOld.map(({ type }) => type).join()).toContain('invoke,info');
+});
+
+test('a step cannot inject a fault that it has not declared', async () => {
+  const { controls } = new ToyCluster();
+  controls.beginStep('pause:all', ['pause']);
+  await expect(controls.start('kill', {})).rejects.toThrow('may not inject kill');
+});
+
+test('a wait in vain ends the step with its reason, and heals its faults', async () => {
+  const { record, activeFamilies } = await new ToyCluster().run(async (controls) => {
+    await performStep(controls, {
+      async run() {
+        await controls.start('pause', { target: 'all', order: role.nodes });
+        await controls.until('a write was accepted', () => false, 3);
+      },
+    });
+    return controls;
+  });
+  expect(record.missed).toBe('waited 3 s in vain until a write was accepted');
+  expect(activeFamilies).toEqual([]);
+});
+
+test.each([
+  ['restart:all pause:all kill:all slow-link:peers', true, 3],
+  ['restart:all clock-ahead:leader', true, 1],
+  ['longer-log:leader', true, 0],
+  ['restart:all', false, 0],
+])(
+  'before %s, a wrong clock that may last (%s) stays for %i steps',
+  async (ids, mayLast, count) => {
+    const steps = ['clock-back:leader', ...ids.split(' ')].map((id) => stepNamed(id));
+    const owners = await new ToyCluster().run(async (controls) => {
+      const lasting = new LastingFault(controls, mayLast);
+      const seen: (string | undefined)[] = [];
+      await controls.start('clock', { order: [] });
+      for (const [index, step] of steps.entries()) {
+        await lasting.afterScript(step, steps[index + 1]);
+        seen.push(lasting.stepId);
+      }
+      return seen.filter((id) => id !== undefined);
+    });
+    expect(owners).toEqual(Array.from({ length: count }, () => 'clock-back:leader'));
+  },
+);

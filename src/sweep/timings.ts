@@ -1,4 +1,5 @@
-/** Derives the waits of a sweep from how long its cluster takes to start and to elect a leader. */
+/** Derives the waits of a sweep from how long its system takes to start, fail over and recover. */
+import { patienceSeconds } from '../core/model/plan.ts';
 import type { RoleNodes } from '../core/model/topology.ts';
 import type { StepEnvironment } from './environment.ts';
 
@@ -6,31 +7,62 @@ import type { StepEnvironment } from './environment.ts';
 const outageSecondsMin = 2;
 /** Election timeouts are random, commonly up to twice their minimum. */
 const electionMargin = 1.5;
+/** Failovers up to this long cost no repetitions. It is far above what a busy host adds. */
+const quickFailoverSeconds = 10;
+
+export interface StepRecovery {
+  readonly seconds: number;
+  /** The nodes that were the last to work again. */
+  readonly nodes: readonly string[];
+}
+
+interface Failover {
+  readonly seconds: number;
+  /** The leader's connections stayed open. After a kill, peers may not wait for its lease. */
+  readonly isSilent: boolean;
+}
+
+type Bounds = Pick<StepEnvironment, 'recoveryBoundSeconds' | 'isBoundFixed' | 'startSeconds'>;
 
 export class Timings {
   /** The roles whose followers were seen to refuse all votes while they have a leader. */
   readonly loyalRoles = new Set<string>();
   /** The roles that replaced their leader neither in an earlier step nor for a scenario. */
   readonly rolesWithoutElection = new Set<string>();
-  readonly #environment: StepEnvironment;
-  /** By role, the seconds from each loss of a leader until the nodes named another. */
-  readonly #elections = new Map<string, number[]>();
+  readonly #bounds: Bounds;
   readonly #quickestElections = new Map<string, number>();
-  readonly #rolesWithoutFailover = new Set<string>();
+  #failovers = new Map<string, readonly Failover[]>();
+  #rolesWithoutFailover = new Set<string>();
+  /** The roles whose leader has stayed throughout a cut that it may survive. */
+  #rolesWithLastingLeader = new Set<string>();
+  #slowestRecovery = 0;
 
-  constructor(environment: StepEnvironment) {
-    this.#environment = environment;
+  constructor(bounds: Bounds) {
+    this.#bounds = bounds;
   }
 
   /** Takes over the measurements of the cluster that this one replaces. */
   inherit(earlier: Timings): void {
-    for (const [role, seconds] of earlier.#elections) this.#elections.set(role, seconds);
-    for (const role of earlier.#rolesWithoutFailover) this.#rolesWithoutFailover.add(role);
+    this.#failovers = earlier.#failovers;
+    this.#rolesWithoutFailover = earlier.#rolesWithoutFailover;
+    this.#rolesWithLastingLeader = earlier.#rolesWithLastingLeader;
+    this.#slowestRecovery = earlier.#slowestRecovery;
   }
 
-  noteElection({ name }: RoleNodes, seconds: number): void {
-    if (this.#environment.provesSteps)
-      this.#elections.set(name, [...(this.#elections.get(name) ?? []), seconds]);
+  noteFailover({ name }: RoleNodes, failover: Failover): void {
+    this.#failovers.set(name, [...(this.#failovers.get(name) ?? []), failover]);
+  }
+
+  noteNoFailover({ name }: RoleNodes): void {
+    this.#rolesWithoutFailover.add(name);
+  }
+
+  noteLastingLeader({ name }: RoleNodes): void {
+    this.#rolesWithLastingLeader.add(name);
+  }
+
+  noteRecovery(seconds: number): void {
+    this.#slowestRecovery = Math.max(this.#slowestRecovery, seconds);
   }
 
   /** Only scenarios measure this. Other steps begin to count after the probes of their cut. */
@@ -45,42 +77,73 @@ export class Timings {
     return this.#quickestElections.get(name);
   }
 
-  noteNoFailover({ name }: RoleNodes): void {
-    this.#rolesWithoutFailover.add(name);
-  }
-
   /** False if the role has lost its leader, and has never replaced one. */
   mayFailOver({ name }: RoleNodes): boolean {
-    return this.#elections.has(name) || !this.#rolesWithoutFailover.has(name);
+    return this.#failovers.has(name) || !this.#rolesWithoutFailover.has(name);
   }
 
   /** How long a fault must last for the role's nodes to react to it. */
   outageSeconds({ name }: RoleNodes): number {
-    const sorted = (this.#elections.get(name) ?? []).toSorted((a, b) => a - b);
-    const median = sorted[sorted.length >> 1] ?? 0;
-    const { recoveryBoundSeconds } = this.#environment;
-    return Math.max(outageSecondsMin, Math.min(electionMargin * median, recoveryBoundSeconds));
+    const seconds = electionMargin * this.#usualFailover(name);
+    return Math.max(outageSecondsMin, Math.min(seconds, this.#patience(seconds)));
   }
 
-  /** How long to wait for a failover. The whole bound is spent in vain at most once per role. */
-  failoverSecondsMax(role: RoleNodes): number {
-    if (!this.#rolesWithoutFailover.has(role.name)) return this.#environment.recoveryBoundSeconds;
-    const slowest = Math.max(0, ...(this.#elections.get(role.name) ?? []));
-    return Math.max(outageSecondsMin, 2 * slowest);
+  /** How long to wait for a failover. The whole patience is spent in vain at most once per role. */
+  failoverSecondsMax({ name }: RoleNodes): number {
+    const measured = Math.max(outageSecondsMin, 3 * this.#slowestFailover(name));
+    const patience = this.#patience(measured);
+    return this.#rolesWithoutFailover.has(name) ? Math.min(measured, patience) : patience;
   }
 
-  /** How long to wait for a failover that a fault may or may not cause. */
+  /** How long to wait for a failover that a cut or a pause may or may not cause. */
   electionSecondsMax(role: RoleNodes): number {
-    const elections = this.#elections.get(role.name);
-    const boundSeconds = this.failoverSecondsMax(role);
-    if (elections === undefined) return boundSeconds;
-    return Math.min(boundSeconds, Math.max(outageSecondsMin, 2 * Math.max(...elections)));
+    const { name } = role;
+    const isKnown =
+      this.#rolesWithLastingLeader.has(name) ||
+      this.#failovers.get(name)?.some(({ isSilent }) => isSilent);
+    const measured = Math.max(outageSecondsMin, 2 * this.#slowestFailover(name));
+    return Math.min(this.failoverSecondsMax(role), isKnown ? measured : Infinity);
   }
 
-  /** How long to wait for clients to be served by nodes that have just been restarted. */
+  /** How long a script waits for clients to be served by nodes that have just been restarted. */
   restartSecondsMax(): number {
-    const environment = this.#environment;
-    const startSeconds = environment.provesSteps ? environment.startSeconds() : 0;
-    return environment.recoveryBoundSeconds + startSeconds;
+    const { recoveryBoundSeconds, isBoundFixed } = this.#bounds;
+    const measured = isBoundFixed ? 0 : this.#expectedRecovery();
+    return Math.max(recoveryBoundSeconds, measured) + this.#bounds.startSeconds();
+  }
+
+  /** How long to wait before concluding that the system does not recover. */
+  recoverySecondsMax(): number {
+    return this.#patience(this.#expectedRecovery());
+  }
+
+  /** The factor by which long leases make each repetition of a fault dearer; at least 1. */
+  get slowness(): number {
+    const seconds = Array.from(this.#failovers.keys(), (name) => this.#usualFailover(name));
+    return Math.max(1, Math.ceil(Math.max(0, ...seconds) / quickFailoverSeconds));
+  }
+
+  #patience(measuredSeconds: number): number {
+    const { recoveryBoundSeconds, isBoundFixed } = this.#bounds;
+    return isBoundFixed ? recoveryBoundSeconds : Math.max(patienceSeconds, measuredSeconds);
+  }
+
+  #expectedRecovery(): number {
+    const failovers = Array.from(this.#failovers.keys(), (name) => this.#slowestFailover(name));
+    return 2 * Math.max(this.#slowestRecovery, ...failovers);
+  }
+
+  #slowestFailover(name: string): number {
+    return Math.max(0, ...(this.#failovers.get(name) ?? []).map(({ seconds }) => seconds));
+  }
+
+  /** The median of the silent failovers or of the others, whichever is longer. */
+  #usualFailover(name: string): number {
+    const kinds = Map.groupBy(this.#failovers.get(name) ?? [], ({ isSilent }) => isSilent);
+    const medians = Array.from(
+      kinds.values(),
+      (same) => same.toSorted((a, b) => a.seconds - b.seconds)[same.length >> 1]!.seconds,
+    );
+    return Math.max(0, ...medians);
   }
 }

@@ -20,11 +20,13 @@ import type { StepEnvironment } from './environment.ts';
 
 export const role = topologyOf({ nodes: 3 }).roles[0]!;
 const { nodes } = role;
+const toyNemeses = ['kill', 'pause', 'partition', 'unresolved-name', 'new-address', 'clock'];
 
 export interface ToyOptions {
   /** Infinite for a cluster without failover. */
   readonly electionSeconds?: number;
   readonly followersServeReads?: boolean;
+  readonly isBoundFixed?: boolean;
   readonly hasStatus?: boolean;
   readonly threads?: number;
   readonly naming?: StepEnvironment['naming'];
@@ -55,6 +57,7 @@ export class ToyCluster {
     const context = { random: seededRandom('1'), concurrency: environment.threads, options: {} };
     const operations = register.generator({ ...context, lacks: ['compare-and-set'] });
     this.controls = new StepControls(environment, operations);
+    this.controls.declare(toyNemeses);
   }
 
   /** Runs the script beside the load, after a calm second. */
@@ -63,7 +66,7 @@ export class ToyCluster {
     const { placement, listeners, threads } = controls.environment;
     const interpreter = openInterpreter({
       clientThreads: threads,
-      nemeses: ['kill', 'pause', 'partition', 'unresolved-name', 'new-address'],
+      nemeses: toyNemeses,
       clock: this.#clock,
       originNs: 0,
       operationTimeoutMs: 2000,
@@ -92,16 +95,14 @@ export class ToyCluster {
       clock: this.#clock,
       signal: new AbortController().signal,
       seed: '1',
-      provesSteps: true,
-      comparesClaims: true,
-      presumesLeader: true,
-      needsFirstWrite: true,
+      awaitsHiddenLeaders: true,
       hasRoles: false,
       threads,
       placement: new ClientPlacement({ nodes, threads, mayMove: true, dividing }),
       workload: register,
       listeners: new Set(),
       recoveryBoundSeconds: 10,
+      isBoundFixed: this.#options.isBoundFixed ?? true,
       operationTimeoutSeconds: 2,
       outageSecondsMin: 0,
       stateOf: async () => 'running',

@@ -20,6 +20,9 @@ export class TrafficWindow {
 export class ClientTraffic {
   /** The accepted writes of the whole sweep. */
   writes = 0;
+  /** The same for all operations that have ended, and for those that succeeded. */
+  completions = 0;
+  successes = 0;
   hasReads = false;
   hasSentWrites = false;
   readonly #nodeOf: (process: number) => NodeId;
@@ -45,6 +48,12 @@ export class ClientTraffic {
     ).length;
   }
 
+  /** Returns a function that says whether all operations that are open now have ended. */
+  watchOpen(): () => boolean {
+    const later = this.fromNow();
+    return () => this.#open.values().every((windows) => windows.includes(later));
+  }
+
   fromNow(): TrafficWindow {
     const window = new TrafficWindow();
     this.#windows = [...this.#windows, window];
@@ -61,6 +70,8 @@ export class ClientTraffic {
     const node = entry.node ?? this.#nodeOf(process);
     const isWrite = !isRead(operationKindOf(entry));
     if (type === 'invoke') return this.#noteRequest(process, node, isWrite);
+    this.completions += 1;
+    if (type === 'ok') this.successes += 1;
     if (type === 'ok' && isWrite) this.writes += 1;
     if (type === 'ok' && this.#writing.has(process)) {
       for (const window of this.#open.get(process) ?? []) increment(window.acceptedWritesAt, node);

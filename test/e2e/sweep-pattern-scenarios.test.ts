@@ -32,9 +32,10 @@ const bugOfStep: Readonly<Record<string, string>> = {
 /** The demo's client sends a waiting write again, which usually makes the wrong response true. */
 const knownMiss = 'waiting-writes:leader';
 
-test.each(patternScenarios.map(({ name, target }) => `${name}:${target}`))(
+test.each(patternScenarios.map(({ name }) => name))(
   '%s finds its bug unless it is the known miss, and is passed without it',
-  async (id) => {
+  async (kind) => {
+    const id = Object.keys(bugOfStep).find((each) => each.startsWith(`${kind}:`))!;
     const bug = bugOfStep[id]!;
     const step = `${sweep} --option sweep.only=${id}`;
     const broken = await dsp(`${step} --bug ${bug}`);

@@ -14,7 +14,7 @@ import { type SweepMarks, sweepName } from '../../core/model/sweep.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import { sweepOnly } from '../../run/plan/sweep-settings.ts';
-import { giveUp } from '../../services/sweep/steps-faults.ts';
+import { giveUp } from '../../services/sweep/steps.ts';
 
 /** Lets delayed clients finish their schedule. */
 const spareSeconds = 5;

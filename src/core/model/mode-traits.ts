@@ -7,9 +7,9 @@
  * testing `plan.sweep` or `plan.explore`. How each mode is planned, run and judged is in
  * `src/run/modes`.
  */
-import type { Plan, PlannedExploration } from './plan.ts';
+import { hasFixedBound, patienceSeconds, type Plan, type PlannedExploration } from './plan.ts';
 import { rulesOf } from './rules.ts';
-import { type DerivedSetting, sweepKeepGoing } from './sweep.ts';
+import { sweepKeepGoing, type DerivedSetting } from './sweep.ts';
 import type { PlannedTraffic } from './traffic.ts';
 
 export type ModeName = 'random' | 'sweep' | 'exploration';
@@ -83,11 +83,12 @@ export const loadSecondsMaxOf = (plan: Plan): number =>
 
 /** A step that breaks its cluster is followed by further waits in vain, and by a new start. */
 const stepSecondsOf = (plan: Plan): number =>
-  (replacesClusters(plan) ? 3 : 1) * (10 + plan.recoveryBoundSeconds);
+  (replacesClusters(plan) ? 3 : 1) *
+  (10 + (hasFixedBound(plan) ? plan.recoveryBoundSeconds : patienceSeconds));
 
 /** A replicated role has more steps, and a system without roles counts as one. */
 const stepsPerRole = ({ roles }: Plan): number =>
-  (roles?.some(({ replicated }) => replicated) ?? true) ? 60 : 10;
+  (roles?.some(({ replicated }) => replicated) ?? true) ? 60 : 20;
 
 const randomTraits = (plan: Plan): ModeTraits => ({
   hasPlannedLoad: true,

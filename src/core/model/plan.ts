@@ -152,5 +152,15 @@ export const slowStartSecondsOf = (plan: Plan): number =>
 
 export const defaultRecoveryBoundSeconds = 20;
 
+/** How long a sweep waits for a failover or a recovery, unless the user has set the bound. */
+export const patienceSeconds = 90;
+
+export const hasFixedBound = ({
+  recoveryBoundSeconds,
+  given,
+}: Pick<Plan, 'recoveryBoundSeconds' | 'given'>): boolean =>
+  recoveryBoundSeconds !== defaultRecoveryBoundSeconds ||
+  given?.settings.includes('recoveryBoundSeconds') === true;
+
 /** How long a saturated service may work off its backlog after the recovery bound. */
 export const drainSecondsMax = 180;

@@ -1,9 +1,8 @@
 /** Selects the nemeses that the steps of a sweep may use: all of its catalogue that work here. */
 import { memberChangeNemesis } from '../../../nemeses/member-change/nemesis.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { rulesOf } from '../../core/model/rules.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
-import { hasNameFaults, missingCapabilities } from '../../runtimes/capabilities.ts';
+import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { unreachable, withinReach } from '../external/reach.ts';
 import { modeOfRun } from '../modes/registry.ts';
 import { allNemesesOf, builtIn, type Definitions } from './definitions.ts';
@@ -17,19 +16,16 @@ export function sweepNemeses(
   plan: Pick<Plan, 'rules' | 'given'>,
 ): Pick<ResolvedPlan, 'nemeses' | 'unsweptNemeses'> {
   const { system, workload, runtime } = swept;
-  const rules = rulesOf(plan);
   // Custom nemeses run the user's commands, which are not written for the built-in systems.
   const isBuiltIn = builtIn.systems[system.name] === definitions.systems[system.name];
   const ofSystem = isBuiltIn && !swept.sweep?.isOneScenario ? builtIn : definitions;
   const catalogue = modeOfRun({}, swept).planning.catalogue?.(swept, ofSystem, plan) ?? [];
   const nemeses = catalogue
-    .filter(({ family }) => family !== 'upgrade' || rules.provesSteps)
-    .filter((nemesis) => rules.followsTraffic || !hasNameFaults(nemesis))
     .filter(({ needs }) => missingCapabilities(runtime, system, needs).length === 0)
     .filter((nemesis) => suitsWorkload(nemesis, workload) && !unreachable(nemesis, system))
     .filter((nemesis) => whyInapplicable(nemesis, system) === undefined)
     .map((nemesis) => withinReach(nemesis, system));
-  if (rules.patternScenarios && changesMembers(swept, nemeses)) nemeses.push(memberChangeNemesis);
+  if (changesMembers(swept, nemeses)) nemeses.push(memberChangeNemesis);
   const unsweptNemeses = Object.values(allNemesesOf(ofSystem))
     .filter((nemesis) => nemesis.custom !== undefined && !unreachable(nemesis, system))
     .map(({ family }) => family)

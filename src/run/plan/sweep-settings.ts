@@ -42,7 +42,7 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly keepsGoing: boolean;
   /** Present if earlier clusters have run some of the steps. */
   readonly continued?: Continuation | undefined;
-  /** How many of a cluster's points and states are tried. */
+  /** How many steps, points and states are tried. */
   readonly depth: SweepDepth;
 }
 
@@ -51,7 +51,7 @@ export const sweepSkip = 'sweep.skip';
 export const sweepDepth = 'sweep.depth';
 export const sweepSurvives = 'sweep.survives';
 const sweepStormSeconds = 'sweep.storm-seconds';
-const defaultStormSeconds = { real: 15, virtual: 90 };
+const virtualStormSeconds = 90;
 const stormSecondsMax = 86_400;
 
 /** Why a step that `sweep.skip` names is not tried. */
@@ -73,9 +73,10 @@ export const sweepEntry = {
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
     [sweepSurvives]: `the damage to one disk that a cluster must survive: ${survivableDamages.join(', ')} [as declared]`,
     [sweepKeepGoing]: 'true: continue after a violation, on a fresh cluster if need be [false]',
-    [sweepDepth]: `how many of a cluster's points and states to try: ${sweepDepths.join(', ')} [reduced]`,
+    [sweepDepth]:
+      'first: one step of each family; reduced: all steps, and the likeliest points; all: every point [reduced]',
     [sweepShard]: 'the part of the steps to run, such as 2/4, as --shard sets it [all]',
-    [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [${defaultStormSeconds.real}; simulated: ${defaultStormSeconds.virtual}]`,
+    [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [5 rounds; simulated: ${virtualStormSeconds}]`,
     ...diskModelOption,
   },
 };
@@ -134,10 +135,10 @@ export function validateSweep({ nemeses, options }: Plan): void {
     throw usageError(`option ${sweepDepth} is "${depth}"`, `one of ${sweepDepths.join(', ')}`);
 }
 
-/** Throws if the option is invalid. */
-export function stormSecondsOf(options: Plan['options'], isVirtual: boolean): number {
+/** Undefined if the storm counts rounds instead. Throws if the option is invalid. */
+export function stormSecondsOf(options: Plan['options'], isVirtual: boolean): number | undefined {
   const text = options[sweepStormSeconds];
-  if (text === undefined) return defaultStormSeconds[isVirtual ? 'virtual' : 'real'];
+  if (text === undefined) return isVirtual ? virtualStormSeconds : undefined;
   const seconds = Number(text);
   if (seconds >= 1 && seconds <= stormSecondsMax) return seconds;
   throw usageError(

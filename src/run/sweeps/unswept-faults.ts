@@ -1,15 +1,11 @@
 /** Lists the faults that a system declares, and for which its sweep has no step. */
-import type { Plan } from '../../core/model/plan.ts';
-import { rulesOf } from '../../core/model/rules.ts';
 import type { SweepMarks } from '../../core/model/sweep.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { sweepsCluster } from '../plan/sweep-settings.ts';
-import { scenarioStepName } from '../../core/model/scenarios.ts';
 
 type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
 
-export function unsweptFaults(plan: Plan, resolved: ResolvedPlan): UntriedSteps {
-  if (!rulesOf(plan).provesSteps) return [];
+export function unsweptFaults(resolved: ResolvedPlan): UntriedSteps {
   const { system, workload, runtime, unsweptNemeses = [] } = resolved;
   const faults: UntriedSteps[number][] = [];
   const list = (family: string, fault: string, why = 'the sweep has no such step'): void => {
@@ -28,17 +24,6 @@ export function unsweptFaults(plan: Plan, resolved: ResolvedPlan): UntriedSteps 
     if (runtime.isVirtual)
       faults.push({ id: family, fault: family, target: '', why: 'it needs real nodes' });
     else list(family, family);
-  }
-  const scenarios = sweepsCluster(workload) ? [] : (resolved.sweep?.scenarios ?? []);
-  for (const { name } of scenarios) {
-    const why = 'under a workload of actions, a scenario has a run of its own';
-    faults.push({
-      id: scenarioStepName(name).id,
-      fault: 'scenario',
-      target: name,
-      why,
-      flags: `--scenario ${name}`,
-    });
   }
   return faults;
 }

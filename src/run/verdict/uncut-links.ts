@@ -5,7 +5,8 @@ import { namesIn } from '../../core/faults/fault-aim.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
 import { notTested } from '../../core/findings/effect-notes.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
-import { type Entry, phaseProcess } from '../../core/history/entry.ts';
+import { phaseProcess, type Entry } from '../../core/history/entry.ts';
+import { clientsHost } from '../../core/model/ids.ts';
 import { linksUsed } from '../../core/model/seen-traffic.ts';
 
 /** The note's details have all of them. */
@@ -18,7 +19,8 @@ export function cutLinksIn(marks: readonly Entry[]): ReadonlySet<string> {
     .flatMap(({ family, evidence, start }) =>
       family === 'succession' ? cutInTerms(start.completion?.value) : (evidence.cut ?? []),
     );
-  return new Set(cuts);
+  // A cut of the clients does not test the nodes as a cluster.
+  return new Set(cuts.filter((link) => !link.split('→').includes(clientsHost)));
 }
 
 /** The evidence of a succession has a partition for each leader. */

@@ -1,6 +1,6 @@
 /**
  * Builds the generators for the steps of a sweep, a run that tries one fault at a time: a steady
- * load, short surges of concurrent actions, and the start and stop of one fault.
+ * load, and short surges of concurrent actions.
  *
  * A generator is normally an immutable value: `step` offers an operation together with the
  * generator that follows it. These share state instead: all take their actions from one sequence,
@@ -9,19 +9,16 @@
 import { any } from '../../core/generator/any.ts';
 import { eachThread } from '../../core/generator/each-thread.ts';
 import { limit } from '../../core/generator/limit.ts';
-import { onNemesis, onThreads } from '../../core/generator/on-threads.ts';
-import { once } from '../../core/generator/operations.ts';
+import { onThreads } from '../../core/generator/on-threads.ts';
 import { rate, stagger } from '../../core/generator/pace.ts';
-import { phases } from '../../core/generator/phases.ts';
 import { sequence } from '../../core/generator/sequence.ts';
 import { done, mapNext, nothing } from '../../core/generator/step.ts';
 import { sleep, timeLimit } from '../../core/generator/time-limit.ts';
 import { map } from '../../core/generator/transform.ts';
-import { type Entry, isClient, isNemesis, type Key } from '../../core/history/entry.ts';
+import { isClient, isNemesis, type Entry, type Key } from '../../core/history/entry.ts';
 import type { Random } from '../../core/random.ts';
 import type { Generator, Step } from '../../core/seams/generator.ts';
 import type { LoadSettings } from './calibration.ts';
-import type { Fault } from './steps-faults.ts';
 
 /** One reading action on one key. */
 export interface KeyRead {
@@ -98,30 +95,41 @@ export class SweepLoad {
     return timeLimit(seconds, any(this.#paced(settings), surge));
   }
 
+  /** The workload's actions on the threads that `clients` allows at the time. */
+  unpaced(clients: () => number): Generator {
+    return onThreads(
+      (thread) => typeof thread === 'number' && thread < clients(),
+      this.#actions,
+      'client',
+    );
+  }
+
   /**
-   * Injects the fault, with load until it has been healed. The fault begins during a surge: at the
-   * steady rate, a kill would often find no request in flight. `afterHealing` follows that load
-   * without waiting for its open actions.
+   * The load until the next fault has been healed. It calls `onDue` during a surge: at the steady
+   * rate, a kill would often find no request in flight. `afterHealing` follows that load without
+   * waiting for its open actions.
    */
-  around(
-    { family, value, seconds }: Fault,
-    settings: LoadSettings,
-    afterHealing?: Generator,
-  ): Generator {
+  around(onDue: () => void, settings: LoadSettings, afterHealing?: Generator): Generator {
     const completedBefore = this.#faultOperations;
     const hasStarted = () => this.#faultOperations > completedBefore;
     const hasHealed = () => this.#faultOperations > completedBefore + 1;
-    const start = once({ f: 'start', value });
-    const stop = once({ f: 'stop', value: null });
-    const fault = any(
-      onNemesis(family, phases(start, sleep(seconds), stop)),
-      until(hasStarted, this.#surge(settings, 6)),
-    );
+    const due: Generator = {
+      step() {
+        onDue();
+        return done;
+      },
+      update: () => due,
+    };
     const load = until(hasHealed, this.#paced(settings));
     // Beside the steady load: a pause, a short surge, then the fault while a second surge lasts.
     return any(
       afterHealing ? sequence([load, afterHealing]) : load,
-      sequence([sleep(leadSeconds), this.#surge(settings, 2), fault]),
+      sequence([
+        sleep(leadSeconds),
+        this.#surge(settings, 2),
+        due,
+        until(hasStarted, this.#surge(settings, 6)),
+      ]),
     );
   }
 

@@ -2,38 +2,31 @@
  * The mode of `--nemesis sweep` for a service: one fault at a time, on each role and link (ADR 31).
  * It has the phases and checkers of a random run, with another load.
  */
-import { nemeses } from '../../../nemeses/registry.ts';
 import { effectsChecker } from '../../core/model/effects.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import type { CheckerSpec } from '../../core/seams/checker.ts';
-import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
 import { clientNodes } from '../../core/model/topology.ts';
+import type { CheckerSpec } from '../../core/seams/checker.ts';
+import type { Mode } from '../../run/modes/mode.ts';
+import { randomMode } from '../../run/modes/random.ts';
 import type { ActiveRun, ClientSettings } from '../../run/phases/active-run.ts';
 import { beginLoad, type Load } from '../../run/phases/load.ts';
 import type { RunContext } from '../../run/phases/run-context.ts';
 import { testUnderFaults } from '../../run/phases/under-faults.ts';
-import { validateSweep } from '../../run/plan/sweep-settings.ts';
-import { validateShard } from '../../run/shards/refusals.ts';
-import { sweepJudging, sweepPlanning } from '../../run/sweeps/common-mode.ts';
+import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
+import { sweepJudging, sweepPlanning } from '../../sweep/mode.ts';
+import { untilAborted } from '../../sweep/perform.ts';
+import { sweptNemeses } from '../../sweep/planner/nemeses.ts';
+import { SweepRunner } from '../../sweep/runner.ts';
 import { firstTimeoutMs, threadCount } from './calibration.ts';
-import { sweepFamilies } from './steps-faults.ts';
-import { listSteps, validateSteps } from './steps.ts';
-import { Sweep } from './sweep.ts';
-import type { Mode } from '../../run/modes/mode.ts';
-import { randomMode } from '../../run/modes/random.ts';
+import { serviceCatalogue, serviceFamiliesOf } from './catalogue.ts';
+import { ServiceSubject } from './subject.ts';
 
 export const serviceSweepMode: Mode = {
   planning: {
-    ...sweepPlanning,
-    validate(plan, resolved) {
-      validateSweep(plan);
-      validateShard(plan, resolved);
-      validateSteps(plan, resolved);
-    },
-    listSteps,
+    ...sweepPlanning(serviceCatalogue),
     checks: sweepChecks,
-    catalogue: () => sweepFamilies.map((family) => nemeses[family]),
+    catalogue: (swept, definitions) => sweptNemeses(serviceFamiliesOf(swept), swept, definitions),
   },
   running: {
     controlsCluster: false,
@@ -76,17 +69,20 @@ function serviceClients({ resolved, cluster }: RunContext): ClientSettings {
 }
 
 function sweepLoadOf(run: ActiveRun): Load {
-  const sweep = new Sweep(run);
+  let subject: ServiceSubject | undefined;
   return {
     includesRecovery: true,
-    hasStopped: () => sweep.hasStopped,
+    hasStopped: () => subject?.hasStopped === true,
     async run() {
-      if (!run.isVirtual) await sweep.prepare();
-      // Holds (delays of database statements that provoke races) start off. Each step turns them on
-      // for as long as it needs them.
-      const { until, mark } = beginLoad(run, { holdsStatements: false });
-      run.interpreter.markPhase('load', mark);
-      await sweep.run(until);
+      await untilAborted(run.signal, async (signal) => {
+        subject = new ServiceSubject(run, signal);
+        await subject.prepare();
+        // Holds (delays of database statements that provoke races) start off. Each step turns them
+        // on for as long as it needs them.
+        const { until, mark } = beginLoad(run, { holdsStatements: false });
+        run.interpreter.markPhase('load', mark);
+        await new SweepRunner(run, subject).run(until);
+      });
       return run.loadWatch?.end();
     },
   };

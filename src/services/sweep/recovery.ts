@@ -6,19 +6,20 @@
  * The load may have used up what the service offers, such as seats or stock. Such a service is sold
  * out: it responds, but refuses. That counts as recovered.
  */
-import { isRefusal } from '../../../checkers/availability/error-classes.ts';
 import type { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
+import { isRefusal } from '../../../checkers/availability/error-classes.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { isSoldOut } from '../../../checkers/availability/sold-out.ts';
 import { map } from '../../core/generator/transform.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import type { Generator } from '../../core/seams/generator.ts';
-import { nsPerMs, nsPerSecond } from '../../core/time.ts';
+import { nsPerMs } from '../../core/time.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import { drainBacklog } from '../../run/phases/drain.ts';
 import { untilRestarted } from '../../run/phases/slow-starts.ts';
 import { recoveryTrials } from '../../run/phases/trials.ts';
+import type { StepRecovery } from '../../sweep/timings.ts';
 import type { SweepKeys } from './keys.ts';
 import { onFirstClients, until } from './load.ts';
 
@@ -26,7 +27,7 @@ import { onFirstClients, until } from './load.ts';
 const trialsBeforeSoldOut = 3;
 
 /**
- * Resolves to the seconds that recovery took since `healedNs`, or to undefined if it failed.
+ * Resolves to the recovery since `healedNs`, or to undefined if it failed.
  * `baseline` has what worked earlier, and so must work again. The trials avoid the retired `keys`.
  */
 export async function awaitRecovery(
@@ -35,7 +36,7 @@ export async function awaitRecovery(
   healedNs: number,
   shouldGiveUp: () => boolean,
   keys?: SweepKeys,
-): Promise<number | undefined> {
+): Promise<StepRecovery | undefined> {
   const { plan, cluster, interpreter, listeners, history, signal } = run;
   const { clock, nodes } = cluster;
 
@@ -91,7 +92,8 @@ export async function awaitRecovery(
   );
   interpreter.note('sweep-recovered', { threads, failedAt: nodesOfFailedThreads });
   const tookMs = Math.round((clock.now() - healedNs) / nsPerMs);
-  return hasRecovered ? (tookMs * nsPerMs) / nsPerSecond : undefined;
+  const last = run.clients.lastNodes.get(trialCounts.indexOf(Math.max(...trialCounts)));
+  return hasRecovered ? { seconds: tookMs / 1000, nodes: last ? [last] : [] } : undefined;
 }
 
 const onLiveKey = (trial: Generator, keys: SweepKeys): Generator =>

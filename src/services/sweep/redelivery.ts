@@ -3,10 +3,11 @@
  * target. If the fault interrupts a job, its effect appears only when the queue hands the job out
  * again.
  */
-import { defaultRecoveryBoundSeconds, type Plan } from '../../core/model/plan.ts';
+import { hasFixedBound, type Plan } from '../../core/model/plan.ts';
 import type { SweepStep } from '../../core/model/sweep.ts';
+import type { UsedLink } from '../../sweep/planner/system.ts';
+import type { StepSpec } from '../../sweep/step-spec.ts';
 import { isKeyValue } from '../../wire/protocols/registry.ts';
-import type { UsedLink } from './leaks/leaks.ts';
 
 /**
  * The wait if a job may have been interrupted. BullMQ hands out such a job again after its lock of
@@ -16,14 +17,14 @@ const redeliverySeconds = 100;
 
 /** Extends the default bound if the step may interrupt a job. A bound that the user set stays. */
 export function effectBoundSeconds(
-  { recoveryBoundSeconds: bound, given }: Pick<Plan, 'recoveryBoundSeconds' | 'given'>,
-  { target }: Pick<SweepStep, 'target'>,
+  plan: Pick<Plan, 'recoveryBoundSeconds' | 'given'>,
+  { name, role }: { readonly name: Pick<SweepStep, 'target'> } & Pick<StepSpec, 'role'>,
   links: readonly UsedLink[],
 ): number {
-  if (bound !== defaultRecoveryBoundSeconds || given?.settings.includes('recoveryBoundSeconds'))
-    return bound;
+  const bound = plan.recoveryBoundSeconds;
+  if (hasFixedBound(plan)) return bound;
   const mayInterruptJobs = links
     .filter(({ protocol, takesJobs }) => isKeyValue(protocol) && takesJobs)
-    .some(({ from, to }) => [from, to, `${from} → ${to}`].includes(target));
+    .some(({ from, to }) => [from, to, `${from} → ${to}`].includes(role?.name ?? name.target));
   return mayInterruptJobs ? redeliverySeconds : bound;
 }

@@ -1,6 +1,6 @@
 /** Decides how long the step `lease` of a sweep holds an owner, from the leases on a link. */
 import type { LeaseUse } from '../../core/seams/activity.ts';
-import type { Fault } from './steps-faults.ts';
+import type { TimedFault } from '../../sweep/timed-fault.ts';
 
 /** A longer lease would add too much to the time of a sweep. */
 const leaseSecondsMax = 15;
@@ -8,7 +8,7 @@ const leaseSecondsMax = 15;
 const marginSeconds = 1.5;
 
 export interface LeasePlan {
-  readonly fault: Fault;
+  readonly fault: TimedFault;
   /** Why the step runs only if `sweep.only` names it. */
   readonly whyOptional: string | undefined;
 }
@@ -20,10 +20,11 @@ export function leasePlanOf(leases: readonly LeaseUse[]): LeasePlan {
   const shortMs = durationsMs.filter((ms) => ms <= leaseSecondsMax * 1000);
   const leaseMsMax = shortMs.length > 0 ? Math.max(...shortMs) : Math.min(...durationsMs);
   const seconds = leaseMsMax / 1000;
-  const fault: Fault = {
+  const fault: TimedFault = {
     family: 'expired-lease',
     value: { leaseMsMax },
     seconds: seconds + marginSeconds,
+    needsContention: true,
   };
   if (shared.length === 0)
     return { fault, whyOptional: 'no two requests asked for the same lease' };

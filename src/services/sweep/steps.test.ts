@@ -1,16 +1,22 @@
 import { describe, expect, test } from 'vitest';
+import { projectFolder } from '../../compose/project/folder.fixture.ts';
 import { resolveWithFile, type TypedFlags } from '../../config/resolve.ts';
 import { settingsFromConfig } from '../../config/settings.ts';
-import { projectFolder } from '../../compose/project/folder.fixture.ts';
-import { topologyOf } from '../../core/model/topology.ts';
 import type { LeaseUse } from '../../core/seams/activity.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
-import { planSchema } from '../../store/plan-schema.ts';
 import { definitionsWith } from '../../run/plan/definitions.ts';
 import { makePlan, resolvePlan } from '../../run/plan/plan.ts';
 import { replayCommand } from '../../run/plan/replay.ts';
-import type { UsedLink } from './leaks/leaks.ts';
-import { stepsOf } from './steps.ts';
+import { planSchema } from '../../store/plan-schema.ts';
+import { plannedSteps } from '../../sweep/planner/plan-steps.ts';
+import { shareOf } from '../../sweep/planner/share.ts';
+import { idsOf } from '../../sweep/planner/system.fixture.ts';
+import { assumedSystem, type UsedLink } from '../../sweep/planner/system.ts';
+import { uncoveredBy } from '../../sweep/planner/uncovered.ts';
+import type { Step } from '../../sweep/step.ts';
+import type { TimedFault } from '../../sweep/timed-fault.ts';
+import { ToyCluster } from '../../sweep/toy-cluster.fixture.ts';
+import { serviceCatalogue, withLinks } from './catalogue.ts';
 
 // Containers can be planned on any host, and the processes of roles only on Linux.
 const config = (more: string): string => `
@@ -36,27 +42,51 @@ const used = [
   { from: 'api', to: 'auth', protocol: 'http', requests: 9, writes: 0 },
 ] as const;
 
+async function resolvedPlanOf(flags: TypedFlags, more: string) {
+  const folder = projectFolder({ 'dsp.config.mts': config(more) });
+  const loaded = await resolveWithFile({ flags, environment: {}, path: undefined, folder });
+  const definitions = definitionsWith(loaded.file);
+  const plan = makePlan(settingsFromConfig(loaded.config, loaded.given), definitions);
+  return { plan, resolved: resolvePlan(planSchema.parse(plan), definitions) };
+}
+
 async function planned(
   flags: TypedFlags = {},
   more = '',
   unavailable: Unavailable = {},
   links: readonly UsedLink[] = used,
 ) {
-  const folder = projectFolder({ 'dsp.config.mts': config(more) });
-  const loaded = await resolveWithFile({ flags, environment: {}, path: undefined, folder });
-  const definitions = definitionsWith(loaded.file);
-  const plan = makePlan(settingsFromConfig(loaded.config, loaded.given), definitions);
-  const resolved = resolvePlan(planSchema.parse(plan), definitions);
-  const { steps, notTried } = stepsOf(plan, resolved, topologyOf(plan), links, unavailable);
-  return { plan, sweep: resolved.sweep, steps, notTried, ids: steps.map(({ step }) => step.id) };
+  const { plan, resolved } = await resolvedPlanOf(flags, more);
+  const system = withLinks({ ...assumedSystem(plan, resolved), unavailable }, links);
+  const { steps: all, notTried } = plannedSteps(serviceCatalogue, system);
+  const steps = shareOf(serviceCatalogue, plan, resolved)?.stepsToRun(all) ?? all;
+  return {
+    plan,
+    sweep: resolved.sweep,
+    steps,
+    notTried: [...notTried, ...uncoveredBy(serviceCatalogue, system)],
+    ids: idsOf(steps),
+  };
+}
+
+/** The fault that the step asks its load to inject. */
+async function faultOf(steps: readonly Step[], id: string): Promise<TimedFault | undefined> {
+  const { controls } = new ToyCluster();
+  const faults: TimedFault[] = [];
+  controls.underFault = async (fault) => void faults.push(fault);
+  await steps.find(({ name }) => name.id === id)?.run(controls);
+  return faults[0];
 }
 
 test('restarts the service first, and aims at one link at a time', async () => {
   const { ids, steps } = await planned();
   expect(ids.slice(0, 4).join(' ')).toBe(
-    'restart:api kill:api lost-reply:api:db lost-reply:api:mail',
+    'restart:api kill:api lost-reply:api:db error-reply:api:db',
   );
-  expect(steps[2]!.value).toMatchObject({ senders: ['api-1', 'api-2'], order: ['db'] });
+  expect((await faultOf(steps, ids[2]!))!.value).toMatchObject({
+    senders: ['api-1', 'api-2'],
+    order: ['db'],
+  });
   expect(ids.join()).not.toMatch(/auth|migrate|clients:db/);
 });
 
@@ -68,10 +98,10 @@ test('leaves out a fault that the daemon cannot inject, and says why', async () 
 });
 
 test('lets an action of many statements reach its commit', async () => {
-  const { ids, steps } = await planned();
-  const valueOf = (id: string) => steps[ids.indexOf(id)]!.value;
-  expect(valueOf('lost-reply:api:db')).toMatchObject({ share: 0.01, durableShare: 0.5 });
-  expect(valueOf('error-reply:api:db')).toMatchObject({ share: 0.1 });
+  const { steps } = await planned();
+  const valueOf = async (id: string) => (await faultOf(steps, id))!.value;
+  expect(await valueOf('lost-reply:api:db')).toMatchObject({ share: 0.01, durableShare: 0.5 });
+  expect(await valueOf('error-reply:api:db')).toMatchObject({ share: 0.1 });
 });
 
 test('gives a reason or flags for each step that it leaves out', async () => {
@@ -89,7 +119,7 @@ test('gives a reason or flags for each step that it leaves out', async () => {
 
 test('leaves out the steps and faults that sweep.skip names', async () => {
   const { ids } = await planned({ option: ['sweep.skip=pause,kill:db,kill:copy'] });
-  expect(ids.filter((id) => /^(kill|pause):/.test(id))).toEqual(['kill:api']);
+  expect(ids.filter((id) => /^(kill|pause):/.test(id))).toEqual(['kill:api', 'kill:api:one']);
 });
 
 test('runs a named step even if its link was idle', async () => {
@@ -108,7 +138,7 @@ describe('the step for a lease', () => {
   const id = 'lease:api:db';
   async function leaseStep(leases: readonly LeaseUse[], flags: TypedFlags = {}) {
     const { steps, notTried } = await planned(flags, '', {}, [{ ...used[2], leases }]);
-    return steps.find(({ step }) => step.id === id) ?? notTried.find((step) => step.id === id);
+    return (await faultOf(steps, id)) ?? notTried.find((step) => step.id === id);
   }
   const lease = (ms: number, isShared = true) => ({ ms, isShared });
 
@@ -137,11 +167,11 @@ test('keeps a setting that equals its default, and derives the others', async ()
 });
 
 test('a custom nemesis named sweep wins', async () => {
-  const { plan, sweep } = await planned(
+  const { plan, resolved } = await resolvedPlanOf(
     {},
     'nemeses: { sweep: { start() {}, stop() {}, verify() {} } },',
   );
-  expect([plan.nemeses, plan.sweep, sweep]).toEqual([['sweep'], undefined, undefined]);
+  expect([plan.nemeses, plan.sweep, resolved.sweep]).toEqual([['sweep'], undefined, undefined]);
 });
 
 test.each([
@@ -166,4 +196,27 @@ test('the shards of a service have each step once', async () => {
 
 test('rejects a shard in the configuration, which every printed command would inherit', async () => {
   await expect(planned({}, "option: { 'sweep.shard': '1/2' },")).rejects.toThrow('set in a file');
+});
+
+test('cuts each used link, and makes each dependency refuse connections for 30 s', async () => {
+  const { ids, steps } = await planned();
+  expect(ids).toEqual(
+    expect.arrayContaining([
+      'partition:api:one-from-db',
+      'partition:api:all-from-mail',
+      'partition:api:clients',
+    ]),
+  );
+  expect(ids.filter((id) => id.startsWith('outage'))).toEqual(['outage:db', 'outage:mail']);
+  expect(await faultOf(steps, 'outage:db')).toMatchObject({
+    seconds: 30,
+    value: { mode: 'disconnect' },
+  });
+});
+
+test("has the user's own faults and scenarios in its first round", async () => {
+  const own =
+    'nemeses: { flush: { start() {}, stop() {}, verify() {} } }, scenarios: [{ name: "mine", run() {} }],';
+  const { ids } = await planned({ option: ['sweep.depth=first'] }, own);
+  expect(ids).toEqual(expect.arrayContaining(['scenario:mine', 'flush']));
 });

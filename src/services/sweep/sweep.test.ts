@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { actionLoad, loadNumber } from '../actions/load.ts';
-import { type Entry, isClient, phaseProcess } from '../../core/history/entry.ts';
+import { nothing } from '../../core/generator/step.ts';
+import { isClient, phaseProcess, type Entry } from '../../core/history/entry.ts';
 import { ActionLog } from '../../core/history/performed-actions.ts';
 import { classify } from '../../core/model/error-registry.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -9,14 +9,16 @@ import { seededRandom } from '../../core/random.ts';
 import type { LinkActivity } from '../../core/seams/activity.ts';
 import type { InspectionResult } from '../../core/seams/inspection.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
+import { Inspector } from '../../run/inspections/inspector.ts';
+import { watchStillness, type IsStill } from '../../run/inspections/stillness.ts';
 import { openInterpreter } from '../../run/interpreter/interpreter.ts';
 import { VirtualClock } from '../../run/interpreter/virtual-clock.fixture.ts';
-import { Inspector } from '../../run/inspections/inspector.ts';
+import { problemIn } from '../../run/sweeps/violations.ts';
+import { SweepDriver } from '../../sweep/driver.ts';
+import { actionLoad, loadNumber } from '../actions/load.ts';
 import { calibrate, eased } from './calibration.ts';
 import { SweepLoad } from './load.ts';
 import { effectBoundSeconds } from './redelivery.ts';
-import { type IsStill, watchStillness } from '../../run/inspections/stillness.ts';
-import { problemIn } from '../../run/sweeps/violations.ts';
 
 const service = { instances: 2, isVirtual: false };
 
@@ -65,9 +67,13 @@ test('uses each id once across steps, and starts a fault while requests are in f
   });
   const settings = calibrate([5], {}, service);
   await clock.until(interpreter.interpret(load.calm(settings, 1)));
-  await clock.until(
-    interpreter.interpret(load.around({ family: 'kill', value: {}, seconds: 1 }, settings)),
-  );
+  const driver = new SweepDriver(nothing, random, (operation) => operation);
+  const due = Promise.withResolvers<void>();
+  const fault = due.promise
+    .then(() => driver.perform('kill', 'start', {}))
+    .then(() => driver.perform('kill', 'stop', null));
+  const playing = driver.play(load.around(due.resolve, settings)).then(() => driver.end());
+  await clock.until(Promise.all([interpreter.interpret(driver), fault, playing]));
   interpreter.setOperationTimeout(1);
   await clock.until(interpreter.interpret(load.burst(32)));
   const ids = entries
@@ -139,7 +145,9 @@ test.each([
     { ...link, from: 'api' },
     { ...link, from: 'worker', takesJobs: true },
   ];
-  expect(effectBoundSeconds({ recoveryBoundSeconds: bound }, { target }, links)).toBe(seconds);
+  expect(effectBoundSeconds({ recoveryBoundSeconds: bound }, { name: { target } }, links)).toBe(
+    seconds,
+  );
 });
 
 test.each([

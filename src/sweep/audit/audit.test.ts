@@ -4,12 +4,12 @@ import type { AuditDamage } from '../../core/model/sweep.ts';
 import { seededRandom } from '../../core/random.ts';
 import { fail, ok } from '../../core/seams/client.ts';
 import { performStep } from '../perform.ts';
-import type { ClusterStep } from '../planner/step.ts';
+import { stepNamed } from '../planner/system.fixture.ts';
 import { role, ToyCluster, type ToyOptions } from '../toy-cluster.fixture.ts';
 import { Auditor } from './audit.ts';
 import { WrittenKeys } from './written-keys.ts';
 
-const step: ClusterStep = { fault: 'kill', role, target: 'leader', observes: 'failover' };
+const step = stepNamed('kill:leader');
 
 interface Scenario extends ToyOptions {
   /** For how long `respond` applies, from the start of the audit. */

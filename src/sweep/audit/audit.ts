@@ -16,9 +16,9 @@ import type { AuditDamage, StepAudit } from '../../core/model/sweep.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { StepControls } from '../controls.ts';
-import type { ClusterStep } from '../planner/step.ts';
-import { mayPromote, promote } from './promotion.ts';
-import { type KeyResult, runRound } from './round.ts';
+import type { StepSpec } from '../step-spec.ts';
+import { mayPromote, promote, promotionFaults } from './promotion.ts';
+import { runRound, type KeyResult } from './round.ts';
 import { WrittenKeys } from './written-keys.ts';
 
 const retrySeconds = 0.25;
@@ -55,9 +55,9 @@ export class Auditor {
 
   /** A read that the load never makes may be one that a custom checker takes for a final read. */
   get canRead(): boolean {
-    const { provesSteps, workload } = this.#controls.environment;
+    const { workload } = this.#controls.environment;
     const read = workload.readOf?.(0);
-    return provesSteps && read !== undefined && this.#written.isReadBy(operationKindOf(read));
+    return read !== undefined && this.#written.isReadBy(operationKindOf(read));
   }
 
   beginStep(): void {
@@ -65,7 +65,7 @@ export class Auditor {
   }
 
   /** `step` is undefined for the calm one. */
-  async audit(id: string, step: ClusterStep | undefined): Promise<StepAudit> {
+  async audit(id: string, step: StepSpec | undefined): Promise<StepAudit> {
     const controls = this.#controls;
     const { seed } = controls.environment;
     const sample = this.#written.sample(seededRandom(seed).fork(`audit/${id}`));
@@ -80,6 +80,7 @@ export class Auditor {
       const candidate = step && (await this.#nodeToPromote(step, nodesOf(reads)));
       if (candidate === undefined) break;
       const { role, node } = candidate;
+      using _ = controls.declare(promotionFaults);
       await promote(controls, role, node);
       if (!(await this.#options.awaitRecovery())) break;
       if ((await controls.environment.leaderOf(role)) === node) promoted = node;
@@ -110,20 +111,23 @@ export class Auditor {
    * the leader unnoticed, so the two plain crashes of a follower always promote it.
    */
   async #nodeToPromote(
-    step: ClusterStep,
+    step: StepSpec,
     serving: readonly NodeId[],
   ): Promise<{ role: RoleNodes; node: NodeId } | undefined> {
     const { environment, timings } = this.#controls;
-    const role = step.fault === 'crash-point' ? step.source?.role : step.role;
-    if (role === undefined || !timings.mayFailOver(role) || !mayPromote(environment, role))
+    const { role } = step;
+    if (
+      role === undefined ||
+      this.#controls.mustStop() ||
+      !timings.mayFailOver(role) ||
+      !mayPromote(environment, role)
+    )
       return undefined;
     const crashed = role.nodes.filter(
       (node) => this.#crashed.has(node) && !environment.withoutClients.includes(node),
     );
-    const isPlainCrash = step.fault === 'kill' || step.fault === 'power-loss';
-    const isAlwaysPromoted = isPlainCrash && step.target === 'follower';
     if (crashed.length === 0) return undefined;
-    if (!isAlwaysPromoted && crashed.some((node) => serving.includes(node))) return undefined;
+    if (!step.promotesVictim && crashed.some((node) => serving.includes(node))) return undefined;
     const leader = await environment.leaderOf(role);
     return leader === undefined || crashed.includes(leader)
       ? undefined

@@ -10,8 +10,10 @@ import { majorityOf, type NodeId } from '../../core/model/ids.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { StepControls } from '../controls.ts';
 import type { StepEnvironment } from '../environment.ts';
+import { survivesOneLoss } from '../planner/system.ts';
 import { awaitNewLeader } from '../steps/failover.ts';
-import { survivesOneLoss } from '../planner/catalogue.ts';
+
+export const promotionFaults = ['partition', 'pause'];
 
 /** It uses no fault that the user has skipped. */
 export function mayPromote(environment: StepEnvironment, role: RoleNodes): boolean {
@@ -42,7 +44,8 @@ export async function promote(
   await controls.start('partition', { groups, mode: 'disconnect', order });
   const window = controls.traffic.fromNow();
   const areBehind = (): boolean => window.writesAcceptedElsewhere(behind) > 0;
-  await controls.waitFor(areBehind, controls.timings.outageSeconds(role));
+  if (!(await controls.waitFor(areBehind, controls.timings.restartSecondsMax())))
+    return controls.stop('partition');
   await controls.start('pause', { target: 'all', ...scope, order: paused });
   await controls.stop('partition');
   await awaitNewLeader(controls, role, leader);

@@ -8,8 +8,9 @@ import type { StepEnvironment } from '../environment.ts';
 
 /** A node that fails this many operations and serves none is given up. */
 const failuresMax = 3;
-/** No operation begins later than this, so that a slow store gets a smaller sample. */
-const roundSecondsMax = 1;
+/** A round ends after a second without a success, or once each node has had this many keys. */
+const sliceSeconds = 1;
+const keysMin = 48;
 const pollMs = 10;
 
 export interface KeyResult {
@@ -31,10 +32,15 @@ export async function runRound(
   const { driver, environment } = controls;
   const round = new Round(environment, options);
   driver.borrower = (free) => round.next(free);
-  await controls.waitFor(() => round.isAllSent, roundSecondsMax, pollMs);
+  let served = 0;
+  while (!(await controls.waitFor(() => round.isAllSent, sliceSeconds, pollMs))) {
+    const before = served;
+    served = round.results.filter(({ completion }) => completion.type === 'ok').length;
+    if (served === before || round.results.length >= keysMin * options.nodes.length) break;
+  }
   driver.borrower = undefined;
   // The interpreter ends every operation within its timeout.
-  await controls.waitFor(() => round.isIdle, Infinity, pollMs);
+  await controls.until('the round ended', () => round.isIdle, Infinity, pollMs);
   round.returnThreads();
   return round.results;
 }

@@ -2,18 +2,13 @@
 import { workloads } from '../../../workloads/registry.ts';
 import { diskModelOf } from '../../core/faults/disk-model.ts';
 import { usesEnv } from '../../core/model/roles.ts';
-import { rulesOf } from '../../core/model/rules.ts';
 import { snapshotInstalled } from '../../core/model/system-events.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { bindCalls } from '../../run/clients/session-calls.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
-import { unsweptFaults } from '../../run/sweeps/unswept-faults.ts';
-import {
-  type SweptCluster,
-  untriedStep,
-  type UntriedSteps,
-  whyNotInjectable,
-} from '../planner/plan-steps.ts';
+import { whyNotInjectable } from '../planner/obstacles.ts';
+import type { SweptSystem } from '../planner/system.ts';
+import { untriedStep, type UntriedSteps } from '../step-spec.ts';
 import { whyRunningNodesStayLinked } from './needed-partition.ts';
 
 /** What the calm step has shown. */
@@ -24,10 +19,10 @@ export interface CalmFacts {
   readonly canAudit: boolean;
 }
 
-export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps {
-  const { plan, resolved } = cluster;
+export function blindSpotsOfCalm(cluster: SweptSystem, calm: CalmFacts): UntriedSteps {
+  const { resolved } = cluster;
   const spots: UntriedSteps[number][] = [];
-  if (rulesOf(plan).provesSteps && !calm.canAudit) {
+  if (!calm.canAudit) {
     const why = `the workload ${resolved.workload.name} has no read for that`;
     spots.push(untriedStep('audit', 'reads of old keys after each step', why));
   }
@@ -41,9 +36,15 @@ export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps
     const why = `dsp does not observe an event ${snapshotInstalled}, so a follower may never have needed one`;
     spots.push(untriedStep('snapshot', 'snapshots', why));
   }
+  return spots;
+}
+
+export function blindSpots(cluster: SweptSystem): UntriedSteps {
+  const { resolved } = cluster;
+  const spots: UntriedSteps[number][] = [];
   if (cluster.topology.roles.some(({ external, nodes }) => external && nodes.length > 1))
     spots.push(untriedStep('partition', "dsp's own partitions", whyRunningNodesStayLinked));
-  spots.push(...declaredButUntried(cluster));
+  spots.push(...untestedCalls(resolved));
   if (whyNotInjectable('power-loss', undefined, cluster) === undefined) {
     spots.push(...lossesOfOtherModels(cluster));
     const badDisks = untriedStep('bad-disks', 'bad disks', 'a node may refuse to run on one');
@@ -57,8 +58,8 @@ export function blindSpots(cluster: SweptCluster, calm: CalmFacts): UntriedSteps
 }
 
 /** The demo programs' files have a model that no option changes. */
-function lossesOfOtherModels({ plan, resolved }: SweptCluster): UntriedSteps {
-  if (!rulesOf(plan).realisticFiles || usesEnv(resolved.system)) return [];
+function lossesOfOtherModels({ plan, resolved }: SweptSystem): UntriedSteps {
+  if (usesEnv(resolved.system)) return [];
   const posix = {
     ...untriedStep('posix-disk', 'losses that only POSIX allows', 'ext4 and XFS do not cause them'),
     flags: '--nemesis sweep --option disk.model=posix',
@@ -69,12 +70,6 @@ function lossesOfOtherModels({ plan, resolved }: SweptCluster): UntriedSteps {
     flags: '--nemesis sweep --option disk.model=linux',
   };
   return { posix: [], linux: [posix], ordered: [unordered, posix] }[diskModelOf(plan.options)];
-}
-
-/** What the system declares, and no step uses. */
-export function declaredButUntried({ plan, resolved }: SweptCluster): UntriedSteps {
-  if (resolved.sweep!.only !== undefined) return [];
-  return [...untestedCalls(resolved), ...unsweptFaults(plan, resolved)];
 }
 
 /** Names the built-in workload that makes the most calls that this run's workload does not. */

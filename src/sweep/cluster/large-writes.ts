@@ -4,7 +4,7 @@ import type { WriteCounts } from '../../core/seams/host-faults.ts';
 import { adviceForPadding } from '../../run/clients/value-padding.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import type { StepEnvironment } from '../environment.ts';
-import { untriedStep } from '../planner/plan-steps.ts';
+import { untriedStep } from '../step-spec.ts';
 
 export function padValuesAtDiskFaults({ clients, resolved, listeners }: ActiveRun): void {
   const { padding } = clients;

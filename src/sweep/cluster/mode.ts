@@ -2,32 +2,29 @@
  * The mode of `--nemesis sweep` for a cluster: a list of steps under one unbroken load (ADR 35). It
  * has the phases and checkers of a random run, and is judged like any sweep.
  */
-import { sweepJudging, sweepPlanning } from '../../run/sweeps/common-mode.ts';
-import { withFirstStarts } from '../steps/first-start/after-sweep.ts';
-import { clusterSweepLoadOf } from './load.ts';
-import { clusterNemeses } from './nemeses.ts';
-import { listClusterSteps } from '../planner/listing.ts';
-import { validateClusterSteps } from '../planner/plan-steps.ts';
-import { testUnderFaults } from '../../run/phases/under-faults.ts';
-import { validateSweep } from '../../run/plan/sweep-settings.ts';
-import { validateShard } from '../../run/shards/refusals.ts';
 import type { Mode } from '../../run/modes/mode.ts';
 import { randomMode } from '../../run/modes/random.ts';
+import type { ActiveRun } from '../../run/phases/active-run.ts';
+import { beginLoad, type Load } from '../../run/phases/load.ts';
+import { testUnderFaults } from '../../run/phases/under-faults.ts';
+import { sweepJudging, sweepPlanning } from '../mode.ts';
+import { underLoad, untilAborted } from '../perform.ts';
+import { sweptNemeses } from '../planner/nemeses.ts';
+import { SweepRunner } from '../runner.ts';
+import { withFirstStarts } from '../steps/first-start/after-sweep.ts';
+import { clusterCatalogue, clusterFamiliesOf } from './catalogue.ts';
+import { padValuesAtDiskFaults } from './large-writes.ts';
+import { ClusterSubject } from './subject.ts';
 
 /** Enough for requests to be batched, and for readers and writers at each of up to six nodes. */
 const clientsMin = 12;
 
 export const clusterSweepMode: Mode = {
   planning: {
-    ...sweepPlanning,
-    validate(plan, resolved) {
-      validateSweep(plan);
-      validateShard(plan, resolved);
-      validateClusterSteps(plan, resolved);
-    },
+    ...sweepPlanning(clusterCatalogue),
     checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
-    catalogue: clusterNemeses,
-    listSteps: listClusterSteps,
+    catalogue: (swept, definitions, plan) =>
+      sweptNemeses(clusterFamiliesOf(swept, plan), swept, definitions),
   },
   running: {
     controlsCluster: false,
@@ -42,3 +39,20 @@ export const clusterSweepMode: Mode = {
   judging: sweepJudging,
   replayCommand: (settings) => randomMode.replayCommand(settings),
 };
+
+const clusterSweepLoadOf = (run: ActiveRun): Load => ({
+  includesRecovery: false,
+  hasStopped: () => false,
+  async run() {
+    const { until, mark } = beginLoad(run, { holdsStatements: run.actions !== undefined });
+    await untilAborted(until, (signal) => {
+      const subject = new ClusterSubject(run, signal);
+      padValuesAtDiskFaults(run);
+      run.interpreter.markPhase('load', mark);
+      return underLoad(run, subject.controls, () => new SweepRunner(run, subject).run(signal));
+    });
+    // A random reset would reopen a watch or a session that the faults have left stuck.
+    run.cluster.allowResets?.(false);
+    await run.loadWatch?.end();
+  },
+});

@@ -1,11 +1,14 @@
 /** Decides whether a sweep may pass without any partition. */
-import { skipsPartitions, type SweptCluster } from '../planner/plan-steps.ts';
+import { isSkipped } from '../planner/skip.ts';
+import type { SweptSystem } from '../planner/system.ts';
+import { partitions } from '../steps/partitions.ts';
+import { roleCuts } from '../steps/role-cuts.ts';
 
 /**
  * What to tell the user if the sweep cuts no link. Undefined if it need not cut any: the system has
  * one node that allows faults, or the user has left partitions out.
  */
-export function adviceWithoutPartition(cluster: SweptCluster): string | undefined {
+export function adviceWithoutPartition(cluster: SweptSystem): string | undefined {
   const { resolved, topology, used } = cluster;
   const { only, skip = [] } = resolved.sweep!;
   if (used === undefined || only !== undefined) return undefined;
@@ -22,3 +25,9 @@ export function adviceWithoutPartition(cluster: SweptCluster): string | undefine
 }
 
 export const whyRunningNodesStayLinked = 'dsp cannot cut the links between nodes that already run';
+
+/** Whether the user has skipped every partition between nodes that the sweep would make. */
+function skipsPartitions(system: SweptSystem): boolean {
+  const cuts = [partitions, roleCuts].flatMap((definition) => definition.steps(system, []));
+  return cuts.length > 0 && cuts.every((step) => isSkipped(step, system));
+}

@@ -4,28 +4,45 @@ import { isResponse, isWorkloadRefusal } from '../../../checkers/availability/er
 import { operationKindOf } from '../../../checkers/availability/kinds.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { loadCompared, loadNotCompared } from '../../../checkers/availability/retry-storms.ts';
-import { type Entry, isClient } from '../../core/history/entry.ts';
+import { isClient, type Entry } from '../../core/history/entry.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import { settle } from '../../run/phases/settle.ts';
 import { untilRestarted } from '../../run/phases/slow-starts.ts';
 import type { StepControls } from '../controls.ts';
+import { withSlowStart } from '../slow-start.ts';
+import type { SweepState } from '../state.ts';
+import type { StepRecovery } from '../timings.ts';
 import { ServedLoad } from './served-load.ts';
 
 /** Clients first have to connect, and to find the leader. */
 const warmUpSeconds = 0.5;
+/** How often the wait for settled nodes looks whether one has crashed. */
+const settleSeconds = 1;
 
 export class RecoveryWatch {
   readonly #run: ActiveRun;
   readonly #controls: StepControls;
+  readonly #state: SweepState;
+  readonly #clients: () => number;
   readonly #baseline: RecoveryBaseline;
   readonly #load = new ServedLoad();
   /** Present while a step waits for recovery. */
   #progress: RecoveryProgress | undefined;
   /** The client threads that have ever had a response. Only these must recover. */
   readonly #servedThreads = new Set<number>();
+  /** When the last recovery ended. */
+  #recoveredNs = 0;
 
-  constructor(run: ActiveRun, controls: StepControls) {
+  /** `clients` gives the number of threads that the load uses. */
+  constructor(
+    run: ActiveRun,
+    controls: StepControls,
+    state: SweepState,
+    clients = (): number => run.plan.concurrency,
+  ) {
+    this.#clients = clients;
+    this.#state = state;
     this.#run = run;
     this.#controls = controls;
     this.#baseline = new RecoveryBaseline(run.rules);
@@ -35,10 +52,9 @@ export class RecoveryWatch {
   /** Lets the load run without a fault, to see whether it must be served after one. */
   async watchCalm(seconds: number): Promise<void> {
     const controls = this.#controls;
-    if (!controls.environment.provesSteps) return controls.wait(seconds);
     await controls.wait(warmUpSeconds);
     this.#load.beginPeriod();
-    await controls.wait(seconds - warmUpSeconds);
+    await controls.loadFor(seconds - warmUpSeconds);
     this.#load.endBaseline();
     if (this.#load.baseline === undefined)
       this.#run.interpreter.note(loadNotCompared, {
@@ -46,39 +62,93 @@ export class RecoveryWatch {
       });
   }
 
-  /** Resolves with the seconds until the nodes agreed and every client worked, if that happened. */
-  async untilRecovered(): Promise<number | undefined> {
-    const { plan, resolved, cluster } = this.#run;
-    const { clock, signal } = this.#controls.environment;
+  /** Resolves when the nodes agree and every client works; to undefined if that does not happen. */
+  async untilRecovered(): Promise<StepRecovery | undefined> {
+    const { plan, interpreter } = this.#run;
+    // After a violation, patience would not change the verdict.
+    const secondsMax = this.#state.mustStop()
+      ? plan.recoveryBoundSeconds
+      : this.#controls.timings.recoverySecondsMax();
+    return this.within(secondsMax, () => {
+      const { baseline: before, period: after } = this.#load;
+      if (before !== undefined)
+        interpreter.note(loadCompared, { before, after, clients: plan.concurrency });
+    });
+  }
+
+  /** `onUnserved` is called if the nodes agree, but the clients do not work. */
+  async within(secondsMax: number, onUnserved?: () => void): Promise<StepRecovery | undefined> {
+    const { nodes, clock } = this.#run.cluster;
+    if (this.#state.has('crash')) return undefined;
     const healedNs = clock.now();
-    await untilRestarted(cluster.nodes, clock, signal);
-    const boundSeconds = plan.recoveryBoundSeconds;
-    if (await settle(cluster, resolved.system, boundSeconds, signal)) return undefined;
+    await untilRestarted(nodes, clock, this.#controls.environment.signal);
+    const lateMembers = await this.#untilSettled(secondsMax);
+    if (lateMembers === undefined) return undefined;
+    const lateServers = await this.#untilServed(secondsMax);
+    if (lateServers === undefined) {
+      if (!this.#state.has('crash')) onUnserved?.();
+      return undefined;
+    }
+    const waited = {
+      seconds: Math.round((clock.now() - healedNs) / nsPerMs) / 1000,
+      nodes: lateMembers.length > 0 ? lateMembers : lateServers,
+    };
+    const recovery = withSlowStart(waited, this.#run, this.#recoveredNs);
+    this.#recoveredNs = clock.now();
+    return recovery;
+  }
+
+  /** Resolves with the nodes that were the last to respond, or to name a leader. */
+  async #untilSettled(secondsMax: number): Promise<readonly string[] | undefined> {
+    const { cluster, resolved } = this.#run;
+    const seconds = this.#controls.stopwatch();
+    let late: readonly string[] = [];
+    do {
+      const unsettled = await settle(
+        cluster,
+        resolved.system,
+        settleSeconds,
+        this.#controls.environment.signal,
+      );
+      if (unsettled === undefined) return late;
+      const leaderless = cluster.nodes.ids.filter((node) => unsettled.leaders[node] === null);
+      if (unsettled.silent.length > 0) late = unsettled.silent;
+      else if (late.length === 0) late = leaderless;
+    } while (seconds() < secondsMax && !this.#state.has('crash'));
+    return undefined;
+  }
+
+  /** Resolves with the nodes whose clients were the last to work. */
+  async #untilServed(secondsMax: number): Promise<readonly string[] | undefined> {
+    const { plan, clients } = this.#run;
     const progress = new RecoveryProgress(this.#baseline, plan.concurrency);
     this.#progress = progress;
     this.#load.beginPeriod();
     const isHarmless = (failure: Entry): boolean => this.#isHarmless(failure, progress);
     const works = (thread: number): boolean =>
       progress.gotResponse(thread) && progress.failuresOf(thread).every(isHarmless);
-    const doAllWork = (): boolean =>
-      progress.anyGotResponse &&
-      this.#load.isServedAgain &&
-      this.#servedThreads.values().every(works);
-    const hasRecovered = await this.#controls.waitFor(doAllWork, boundSeconds);
+    let late: number[] = [];
+    const doAllWork = (): boolean => {
+      const waiting = [...this.#servedThreads].filter(
+        (thread) => thread < this.#clients() && !works(thread),
+      );
+      if (waiting.length > 0) late = waiting;
+      return progress.anyGotResponse && this.#load.isServedAgain && waiting.length === 0;
+    };
+    const isOver = await this.#controls.waitFor(
+      () => this.#state.has('crash') || doAllWork(),
+      secondsMax,
+    );
     this.#progress = undefined;
-    const { baseline: before, period: after } = this.#load;
-    if (!hasRecovered && before !== undefined)
-      this.#run.interpreter.note(loadCompared, { before, after, clients: plan.concurrency });
-    const tookMs = Math.round((clock.now() - healedNs) / nsPerMs);
-    return hasRecovered ? tookMs / 1000 : undefined;
+    if (!isOver || this.#state.has('crash')) return undefined;
+    return [...new Set(late.map((thread) => clients.placement.nodeOf(thread)))];
   }
 
   /** Whether a client has recovered although this is its latest result of a kind. */
   #isHarmless(failure: Entry, progress: RecoveryProgress): boolean {
-    const { rules, cluster, originNs, plan } = this.#run;
+    const { cluster, originNs, plan } = this.#run;
     // A lock whose holder has crashed may stay taken. The phase `recover` uses fresh ones.
     if (isWorkloadRefusal(failure)) return true;
-    if (!rules.provesSteps) return false;
     // A snapshot that a client took before the step may be too old by now.
     if (failure.error === 'snapshot-discarded') return true;
     // The load may never give the client that kind again: if every fourth operation writes and

@@ -5,13 +5,13 @@
 import { randomResets } from '../../core/model/simulated-record.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import type { StepControls } from '../controls.ts';
-import type { ClusterStep } from '../planner/step.ts';
+import type { StepSpec } from '../step-spec.ts';
 
 /** Time to replace a connection that has just been reset. */
 const reconnectSeconds = 0.5;
 
-export const needsSteadyLinks = ({ rules, cluster }: ActiveRun, step: ClusterStep): boolean =>
-  rules.patternScenarios && cluster.allowResets !== undefined && step.fault === 'scenario';
+export const needsSteadyLinks = ({ cluster }: ActiveRun, step: StepSpec): boolean =>
+  cluster.allowResets !== undefined && step.name.isScenario === true && step.kind !== 'storm';
 
 export async function withSteadyLinks(
   { cluster, interpreter }: ActiveRun,

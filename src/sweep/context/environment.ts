@@ -6,8 +6,6 @@ import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import { faultTargets } from '../../run/phases/generators.ts';
 import { skippedByOption } from '../../run/plan/sweep-settings.ts';
-import { clusterFamilies } from '../planner/catalogue.ts';
-import { readyMadeRoles } from '../../core/model/roles.ts';
 
 export interface ScenarioEnvironment {
   readonly roles: readonly RoleNodes[];
@@ -20,12 +18,10 @@ export interface ScenarioEnvironment {
   completeFault(family: string, given: object | undefined, random: Random): object;
 }
 
-export function scenarioEnvironmentOf({
-  plan,
-  resolved,
-  cluster,
-  events,
-}: ActiveRun): ScenarioEnvironment {
+export function scenarioEnvironmentOf(
+  { plan, resolved, cluster, events }: ActiveRun,
+  usualFamilies: readonly string[],
+): ScenarioEnvironment {
   const nemesisOf = (family: string): Nemesis | undefined =>
     resolved.nemeses.find((each) => each.family === family);
   const names = { roles: cluster.topology.roles, hasRoles: plan.roles !== undefined };
@@ -35,8 +31,7 @@ export function scenarioEnvironmentOf({
     whyNoFault(family) {
       if (resolved.sweep!.skip?.includes(family)) return skippedByOption;
       const reasons = nemesisOf(family)?.needs.flatMap((need) => cluster.unavailable?.[need] ?? []);
-      if (reasons !== undefined || !clusterFamilies.some((each) => each === family))
-        return reasons?.[0];
+      if (reasons !== undefined || !usualFamilies.includes(family)) return reasons?.[0];
       return `the runtime ${plan.runtime} cannot inject it into this system`;
     },
     isOneShot: (family) => nemesisOf(family)?.isOneShot === true,

@@ -6,8 +6,8 @@ import type { RoleNodes } from '../../core/model/topology.ts';
 import type { PlacedWaitOptions, ScenarioWaits, WaitOptions } from '../../core/seams/scenario.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import type { StepControls } from '../controls.ts';
+import type { StepSpec } from '../step-spec.ts';
 import { awaitNewLeader } from '../steps/failover.ts';
-import type { ClusterStep } from '../planner/step.ts';
 import { Unreached } from '../unreached.ts';
 import {
   allowOptions,
@@ -72,7 +72,7 @@ export const waitsOf = (
 export async function awaitCheckpoint(
   controls: StepControls,
   upTo: 'recovery' | 'audit',
-  step?: ClusterStep,
+  step?: StepSpec,
 ): Promise<void> {
   requireNoFault(controls);
   controls.driver.isHeld = false;

@@ -1,36 +1,38 @@
-/** Lists the steps of a cluster's sweep before anything runs, for `--dry-run`. */
+/** Lists the steps of a sweep before anything runs, for `--list` and `--dry-run`. */
 import { notTriedText } from '../../core/findings/sweep-table.ts';
-import type { Plan } from '../../core/model/plan.ts';
 import { calmStep } from '../../core/model/sweep.ts';
-import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
-import { clusterShareOf } from './share.ts';
-import { declaredButUntried } from '../cluster/blind-spots.ts';
-import { stepNameOf } from './names.ts';
-import { assumedCluster, learnsCrashPoints, plannedSteps } from './plan-steps.ts';
-import { conditionTextOf } from './step.ts';
+import { conditionOf } from '../step-spec.ts';
+import type { Catalogue } from '../step.ts';
+import { learnsCrashPoints } from './obstacles.ts';
+import { plannedSteps } from './plan-steps.ts';
+import { shareOf } from './share.ts';
+import type { SweptSystem } from './system.ts';
+import { uncoveredBy } from './uncovered.ts';
 
-export function listClusterSteps(plan: Plan, resolved: ResolvedPlan): string[] {
-  const cluster = assumedCluster(plan, resolved);
-  const { steps, notTried } = plannedSteps(cluster);
-  const share = clusterShareOf(plan, resolved);
+export function listSteps(catalogue: Catalogue, system: SweptSystem): string[] {
+  const { plan, resolved } = system;
+  const { steps, notTried } = plannedSteps(catalogue, system);
+  const share = shareOf(catalogue, plan, resolved);
   const rows = [
     { id: calmStep.id, condition: 'clients work without a fault' },
     ...(share?.stepsToRun(steps) ?? steps).map((step) => ({
-      id: stepNameOf(step, plan).id,
-      condition: conditionTextOf(step),
+      id: step.name.id,
+      condition: conditionOf(step),
     })),
   ];
   const width = Math.max(...rows.map(({ id }) => id.length));
+  // Which faults apply to roles depends on their traffic.
+  const uncovered = uncoveredBy(catalogue, system).filter(
+    ({ id }) => !plan.roles || id !== 'other-faults',
+  );
   return [
     `The steps of ${share ? 'this shard' : 'the sweep'}, and what each must observe:`,
     ...rows.map(({ id, condition }) => `  ${id.padEnd(width)}  ${condition}`),
-    ...[...notTried, ...declaredButUntried(cluster)].map(
-      (each) => `Not tried: ${notTriedText(each)}`,
-    ),
-    ...(learnsCrashPoints(cluster)
+    ...[...notTried, ...uncovered].map((each) => `Left out: ${notTriedText(each)}`),
+    ...(catalogue.hasPoints && learnsCrashPoints(system)
       ? ['The run adds steps at the points that it sees: crashes, failed calls and hung calls.']
       : []),
-    ...(plan.roles
+    ...(plan.roles && resolved.sweep!.only === undefined
       ? ['The run adds steps for the traffic that it sees within and between roles.']
       : []),
     'It leaves out steps that lack a privilege, or a leader that the nodes name.',

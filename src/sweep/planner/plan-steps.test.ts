@@ -1,28 +1,23 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { configSchema } from '../../config/schema.ts';
-import { settingsFromConfig } from '../../config/settings.ts';
+import { nemeses } from '../../../nemeses/registry.ts';
+import { scaled } from '../../../test/support/size.ts';
 import { topologyOf } from '../../core/model/topology.ts';
-import { builtIn } from '../../run/plan/definitions.ts';
-import { makePlan, resolvePlan } from '../../run/plan/plan.ts';
-import { stepNameOf } from './names.ts';
-import { plannedSteps, type SweptCluster } from './plan-steps.ts';
+import { clusterCatalogue } from '../cluster/catalogue.ts';
+import { isClosing, nemesesOf } from '../step-spec.ts';
+import { pointNemeses } from '../steps/points/point-fault.ts';
+import { allSteps, plannedSteps } from './plan-steps.ts';
+import { wordsFor } from './skip.ts';
+import { etcdSystem, idsOf } from './system.fixture.ts';
+import type { SweptSystem } from './system.ts';
+import { uncoveredBy } from './uncovered.ts';
 
-/** Plans a sweep of etcd in containers, which can be planned on any host. */
-function planned(settings: object = {}, cluster: Partial<SweptCluster> = {}) {
-  const defaults = { system: 'etcd', runtime: 'docker', nodes: 3, nemesis: ['sweep'], seed: '1' };
-  const plan = makePlan(
-    settingsFromConfig(configSchema.parse({ ...defaults, ...settings })),
-    builtIn,
-  );
-  const { steps, notTried } = plannedSteps({
-    plan,
-    resolved: resolvePlan(plan, builtIn),
-    topology: topologyOf(plan),
-    unavailable: {},
-    hasLeader: () => true,
+function planned(settings: object = {}, cluster: Partial<SweptSystem> = {}) {
+  const { steps, notTried } = plannedSteps(clusterCatalogue, {
+    ...etcdSystem(settings),
     ...cluster,
   });
-  return { ids: steps.map((step) => stepNameOf(step, plan).id), notTried };
+  return { steps, ids: idsOf(steps), notTried };
 }
 
 test('a cluster gets crashes, partitions, a catch-up and its maintenance, each once', () => {
@@ -45,6 +40,8 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
     { fault: 'kill+read+power-loss' },
     { fault: 'member-change' },
     { fault: 'empty-disk, flipped-bit, truncated-file, removed-file' },
+    { fault: 'leader-in-minority, halves', cause: 'equal' },
+    { fault: 'bridge', why: 'the same as partition:one-link on this system' },
   ]);
 });
 
@@ -65,7 +62,7 @@ test('damage that is not declared, or unknown, is a usage error', () => {
 
 test('a single node has no leader, follower or partition to test', () => {
   expect(planned({ nodes: 1 }).ids.join()).not.toMatch(
-    /leader|follower|partition|replace|catch-up/,
+    /leader|follower|partition:(?!clients)|replace|catch-up/,
   );
 });
 
@@ -89,10 +86,10 @@ test('skipping a crash skips every step that includes it', () => {
   const { ids } = planned({ option: { 'sweep.skip': 'kill:all,kill:majority' } });
   expect(ids.filter((id) => id.includes('kill'))).toEqual([
     'kill:leader',
-    'kill:follower',
-    'slow-kill:leader',
     'kill-again:follower',
+    'kill:follower',
     'catch-up+kill:follower',
+    'slow-kill:leader',
   ]);
   const option = { 'sweep.skip': 'power-loss', 'sweep.only': 'before-sync:log' };
   expect(() => planned({ option })).toThrow('cannot run');
@@ -117,7 +114,7 @@ test.each([
   ['n1', false, 0, 'only n1 is addressed by its name'],
   ['', true, 0, 'no node looked up the name of a peer'],
 ])('look-ups of "%s", with gossip %s, allow %i steps of names', (named, gossips, count, why) => {
-  const callersOf: SweptCluster['callersOf'] = (node) => {
+  const callersOf: SweptSystem['callersOf'] = (node) => {
     const [first, second] = topologyOf({ nodes: 3 }).nodes.filter((each) => each !== node);
     return { byName: named.includes(node) ? [first!] : [], byAddress: gossips ? [second!] : [] };
   };
@@ -157,5 +154,59 @@ test('a scenario is left out with a fault that it uses, or without generations',
       fault: 'old-entry, late-votes, voter-restart',
       why: '`status` reports no `generation`',
     }),
+  );
+});
+
+test('each family has a step before any has a second, and --depth first ends there', () => {
+  const { steps, ids } = planned();
+  const first = planned({ option: { 'sweep.depth': 'first' } });
+  const families = steps.filter((step) => !isClosing(step)).map(({ family }) => family);
+  const { size } = new Set(families);
+  expect(new Set(families.slice(0, size)).size).toBe(size);
+  expect(first.ids).toEqual([...ids.slice(0, size), 'storm:all', 'new-address:follower']);
+  expect(first.ids).toEqual(
+    expect.arrayContaining(['partition:leader-alone', 'power-loss:all', 'compact']),
+  );
+  expect(first.notTried.at(-1)!.steps).toEqual(ids.filter((id) => !first.ids.includes(id)));
+});
+
+test('steps run once only where they are equal, and always if they are named', () => {
+  expect(planned({ nodes: 2 }).ids).not.toContain('kill:majority');
+  expect(planned({ nodes: 5 }).ids).toEqual(
+    expect.arrayContaining(['partition:bridge', 'partition:leader-in-minority']),
+  );
+  const ids = ['partition:halves', 'partition:leader-alone'];
+  expect(planned({ option: { 'sweep.only': ids.join() } }).ids).toEqual(ids);
+});
+
+test.each([
+  ['partition', /succession|catch-up|outage/],
+  ['kill:leader,kill:follower', /kill-successor|catch-up\+kill/],
+])('skipping %s leaves no step that includes it', (skip, pattern) => {
+  expect(planned({ option: { 'sweep.skip': skip } }).ids.join()).not.toMatch(pattern);
+});
+
+test('whatever is skipped, each step and each nemesis is run or listed', () => {
+  const all = allSteps(clusterCatalogue, etcdSystem());
+  const words = fc.subarray([...new Set(all.flatMap(wordsFor))], { minLength: 1, maxLength: 6 });
+  fc.assert(
+    fc.property(words, fc.constantFrom('first', 'reduced'), (skip, depth) => {
+      const system = etcdSystem({ option: { 'sweep.skip': skip.join(), 'sweep.depth': depth } });
+      const { steps, notTried } = plannedSteps(clusterCatalogue, system);
+      const listed = notTried.flatMap((row) => row.steps!);
+      expect([...idsOf(steps), ...listed].toSorted()).toEqual(idsOf(all).toSorted());
+
+      const faults = steps
+        .flatMap((step) => step.faults)
+        .flatMap(({ family, target }) => [family, `${family}:${target}`]);
+      expect(faults.filter((word) => skip.includes(word))).toEqual([]);
+
+      const named = uncoveredBy(clusterCatalogue, system).flatMap(({ fault, flags }) =>
+        `${fault} ${flags}`.split(/[ ,]+/),
+      );
+      const accounted = new Set([...all.flatMap(nemesesOf), ...pointNemeses, ...named]);
+      expect(Object.keys(nemeses).filter((family) => !accounted.has(family))).toEqual([]);
+    }),
+    { numRuns: scaled(200) },
   );
 });

@@ -3,14 +3,16 @@ import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { configSchema } from '../../config/schema.ts';
 import { settingsFromConfig } from '../../config/settings.ts';
-import { budgetOfShard, budgetOfSweep, originOf } from '../steps/points/budgets.ts';
-import { parsePointStep } from '../steps/points/point-names.ts';
-import { stepNameOf } from './names.ts';
-import { assumedCluster, plannedSteps } from './plan-steps.ts';
-import type { ClusterStep, PointStep } from './step.ts';
 import { builtIn } from '../../run/plan/definitions.ts';
 import { makePlan, resolvePlan } from '../../run/plan/plan.ts';
-import { ClusterShare } from './share.ts';
+import { clusterCatalogue } from '../cluster/catalogue.ts';
+import type { StepSpec } from '../step-spec.ts';
+import { budgetOfShard, budgetOfSweep, originOf } from '../steps/points/budgets.ts';
+import type { PointFault } from '../steps/points/point-fault.ts';
+import { parsePointStep } from '../steps/points/point-names.ts';
+import { plannedSteps } from './plan-steps.ts';
+import { Share } from './share.ts';
+import { assumedSystem } from './system.ts';
 
 // Containers can be planned on any host.
 const settings = { system: 'etcd', runtime: 'docker', nodes: 3, nemesis: ['sweep'] };
@@ -19,17 +21,22 @@ const etcd = makePlan(settingsFromConfig(configSchema.parse(settings)), builtIn)
 /** Each shard has another seed. */
 function sharded(of: number, options: Record<string, string> = {}) {
   const plan = { ...etcd, options };
-  const cluster = assumedCluster(plan, resolvePlan(plan, builtIn));
+  const cluster = assumedSystem(plan, resolvePlan(plan, builtIn));
   const shares = Array.from({ length: of }, (_, i) => {
-    return new ClusterShare({ ...cluster, plan: { ...plan, seed: `${i}` } }, { index: i + 1, of });
+    return new Share(
+      clusterCatalogue,
+      { ...cluster, plan: { ...plan, seed: `${i}` } },
+      { index: i + 1, of },
+    );
   });
-  return { cluster, shares, steps: plannedSteps(cluster).steps };
+  return { cluster, shares, steps: plannedSteps(clusterCatalogue, cluster).steps };
 }
 
-const idOf = (step: ClusterStep): string => stepNameOf(step, etcd).id;
+const idOf = (step: StepSpec): string => step.name.id;
 const many = sharded(12);
 const stepNamed = (id: string) => many.steps.find((step) => idOf(step) === id);
-const learned = (id: string): PointStep => parsePointStep(id, stepNamed)!;
+const learned = (id: string): PointFault =>
+  parsePointStep(id, (source) => stepNamed(source)?.source)!;
 
 test('a step that all shards plan has one owner, and no step has two, whatever they observe', () => {
   const view = fc.record({
@@ -46,7 +53,11 @@ test('a step that all shards plan has one owner, and no step has two, whatever t
     fc.property(fc.array(view, { minLength: 1, maxLength: 6 }), optionSets, (views, options) => {
       const { cluster, shares } = sharded(views.length, options);
       const parts = views.map(({ hasLeader, used }, index) => {
-        const { steps } = plannedSteps({ ...cluster, used, hasLeader: () => hasLeader });
+        const { steps } = plannedSteps(clusterCatalogue, {
+          ...cluster,
+          used,
+          hasLeader: () => hasLeader,
+        });
         const { own } = shares[index]!.divided(steps);
         expect(shares[index]!.stepsToRun(steps).map(idOf)).toEqual(
           expect.arrayContaining([...own]),

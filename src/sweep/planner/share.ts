@@ -1,47 +1,49 @@
-/** Selects one shard's part of a cluster's sweep. */
+/** Selects one shard's part of a sweep. */
 import type { Plan } from '../../core/model/plan.ts';
-import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { type Shard, shardOf, type ShardSteps } from '../../core/model/shard.ts';
-import { budgetOfOrigin, type PointOrigin } from '../steps/points/budgets.ts';
-import { stepNameOf } from './names.ts';
-import {
-  assumedCluster,
-  learnsCrashPoints,
-  plannedSteps,
-  type SweptCluster,
-} from './plan-steps.ts';
-import { type ClusterStep, occasions, showsCrashPoints } from './step.ts';
-import { firstStart, namesFirstStart } from '../../run/sweeps/first-start-marks.ts';
+import { shardOf, type Shard, type ShardSteps } from '../../core/model/shard.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
-import { stormSecondsOf } from '../../run/plan/sweep-settings.ts';
-import { bundleOf, bundleOfOrigin } from './bundles.ts';
 import { divideWork, type BundleOwner, type WorkEstimate } from '../../run/shards/division.ts';
-import { estimatedSeconds } from './step-seconds.ts';
+import { firstStart, namesFirstStart } from '../../run/sweeps/first-start-marks.ts';
+import type { Catalogue, Step } from '../step.ts';
+import { budgetOfOrigin, bundleOfOrigin, type PointOrigin } from '../steps/points/budgets.ts';
+import { occasions } from '../steps/points/point-fault.ts';
+import { learnsCrashPoints } from './obstacles.ts';
+import { plannedSteps } from './plan-steps.ts';
+import { assumedSystem, type SweptSystem } from './system.ts';
 
 /** `--depth all` has no budget. It takes about this many times as long as `reduced`. */
 const allDepthFactor = 20;
 const firstStartSeconds = { first: 6, reduced: 18, all: 18 * allDepthFactor };
 /** Many actions change no file, and then have few points. A catch-up waits for snapshots. */
 const secondsPerBudget: Partial<Record<string, number>> = { action: 0.6, 'catch-up': 1.5 };
+const usualSeconds = { fault: 4, scenario: 6 };
 
 /** Undefined for a whole sweep. */
-export function clusterShareOf(plan: Plan, resolved: ResolvedPlan): ClusterShare | undefined {
+export function shareOf(
+  catalogue: Catalogue,
+  plan: Plan,
+  resolved: ResolvedPlan,
+): Share | undefined {
   const shard = shardOf(plan);
-  return shard && new ClusterShare(assumedCluster(plan, resolved), shard);
+  return shard && new Share(catalogue, assumedSystem(plan, resolved), shard);
 }
 
-export class ClusterShare {
-  readonly #assumed: SweptCluster;
+export class Share {
+  readonly #learnsPoints: boolean;
   readonly #index: number;
   readonly #ownerOf: BundleOwner;
 
   /** `assumed` must follow from the plan alone. */
-  constructor(assumed: SweptCluster, shard: Shard) {
-    this.#assumed = assumed;
+  constructor(catalogue: Catalogue, assumed: SweptSystem, shard: Shard) {
+    this.#learnsPoints = catalogue.hasPoints && learnsCrashPoints(assumed);
     this.#index = shard.index;
-    const likely = [...workOfSteps(assumed), ...workOfPoints(assumed)];
-    const withAllTraffic = workOfSteps({ ...assumed, used: assumed.topology.links });
-    this.#ownerOf = divideWork([likely, withAllTraffic], shard.of);
+    const { steps } = plannedSteps(catalogue, assumed);
+    const likely = [...steps.map(workOf), ...this.#workOfPoints(assumed, steps)];
+    const possible = plannedSteps(catalogue, catalogue.possibleSystems(assumed)[0]!).steps;
+    // Either all steps of a link come up or none, so each link's are spread separately.
+    const byTarget = Map.groupBy(possible, ({ name }) => name.target);
+    const tiers = Array.from(byTarget.values(), (same) => same.map(workOf));
+    this.#ownerOf = divideWork([likely, ...tiers], shard.of);
   }
 
   get hasFirstStart(): boolean {
@@ -49,68 +51,61 @@ export class ClusterShare {
   }
 
   hasPointsOf(origin: PointOrigin): boolean {
-    return this.#has(bundleOfOrigin(origin, this.#assumed.plan));
+    return this.#has(bundleOfOrigin(origin));
   }
 
   /**
-   * The shard's own steps, and two kinds that it repeats for what they measure. `kill:leader` shows
-   * how long an election takes, which later faults must outlast. `kill:all` shows the calls of an
-   * ordinary start, which would else count as those of each recovery.
+   * The shard's own steps, and those that it repeats for what they measure. Later faults must
+   * outlast a failover, and the calls of an ordinary start would else count as a recovery's.
    */
-  stepsToRun(planned: readonly ClusterStep[]): ClusterStep[] {
-    const hasPoints = originsIn(this.#assumed, planned).some((origin) => this.hasPointsOf(origin));
+  stepsToRun(planned: readonly Step[]): Step[] {
+    const hasPoints = this.#originsIn(planned).some((origin) => this.hasPointsOf(origin));
     const lastOwn = planned.findLastIndex((step) => this.#owns(step));
     return planned.filter((step, index) => {
       if (this.#owns(step)) return true;
-      if (step.fault !== 'kill') return false;
-      if (step.target === 'leader') return hasPoints || index < lastOwn;
-      return step.target === 'all' && hasPoints;
+      if (step.measures === 'failover') return hasPoints || index < lastOwn;
+      return step.measures === 'start' && hasPoints;
     });
   }
 
-  divided(planned: readonly ClusterStep[]): ShardSteps {
-    const idOf = (step: ClusterStep): string => stepNameOf(step, this.#assumed.plan).id;
+  divided(planned: readonly Step[]): ShardSteps {
     return {
-      own: planned.filter((step) => this.#owns(step)).map(idOf),
-      elsewhere: planned.filter((step) => !this.#owns(step)).map(idOf),
+      own: planned.filter((step) => this.#owns(step)).map(({ name }) => name.id),
+      elsewhere: planned.filter((step) => !this.#owns(step)).map(({ name }) => name.id),
     };
   }
 
-  #owns(step: ClusterStep): boolean {
-    return this.#has(bundleOf(step, this.#assumed.plan));
+  #owns(step: Step): boolean {
+    return this.#has(workOf(step).bundle);
   }
 
   #has(bundle: string): boolean {
     return this.#ownerOf(bundle) === this.#index;
   }
+
+  #originsIn(steps: readonly Step[]): PointOrigin[] {
+    return this.#learnsPoints
+      ? ['load', ...occasions, ...steps.flatMap(({ source }) => source ?? [])]
+      : [];
+  }
+
+  #workOfPoints({ resolved }: SweptSystem, steps: readonly Step[]): WorkEstimate[] {
+    const { depth, only } = resolved.sweep!;
+    const work = this.#originsIn(steps).map((origin) => {
+      const budget =
+        depth === 'all'
+          ? allDepthFactor * budgetOfOrigin(origin, 'reduced')
+          : budgetOfOrigin(origin, depth);
+      const kind = typeof origin === 'string' ? origin : origin.fault;
+      return { bundle: bundleOfOrigin(origin), seconds: budget * (secondsPerBudget[kind] ?? 1) };
+    });
+    if (only?.some(namesFirstStart) ?? this.#learnsPoints)
+      work.push({ bundle: firstStart, seconds: firstStartSeconds[depth] });
+    return work;
+  }
 }
 
-function workOfSteps(cluster: SweptCluster): WorkEstimate[] {
-  const { plan } = cluster;
-  const stormSeconds = stormSecondsOf(plan.options, traitsOf(plan.runtime).isVirtual);
-  return plannedSteps(cluster).steps.map((step) => ({
-    bundle: bundleOf(step, plan),
-    seconds: estimatedSeconds(step, stormSeconds),
-  }));
-}
-
-function workOfPoints(cluster: SweptCluster): WorkEstimate[] {
-  const { depth, only } = cluster.resolved.sweep!;
-  const work = originsIn(cluster, plannedSteps(cluster).steps).map((origin) => {
-    const budget =
-      depth === 'all'
-        ? allDepthFactor * budgetOfOrigin(origin, 'reduced')
-        : budgetOfOrigin(origin, depth);
-    const kind = typeof origin === 'string' ? origin : origin.fault;
-    return {
-      bundle: bundleOfOrigin(origin, cluster.plan),
-      seconds: budget * (secondsPerBudget[kind] ?? 1),
-    };
-  });
-  if (only?.some(namesFirstStart) ?? learnsCrashPoints(cluster))
-    work.push({ bundle: firstStart, seconds: firstStartSeconds[depth] });
-  return work;
-}
-
-const originsIn = (cluster: SweptCluster, steps: readonly ClusterStep[]): PointOrigin[] =>
-  learnsCrashPoints(cluster) ? ['load', ...occasions, ...steps.filter(showsCrashPoints)] : [];
+const workOf = ({ name, bundle, occasion, seconds }: Step): WorkEstimate => ({
+  bundle: bundle ?? (occasion ? bundleOfOrigin(occasion) : name.id),
+  seconds: seconds ?? usualSeconds[name.isScenario ? 'scenario' : 'fault'],
+});

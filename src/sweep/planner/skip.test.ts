@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { parseCrashPoint } from '../../core/faults/crash-point.ts';
 import { topologyOf } from '../../core/model/topology.ts';
-import { pointStep, stepsOfRole } from './catalogue.ts';
-import { stepNameOf } from './names.ts';
+import { crashesInRecovery, crashesOfMany } from '../steps/crashes/plain-crashes.ts';
+import { pauses } from '../steps/pauses.ts';
+import { interleaved } from './order.ts';
 import { isSkipped } from './skip.ts';
+import { stepNamed, systemOfRoles } from './system.fixture.ts';
 
 const single = { ...topologyOf({ nodes: 1 }).roles[0]!, count: 1 };
 const roles = [
@@ -11,14 +12,14 @@ const roles = [
   { ...single, name: 'store' },
 ];
 const steps = [
-  ...roles.flatMap((role) => stepsOfRole(role, 'none')),
-  pointStep({ way: 'crash', point: parseCrashPoint('after-write:log')! }),
+  ...[...crashesOfMany, ...crashesInRecovery, pauses].flatMap((each) =>
+    each.steps(systemOfRoles(roles), []),
+  ),
+  stepNamed('after-write:log'),
 ];
 
 const skippedBy = (...skip: string[]): string[] =>
-  steps
-    .filter((step) => isSkipped(step, skip, { roles }, roles))
-    .map((step) => stepNameOf(step, { roles }).id);
+  steps.filter((step) => isSkipped(step, systemOfRoles(roles, skip))).map((step) => step.name.id);
 
 const killsOf = (role: string): string[] =>
   ['kill', 'slow-kill', 'kill-again'].map((fault) => `${fault}:${role}:all`);
@@ -29,8 +30,7 @@ test.each(['kill:cache:all', 'kill:cache'])('%s skips no step of another role', 
 
 test.each(['kill', 'kill:all', 'kill:cache:all,kill:store'])('%s skips every kill', (words) => {
   expect(skippedBy(...words.split(','))).toEqual([
-    ...killsOf('cache'),
-    ...killsOf('store'),
+    ...interleaved([killsOf('cache'), killsOf('store')]),
     'after-write:log',
   ]);
 });

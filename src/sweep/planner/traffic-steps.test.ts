@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Link } from '../../core/model/ids.ts';
 import { withTraffic } from '../../core/model/seen-traffic.ts';
-import { type PlannedRole, topologyOf } from '../../core/model/topology.ts';
-import { stepsOfRole } from './catalogue.ts';
-import { stepNameOf } from './names.ts';
+import { topologyOf, type PlannedRole } from '../../core/model/topology.ts';
+import { clusterCatalogue } from '../cluster/catalogue.ts';
+import { allSteps } from './plan-steps.ts';
 import { isSkipped } from './skip.ts';
-import { stepsOfTraffic } from './traffic-steps.ts';
+import { systemOfRoles } from './system.fixture.ts';
 
 const ordinary = { listens: true, hasPeers: true, servesClients: false, faults: true, job: false };
 const serving = { servesClients: true };
@@ -24,21 +24,21 @@ function planned(roles: PlannedRole[], traffic: string, skip: string[] = []) {
     traffic.split(' ').includes(`${from}>${to}`),
   );
   const seen = withTraffic(topology.roles, used).filter(({ faults }) => faults);
-  const steps = [
-    ...seen.flatMap((each) => stepsOfRole(each, 'named')),
-    ...stepsOfTraffic(topology, used, () => 'named'),
-  ];
-  const ids = steps
-    .filter((step) => !isSkipped(step, skip, { roles }, seen))
-    .map((step) => stepNameOf(step, { roles }).id);
+  const system = { ...systemOfRoles(roles, skip), used };
+  const steps = allSteps(clusterCatalogue, system);
+  const ids = steps.filter((step) => !isSkipped(step, system)).map((step) => step.name.id);
   const backing = Object.fromEntries(seen.map((each) => [each.name, each.traffic?.backing]));
-  return { ids, backing, cuts: ids.filter((id) => id.startsWith('partition')) };
+  return {
+    ids,
+    backing,
+    cuts: ids.filter((id) => id.startsWith('partition') && !id.endsWith(':clients')),
+  };
 }
 
 test('nodes that talk to each other get the steps of a quorum, and others do not', () => {
   const roles = [role('node', 3, serving)];
-  expect(planned(roles, 'node-1>node-2').ids).toContain('kill:node:majority');
-  expect(planned(roles, '').ids).not.toContain('kill:node:majority');
+  expect(planned(roles, 'node-1>node-2').ids).toContain('pause:node:majority');
+  expect(planned(roles, '').ids).not.toContain('pause:node:majority');
 });
 
 test('nodes that talk only to a coordinator are cut from it, and not from each other', () => {
@@ -48,8 +48,8 @@ test('nodes that talk only to a coordinator are cut from it, and not from each o
   ];
   const { cuts, backing } = planned(roles, 'node-1>lock');
   expect(cuts).toEqual([
-    'partition:node:one',
     'partition:node:leader-alone',
+    'partition:node:one',
     'partition:node:one-from-lock',
     'partition:node:all-from-lock',
   ]);
@@ -103,3 +103,11 @@ test.each(['partition', 'partition:api', 'partition:db', 'partition:api:all-from
     expect(planned(roles, 'api>db', [word]).cuts).toEqual([]);
   },
 );
+
+test('any role loses one node, a majority and all, and any used link gets each fault', () => {
+  const { ids } = planned([role('api', 3, serving), role('db', 1), role('idle', 1)], 'api-1>db');
+  const losses = ['one', 'majority', 'all'].map((target) => `kill:api:${target}`);
+  const ofLink = ['partition:api:all-from-db', 'slow:api:db', 'lost-reply:api:db', 'outage:db'];
+  expect(ids).toEqual(expect.arrayContaining([...losses, ...ofLink]));
+  expect(ids.join()).not.toMatch(/api:idle|outage:(api|idle)/);
+});

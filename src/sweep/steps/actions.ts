@@ -1,63 +1,120 @@
-/** The scripts of the steps that run a maintenance task or a custom nemesis. */
+/** The steps that run a maintenance task or a custom nemesis. */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
+import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { StepControls } from '../controls.ts';
-import { type ActionFault, type ClusterStep, crashIn } from '../planner/step.ts';
-import { lagFollower } from './catch-up.ts';
+import { isService, survivesOneLoss, targetRolesOf, type SweptSystem } from '../planner/system.ts';
+import type { Step, StepDefinition } from '../step.ts';
+import { followerBehind, lagFollower } from './catch-up.ts';
 import { slowSyncMs } from './node-faults.ts';
 import { runTrigger, type Trigger } from './triggers.ts';
 
-const repeatSeconds = 3;
+/** An action is repeated for this long, and at least this often. */
+const repeats = { seconds: 3, min: 3 };
 /** A pause between runs of an action, so that none starts before the end of a catch-up is seen. */
 const eventDelaySeconds = 0.25;
 /** Assumed for an action that has not run by itself, as with `sweep.only`. */
 const defaultActionSeconds = 0.1;
 
-type ActionStep = ClusterStep & ActionFault;
+const killOfAll = { family: 'kill', target: 'all', role: undefined };
+const columns = { repeat: 'repeated', kill: 'with kill', 'catch-up': 'in catch-up' };
 
-export function runAction(controls: StepControls, step: ActionStep): Promise<void> {
-  switch (step.variant) {
-    case 'alone':
-      return runTrigger(prepareAction(controls, step));
-    case 'repeat':
-      return repeatUnderLoad(controls, step.family);
-    case 'kill':
-      return killAllDuring(controls, step);
-    case 'catch-up':
-      return repeatDuringCatchUp(controls, step.family, step.role);
-  }
+/** Each nemesis is a family, so that all of them are in the first round. */
+export const actionSteps: StepDefinition = {
+  name: 'ACTION',
+  family: 'each custom fault',
+  nemeses: [],
+  steps: (system) =>
+    system.resolved.nemeses
+      .filter(({ drawFault }) => drawFault !== undefined)
+      .flatMap((nemesis) => stepsOfNemesis(nemesis, system)),
+};
+
+/**
+ * A one-shot action is brief, so by itself it rarely meets anything else. It is also repeated,
+ * interrupted, and run during a catch-up.
+ */
+function stepsOfNemesis({ family, isOneShot, runsAlone }: Nemesis, system: SweptSystem): Step[] {
+  const own = { family, target: 'any', role: undefined };
+  const alone: Step = {
+    name: { id: family, fault: 'alone', target: family, group: 'actions' },
+    kind: 'action',
+    target: family,
+    family: `action ${family}`,
+    faults: [own],
+    run: (controls) => runTrigger(prepareAction(controls, family)),
+  };
+  if (isOneShot !== true || runsAlone === true) return [{ ...alone, seconds: 8 }];
+
+  const variant = (name: keyof typeof columns, fields: Partial<Step>): Step => ({
+    ...alone,
+    name: { ...alone.name, id: `${family}+${name}`, fault: columns[name] },
+    kind: `action+${name}`,
+    ...fields,
+  });
+  const steps: Step[] = [
+    { ...alone, source: { fault: 'action', id: family } },
+    variant('repeat', { run: (controls) => repeatUnderLoad(controls, family) }),
+  ];
+  // The audit of a service attributes a loss to the one role that a step kills.
+  if (isService(system)) return steps;
+  // The kill comes after half of the time that the action took by itself.
+  steps.push(
+    variant('kill', {
+      faults: [own, killOfAll],
+      bundle: family,
+      run: (controls) => killAllDuring(controls, family),
+    }),
+  );
+
+  const role = targetRolesOf(system).find((each) => each.hasPeers && survivesOneLoss(each));
+  if (role === undefined) return steps;
+  const inCatchUp = variant('catch-up', {
+    role,
+    faults: [
+      own,
+      { family: 'partition', target: 'one', role },
+      { family: 'kill', target: 'follower', role },
+    ],
+    optionalFaults: ['restart', 'slow-disk'],
+    condition: followerBehind,
+    seconds: 12,
+    run: (controls) => repeatDuringCatchUp(controls, family, role),
+  });
+  return [...steps, inCatchUp];
 }
 
-export const prepareAction = (
-  controls: StepControls,
-  { family, isOneShot }: ActionFault,
-): Trigger => ({
+export const prepareAction = (controls: StepControls, family: string): Trigger => ({
   nodes: controls.environment.faultNodes,
   approach: { actionMs: Math.ceil((controls.secondsOfStart(family) ?? 0) * 1000) },
   mayRepeat: true,
   async fire(mayFail) {
     await controls.start(family, controls.environment.faultOf(family), mayFail);
-    await controls.wait(isOneShot ? 0.3 : 2);
+    await controls.wait(controls.environment.isOneShot(family) ? 0.3 : outageOfAnyRole(controls));
   },
   finish: () => controls.stop(family),
 });
 
+/** A lasting fault may hit any leader. */
+const outageOfAnyRole = ({ environment, timings }: StepControls): number =>
+  Math.max(...environment.roles.map((role) => timings.outageSeconds(role)));
+
 async function repeatUnderLoad(controls: StepControls, family: string): Promise<void> {
   controls.surge();
-  const runOnce = async (): Promise<boolean> => {
+  const seconds = controls.stopwatch();
+  for (let count = 0; count < repeats.min || seconds() < repeats.seconds; count++) {
     await controls.start(family, controls.environment.faultOf(family), true);
     await controls.stop(family);
-    return false;
-  };
-  await controls.waitFor(runOnce, repeatSeconds);
+    await controls.wait(0.05);
+  }
 }
 
 /** Kills all nodes halfway through the action. It may end only when they are back. */
-async function killAllDuring(controls: StepControls, step: ActionStep): Promise<void> {
-  const trigger = prepareAction(controls, step);
-  const order = controls.environment.nodesAllowing(crashIn(step)!);
+async function killAllDuring(controls: StepControls, family: string): Promise<void> {
+  const trigger = prepareAction(controls, family);
+  const order = controls.environment.nodesAllowing(killOfAll);
   const crash = async (): Promise<void> => {
-    await controls.wait((controls.secondsOfStart(step.family) ?? defaultActionSeconds) / 2);
+    await controls.wait((controls.secondsOfStart(family) ?? defaultActionSeconds) / 2);
     await controls.start('kill', { target: 'all', order });
     await controls.stop('kill');
   };

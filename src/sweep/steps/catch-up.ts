@@ -1,15 +1,46 @@
-/** The scripts of the steps in which a follower falls behind and catches up. */
+/** The steps in which a follower falls behind and catches up. */
 import { counted } from '../../../checkers/claims/shown.ts';
+import { backingOf } from '../../core/model/seen-traffic.ts';
 import { snapshotInstalled, snapshotTaken } from '../../core/model/system-events.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { StepControls } from '../controls.ts';
+import { defineStep, type RoleStep, type ScriptContext } from '../define-step.ts';
+import { hasPeerLinks, survivesOneLoss } from '../planner/system.ts';
 import { awaitWritesElsewhere } from './failover.ts';
 import { restartNodes } from './node-faults.ts';
-import type { Trigger } from './triggers.ts';
-import { backingOf } from '../../core/model/seen-traffic.ts';
+import { runTrigger, type Trigger } from './triggers.ts';
 
 /** Without declared events, a follower misses this many writes, or those of this many seconds. */
-const lag = { writes: 1000, secondsMax: 4 };
+const lag = { writes: 1000, seconds: 4 };
+
+export const followerBehind = 'a write is accepted while the follower is cut off';
+
+const cutOfOne = { family: 'partition', target: 'one' };
+const common = {
+  target: 'follower',
+  group: 'catch-up',
+  columns: 'faults',
+  condition: followerBehind,
+  optionalFaults: ['restart'],
+  seconds: 10,
+  appliesTo: (role) => hasPeerLinks(role) && survivesOneLoss(role),
+} satisfies Partial<RoleStep>;
+
+export const catchUps = [
+  defineStep({
+    ...common,
+    name: 'catch-up',
+    faults: [cutOfOne],
+    traits: ({ role }, id) => ({ source: { fault: 'catch-up', id, role } }),
+    run: async ({ controls, role }) => runTrigger(await lagFollower(controls, role)),
+  }),
+  defineStep({
+    ...common,
+    name: 'catch-up+kill',
+    faults: [cutOfOne, { family: 'kill' }],
+    run: killDuringCatchUp,
+  }),
+];
 
 /**
  * Cuts a follower off until it needs a snapshot. Firing reconnects it. The others must take two
@@ -30,20 +61,17 @@ export async function lagFollower(controls: StepControls, role: RoleNodes): Prom
   controls.surge();
   const takenBefore = countAt(snapshotTaken, others);
   const installedBefore = countAt(snapshotInstalled, follower);
-  if (takenBefore === undefined) await controls.waitForWrites(lag.writes, lag.secondsMax);
+  if (takenBefore === undefined)
+    await controls.loadFor(lag.seconds, () => window.writesAcceptedElsewhere([]) >= lag.writes);
   else {
     const wanted = takenBefore + 2 * others.length;
-    await controls.waitFor(() => countAt(snapshotTaken, others)! >= wanted, boundSeconds);
+    await controls.loadFor(boundSeconds, () => countAt(snapshotTaken, others)! >= wanted);
   }
   const missedWrites = (): number => window.writesAcceptedElsewhere(follower);
   // Some systems accept no write until they have given up on the follower.
-  if (environment.provesSteps && missedWrites() === 0)
-    await awaitWritesElsewhere(controls, role, follower[0]!);
+  if (missedWrites() === 0) await awaitWritesElsewhere(controls, role, follower[0]!);
   if (missedWrites() > 0 || traffic.writes === 0)
-    controls.observe(
-      'follower-behind',
-      `${follower[0]} missed ${counted(missedWrites(), 'write')}`,
-    );
+    controls.observe(`${follower[0]} missed ${counted(missedWrites(), 'write')}`);
   controls.calmDown();
   const isInstalled = (): boolean => countAt(snapshotInstalled, follower) !== installedBefore;
   return {
@@ -71,7 +99,7 @@ const installedAtLastRestart = new WeakMap<StepControls, number>();
  * of the previous catch-up, the leader has sent it.
  */
 async function restartSnapshotSenders(controls: StepControls, role: RoleNodes): Promise<void> {
-  const { environment, timings } = controls;
+  const { environment } = controls;
   const installed = environment.countEvent(snapshotInstalled, role.nodes) ?? 0;
   const allowed = environment.nodesAllowing({ family: 'restart', target: 'all', role });
   if (installed === 0 || allowed.length === 0 || !environment.canInject('restart')) return;
@@ -87,11 +115,11 @@ async function restartSnapshotSenders(controls: StepControls, role: RoleNodes): 
   controls.lull();
   await restartNodes(controls, senders);
   controls.calmDown();
-  await controls.waitForWrites(5, timings.restartSecondsMax());
+  await controls.requireWrites(5);
 }
 
 /** Kills the follower while it catches up, and again while it recovers from that. */
-export async function killDuringCatchUp(controls: StepControls, role: RoleNodes): Promise<void> {
+async function killDuringCatchUp({ controls, role }: ScriptContext): Promise<void> {
   const catchUp = await lagFollower(controls, role);
   await catchUp.fire(true);
   await controls.wait(0.1);

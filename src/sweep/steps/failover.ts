@@ -4,32 +4,42 @@ import { evidenceOf } from '../../core/faults/evidence.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
-import type { RoleMembers, StepControls } from '../controls.ts';
-import type { Condition } from '../planner/step.ts';
+import type { StepControls } from '../controls.ts';
 
 /** Enough to change most of the keys in use, so that a read at the old leader meets one. */
 const writesWanted = 5;
-const moreWritesSecondsMax = 3;
+const moreWritesSeconds = 3;
 /** Both sides serve clients for at least this long. */
 const overlapSeconds = 0.5;
 
-export interface RoleStep {
-  readonly role: RoleNodes;
-  readonly observes: Condition;
-}
+/** What a fault of the leader must provoke. */
+const conditions = {
+  failover: 'a new leader accepts a write while the old one is down',
+  'two-leaders': 'a new leader accepts a write while the old one is still asked',
+  'leader-cut': 'the leader is cut off until it is replaced, or for longer than an election',
+};
+export type Expectation = keyof typeof conditions;
 
-/** `members` are from just before the fault, and `fault` is the completion of its `start`. */
+export const conditionFor = (expectation: Expectation | undefined): string | undefined =>
+  expectation && conditions[expectation];
+
+export const eachNodeCut = 'each node is cut off in turn';
+
+/** dsp sees which node is asked only if its own clients do the asking. */
+export const ofLivingLeader = ({ servesClients }: RoleNodes): Expectation =>
+  servesClients ? 'two-leaders' : 'failover';
+
+/** `fault` is the completion of its `start`. */
 export async function outlastLeader(
   controls: StepControls,
-  { role, observes }: RoleStep,
-  members: RoleMembers,
+  role: RoleNodes,
+  expectation: Expectation | undefined,
   fault: Entry,
 ): Promise<void> {
-  if (!controls.environment.provesSteps) return outlastUnobserved(controls, role, members);
-  if (observes === 'write-accepted') return controls.wait(overlapSeconds);
+  if (expectation === undefined) return controls.wait(overlapSeconds);
   const old = role.nodes.find((node) => node === evidenceOf(fault.value).leader);
   if (old === undefined) return controls.miss('no node was the leader when the fault began');
-  if (observes === 'leader-cut') return outlastElection(controls, role, old);
+  if (expectation === 'leader-cut') return outlastElection(controls, role, old);
   const successor = await awaitNewLeader(controls, role, old);
   if (successor === undefined) return controls.miss(`no other node took over from ${old}`);
 
@@ -37,12 +47,12 @@ export async function outlastLeader(
   if (writes === 0 && controls.traffic.writes > 0)
     return controls.miss(`${successor} took over from ${old}, but accepted no write`);
   const evidence = `${successor} took over from ${old} and accepted ${counted(writes, 'write')}`;
-  if (observes === 'failover' || controls.environment.withoutClients.includes(old))
-    return controls.observe(observes, evidence);
+  if (expectation === 'failover' || controls.environment.withoutClients.includes(old))
+    return controls.observe(evidence);
 
   const requests = await awaitRequestsAt(controls, old);
   if (requests === 0) return controls.miss(`${evidence}, but no client asked ${old} after that`);
-  controls.observe(observes, `${evidence}; ${old} then got ${counted(requests, 'request')}`);
+  controls.observe(`${evidence}; ${old} then got ${counted(requests, 'request')}`);
 }
 
 /** For a cut after which a leader may rightly stay, such as one from a role that monitors it. */
@@ -55,13 +65,14 @@ export async function outlastElection(
   const secondsMax = timings.electionSecondsMax(role);
   const successor = await awaitNewLeader(controls, role, old, secondsMax);
   let evidence = `${old} kept the lead for ${secondsMax.toFixed(1)} s`;
-  if (successor !== undefined) {
+  if (successor === undefined) timings.noteLastingLeader(role);
+  else {
     const writes = await awaitWritesElsewhere(controls, role, old);
     evidence = `${successor} took over from ${old} and accepted ${counted(writes, 'write')}`;
   }
   if (role.servesClients && !environment.withoutClients.includes(old))
     evidence += `; ${old} then got ${counted(await awaitRequestsAt(controls, old), 'request')}`;
-  controls.observe('leader-cut', evidence);
+  controls.observe(evidence);
 }
 
 /**
@@ -79,10 +90,11 @@ export async function awaitNewLeader(
   let leader = old;
   const isReplaced = async (): Promise<boolean> => {
     leader = (await environment.leaderOf(role)) ?? old;
-    return leader !== old;
+    return leader !== old || controls.mustStop();
   };
   if (await controls.waitFor(isReplaced, mayStaySeconds ?? timings.failoverSecondsMax(role))) {
-    timings.noteElection(role, seconds());
+    if (leader === old) return undefined;
+    noteFailover(controls, role, seconds());
     return leader;
   }
   if (mayStaySeconds === undefined) timings.noteNoFailover(role);
@@ -102,15 +114,21 @@ export async function awaitWritesElsewhere(
   const count = (): number => window.writesAcceptedElsewhere([node]);
   // A client may first have to give up on the node.
   const secondsMax = timings.failoverSecondsMax(role) + environment.operationTimeoutSeconds;
-  if (await controls.waitFor(() => count() > 0, secondsMax))
-    await controls.waitFor(() => count() >= writesWanted, moreWritesSecondsMax);
-  else timings.noteNoFailover(role);
+  const seconds = controls.stopwatch();
+  if (!(await controls.waitFor(() => count() > 0 || controls.mustStop(), secondsMax))) {
+    timings.noteNoFailover(role);
+    return 0;
+  }
+  // Without a status, only this wait shows a slow failover.
+  if (seconds() > timings.outageSeconds(role) + environment.operationTimeoutSeconds)
+    noteFailover(controls, role, seconds());
+  await controls.loadFor(moreWritesSeconds, () => count() >= writesWanted);
   return count();
 }
 
 /**
- * Waits for a read to be sent to the node, and resolves with the number of its requests. Earlier
- * ones do not count: a read that began before a write may miss that write.
+ * Waits for reads at the node and their responses, and resolves with the number of its requests.
+ * Earlier ones do not count: a read that began before a write may miss that write.
  */
 export async function awaitRequestsAt(controls: StepControls, node: NodeId): Promise<number> {
   const { environment, traffic } = controls;
@@ -118,18 +136,20 @@ export async function awaitRequestsAt(controls: StepControls, node: NodeId): Pro
   const wanted = traffic.hasReads ? readsAt : requestsAt;
   await controls.wait(overlapSeconds);
   // The node's clients may all be waiting for an earlier request, and draw a write next.
-  await controls.waitFor(() => wanted.has(node), 2 * environment.operationTimeoutSeconds);
+  if (!(await controls.waitFor(() => wanted.has(node), 4 * environment.operationTimeoutSeconds)))
+    return 0;
+  // A node may serve stale data only once its own requests have timed out. A paused one must find
+  // its reads still open when it wakes.
+  if (!controls.activeFamilies.includes('pause'))
+    await controls.until('the reads ended', traffic.watchOpen(), Infinity);
   return requestsAt.get(node) ?? 0;
 }
 
-/** For plans of older versions, which must replay unchanged. */
-async function outlastUnobserved(
-  controls: StepControls,
+function noteFailover(
+  { timings, activeFamilies }: StepControls,
   role: RoleNodes,
-  { leader }: RoleMembers,
-): Promise<void> {
-  const mayElect = leader !== undefined && role.nodes.length >= 3;
-  if (mayElect && (await awaitNewLeader(controls, role, leader)) !== undefined)
-    await controls.waitForWrites(writesWanted, moreWritesSecondsMax);
-  await controls.wait(overlapSeconds);
+  seconds: number,
+): void {
+  const isSilent = activeFamilies.includes('partition') || activeFamilies.includes('pause');
+  timings.noteFailover(role, { seconds, isSilent });
 }

@@ -62,7 +62,7 @@ async function outcomeOf(script: typeof moveNeededNode, behaviour: Behaviour): P
     respond: () => (isDown() ? fail('no-leader') : undefined),
   });
   await cluster.run((controls) => script(controls, role));
-  return findings[0] ?? (cluster.controls.record.observed.size > 0 ? 'passed' : 'missed');
+  return findings[0] ?? (cluster.controls.record.observed !== undefined ? 'passed' : 'missed');
 }
 
 test.each<[string, string, Behaviour]>([

@@ -5,13 +5,12 @@
  * serves in that state. So a failure is a violation only if the same nodes do serve without the
  * fault, and their look-ups or connections show that the fault is the cause.
  */
-import { whyImmovable, whyPinned } from '../../../nemeses/name-use.ts';
+import { whyImmovable, whyPinned, type CallersOf } from '../../../nemeses/name-use.ts';
 import { majorityOf, type NodeId } from '../../core/model/ids.ts';
 import type { Leftover } from '../../core/model/sweep.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
-import { type MoveProgress, nameCacheSecondsMax } from '../../core/seams/names.ts';
+import { nameCacheSecondsMax, type MoveProgress } from '../../core/seams/names.ts';
 import type { RoleMembers, StepControls } from '../controls.ts';
-import { namedMembers } from './name-steps.ts';
 import type { TrafficWindow } from '../traffic.ts';
 
 const pollMs = 200;
@@ -19,6 +18,10 @@ const pollMs = 200;
 const holdSeconds = 1;
 /** So many writes at other nodes, and none at one, are not the chance of a busy host. */
 const steadyWritesMin = 20;
+
+/** The members whose names their peers have looked up. */
+export const namedMembers = ({ nodes }: RoleNodes, callersOf: CallersOf): NodeId[] =>
+  nodes.filter((node) => callersOf(node).byName.some((caller) => nodes.includes(caller)));
 
 /** Stops a minority and withdraws its names. Another member must then start and serve. */
 export async function startWithoutNames(controls: StepControls, role: RoleNodes): Promise<void> {
@@ -43,8 +46,7 @@ export async function startWithoutNames(controls: StepControls, role: RoleNodes)
   // A node may retry a look-up for a while, and then start without it.
   const failure = await whyNotServing(controls, peer, restartSeconds + nameCacheSecondsMax);
   if (!(await wasLookedUp())) controls.miss(`no node looked up ${down} during the outage`);
-  else if (failure === undefined)
-    controls.observe('started-without-name', `${peer} started while ${down} did not resolve`);
+  else if (failure === undefined) controls.observe(`${peer} started while ${down} did not resolve`);
   else {
     await controls.start('unresolved-name', { ...aim, peer, resolves: true });
     if ((await whyNotServing(controls, peer, restartSeconds)) === undefined) {
@@ -92,7 +94,12 @@ export async function moveNeededNode(controls: StepControls, role: RoleNodes): P
   const writers = [...before.acceptedWritesAt.keys()].filter((node) => !cut.includes(node));
   await controls.stop('partition');
   if (!survivesCut) return controls.miss(`no write was accepted without ${cut.join(' and ')}`);
-  await controls.waitFor(() => nodes.areSettled(), controls.timings.restartSecondsMax(), pollMs);
+  await controls.until(
+    'the nodes had settled',
+    () => nodes.areSettled(),
+    controls.timings.restartSecondsMax(),
+    pollMs,
+  );
 
   const { type } = await controls.start('new-address', { target: 'one', ...scope, order });
   const hasStarted = async (): Promise<boolean> =>
@@ -100,7 +107,9 @@ export async function moveNeededNode(controls: StepControls, role: RoleNodes): P
     (await nodes.state(moved)) === 'dead' ||
     (await nodes.areSettled());
   if (type === 'ok') {
-    await controls.waitFor(hasStarted, secondsToFollow(controls), pollMs);
+    controls.record.isFinal = true;
+    // A cluster that does not settle is what the move is meant to find.
+    await controls.lastUntil(hasStarted, secondsToFollow(controls), pollMs);
     if (await names.undoIfPinned(moved)) controls.miss(whyPinned(moved));
     else if ((await nodes.state(moved)) !== 'dead') {
       await controls.start('partition', partition);
@@ -109,8 +118,7 @@ export async function moveNeededNode(controls: StepControls, role: RoleNodes): P
     }
   }
   await controls.stop('new-address');
-  if (controls.record.observed.has('moved-node-needed'))
-    await warnOfOldAddress(controls, role, moved);
+  if (controls.record.observed !== undefined) await warnOfOldAddress(controls, role, moved);
 }
 
 /** Healing has waited for caches. The old address is harmless if the moved node dials its peers. */
@@ -161,7 +169,7 @@ async function judgeMove(
   const without = cut.join(' and ');
   if (serves) {
     const evidence = `${moved} moved from ${oldAddress} to ${newAddress}, and writes went on without ${without}`;
-    return controls.observe('moved-node-needed', evidence);
+    return controls.observe(evidence);
   }
   const [stuck] = await stuckNodes();
   if (stuck === undefined)

@@ -1,33 +1,56 @@
 /** The steps that withdraw the name of a node or change its address, and where they apply. */
-import { type CallersOf, whyImmovable } from '../../../nemeses/name-use.ts';
+import { whyImmovable } from '../../../nemeses/name-use.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import type { RoleNodes } from '../../core/model/topology.ts';
-import { survivesOneLoss } from '../planner/catalogue.ts';
-import type { ClusterStep } from '../planner/step.ts';
+import { usesEnv } from '../../core/model/roles.ts';
+import { defineStep, type RoleStep } from '../define-step.ts';
+import { hasPeerLinks, survivesOneLoss } from '../planner/system.ts';
+import { moveNeededNode, namedMembers, startWithoutNames } from './name-faults.ts';
 
 /** With fewer, a name is only that of a seed or a first primary, and gossip does the rest. */
 const namedMembersMin = 2;
 
-export function nameSteps(role: RoleNodes): ClusterStep[] {
-  if (!role.hasPeers || role.external === true || !survivesOneLoss(role)) return [];
-  return [
-    { fault: 'unresolved-name', role, target: 'minority', observes: 'started-without-name' },
-    { fault: 'new-address', role, target: 'follower', observes: 'moved-node-needed' },
-  ];
-}
+const common = (name: string) =>
+  ({
+    name,
+    group: 'names',
+    columns: 'faults',
+    // A user's own nemesis of the same name replaces the step.
+    appliesTo: (role, { resolved }) =>
+      hasPeerLinks(role) &&
+      survivesOneLoss(role) &&
+      !usesEnv(resolved.system) &&
+      !resolved.nemeses.some(({ family, custom }) => custom && family === name),
+  }) satisfies Partial<RoleStep>;
 
-/** The members whose names their peers have looked up. */
-export const namedMembers = ({ nodes }: RoleNodes, callersOf: CallersOf): NodeId[] =>
-  nodes.filter((node) => callersOf(node).byName.some((caller) => nodes.includes(caller)));
+export const unresolvedNames = defineStep({
+  ...common('unresolved-name'),
+  target: 'minority',
+  condition: "a node starts and serves while a peer's name does not resolve",
+  // One more node restarts while a minority is down.
+  faults: [{ family: 'unresolved-name' }, { family: 'kill', target: 'majority' }],
+  whyNot: (role, { callersOf }) => callersOf && whyNamesDoNotMatter(namedMembers(role, callersOf)),
+  run: ({ controls, role }) => startWithoutNames(controls, role),
+});
 
-/** Undefined for other steps, and before the cluster has run, when `callersOf` is unknown. */
-export function whyNamesDoNotMatter(step: ClusterStep, callersOf?: CallersOf): string | undefined {
-  if (step.fault !== 'unresolved-name' && step.fault !== 'new-address') return undefined;
-  if (callersOf === undefined) return undefined;
-  const named = namedMembers(step.role, callersOf);
+export const newAddresses = defineStep({
+  ...common('new-address'),
+  family: 'addresses',
+  target: 'follower',
+  condition: 'a write is accepted while every majority needs the moved node',
+  faults: [{ family: 'new-address' }, { family: 'kill' }, { family: 'partition', target: 'one' }],
+  seconds: 8,
+  whyNot(role, { callersOf }) {
+    if (callersOf === undefined) return undefined;
+    const named = namedMembers(role, callersOf);
+    const reasons = named.map((node) => whyImmovable(node, callersOf(node)));
+    return whyNamesDoNotMatter(named) ?? (reasons.includes(undefined) ? undefined : reasons[0]);
+  },
+  run: ({ controls, role }) => moveNeededNode(controls, role),
+});
+
+function whyNamesDoNotMatter(named: readonly NodeId[]): string | undefined {
   if (named.length === 0) return 'no node looked up the name of a peer';
-  if (named.length < namedMembersMin) return `only ${named.join()} is addressed by its name`;
-  if (step.fault === 'unresolved-name') return undefined;
-  const reasons = named.map((node) => whyImmovable(node, callersOf(node)));
-  return reasons.includes(undefined) ? undefined : reasons[0];
+  return named.length < namedMembersMin
+    ? `only ${named.join()} is addressed by its name`
+    : undefined;
 }

@@ -1,19 +1,47 @@
-/** The scenarios of a cluster's sweep, in their order. */
-import { damageScenarios } from './damage/scenarios.ts';
-import { membershipScenarios } from './membership/scenarios.ts';
+/**
+ * The steps of a cluster. Each round of a sweep takes its families in this order, and the steps of
+ * a family too. A new step is a `defineStep` and a line here.
+ */
+import type { StepDefinition } from '../step.ts';
+import { actionSteps } from './actions.ts';
+import { catchUps } from './catch-up.ts';
+import { clockJumps } from './clocks.ts';
 import { killAndPowerLoss, killReadAndPowerLoss } from './crashes/kill-and-power-loss.ts';
+import { crashesInRecovery, crashesOfMany, crashesOfOne } from './crashes/plain-crashes.ts';
 import { quietPowerLoss } from './crashes/quiet-power-loss.ts';
 import { surgeAndKill } from './crashes/surge-and-kill.ts';
+import { writeDuringSync } from './crashes/write-during-sync.ts';
+import { damageScenarios } from './damage/scenarios.ts';
 import { longerLog, shorterLog } from './elections/first-chance.ts';
 import { lateAppends, lateVotes, staleLease } from './elections/late-messages.ts';
 import { oldEntry } from './elections/old-entry.ts';
 import { doubleLag, unequalLag } from './elections/unequal-lag.ts';
 import { voterRestart } from './elections/voter-restart.ts';
+import { clientCuts, flakyLinks, lostReplies, slowLinks } from './link-faults.ts';
+import { membershipScenarios } from './membership/scenarios.ts';
+import { newAddresses, unresolvedNames } from './name-steps.ts';
+import { partitions } from './partitions.ts';
 import { patternScenarios } from './patterns/registry.ts';
-import type { Scenario } from './script.ts';
-import { writeDuringSync } from './crashes/write-during-sync.ts';
+import { pauses } from './pauses.ts';
+import { pointSteps } from './points/scripts.ts';
+import { restarts, upgrades } from './restarts.ts';
+import { roleCuts } from './role-cuts.ts';
+import { lostRoleReplies, outages, slowRoleLinks } from './role-links.ts';
+import { stormStep } from './storm/storm-step.ts';
+import { successions } from './successions.ts';
+import { userScenarios } from './user/user-steps.ts';
 
-export const scenarios: readonly Scenario[] = [
+export const clusterSteps: readonly StepDefinition[] = [
+  // First, so that they find the cluster as they do when they run alone.
+  userScenarios,
+  // These two measure the failovers that later faults must outlast.
+  ...crashesOfOne,
+  partitions,
+  ...crashesOfMany,
+  actionSteps,
+  roleCuts,
+  pauses,
+  // Elections race with the nodes' timers, so they work best while logs are short.
   longerLog,
   shorterLog,
   unequalLag,
@@ -23,6 +51,19 @@ export const scenarios: readonly Scenario[] = [
   lateAppends,
   lateVotes,
   voterRestart,
+  // A clock stays wrong during the next steps, so those include a restart.
+  ...clockJumps,
+  slowLinks,
+  slowRoleLinks,
+  lostReplies,
+  lostRoleReplies,
+  restarts,
+  flakyLinks,
+  clientCuts,
+  ...crashesInRecovery,
+  ...successions,
+  ...catchUps,
+  outages,
   writeDuringSync,
   quietPowerLoss,
   killAndPowerLoss,
@@ -30,5 +71,10 @@ export const scenarios: readonly Scenario[] = [
   surgeAndKill,
   ...patternScenarios,
   ...membershipScenarios,
+  unresolvedNames,
+  pointSteps,
+  stormStep,
   ...damageScenarios,
+  newAddresses,
+  upgrades,
 ];

@@ -1,44 +1,117 @@
-/** The scripts of the steps that cut one role from others, while its nodes keep their peers. */
+/** The steps that cut one role from others that it talks to, while its nodes keep their peers. */
+import { namesOf } from '../../run/sweeps/skipped-faults.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import type { RoleCut } from '../planner/step.ts';
+import { groupedRoles, withTraffic } from '../../core/model/seen-traffic.ts';
+import type { RoleNodes } from '../../core/model/topology.ts';
+import { scenarioContextOf } from '../context/context.ts';
+import type { StepControls } from '../controls.ts';
+import type { StepAim } from '../define-step.ts';
+import { faultRolesOf, leadershipOf, servingFirst, type SweptSystem } from '../planner/system.ts';
+import type { Step, StepDefinition } from '../step.ts';
 import {
   awaitRequestsAt,
   awaitWritesElsewhere,
+  conditionFor,
+  eachNodeCut,
   outlastElection,
-  type RoleStep,
 } from './failover.ts';
-import type { ScriptContext } from './script.ts';
 
-export async function cutRoles(
-  { cluster, until, controls }: ScriptContext,
-  step: RoleCut & RoleStep,
+interface RoleCut extends StepAim<'one' | 'all'> {
+  readonly from: readonly RoleNodes[];
+}
+
+const group = 'cuts between roles';
+
+export const roleCuts: StepDefinition = {
+  name: 'partition',
+  family: group,
+  nemeses: ['partition'],
+  steps: (system) =>
+    system.used ? cutsBetween(groupedRoles(system.topology, system.used), system) : [],
+  // The parts of a joint role may be named too.
+  named: (id, system) =>
+    cutsBetween(withTraffic(system.topology.roles, system.topology.links), system).find(
+      ({ name }) => name.id === id,
+    ),
+};
+
+/** `roles` have their traffic. */
+function cutsBetween(roles: readonly RoleNodes[], system: SweptSystem): Step[] {
+  const targets = servingFirst(faultRolesOf(roles));
+  return targets.flatMap((role, index) => {
+    const partners = roles.filter(({ name }) => role.traffic?.partners.includes(name));
+    const aim = { role, leadership: leadershipOf(system, role) };
+    const cuts: RoleCut[] = [];
+    for (const partner of partners) {
+      if (role.nodes.length > 1) cuts.push({ ...aim, target: 'one', from: [partner] });
+      // Two whole roles are cut from each other once, and the step is named after the earlier one.
+      if (!targets.slice(0, index).includes(partner))
+        cuts.push({ ...aim, target: 'all', from: [partner] });
+    }
+    if (partners.length > 1) cuts.push({ ...aim, target: 'all', from: partners });
+    return cuts.map(stepOfCut);
+  });
+}
+
+function stepOfCut(cut: RoleCut): Step {
+  const { role, target, from, leadership } = cut;
+  const other = from.length === 1 ? from[0]!.name : undefined;
+  const shape = other === undefined ? 'role-alone' : `${target}-from-${other}`;
+  const ofOne = leadership === 'named' ? conditionFor('leader-cut') : eachNodeCut;
+  return {
+    name: {
+      id: `partition:${role.name}:${shape}`,
+      fault: target === 'one' ? 'one node' : 'all nodes',
+      target: `${role.name} from ${other ?? 'all roles'}`,
+      group,
+    },
+    kind: 'role-cut',
+    target: shape,
+    role,
+    family: group,
+    faults: [{ family: 'partition', target: shape, role }],
+    aliases: [
+      shape,
+      ...[role, ...from].flatMap(namesOf),
+      ...namesOf(role).map((name) => `${name}:${shape}`),
+    ].map((word) => `partition:${word}`),
+    condition: target === 'one' ? ofOne : undefined,
+    run: (controls) => cutRoles(controls, cut),
+  };
+}
+
+async function cutRoles(
+  controls: StepControls,
+  { role, target, from, leadership }: RoleCut,
 ): Promise<void> {
-  const { role, from, observes } = step;
-  const { timings } = controls;
+  const { cluster } = scenarioContextOf(controls, role);
   const others = from.flatMap(({ nodes }) => nodes);
   const cutDuring = async (side: readonly NodeId[], hold: () => Promise<void>): Promise<void> => {
     await cluster.isolate(side, { from: others, mode: 'blackhole' });
     await hold();
     await cluster.heal('partition');
   };
-  const outageSeconds = Math.max(...[role, ...from].map((each) => timings.outageSeconds(each)));
+  const outageSeconds = Math.max(
+    ...[role, ...from].map((each) => controls.timings.outageSeconds(each)),
+  );
   const holdForOutage = async (node: NodeId): Promise<void> => {
-    await until.elapsed(outageSeconds);
+    await controls.wait(outageSeconds);
     // The node may hold a lease that outlasts the outage, and no status shows when that ends.
-    if (step.target === 'one') await awaitWritesElsewhere(controls, role, node);
+    if (target === 'one' && controls.environment.awaitsHiddenLeaders)
+      await awaitWritesElsewhere(controls, role, node);
     if (role.servesClients) await awaitRequestsAt(controls, node);
   };
-  if (step.target === 'all') return cutDuring(role.nodes, () => holdForOutage(role.nodes[0]!));
+  if (target === 'all') return cutDuring(role.nodes, () => holdForOutage(role.nodes[0]!));
 
   const { leader, order } = await controls.membersOf(role);
-  if (observes === 'leader-cut') {
+  if (leadership === 'named') {
     if (leader === undefined) return controls.miss('no node was the leader when the step began');
     return cutDuring([leader], () => outlastElection(controls, role, leader));
   }
-  // The presumed leader goes first, because only one wait in vain gets the whole bound.
+  // The presumed leader goes first, because only one wait in vain gets the whole patience.
   for (const node of order.toReversed()) {
     await cutDuring([node], () => holdForOutage(node));
-    await controls.waitForWrites(5, outageSeconds);
+    if (!(await controls.requireWrites(5))) return;
   }
-  controls.observe(observes, `each node was cut off for at least ${outageSeconds.toFixed(1)} s`);
+  controls.observe(`each node was cut off for at least ${outageSeconds.toFixed(1)} s`);
 }

@@ -4,25 +4,11 @@
  * the calm step, which has no fault.
  */
 import type { Leftover } from '../../../core/model/sweep.ts';
-import type { LeaseUse } from '../../../core/seams/activity.ts';
-import type { ProtocolName } from '../../../core/model/exchange.ts';
+import type { UsedLink } from '../../../sweep/planner/system.ts';
 import { watchConsumers } from './consumers.ts';
 import { watchPools } from './pools.ts';
 import { watchTransactions } from './transactions.ts';
 import { sumBy, viewLinks, type WatchContext } from './view.ts';
-
-/** The traffic per action from one role, or from the clients, to a role. See `LinkActivity`. */
-export interface UsedLink {
-  readonly from: string;
-  readonly to: string;
-  readonly protocol?: ProtocolName | undefined;
-  readonly requests: number;
-  readonly writes: number;
-  readonly durable?: number;
-  readonly takesJobs?: boolean;
-  readonly replicates?: boolean;
-  readonly leases?: readonly LeaseUse[];
-}
 
 /**
  * `baseline` and `check` require idle clients, and send bursts of actions themselves. `usedLinks`

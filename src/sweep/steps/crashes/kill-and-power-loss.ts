@@ -6,42 +6,47 @@ import { isRead, operationKindOf } from '../../../../checkers/availability/kinds
 import { counted } from '../../../../checkers/claims/shown.ts';
 import { crashPointName } from '../../../core/faults/crash-point.ts';
 import { evidenceOf } from '../../../core/faults/evidence.ts';
-import { type Entry, isClient, type Key } from '../../../core/history/entry.ts';
+import { isClient, type Entry, type Key } from '../../../core/history/entry.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { runRound } from '../../audit/round.ts';
 import type { StepControls } from '../../controls.ts';
+import { defineStep } from '../../define-step.ts';
 import { beforeMainSync } from '../points/main-sync.ts';
 import { writeFreshKeys } from '../points/occasions.ts';
-import type { Scenario } from '../script.ts';
 import { crashRole, wholeRoleCrash } from './whole-role.ts';
 
 const faults = ['kill', 'power-loss'].map((family) => ({ family, target: 'all' }));
 const keysMax = 32;
 
-export const killAndPowerLoss: Scenario = {
+export const killAndPowerLoss = defineStep({
   ...wholeRoleCrash,
   name: 'kill+power-loss',
   condition: 'the power fails soon after the recovery from a kill',
   faults,
+  optionalFaults: ['crash-point'],
   async run({ controls, role }) {
     await controls.stop(await killBeforeSync(controls, role));
     if (!(await controls.checkpoint('recovery'))) return;
     await writeFreshKeys(controls);
-    controls.observe('scenario', 'the clients worked between the kill and the power loss');
+    controls.observe('the clients worked between the kill and the power loss');
     await crashRole(controls, role, 'power-loss');
   },
-};
+});
 
 /** No write comes between the crashes, because its sync would save the data in the cache too. */
-export const killReadAndPowerLoss: Scenario = {
+export const killReadAndPowerLoss = defineStep({
   ...wholeRoleCrash,
   name: 'kill+read+power-loss',
   condition: 'interrupted writes are read between a kill and a power loss',
   faults,
+  optionalFaults: ['crash-point'],
   whyNot(_role, { resolved: { sweep, workload } }) {
     if (workload.readOf === undefined) return `the workload ${workload.name} has no read for that`;
     if (sweep?.depth === 'all' || sweep?.only !== undefined) return undefined;
-    return 'it finds only the loss of a write that was read but never acknowledged; try --depth all';
+    return {
+      cause: 'depth',
+      why: 'it finds only the loss of a write that was read but never acknowledged; try --depth all',
+    };
   },
   async run({ controls, role }) {
     const { environment, driver, timings } = controls;
@@ -55,8 +60,9 @@ export const killReadAndPowerLoss: Scenario = {
     const family = await killBeforeSync(controls, role);
     driver.isHeld = true;
     await controls.stop(family);
-    await controls.waitFor(() => environment.areSettled(), timings.restartSecondsMax());
-    environment.listeners.delete(note);
+    await controls
+      .until('the nodes had settled', () => environment.areSettled(), timings.recoverySecondsMax())
+      .finally(() => environment.listeners.delete(note));
     const keys = [...interrupted];
     const nodes = role.nodes.filter(
       (node) => role.servesClients && !environment.withoutClients.includes(node),
@@ -69,11 +75,11 @@ export const killReadAndPowerLoss: Scenario = {
       ({ completion }) => completion.type === 'ok',
     );
     if (served.length === 0) controls.notReached('no interrupted write could be read');
-    else controls.observe('scenario', `${counted(served.length, 'read')} came between the crashes`);
+    else controls.observe(`${counted(served.length, 'read')} came between the crashes`);
     controls.record.keys.push(...keys);
     await crashRole(controls, role, 'power-loss');
   },
-};
+});
 
 /** Kills the role, if possible before its most frequent sync. Returns the nemesis to stop. */
 async function killBeforeSync(controls: StepControls, { nodes }: RoleNodes): Promise<string> {

@@ -2,14 +2,14 @@
  * The power fails while no client is working. Under load, the sync of each write also covers those
  * before it, and so hides a store that leaves its last writes unsynced.
  */
+import { defineStep } from '../../define-step.ts';
 import { finishWrites } from '../node-faults.ts';
-import type { Scenario } from '../script.ts';
 import { crashRole, wholeRoleCrash } from './whole-role.ts';
 
 /** The second pause leaves time for work that a store does when it is idle. */
 const quietSeconds = [0.05, 1.5];
 
-export const quietPowerLoss: Scenario = {
+export const quietPowerLoss = defineStep({
   ...wholeRoleCrash,
   name: 'quiet-power-loss',
   condition: 'the power fails while no write is open',
@@ -20,8 +20,8 @@ export const quietPowerLoss: Scenario = {
       await finishWrites(controls);
       await until.elapsed(seconds);
       if (!controls.traffic.hasOpenWrites)
-        controls.observe('scenario', `the clients had paused for ${seconds} s`);
+        controls.observe(`the clients had paused for ${seconds} s`);
       await crashRole(controls, role, 'power-loss');
     }
   },
-};
+});

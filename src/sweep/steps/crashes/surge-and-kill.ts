@@ -3,7 +3,8 @@
  * other steps are too short for, and shows the sweep how often the load reaches their points.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
-import type { Scenario } from '../script.ts';
+import { defineStep } from '../../define-step.ts';
+import { bundleOfOrigin } from '../points/budgets.ts';
 import { crashRole, wholeRoleCrash } from './whole-role.ts';
 
 /** It lasts longer than the minimum while a call that was seen earlier has not recurred. */
@@ -13,21 +14,24 @@ const surgeSeconds = {
   all: { min: 30, max: 60 },
 };
 
-export const surgeAndKill: Scenario = {
+export const surgeAndKill = defineStep({
   ...wholeRoleCrash,
   name: 'surge+kill',
   condition: 'the nodes are killed after a long surge',
   faults: [{ family: 'kill', target: 'all' }],
-  async run({ until, load, controls, role }) {
+  // It shows how often the load reaches its points.
+  bundle: bundleOfOrigin('load'),
+  seconds: 17,
+  async run({ load, controls, role }) {
     const { min, max } = surgeSeconds[controls.environment.depth];
     load.surge();
     for (let seconds = 1; seconds <= max && !controls.mustStop(); seconds++) {
-      await until.elapsed(1);
+      await controls.loadFor(1);
       const wantsMore = await controls.onSurge(1);
       if (seconds >= min && !wantsMore) break;
     }
     const writes = controls.traffic.writes - controls.record.writesBefore;
-    controls.observe('scenario', `the surge had ${counted(writes, 'write')}`);
+    controls.observe(`the surge had ${counted(writes, 'write')}`);
     await crashRole(controls, role, 'kill');
   },
-};
+});

@@ -1,17 +1,15 @@
 /** What the scenarios share that crash every node of a role, so that no replica hides a loss. */
 import { usesEnv } from '../../../core/model/roles.ts';
-import { rulesOf } from '../../../core/model/rules.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { StepControls } from '../../controls.ts';
-import type { ScenarioSpec } from '../scenario.ts';
+import type { RoleStep } from '../../define-step.ts';
 
 /** The demos have scenarios of their patterns instead. */
 export const wholeRoleCrash = {
   target: 'all',
   group: 'crashes',
-  appliesTo: (role, { plan, resolved }) =>
-    rulesOf(plan).allPoints && !usesEnv(resolved.system) && role.external !== true,
-} satisfies Partial<ScenarioSpec>;
+  appliesTo: (role, { resolved }) => !usesEnv(resolved.system) && role.external !== true,
+} satisfies Partial<RoleStep>;
 
 /** A power loss takes all unsynced data. The nodes are running again afterwards. */
 export async function crashRole(

@@ -11,9 +11,8 @@ import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { DiskReading } from '../../../core/seams/host-faults.ts';
 import type { StepControls } from '../../controls.ts';
+import { defineStep } from '../../define-step.ts';
 import type { TrafficWindow } from '../../traffic.ts';
-import { DirectedLoad } from '../elections/directed-load.ts';
-import type { Scenario } from '../script.ts';
 
 /** The later writes must arrive within one sync, and the crash within half of the next. */
 const syncMs = 300;
@@ -23,7 +22,7 @@ const waitSecondsMax = 1.5;
 const attemptsMax = 6;
 const pollMs = 2;
 
-export const writeDuringSync: Scenario = {
+export const writeDuringSync = defineStep({
   name: 'write-during-sync',
   target: 'all',
   group: 'disks',
@@ -48,7 +47,7 @@ export const writeDuringSync: Scenario = {
     if (crashes) await controls.stop('power-loss');
     report(controls, role, outcome, healed);
   },
-};
+});
 
 type Outcome = 'acknowledged' | 'unacknowledged' | 'late' | 'no-sync';
 
@@ -59,7 +58,7 @@ async function overlapWrites(controls: StepControls, { nodes }: RoleNodes): Prom
     const hits = await Promise.all(nodes.map((node) => environment.diskHitsOf(node)));
     return sum(hits.map(({ slow }) => slow));
   };
-  await new DirectedLoad(controls).hold();
+  await controls.holdLoad();
   const syncsBefore = await syncsStarted();
   await sendWrites(controls, 1, waitSecondsMax);
   const isSyncing = async (): Promise<boolean> => (await syncsStarted()) > syncsBefore;
@@ -68,7 +67,7 @@ async function overlapWrites(controls: StepControls, { nodes }: RoleNodes): Prom
   if (later.writesAt.size === 0) return 'late';
   const isAccepted = (): boolean => later.acceptedWritesAt.size > 0;
   const isOver = (): boolean => isAccepted() || !traffic.hasOpenWrites;
-  await controls.waitFor(isOver, environment.operationTimeoutSeconds, pollMs);
+  await controls.lastUntil(isOver, environment.operationTimeoutSeconds, pollMs);
   return isAccepted() ? 'acknowledged' : 'unacknowledged';
 }
 
@@ -87,7 +86,7 @@ async function sendWrites(
   environment.listeners.add(holdIfSent);
   driver.isHeld = false;
   try {
-    await controls.waitFor(() => driver.isHeld, secondsMax, pollMs);
+    await controls.lastUntil(() => driver.isHeld, secondsMax, pollMs);
   } finally {
     environment.listeners.delete(holdIfSent);
   }
@@ -107,7 +106,7 @@ function report(controls: StepControls, role: RoleNodes, outcome: Outcome, heale
   else {
     const changes = counted(sum(overlaps.map((each) => each.changes)), 'change');
     const syncs = counted(sum(overlaps.map((each) => each.syncs)), 'sync');
-    controls.observe('scenario', `the nodes made ${changes} to their files during ${syncs}`);
+    controls.observe(`the nodes made ${changes} to their files during ${syncs}`);
   }
 }
 

@@ -17,8 +17,8 @@ import { majorityOf } from '../../../core/model/ids.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { seededRandom } from '../../../core/random.ts';
 import type { StepControls } from '../../controls.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
 import { inRounds } from '../patterns/rounds.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
 import { DamagedNode } from './damaged-node.ts';
 import { startDamaged } from './start-damaged.ts';
 
@@ -35,7 +35,7 @@ export async function damageFiles(
   const { damage, holdExits } = controls.environment;
   const outcomes: string[] = [];
   await inRounds(controls, roundsByDepth[damage!.depth], async (round) => {
-    await writeFreshKeys(controls, role);
+    await writeFreshKeys(controls);
     const node = new DamagedNode(controls, role, await controls.membersOf(role));
     const request = await requestFor(node, name, pattern, round);
     if (request === undefined) return;
@@ -51,13 +51,13 @@ export async function damageFiles(
     await repair(node, name);
     releaseExits?.(true);
   });
-  if (outcomes.length > 0) controls.observe('scenario', outcomes.join('; '));
+  if (outcomes.length > 0) controls.observe(outcomes.join('; '));
   else controls.notReached(`no file ${pattern} had data that could be damaged`);
 }
 
-async function writeFreshKeys(controls: StepControls, role: RoleNodes): Promise<void> {
+async function writeFreshKeys(controls: StepControls): Promise<void> {
   controls.crashWrites.beforeCrash('all');
-  await controls.waitForWrites(freshWrites, controls.timings.outageSeconds(role));
+  await controls.requireWrites(freshWrites);
 }
 
 /** Undefined if the node has no such data. */
@@ -108,20 +108,20 @@ async function damageWithLag(node: DamagedNode, request: KindDamage): Promise<st
     mode: 'disconnect',
     order,
   });
-  await writeFreshKeys(controls, role);
+  await writeFreshKeys(controls);
   await controls.start('pause', node.faultAt(current));
 
   // The cut must last until the node is down, and its start may wait for a majority.
   const reconnect = async (): Promise<void> => {
     const isDamaged = (): Promise<boolean> => environment.damage!.fileKinds!.hasCopy(id);
-    await controls.waitFor(isDamaged, timings.restartSecondsMax());
+    await controls.lastUntil(isDamaged, timings.restartSecondsMax());
     await controls.stop('partition');
   };
   const [description] = await Promise.all([inflict(node, request), reconnect()]);
   const window = traffic.fromNow();
   const isDecided = async (): Promise<boolean> =>
     window.writesAcceptedElsewhere(current) > 0 || node.isDead();
-  await controls.waitFor(isDecided, 2 * timings.outageSeconds(role));
+  await controls.lastUntil(isDecided, 2 * timings.outageSeconds(role));
   await controls.stop('pause');
   return description;
 }

@@ -6,7 +6,6 @@ import type { RoleNodes } from '../../../core/model/topology.ts';
 import { mayPromote, promote } from '../../audit/promotion.ts';
 import { runRound } from '../../audit/round.ts';
 import type { RoleMembers, StepControls } from '../../controls.ts';
-import { DirectedLoad } from '../elections/directed-load.ts';
 
 /** Where no status shows how far a replica is, it gets this long to catch up. */
 const catchUpSeconds = 1;
@@ -65,7 +64,7 @@ export class DamagedNode {
   async quiesce(): Promise<boolean> {
     const { controls, role } = this;
     const { statusOf, recoveryBoundSeconds } = controls.environment;
-    await new DirectedLoad(controls).hold();
+    await controls.holdLoad();
     if (role.nodes.length === 1) return true;
     const ownMark = (await statusOf(this.id))?.highWaterMark ?? 0;
     await controls.wait(catchUpSeconds);
@@ -108,11 +107,9 @@ export class DamagedNode {
 
   /** Some clusters count as settled during an election, so this waits for a write too. */
   async #awaitService(): Promise<boolean> {
-    const { driver, timings, traffic } = this.controls;
+    const { driver, timings } = this.controls;
     if (!(await this.rejoins())) return false;
-    if (!driver.isHeld && traffic.writes > 0)
-      await this.controls.waitForWrites(1, timings.failoverSecondsMax(this.role));
-    return true;
+    return driver.isHeld || this.controls.waitForWrites(1, timings.restartSecondsMax());
   }
 
   /** For a workload without a read of one key. Resolves with the reads that went to the node. */

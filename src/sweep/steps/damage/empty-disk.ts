@@ -14,5 +14,5 @@ export async function returnWithEmptyDisk(controls: StepControls, role: RoleNode
   if (!isAtRest) return controls.miss(`the other nodes did not catch up with ${node.id}`);
   await controls.stop('kill');
   if (controls.record.missed !== undefined) return;
-  controls.observe('scenario', `with an empty disk, ${node.id} ${await node.examine()}`);
+  controls.observe(`with an empty disk, ${node.id} ${await node.examine()}`);
 }

@@ -1,30 +1,28 @@
 /** Finds the kinds of files that a role's nodes have, and selects those with the most data. */
 import type { StepEnvironment } from '../../environment.ts';
-import { stepNameOf } from '../../planner/names.ts';
-import {
-  type SelectedSteps,
-  selectRunnable,
-  type SweptCluster,
-  untriedStep,
-} from '../../planner/plan-steps.ts';
-import type { ClusterStep } from '../../planner/step.ts';
-import { stepForFiles } from './file-steps.ts';
-import { eachFile } from './scenarios.ts';
+import { selectRunnable } from '../../planner/obstacles.ts';
+import type { SweptSystem } from '../../planner/system.ts';
+import { untriedStep, type StepSpec } from '../../step-spec.ts';
+import type { SelectedSteps, Step } from '../../step.ts';
 
-const kindsByDepth = { first: 2, reduced: 5, all: Infinity };
+/** The target of a step that stands for one step per kind of file. */
+export const eachFile = 'each-file';
+
+const kindsByDepth = { first: 1, reduced: 5, all: Infinity };
 /** The copy of a disk is in memory. */
 const diskMegabytesMax = 1024;
 
 export async function stepsForEachFile(
-  general: ClusterStep,
-  cluster: SweptCluster,
+  general: StepSpec,
+  cluster: SweptSystem,
   { damage }: StepEnvironment,
+  stepFor: (pattern: string) => Step,
 ): Promise<SelectedSteps> {
   const { fileKinds, depth } = damage!;
-  const { id, fault } = stepNameOf(general, cluster.plan);
+  const { id, fault } = general.name;
   const none = (why: string): SelectedSteps => ({
     steps: [],
-    notTried: [untriedStep(id, id, why)],
+    notTried: [{ ...untriedStep(id, id, why), cause: 'impossible', steps: [id] }],
   });
   const disks = await Promise.all(general.role!.nodes.map((node) => fileKinds!.list(node)));
   const sizes = disks.map((kinds) => kinds.reduce((sum, { dataBytes }) => sum + dataBytes, 0));
@@ -35,13 +33,20 @@ export async function stepsForEachFile(
   const patterns = new Set(largestFirst.map(({ pattern }) => pattern));
   // A file of this name would be expanded without end.
   patterns.delete(eachFile);
-  const all = Array.from(patterns, (pattern) => stepForFiles(general, pattern));
+  const all = Array.from(patterns, stepFor);
   const { steps, notTried } = selectRunnable(all, cluster);
   const left = steps.length - kindsByDepth[depth];
   if (left <= 0) return { steps, notTried };
   const label = `${fault} in the smallest ${left} of ${steps.length} kinds of files`;
   return {
     steps: steps.slice(0, -left),
-    notTried: [...notTried, untriedStep(id, label, 'it needs --depth all')],
+    notTried: [
+      ...notTried,
+      {
+        ...untriedStep(id, label, 'it needs --depth all'),
+        cause: 'depth',
+        steps: steps.slice(-left).map(({ name }) => name.id),
+      },
+    ],
   };
 }

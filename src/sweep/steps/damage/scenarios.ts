@@ -1,68 +1,99 @@
 /** The steps that damage one node's disk. They run only where a system declares to survive that. */
 import {
-  type FileDamageName,
   fileDamages,
-  type SurvivableDamage,
   survivableDamages,
+  type FileDamageName,
+  type SurvivableDamage,
 } from '../../../core/faults/disk-damage.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { sweepSurvives } from '../../../run/plan/sweep-settings.ts';
-import type { SweptRun } from '../scenario.ts';
-import type { Scenario } from '../script.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
+import { promotionFaults } from '../../audit/promotion.ts';
+import { defineStep, stepOfRole, type RoleStep } from '../../define-step.ts';
+import { survivesOneLoss, type SweptSystem } from '../../planner/system.ts';
+import { impossible, type Obstacle } from '../../step-spec.ts';
+import type { Step, StepDefinition } from '../../step.ts';
 import { damageFiles } from './damage-files.ts';
 import { returnWithEmptyDisk } from './empty-disk.ts';
+import { eachFile, stepsForEachFile } from './learn-files.ts';
 import { hasRealServers, survives } from './survives.ts';
-
-export const damageGroup = 'damaged disks';
-/** The target of a step that stands for one step per kind of file. */
-export const eachFile = 'each-file';
 
 const killOfOne = { family: 'kill', target: 'follower' };
 
 const common = (name: SurvivableDamage) =>
   ({
     name,
-    group: damageGroup,
+    group: 'damaged disks',
+    optionalFaults: promotionFaults,
     appliesTo: (role, { resolved }) =>
       role.external !== true &&
       hasRealServers(resolved) &&
       (survivesOneLoss(role) || survives(resolved, role.name, name)),
-    whyUnwanted: (role, run) => whyUnwanted(name, role, run),
-  }) satisfies Partial<Scenario>;
-
-export const fileScenario = (name: FileDamageName, pattern: string): Scenario => ({
-  ...common(name),
-  target: pattern,
-  condition: 'a node is started on a damaged file',
-  faults: [{ family: 'disk-damage', target: 'one' }, killOfOne],
-  run: ({ controls, role }) => damageFiles(controls, role, name, pattern),
-});
+    whyNot: (role, system) => whyUnwanted(name, role, system),
+  }) satisfies Partial<RoleStep>;
 
 /** The empty disk comes first, while the others' files are whole. */
-export const damageScenarios: readonly Scenario[] = [
-  {
+export const damageScenarios: readonly StepDefinition[] = [
+  defineStep({
     ...common('empty-disk'),
     target: 'one',
     condition: 'a node is started on an empty disk',
     faults: [killOfOne],
     run: ({ controls, role }) => returnWithEmptyDisk(controls, role),
-  },
-  ...fileDamages.map((name) => fileScenario(name, eachFile)),
+  }),
+  ...fileDamages.map(fileSteps),
 ];
+
+/**
+ * `NAME:each-file` becomes a step for each kind of file when its turn has come, because snapshots
+ * and further segments appear only during a run.
+ */
+function fileSteps(name: FileDamageName): StepDefinition {
+  const ofFiles: RoleStep = {
+    ...common(name),
+    target: eachFile,
+    condition: 'a node is started on a damaged file',
+    faults: [{ family: 'disk-damage', target: 'one' }, killOfOne],
+    seconds: 30,
+    run: ({ controls, role, target }) => damageFiles(controls, role, name, target),
+  };
+  const definition = defineStep(ofFiles);
+  const expanding = (general: Step, system: SweptSystem): Step => ({
+    ...general,
+    expand: (environment) =>
+      stepsForEachFile(general, system, environment, (pattern) =>
+        stepOfRole(ofFiles, system, general.role!, pattern),
+      ),
+  });
+  return {
+    ...definition,
+    steps: (system) => definition.steps(system, []).map((general) => expanding(general, system)),
+    named(id, system, all) {
+      const [, prefix, pattern] = /^(.+):([\w./*-]+)$/.exec(id) ?? [];
+      // `flipped-bit:all` is the step of a pattern.
+      if (pattern === undefined || pattern === 'all') return undefined;
+      const general = all.find(
+        (step) => step.kind === name && step.name.id === `${prefix}:${eachFile}`,
+      );
+      return general && stepOfRole(ofFiles, system, general.role!, pattern);
+    },
+  };
+}
 
 function whyUnwanted(
   name: SurvivableDamage,
   role: RoleNodes,
-  { plan, resolved }: SweptRun,
-): string | undefined {
+  { plan, resolved }: SweptSystem,
+): Obstacle | undefined {
   const undeclared = survivableDamages.filter((each) => !survives(resolved, role.name, each));
   if (undeclared.includes(name)) {
     const line = `survives: ['${undeclared.join("', '")}']`;
-    return `a system need not survive this; if yours does, add ${line} to its ${plan.roles ? 'role' : 'definition'}, or use --option ${sweepSurvives}`;
+    const why = `a system need not survive this; if yours does, add ${line} to its ${plan.roles ? 'role' : 'definition'}, or use --option ${sweepSurvives}`;
+    return { cause: 'unpromised', why };
   }
   if (name === 'flipped-bit') return undefined;
-  if (!survivesOneLoss(role)) return 'it needs 3 replicas';
+  if (!survivesOneLoss(role)) return impossible('it needs 3 replicas');
   const { depth, only } = resolved.sweep!;
-  return name === 'empty-disk' || depth === 'all' || only ? undefined : 'it needs --depth all';
+  return name === 'empty-disk' || depth === 'all' || only
+    ? undefined
+    : { cause: 'depth', why: 'it needs --depth all' };
 }

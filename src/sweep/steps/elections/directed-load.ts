@@ -30,13 +30,6 @@ export class DirectedLoad {
     this.#homes = this.#threads.map((thread) => placement.nodeOf(thread));
   }
 
-  async hold(): Promise<void> {
-    const { driver, traffic, environment } = this.#controls;
-    driver.isHeld = true;
-    const secondsMax = environment.operationTimeoutSeconds;
-    await this.#controls.waitFor(() => !traffic.hasOpenWrites, secondsMax, pollMs);
-  }
-
   release(): void {
     const { driver, environment } = this.#controls;
     if (environment.placement.mayMove)
@@ -113,10 +106,10 @@ export class DirectedLoad {
         onCompletion: (entry) => void results.push(entry),
       };
     };
-    await controls.waitFor(() => sent === operations.length, operationTimeoutSeconds, pollMs);
+    await controls.lastUntil(() => sent === operations.length, operationTimeoutSeconds, pollMs);
     controls.driver.borrower = undefined;
     // The interpreter ends every operation within its timeout.
-    await controls.waitFor(() => results.length === sent, Infinity, pollMs);
+    await controls.until('the requests ended', () => results.length === sent, Infinity, pollMs);
     return results;
   }
 
@@ -134,7 +127,7 @@ export class DirectedLoad {
       return (counts.get(node) ?? 0) >= wanted;
     };
     driver.isHeld = false;
-    await this.#controls.waitFor(isEnough, operationTimeoutSeconds, pollMs);
+    await this.#controls.lastUntil(isEnough, operationTimeoutSeconds, pollMs);
     driver.isHeld = true;
     return counts.get(node) ?? 0;
   }

@@ -2,18 +2,27 @@
  * Turns the script of an election into a scenario. Timeouts are random, so a script may need
  * several attempts. Some designs rule a situation out, so the run only lists one not reached.
  */
+import type { PatternName } from '../../../../nodes/patterns/registry.ts';
 import { backingOf, hasSilentPeers } from '../../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { StepControls } from '../../controls.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
-import type { SweptRun } from '../scenario.ts';
-import type { Scenario } from '../script.ts';
-import { Stage } from './stage.ts';
+import { defineStep, type RoleStep } from '../../define-step.ts';
+import { hasPeerLinks, survivesOneLoss, type SweptSystem } from '../../planner/system.ts';
+import type { StepDefinition } from '../../step.ts';
 import { Unreached } from '../../unreached.ts';
+import { follows } from '../patterns/declared.ts';
+import { Stage } from './stage.ts';
 
-export interface ElectionScript extends Pick<Scenario, 'name' | 'group' | 'condition'> {
+export interface ElectionScript extends Pick<
+  RoleStep,
+  'name' | 'group' | 'condition' | 'optionalFaults' | 'seconds'
+> {
+  /** If present, only a role that follows one of these gets the step. */
+  readonly patterns?: readonly PatternName[];
+  /** It finds out whether voters are loyal to their leader, or must know that. */
+  readonly concernsLoyalty?: true;
   /** Besides those of the links. */
-  readonly faults?: Scenario['faults'];
+  readonly faults?: RoleStep['faults'];
   readonly needs?: {
     readonly nodesMin?: number;
     readonly oddNodes?: true;
@@ -26,34 +35,35 @@ export interface ElectionScript extends Pick<Scenario, 'name' | 'group' | 'condi
   play(stage: Stage, attempt: number): Promise<string>;
 }
 
-/** No further attempt begins after this long. */
-const retrySecondsMax = 60;
-
 const linkFaults = [
   { family: 'partition', target: 'leader-alone' },
   { family: 'slow-link', target: 'peers' },
 ];
 
-export const electionScenario = (script: ElectionScript): Scenario => ({
-  name: script.name,
-  target: 'leader',
-  isTimed: true,
-  group: script.group,
-  condition: script.condition,
-  faults: [...linkFaults, ...(script.faults ?? [])],
-  appliesTo: (role, { resolved }) =>
-    survivesOneLoss(role) &&
-    role.hasPeers &&
-    role.external !== true &&
-    resolved.system.leaderless !== true,
-  whyNot: (role, run) => whyNot(script, role, run),
-  run: ({ controls, role }) => attemptInTurn(script, controls, role),
-});
+export const electionScenario = (script: ElectionScript): StepDefinition =>
+  defineStep({
+    name: script.name,
+    target: 'leader',
+    retriesItself: true,
+    seconds: script.seconds,
+    optionalFaults: script.optionalFaults,
+    traits: ({ role }) => (script.concernsLoyalty ? { bundle: `voters of ${role.name}` } : {}),
+    group: script.group,
+    condition: script.condition,
+    faults: [...linkFaults, ...(script.faults ?? [])],
+    appliesTo: (role, system) =>
+      survivesOneLoss(role) &&
+      hasPeerLinks(role) &&
+      system.resolved.system.leaderless !== true &&
+      (script.patterns === undefined || follows(role, system, script.patterns)),
+    whyNot: (role, run) => whyNot(script, role, run),
+    run: ({ controls, role }) => attemptInTurn(script, controls, role),
+  });
 
 function whyNot(
   { needs = {} }: ElectionScript,
   role: RoleNodes,
-  run: SweptRun,
+  run: SweptSystem,
 ): string | undefined {
   const { length } = role.nodes;
   if (hasSilentPeers(role) || backingOf(role).alsoFrom)
@@ -78,12 +88,12 @@ async function attemptInTurn(
     const why = await whyNoElection(controls, role);
     if (why !== undefined) return controls.notReached(why);
   }
-  const seconds = controls.stopwatch();
   for (let attempt = 0; ; attempt++) {
     const result = await onStage(controls, role, (stage) => script.play(stage, attempt));
-    if (typeof result === 'string') return controls.observe('scenario', result);
-    const isLast = attempt + 1 === script.attemptsMax || seconds() > retrySecondsMax;
-    if (result.isFinal || isLast || controls.mustStop()) return controls.notReached(result.message);
+    if (typeof result === 'string') return controls.observe(result);
+    const isLast = attempt + 1 >= Math.max(2, script.attemptsMax / timings.slowness);
+    if (result.isFinal || isLast || controls.mustStop())
+      return controls.notReached(result.message, result);
   }
 }
 
@@ -92,10 +102,8 @@ async function whyNoElection(controls: StepControls, role: RoleNodes): Promise<s
   const { timings } = controls;
   if (timings.rolesWithoutElection.has(role.name)) return 'no leader has ever been replaced';
   const failure = await onStage(controls, role, async (stage) => {
-    const seconds = controls.stopwatch();
     await stage.replaceLeader(async () => {});
     await stage.elected(stage.majority, stage.first);
-    if (!timings.mayFailOver(role)) timings.noteElection(role, seconds());
   });
   if (!timings.mayFailOver(role)) timings.rolesWithoutElection.add(role.name);
   return failure ? failure.message : undefined;
@@ -108,7 +116,7 @@ async function onStage<Result>(
 ): Promise<Result | Unreached> {
   const stage = await setStage(controls, role);
   if (stage === undefined) return new Unreached('the nodes agreed on no leader', { isFinal: true });
-  await stage.load.hold();
+  await controls.holdLoad();
   const seconds = controls.stopwatch();
   const result = await play(stage).catch((error: unknown) => {
     if (error instanceof Unreached) return error;
@@ -117,7 +125,10 @@ async function onStage<Result>(
   await stage.clear();
   // A node that doubles its pause after each failed attempt, as ZooKeeper does, may stay away for
   // as long again as it was cut off. That does not count against the recovery bound.
-  await controls.waitFor(() => controls.mustStop() || controls.environment.areSettled(), seconds());
+  await controls.lastUntil(
+    () => controls.mustStop() || controls.environment.areSettled(),
+    seconds(),
+  );
   return result;
 }
 
@@ -127,12 +138,12 @@ async function setStage(controls: StepControls, role: RoleNodes): Promise<Stage 
   let stage: Stage | undefined;
   const isSet = async (): Promise<boolean> => {
     if (!(await environment.areSettled())) return false;
-    await controls.waitForWrites(2, environment.operationTimeoutSeconds);
+    if (!(await controls.waitForWrites(2, environment.operationTimeoutSeconds)))
+      return controls.mustStop();
     const members = await controls.membersOf(role);
     const first = members.leader && (await environment.statusOf(members.leader));
     if (first?.role === 'leader') stage = new Stage(controls, role, members, first);
     return stage !== undefined;
   };
-  await controls.waitFor(isSet, timings.restartSecondsMax());
-  return stage;
+  return (await controls.waitFor(isSet, timings.restartSecondsMax())) ? stage : undefined;
 }

@@ -33,6 +33,7 @@ export const longerLog = electionScenario({
 
 export const shorterLog = electionScenario({
   name: 'shorter-log',
+  concernsLoyalty: true,
   group: 'logs',
   condition: 'a follower that has missed the last writes may be elected first',
   attemptsMax: 2,

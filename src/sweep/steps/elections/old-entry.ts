@@ -49,6 +49,7 @@ export const oldEntry = electionScenario({
   condition: "an older generation's entry reaches a majority before any of the new one",
   faults: [{ family: 'kill', target: 'follower' }],
   needs: { generations: true },
+  seconds: 22,
   attemptsMax: blindRoundTrips.length,
   async play(stage, attempt) {
     const { controls, first, majority, minority } = stage;

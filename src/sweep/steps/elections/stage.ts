@@ -58,11 +58,12 @@ export class Stage {
   /** Close to the shortest election timeout. Every wait of a scenario is a multiple of it. */
   get electionSeconds(): number {
     const { timings, environment } = this.controls;
-    // One slow election must not make every later cut last longer than the recovery bound.
-    return Math.min(
-      timings.quickestElectionSeconds(this.role)!,
+    // One slow election must not make every later cut last far longer than a usual failover.
+    const secondsMax = Math.max(
       environment.recoveryBoundSeconds / 6,
+      timings.outageSeconds(this.role),
     );
+    return Math.min(timings.quickestElectionSeconds(this.role)!, secondsMax);
   }
 
   /** From now on, two nodes reach each other only if one of the groups has both. */
@@ -123,8 +124,7 @@ export class Stage {
       found = find(await this.statusesOf(nodes));
       return found !== undefined;
     };
-    await this.controls.waitFor(isFound, secondsMax, pollMs);
-    return found;
+    return (await this.controls.waitFor(isFound, secondsMax, pollMs)) ? found : undefined;
   }
 
   async statusesOf(nodes: NodeGroup): Promise<NodeStatus[]> {
@@ -164,7 +164,7 @@ export class Stage {
 
   /** Longer than any scenario holds messages. */
   get holdSeconds(): number {
-    return 2 * this.controls.environment.recoveryBoundSeconds;
+    return 2 * this.controls.timings.recoverySecondsMax();
   }
 
   /**
@@ -188,8 +188,15 @@ export class Stage {
       const hasStood = ({ role, generation }: NodeStatus): boolean =>
         role === 'leader' || generation > this.first.generation;
       const find = (statuses: readonly NodeStatus[]) => statuses.find(hasStood);
-      if ((await this.watch(this.majority, find, timings.restartSecondsMax())) === undefined)
+      const secondsMax = Math.max(
+        timings.restartSecondsMax(),
+        timings.failoverSecondsMax(this.role),
+      );
+      if ((await this.watch(this.majority, find, secondsMax)) === undefined) {
+        timings.noteNoFailover(this.role);
         throw new Unreached(`${groupText(this.majority)} elected no leader`);
+      }
+      timings.noteFailover(this.role, { seconds: seconds() - silentSince, isSilent: true });
       timings.noteStagedElection(this.role, seconds() - silentSince);
     };
     const actAndCut = async (): Promise<Result> => {
@@ -213,7 +220,7 @@ export class Stage {
   async #inspectSuspect(): Promise<void> {
     const { environment, record, timings } = this.controls;
     if (record.suspect === undefined) return;
-    await this.controls.waitFor(() => environment.areSettled(), timings.outageSeconds(this.role));
+    await this.controls.lastUntil(() => environment.areSettled(), timings.outageSeconds(this.role));
     await environment.compareReplicas?.();
     await this.load.read(record.suspect, suspectReads);
   }

@@ -34,6 +34,9 @@ export const voterRestart = electionScenario({
   condition: 'a voter restarts between two candidates of one generation',
   faults: ['leader', 'follower', 'majority'].map((target) => ({ family: 'kill', target })),
   needs: { generations: true },
+  optionalFaults: ['pause'],
+  concernsLoyalty: true,
+  seconds: 25,
   attemptsMax: 8,
   async play(stage, attempt) {
     const { controls, minority, load } = stage;

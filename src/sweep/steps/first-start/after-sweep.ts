@@ -6,7 +6,7 @@
  * the results enter the history, as marks before `done`.
  */
 import { fields } from '../../../core/data/fields.ts';
-import { type Entry, phaseProcess } from '../../../core/history/entry.ts';
+import { phaseProcess, type Entry } from '../../../core/history/entry.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { usesEnv } from '../../../core/model/roles.ts';
 import type { Cluster, Runtime } from '../../../core/seams/runtime.ts';
@@ -15,9 +15,10 @@ import type { Interpreter } from '../../../run/interpreter/interpreter.ts';
 import type { LiveRun, RunCluster } from '../../../run/live-run-input.ts';
 import type { ResolvedPlan } from '../../../run/plan/resolved-plan.ts';
 import { sweepsCluster } from '../../../run/plan/sweep-settings.ts';
-import { clusterShareOf } from '../../planner/share.ts';
-import { problemIn } from '../../../run/sweeps/violations.ts';
 import { namesFirstStart } from '../../../run/sweeps/first-start-marks.ts';
+import { problemIn } from '../../../run/sweeps/violations.ts';
+import { clusterCatalogue } from '../../cluster/catalogue.ts';
+import { shareOf } from '../../planner/share.ts';
 import { runFirstStartSteps } from './steps.ts';
 
 /** The run's own start may include the build of an image. */
@@ -30,7 +31,7 @@ export const withFirstStarts =
     const { sweep, workload, system } = resolved;
     const isSelected = sweep !== undefined && (sweep.only?.some(namesFirstStart) ?? true);
     const applies = isSelected && sweepsCluster(workload) && !runtime.isVirtual && !usesEnv(system);
-    const isOwn = applies && (clusterShareOf(plan, resolved)?.hasFirstStart ?? true);
+    const isOwn = applies && (shareOf(clusterCatalogue, plan, resolved)?.hasFirstStart ?? true);
     return isOwn
       ? sweepAndCrash(runCluster, plan, resolved, runtime, run)
       : runCluster(plan, resolved, runtime, run);

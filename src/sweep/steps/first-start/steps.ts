@@ -6,21 +6,20 @@ import type { SweepDepth, SweepMarks } from '../../../core/model/sweep.ts';
 import { roleOf } from '../../../core/model/topology.ts';
 import { emptied } from '../../../core/seams/first-start.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
-import { nsPerSecond } from '../../../core/time.ts';
-import { rolesAllowing } from '../../../run/sweeps/skipped-faults.ts';
-import { untriedStep, type UntriedSteps } from '../../planner/plan-steps.ts';
 import { skippedByOption } from '../../../run/plan/sweep-settings.ts';
-import { CrashTrial, type CrashContext } from './crash-trial.ts';
-import { isViolation } from '../../../run/verdict/first-start-findings.ts';
 import {
-  type CrashMark,
   firstStart,
   firstStartCrashed,
   firstStartId,
   firstStartLeft,
   namesFirstStart,
+  type CrashMark,
 } from '../../../run/sweeps/first-start-marks.ts';
-import { type ObservedStart, planCrashes, type PlannedCrash } from './plan-crashes.ts';
+import { rolesAllowing } from '../../../run/sweeps/skipped-faults.ts';
+import { isViolation } from '../../../run/verdict/first-start-findings.ts';
+import { untriedStep, type UntriedSteps } from '../../step-spec.ts';
+import { CrashTrial, type CrashContext } from './crash-trial.ts';
+import { planCrashes, type ObservedStart, type PlannedCrash } from './plan-crashes.ts';
 
 export interface FirstStartContext extends CrashContext {
   /** The run's own, which has stopped. */
@@ -31,12 +30,8 @@ export interface FirstStartContext extends CrashContext {
   readonly showStep: (id: string) => void;
 }
 
-/** Crashes should end by this time. Those of the first rank get twice as long, for a busy host. */
-const budgetSeconds: Readonly<Record<SweepDepth, number>> = {
-  first: 4,
-  reduced: 13,
-  all: Infinity,
-};
+/** In starts of a node. Crashes of the first rank get twice as many, and one always runs. */
+const startsMax: Readonly<Record<SweepDepth, number>> = { first: 0, reduced: 15, all: Infinity };
 
 export async function runFirstStartSteps(context: FirstStartContext): Promise<void> {
   const { only, depth } = context.resolved.sweep!;
@@ -102,14 +97,11 @@ async function runCrashes(
 ): Promise<Map<PlannedCrash, CrashMark>> {
   const { clock } = context.runtime;
   const { depth, keepsGoing } = context.resolved.sweep!;
-  const beganNs = clock.now();
   const marks = new Map<PlannedCrash, CrashMark>();
   for (const crash of crashes) {
     if (clock.now() >= context.deadlineNs || context.run.endSteps?.aborted) break;
-    const budgetNs = budgetSeconds[depth] * nsPerSecond * (crash.rank === 0 ? 2 : 1);
-    const spentNs = clock.now() - beganNs;
-    const meanNs = spentNs / Math.max(1, marks.size);
-    if (spentNs + meanNs > budgetNs && !isNamed(crash.id)) continue;
+    const budget = startsMax[depth] * (crash.rank === 0 ? 2 : 1);
+    if (marks.size * context.cluster.topology.nodes.length > budget && !isNamed(crash.id)) continue;
     if (!isNamed(crash.id) && followsUnreached(crash, marks)) continue;
     context.showStep(crash.id);
     const mark = await tryCrash(context, crash);

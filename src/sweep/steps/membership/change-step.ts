@@ -72,7 +72,7 @@ export class ChangeStep {
   async awaitWrites(): Promise<void> {
     const { traffic, timings } = this.controls;
     if (traffic.writes === 0) await this.controls.wait(timings.outageSeconds(this.role));
-    else await this.controls.waitForWrites(writesWanted, timings.restartSecondsMax());
+    else await this.controls.requireWrites(writesWanted);
   }
 
   /**

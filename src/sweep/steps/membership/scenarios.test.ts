@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { topologyOf } from '../../../core/model/topology.ts';
 import { configSchema } from '../../../config/schema.ts';
 import { settingsFromConfig } from '../../../config/settings.ts';
+import { topologyOf } from '../../../core/model/topology.ts';
 import { builtIn } from '../../../run/plan/definitions.ts';
 import { makePlan, resolvePlan } from '../../../run/plan/plan.ts';
+import { assumedSystem } from '../../planner/system.ts';
 import { membershipScenarios } from './scenarios.ts';
 
 /** Why each step cannot run on etcd in containers, with its `membership` changed or left out. */
@@ -15,7 +16,9 @@ function reasons(nodes: number, disk?: 'kept' | 'empty'): (string | undefined)[]
   const { membership, ...plain } = system.roles[role.name]!;
   const roles = { [role.name]: disk ? { ...plain, membership: { ...membership!, disk } } : plain };
   const resolved = { ...rest, system: { ...system, roles } };
-  return membershipScenarios.map((each) => each.whyNot!(role, { plan, resolved }));
+  return membershipScenarios.map(
+    (each) => each.steps(assumedSystem(plan, resolved), [])[0]!.obstacle?.why,
+  );
 }
 
 test('removing two members needs five nodes', () => {

@@ -1,15 +1,17 @@
 /** The steps for a role that declares `membership`. Any other role lists them as not tried. */
 import { memberChangeFamily } from '../../../../nemeses/member-change/nemesis.ts';
 import { missingCapabilities } from '../../../runtimes/capabilities.ts';
-import type { Scenario } from '../script.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
+import { defineStep, type RoleStep } from '../../define-step.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
+import type { StepDefinition } from '../../step.ts';
 import { ChangeStep } from './change-step.ts';
 import { replaceFollower, shrinkAtLoneLeader, splitWithRemoved } from './scripts.ts';
 
-const whyNot: NonNullable<Scenario['whyNot']> = (role, { plan, resolved }) => {
+const whyNot: NonNullable<RoleStep['whyNot']> = (role, { plan, resolved }) => {
   const { system, runtime, nemeses } = resolved;
   const membership = system.roles[role.name]?.membership;
-  if (membership === undefined) return 'changes of members need a declared membership';
+  if (membership === undefined)
+    return { cause: 'unpromised', why: 'changes of members need a declared membership' };
   if (runtime.isVirtual) return 'it needs real nodes';
   if (nemeses.some(({ family, custom }) => custom && family === memberChangeFamily))
     return 'a custom nemesis has the same name';
@@ -23,24 +25,26 @@ const common = {
   name: memberChangeFamily,
   group: 'membership',
   needsLeader: true,
+  optionalFaults: [memberChangeFamily],
+  seconds: 8,
   appliesTo: (role, { resolved }) =>
     role.hasPeers && survivesOneLoss(role) && resolved.system.leaderless !== true,
   whyNot,
-} satisfies Partial<Scenario>;
+} satisfies Partial<RoleStep>;
 
 /** With the removed nodes, a majority of the former members is away. */
 const killsAfterRemoval = ['leader', 'majority'].map((target) => ({ family: 'kill', target }));
 
 /** The first shows that `remove` works, so that a refusal counts in the second. */
-export const membershipScenarios: readonly Scenario[] = [
-  {
+export const membershipScenarios: readonly StepDefinition[] = [
+  defineStep({
     ...common,
     target: 'follower',
     condition: 'a follower is removed while it is cut off, and then the leader is killed',
     faults: [{ family: 'partition', target: 'one' }, ...killsAfterRemoval],
     run: ({ controls, role }) => new ChangeStep(controls, role).run(replaceFollower),
-  },
-  {
+  }),
+  defineStep({
     ...common,
     target: 'leader',
     condition: 'a leader that is cut off is asked to remove the others, replaced and killed',
@@ -49,8 +53,8 @@ export const membershipScenarios: readonly Scenario[] = [
       { family: 'kill', target: 'leader' },
     ],
     run: ({ controls, role }) => new ChangeStep(controls, role).run(shrinkAtLoneLeader),
-  },
-  {
+  }),
+  defineStep({
     ...common,
     target: 'minority',
     condition: 'a write is accepted while two removed nodes are cut off with a minority',
@@ -64,5 +68,5 @@ export const membershipScenarios: readonly Scenario[] = [
       return role.nodes.length < 5 ? 'it needs 5 nodes' : undefined;
     },
     run: ({ controls, role }) => new ChangeStep(controls, role).run(splitWithRemoved),
-  },
+  }),
 ];

@@ -22,7 +22,7 @@ export async function replaceFollower(step: ChangeStep, { order }: RoleMembers):
   await controls.stop('partition');
   const addition = type === 'ok' ? `, and added before a kill of ${second}` : '';
   const evidence = `while cut off, ${member} was removed before a kill of ${restarted}${addition}`;
-  controls.observe('scenario', evidence);
+  controls.observe(evidence);
 }
 
 const responseTexts: Readonly<Record<RemovalResponse, string>> = {
@@ -72,7 +72,7 @@ export async function shrinkAtLoneLeader(step: ChangeStep): Promise<void> {
   await step.compareLists(order, `the return of ${leader}, which was cut off during a change`);
   if (successor === undefined) return;
   const evidence = `while cut off, ${leader} ${response}; ${successor} took over, and ${leader} was killed`;
-  controls.observe('scenario', evidence);
+  controls.observe(evidence);
 }
 
 /** Resolves with the nodes, of which the last is cut off and still claims to lead. */
@@ -115,7 +115,7 @@ export async function splitWithRemoved(step: ChangeStep, { order }: RoleMembers)
   if (await controls.waitFor(hasWritten, timings.restartSecondsMax())) {
     if (role.servesClients) await awaitRequestsAt(controls, restarted);
     const evidence = `${removed.join(' and ')} were removed; the others served clients while ${side.join(', ')} were cut off together`;
-    controls.observe('scenario', evidence);
+    controls.observe(evidence);
   } else controls.miss('the majority of the remaining members accepted no write');
   await controls.stop('partition');
 }

@@ -4,16 +4,17 @@ import { settingsFromConfig } from '../../../config/settings.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { builtIn } from '../../../run/plan/definitions.ts';
 import { makePlan, resolvePlan } from '../../../run/plan/plan.ts';
-import { stepNameOf } from '../../planner/names.ts';
-import { assumedCluster, plannedSteps } from '../../planner/plan-steps.ts';
+import { clusterCatalogue } from '../../cluster/catalogue.ts';
+import { plannedSteps } from '../../planner/plan-steps.ts';
+import { assumedSystem } from '../../planner/system.ts';
 
 function planned(system: string, changes: Partial<Plan> = {}) {
   const config = configSchema.parse({ system, runtime: 'docker', nemesis: ['sweep'], seed: '1' });
   const plan = { ...makePlan(settingsFromConfig(config), builtIn), ...changes };
   const resolved = resolvePlan(plan, builtIn);
-  const { steps } = plannedSteps(assumedCluster(plan, resolved));
+  const { steps } = plannedSteps(clusterCatalogue, assumedSystem(plan, resolved));
   return {
-    ids: steps.map((step) => stepNameOf(step, plan).id),
+    ids: steps.map((step) => step.name.id),
     families: resolved.nemeses.map(({ family }) => family),
   };
 }
@@ -29,11 +30,6 @@ test('--pattern adds the scenario of that pattern', () => {
   const given = { settings: [], pattern: 'lease' };
   expect(planned('etcd').ids).not.toContain('outlived-lease:leader');
   expect(planned('etcd', { given }).ids).toContain('outlived-lease:leader');
-});
-
-test('a plan of an older version gets no further nemeses', () => {
-  expect(planned('gossip').families).toContain('membership');
-  expect(planned('gossip', { rules: 16 }).families).not.toContain('membership');
 });
 
 test.each([

@@ -8,19 +8,17 @@ import { declaredRolesIn } from '../../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { System } from '../../../core/seams/system.ts';
 import { roleDeclarationOf } from '../../../run/events/declarations.ts';
-import type { SweptRun } from '../scenario.ts';
-import type { Scenario } from '../script.ts';
+import type { SweptSystem } from '../../planner/system.ts';
 
 type Patterns = readonly PatternName[];
 
-export const follows = (role: RoleNodes, { plan, resolved }: SweptRun, wanted: Patterns): boolean =>
+export const follows = (
+  role: RoleNodes,
+  { plan, resolved }: SweptSystem,
+  wanted: Patterns,
+): boolean =>
   role.external !== true &&
   anyRoleFollows(declaredRolesIn(role.name), resolved.system, plan, wanted);
-
-export const onlyFor = (patterns: Patterns, scenario: Scenario): Scenario => ({
-  ...scenario,
-  appliesTo: (role, run) => scenario.appliesTo(role, run) && follows(role, run, patterns),
-});
 
 export function anyRoleFollows(
   roleNames: readonly string[],

@@ -5,10 +5,9 @@
  * do, because they delay the heartbeats that confirm a read just as much.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
+import { Unreached } from '../../unreached.ts';
 import { electionScenario } from '../elections/election-scenario.ts';
 import { bothOf, linksFrom, quickPollMs, type Stage } from '../elections/stage.ts';
-import { Unreached } from '../../unreached.ts';
-import { onlyFor } from './declared.ts';
 
 /** As shares of an election. A vote may take several syncs, so later attempts have quicker ones. */
 const syncShares = [0.2, 0.08, 0.04];
@@ -16,27 +15,25 @@ const delayShare = 0.25;
 /** A write must make its round trips before its client gives up. */
 const delaySecondsMax = 0.2;
 
-export const earlyRead = onlyFor(
-  ['high-water-mark', 'paxos'],
-  electionScenario({
-    name: 'early-read',
-    group: 'deposed',
-    condition: "a leader is asked for its predecessor's last writes as soon as it is elected",
-    faults: [{ family: 'slow-disk', target: 'majority' }],
-    attemptsMax: syncShares.length,
-    async play(stage, attempt) {
-      const { controls, role, majority, electionSeconds } = stage;
-      const { scope } = await controls.membersOf(role);
-      const syncMs = Math.ceil(1000 * syncShares[attempt]! * Math.min(1, electionSeconds));
-      await controls.start('slow-disk', { target: 'all', ...scope, order: majority, syncMs });
-      try {
-        return await readAtSuccessor(stage);
-      } finally {
-        await controls.stop('slow-disk');
-      }
-    },
-  }),
-);
+export const earlyRead = electionScenario({
+  name: 'early-read',
+  group: 'deposed',
+  patterns: ['high-water-mark', 'paxos'],
+  condition: "a leader is asked for its predecessor's last writes as soon as it is elected",
+  faults: [{ family: 'slow-disk', target: 'majority' }],
+  attemptsMax: syncShares.length,
+  async play(stage, attempt) {
+    const { controls, role, majority, electionSeconds } = stage;
+    const { scope } = await controls.membersOf(role);
+    const syncMs = Math.ceil(1000 * syncShares[attempt]! * Math.min(1, electionSeconds));
+    await controls.start('slow-disk', { target: 'all', ...scope, order: majority, syncMs });
+    try {
+      return await readAtSuccessor(stage);
+    } finally {
+      await controls.stop('slow-disk');
+    }
+  },
+});
 
 async function readAtSuccessor(stage: Stage): Promise<string> {
   const { role, first, majority, minority, load, electionSeconds } = stage;

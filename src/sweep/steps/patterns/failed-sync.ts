@@ -3,16 +3,16 @@
  * retries has a hole in its log. That shows when it has written more, and restarts.
  */
 import type { NodeId } from '../../../core/model/ids.ts';
-import type { Scenario } from '../script.ts';
-import { patternsOfFamily } from './families.ts';
+import { defineStep } from '../../define-step.ts';
 import { follows } from './declared.ts';
 import { awaitDiskHit } from './disk-hits.ts';
+import { patternsOfFamily } from './families.ts';
 import { inRounds } from './rounds.ts';
 
 /** Short, because a snapshot would replace the part of the log with the hole. */
 const writingSeconds = 0.5;
 
-export const failedSync: Scenario = {
+export const failedSync = defineStep({
   name: 'failed-sync',
   target: 'one',
   group: 'disks',
@@ -35,6 +35,6 @@ export const failedSync: Scenario = {
       controls.record.crashed.add(node);
     });
     if (failed.length === 0) return controls.notReached('no node synced while its disk was faulty');
-    controls.observe('scenario', `${failed.toSorted().join(', ')} restarted after a failed sync`);
+    controls.observe(`${failed.toSorted().join(', ')} restarted after a failed sync`);
   },
-};
+});

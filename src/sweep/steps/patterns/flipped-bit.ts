@@ -4,8 +4,8 @@
  * node, the others would cover up for it.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
+import { defineStep } from '../../define-step.ts';
 import { startDamaged } from '../damage/start-damaged.ts';
-import type { Scenario } from '../script.ts';
 import { follows } from './declared.ts';
 import { patternsOfFamily } from './families.ts';
 import { inRounds } from './rounds.ts';
@@ -13,7 +13,7 @@ import { inRounds } from './rounds.ts';
 /** Most bits are in a record's body, and few in the headers that recovery treats specially. */
 const roundsMax = 12;
 
-export const flippedBit: Scenario = {
+export const flippedBit = defineStep({
   name: 'flipped-bit',
   target: 'all',
   group: 'disks',
@@ -31,13 +31,15 @@ export const flippedBit: Scenario = {
       const damage = await startDamaged(controls, { target: 'all', ...scope, order });
       flipped += damage.length;
       for (const node of order) controls.record.crashed.add(node);
-      await controls.waitForWrites(10, controls.timings.outageSeconds(role));
+      // The nodes may refuse to run.
+      const wanted = controls.traffic.writes + 10;
+      await controls.loadFor(
+        controls.timings.outageSeconds(role),
+        () => controls.traffic.writes >= wanted,
+      );
       await cluster.heal('disk-damage');
     });
     if (flipped === 0) return controls.notReached('no node had synced any data');
-    controls.observe(
-      'scenario',
-      `a node was started with a flipped bit ${counted(flipped, 'time')}`,
-    );
+    controls.observe(`a node was started with a flipped bit ${counted(flipped, 'time')}`);
   },
-};
+});

@@ -5,13 +5,13 @@
 import { counted } from '../../../../checkers/claims/shown.ts';
 import { fields } from '../../../core/data/fields.ts';
 import { evidenceOf } from '../../../core/faults/evidence.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
+import { defineStep } from '../../define-step.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
 import { exceptNodes } from '../elections/stage.ts';
-import type { Scenario } from '../script.ts';
 import { follows } from './declared.ts';
 import { patternsOfFamily } from './families.ts';
 
-export const leave: Scenario = {
+export const leave = defineStep({
   name: 'leave',
   target: 'one',
   group: 'ownership',
@@ -42,9 +42,6 @@ export const leave: Scenario = {
     if (response !== 'answered')
       return controls.notReached(`${node} was asked to leave: ${response}`);
     if (writes === 0) return controls.notReached(`no write was accepted without ${node}`);
-    controls.observe(
-      'scenario',
-      `${node} left, and the others accepted ${counted(writes, 'write')}`,
-    );
+    controls.observe(`${node} left, and the others accepted ${counted(writes, 'write')}`);
   },
-};
+});

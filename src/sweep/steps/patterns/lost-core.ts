@@ -2,11 +2,11 @@
  * A data node is cut from the consistent core for longer than its lease, and still reaches the
  * other data nodes and its clients. It must not act on what the core had assigned to it.
  */
-import { backingOf } from '../../../core/model/seen-traffic.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
+import { backingOf } from '../../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
+import { defineStep } from '../../define-step.ts';
 import { exceptNodes } from '../elections/stage.ts';
-import type { Scenario } from '../script.ts';
 import { follows } from './declared.ts';
 import { beyondLeaseSeconds } from './lease-time.ts';
 import { inRounds } from './rounds.ts';
@@ -15,7 +15,7 @@ import { inRounds } from './rounds.ts';
 const coreOf = (role: RoleNodes, withoutClients: readonly NodeId[] = []): readonly NodeId[] =>
   backingOf(role).alsoFrom ?? withoutClients;
 
-export const lostCore: Scenario = {
+export const lostCore = defineStep({
   name: 'lost-core',
   target: 'one',
   group: 'ownership',
@@ -34,10 +34,7 @@ export const lostCore: Scenario = {
       await until.elapsed(seconds);
       await cluster.heal('partition');
       const cut = nodes.slice(0, round + 1).join(', ');
-      controls.observe(
-        'scenario',
-        `${cut} lost ${core.join(', ')} in turn, for ${seconds.toFixed(1)} s`,
-      );
+      controls.observe(`${cut} lost ${core.join(', ')} in turn, for ${seconds.toFixed(1)} s`);
     });
   },
-};
+});

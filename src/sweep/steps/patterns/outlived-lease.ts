@@ -4,9 +4,9 @@
  * fires on a follower, which forwards the revocation
  * (https://github.com/etcd-io/etcd/issues/15247).
  */
+import { defineStep } from '../../define-step.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
 import { awaitNewLeader } from '../failover.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
-import type { Scenario } from '../script.ts';
 import { follows } from './declared.ts';
 import { beyondLeaseSeconds } from './lease-time.ts';
 import { inRounds } from './rounds.ts';
@@ -16,7 +16,7 @@ const revocationSeconds = 0.5;
 /** The holders of a round may all be clients of the sleeping node, and lose their leases. */
 const roundsMax = 3;
 
-export const outlivedLease: Scenario = {
+export const outlivedLease = defineStep({
   name: 'outlived-lease',
   target: 'leader',
   group: 'deposed',
@@ -40,7 +40,7 @@ export const outlivedLease: Scenario = {
       load.usual();
       if (successor === undefined) return;
       const evidence = `${successor} took over while ${leader} was paused for ${pauseSeconds.toFixed(1)} s`;
-      controls.observe('scenario', evidence);
+      controls.observe(evidence);
     });
   },
-};
+});

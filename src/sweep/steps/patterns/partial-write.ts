@@ -3,10 +3,10 @@
  * the next one asks a quorum without that replica. The first read must have written it back.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
+import { defineStep } from '../../define-step.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
 import { DirectedLoad } from '../elections/directed-load.ts';
 import { exceptNodes } from '../elections/stage.ts';
-import type { Scenario } from '../script.ts';
 import { follows } from './declared.ts';
 import { awaitDiskHit } from './disk-hits.ts';
 import { inRounds } from './rounds.ts';
@@ -16,7 +16,7 @@ const syncMs = 1500;
 const writesWanted = 3;
 const roundsMax = 2;
 
-export const partialWrite: Scenario = {
+export const partialWrite = defineStep({
   name: 'partial-write',
   target: 'one',
   group: 'disks',
@@ -36,7 +36,7 @@ export const partialWrite: Scenario = {
       const fast = order[0]!;
       const other = order[1]!;
       const load = new DirectedLoad(controls);
-      await load.hold();
+      await controls.holdLoad();
       const slow = exceptNodes(order, fast);
       await cluster.inject('slow-disk', { target: 'all', ...scope, order: slow, syncMs });
       const seconds = controls.stopwatch();
@@ -51,9 +51,9 @@ export const partialWrite: Scenario = {
       load.release();
       if (!isInTime || Math.min(writes, readsBefore, readsAfter) === 0) return;
       const evidence = `${fast} was asked while ${other} synced ${counted(writes, 'write')}, and then ${other} without it`;
-      controls.observe('scenario', evidence);
+      controls.observe(evidence);
     });
-    if (!controls.record.observed.has('scenario'))
+    if (controls.record.observed === undefined)
       controls.notReached('no node was asked while the others synced a write');
   },
-};
+});

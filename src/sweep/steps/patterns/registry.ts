@@ -1,5 +1,5 @@
 /** The scenarios that patterns bring, in their order. */
-import type { Scenario } from '../script.ts';
+import type { StepDefinition } from '../../step.ts';
 import { earlyRead } from './early-read.ts';
 import { failedSync } from './failed-sync.ts';
 import { flippedBit } from './flipped-bit.ts';
@@ -16,7 +16,7 @@ import { stalledDisk } from './stalled-disk.ts';
 import { unreachableLeader } from './unreachable-leader.ts';
 import { waitingWrites } from './waiting-writes.ts';
 
-export const patternScenarios: readonly Scenario[] = [
+export const patternScenarios: readonly StepDefinition[] = [
   unreachableLeader,
   waitingWrites,
   earlyRead,

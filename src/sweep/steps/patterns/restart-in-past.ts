@@ -3,12 +3,12 @@
  * all down, so only their disks can tell them which timestamps they have given.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
-import { clockJumpMs } from '../node-faults.ts';
+import { defineStep } from '../../define-step.ts';
 import { exceptNodes } from '../elections/stage.ts';
-import type { Scenario } from '../script.ts';
+import { clockJumpMs } from '../node-faults.ts';
 import { follows } from './declared.ts';
 
-export const restartInPast: Scenario = {
+export const restartInPast = defineStep({
   name: 'restart-in-past',
   target: 'all',
   group: 'timestamps',
@@ -17,11 +17,11 @@ export const restartInPast: Scenario = {
     { family: 'clock', target: 'one' },
     { family: 'kill', target: 'all' },
   ],
-  appliesTo: (role, run) => follows(role, run, ['hybrid-clock']),
   whyNot: (_, { resolved }) =>
     resolved.sweep?.skip?.some((word) => /^clock-(?:ahead|back)/.test(word))
-      ? 'it includes a jump of a clock, which is skipped'
+      ? { cause: 'skipped', why: 'it includes a jump of a clock, which is skipped' }
       : undefined,
+  appliesTo: (role, run) => follows(role, run, ['hybrid-clock']),
   async run({ cluster, controls, role }) {
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
@@ -30,7 +30,7 @@ export const restartInPast: Scenario = {
     const skew = { mode: 'offset', offsetMs: clockJumpMs };
     await cluster.inject('clock', { target: 'one', ...scope, order: [node], ...skew });
     const writesBefore = traffic.writes;
-    await controls.waitForWrites(20, timings.outageSeconds(role));
+    await controls.loadFor(timings.outageSeconds(role), () => traffic.writes >= writesBefore + 20);
     const writes = traffic.writes - writesBefore;
     const seconds = controls.stopwatch();
     await cluster.inject('kill', { target: 'all', ...scope, order });
@@ -40,6 +40,6 @@ export const restartInPast: Scenario = {
     if (1000 * seconds() > clockJumpMs)
       return controls.notReached('the restart took longer than the clock was ahead');
     const evidence = `${node} was a minute ahead during ${counted(writes, 'write')}; all nodes then restarted at the right date`;
-    controls.observe('scenario', evidence);
+    controls.observe(evidence);
   },
-};
+});

@@ -1,9 +1,6 @@
 /** Repeats a situation whose outcome depends on chance, such as where a bit flips. */
 import type { StepControls } from '../../controls.ts';
 
-/** No further round begins after this long, so servers that start slowly get fewer. */
-const secondsMax = 30;
-
 /** The cluster recovers between two rounds. If it does not, they end and the step reports it. */
 export async function inRounds(
   controls: StepControls,
@@ -11,13 +8,12 @@ export async function inRounds(
   play: (round: number) => Promise<void>,
 ): Promise<void> {
   const { environment, timings } = controls;
-  const seconds = controls.stopwatch();
   const isOver = async (): Promise<boolean> => controls.mustStop() || environment.areSettled();
   for (let round = 0; ; round++) {
     await play(round);
-    if (round + 1 === roundsMax || seconds() > secondsMax) return;
+    if (round + 1 >= roundsMax / timings.slowness) return;
     if (!(await controls.waitFor(isOver, timings.restartSecondsMax()))) return;
     if (controls.mustStop()) return;
-    await controls.waitForWrites(3, environment.operationTimeoutSeconds);
+    if (!(await controls.requireWrites(3))) return;
   }
 }

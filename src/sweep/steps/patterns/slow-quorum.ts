@@ -4,44 +4,38 @@
  * lose power, and continue without the others.
  */
 import { majorityOf } from '../../../core/model/ids.ts';
-import { slowSyncMs } from '../node-faults.ts';
+import { Unreached } from '../../unreached.ts';
 import { electionScenario } from '../elections/election-scenario.ts';
 import { exceptNodes, groupText } from '../elections/stage.ts';
-import { Unreached } from '../../unreached.ts';
-import { onlyFor } from './declared.ts';
+import { slowSyncMs } from '../node-faults.ts';
 import { awaitDiskHit } from './disk-hits.ts';
 
-export const slowQuorum = onlyFor(
-  ['high-water-mark', 'quorum'],
-  electionScenario({
-    name: 'slow-quorum',
-    group: 'disks',
-    condition: 'a majority with slow disks acknowledges writes, loses power, and continues alone',
-    faults: ['slow-disk', 'power-loss'].map((family) => ({ family, target: 'majority' })),
-    attemptsMax: 2,
-    async play(stage) {
-      const { controls, role, first, load } = stage;
-      const { order, scope } = await controls.membersOf(role);
-      const slow = [first.node, ...exceptNodes(order, first.node)].slice(
-        0,
-        majorityOf(order.length),
-      );
-      const aim = { target: 'all', ...scope, order: slow };
-      await controls.start('slow-disk', { ...aim, syncMs: slowSyncMs });
-      const accepted = await load.write(first.node, 4);
-      const wasSlow = await awaitDiskHit(controls, first.node, 'slow', 0);
-      await controls.start('power-loss', aim);
-      await controls.stop('slow-disk');
-      try {
-        await stage.connect([slow, exceptNodes(order, ...slow)]);
-      } finally {
-        await controls.stop('power-loss');
-      }
-      const next = await stage.commit(slow, 2);
-      if (accepted === 0) throw new Unreached(`${first.node} accepted no write on a slow disk`);
-      if (!wasSlow)
-        throw new Unreached(`${first.node} did not sync for its writes`, { isFinal: true });
-      return `${groupText(slow)} lost power just after writes on slow disks, and elected ${next.node} without the others`;
-    },
-  }),
-);
+export const slowQuorum = electionScenario({
+  name: 'slow-quorum',
+  group: 'disks',
+  patterns: ['high-water-mark', 'quorum'],
+  condition: 'a majority with slow disks acknowledges writes, loses power, and continues alone',
+  faults: ['slow-disk', 'power-loss'].map((family) => ({ family, target: 'majority' })),
+  attemptsMax: 2,
+  async play(stage) {
+    const { controls, role, first, load } = stage;
+    const { order, scope } = await controls.membersOf(role);
+    const slow = [first.node, ...exceptNodes(order, first.node)].slice(0, majorityOf(order.length));
+    const aim = { target: 'all', ...scope, order: slow };
+    await controls.start('slow-disk', { ...aim, syncMs: slowSyncMs });
+    const accepted = await load.write(first.node, 4);
+    const wasSlow = await awaitDiskHit(controls, first.node, 'slow', 0);
+    await controls.start('power-loss', aim);
+    await controls.stop('slow-disk');
+    try {
+      await stage.connect([slow, exceptNodes(order, ...slow)]);
+    } finally {
+      await controls.stop('power-loss');
+    }
+    const next = await stage.commit(slow, 2);
+    if (accepted === 0) throw new Unreached(`${first.node} accepted no write on a slow disk`);
+    if (!wasSlow)
+      throw new Unreached(`${first.node} did not sync for its writes`, { isFinal: true });
+    return `${groupText(slow)} lost power just after writes on slow disks, and elected ${next.node} without the others`;
+  },
+});

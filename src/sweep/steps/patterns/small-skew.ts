@@ -3,9 +3,9 @@
  * with its next message. A small error only makes it wait too briefly.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
+import { defineStep } from '../../define-step.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
 import { exceptNodes } from '../elections/stage.ts';
-import type { Scenario } from '../script.ts';
 import { follows } from './declared.ts';
 import { inRounds } from './rounds.ts';
 
@@ -13,7 +13,7 @@ import { inRounds } from './rounds.ts';
 const offsetsMs = [-50, -200, -450, 50, 200, 450];
 const skewSeconds = 1;
 
-export const smallSkew: Scenario = {
+export const smallSkew = defineStep({
   name: 'small-skew',
   target: 'one',
   group: 'timestamps',
@@ -36,6 +36,6 @@ export const smallSkew: Scenario = {
       await cluster.heal('clock');
     });
     if (requests === 0) return controls.notReached('no client asked a node with clock skew');
-    controls.observe('scenario', `nodes with clock skew got ${counted(requests, 'request')}`);
+    controls.observe(`nodes with clock skew got ${counted(requests, 'request')}`);
   },
-};
+});

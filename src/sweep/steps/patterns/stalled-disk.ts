@@ -3,11 +3,11 @@
  * its writes, they take it for dead.
  */
 import { isReplicated } from '../../../../nemeses/roles.ts';
-import type { Scenario } from '../script.ts';
+import { defineStep } from '../../define-step.ts';
 import { follows } from './declared.ts';
 import { awaitDiskHit } from './disk-hits.ts';
 
-export const stalledDisk: Scenario = {
+export const stalledDisk = defineStep({
   name: 'stalled-disk',
   target: 'one',
   group: 'disks',
@@ -26,6 +26,6 @@ export const stalledDisk: Scenario = {
     await cluster.heal('slow-disk');
     if (!isStalled) return controls.notReached(`${node} did not sync`);
     await until.elapsed(seconds);
-    controls.observe('scenario', `a sync of ${node} took ${seconds.toFixed(1)} s`);
+    controls.observe(`a sync of ${node} took ${seconds.toFixed(1)} s`);
   },
-};
+});

@@ -5,11 +5,11 @@
  * transport that closes them makes up for a leader that never steps down.
  */
 import { evidenceOf } from '../../../core/faults/evidence.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
-import type { Scenario } from '../script.ts';
+import { defineStep } from '../../define-step.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
 import { follows } from './declared.ts';
 
-export const unreachableLeader: Scenario = {
+export const unreachableLeader = defineStep({
   name: 'unreachable',
   target: 'leader',
   group: 'deposed',
@@ -33,6 +33,6 @@ export const unreachableLeader: Scenario = {
     const outcome = `${goesOn ? 'a write was accepted after' : 'no write was accepted for'} ${seconds().toFixed(1)} s`;
     await cluster.heal('partition');
     if (hitsLeader !== true) return controls.notReached('the nodes agreed on no leader');
-    controls.observe('scenario', `no peer could connect to ${leader}; ${outcome}`);
+    controls.observe(`no peer could connect to ${leader}; ${outcome}`);
   },
-};
+});

@@ -1,6 +1,6 @@
 /** How much a sweep, or one of its shards, may spend on steps at points. */
 import type { SweepDepth } from '../../../core/model/sweep.ts';
-import type { ClusterStep, Occasion, PointFault } from '../../planner/step.ts';
+import type { Occasion, PointFault, PointSource } from './point-fault.ts';
 
 /**
  * In a candidate's `cost`, and not in measured time, so that a busy host tries the same
@@ -21,7 +21,7 @@ const sharesOfBase = { load: 0.7, start: 0.4, stop: 0.05, election: 0.05 };
 const catchUpFactor = 1.5;
 
 /** What leads the nodes to a point. A step is a task or a catch-up. */
-export type PointOrigin = 'load' | Occasion | ClusterStep;
+export type PointOrigin = 'load' | Occasion | PointSource;
 
 /** A point of a recovery has the origin of the crash before it. */
 export function originOf({ source, occasion }: PointFault): PointOrigin {
@@ -47,3 +47,10 @@ export function budgetOfOrigin(origin: PointOrigin, depth: SweepDepth): number {
   if (typeof origin === 'string') return base * sharesOfBase[origin];
   return origin.fault === 'catch-up' ? perSource * catchUpFactor : perSource;
 }
+
+/**
+ * Points are learned, so no other shard may know of one. Each therefore stays with the steps that
+ * show it: those of a shutdown with `restart:all`, and those of a compaction with `compact`.
+ */
+export const bundleOfOrigin = (origin: PointOrigin): string =>
+  typeof origin === 'string' ? `points of ${origin}` : origin.id;

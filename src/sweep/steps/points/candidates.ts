@@ -5,12 +5,11 @@ import {
   type DiskCallName,
 } from '../../../core/faults/crash-point.ts';
 import { rankOfLine } from '../../../core/faults/line-rank.ts';
-import { pointStep } from '../../planner/catalogue.ts';
-import type { PointFault, PointStep } from '../../planner/step.ts';
+import { pointFault, type PointFault } from './point-fault.ts';
 import type { ReachableCall } from './survey.ts';
 
 export interface PointCandidate {
-  readonly step: PointStep;
+  readonly step: PointFault;
   /** How likely it is to find a bug, compared with other steps. */
   readonly worth: number;
   /** Roughly the seconds that one fault at its point takes, with the recovery, on an idle host. */
@@ -92,7 +91,7 @@ function candidatesAt(
   return faults.flatMap(({ way, point }) => {
     const usual = worths[way === 'crash' ? point.moment : way]![call.call];
     if (usual === undefined) return [];
-    const step = pointStep({ way, point, ...origin, waitSeconds });
+    const step = pointFault({ way, point, ...origin, waitSeconds });
     const isIgnored = use === 'scratch' && way === 'crash' && call.call !== 'rename';
     const factors = [
       use === 'hot' ? 1.2 : 1,

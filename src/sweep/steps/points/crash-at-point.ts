@@ -1,12 +1,12 @@
 /** Crashes the nodes once at the point of a step, in one state. */
-import { type CrashKind, crashPointName } from '../../../core/faults/crash-point.ts';
+import { crashPointName, type CrashKind } from '../../../core/faults/crash-point.ts';
 import { allKept } from '../../../core/faults/crash-state.ts';
 import { evidenceOf } from '../../../core/faults/evidence.ts';
 import type { StateChoice } from '../../../core/faults/point-states.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { StepControls } from '../../controls.ts';
 import { startAtPoint, type Trigger } from '../triggers.ts';
-import { crashAtPointOf, type PointStep } from '../../planner/step.ts';
+import { crashAtPointOf, type PointFault } from './point-fault.ts';
 
 export interface PointCrash {
   readonly dead: readonly NodeId[];
@@ -20,14 +20,14 @@ export interface PointCrash {
 /** The nodes for which the user has not skipped this kind of crash. */
 export const nodesAllowingCrash = (
   { environment }: StepControls,
-  step: PointStep,
+  step: PointFault,
   kind: CrashKind,
 ): readonly NodeId[] => environment.nodesAllowing(crashAtPointOf(step, kind));
 
 /** The nodes stay dead. The caller stops the nemesis, and finishes the trigger. */
 export async function crashAtPoint(
   controls: StepControls,
-  step: PointStep,
+  step: PointFault,
   trigger: Trigger,
   choice: StateChoice,
 ): Promise<PointCrash> {

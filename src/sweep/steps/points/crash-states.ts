@@ -6,17 +6,17 @@ import { allKept } from '../../../core/faults/crash-state.ts';
 import { harshestState, type StateChoice } from '../../../core/faults/point-states.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { StepControls } from '../../controls.ts';
-import { pointStep } from '../../planner/catalogue.ts';
-import type { PointStep } from '../../planner/step.ts';
 import { crashAtPoint, nodesAllowingCrash } from './crash-at-point.ts';
 import { beforeMainSync } from './main-sync.ts';
 import { triggerOf, writeFreshKeys } from './occasions.ts';
+import { pointFault, type PointFault } from './point-fault.ts';
+import { pointSpecOf } from './point-spec.ts';
 import type { StateOptions } from './tried-states.ts';
 
 /** A recovery may pass over the debris of these states, and append behind it. */
 const leavesDebris = new Set(['zeros', 'torn', 'holes', 'reordered', 'torn-zeros', 'torn-at-byte']);
 
-export async function crashInEachState(controls: StepControls, step: PointStep): Promise<void> {
+export async function crashInEachState(controls: StepControls, step: PointFault): Promise<void> {
   const tried: string[] = [];
   const missed: string[] = [];
   const optionsNow = async (): Promise<StateOptions | undefined> => {
@@ -65,18 +65,21 @@ export async function crashInEachState(controls: StepControls, step: PointStep):
  * A start that follows a kill has unsynced data to lose. A kill in that start loses none, so it
  * interrupts the harder recovery from a torn write instead.
  */
-async function afterTornWrite({ environment }: StepControls, step: PointStep): Promise<PointStep> {
+async function afterTornWrite(
+  { environment }: StepControls,
+  step: PointFault,
+): Promise<PointFault> {
   if (step.occasion !== 'start' || step.source !== undefined) return step;
   const point = await beforeMainSync(environment, environment.faultNodes);
-  const source = point && pointStep({ way: 'crash', point, waitSeconds: 0 });
-  return source && environment.allowsStep(source)
+  const source = point && pointFault({ way: 'crash', point, waitSeconds: 0 });
+  return source && environment.allowsStep(pointSpecOf(source))
     ? { ...step, source: { ...source, state: 'torn' } }
     : step;
 }
 
 /** Another state will do too, because a start or a catch-up may pass the point only once. */
 function firstChoice(
-  step: PointStep,
+  step: PointFault,
   options: StateOptions | undefined,
   mayLosePower: boolean,
 ): StateChoice {

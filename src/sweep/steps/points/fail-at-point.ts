@@ -12,9 +12,9 @@ import type { NodeId } from '../../../core/model/ids.ts';
 import { runRound } from '../../audit/round.ts';
 import type { StepControls } from '../../controls.ts';
 import { prepareLoad, startAtPoint, type Trigger } from '../triggers.ts';
-import { crashAtPointOf, type PointStep } from '../../planner/step.ts';
 import { leadersAmong } from './leaders.ts';
-import { holdWrites, singleWrites } from './single-writes.ts';
+import { crashAtPointOf, type PointFault } from './point-fault.ts';
+import { singleWrites } from './single-writes.ts';
 import { StepWrites } from './step-writes.ts';
 
 const family = 'failed-call';
@@ -25,7 +25,7 @@ const pauseSeconds = { first: 0.15, second: 0.6 };
 
 export async function failAtPoint(
   controls: StepControls,
-  step: PointStep,
+  step: PointFault,
   trigger: Trigger,
 ): Promise<void> {
   using writes = new StepWrites(controls);
@@ -45,18 +45,18 @@ export async function failAtPoint(
   writes.auditLatest();
 }
 
-async function failLastWrite(controls: StepControls, step: PointStep): Promise<void> {
+async function failLastWrite(controls: StepControls, step: PointFault): Promise<void> {
   if (!(await controls.waitForWrites(1, controls.timings.restartSecondsMax()))) return;
   const trigger = await singleWrites(controls, prepareLoad(controls), pauseSeconds.second);
   const { failed } = await failCall(controls, step, trigger);
-  await holdWrites(controls);
+  await controls.holdLoad();
   await cutPower(controls, step, trigger, failed);
 }
 
 /** A change fails on every replica, or the others would hide what one has lost. */
 async function failCall(
   controls: StepControls,
-  step: PointStep,
+  step: PointFault,
   trigger: Trigger,
 ): Promise<{ readonly failed: readonly NodeId[]; readonly why: string | undefined }> {
   const { environment } = controls;
@@ -82,15 +82,19 @@ async function failCall(
 /** Lets clients use the nodes that go on after the error. Resolves with whether any did. */
 async function keepWorking(
   controls: StepControls,
-  step: PointStep,
+  step: PointFault,
   failed: readonly NodeId[],
 ): Promise<boolean> {
   const { environment, timings, traffic } = controls;
   const haveStopped = async (): Promise<boolean> =>
     (await Promise.all(failed.map(environment.stateOf))).every((state) => state === 'dead');
   const writesBefore = traffic.writes;
-  const awaitWrites = (count: number, secondsMax: number): Promise<boolean> =>
-    controls.waitFor(() => traffic.writes >= writesBefore + count || haveStopped(), secondsMax, 10);
+  const awaitWrites = (count: number, secondsMax: number): Promise<void> =>
+    controls.lastUntil(
+      () => traffic.writes >= writesBefore + count || haveStopped(),
+      secondsMax,
+      10,
+    );
 
   controls.crashWrites.beforeCrash('all');
   if (step.occasion === 'start' || step.occasion === 'election') {
@@ -121,7 +125,7 @@ async function readOldKeys(controls: StepControls, failed: readonly NodeId[]): P
 /** Takes the replicas too, which would otherwise repair the failed nodes from their memory. */
 async function cutPower(
   controls: StepControls,
-  step: PointStep,
+  step: PointFault,
   trigger: Trigger,
   failed: readonly NodeId[],
 ): Promise<void> {
@@ -141,7 +145,7 @@ async function cutPower(
   await trigger.finish(true);
 }
 
-const durableNodes = ({ environment }: StepControls, step: PointStep): readonly NodeId[] =>
+const durableNodes = ({ environment }: StepControls, step: PointFault): readonly NodeId[] =>
   environment.canInject('power-loss')
     ? environment.nodesAllowing(crashAtPointOf(step, 'power-loss'))
     : [];

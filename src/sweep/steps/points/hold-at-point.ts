@@ -5,14 +5,14 @@
 import { isResponse } from '../../../../checkers/availability/error-classes.ts';
 import { diskCallName } from '../../../core/faults/crash-point.ts';
 import { evidenceOf } from '../../../core/faults/evidence.ts';
-import { type Entry, isClient } from '../../../core/history/entry.ts';
+import { isClient, type Entry } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { StepControls } from '../../controls.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
 import { awaitRequestsAt, awaitWritesElsewhere } from '../failover.ts';
 import { startAtPoint, type Trigger } from '../triggers.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
-import type { PointStep } from '../../planner/step.ts';
 import { leadersAmong } from './leaders.ts';
+import type { PointFault } from './point-fault.ts';
 
 const family = 'hung-call';
 /** A stall must exceed its bound to count, and responses that were under way shorten it. */
@@ -20,7 +20,7 @@ const marginSeconds = 1;
 
 export async function holdAtPoint(
   controls: StepControls,
-  step: PointStep,
+  step: PointFault,
   trigger: Trigger,
 ): Promise<void> {
   const order = trigger.nodes;
@@ -50,7 +50,7 @@ async function outlastHang(controls: StepControls, hung: NodeId, led: boolean): 
     const limitSeconds = stallSecondsMax + marginSeconds;
     const isDecided = (): boolean =>
       silentSeconds() < marginSeconds / 2 || silentSeconds() > limitSeconds;
-    await controls.waitFor(isDecided, limitSeconds);
+    await controls.lastUntil(isDecided, limitSeconds);
   }
   listeners.delete(noteResponse);
   if (!led || ((await environment.leaderOf(role)) ?? hung) === hung) return;

@@ -1,7 +1,7 @@
 /** Leaves out the holds of log lines that dsp sees only after their writer has moved on. */
 import { lateLineReasons } from '../../../../nemeses/line-notes.ts';
 import { diskCallName, type LateLine } from '../../../core/faults/crash-point.ts';
-import { untriedStep, type UntriedSteps } from '../../planner/plan-steps.ts';
+import { untriedStep, type UntriedSteps } from '../../step-spec.ts';
 import type { PointCandidate } from './candidates.ts';
 import type { CallCounts } from './survey.ts';
 

@@ -4,22 +4,21 @@ import { isReplicated } from '../../../../nemeses/roles.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { SweepMarks } from '../../../core/model/sweep.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
-import type { ClusterShare } from '../../planner/share.ts';
 import type { StepControls } from '../../controls.ts';
+import { selectRunnable } from '../../planner/obstacles.ts';
+import type { Share } from '../../planner/share.ts';
+import type { SweptSystem } from '../../planner/system.ts';
+import { untriedStep, type StepSpec, type UntriedSteps } from '../../step-spec.ts';
+import type { Step } from '../../step.ts';
 import { runTrigger } from '../triggers.ts';
-import {
-  selectRunnable,
-  type SweptCluster,
-  untriedStep,
-  type UntriedSteps,
-} from '../../planner/plan-steps.ts';
-import type { ClusterStep, PointStep } from '../../planner/step.ts';
 import { budgetOfShard, budgetOfSweep, originOf } from './budgets.ts';
-import { type PointCandidate, candidatesOf } from './candidates.ts';
+import { candidatesOf, type PointCandidate } from './candidates.ts';
 import { withoutLateHolds } from './late-lines.ts';
 import { triggerOfStep } from './occasions.ts';
-import { type PointOutcome, PointQueue } from './queue.ts';
-import { type CallCounts, type SurveyPeriod, periodOf, PointSurvey } from './survey.ts';
+import type { PointSource } from './point-fault.ts';
+import { PointQueue, type PointOutcome } from './queue.ts';
+import { stepAtPoint } from './scripts.ts';
+import { PointSurvey, type CallCounts, type SurveyPeriod } from './survey.ts';
 import type { TriedStates } from './tried-states.ts';
 
 /** What a cluster passes on to the one that replaces it. */
@@ -36,20 +35,16 @@ export interface PointKnowledge {
 export class LearnedPoints {
   readonly #cluster: Cluster;
   readonly #controls: StepControls;
-  readonly #share: ClusterShare | undefined;
+  readonly #share: Share | undefined;
   readonly #queue: PointQueue;
   readonly #survey: PointSurvey;
   readonly #earlier: PointKnowledge | undefined;
   /** Of the step that has just run, if it was one of the queue. */
   #outcome: PointOutcome | undefined;
-  #current: { readonly candidate: PointCandidate; readonly seconds: () => number } | undefined;
+  #isFirstRoundOver = false;
+  #current: PointCandidate | undefined;
 
-  constructor(
-    cluster: Cluster,
-    controls: StepControls,
-    share?: ClusterShare,
-    earlier?: PointKnowledge,
-  ) {
+  constructor(cluster: Cluster, controls: StepControls, share?: Share, earlier?: PointKnowledge) {
     this.#cluster = cluster;
     this.#controls = controls;
     this.#share = share;
@@ -84,7 +79,7 @@ export class LearnedPoints {
    * Runs a task or a catch-up, and credits its new calls to it. Where it can run twice, they must
    * recur, which those of a server's timers rarely do.
    */
-  async watchTrigger(step: ClusterStep): Promise<void> {
+  async watchTrigger(step: PointSource): Promise<void> {
     const trigger = await triggerOfStep(this.#controls, step);
     const newCalls = async (): Promise<CallCounts> => {
       const before = await this.#counts(trigger.nodes);
@@ -96,27 +91,36 @@ export class LearnedPoints {
     this.#survey.credit(new Map([...second].filter(([name]) => first.has(name))), step);
   }
 
-  async afterStep(step: ClusterStep): Promise<void> {
-    await this.#note(periodOf(step));
+  async afterStep(step: StepSpec): Promise<void> {
+    await this.#note({ kind: step.occasion ?? 'other' });
     this.#outcome = undefined;
-    if (this.#current?.candidate.step !== step) return;
+    if (step.point === undefined || this.#current?.step !== step.point) return;
     const { missed, states } = this.#controls.record;
-    const { candidate, seconds } = this.#current;
-    this.#outcome = { isReached: missed === undefined, states, seconds: seconds() };
-    this.#queue.done(candidate, this.#outcome);
+    this.#outcome = {
+      isReached: missed === undefined,
+      states,
+      slowness: this.#controls.timings.slowness,
+    };
+    this.#queue.done(this.#current, this.#outcome);
   }
 
   /** With `isForFreshCluster`, the step before it has broken this one. */
-  async nextStep(swept: SweptCluster, isForFreshCluster: boolean): Promise<PointStep | undefined> {
+  async nextStep(
+    swept: SweptSystem,
+    { isFirstRound, isForFreshCluster }: Record<'isFirstRound' | 'isForFreshCluster', boolean>,
+  ): Promise<Step | undefined> {
+    if (isFirstRound && this.#isFirstRoundOver) return undefined;
     const failure = isForFreshCluster ? this.#outcome : undefined;
-    const rest = failure && this.#queue.failed(this.#current!.candidate, failure);
-    const candidate = rest ?? this.#queue.next((await this.#candidates(swept)).runnable);
+    const rest = failure && this.#queue.failed(this.#current!, failure);
+    const candidate =
+      rest ?? this.#queue.next((await this.#candidates(swept)).runnable, isFirstRound);
+    this.#isFirstRoundOver ||= candidate === undefined;
     this.#begin(candidate);
-    return candidate?.step;
+    return candidate && stepAtPoint(candidate.step);
   }
 
   #begin(candidate: PointCandidate | undefined): void {
-    this.#current = candidate && { candidate, seconds: this.#controls.stopwatch() };
+    this.#current = candidate;
     this.#outcome = undefined;
   }
 
@@ -130,7 +134,7 @@ export class LearnedPoints {
       queue: this.#queue,
       states,
       counts,
-      candidate: this.#current?.candidate,
+      candidate: this.#current,
     };
   }
 
@@ -139,7 +143,7 @@ export class LearnedPoints {
   }
 
   async summary(
-    swept: SweptCluster,
+    swept: SweptSystem,
   ): Promise<{ totals: SweepMarks['sweep-points']; notTried: UntriedSteps }> {
     const { runnable, notTried } = await this.#candidates(swept);
     const mapped = untriedStep(
@@ -151,7 +155,7 @@ export class LearnedPoints {
   }
 
   async #candidates(
-    swept: SweptCluster,
+    swept: SweptSystem,
   ): Promise<{ runnable: PointCandidate[]; notTried: UntriedSteps }> {
     const { environment, triedStates } = this.#controls;
     triedStates.update(await environment.pointStates());
@@ -161,13 +165,17 @@ export class LearnedPoints {
     );
     const { possible, lateHolds } = withoutLateHolds(all, await this.#countsOfAllClusters());
     const { steps, notTried } = selectRunnable(
-      possible.map(({ step }) => step),
+      possible.map(({ step }) => stepAtPoint(step)),
       swept,
     );
-    const runnable = new Set(steps);
+    const runnable = new Set(steps.map(({ point }) => point));
     return {
       runnable: all.filter(({ step }) => runnable.has(step)),
-      notTried: [...notTried, ...lateHolds],
+      // Points are counted apart from steps.
+      notTried: [
+        ...notTried.map(({ id, fault, why }) => untriedStep(id, fault, why)),
+        ...lateHolds,
+      ],
     };
   }
 

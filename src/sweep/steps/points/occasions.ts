@@ -1,24 +1,25 @@
 /** Prepares the trigger that leads the nodes to the point of a step. */
 import { harshestState } from '../../../core/faults/point-states.ts';
 import type { StepControls } from '../../controls.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
 import { prepareAction } from '../actions.ts';
 import { lagFollower } from '../catch-up.ts';
+import { nemesisSecondsMax } from '../node-faults.ts';
 import { firingInBackground, prepareLoad, type Trigger } from '../triggers.ts';
-import { survivesOneLoss } from '../../planner/catalogue.ts';
-import type { ClusterStep, PointStep } from '../../planner/step.ts';
 import { crashAtPoint } from './crash-at-point.ts';
+import type { PointFault, PointSource } from './point-fault.ts';
 
 /** A recovery has work to do, and a crash something to lose, only after some writes. */
-const leadingWrites = { count: 4, secondsMax: 1 };
+const leadingWrites = 4;
 /** For a point that the user has named, the sweep does not know how often the load gets there. */
 const unknownWaitSeconds = 15;
 
 const nothing = async (): Promise<void> => {};
 
-export const triggerOf = async (controls: StepControls, step: PointStep): Promise<Trigger> =>
+export const triggerOf = async (controls: StepControls, step: PointFault): Promise<Trigger> =>
   firingInBackground(controls, await prepare(controls, step));
 
-async function prepare(controls: StepControls, step: PointStep): Promise<Trigger> {
+async function prepare(controls: StepControls, step: PointFault): Promise<Trigger> {
   const { occasion, source } = step;
   if (occasion === 'start') return prepareStart(controls, source);
   if (occasion === 'stop') return prepareStop(controls);
@@ -27,24 +28,26 @@ async function prepare(controls: StepControls, step: PointStep): Promise<Trigger
   // An action does its harm to writes that the node has applied but not yet stored.
   if (source) controls.surge();
   await writeFreshKeys(controls);
-  if (source) return triggerOfStep(controls, source);
+  if (source?.fault === 'action') return triggerOfStep(controls, source);
   return prepareLoad(controls, step.waitSeconds ?? unknownWaitSeconds);
 }
 
-/** For a step of which `showsCrashPoints` is true. */
-export async function triggerOfStep(controls: StepControls, step: ClusterStep): Promise<Trigger> {
-  return step.fault === 'action'
-    ? prepareAction(controls, step)
-    : lagFollower(controls, step.role!);
+export async function triggerOfStep(controls: StepControls, source: PointSource): Promise<Trigger> {
+  return source.fault === 'action'
+    ? prepareAction(controls, source.id)
+    : lagFollower(controls, source.role);
 }
 
 export async function writeFreshKeys(controls: StepControls): Promise<void> {
   controls.crashWrites.beforeCrash('half');
-  await controls.waitForWrites(leadingWrites.count, leadingWrites.secondsMax);
+  await controls.requireWrites(leadingWrites);
 }
 
 /** Ends the nodes, by a kill or by the crash whose recovery has the point. */
-async function prepareStart(controls: StepControls, source?: ClusterStep): Promise<Trigger> {
+async function prepareStart(
+  controls: StepControls,
+  source: PointFault['source'],
+): Promise<Trigger> {
   const start = { approach: { during: 'start' }, fire: nothing } as const;
   if (source?.fault === 'crash-point') {
     const earlier = await triggerOf(controls, source);
@@ -79,7 +82,7 @@ function prepareElection(controls: StepControls): Trigger {
   const seconds = roles.reduce((sum, role) => sum + timings.electionSecondsMax(role), 0);
   return {
     nodes: roles.flatMap(({ nodes }) => nodes),
-    approach: { actionMs: Math.ceil(seconds * 1000) },
+    approach: { actionMs: Math.ceil(Math.min(seconds, nemesisSecondsMax) * 1000) },
     async fire(_mayFail, hasEnded = () => false) {
       for (const role of roles) {
         const { leader, scope } = await controls.membersOf(role);
@@ -87,7 +90,7 @@ function prepareElection(controls: StepControls): Trigger {
         await controls.attempt('pause', { target: 'all', ...scope, order: [leader] });
         const isOver = async (): Promise<boolean> =>
           hasEnded() || ((await environment.leaderOf(role)) ?? leader) !== leader;
-        await controls.waitFor(isOver, timings.electionSecondsMax(role));
+        await controls.lastUntil(isOver, timings.electionSecondsMax(role));
         await controls.stop('pause');
       }
     },

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { parseDiskCall } from '../../../core/faults/crash-point.ts';
 import type { PointStates } from '../../../core/faults/point-states.ts';
 import type { SweepDepth } from '../../../core/model/sweep.ts';
-import { stepNameOf } from '../../planner/names.ts';
 import { candidatesOf } from './candidates.ts';
+import { pointNameOf } from './point-names.ts';
 import { PointQueue } from './queue.ts';
 import { TriedStates } from './tried-states.ts';
 
@@ -25,7 +25,7 @@ function sweep(depth: SweepDepth, calls: readonly string[], seen: readonly Point
   const crashes: Record<string, string[]> = {};
   for (let next = queue.next(candidates); next; next = queue.next(candidates)) {
     const { step } = next;
-    const { id } = stepNameOf(step, {});
+    const { id } = pointNameOf(step);
     const tried: string[] = (crashes[id] = []);
     const options = () => states.optionsAt(step, tried)!;
     while (options().due.length > 0) {
@@ -37,7 +37,7 @@ function sweep(depth: SweepDepth, calls: readonly string[], seen: readonly Point
       tried.push(name);
     }
     const { equal, rare } = options();
-    queue.done(next, { isReached: true, seconds: 1, states: { tried, equal, left: rare } });
+    queue.done(next, { isReached: true, slowness: 1, states: { tried, equal, left: rare } });
   }
   return { crashes, totals: queue.totals(candidates) };
 }
@@ -99,7 +99,7 @@ test('after a state has broken a cluster, the next one tries the others first', 
   const first = queue.next(candidates)!;
   const outcome = {
     isReached: true,
-    seconds: 60,
+    slowness: 1,
     states: { tried: ['data-lost'], equal: [], left: [] },
   };
   states.noteTried(first.step, ['data-lost a']);
@@ -109,7 +109,7 @@ test('after a state has broken a cluster, the next one tries the others first', 
   states.update([]);
   const dueAt = ({ step }: typeof first) => states.optionsAt(step)!.due.map(({ name }) => name);
   expect(dueAt(rest)).toEqual(['names-lost', 'torn', 'all-kept']);
-  const other = candidates.find(({ step }) => stepNameOf(step, {}).id === 'after-write:log')!;
+  const other = candidates.find(({ step }) => pointNameOf(step).id === 'after-write:log')!;
   expect(dueAt(other).at(-1)).toBe('data-lost');
   expect(queue.failed(rest, outcome)).toBeUndefined();
 });

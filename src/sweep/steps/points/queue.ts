@@ -4,14 +4,12 @@
  */
 import { diskCallName } from '../../../core/faults/crash-point.ts';
 import type { StepStates, SweepDepth, SweepMarks } from '../../../core/model/sweep.ts';
-import { stepNameOf } from '../../planner/names.ts';
-import type { PointStep } from '../../planner/step.ts';
 import { budgetOfSweep, pointBudgets } from './budgets.ts';
 import { failsStoring, type PointCandidate } from './candidates.ts';
+import type { PointFault } from './point-fault.ts';
+import { pointNameOf } from './point-names.ts';
 import type { TriedStates } from './tried-states.ts';
 
-/** A system that is this many times slower than estimated gets fewer points. */
-const slownessMax = 4;
 /** A step is worth half once this much was spent on steps of its way and occasion. */
 const halvingCost = 40;
 /** The same once this many of them were at the same kind of call, to other files. */
@@ -22,7 +20,8 @@ const refundsMax = 8;
 export interface PointOutcome {
   readonly isReached: boolean;
   readonly states?: StepStates | undefined;
-  readonly seconds: number;
+  /** The factor by which slow failovers multiply its cost. */
+  readonly slowness: number;
 }
 
 export class PointQueue {
@@ -35,9 +34,9 @@ export class PointQueue {
   /** Calls that the nodes did not reach, so that their other steps would wait in vain too. */
   readonly #unreached = new Set<string>();
   /** The steps that have broken a cluster. */
-  readonly #failures: PointStep[] = [];
+  readonly #failures: PointFault[] = [];
   #spent = 0;
-  #seconds = 0;
+  readonly #waysTried = new Set<string>();
 
   constructor(depth: SweepDepth, states: TriedStates, budgetOf = budgetOfSweep) {
     this.#depth = depth;
@@ -45,11 +44,12 @@ export class PointQueue {
     this.#budgetOf = budgetOf;
   }
 
-  next(candidates: readonly PointCandidate[]): PointCandidate | undefined {
+  /** The first round has one crash, one failed call and one hung call, whatever they cost. */
+  next(candidates: readonly PointCandidate[], isFirstRound = false): PointCandidate | undefined {
     const { worthMin } = pointBudgets[this.#depth];
     const steps = candidates.map(({ step }) => step);
     const budget = this.#budgetOf(steps, this.#depth);
-    if (this.#spent >= budget || this.#seconds >= slownessMax * budget) return undefined;
+    if (this.#spent >= budget && !isFirstRound) return undefined;
     const scoreOf = ({ step, worth, cost }: PointCandidate): number => {
       const spent = this.#spentByKind.get(kindOf(step)) ?? 0;
       const similar =
@@ -60,6 +60,7 @@ export class PointQueue {
       );
     };
     return this.#untried(candidates)
+      .filter(({ step }) => !isFirstRound || !this.#waysTried.has(step.way))
       .filter(({ step, worth }) => worth >= worthMin && !this.#unreached.has(callOf(step)))
       .map((candidate) => ({ candidate, score: scoreOf(candidate) }))
       .toSorted((a, b) => b.score - a.score)
@@ -70,8 +71,8 @@ export class PointQueue {
     this.#outcomes.set(idOf(step), joined(this.#outcomes.get(idOf(step)), outcome));
     if (!outcome.isReached && step.way === 'crash') this.#unreached.add(callOf(step));
     const spent = cost * (outcome.states?.tried.length ?? 1);
-    this.#spent += spent;
-    this.#seconds += outcome.seconds;
+    this.#spent += spent * outcome.slowness;
+    this.#waysTried.add(step.way);
     const call = kindAndCallOf(step);
     this.#stepsByCall.set(call, (this.#stepsByCall.get(call) ?? 0) + 1);
     this.#spentByKind.set(kindOf(step), (this.#spentByKind.get(kindOf(step)) ?? 0) + spent);
@@ -81,14 +82,16 @@ export class PointQueue {
    * Follows `done` if the step has broken its cluster. Returns the step with its other states,
    * if a fresh cluster should try them.
    */
-  failed(candidate: PointCandidate, { states, seconds }: PointOutcome): PointCandidate | undefined {
+  failed(
+    candidate: PointCandidate,
+    { states, slowness }: PointOutcome,
+  ): PointCandidate | undefined {
     const { step, cost } = candidate;
     const tried = states?.tried ?? [];
     const isFirstOfItsKind = !this.#failures.some((each) => areAlike(each, step));
     this.#failures.push(step);
-    // Waiting in vain for a recovery does not show that the system is slow.
-    this.#seconds -= seconds;
-    if (this.#failures.length <= refundsMax) this.#spent -= cost * Math.max(1, tried.length);
+    if (this.#failures.length <= refundsMax)
+      this.#spent -= cost * slowness * Math.max(1, tried.length);
     if (tried.length === 0) return undefined;
     this.#states.noteFatal(step, tried.at(-1)!);
     const statesMax = step.statesMax! - tried.length;
@@ -125,7 +128,7 @@ export class PointQueue {
       });
   }
 
-  #statesOf(step: PointStep): ReturnType<TriedStates['optionsAt']> {
+  #statesOf(step: PointFault): ReturnType<TriedStates['optionsAt']> {
     return step.way === 'crash' ? this.#states.optionsAt(step) : undefined;
   }
 }
@@ -138,15 +141,15 @@ function joined(earlier: PointOutcome | undefined, later: PointOutcome): PointOu
 }
 
 /** Such steps probably fail for the same reason. */
-const areAlike = (a: PointStep, b: PointStep): boolean =>
+const areAlike = (a: PointFault, b: PointFault): boolean =>
   kindOf(a) === kindOf(b) && a.point.files === b.point.files;
 
-const idOf = (step: PointStep): string => stepNameOf(step, {}).id;
+const idOf = (step: PointFault): string => pointNameOf(step).id;
 
-const callOf = (step: PointStep): string =>
-  `${stepNameOf(step, {}).group} ${diskCallName(step.point)}`;
+const callOf = (step: PointFault): string =>
+  `${pointNameOf(step).group} ${diskCallName(step.point)}`;
 
-const kindOf = (step: PointStep): string =>
-  [step.way, step.point.call === 'line', step.occasion ?? stepNameOf(step, {}).group].join();
+const kindOf = (step: PointFault): string =>
+  [step.way, step.point.call === 'line', step.occasion ?? pointNameOf(step).group].join();
 
-const kindAndCallOf = (step: PointStep): string => `${kindOf(step)} ${stepNameOf(step, {}).fault}`;
+const kindAndCallOf = (step: PointFault): string => `${kindOf(step)} ${pointNameOf(step).fault}`;

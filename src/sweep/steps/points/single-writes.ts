@@ -8,12 +8,6 @@ const writesMax = 4;
 const waitSecondsMax = 1;
 const pollMs = 5;
 
-/** Holds the load, and waits for the responses to its writes. */
-export async function holdWrites(controls: StepControls): Promise<void> {
-  controls.driver.isHeld = true;
-  await controls.waitFor(() => !controls.traffic.hasOpenWrites, waitSecondsMax, pollMs);
-}
-
 /** The load stays held if one of these writes reaches the point. Otherwise `load` takes over. */
 export async function singleWrites(
   controls: StepControls,
@@ -21,7 +15,7 @@ export async function singleWrites(
   pauseSeconds: number,
 ): Promise<Trigger> {
   const { driver, environment, traffic } = controls;
-  await holdWrites(controls);
+  await controls.holdLoad();
   const spentMs = writesMax * pauseSeconds * 1000;
   return firingInBackground(controls, {
     ...load,
@@ -35,8 +29,8 @@ export async function singleWrites(
       environment.listeners.add(holdAtWrite);
       for (let write = 0; write < writesMax && !hasEnded(); write++) {
         driver.isHeld = false;
-        await controls.waitFor(isWritten, waitSecondsMax, pollMs);
-        await controls.waitFor(hasEnded, pauseSeconds, pollMs);
+        await controls.lastUntil(isWritten, waitSecondsMax, pollMs);
+        await controls.lastUntil(hasEnded, pauseSeconds, pollMs);
       }
       environment.listeners.delete(holdAtWrite);
       if (hasEnded()) return;

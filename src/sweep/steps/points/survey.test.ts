@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import { type CountedDiskCall, parseDiskCall } from '../../../core/faults/crash-point.ts';
-import { stepNameOf } from '../../planner/names.ts';
+import { parseDiskCall, type CountedDiskCall } from '../../../core/faults/crash-point.ts';
 import { candidatesOf } from './candidates.ts';
-import { parsePointStep } from './point-names.ts';
-import { type SurveyPeriod, PointSurvey } from './survey.ts';
+import { parsePointStep, pointNameOf } from './point-names.ts';
+import { PointSurvey, type SurveyPeriod } from './survey.ts';
 
 type CallsInPeriod = [period: SurveyPeriod, whileReady: string[], inStart?: string[]];
 
@@ -24,7 +23,7 @@ function surveyOf(...periods: CallsInPeriod[]): PointSurvey {
 }
 
 const idsOf = (survey: PointSurvey): string[] =>
-  candidatesOf(survey.reachableCalls(), false).map(({ step }) => stepNameOf(step, {}).id);
+  candidatesOf(survey.reachableCalls(), false).map(({ step }) => pointNameOf(step).id);
 
 const crash = parsePointStep('before-sync:log@torn', () => undefined)!;
 const everyOccasion = surveyOf(
@@ -53,12 +52,7 @@ test('a read during a start is failed, and is neither held nor a crash point', (
 
 test('every id that a sweep prints can be named in an option', () => {
   for (const id of idsOf(everyOccasion))
-    expect(
-      stepNameOf(
-        parsePointStep(id, () => undefined)!,
-        {},
-      ).id,
-    ).toBe(id);
+    expect(pointNameOf(parsePointStep(id, () => undefined)!).id).toBe(id);
 });
 
 test.each([

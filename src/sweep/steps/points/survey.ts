@@ -7,7 +7,7 @@ import {
   type CountedDiskCall,
   type DiskCall,
 } from '../../../core/faults/crash-point.ts';
-import type { ClusterStep, Occasion, PointFault, PointStep } from '../../planner/step.ts';
+import type { Occasion, PointFault, PointSource } from './point-fault.ts';
 
 /** By the name of the call. */
 export type CallCounts = ReadonlyMap<string, CountedDiskCall>;
@@ -16,7 +16,7 @@ export type CallCounts = ReadonlyMap<string, CountedDiskCall>;
 export type SurveyPeriod =
   | { readonly kind: 'calm' | 'surge'; readonly seconds: number }
   | { readonly kind: Occasion | 'other' }
-  | { readonly kind: 'recovery'; readonly crash: PointStep };
+  | { readonly kind: 'recovery'; readonly crash: PointFault };
 
 export interface ReachableCall {
   readonly call: DiskCall;
@@ -42,8 +42,8 @@ interface CallHistory {
   afterStarts: number;
   isInAnyStart: boolean;
   /** The first crash at a point whose recovery made it. */
-  crash?: PointStep;
-  source?: ClusterStep;
+  crash?: PointFault;
+  source?: PointSource;
 }
 
 export class PointSurvey {
@@ -95,7 +95,7 @@ export class PointSurvey {
     return new Map([...after].filter(isNew));
   }
 
-  credit(calls: CallCounts, source: ClusterStep): void {
+  credit(calls: CallCounts, source: PointSource): void {
     for (const [name, call] of calls) this.#historyOf(name, call).source = source;
   }
 
@@ -170,12 +170,4 @@ export class PointSurvey {
     this.#histories.set(name, seen);
     return seen;
   }
-}
-
-/** Only the plainest steps stand for an occasion, because the others mix several. */
-export function periodOf(step: ClusterStep): SurveyPeriod {
-  if (step.fault === 'restart') return { kind: 'stop' };
-  if (step.fault === 'pause' && step.target === 'leader') return { kind: 'election' };
-  const isKill = step.fault === 'kill' || (step.fault === 'slow-crash' && step.crash === 'kill');
-  return { kind: isKill && step.target === 'all' ? 'start' : 'other' };
 }

@@ -1,10 +1,10 @@
 /** Decides which states of a point are still worth a crash, given those tried anywhere. */
-import { crashKindAt, type CrashPoint, crashPointName } from '../../../core/faults/crash-point.ts';
+import { crashKindAt, crashPointName, type CrashPoint } from '../../../core/faults/crash-point.ts';
 import { allKept, posixStates } from '../../../core/faults/crash-state.ts';
 import type { PointStates, SeenState, StateChoice } from '../../../core/faults/point-states.ts';
 import type { SweepDepth } from '../../../core/model/sweep.ts';
-import { stepNameOf } from '../../planner/names.ts';
-import type { PointStep } from '../../planner/step.ts';
+import type { PointFault } from './point-fault.ts';
+import { pointNameOf } from './point-names.ts';
 
 export interface StateOptions {
   /** In the order in which to try them. */
@@ -53,11 +53,11 @@ export class TriedStates {
   }
 
   /** The state comes last from now on, since it would end a step before the others are tried. */
-  noteFatal({ point }: PointStep, name: string): void {
+  noteFatal({ point }: PointFault, name: string): void {
     this.#fatal.add(`${name} ${point.files}`);
   }
 
-  noteTried(step: PointStep, keys: readonly string[]): void {
+  noteTried(step: PointFault, keys: readonly string[]): void {
     const tried = this.#triedIn(step);
     for (const key of keys) if (!tried.has(key)) tried.set(key, crashPointName(step.point));
   }
@@ -66,7 +66,7 @@ export class TriedStates {
    * Undefined if no disk has sampled the point. `attempted` has a name for each crash that the step
    * has made, or has waited for in vain.
    */
-  optionsAt(step: PointStep, attempted: readonly string[] = []): StateOptions | undefined {
+  optionsAt(step: PointFault, attempted: readonly string[] = []): StateOptions | undefined {
     const point = crashPointName(step.point);
     const inStart = step.occasion === 'start' ? this.#seen.get(`start ${point}`) : undefined;
     const seen = inStart ?? this.#seen.get(`running ${point}`);
@@ -101,13 +101,13 @@ export class TriedStates {
   }
 
   /** A step that the user has named must repeat whatever a sweep has found there. */
-  #takesAll(step: PointStep): boolean {
+  #takesAll(step: PointFault): boolean {
     return this.#depth === 'all' || step.statesMax === undefined;
   }
 
   /** States are equal only on the same occasion. At the depth `all`, only at the same point. */
-  #triedIn(step: PointStep): Map<string, string> {
-    const { id, group } = stepNameOf(step, {});
+  #triedIn(step: PointFault): Map<string, string> {
+    const { id, group } = pointNameOf(step);
     const scope = this.#takesAll(step) ? id : group!;
     if (!this.#tried.has(scope)) this.#tried.set(scope, new Map());
     return this.#tried.get(scope)!;

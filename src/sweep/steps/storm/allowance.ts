@@ -7,36 +7,28 @@
  * ever down, and the write is gone. So a skipped crash confines all faults to a few followers, and
  * skipping one target of another fault leaves out its other targets too.
  */
-import type { PartitionShapeName } from '../../../../nemeses/partition-shapes.ts';
+import {
+  partitionShapeNames,
+  type PartitionShapeName,
+} from '../../../../nemeses/partition-shapes.ts';
 import { declaredRolesIn } from '../../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { skippedByOption } from '../../../run/plan/sweep-settings.ts';
-import type { ClusterStep } from '../../planner/step.ts';
+import type { StepSpec } from '../../step-spec.ts';
 import type { BackgroundKind, StormFault, StormRole } from './storm-fault.ts';
 
-type WhyNot = (step: ClusterStep) => string | undefined;
+type WhyNot = (step: StepSpec) => string | undefined;
 
 /** Describes the steps of a role and its parts. Without a target, it covers all targets. */
 interface RoleSteps {
-  readonly skips: (fault: ClusterStep['fault'], target?: string) => boolean;
+  readonly skips: (fault: string, target?: string) => boolean;
   /** At least one can run, and none is skipped. */
-  readonly allows: (fault: ClusterStep['fault'], target?: string) => boolean;
+  readonly allows: (fault: string, target?: string) => boolean;
   readonly shapes: readonly PartitionShapeName[];
 }
 
-/**
- * Adds the storm before the steps that change the cluster for good. After them it would test the
- * next version, or be blamed for a stale address, and would not repeat with `sweep.only`.
- */
-export function withStorm(steps: readonly ClusterStep[], whyNot: WhyNot): ClusterStep[] {
-  if (!steps.some(({ fault }) => fault === 'kill')) return [...steps];
-  const index = steps.findIndex(({ fault }) => fault === 'new-address' || fault === 'upgrade');
-  const storm: ClusterStep = { ...stormOf(steps, whyNot), observes: 'faults-overlap' };
-  return steps.toSpliced(index < 0 ? steps.length : index, 0, storm);
-}
-
-function stormOf(steps: readonly ClusterStep[], whyNot: WhyNot): StormFault {
-  const kills = steps.filter(({ fault }) => fault === 'kill');
+export function stormOf(steps: readonly StepSpec[], whyNot: WhyNot): StormFault {
+  const kills = steps.filter(({ kind }) => kind === 'kill');
   const all = [...new Map(kills.map(({ role }) => [role!.name, role!])).values()];
   // The parts of a joint role hold copies of the same data, so they share one allowance.
   const isPart = ({ name }: RoleNodes): boolean =>
@@ -45,14 +37,11 @@ function stormOf(steps: readonly ClusterStep[], whyNot: WhyNot): StormFault {
     .filter((role) => !isPart(role))
     .map((role) => allowanceOf(role, stepsOf(role, steps, whyNot)));
   const actions = steps.flatMap((step) =>
-    step.fault === 'action' && step.variant === 'kill' && whyNot(step) === undefined
-      ? [step.family]
-      : [],
+    step.kind === 'action+kill' && whyNot(step) === undefined ? [step.target] : [],
   );
   const reasons = kills.map(whyNot).filter((why) => why !== undefined);
   const whyNoCrash = reasons.includes(skippedByOption) ? skippedByOption : reasons[0];
   return {
-    fault: 'storm',
     roles,
     // An action chooses its own nodes, so it cannot be confined.
     actions: roles.every(({ reach }) => reach === 'all') ? actions : [],
@@ -60,13 +49,13 @@ function stormOf(steps: readonly ClusterStep[], whyNot: WhyNot): StormFault {
   };
 }
 
-function stepsOf({ name }: RoleNodes, steps: readonly ClusterStep[], whyNot: WhyNot): RoleSteps {
+function stepsOf({ name }: RoleNodes, steps: readonly StepSpec[], whyNot: WhyNot): RoleSteps {
   const names = new Set([name, ...declaredRolesIn(name)]);
   const own = steps.filter(({ role }) => role && names.has(role.name));
-  const reasonsOf = (fault: ClusterStep['fault'], target?: string): (string | undefined)[] =>
+  const reasonsOf = (fault: string, target?: string): (string | undefined)[] =>
     own
-      .filter((step) => step.fault === fault)
-      .filter((step) => target === undefined || ('target' in step && step.target === target))
+      .filter((step) => step.kind === fault)
+      .filter((step) => target === undefined || step.target === target)
       .map(whyNot);
   const skips: RoleSteps['skips'] = (fault, target) =>
     reasonsOf(fault, target).includes(skippedByOption);
@@ -74,8 +63,8 @@ function stepsOf({ name }: RoleNodes, steps: readonly ClusterStep[], whyNot: Why
     skips,
     allows: (fault, target) =>
       reasonsOf(fault, target).includes(undefined) && !skips(fault, target),
-    shapes: own.flatMap((step) =>
-      step.fault === 'partition' && whyNot(step) === undefined ? [step.target] : [],
+    shapes: partitionShapeNames.filter((shape) =>
+      reasonsOf('partition', shape).includes(undefined),
     ),
   };
 }
@@ -114,10 +103,10 @@ function shapesOf(isFree: boolean, { skips, shapes }: RoleSteps): readonly Parti
   return shapes.filter((shape) => shape === 'one');
 }
 
-function backgroundOf(isFree: boolean, { allows }: RoleSteps): BackgroundKind[] {
+function backgroundOf(isFree: boolean, { allows, skips }: RoleSteps): BackgroundKind[] {
   const candidates: readonly [BackgroundKind, boolean][] = [
     ['pause', isFree && allows('pause')],
-    ['slow-disk', isFree && allows('slow-crash')],
+    ['slow-disk', isFree && allows('slow-kill') && !skips('slow-power-loss')],
     // Healing a jump is a jump in the other direction.
     ['clock', allows('clock-ahead') && allows('clock-back')],
     ['slow-peers', isFree && allows('slow-link', 'peers')],

@@ -4,8 +4,6 @@ import type { CrashKind } from '../../../core/faults/crash-point.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 
 export interface StormFault {
-  readonly fault: 'storm';
-  readonly role?: undefined;
   readonly roles: readonly StormRole[];
   /** The one-shot actions that a crash may interrupt. */
   readonly actions: readonly string[];

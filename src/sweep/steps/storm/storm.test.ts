@@ -1,28 +1,27 @@
 import { expect, test } from 'vitest';
-import { configSchema } from '../../../config/schema.ts';
-import { settingsFromConfig } from '../../../config/settings.ts';
 import { faultTimeline } from '../../../core/faults/timeline.ts';
 import type { Entry } from '../../../core/history/entry.ts';
 import { seededRandom } from '../../../core/random.ts';
-import { builtIn } from '../../../run/plan/definitions.ts';
-import { makePlan, resolvePlan } from '../../../run/plan/plan.ts';
-import { assumedCluster, plannedSteps } from '../../planner/plan-steps.ts';
-import type { ClusterStep } from '../../planner/step.ts';
+import { clusterCatalogue } from '../../cluster/catalogue.ts';
+import { obstacleOf } from '../../planner/obstacles.ts';
+import { allSteps, plannedSteps } from '../../planner/plan-steps.ts';
+import { etcdSystem, idsOf } from '../../planner/system.fixture.ts';
+import type { Step } from '../../step.ts';
 import { ToyCluster } from '../../toy-cluster.fixture.ts';
+import { stormOf } from './allowance.ts';
 import { stormEvidence } from './evidence.ts';
 import { drawStormRounds, type StormRound } from './rounds.ts';
 import type { StormFault } from './storm-fault.ts';
 import { runStorm } from './storm.ts';
 
-function stepsWith(option: object, nodes = 3): readonly ClusterStep[] {
-  const config = { system: 'etcd', runtime: 'docker', nemesis: ['sweep'], seed: '1' };
-  const settings = settingsFromConfig(configSchema.parse({ ...config, nodes, option }));
-  const plan = makePlan(settings, builtIn);
-  return plannedSteps(assumedCluster(plan, resolvePlan(plan, builtIn))).steps;
-}
+const stepsWith = (option: object): readonly Step[] =>
+  plannedSteps(clusterCatalogue, etcdSystem({ option })).steps;
 
-const stormWithout = (skip: string, nodes = 3): StormFault | undefined =>
-  stepsWith({ 'sweep.skip': skip }, nodes).find((step) => step.fault === 'storm');
+function stormWithout(skip: string, nodes = 3): StormFault | undefined {
+  const system = etcdSystem({ nodes, option: { 'sweep.skip': skip } });
+  if (!idsOf(plannedSteps(clusterCatalogue, system).steps).includes('storm:all')) return undefined;
+  return stormOf(allSteps(clusterCatalogue, system), (step) => obstacleOf(step, system)?.why);
+}
 
 const roundsOf = (storm: StormFault, seed = '1'): StormRound[] =>
   drawStormRounds(storm, seededRandom(seed)).take(50).toArray();
@@ -36,7 +35,7 @@ async function runOnToy(skip: string): Promise<ToyCluster> {
 }
 
 test('only the steps that change the cluster for good follow the storm', () => {
-  const faults = stepsWith({}).map(({ fault }) => fault);
+  const faults = stepsWith({}).map(({ kind }) => kind);
   expect(faults.slice(-2)).toEqual(['storm', 'new-address']);
 });
 
@@ -86,7 +85,7 @@ test('a single node is neither paused nor cut off while it should crash', () => 
 test('a storm crashes nodes during other faults, and heals everything', async () => {
   const { controls, history } = await runOnToy('restart');
   expect(controls.record.missed).toBeUndefined();
-  expect(controls.record.observed.get('faults-overlap')).toContain('(partition, pause)');
+  expect(controls.record.observed).toContain('(partition, pause)');
   expect(controls.record.crashed.size).toBe(3);
   expect(faultTimeline(history).filter(({ healedNs }) => healedNs === Infinity)).toEqual([]);
 });

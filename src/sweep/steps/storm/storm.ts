@@ -21,6 +21,7 @@ import type { StormFault, StormRole } from './storm-fault.ts';
 
 /** On slow nodes one round may take all the time, and its faults may miss. */
 const roundsMin = 2;
+const usualRounds = 5;
 const writesBetweenRounds = 5;
 
 export async function runStorm(controls: StepControls, storm: StormFault): Promise<void> {
@@ -34,8 +35,15 @@ export async function runStorm(controls: StepControls, storm: StormFault): Promi
   };
   listeners.add(collect);
   const seconds = controls.stopwatch();
+  const goesOn = (count: number): boolean =>
+    stormSeconds === undefined
+      ? count < usualRounds / controls.timings.slowness
+      : seconds() < stormSeconds;
   let hasBackground = false;
-  for (let count = 0; count < roundsMin || seconds() < stormSeconds; count++) {
+  for (let count = 0; count < roundsMin || goesOn(count); count++) {
+    // Faults that hit a system which is still down test nothing, and might repair it.
+    if (!(await controls.waitForWrites(writesBetweenRounds, controls.timings.restartSecondsMax())))
+      break;
     const round = rounds.next().value;
     const marksBefore = marks.length;
     hasBackground ||= round.background.length > 0;
@@ -45,7 +53,7 @@ export async function runStorm(controls: StepControls, storm: StormFault): Promi
   }
   listeners.delete(collect);
   const { isReached, text } = stormEvidence(marks, hasBackground);
-  if (isReached) controls.observe('faults-overlap', text);
+  if (isReached) controls.observe(text);
   else controls.miss(text);
 }
 
@@ -66,9 +74,6 @@ class RoundRunner {
     const controls = this.#controls;
     const { crashed, background, action } = round;
     const outageSeconds = controls.timings.outageSeconds(crashed.role);
-    // Faults that hit a system which is still down test nothing. Some workloads only read.
-    if (controls.traffic.writes > 0)
-      await controls.waitForWrites(writesBetweenRounds, controls.timings.restartSecondsMax());
     for (const at of new Set([crashed, ...background.map((each) => each.at)]))
       this.#orders.set(at, await this.#orderOf(at, round.beginsWithLeader));
     await Promise.all(background.map((each) => this.#begin(each)));

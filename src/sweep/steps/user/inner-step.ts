@@ -1,24 +1,39 @@
 /** `step('kill:all')` in a scenario: performs a step of the sweep as a part of another. */
 import { usageError } from '../../../core/errors.ts';
-import type { StepControls } from '../../controls.ts';
-import { standsForFiles } from '../damage/file-steps.ts';
-import { performStep, requireCondition } from '../../perform.ts';
-import { findStep, type SweptCluster } from '../../planner/plan-steps.ts';
+import { isUserScenario } from '../../../core/model/scenarios.ts';
+import { stepHint } from '../../../run/plan/sweep-settings.ts';
 import { allowOptions } from '../../context/arguments.ts';
 import { awaitCheckpoint } from '../../context/waits.ts';
+import type { StepControls } from '../../controls.ts';
+import { performStep, requireCondition, requireWrite } from '../../perform.ts';
+import { obstacleOf } from '../../planner/obstacles.ts';
+import { stepIndex } from '../../planner/plan-steps.ts';
+import type { SweptSystem } from '../../planner/system.ts';
+import type { Catalogue } from '../../step.ts';
 import { Unreached } from '../../unreached.ts';
 
 export async function runInnerStep(
   controls: StepControls,
-  cluster: SweptCluster,
+  catalogue: Catalogue,
+  system: SweptSystem,
   id: string,
   options: { readonly optional?: boolean } = {},
 ): Promise<void> {
   allowOptions(options, 'optional');
-  const { step, whyNot } = findStep(id, cluster);
-  if (step.fault === 'scenario' && step.scenario.definition)
+  const { all, find } = stepIndex(catalogue, system);
+  const step = find(id);
+  if (step === undefined)
+    throw usageError(
+      `"${id}" is not a step that a scenario can run`,
+      stepHint(
+        id,
+        all.map(({ name }) => name.id),
+      ),
+    );
+  const whyNot = obstacleOf(step, system)?.why;
+  if (isUserScenario(step.name))
     throw usageError(`${id} is a scenario`, 'call its run() with the context');
-  if (standsForFiles(step)) throw usageError(`${id} stands for several steps`, 'name the files');
+  if (step.expand) throw usageError(`${id} stands for several steps`, 'name the files');
   if (whyNot !== undefined) throw new Unreached(`${id} cannot run: ${whyNot}`, { isFinal: true });
   const { missed } = await controls.asInnerStep(id, async () => {
     const ofScript = controls.activeFamilies;
@@ -30,7 +45,8 @@ export async function runInnerStep(
     controls.calmDown();
     if (controls.activeFamilies.length > 0) return;
     await awaitCheckpoint(controls, 'audit', step);
-    await requireCondition(controls, step);
+    await requireWrite(controls);
+    requireCondition(controls, step);
   });
   if (missed !== undefined && !options.optional) controls.miss(`${id}: ${missed}`);
 }

@@ -15,7 +15,7 @@ async function play(run: Script, repeat = 1, toy = new ToyCluster()) {
     .filter(({ process, type }) => isNemesis(process) && type === 'invoke')
     .map(({ process, f }) => `${f} ${String(process).replace('nemesis:', '')}`);
   const { missed, observed } = toy.controls.record;
-  return { faults, missed, observed: observed.get('scenario') };
+  return { faults, missed, observed: observed };
 }
 
 test('a script follows a failover, and its fault is healed for it', async () => {

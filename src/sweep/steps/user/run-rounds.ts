@@ -31,11 +31,11 @@ export async function runScenarioRounds(
   } while (controls.isAudited || (await controls.checkpoint('audit')));
   delete controls.record.missed;
   const reached = rounds - misses.length;
-  if (controls.mustStop())
-    controls.observe('scenario', `it stopped in round ${rounds} of ${repeat}`);
-  if (reached === 0) return controls.notReached(misses[0]!.message);
+  if (controls.mustStop()) controls.observe(`it stopped in round ${rounds} of ${repeat}`);
+  if (reached === 0)
+    return controls.notReached(misses[0]!.message, { isFinal: rounds > 1 || misses[0]!.isFinal });
   if (controls.mustStop()) return;
   const others = misses.length === 0 ? '' : `; ${misses[0]!.message}`;
   const all = `${reached} of ${counted(repeat, 'round')} ran to the end${others}`;
-  controls.observe('scenario', repeat === 1 ? 'it ran to the end' : all);
+  controls.observe(repeat === 1 ? 'it ran to the end' : all);
 }

@@ -49,7 +49,7 @@ export class TracedScript {
       (thrown: unknown) => (ending = { error: this.#locate(thrown, this.#lineIn(thrown)) }),
     );
     const isIdle = (): boolean => this.#open.size === 0 && this.#idleSeconds() > idleSecondsMax;
-    await controls.waitFor(() => ending !== undefined || isIdle(), roundSecondsMax, pollMs);
+    await controls.lastUntil(() => ending !== undefined || isIdle(), roundSecondsMax, pollMs);
     this.#isOver = true;
     const error = this.#scriptError ?? (ending ? ending.error : this.#neverEnded(isIdle()));
     if (error && !(error instanceof Unreached)) throw error;

@@ -2,38 +2,50 @@
 import { isReplicated } from '../../../../nemeses/roles.ts';
 import { usageError } from '../../../core/errors.ts';
 import { scenarioStepName } from '../../../core/model/scenarios.ts';
+import { withTraffic } from '../../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { ScenarioDefinition } from '../../../core/seams/scenario.ts';
 import { nearestHint } from '../../../core/text/nearest.ts';
-import type { ClusterStep } from '../../planner/step.ts';
-import type { Scenario } from '../script.ts';
+import { scenarioContextOf } from '../../context/context.ts';
+import { faultRolesOf } from '../../planner/system.ts';
+import { familiesOf, impossible } from '../../step-spec.ts';
+import type { Step, StepDefinition } from '../../step.ts';
 import { runScenarioRounds } from './run-rounds.ts';
 
-/** `roles` are those that allow faults. */
+/** Each is a family, so that all of them are in the first round. */
+export const userScenarios: StepDefinition = {
+  name: 'scenario',
+  family: 'each scenario',
+  nemeses: [],
+  steps({ resolved, topology, used }) {
+    const roles = faultRolesOf(used ? withTraffic(topology.roles, used) : topology.roles);
+    return (resolved.sweep?.scenarios ?? []).map((each) =>
+      stepOfScenario(each, roles, familiesOf(resolved.nemeses)),
+    );
+  },
+};
+
+/** `roles` are those that allow faults. A script may use any nemesis of its run. */
 export function stepOfScenario(
   definition: ScenarioDefinition,
   roles: readonly RoleNodes[],
-): ClusterStep {
+  optionalFaults: readonly string[] = [],
+): Step {
   const { nodesMin = 1, faults = [] } = definition.needs ?? {};
-  const { fault: name, target, group } = scenarioStepName(definition.name);
-  const scenario: Scenario = {
-    name,
-    target,
-    group: group!,
-    definition,
-    condition: 'the script runs to its end',
-    faults: faults.map((family) => ({ family, target: 'any' })),
-    appliesTo: () => true,
-    whyNot: ({ nodes }) => (nodes.length < nodesMin ? `it needs ${nodesMin} nodes` : undefined),
-    run: ({ controls, cluster, until, load, step, audit }) =>
-      runScenarioRounds(controls, definition, { cluster, until, load, step, audit }),
-  };
+  const name = scenarioStepName(definition.name);
+  const role = mainRoleOf(definition, roles);
   return {
-    fault: 'scenario',
-    scenario,
-    role: mainRoleOf(definition, roles),
-    target,
-    observes: 'scenario',
+    name,
+    kind: name.fault,
+    target: name.target,
+    role,
+    family: name.id,
+    faults: faults.map((family) => ({ family, target: 'any', role })),
+    optionalFaults,
+    condition: 'the script runs to its end',
+    obstacle: role.nodes.length < nodesMin ? impossible(`it needs ${nodesMin} nodes`) : undefined,
+    seconds: 6 * (definition.repeat ?? 1),
+    run: (controls) => runScenarioRounds(controls, definition, scenarioContextOf(controls, role)),
   };
 }
 

@@ -1,38 +1,36 @@
-/** The nemeses from which the steps of a cluster's sweep are built. */
-import { nemeses as builtInNemeses, type NemesisName } from '../../../nemeses/registry.ts';
-import type { Plan } from '../../core/model/plan.ts';
-import { rulesOf } from '../../core/model/rules.ts';
+/** The nemeses of a sweep: those that its steps declare, maintenance tasks, and the user's own. */
+import { nemeses } from '../../../nemeses/registry.ts';
+import { usageError } from '../../core/errors.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
+import { nearestHint } from '../../core/text/nearest.ts';
+import { allNemesesOf, type Definitions } from '../../run/plan/definitions.ts';
 import type { Swept } from '../../run/plan/resolved-plan.ts';
 import { hasNameFaults } from '../../runtimes/capabilities.ts';
-import { damagesFiles } from '../steps/damage/survives.ts';
-import { familiesOfPatterns } from '../steps/patterns/families.ts';
-import { clusterFamilies } from '../planner/catalogue.ts';
-import { allNemesesOf, type Definitions } from '../../run/plan/definitions.ts';
-import { usageError } from '../../core/errors.ts';
-import { nearestHint } from '../../core/text/nearest.ts';
+import type { StepDefinition } from '../step.ts';
 
-/** dsp's faults for a cluster, the system's maintenance tasks, and the user's own nemeses. */
-export function clusterNemeses(
+export const nemesesIn = (definitions: readonly StepDefinition[]): string[] => [
+  ...new Set(definitions.flatMap((definition) => definition.nemeses)),
+];
+
+/** `families` are the built-in ones. */
+export function sweptNemeses(
+  families: readonly string[],
   swept: Swept,
   definitions: Definitions,
-  plan: Pick<Plan, 'rules' | 'given'>,
 ): Nemesis[] {
-  const { system, runtime, sweep } = swept;
-  const ofPatterns = rulesOf(plan).patternScenarios ? familiesOfPatterns(system, plan) : [];
-  const ofDamage: NemesisName[] = damagesFiles(swept) ? ['disk-damage'] : [];
   const all = Object.values(allNemesesOf(definitions));
   // Configurations that predate dsp's faults of names may have their own under the same names.
   const isReplaced = (nemesis: Nemesis): boolean =>
     hasNameFaults(nemesis) && all.some(({ family, custom }) => custom && family === nemesis.family);
-  const catalogue = [...new Set([...clusterFamilies, ...ofPatterns, ...ofDamage])]
-    .map((family): Nemesis => builtInNemeses[family])
-    .filter((nemesis) => !isReplaced(nemesis));
+  const declared = Object.values<Nemesis>(nemeses).filter(
+    (nemesis) => families.includes(nemesis.family) && !isReplaced(nemesis),
+  );
   const ofSystem = all
-    .filter((nemesis) => nemesis.drawFault !== undefined && !runtime.isVirtual)
-    .filter(({ family }) => !catalogue.some((each) => each.family === family));
-  const skipped = sweep?.skip ?? [];
-  const faults = catalogue
+    .filter((nemesis) => nemesis.drawFault !== undefined && !swept.runtime.isVirtual)
+    .filter(({ family }) => !declared.some((each) => each.family === family));
+
+  const skipped = swept.sweep?.skip ?? [];
+  const faults = declared
     // A skipped nemesis is left out so that the nodes run without its tracer or its disks.
     .filter(({ family }) => !skipped.includes(family))
     .filter(

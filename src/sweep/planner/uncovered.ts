@@ -1,0 +1,22 @@
+/** Lists what no step of a whole sweep covers, so that every nemesis is either run or named. */
+import { nemeses } from '../../../nemeses/registry.ts';
+import { unsweptFaults } from '../../run/sweeps/unswept-faults.ts';
+import { familiesOf, untriedStep, type UntriedSteps } from '../step-spec.ts';
+import type { Catalogue } from '../step.ts';
+import { pointNemeses } from '../steps/points/point-fault.ts';
+import { allSteps } from './plan-steps.ts';
+import type { SweptSystem } from './system.ts';
+
+export function uncoveredBy(catalogue: Catalogue, system: SweptSystem): UntriedSteps {
+  const { resolved } = system;
+  if (resolved.sweep!.only !== undefined) return [];
+  const listed = [...catalogue.blindSpots(system), ...unsweptFaults(resolved)];
+  const covered = new Set([
+    ...allSteps(catalogue, system).flatMap(({ faults }) => familiesOf(faults)),
+    ...(catalogue.hasPoints ? pointNemeses : []),
+    ...listed.flatMap(({ flags }) => flags?.split(/[ ,]/) ?? []),
+  ]);
+  const others = Object.keys(nemeses).filter((family) => !covered.has(family));
+  const why = 'no step of this sweep injects them; try --nemesis NAME';
+  return [...listed, untriedStep('other-faults', others.join(', '), why)];
+}

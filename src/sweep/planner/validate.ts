@@ -1,0 +1,39 @@
+/** Rejects a sweep without steps, and words in its options that are not steps. */
+import { usageError } from '../../core/errors.ts';
+import { calmStep } from '../../core/model/sweep.ts';
+import { unknownStep } from '../../core/model/unknown-role.ts';
+import { stepHint, sweepOnly, validateSkip } from '../../run/plan/sweep-settings.ts';
+import { namesFirstStart } from '../../run/sweeps/first-start-marks.ts';
+import { NothingToSweep } from '../../run/sweeps/nothing-to-sweep.ts';
+import type { Catalogue } from '../step.ts';
+import { nemesesIn } from './nemeses.ts';
+import { obstacleOf, selectRunnable, whyNotInjectable } from './obstacles.ts';
+import { stepIndex } from './plan-steps.ts';
+import { wordsFor } from './skip.ts';
+import type { SweptSystem } from './system.ts';
+
+export function validateSteps(catalogue: Catalogue, system: SweptSystem): void {
+  const { only = [], skip = [], isOneScenario } = system.resolved.sweep!;
+  const { all, find } = stepIndex(catalogue, system);
+  const isFirstStart = (word: string): boolean => catalogue.hasPoints && namesFirstStart(word);
+  validateSkip(
+    skip.filter((word) => !isFirstStart(word) && find(word) === undefined),
+    [...nemesesIn(catalogue.definitions), ...all.flatMap(wordsFor)],
+  );
+
+  const { steps, notTried } = selectRunnable(all, system);
+  const whyNoPoints = whyNotInjectable('crash-point', undefined, system);
+  if (steps.length === 0 && whyNoPoints !== undefined) throw new NothingToSweep(notTried[0]?.why);
+
+  for (const id of only.filter((each) => each !== calmStep.id)) {
+    const step = find(id);
+    const why = isFirstStart(id) ? whyNoPoints : step && obstacleOf(step, system)?.why;
+    if ((step !== undefined || isFirstStart(id)) && why === undefined) continue;
+    if (isOneScenario) throw usageError(`${id} cannot run: ${why}`);
+    throw unknownStep(
+      id,
+      `option ${sweepOnly}: "${id}" ${why === undefined ? 'is not a step' : `cannot run: ${why}`}`,
+      stepHint(id, [calmStep.id, ...steps.map(({ name }) => name.id)]),
+    );
+  }
+}

@@ -1,0 +1,193 @@
+/**
+ * Takes a cluster or a service through the steps of a sweep (ADR 46). A calm step measures the
+ * system, and the others are planned from it. Each is: provoke, observe, recover, audit, judge.
+ *
+ * The sweep stops at the first violation, and at a step without recovery. If it is to keep going,
+ * it hands the remaining steps over to a fresh cluster (ADR 44). The runner only writes marks to
+ * the history; the verdict is made from them later.
+ */
+import { present } from '../core/data/present.ts';
+import { faultTimeline } from '../core/faults/timeline.ts';
+import { isClient, type Entry } from '../core/history/entry.ts';
+import { calmStep, type SweepStep } from '../core/model/sweep.ts';
+import type { ActiveRun } from '../run/phases/active-run.ts';
+import type { StepControls } from './controls.ts';
+import { memoryOf } from './memory.ts';
+import { requireCondition } from './perform.ts';
+import { plannedSteps } from './planner/plan-steps.ts';
+import { shareOf } from './planner/share.ts';
+import { uncoveredBy } from './planner/uncovered.ts';
+import type { SweepState } from './state.ts';
+import { nemesesOf } from './step-spec.ts';
+import type { SelectedSteps, Step } from './step.ts';
+import type { Subject } from './subject.ts';
+import type { StepRecovery } from './timings.ts';
+
+/** A step that the user has named decides the verdict, so it gets more attempts. */
+const attemptsMax = { planned: 2, named: 3 };
+
+export class SweepRunner {
+  readonly #run: ActiveRun;
+  readonly #subject: Subject;
+  readonly #state: SweepState;
+  readonly #controls: StepControls;
+  #left: Step[] = [];
+  /** The steps that have begun, also in earlier clusters, with one calm step. */
+  #count: number;
+  /** The entries of nemeses and phases in the current attempt. */
+  #marks: Entry[] = [];
+
+  constructor(run: ActiveRun, subject: Subject) {
+    this.#run = run;
+    this.#subject = subject;
+    this.#state = subject.state;
+    this.#controls = subject.controls;
+    this.#count = 1 + (subject.state.turn?.earlier.done.length ?? 0);
+    this.#controls.mustStop = () => this.#state.mustStop();
+    const { timings } = memoryOf(run.memoryKey);
+    if (timings) this.#controls.timings.inherit(timings);
+    run.listeners.add((entry) => {
+      if (!isClient(entry.process)) this.#marks.push(entry);
+    });
+  }
+
+  /** Once `ending` has aborted, no further step begins. */
+  async run(ending: AbortSignal): Promise<void> {
+    const state = this.#state;
+    await this.#runCalm();
+    await this.#plan();
+    while (!ending.aborted) {
+      this.#extend(await this.#subject.furtherSteps?.(this.#left));
+      if (this.#left.length === 0) break;
+      if (this.#run.endSteps?.aborted) {
+        state.note('sweep-stopped', null);
+        break;
+      }
+      if (state.needsFreshCluster()) return this.#handOver();
+      if (!state.mayContinue()) break;
+
+      const step = this.#left.shift()!;
+      if (step.expand) this.#extend(await step.expand(this.#controls.environment));
+      else await this.#runStep(step);
+      state.turn?.endStep(step.name.id);
+    }
+    return this.#subject.finish();
+  }
+
+  async #runCalm(): Promise<void> {
+    this.#state.note('sweep-step', calmStep);
+    this.#run.interpreter.showStep(calmStep.id);
+    this.#controls.beginStep(calmStep.id, []);
+    await this.#subject.calm();
+    await this.#endStep(undefined, await this.#recover(undefined), 1);
+    this.#state.turn?.endCalm();
+  }
+
+  async #plan(): Promise<void> {
+    const { plan, resolved, memoryKey } = this.#run;
+    const { catalogue } = this.#subject;
+    const { system, facts } = await this.#subject.survey();
+    const { steps, notTried } = plannedSteps(catalogue, system);
+    const share = shareOf(catalogue, plan, resolved);
+
+    const inherited = memoryOf(memoryKey).steps ?? [];
+    const covered = new Set([
+      ...(this.#state.turn?.earlier.done ?? []),
+      ...inherited.map(({ name }) => name.id),
+    ]);
+    const due = (share?.stepsToRun(steps) ?? steps).filter(({ name }) => !covered.has(name.id));
+    this.#left = [...due, ...inherited];
+    this.#state.note('sweep-planned', {
+      ...facts,
+      steps: namesOfSteps(this.#left),
+      notTried: [...notTried, ...facts.notTried, ...uncoveredBy(catalogue, system)],
+      ...present({ shard: share?.divided(steps) }),
+    });
+  }
+
+  #extend({ steps, notTried }: SelectedSteps = { steps: [], notTried: [] }): void {
+    if (steps.length + notTried.length === 0) return;
+    this.#left.unshift(...steps);
+    this.#state.note('sweep-extended', { steps: namesOfSteps(steps), notTried });
+  }
+
+  async #runStep(step: Step): Promise<void> {
+    const { id } = step.name;
+    this.#count += 1;
+    this.#state.note('sweep-step', {
+      ...step.name,
+      ...present({ after: this.#subject.lastingStep }),
+    });
+    this.#run.interpreter.showStep(`${id} (${this.#count}/${this.#count + this.#left.length})`);
+    this.#subject.beginStep(step, this.#left[0]);
+
+    for (let attempt = 1; ; attempt++) {
+      this.#marks = [];
+      this.#controls.beginStep(attempt === 1 ? id : `${id}#${attempt}`, nemesesOf(step));
+      await this.#subject.provoke(step);
+      const recovery = await this.#recover(step);
+      const isRetried = attempt < this.#attemptsOf(step) && this.#mayReachNextTime();
+      if (isRetried) await this.#subject.beforeRetry?.();
+      if (!isRetried || !this.#state.mayContinue()) return this.#endStep(step, recovery, attempt);
+    }
+  }
+
+  #attemptsOf({ name, retriesItself }: Step): number {
+    if (this.#run.resolved.sweep!.only?.includes(name.id)) return attemptsMax.named;
+    return retriesItself ? 1 : attemptsMax.planned;
+  }
+
+  #mayReachNextTime(): boolean {
+    const { missed, isFinal } = this.#controls.record;
+    if (isFinal || !this.#state.mayContinue() || this.#state.needsFreshCluster()) return false;
+    const faults = faultTimeline(this.#marks);
+    const hasHit = faults.some(
+      ({ outcome, miss }) => outcome === 'installed' && miss === undefined,
+    );
+    return missed !== undefined || (faults.length > 0 && !hasHit);
+  }
+
+  async #recover(step: Step | undefined): Promise<StepRecovery | undefined> {
+    this.#controls.calmDown();
+    const recovery = this.#state.isUsable ? await this.#subject.recover(step) : undefined;
+    this.#state.isUsable = recovery !== undefined;
+    if (recovery === undefined) return undefined;
+    this.#controls.noteRecovery(recovery);
+    requireCondition(this.#controls, step);
+    return recovery;
+  }
+
+  async #endStep(
+    step: Step | undefined,
+    recovery: StepRecovery | undefined,
+    attempts: number,
+  ): Promise<void> {
+    const state = this.#state;
+    // Taken before the audit, whose faults neither prove nor spoil the step.
+    const { missed, isUnreached, observed, states } = this.#controls.record;
+    const inspection = await this.#subject.audit(step);
+    await this.#run.loadWatch?.judgeNow();
+    const recoverySeconds = state.isUsable ? recovery?.seconds : undefined;
+    state.isUsable &&= inspection.isInspected;
+    // A step without an end is reported as cut off, which must not hide a failed recovery.
+    if (state.isCutOff && recoverySeconds !== undefined) return;
+    state.note('sweep-step-ended', {
+      id: (step?.name ?? calmStep).id,
+      ...present({ recoverySeconds, missed, isUnreached, observed, states }),
+      ...present({ slowRecovery: this.#controls.takeSlowRecovery() }),
+      ...(attempts > 1 && { attempts }),
+      ...inspection,
+    });
+  }
+
+  async #handOver(): Promise<void> {
+    const memory = memoryOf(this.#run.memoryKey);
+    memory.steps = this.#left;
+    memory.timings = this.#controls.timings;
+    const used = await this.#subject.handOver?.();
+    this.#state.note('sweep-handover', this.#state.turn!.handover(used));
+  }
+}
+
+const namesOfSteps = (steps: readonly Step[]): SweepStep[] =>
+  steps.filter(({ expand }) => expand === undefined).map(({ name }) => name);

@@ -1,0 +1,34 @@
+/** The steps in which a wall clock jumps, and stays wrong. */
+import { defineStep } from '../define-step.ts';
+import { isJoint } from '../planner/system.ts';
+import type { StepDefinition } from '../step.ts';
+import { clockJumpMs } from './node-faults.ts';
+import { aimAt, among } from './node-targets.ts';
+
+/** A background task commonly runs every 10 s, and the next step may restart its node. */
+const skewSeconds = 12;
+
+const clockStep = (name: string, offsetMs: number): StepDefinition =>
+  defineStep({
+    name,
+    family: 'clocks',
+    target: among(['leader', 'follower']),
+    group: 'clocks, restart',
+    columns: 'faults',
+    faults: [{ family: 'clock' }],
+    leavesActive: 'clock',
+    seconds: skewSeconds,
+    appliesTo: (role) => !isJoint(role),
+    async run({ cluster, controls, role, target }) {
+      const aim = aimAt(target, await controls.membersOf(role));
+      await cluster.inject('clock', { ...aim, mode: 'offset', offsetMs });
+      await controls.loadFor(1);
+      controls.lull();
+      await controls.lastUntil(() => controls.mustStop(), skewSeconds - 1);
+    },
+  });
+
+export const clockJumps = [
+  clockStep('clock-back', -clockJumpMs),
+  clockStep('clock-ahead', clockJumpMs),
+];

@@ -1,0 +1,122 @@
+/** The steps that kill nodes or cut their power under load. */
+import type { CrashKind } from '../../../core/faults/crash-point.ts';
+import type { StepControls } from '../../controls.ts';
+import { defineStep, type RoleStep, type ScriptContext, type StepAim } from '../../define-step.ts';
+import { survivesOneLoss } from '../../planner/system.ts';
+import type { StepDefinition } from '../../step.ts';
+import { conditionFor, outlastLeader, type Expectation } from '../failover.ts';
+import { finishWrites, slowSyncMs, writeOnce } from '../node-faults.ts';
+import { aimAt, among, effectOnNodes, type NodeTarget } from '../node-targets.ts';
+
+/** A crash comes this far into a surge, so that it meets requests in every stage. */
+const leadSeconds = 0.3;
+const downSeconds = 0.3;
+
+const expectationOf = ({ role, target }: StepAim): Expectation | undefined =>
+  target === 'leader' && survivesOneLoss(role) ? 'failover' : undefined;
+
+const crashStep = (
+  kind: CrashKind,
+  family: string,
+  target: RoleStep<NodeTarget>['target'],
+): StepDefinition =>
+  defineStep({
+    name: kind,
+    family,
+    target,
+    group: 'nodes',
+    columns: 'faults',
+    faults: [{ family: kind }],
+    traits: (aim) => ({
+      condition: conditionFor(expectationOf(aim)),
+      effect: effectOnNodes(aim.role, aim.target),
+      // A follower may pass its reads on to the leader unnoticed.
+      promotesVictim: aim.target === 'follower',
+      ...(kind === 'kill' && aim.target === 'leader' && { measures: 'failover' }),
+      ...(kind === 'kill' && aim.target === 'all' && { measures: 'start', occasion: 'start' }),
+    }),
+    run(context) {
+      if (context.target !== 'all') return crashNodes(context, kind);
+      // A drawn state may lose nothing. The other targets and `slow-power-loss` draw theirs.
+      if (kind === 'power-loss') return crashNodes(context, kind, { state: 'data-lost' });
+      // `kill-again:all` and `slow-kill:all` are the kills of all nodes that meet open writes.
+      return crashNodes(context, kind, {}, finishWrites);
+    },
+  });
+
+export const crashesOfOne = [
+  crashStep('kill', 'crashes of one node', among(['leader', 'follower'], ['one'])),
+  crashStep('power-loss', 'crashes of one node', among(['leader', 'follower'], [])),
+];
+
+export const crashesOfMany = [
+  crashStep('kill', 'kills', among(['all', 'majority'], ['all', 'majority'])),
+  crashStep('power-loss', 'power losses', among(['all', 'majority'])),
+];
+
+const slowCrashStep = (kind: CrashKind): StepDefinition =>
+  defineStep({
+    name: `slow-${kind}`,
+    family: 'slow disks',
+    target: among(['all', 'leader']),
+    group: 'recovery',
+    columns: 'faults',
+    faults: [{ family: 'slow-disk', target: 'all' }, { family: kind }],
+    traits: (aim) => ({
+      condition: conditionFor(expectationOf(aim)),
+      ...(kind === 'kill' && aim.target === 'all' && { occasion: 'start' }),
+    }),
+    run: (context) => crashOnSlowDisks(context, kind),
+  });
+
+export const crashesInRecovery = [
+  slowCrashStep('power-loss'),
+  slowCrashStep('kill'),
+  defineStep({
+    name: 'kill-again',
+    target: among(['all', 'follower']),
+    group: 'recovery',
+    columns: 'faults',
+    faults: [{ family: 'kill' }],
+    seconds: 7,
+    run: (context) => crashNodes(context, 'kill', { again: true }),
+  }),
+];
+
+async function crashNodes(
+  context: ScriptContext<NodeTarget>,
+  kind: CrashKind,
+  fields: object = {},
+  lastWrites = (controls: StepControls): Promise<void> => writeOnce(controls, 'half'),
+): Promise<void> {
+  const { cluster, until, load, controls, role, target } = context;
+  const members = await controls.membersOf(role);
+  load.surge();
+  await controls.loadFor(leadSeconds);
+  await lastWrites(controls);
+  const fault = await controls.start(kind, { ...aimAt(target, members), ...fields });
+  load.usual();
+  if (target === 'leader') await outlastLeader(controls, role, expectationOf(context), fault);
+  else await until.elapsed(downSeconds);
+  if (target === 'follower') await until.elapsed(controls.environment.outageSecondsMin);
+  await cluster.heal(kind);
+}
+
+/** Slow syncs widen the time in which a node has acknowledged more than it has stored. */
+async function crashOnSlowDisks(
+  context: ScriptContext<NodeTarget>,
+  kind: CrashKind,
+): Promise<void> {
+  const { cluster, until, load, controls, role, target } = context;
+  const members = await controls.membersOf(role);
+  await cluster.inject('slow-disk', { ...aimAt('all', members), syncMs: slowSyncMs });
+  load.surge();
+  // Few writes are accepted on slow disks, so the step does not wait for them.
+  controls.crashWrites.beforeCrash('half');
+  await until.elapsed(1);
+  const fault = await controls.start(kind, aimAt(target, members));
+  load.usual();
+  await cluster.heal('slow-disk');
+  if (target === 'leader') await outlastLeader(controls, role, expectationOf(context), fault);
+  await cluster.heal(kind);
+}

@@ -1,0 +1,41 @@
+/** The steps that restart one node after the other, with the same version or with the next. */
+import { isReplicated } from '../../../nemeses/roles.ts';
+import { defineStep } from '../define-step.ts';
+import { isJoint } from '../planner/system.ts';
+
+export const restarts = defineStep({
+  name: 'restart',
+  family: 'restarts',
+  target: 'all',
+  group: 'clocks, restart',
+  columns: 'faults',
+  faults: [{ family: 'restart' }],
+  occasion: 'stop',
+  seconds: 6,
+  appliesTo: (role) => !isJoint(role),
+  run: async ({ cluster, controls, role }) =>
+    cluster.restart((await controls.membersOf(role)).order),
+});
+
+/** The nodes stay at the next version, because `next` does not promise a way back. */
+export const upgrades = defineStep({
+  name: 'upgrade',
+  target: 'all',
+  group: 'versions',
+  columns: 'faults',
+  condition: 'a write is accepted when every node runs the next version',
+  faults: [
+    { family: 'upgrade' },
+    { family: 'kill', target: (role) => (isReplicated(role) ? 'leader' : 'all') },
+  ],
+  seconds: 8,
+  appliesTo: ({ name }, { resolved }) => resolved.system.roles[name]?.next !== undefined,
+  async run({ cluster, controls, role }) {
+    const { order } = await controls.membersOf(role);
+    const { type } = await controls.start('upgrade', { order, back: false });
+    controls.record.isFinal = true;
+    if (type === 'ok' && (await controls.requireWrites(5)))
+      controls.observe(`the next version runs on ${role.nodes.join(', ')}`);
+    await cluster.heal('upgrade');
+  },
+});

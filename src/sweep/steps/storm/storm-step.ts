@@ -1,0 +1,46 @@
+/** The storm as a step. It may inject only what the steps before it allow. */
+import { skippedByOption, stormSecondsOf } from '../../../run/plan/sweep-settings.ts';
+import { obstacleOf } from '../../planner/obstacles.ts';
+import { impossible } from '../../step-spec.ts';
+import type { Step, StepDefinition } from '../../step.ts';
+import { stormOf } from './allowance.ts';
+import { runStorm } from './storm.ts';
+
+export const stormStep: StepDefinition = {
+  name: 'storm',
+  family: 'storm',
+  nemeses: [
+    'kill',
+    'power-loss',
+    'partition',
+    'pause',
+    'slow-disk',
+    'clock',
+    'slow-link',
+    'flaky-link',
+  ],
+  steps(system, earlier) {
+    if (!earlier.some(({ kind }) => kind === 'kill')) return [];
+    const storm = stormOf(earlier, (step) => obstacleOf(step, system)?.why);
+    const why = storm.whyNot;
+    const step: Step = {
+      name: {
+        id: 'storm:all',
+        fault: 'storm',
+        target: 'all',
+        group: 'overlapping faults',
+        isScenario: true,
+      },
+      kind: 'storm',
+      target: 'all',
+      family: 'storm',
+      faults: [{ family: 'kill', target: 'any', role: undefined }],
+      optionalFaults: [...stormStep.nemeses, ...storm.actions],
+      condition: 'a node crashes repeatedly, and nodes crash during another fault',
+      obstacle: why === skippedByOption ? { cause: 'skipped', why } : impossible(why),
+      seconds: stormSecondsOf(system.plan.options, system.resolved.runtime.isVirtual) ?? 25,
+      run: (controls) => runStorm(controls, storm),
+    };
+    return [step];
+  },
+};
