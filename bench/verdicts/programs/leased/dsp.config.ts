@@ -7,7 +7,7 @@ import {
 } from 'dsp-harness';
 import { post } from '../shared/client.ts';
 
-const { LEASE_MS = '1500', STATUS = 'yes' } = process.env;
+const { LEASE_MS = '1500', REJOIN_MS = '0', STATUS = 'yes' } = process.env;
 
 const readStatus: NonNullable<RoleDefinition['status']> = async ({ host, port }, { signal }) => {
   const response = await fetch(`http://${host}:${port}/`, { signal });
@@ -26,9 +26,11 @@ const store = defineSystem({
     node: {
       count: 3,
       command: ['node', `${import.meta.dirname}/node.ts`],
-      environment: ({ id, listenHost, options }) => ({
+      environment: ({ id, listenHost, dataFolder, options }) => ({
         NAME: id,
         HOST: listenHost,
+        DATA: dataFolder,
+        REJOIN_MS,
         BUG: options['bug'] ?? '',
       }),
       dependsOn: ['coordinator'],

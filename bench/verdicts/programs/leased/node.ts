@@ -1,11 +1,12 @@
 /** Serves clients while it holds the coordinator's lease. It never talks to its peers. */
+import { existsSync, mkdirSync } from 'node:fs';
 import { call } from '../shared/client.ts';
 import { serve } from '../shared/serve.ts';
 import type { CoordinatorRequest, CoordinatorResponse } from './coordinator.ts';
 
 type Request = Omit<CoordinatorRequest, 'from'>;
 
-const { NAME, BUG } = process.env;
+const { NAME, BUG, DATA, REJOIN_MS } = process.env;
 const coordinator = { host: 'coordinator', port: 8080 };
 const lastSeen = new Map<string | undefined, unknown>();
 let leader: string | undefined;
@@ -32,7 +33,16 @@ async function renewLease(): Promise<void> {
   ({ leader } = await ask({}).catch(() => ({ leader })));
 }
 
-setInterval(() => void renewLease(), 300);
+/** After a restart, the node listens at once but knows no leader for this long. */
+function joinDelayMs(): number {
+  const rejoinMs = Number(REJOIN_MS);
+  const marker = `${DATA}/joined`;
+  if (rejoinMs === 0 || existsSync(marker)) return rejoinMs;
+  mkdirSync(marker);
+  return 0;
+}
+
+setTimeout(() => setInterval(() => void renewLease(), 300), joinDelayMs());
 serve<Request>(
   (request, reply) => void perform(request).then((response) => reply(...response)),
   () => ({ leader }),
