@@ -253,7 +253,7 @@ export function launchedNodes(
     resume: (node) => withLock(node, async () => running.get(node)?.resume()),
     restart: (node) => restart(node),
     ...(times && { restarts: () => times.restarts() }),
-    ...(times && rulesOf(spec).allPoints && { lastStartMs: (node) => times.lastStartMs(node) }),
+    ...(times && rulesOf(spec).timesStarts && { lastStartMs: (node) => times.lastStartMs(node) }),
     whileDead,
     mayExit: (node) => void expectedExits.add(running.get(node)).add(node),
     areSettled: () => haveSettled(spec, exits.services, health),

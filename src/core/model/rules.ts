@@ -43,30 +43,24 @@ const introducedIn = {
   fileSemantics: 10, // `fs` has devices, `signal`, options for iterables, and a bare `close`.
   pausedSockets: 10, // A socket that starts paused reads nothing, so its close is a reset.
   indirectDates: 10, // `date.constructor` and `File.lastModified` use the program's clock.
-  listsStalls: 11, // A simulated sweep lists the steps `lag` and `lease` as not tried.
   repeatsRecovery: 12, // The mark `final-reads` repeats the counts of the mark `settle`.
   spareLocks: 13, // The lock workload uses a spare while a lock is taken and has no holder.
   failedStarts: 14, // Each exit of a restarted node before it is ready is recorded.
   clientsOnBothSides: 14, // Clients that follow the leader spread over the nodes during a fault.
   separatesFirst: 14, // The first partition leaves no path between its sides.
   writesBeforeCrashes: 14, // A random run writes fresh keys just before it crashes a server.
-  provesSteps: 14, // A cluster's sweep awaits the condition of each step, and audits the data.
   retriesKeys: 14, // Keys whose final read or last write failed are retried at every node.
   repollsHeld: 14, // A node that misses the poll of what it holds is polled again.
   followersMayRefuse: 14, // Recovery accepts `no-leader` if healthy followers returned it too.
-  comparesClaims: 15, // A sweep's `succession` also finds a leader that no follower names.
   waitsBeforeReserving: 15, // A restarted bounded clock waits before it raises its limit on disk.
   memberAddresses: 16, // Simulated nodes have their host names, fixed addresses and localhost ports.
   randomDatagramLoss: 16, // A flaky link loses a share of the datagrams, whatever their size.
-  presumesLeader: 16, // Without `status`, a sweep's follower is not the node that accepts the writes.
-  needsFirstWrite: 16, // No step of a cluster's sweep passes while every write has failed.
   followsTraffic: 16, // Faults are planned from the links that carried traffic, also between roles.
   readsMembers: 16, // Compose services are one role even if their ports or names differ.
   marksFollowerErrors: 16, // A plain error such as "not the leader" counts like `no-leader`.
   retriesJoins: 16, // A member that exits while its cluster forms is started again.
-  patternScenarios: 17, // A cluster's sweep has scenarios, and ends with overlapping faults.
   realisticFiles: 18, // Simulated `node:fs` files keep after a fault what ext4 or XFS would.
-  allPoints: 18, // A cluster's sweep also cuts the power of a quiet store, and after a kill.
+  timesStarts: 18, // The runtime knows how long each node's last start took.
   comparesBehind: 19, // An idle replica that stays behind is compared at its own index.
   userScenarios: 19, // A cluster's sweep includes the scenarios of the configuration.
   freshClusters: 19, // A sweep that keeps going replaces a broken cluster, and lists findings once.

@@ -191,3 +191,6 @@ export interface SweepMarks {
 
 /** The first step of a sweep. It has no fault, and shows which links carry traffic. */
 export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
+
+/** The target of a step that stands for one step per kind of file. */
+export const eachFile = 'each-file';

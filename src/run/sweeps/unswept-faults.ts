@@ -1,7 +1,7 @@
 /** Lists the faults that a system declares, and for which its sweep has no step. */
 import type { SweepMarks } from '../../core/model/sweep.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-import { sweepsCluster } from '../plan/sweep-settings.ts';
+import { skippedByOption, sweepsCluster } from '../plan/sweep-settings.ts';
 
 type UntriedSteps = SweepMarks['sweep-planned']['notTried'];
 
@@ -21,8 +21,11 @@ export function unsweptFaults(resolved: ResolvedPlan): UntriedSteps {
   if (system.offers.includes('leave-cluster') && !triesLeaving)
     list('membership', 'nodes that leave');
   for (const family of unsweptNemeses) {
-    if (runtime.isVirtual)
-      faults.push({ id: family, fault: family, target: '', why: 'it needs real nodes' });
+    const row = { id: family, fault: family, target: '', steps: [family], isCustom: true };
+    if (resolved.sweep!.skip?.includes(family))
+      faults.push({ ...row, cause: 'skipped', why: skippedByOption });
+    else if (runtime.isVirtual)
+      faults.push({ ...row, cause: 'impossible', why: 'it needs real nodes' });
     else list(family, family);
   }
   return faults;

@@ -1,15 +1,16 @@
 /** A sweep cannot pass without the steps that the user has named or written. */
 import {
   accountOf,
-  type CountedStep,
   reasonOf,
   stepIdsOf,
+  type CountedStep,
 } from '../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { originalRulesOf } from '../../core/model/rules.ts';
 import { scenarioStepName, sweepScenario } from '../../core/model/scenarios.ts';
+import { eachFile } from '../../core/model/sweep.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { sweepSettingsOf } from '../plan/sweep-settings.ts';
 import { firstStart, namesFirstStart } from '../sweeps/first-start-marks.ts';
@@ -47,12 +48,20 @@ export function whyRequiredUntested(plan: Plan, rows: readonly StepResult[]): Ga
 }
 
 function untestedNamed(id: string, rows: readonly StepResult[]): UntestedStep[] {
-  const matches = (each: string) => each === id || (id === firstStart && namesFirstStart(each));
+  const matches = (each: string) => standsFor(id, each);
   const own = rows.filter((row) => stepIdsOf(row).some(matches));
   if (own.length === 0) return [{ id, why: 'the sweep did not plan it' }];
   const isExcused = own.some(({ cause }) => cause === 'skipped' || cause === 'equal');
   const isTested = accountOf(own).some(({ status }) => status === 'passed' || status === 'failed');
   return isExcused || isTested ? [] : [{ id, why: reasonOf(own[0]!) }];
+}
+
+/** Two kinds of name stand for steps that only the run can know. */
+function standsFor(name: string, id: string): boolean {
+  if (name === firstStart) return namesFirstStart(id);
+  return name.endsWith(`:${eachFile}`)
+    ? id.startsWith(name.slice(0, -eachFile.length))
+    : id === name;
 }
 
 const untestedCustom = (rows: readonly StepResult[]): UntestedStep[] =>

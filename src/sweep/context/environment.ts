@@ -1,5 +1,6 @@
 /** What scripts need to know about their run, besides what every step does. */
 import { completeFault } from '../../../nemeses/schema/complete.ts';
+import { readyMadeRoles } from '../../core/model/roles.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { Random } from '../../core/random.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';

@@ -1,4 +1,5 @@
 /** Lists the steps of a sweep before anything runs, for `--list` and `--dry-run`. */
+import { statusText } from '../../core/findings/sweep-account.ts';
 import { notTriedText } from '../../core/findings/sweep-table.ts';
 import { calmStep } from '../../core/model/sweep.ts';
 import { conditionOf } from '../step-spec.ts';
@@ -28,7 +29,9 @@ export function listSteps(catalogue: Catalogue, system: SweptSystem): string[] {
   return [
     `The steps of ${share ? 'this shard' : 'the sweep'}, and what each must observe:`,
     ...rows.map(({ id, condition }) => `  ${id.padEnd(width)}  ${condition}`),
-    ...[...notTried, ...uncovered].map((each) => `Left out: ${notTriedText(each)}`),
+    ...[...notTried, ...uncovered].map(
+      (each) => `${statusText({ ...each, outcome: 'not-tried' })}: ${notTriedText(each)}`,
+    ),
     ...(catalogue.hasPoints && learnsCrashPoints(system)
       ? ['The run adds steps at the points that it sees: crashes, failed calls and hung calls.']
       : []),

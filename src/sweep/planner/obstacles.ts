@@ -1,5 +1,6 @@
 /** Decides whether a step can run, and lists those that cannot. */
 import { nemeses } from '../../../nemeses/registry.ts';
+import { present } from '../../core/data/present.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
@@ -54,7 +55,8 @@ export function selectSteps(
   const steps = all.filter((step) => obstacles.get(step) === undefined);
   const rows = Map.groupBy(
     all.filter((step) => obstacles.get(step) !== undefined),
-    (step) => (step.name.group === undefined ? step : obstacles.get(step)!.why),
+    (step) =>
+      step.name.group === undefined || step.name.isCustom ? step : obstacles.get(step)!.why,
   );
   // `kill` stands for its steps only if none of them runs.
   const tried = new Set(steps.map(({ name }) => name.fault));
@@ -69,7 +71,12 @@ export function selectSteps(
     const row =
       first.name.group === undefined
         ? first.name
-        : { id: first.name.id, fault: labels, target: '' };
+        : {
+            id: first.name.id,
+            fault: labels,
+            target: '',
+            ...present({ isCustom: first.name.isCustom }),
+          };
     return { ...row, ...obstacles.get(first)!, steps: same.map(({ name }) => name.id) };
   });
   return { steps, notTried };

@@ -18,7 +18,11 @@ export function validateSteps(catalogue: Catalogue, system: SweptSystem): void {
   const isFirstStart = (word: string): boolean => catalogue.hasPoints && namesFirstStart(word);
   validateSkip(
     skip.filter((word) => !isFirstStart(word) && find(word) === undefined),
-    [...nemesesIn(catalogue.definitions), ...all.flatMap(wordsFor)],
+    [
+      ...nemesesIn(catalogue.definitions),
+      ...(system.resolved.unsweptNemeses ?? []),
+      ...all.flatMap(wordsFor),
+    ],
   );
 
   const { steps, notTried } = selectRunnable(all, system);

@@ -34,10 +34,14 @@ export const actionSteps: StepDefinition = {
  * A one-shot action is brief, so by itself it rarely meets anything else. It is also repeated,
  * interrupted, and run during a catch-up.
  */
-function stepsOfNemesis({ family, isOneShot, runsAlone }: Nemesis, system: SweptSystem): Step[] {
+function stepsOfNemesis(
+  { family, isOneShot, runsAlone, custom }: Nemesis,
+  system: SweptSystem,
+): Step[] {
   const own = { family, target: 'any', role: undefined };
+  const cell = { id: family, fault: 'alone', target: family, group: 'actions' };
   const alone: Step = {
-    name: { id: family, fault: 'alone', target: family, group: 'actions' },
+    name: { ...cell, ...(custom && { isCustom: true }) },
     kind: 'action',
     target: family,
     family: `action ${family}`,
@@ -48,7 +52,7 @@ function stepsOfNemesis({ family, isOneShot, runsAlone }: Nemesis, system: Swept
 
   const variant = (name: keyof typeof columns, fields: Partial<Step>): Step => ({
     ...alone,
-    name: { ...alone.name, id: `${family}+${name}`, fault: columns[name] },
+    name: { ...cell, id: `${family}+${name}`, fault: columns[name] },
     kind: `action+${name}`,
     ...fields,
   });

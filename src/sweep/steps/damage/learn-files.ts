@@ -1,12 +1,10 @@
 /** Finds the kinds of files that a role's nodes have, and selects those with the most data. */
+import { eachFile } from '../../../core/model/sweep.ts';
 import type { StepEnvironment } from '../../environment.ts';
 import { selectRunnable } from '../../planner/obstacles.ts';
 import type { SweptSystem } from '../../planner/system.ts';
 import { untriedStep, type StepSpec } from '../../step-spec.ts';
 import type { SelectedSteps, Step } from '../../step.ts';
-
-/** The target of a step that stands for one step per kind of file. */
-export const eachFile = 'each-file';
 
 const kindsByDepth = { first: 1, reduced: 5, all: Infinity };
 /** The copy of a disk is in memory. */

@@ -5,6 +5,7 @@ import {
   type FileDamageName,
   type SurvivableDamage,
 } from '../../../core/faults/disk-damage.ts';
+import { eachFile } from '../../../core/model/sweep.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { sweepSurvives } from '../../../run/plan/sweep-settings.ts';
 import { promotionFaults } from '../../audit/promotion.ts';
@@ -14,7 +15,7 @@ import { impossible, type Obstacle } from '../../step-spec.ts';
 import type { Step, StepDefinition } from '../../step.ts';
 import { damageFiles } from './damage-files.ts';
 import { returnWithEmptyDisk } from './empty-disk.ts';
-import { eachFile, stepsForEachFile } from './learn-files.ts';
+import { stepsForEachFile } from './learn-files.ts';
 import { hasRealServers, survives } from './survives.ts';
 
 const killOfOne = { family: 'kill', target: 'follower' };
