@@ -76,7 +76,7 @@ test('--dry-run lists the steps beside the plan', async () => {
   expect(JSON.parse(stdout)).toMatchObject({ nemeses: ['sweep'] });
   expect(stderr).toMatch(/pause:leader +a new leader accepts a write while the old one is still/);
   expect(stderr).toContain(
-    'Not tried: kill:all, slow-kill:all, kill-again:all, flipped-bit: sweep.skip',
+    'skipped: kill:all, slow-kill:all, kill-again:all, flipped-bit: sweep.skip',
   );
 });
 
