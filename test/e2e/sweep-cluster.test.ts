@@ -31,11 +31,14 @@ test('a correct cluster passes, and the sweep says what it has not tried', async
   expect(stepsWith(verdict, 'not-tried')).toEqual([
     'double-lag:leader',
     'member-change:follower',
+    'partition:leader-in-minority',
+    'partition:bridge',
     'crash-point',
     'snapshot',
     'other-workloads',
-    'failpoint',
     'bad-disks',
+    'failpoint',
+    'other-faults',
   ]);
 });
 
@@ -54,7 +57,7 @@ test.each(['clock-bound-wait', 'versioned-value'])(
   { tags: 'full' },
   async (pattern) => {
     const steps = '--option sweep.only=kill:leader,power-loss:follower,pause:leader';
-    const verdict = await sweep(`--runtime sim --pattern ${pattern} --rate 30 ${steps}`, 0);
+    const verdict = await sweep(`--runtime sim --pattern ${pattern} ${steps}`, 0);
     expect(stepsWith(verdict, 'passed')).toHaveLength(4);
     expect(verdict.sweep!.at(-1)!.audit!.keys).toBeGreaterThan(0);
   },
@@ -83,7 +86,7 @@ test('--dry-run lists the steps beside the plan', async () => {
 test('a time limit that cuts off steps makes the verdict unknown', async () => {
   const verdict = await sweep('--runtime sim --nodes 3 --time-limit 8', 2);
   expect(stepsWith(verdict, 'passed')).toContain('calm');
-  expect(stepsWith(verdict, 'cut-off')).toContain('partition:halves');
+  expect(stepsWith(verdict, 'cut-off')).toContain('partition:one');
 });
 
 test('a sweep whose only step cannot be tried is unknown', { tags: 'full' }, async () => {
@@ -100,8 +103,8 @@ test('a sweep whose only step cannot be tried is unknown', { tags: 'full' }, asy
 const server = '--config test/fixtures/configs/disk-habits.config.ts --rate 30';
 
 test.runIf(hasDisks)('learns the crash points of a server', { tags: 'full' }, async () => {
-  const skip = 'pause,restart,clock,slow-disk,kill-again,slow-link,flaky-link';
-  const flags = `--depth first --option habit=rename-and-sync-folder --option sweep.skip=${skip}`;
+  const skip = 'pause,restart,clock,slow-disk,kill-again,slow-link,flaky-link,storm,first-start';
+  const flags = `--option habit=rename-and-sync-folder --option sweep.skip=${skip}`;
   expect(stepsWith(await sweep(`${server} ${flags}`, 0), 'passed')).toEqual(
     expect.arrayContaining(['after-rename:next', 'fail-sync:next']),
   );

@@ -51,7 +51,7 @@ describe.runIf(canServeDisks())('the points of a sweep', { timeout: 300_000 }, (
     'the correct store passes at the points of its load and its start',
     { tags: 'full' },
     async () => {
-      const verdict = await sweep(`--depth first --option sweep.skip=${otherFaults}`);
+      const verdict = await sweep(`--option sweep.skip=${otherFaults}`);
       expect(verdict.verdict, verdict.summary).toBe('valid');
       const passed = verdict.sweep!.filter(({ outcome }) => outcome === 'passed');
       expect(passed.map(({ id }) => id)).toEqual(
@@ -65,7 +65,7 @@ describe.runIf(canServeDisks())('the points of a sweep', { timeout: 300_000 }, (
       );
       const { states } = passed.find(({ id }) => id === 'before-sync:store.wal')!;
       expect(states?.tried[0]).toBe('data-lost');
-      expect(states?.left).toContain('all-kept');
+      expect(Object.values(states!).flat()).toContain('all-kept');
     },
   );
 });

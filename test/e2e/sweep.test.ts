@@ -20,8 +20,12 @@ const allSteps = [
   'give-up',
   'slow:api:carrier',
   'reset:api:carrier',
-  'lost-reply:clients:api',
+  'partition:api:all-from-carrier',
   'pause:api',
+  'outage:carrier',
+  'lost-reply:clients:api',
+  'slow:clients:api',
+  'partition:api:clients',
 ];
 
 let project: OwnProject;

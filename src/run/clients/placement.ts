@@ -73,6 +73,13 @@ export class ClientPlacement {
     this.#movedThreads.add(thread);
   }
 
+  /** Gives the threads of all other nodes new sessions, so that drivers find the leader anew. */
+  reconnectExcept(node: NodeId): void {
+    if (!this.mayMove) return;
+    for (let thread = 0; thread < this.#options.threads; thread++)
+      if (this.nodeOf(thread) !== node) this.#movedThreads.add(thread);
+  }
+
   /**
    * True once after each `move`. The thread must continue as a new process, because another node
    * need not show what the old session has seen.

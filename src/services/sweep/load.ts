@@ -28,6 +28,7 @@ export interface KeyRead {
 
 /** The steady load runs this long before the fault begins. */
 const leadSeconds = 0.2;
+const idleSeconds = 1;
 const surgeClientsMax = 12;
 
 /** Restricts the generator to the client threads 0 to `count` - 1. */
@@ -113,13 +114,6 @@ export class SweepLoad {
     const completedBefore = this.#faultOperations;
     const hasStarted = () => this.#faultOperations > completedBefore;
     const hasHealed = () => this.#faultOperations > completedBefore + 1;
-    const due: Generator = {
-      step() {
-        onDue();
-        return done;
-      },
-      update: () => due,
-    };
     const load = until(hasHealed, this.#paced(settings));
     // Beside the steady load: a pause, a short surge, then the fault while a second surge lasts.
     return any(
@@ -127,10 +121,25 @@ export class SweepLoad {
       sequence([
         sleep(leadSeconds),
         this.#surge(settings, 2),
-        due,
+        calling(onDue),
         until(hasStarted, this.#surge(settings, 6)),
       ]),
     );
+  }
+
+  /**
+   * Like `around`, but the fault begins when the service is idle. Its consumers are then in their
+   * blocking calls, where no other step finds them.
+   */
+  afterPause(onDue: () => void, settings: LoadSettings): Generator {
+    const completedBefore = this.#faultOperations;
+    const hasHealed = () => this.#faultOperations > completedBefore + 1;
+    return sequence([
+      sleep(idleSeconds),
+      calling(onDue),
+      sleep(idleSeconds),
+      until(hasHealed, this.#paced(settings)),
+    ]);
   }
 
   /** Actions at equal intervals. */
@@ -160,4 +169,13 @@ export const until = (isOver: () => boolean, generator: Generator): Generator =>
   step: (context) =>
     isOver() ? done : mapNext(generator.step(context), (next) => until(isOver, next)),
   update: (context, entry) => until(isOver, generator.update(context, entry)),
+});
+
+/** Calls `onDue` when its turn has come, and ends. */
+const calling = (onDue: () => void): Generator => ({
+  step() {
+    onDue();
+    return done;
+  },
+  update: () => calling(onDue),
 });

@@ -343,14 +343,15 @@ export class ServiceSubject implements Subject {
     // Fewer keys mean more contention, which is only worth its time if some check looks at a key.
     const checksKeys = !this.#run.resolved.workload.mayGetNewKeys || this.#effects?.judgesReads;
     this.#keys?.beginFault(checksKeys ? seconds : Infinity, fault.needsContention === true);
-    const usualRate = this.#settings.rateOpsPerSec;
-    const rateOpsPerSec = fault.isLong ? Math.min(usualRate || Infinity, trickleRate) : usualRate;
+    const rateOpsPerSec = Math.min(this.#settings.rateOpsPerSec || Infinity, trickleRate);
 
     const inject = async (afterHealing?: Generator): Promise<void> => {
       interpreter.setOperationTimeout(fault.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
       const due = Promise.withResolvers<void>();
       const loading = controls.driver.play(
-        this.#load.around(due.resolve, { ...this.#settings, rateOpsPerSec }, afterHealing),
+        fault.isLong
+          ? this.#load.afterPause(due.resolve, { ...this.#settings, rateOpsPerSec })
+          : this.#load.around(due.resolve, this.#settings, afterHealing),
       );
       await controls.unlessInterrupted(due.promise);
       await controls.attempt(fault.family, fault.value);

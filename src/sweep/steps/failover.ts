@@ -115,9 +115,14 @@ export async function awaitWritesElsewhere(
   // A client may first have to give up on the node.
   const secondsMax = timings.failoverSecondsMax(role) + environment.operationTimeoutSeconds;
   const seconds = controls.stopwatch();
-  if (!(await controls.waitFor(() => count() > 0 || controls.mustStop(), secondsMax))) {
-    timings.noteNoFailover(role);
-    return 0;
+  const isOver = (): boolean => count() > 0 || controls.mustStop();
+  while (!(await controls.waitFor(isOver, environment.operationTimeoutSeconds))) {
+    if (seconds() >= secondsMax) {
+      timings.noteNoFailover(role);
+      return 0;
+    }
+    // A driver stays with a deposed leader for as long as that accepts its writes.
+    if (window.acceptedWritesAt.has(node)) environment.placement.reconnectExcept(node);
   }
   // Without a status, only this wait shows a slow failover.
   if (seconds() > timings.outageSeconds(role) + environment.operationTimeoutSeconds)

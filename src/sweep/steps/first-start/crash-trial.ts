@@ -17,7 +17,11 @@ import { nodeFolder } from '../../../runtimes/nodes.ts';
 import type { ActiveRun } from '../../../run/phases/active-run.ts';
 import { setUp } from '../../../run/phases/set-up.ts';
 import type { ResolvedPlan } from '../../../run/plan/resolved-plan.ts';
-import { type CrashResult, firstStart, firstStartId } from '../../../run/sweeps/first-start-marks.ts';
+import {
+  type CrashResult,
+  firstStart,
+  firstStartId,
+} from '../../../run/sweeps/first-start-marks.ts';
 
 export interface CrashContext {
   readonly plan: Plan;
