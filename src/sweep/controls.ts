@@ -54,6 +54,13 @@ interface StepRecord {
   readonly keys: Key[];
   suspect?: NodeId;
   states?: StepStates;
+  /** A failover that was awaited in vain, with a stopwatch that began with the wait. */
+  overdue?: {
+    readonly role: RoleNodes;
+    readonly old: NodeId;
+    readonly seconds: () => number;
+    readonly hasResigned: boolean;
+  };
 }
 
 export class StepControls {

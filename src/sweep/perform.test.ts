@@ -6,6 +6,7 @@ import { performStep, requireCondition, requireWrite } from './perform.ts';
 import { stepNamed } from './planner/system.fixture.ts';
 import type { LeaderKnowledge } from './planner/system.ts';
 import { nemesesOf } from './step-spec.ts';
+import { learnFromLateFailover } from './steps/failover.ts';
 import { role, ToyCluster, type ToyOptions } from './toy-cluster.fixture.ts';
 
 /** Runs the steps, and returns what happened in the last one. */
@@ -17,6 +18,7 @@ async function run(ids: string[], options: ToyOptions = {}, leadership: LeaderKn
       controls.beginStep(id, nemesesOf(step));
       await performStep(controls, step);
       await controls.wait(3);
+      await learnFromLateFailover(controls);
       await requireWrite(controls);
       requireCondition(controls, step);
     }
@@ -143,6 +145,19 @@ test('without a bound, a role gets 90 s to fail over, once', async () => {
   const options = { electionSeconds: Infinity, isBoundFixed: false };
   expect((await run(['pause:leader'], options)).seconds).toBeCloseTo(90, 0);
   expect((await run(['pause:leader', 'kill:leader'], options)).seconds).toBeCloseTo(2, 0);
+});
+
+test('a failover that came too late is awaited the next time', async () => {
+  const options = { electionSeconds: 92, isBoundFixed: false };
+  const cluster = new ToyCluster(options);
+  const secondsMax = await cluster.run(async (controls) => {
+    await performStep(controls, stepNamed('pause:leader'));
+    expect(controls.timings.failoverSecondsMax(role)).toBe(2);
+    await controls.wait(3);
+    await learnFromLateFailover(controls);
+    return controls.timings.failoverSecondsMax(role);
+  });
+  expect(secondsMax).toBeGreaterThan(options.electionSeconds);
 });
 
 test('a cut lasts until a read at the old leader has ended', async () => {

@@ -20,6 +20,7 @@ import { uncoveredBy } from './planner/uncovered.ts';
 import type { SweepState } from './state.ts';
 import { nemesesOf } from './step-spec.ts';
 import type { SelectedSteps, Step } from './step.ts';
+import { learnFromLateFailover } from './steps/failover.ts';
 import type { Subject } from './subject.ts';
 import type { StepRecovery } from './timings.ts';
 
@@ -153,6 +154,7 @@ export class SweepRunner {
     this.#state.isUsable = recovery !== undefined;
     if (recovery === undefined) return undefined;
     this.#controls.noteRecovery(recovery);
+    await learnFromLateFailover(this.#controls);
     requireCondition(this.#controls, step);
     return recovery;
   }

@@ -16,6 +16,9 @@ export interface StepRecovery {
   readonly nodes: readonly string[];
 }
 
+/** How often a late election may earn a role another whole wait. */
+const secondChancesMax = 2;
+
 interface Failover {
   readonly seconds: number;
   /** The leader's connections stayed open. After a kill, peers may not wait for its lease. */
@@ -35,6 +38,8 @@ export class Timings {
   #rolesWithoutFailover = new Set<string>();
   /** The roles whose leader has stayed throughout a cut that it may survive. */
   #rolesWithLastingLeader = new Set<string>();
+  /** By role, the seconds within which each election came that a step had given up on. */
+  #lateElections = new Map<string, readonly number[]>();
   #slowestRecovery = 0;
 
   constructor(bounds: Bounds) {
@@ -46,6 +51,7 @@ export class Timings {
     this.#failovers = earlier.#failovers;
     this.#rolesWithoutFailover = earlier.#rolesWithoutFailover;
     this.#rolesWithLastingLeader = earlier.#rolesWithLastingLeader;
+    this.#lateElections = earlier.#lateElections;
     this.#slowestRecovery = earlier.#slowestRecovery;
   }
 
@@ -55,6 +61,14 @@ export class Timings {
 
   noteNoFailover({ name }: RoleNodes): void {
     this.#rolesWithoutFailover.add(name);
+  }
+
+  /** The role does elect leaders, although a wait for that was in vain. */
+  noteLateElection({ name }: RoleNodes, seconds: number): void {
+    const earlier = this.#lateElections.get(name) ?? [];
+    if (earlier.length === secondChancesMax) return;
+    this.#lateElections.set(name, [...earlier, seconds]);
+    this.#rolesWithoutFailover.delete(name);
   }
 
   noteLastingLeader({ name }: RoleNodes): void {
@@ -91,7 +105,7 @@ export class Timings {
   /** How long to wait for a failover. The whole patience is spent in vain at most once per role. */
   failoverSecondsMax({ name }: RoleNodes): number {
     const measured = Math.max(outageSecondsMin, 3 * this.#slowestFailover(name));
-    const patience = this.#patience(measured);
+    const patience = this.#patience(Math.max(measured, ...(this.#lateElections.get(name) ?? [])));
     return this.#rolesWithoutFailover.has(name) ? Math.min(measured, patience) : patience;
   }
 
@@ -115,6 +129,14 @@ export class Timings {
   /** How long to wait before concluding that the system does not recover. */
   recoverySecondsMax(): number {
     return this.#patience(this.#expectedRecovery());
+  }
+
+  /**
+   * How long to leave a slow system alone after a recovery. Patroni serves clients some seconds
+   * before it has chosen the standby that may take over.
+   */
+  restSeconds(recovery: StepRecovery): number {
+    return this.slowness > 1 || recovery.seconds > quickFailoverSeconds ? quickFailoverSeconds : 0;
   }
 
   /** The factor by which long leases make each repetition of a fault dearer; at least 1. */

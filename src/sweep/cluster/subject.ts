@@ -151,6 +151,10 @@ export class ClusterSubject implements Subject {
     if (recovery === undefined) return undefined;
     if (!this.#auditor.canRead) await this.controls.loadFor(afterRecoverySeconds);
     await requireWrite(this.controls);
+    await this.controls.lastUntil(
+      () => this.state.mustStop(),
+      this.controls.timings.restSeconds(recovery),
+    );
     return recovery;
   }
 

@@ -97,8 +97,27 @@ export async function awaitNewLeader(
     noteFailover(controls, role, seconds());
     return leader;
   }
-  if (mayStaySeconds === undefined) timings.noteNoFailover(role);
+  if (mayStaySeconds !== undefined) return undefined;
+  timings.noteNoFailover(role);
+  const status = await environment.statusOf(old);
+  const hasResigned = status !== undefined && status.role !== 'leader';
+  controls.record.overdue = { role, old, seconds, hasResigned };
   return undefined;
+}
+
+/**
+ * Called after a recovery. A new leader, or one that had resigned, shows that there are elections.
+ */
+export async function learnFromLateFailover({
+  record,
+  environment,
+  timings,
+}: StepControls): Promise<void> {
+  if (record.overdue === undefined) return;
+  const { role, old, seconds, hasResigned } = record.overdue;
+  const leader = (await environment.leaderOf(role)) ?? old;
+  if (leader !== old) timings.noteLateElection(role, seconds());
+  else if (hasResigned) timings.noteLateElection(role, 0);
 }
 
 /** Resolves with the number of writes that began from now on, and that other nodes accepted. */
