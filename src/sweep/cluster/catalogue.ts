@@ -59,6 +59,6 @@ function possibleSystems(system: SweptSystem): SweptSystem[] {
   );
   if (!resolved.system.compose) return possible;
   // In a Compose file, a setting such as `RAFT_PORT` is enough to make a role replicated.
-  const plain = roles.map(({ replicated: _, ...role }) => role);
+  const plain = roles.map(({ replicated: _replicated, ...role }) => role);
   return [...possible, { ...system, used: undefined, topology: { ...topology, roles: plain } }];
 }

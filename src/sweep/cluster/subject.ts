@@ -160,7 +160,8 @@ export class ClusterSubject implements Subject {
 
   async beforeRetry(): Promise<void> {
     await this.#lasting.end();
-    await this.#checkpoint('audit', undefined);
+    // The faults of a promotion would count as the step's own, so only a suspect is worth them.
+    await this.#checkpoint('audit', this.controls.record.suspect && this.#step);
   }
 
   async audit(step: Step | undefined): Promise<Inspection> {

@@ -26,7 +26,7 @@ export const actionSteps: StepDefinition = {
   nemeses: [],
   steps: (system) =>
     system.resolved.nemeses
-      .filter(({ drawFault }) => drawFault !== undefined)
+      .filter((nemesis) => nemesis.drawFault !== undefined)
       .flatMap((nemesis) => stepsOfNemesis(nemesis, system)),
 };
 

@@ -84,7 +84,8 @@ export async function lagFollower(controls: StepControls, role: RoleNodes): Prom
       // A node may complete the installation when it restarts, without the event.
       if (hasCrashed) return;
       if (installedBefore === undefined) return controls.wait(1);
-      if (!(await controls.waitFor(isInstalled, boundSeconds / 2)))
+      await controls.loadFor(controls.timings.restartSecondsMax() / 2, isInstalled);
+      if (!isInstalled())
         controls.miss(`${follower[0]} did not reach the event ${snapshotInstalled}`);
     },
   };
