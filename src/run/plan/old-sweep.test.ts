@@ -32,7 +32,7 @@ test('an old sweep names its planned steps once each, in their order', () => {
 test('a converted plan has the current rules, and keeps its original ones', () => {
   const plan = replayablePlan(old);
   expect(plan.rules).toBe(currentRules);
-  expect(originalRulesOf(plan)).toMatchObject({ comparesClaims: true, readsMembers: false });
+  expect(originalRulesOf(plan)).toMatchObject({ waitsBeforeReserving: true, readsMembers: false });
   expect(canRepeatByFlags(plan)).toBe(false);
 });
 
