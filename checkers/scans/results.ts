@@ -22,7 +22,7 @@ export const scanResults: Claim = {
   judge(operations) {
     const scans = operations.filter(({ f, outcome }) => f === 'scan' && outcome === 'ok');
     return {
-      findings: scans.flatMap(strayRow),
+      findings: [...scans.flatMap(strayRow), ...futureRows(operations, scans)],
       figures: { scansOk: scans.length },
       ...vacuityOf(operations, scans),
     };
@@ -54,6 +54,22 @@ function strayRow(scan: Operation): Finding[] {
     before = name;
   }
   return [];
+}
+
+/** The isolation check misses these: without real time, a later write explains the row. */
+function futureRows(operations: readonly Operation[], scans: readonly Operation[]): Finding[] {
+  const writesOfRow = Map.groupBy(
+    operations.filter(({ f }) => f === 'write'),
+    (write) => JSON.stringify(rowWritten(write)),
+  );
+  return scans.flatMap((scan) =>
+    rowsOf(scan).flatMap((row) => {
+      const write = writesOfRow.get(JSON.stringify(row))?.[0];
+      if (write === undefined || write.invokeIndex < scan.completeIndex!) return [];
+      const summary = `client ${scan.process} found a value of ${row[0]} before its write began`;
+      return [violation('future-row', summary, [scan, write])];
+    }),
+  );
 }
 
 /** Throws a `data` error for a scan with any other argument. */

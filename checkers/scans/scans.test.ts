@@ -196,3 +196,13 @@ test('one kind of violation hides no other', async () => {
     ]),
   );
 });
+
+test.each(['ok', 'info'] as const)(
+  'a row may be read only once its %s write has begun',
+  async (type) => {
+    const [begin, end] = write('a', 1, type);
+    const [request, response] = scan({ a: 1 });
+    expect(await verdict([request!, response!, begin!, end!])).toBe(invalid);
+    expect(await verdict([request!, begin!, response!, end!])).toBe('valid');
+  },
+);
