@@ -365,6 +365,11 @@ export class StepControls {
     return false;
   }
 
+  /** Lets a slow system prepare for its next failover. */
+  rest(): Promise<void> {
+    return this.lastUntil(() => this.mustStop(), this.timings.restSeconds);
+  }
+
   /** Holds the load until its writes have ended, which the interpreter's timeout ensures. */
   holdLoad(): Promise<void> {
     this.driver.isHeld = true;

@@ -41,6 +41,7 @@ export class Timings {
   /** By role, the seconds within which each election came that a step had given up on. */
   #lateElections = new Map<string, readonly number[]>();
   #slowestRecovery = 0;
+  #lastRecovery = 0;
 
   constructor(bounds: Bounds) {
     this.#bounds = bounds;
@@ -76,6 +77,7 @@ export class Timings {
   }
 
   noteRecovery(seconds: number): void {
+    this.#lastRecovery = seconds;
     this.#slowestRecovery = Math.max(this.#slowestRecovery, seconds);
   }
 
@@ -132,11 +134,12 @@ export class Timings {
   }
 
   /**
-   * How long to leave a slow system alone after a recovery. Patroni serves clients some seconds
-   * before it has chosen the standby that may take over.
+   * How long to leave a slow system alone before it has to fail over. Patroni serves clients some
+   * seconds before it has chosen the standby that may take over.
    */
-  restSeconds(recovery: StepRecovery): number {
-    return this.slowness > 1 || recovery.seconds > quickFailoverSeconds ? quickFailoverSeconds : 0;
+  get restSeconds(): number {
+    const isSlow = this.slowness > 1 || this.#lastRecovery > quickFailoverSeconds;
+    return isSlow ? quickFailoverSeconds : 0;
   }
 
   /** The factor by which long leases make each repetition of a fault dearer; at least 1. */

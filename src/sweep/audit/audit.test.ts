@@ -7,6 +7,7 @@ import { performStep } from '../perform.ts';
 import { stepNamed } from '../planner/system.fixture.ts';
 import { role, ToyCluster, type ToyOptions } from '../toy-cluster.fixture.ts';
 import { Auditor } from './audit.ts';
+import { promote } from './promotion.ts';
 import { WrittenKeys } from './written-keys.ts';
 
 const step = stepNamed('kill:leader');
@@ -64,6 +65,18 @@ test.each([6, 1])(
 test('where only the leader serves reads, the crashed node is made the leader', async () => {
   const { audit } = await audited({});
   expect(audit).toMatchObject({ promoted: 'n1', nodes: ['n1', 'n3'], unreadNodes: [] });
+});
+
+test('a long lease is not outlasted again for a read, and the unread node is named', async () => {
+  const { audit } = await audited({ electionSeconds: 25, isBoundFixed: false });
+  expect([audit.promoted, audit.unreadNodes]).toEqual([undefined, ['n1']]);
+});
+
+test('a promotion that elects nobody does not shorten later waits for a failover', async () => {
+  const cluster = new ToyCluster({ electionSeconds: 1000, isBoundFixed: false });
+  await cluster.run((controls) => promote(controls, role, role.nodes[1]!));
+  expect(cluster.history.map(({ process }) => process)).toContain('nemesis:pause');
+  expect(cluster.controls.timings.failoverSecondsMax(role)).toBe(90);
 });
 
 const failsAtFirstNode: ToyOptions['respond'] = (node) =>

@@ -75,7 +75,7 @@ export class Auditor {
     if (step === undefined && nodesOf(reads).length > 1) this.#usualNodes = nodesOf(reads);
     let promoted: NodeId | undefined;
     // A scenario's damage may be only at its suspect, so a lost election is worth repeating.
-    const attemptsMax = controls.record.suspect === undefined ? 1 : 3;
+    const attemptsMax = controls.record.suspect === undefined ? 1 : 3 / controls.timings.slowness;
     for (let attempt = 0; attempt < attemptsMax && promoted === undefined; attempt++) {
       const candidate = step && (await this.#nodeToPromote(step, nodesOf(reads)));
       if (candidate === undefined) break;
@@ -114,7 +114,7 @@ export class Auditor {
     step: StepSpec,
     serving: readonly NodeId[],
   ): Promise<{ role: RoleNodes; node: NodeId } | undefined> {
-    const { environment, timings } = this.#controls;
+    const { environment, timings, record } = this.#controls;
     const { role } = step;
     if (
       role === undefined ||
@@ -127,6 +127,9 @@ export class Auditor {
       (node) => this.#crashed.has(node) && !environment.withoutClients.includes(node),
     );
     if (crashed.length === 0) return undefined;
+    // Each promotion outlasts a lease. The result lists the nodes that were not read.
+    if (timings.slowness > 1 && !step.promotesVictim && record.suspect === undefined)
+      return undefined;
     if (!step.promotesVictim && crashed.some((node) => serving.includes(node))) return undefined;
     const leader = await environment.leaderOf(role);
     return leader === undefined || crashed.includes(leader)

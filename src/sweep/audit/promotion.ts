@@ -46,8 +46,10 @@ export async function promote(
   const areBehind = (): boolean => window.writesAcceptedElsewhere(behind) > 0;
   if (!(await controls.waitFor(areBehind, controls.timings.restartSecondsMax())))
     return controls.stop('partition');
+  await controls.rest();
   await controls.start('pause', { target: 'all', ...scope, order: paused });
   await controls.stop('partition');
-  await awaitNewLeader(controls, role, leader);
+  // A system may refuse to elect this node, which says nothing about its other failovers.
+  await awaitNewLeader(controls, role, leader, controls.timings.failoverSecondsMax(role));
   await controls.stop('pause');
 }

@@ -140,6 +140,7 @@ export class ClusterSubject implements Subject {
     const { source } = step;
     const script = points && source ? { run: () => points.watchTrigger(source) } : step;
     const perform = (): Promise<void> => performStep(this.controls, script);
+    if (step.condition !== undefined) await this.controls.rest();
     await (needsSteadyLinks(this.#run, step)
       ? withSteadyLinks(this.#run, this.controls, perform)
       : perform());
@@ -151,10 +152,6 @@ export class ClusterSubject implements Subject {
     if (recovery === undefined) return undefined;
     if (!this.#auditor.canRead) await this.controls.loadFor(afterRecoverySeconds);
     await requireWrite(this.controls);
-    await this.controls.lastUntil(
-      () => this.state.mustStop(),
-      this.controls.timings.restSeconds(recovery),
-    );
     return recovery;
   }
 
