@@ -79,6 +79,7 @@ export const siblings = {
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
   // There is no `finalWrite`, because a key may have as many siblings as the store allows.
+  firstWrite: (key, value) => ({ f: 'blind-write', key, value }),
   readsEveryKey: true,
 
   client(session) {

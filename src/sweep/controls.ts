@@ -12,6 +12,7 @@ import { seededRandom, type Random } from '../core/random.ts';
 import type { Generator } from '../core/seams/generator.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../core/time.ts';
 import { CrashWrites } from './audit/crash-writes.ts';
+import { MissedWrites } from './audit/missed-writes.ts';
 import { SweepDriver } from './driver.ts';
 import type { LoadPace, StepEnvironment } from './environment.ts';
 import type { StepSpec } from './step-spec.ts';
@@ -117,8 +118,14 @@ export class StepControls {
     this.timings = new Timings(environment);
     this.traffic = new ClientTraffic((process) => placement.nodeOf(process % threads));
     this.crashWrites = new CrashWrites(workload);
-    this.driver = new SweepDriver(operations, seededRandom(seed).fork('pace'), (operation) =>
-      this.crashWrites.replace(operation),
+    const missedWrites = new MissedWrites(
+      environment.mustConverge ? (workload.firstWrite ?? workload.finalWrite) : undefined,
+      () => this.#keyToAudit(),
+    );
+    this.driver = new SweepDriver(
+      operations,
+      seededRandom(seed).fork('pace'),
+      (operation) => missedWrites.insteadOf(operation) ?? this.crashWrites.replace(operation),
     );
     this.#setRate();
     this.#interrupted = new Promise((_, reject) => {
@@ -128,6 +135,7 @@ export class StepControls {
     listeners.add((entry) => {
       this.traffic.note(entry);
       this.crashWrites.note(entry);
+      missedWrites.note(entry);
     });
   }
 
@@ -403,6 +411,12 @@ export class StepControls {
     const dead = this.environment.faultNodes.filter((node) => after[node] === 'dead');
     for (const node of dead) this.record.crashed.add(node);
     if (dead.length > 0) this.crashWrites.afterCrash();
+  }
+
+  #keyToAudit(): Key {
+    const key = this.crashWrites.freshKey();
+    this.record.keys.push(key);
+    return key;
   }
 
   #setRate(): void {

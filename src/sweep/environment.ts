@@ -52,8 +52,10 @@ export interface StepEnvironment extends ScenarioEnvironment {
   readonly placement: ClientPlacement;
   readonly workload: Pick<
     Workload,
-    'readOf' | 'overwriteOf' | 'finalWrite' | 'keysOf' | 'refusalsMayLast'
+    'readOf' | 'overwriteOf' | 'firstWrite' | 'finalWrite' | 'keysOf' | 'refusalsMayLast'
   >;
+  /** The system promises that its nodes converge, and single reads may be stale. */
+  readonly mustConverge: boolean;
   /** Called with every entry of the history. */
   readonly listeners: Set<(entry: Entry) => void>;
   readonly recoveryBoundSeconds: number;
@@ -148,6 +150,7 @@ export function environmentOf(
     threads: plan.concurrency,
     placement: run.clients.placement,
     workload: resolved.workload,
+    mustConverge: run.checks.some(({ checker }) => checker === 'converged'),
     listeners: run.listeners,
     recoveryBoundSeconds: plan.recoveryBoundSeconds,
     isBoundFixed: hasFixedBound(plan),

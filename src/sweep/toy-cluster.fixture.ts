@@ -28,6 +28,7 @@ export interface ToyOptions {
   readonly followersServeReads?: boolean;
   readonly isBoundFixed?: boolean;
   readonly hasStatus?: boolean;
+  readonly mustConverge?: boolean;
   readonly threads?: number;
   readonly naming?: StepEnvironment['naming'];
   /** Replaces the response of a node that would serve the operation. */
@@ -100,6 +101,7 @@ export class ToyCluster {
       threads,
       placement: new ClientPlacement({ nodes, threads, mayMove: true, dividing }),
       workload: register,
+      mustConverge: this.#options.mustConverge ?? false,
       listeners: new Set(),
       recoveryBoundSeconds: 10,
       isBoundFixed: this.#options.isBoundFixed ?? true,

@@ -203,6 +203,8 @@ export interface Workload<Calls extends object = object> {
    * is not stuck. No other operation writes `unique`. Needs `readsEveryKey`.
    */
   readonly finalWrite?: (key: Key, unique: number) => OperationSpec;
+  /** A write of a key that nothing has written yet. The default is `finalWrite`. */
+  readonly firstWrite?: (key: Key, value: number) => OperationSpec;
   /** `rawSession` is the session as the system opened it, for workloads written for one system. */
   client(session: Session<Calls>, rawSession: Session, context?: ClientContext): Performs;
   /** Only an actions workload has it. */

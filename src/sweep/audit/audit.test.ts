@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { firstWriteOnceKey } from '../../../workloads/objects.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { AuditDamage } from '../../core/model/sweep.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -15,16 +16,10 @@ const step = stepNamed('kill:leader');
 interface Scenario extends ToyOptions {
   /** For how long `respond` applies, from the start of the audit. */
   readonly damageSeconds?: number;
-  readonly mustConverge?: boolean;
 }
 
 /** Kills n1 when the load has left the keys 0 to 4 behind, and audits the cluster. */
-async function audited({
-  respond,
-  damageSeconds = Infinity,
-  mustConverge = false,
-  ...options
-}: Scenario) {
+async function audited({ respond, damageSeconds = Infinity, ...options }: Scenario) {
   let secondsOfAudit: (() => number) | undefined;
   const cluster = new ToyCluster({
     ...options,
@@ -35,7 +30,6 @@ async function audited({
   const auditor = new Auditor(cluster.controls, {
     nodes: role.nodes,
     threadsPerNode: 2,
-    mustConverge,
     awaitRecovery: () => cluster.controls.wait(3).then(() => true),
     onDamage: (each) => damage.push(each),
   });
@@ -112,6 +106,17 @@ test('nodes that may be stale must converge within the bound', async () => {
   };
   expect((await audited(scenario)).damage).toMatchObject([{ type: 'not-converged', keys: [2] }]);
   expect((await audited({ ...scenario, damageSeconds: 8 })).damage).toEqual([]);
+});
+
+test('a write that a node missed is compared in its own step, and nothing repairs it', async () => {
+  const { damage } = await audited({
+    followersServeReads: true,
+    mustConverge: true,
+    electionSeconds: 0,
+    respond: (node, { key }) =>
+      node === 'n1' && Number(key) >= firstWriteOnceKey ? ok(null) : undefined,
+  });
+  expect(damage).toMatchObject([{ type: 'not-converged' }]);
 });
 
 test('a sample is bounded, and has the last keys before the fault as well as old ones', () => {

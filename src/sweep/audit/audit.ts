@@ -28,8 +28,6 @@ export interface AuditOptions {
   /** The nodes that serve clients. */
   readonly nodes: readonly NodeId[];
   readonly threadsPerNode: number;
-  /** The system promises that its nodes converge, and single reads may be stale. */
-  readonly mustConverge: boolean;
   /** Resolves with whether the cluster has recovered from a change of its leader. */
   readonly awaitRecovery: () => Promise<boolean>;
   readonly onDamage: (damage: AuditDamage) => void;
@@ -194,7 +192,7 @@ export class Auditor {
   }
 
   #diverged(reads: readonly KeyResult[]): Key[] {
-    if (!this.#options.mustConverge) return [];
+    if (!this.#controls.environment.mustConverge) return [];
     return [...Map.groupBy(served(reads), ({ key }) => key)]
       .filter(([key]) => this.#written.isAtRest(key))
       .filter(([, ofKey]) => !areAlike(ofKey.map(({ completion }) => completion.value)))

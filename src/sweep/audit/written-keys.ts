@@ -1,6 +1,7 @@
 /** Tracks the keys that clients have written, and samples those that an audit reads. */
 import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts';
-import { type Entry, isClient, isNemesis, type Key } from '../../core/history/entry.ts';
+import { firstWriteOnceKey } from '../../../workloads/objects.ts';
+import { isClient, isNemesis, type Entry, type Key } from '../../core/history/entry.ts';
 import type { Random } from '../../core/random.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 
@@ -60,9 +61,10 @@ export class WrittenKeys {
     return this.#kindsOfReads.has(kind);
   }
 
-  /** Whether all writes to the key had ended, with a known outcome, before this step. */
+  /** Whether the load has left the key, and all its writes have a known outcome. */
   isAtRest(key: Key): boolean {
-    return !this.#changedInStep.has(key) && !this.#withUnknownWrite.has(key);
+    const isLeft = !this.#changedInStep.has(key) || Number(key) >= firstWriteOnceKey;
+    return isLeft && !this.#withUnknownWrite.has(key);
   }
 
   /**

@@ -78,7 +78,6 @@ export class ClusterSubject implements Subject {
       nodes: nodes.filter((node) => !environment.withoutClients.includes(node)),
       // A burst of reads could break a bound on latency that is meant for the plan's rate.
       threadsPerNode: hasCalmBounds ? 1 : auditThreadsPerNode,
-      mustConverge: run.checks.some(({ checker }) => checker === 'converged'),
       awaitRecovery: () => this.#recoversAgain(),
       onDamage: (damage) => {
         this.state.note('sweep-damage', damage);
