@@ -37,7 +37,9 @@ export function validateSteps(catalogue: Catalogue, system: SweptSystem): void {
     throw unknownStep(
       id,
       `option ${sweepOnly}: "${id}" ${why === undefined ? 'is not a step' : `cannot run: ${why}`}`,
-      stepHint(id, [calmStep.id, ...steps.map(({ name }) => name.id)]),
+      why === undefined
+        ? stepHint(id, [calmStep.id, ...steps.map(({ name }) => name.id)])
+        : 'dsp sweep --list shows the steps that can run',
     );
   }
 }
