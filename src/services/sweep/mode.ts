@@ -26,7 +26,9 @@ export const serviceSweepMode: Mode = {
   planning: {
     ...sweepPlanning(serviceCatalogue),
     checks: sweepChecks,
-    catalogue: (swept, definitions) => sweptNemeses(serviceFamiliesOf(swept), swept, definitions),
+    // The relay of `lost-reply` also shows the traffic from which the steps are planned.
+    catalogue: (swept, definitions) =>
+      sweptNemeses(serviceFamiliesOf(swept), swept, definitions, ['lost-reply']),
   },
   running: {
     controlsCluster: false,

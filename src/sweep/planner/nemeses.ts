@@ -12,11 +12,12 @@ export const nemesesIn = (definitions: readonly StepDefinition[]): string[] => [
   ...new Set(definitions.flatMap((definition) => definition.nemeses)),
 ];
 
-/** `families` are the built-in ones. */
+/** `families` are built in. The cluster is prepared for `kept` even if they are skipped. */
 export function sweptNemeses(
   families: readonly string[],
   swept: Swept,
   definitions: Definitions,
+  kept: readonly string[] = [],
 ): Nemesis[] {
   const all = Object.values(allNemesesOf(definitions));
   // Configurations that predate dsp's faults of names may have their own under the same names.
@@ -32,7 +33,7 @@ export function sweptNemeses(
   const skipped = swept.sweep?.skip ?? [];
   const faults = declared
     // A skipped nemesis is left out so that the nodes run without its tracer or its disks.
-    .filter(({ family }) => !skipped.includes(family))
+    .filter(({ family }) => kept.includes(family) || !skipped.includes(family))
     .filter(
       ({ needs }) => !(needs.includes('disks.crash-points') && skipped.includes('crash-point')),
     );
