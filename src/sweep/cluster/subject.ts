@@ -29,6 +29,7 @@ import { Discovery } from './discovery.ts';
 import { LastingFault } from './lasting-fault.ts';
 import { adviceWithoutPartition } from './needed-partition.ts';
 import { RecoveryWatch } from './recovery.ts';
+import { RelapseWatch } from './relapse.ts';
 import { needsSteadyLinks, withSteadyLinks } from './steady-links.ts';
 
 /** The calm step has a steady load and then a surge, which may get to a snapshot. */
@@ -47,6 +48,7 @@ export class ClusterSubject implements Subject {
   readonly #auditor: Auditor;
   readonly #writeProbe: WriteProbe;
   readonly #recovery: RecoveryWatch;
+  readonly #relapses: RelapseWatch;
   readonly #lasting: LastingFault;
   readonly #discovery: Discovery;
   #step: Step | undefined;
@@ -65,6 +67,7 @@ export class ClusterSubject implements Subject {
     this.state = new SweepState(run, signal);
     this.#run = run;
     this.#recovery = new RecoveryWatch(run, controls, this.state);
+    this.#relapses = new RelapseWatch(controls);
     this.#discovery = new Discovery(run, controls, this.state);
     // Declared bounds are not judged for a node under a fault, so a lasting one would hide
     // breaches.
@@ -181,7 +184,11 @@ export class ClusterSubject implements Subject {
     return this.#discovery.finish();
   }
 
-  async #untilRecovered(): Promise<StepRecovery | undefined> {
+  #untilRecovered(): Promise<StepRecovery | undefined> {
+    return this.#relapses.untilStable(() => this.#untilWorking());
+  }
+
+  async #untilWorking(): Promise<StepRecovery | undefined> {
     const early =
       this.lastingStep === undefined
         ? undefined
