@@ -26,7 +26,7 @@ export class RelapseWatch {
     const second = await recover();
     if (second === undefined) return undefined;
     const { nodes } = second.seconds > first.seconds ? second : first;
-    return { seconds: first.seconds + second.seconds, nodes };
+    return { seconds: Number((first.seconds + second.seconds).toFixed(3)), nodes };
   }
 
   async #hasNewLeader(): Promise<boolean> {
