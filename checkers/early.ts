@@ -56,7 +56,7 @@ const earlyRules: Readonly<Record<string, EarlyRule>> = {
   // A holder may still report that it knew when its lock had expired. With `session`, only holds
   // that ended in a release count.
   lock: { byKey: true, options: () => ({ endsWith: 'session' }) },
-  // An operation that is still open hides every earlier sight of an empty queue.
+  // A receive that is still open counts as one that may hide a message.
   delivery: { byKey: true },
   bank: { byKey: true },
   'session-guarantees': { byKey: true },

@@ -40,6 +40,9 @@ const calls: CallTable<DeliveryCalls> = {
 
 const receive = { f: 'receive', value: null } as const;
 
+/** A queue is never replaced: in a broker, each may be a Raft group that slows every start. */
+const operationsPerQueue = Infinity;
+
 export const delivery = {
   name: 'delivery',
   description:
@@ -53,8 +56,10 @@ export const delivery = {
 
   generator: ({ random }) =>
     acknowledging(
-      operationsOnKeys(random, (drawn, n) =>
-        drawn.chance(0.5) ? { f: 'enqueue', value: n } : receive,
+      operationsOnKeys(
+        random,
+        (drawn, n) => (drawn.chance(0.5) ? { f: 'enqueue', value: n } : receive),
+        operationsPerQueue,
       ),
       { isSometimesLate: true },
     ),

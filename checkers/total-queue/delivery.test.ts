@@ -34,6 +34,8 @@ test.for([
   [`${received}, acknowledge 1 fail, ${empty(5)}, receive 1`, 'valid'],
   [`enqueue 1, receive null info, ${empty(5)}`, 'lost-message'],
   [`enqueue 1, ${empty(3)}, receive null info, ${empty(3)}`, 'unknown'],
+  [`enqueue 1, ${empty(5)}, receive null info, ${empty(1)}`, 'lost-message'],
+  [`${empty(5)}, enqueue 1, ${empty(3)}`, 'unknown'],
   [`${received}, enqueue 2 info, ${empty(5)}`, 'valid'],
   ['enqueue 1 fail, receive 1', 'unexpected-element'],
   ['receive 1, enqueue 1', 'unexpected-element'],

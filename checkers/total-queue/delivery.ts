@@ -6,6 +6,7 @@
  * It may hide a message for a while, though, so the loss counts only once the queue has been
  * empty for the time that a redelivery may take.
  */
+import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { deliveries, type Delivery } from '../../src/core/model/promises.ts';
@@ -64,7 +65,9 @@ function judge(
   const messages = messagesIn(operations);
   const owed = guarantee === 'at-most-once' ? [] : messages.filter(isOwed);
   const receives = operations.filter(({ f }) => f === 'receive');
-  const losses = owed.flatMap((message) => lossOf(message, receives, redeliveryMs) ?? []);
+  const empties = receives.filter(isEmpty);
+  const waits = emptyRunsIn(receives).filter((run) => lastsFor(run[0]!, run.at(-1)!, redeliveryMs));
+  const losses = owed.flatMap((message) => lossOf(message, empties, waits, redeliveryMs) ?? []);
   const received = messages.filter(({ receipts }) => receipts.length > 0);
   return {
     findings: [
@@ -105,26 +108,47 @@ const isOwed = ({ enqueue, receipts, acknowledgements }: Message): boolean =>
   enqueue?.outcome === 'ok' &&
   acknowledgements.filter(({ outcome }) => outcome === 'fail').length >= receipts.length;
 
+/** Runs of empty receives. A receive without a response ends one, as it may hide a message. */
+function emptyRunsIn(receives: readonly Operation[]): Operation[][] {
+  const runs: Operation[][] = [[]];
+  for (const receive of receives) {
+    if (receive.outcome === 'info') runs.push([]);
+    else if (isEmpty(receive)) runs.at(-1)!.push(receive);
+  }
+  return runs.filter((run) => run.length > 0);
+}
+
+const lastsFor = (first: Operation, last: Operation, durationMs: number): boolean =>
+  last.callNs - first.returnNs >= durationMs * nsPerMs;
+
+const firstAfter = (receives: readonly Operation[], index: number): Operation | undefined =>
+  receives[firstWhere(0, receives.length, (position) => receives[position]!.invokeIndex > index)];
+
+/** `waits` are the runs of empty receives that are long enough for a redelivery. */
 function lossOf(
   { element, enqueue, acknowledgements }: Message,
-  receives: readonly Operation[],
+  empties: readonly Operation[],
+  waits: readonly (readonly Operation[])[],
   redeliveryMs: number,
 ): Finding | undefined {
   const owedFrom = Math.max(
     ...[enqueue!, ...acknowledgements].map(({ completeIndex }) => completeIndex!),
   );
-  const later = receives.filter(({ invokeIndex }) => invokeIndex > owedFrom);
-  const unhidden = later
-    .slice(later.findLastIndex(({ outcome }) => outcome === 'info') + 1)
-    .filter(isEmpty);
-  const [first, last] = [unhidden[0], unhidden.at(-1)];
-  if (!first || !last || last.callNs - first.returnNs < redeliveryMs * nsPerMs) return undefined;
+  const [first, last] =
+    waits
+      .map((run) => [firstAfter(run, owedFrom), run.at(-1)!] as const)
+      .find(([from, to]) => from !== undefined && lastsFor(from, to, redeliveryMs)) ?? [];
+  if (!first || !last) return undefined;
   const what =
     acknowledgements.length === 0
       ? 'was never delivered'
       : 'was not acknowledged, and never delivered again';
   const summary = `message ${truncatedJson(element)} ${what}, although the queue stayed empty for ${durationText(last.callNs - first.returnNs)}`;
-  return violation('lost-message', summary, [later.find(isEmpty)!, enqueue!, ...acknowledgements]);
+  return violation('lost-message', summary, [
+    firstAfter(empties, owedFrom)!,
+    enqueue!,
+    ...acknowledgements,
+  ]);
 }
 
 function inventionOf({ element, enqueue, receipts: [first] }: Message): Finding | undefined {
