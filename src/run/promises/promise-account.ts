@@ -63,7 +63,8 @@ function promiseAccount(
       };
     }
     if (isDisclaimed(name, values)) return { ...base, status: 'not-promised' };
-    const steps = passed.filter((row) => row.promises?.includes(name)).map(({ id }) => id);
+    const testing = passed.filter((row) => row.promises?.includes(name));
+    const steps = [...new Set(testing.map(({ id }) => id))];
     const why = whyUnjudged(name, checks);
     if (why === undefined && steps.length > 0) return { ...base, status: 'held', steps };
     return {

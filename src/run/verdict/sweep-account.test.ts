@@ -119,3 +119,18 @@ test("a step's command includes the earlier step whose fault was still active", 
   const { sweep } = await judged({}, {}, { started: { after: 'kill:db' } });
   expect(sweep![2]!.replay).toContain('sweep.only=kill:db,slow:api:db ');
 });
+
+test('a step that fails in one workload still counts for the promise of another', async () => {
+  const plan: Plan = {
+    ...simPlan(),
+    promises: { values: { failover: true }, origins: { failover: 'declared' } },
+  };
+  const passed = await judgedUnder(plan, [{}, { ended: { promises: ['failover'] } }, {}]);
+  const failed = await judgedUnder(plan, [{}, { ids: [0, 1, 1] }]);
+  const merged = mergeVerdicts(plan, [
+    { plan, verdict: passed },
+    { plan: { ...plan, workload: 'other' }, verdict: failed },
+  ]);
+  expect(merged.sweep![1]).toMatchObject({ outcome: 'violation', promises: ['failover'] });
+  expect(merged.promises).toMatchObject([{ name: 'failover', status: 'held', steps: ['kill:db'] }]);
+});

@@ -17,7 +17,7 @@ import { headlineOf, violationHeadlineOf } from '../headline.ts';
 import { bySeverity } from '../verdict-from.ts';
 import { mergeChecks } from './checks.ts';
 import { mergeFindings, numbered } from './findings.ts';
-import { mergeSteps } from './steps.ts';
+import { mergeSteps, stepsOfEachWorkload } from './steps.ts';
 import { mergeTotals } from './totals.ts';
 
 /**
@@ -53,7 +53,7 @@ export function mergeVerdicts(plan: Plan, unnumbered: readonly JudgedCluster[]):
     checks,
     findings,
     sweep,
-    ...promiseFields(plan, sweep, checks),
+    ...promiseFields(plan, stepsOfEachWorkload(clusters), checks),
     ...present({ build }),
     ...totals,
     ...(shardOf(plan) && shard && { shard }),

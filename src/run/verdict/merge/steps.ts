@@ -1,6 +1,7 @@
 /** One table from the steps of several clusters. */
 import { statusOf } from '../../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../../core/findings/sweep-table.ts';
+import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 
 /** Only a step that has started has counted its requests. */
@@ -37,6 +38,12 @@ export function mergeSteps(verdicts: readonly VerdictFile[]): StepResult[] {
   return [...planned, ...omittedSteps(all, planned), ...untried.values()];
 }
 
+/** A row for each step and workload, since a step may fail in one and keep a promise in another. */
+export const stepsOfEachWorkload = (clusters: readonly JudgedCluster[]): StepResult[] =>
+  [...Map.groupBy(clusters, ({ plan }) => plan.workload).values()].flatMap((same) =>
+    mergeSteps(same.map(({ verdict }) => verdict)),
+  );
+
 /** Clusters may leave out different steps. Lists each once, unless it was planned. */
 function omittedSteps(rows: readonly StepResult[], planned: readonly StepResult[]): StepResult[] {
   const listed = new Set(planned.map(({ id }) => id));
@@ -59,7 +66,7 @@ function decidingResult(results: readonly StepResult[]): StepResult {
   // Each workload tests other promises.
   const promises = new Set(
     results
-      .filter((step) => statusOf(step) === statusOf(first))
+      .filter((step) => [statusOf(first), 'passed'].includes(statusOf(step)))
       .flatMap((step) => step.promises ?? []),
   );
   const deciding = promises.size === 0 ? first : { ...first, promises: [...promises] };
