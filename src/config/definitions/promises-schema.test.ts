@@ -12,6 +12,7 @@ test.for<[object, string, string]>([
   [{ durabilty: 'kill' }, 'durabilty is not a field', 'durability'],
   [{ durability: 'powerloss' }, 'is not known', 'power-loss'],
   [{ isolation: 'serialisable' }, 'is not known', 'serializable'],
+  [{ isolation: 'READ COMMITTED' }, 'is not known', 'did you mean read-committed'],
   [{ survives: ['io-errors'] }, 'is not known', 'io-error'],
   [{ failover: 30 }, '{ seconds: 30 }', '30'],
   [{ durability: 'none', survives: ['empty-disk'] }, "durability is 'none'", "'kill'"],

@@ -77,8 +77,10 @@ function checkWords(field: string, promises: Promises): void {
   for (const [name, valid] of Object.entries<readonly string[]>(validWords)) {
     const words = [fields(promises)[name]].flat().filter(isNonEmptyString);
     const wrong = words.find((word) => !valid.includes(word));
-    if (wrong !== undefined)
-      throw usageError(`${field}.${name}: ${shown(wrong)} is not known`, nearestHint(wrong, valid));
+    if (wrong === undefined) continue;
+    // SQL writes its levels in capitals.
+    const hint = nearestHint(wrong.toLowerCase(), valid);
+    throw usageError(`${field}.${name}: ${shown(wrong)} is not known`, hint);
   }
 }
 
