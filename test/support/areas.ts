@@ -6,9 +6,8 @@ const below = (folders: string): string => `{${folders.split(' ').join(',')}}/**
 
 /** A file belongs to the first area that matches it. CONTRIBUTING.md lists their source folders. */
 const areas: Readonly<Record<string, readonly string[]>> = {
-  drivers: [
-    e2e('*drivers* *versions* *sdks* examples products postgresql redis-sentinel stock-clients'),
-  ],
+  drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel stock-clients')],
+  products: ['test/e2e/products.test.ts'],
   verdicts: ['test/{e2e/,}scoreboard*.test.ts'],
   explore: [
     'src/services/explore/**/*.test.ts',
