@@ -40,7 +40,7 @@ const calls: CallTable<DeliveryCalls> = {
 
 const receive = { f: 'receive', value: null } as const;
 
-/** A queue is never replaced: in a broker, each may be a Raft group that slows every start. */
+/** Queues are reused, because a broker may have to recover a Raft group for each at every start. */
 const operationsPerQueue = Infinity;
 
 export const delivery = {

@@ -38,7 +38,7 @@ const products: readonly Product[] = [
     system: 'zookeeper',
     need: 'java',
     program: 'zkServer.sh',
-    // All but the last can include a power loss.
+    // A power loss can leave an empty log file, and a full disk a torn record.
     buggySteps: /power-loss:|^(write-during-sync|fail-sync|storm|disk-full):/,
   },
   { system: 'etcd', need: 'etcd', program: 'etcd', buggyPromise: 'watches' },
@@ -58,7 +58,7 @@ const products: readonly Product[] = [
 ];
 
 const project = freshFolder();
-// Debian keeps ZooKeeper's scripts there.
+// Debian does not put zkServer.sh on PATH.
 process.env['PATH'] += `${delimiter}/usr/share/zookeeper/bin`;
 
 beforeAll(async () => {

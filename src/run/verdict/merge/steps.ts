@@ -63,7 +63,7 @@ function omittedSteps(rows: readonly StepResult[], planned: readonly StepResult[
 function decidingResult(results: readonly StepResult[]): StepResult {
   const rankOf = ({ outcome }: StepResult): number => precedence.indexOf(outcome);
   const first = results.toSorted((a, b) => rankOf(a) - rankOf(b))[0]!;
-  // Each workload tests other promises.
+  // Workloads test different promises, and a step may pass in one and fail in another.
   const promises = new Set(
     results
       .filter((step) => [statusOf(first), 'passed'].includes(statusOf(step)))
