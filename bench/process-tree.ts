@@ -1,8 +1,10 @@
-/** Samples the CPU time of a process and all its descendants, so that the host may be busy. */
+/** Samples the CPU time and memory of a process and its descendants, so the host may be busy. */
 import { readdirSync, readFileSync } from 'node:fs';
 
 const sampleMs = 200;
 const ticksPerSecond = 100;
+/** Reading the memory of a process walks its page tables. */
+const samplesPerMemoryReading = 10;
 
 interface Member {
   readonly children: Member[];
@@ -11,9 +13,12 @@ interface Member {
   reapedTicks: number;
   /** The number of the latest sample that has seen it. */
   lastSample: number;
+  command?: string;
 }
 
 export class ProcessTreeMeter implements Disposable {
+  /** The largest sum of the processes' proportional set sizes. */
+  peakMegabytes = 0;
   readonly #root: Member = { children: [], ownTicks: 0, reapedTicks: 0, lastSample: 0 };
   readonly #living = new Map<number, Member>();
   readonly #samples: { atMs: number; cpuSeconds: number }[] = [];
@@ -29,6 +34,16 @@ export class ProcessTreeMeter implements Disposable {
     return this.#samples.findLast((sample) => sample.atMs <= atMs)?.cpuSeconds ?? 0;
   }
 
+  /** The CPU seconds of the processes whose command line matches, without their children. */
+  secondsOf(command: RegExp): number {
+    const sum = (member: Member): number =>
+      member.children.reduce(
+        (ticks, child) => ticks + sum(child),
+        command.test(member.command ?? '') ? member.ownTicks : 0,
+      );
+    return sum(this.#root) / ticksPerSecond;
+  }
+
   [Symbol.dispose](): void {
     clearInterval(this.#timer);
   }
@@ -41,6 +56,13 @@ export class ProcessTreeMeter implements Disposable {
       const stat = readStat(pid);
       if (stat === undefined) this.#living.delete(pid);
       else Object.assign(member, stat.ticks, { lastSample: this.#samples.length });
+      // A process changes its command with `exec`, and has none once it has exited.
+      const command = readProcFile(pid, 'cmdline');
+      if (command) member.command = command.replaceAll('\0', ' ');
+    }
+    if (this.#samples.length % samplesPerMemoryReading === 0) {
+      const megabytes = this.#living.keys().reduce((sum, pid) => sum + megabytesOf(pid), 0);
+      this.peakMegabytes = Math.max(this.peakMegabytes, megabytes);
     }
     this.#samples.push({ atMs: Date.now(), cpuSeconds: ticksOf(this.#root) / ticksPerSecond });
   }
@@ -71,13 +93,20 @@ function ticksOf({ children, ownTicks, reapedTicks, lastSample }: Member): numbe
   return ownTicks + Math.max(reapedTicks, endedTicks) + outlivingTicks;
 }
 
-function readStat(pid: number) {
-  let text: string;
+function readProcFile(pid: number, name: string): string | undefined {
   try {
-    text = readFileSync(`/proc/${pid}/stat`, 'latin1');
+    return readFileSync(`/proc/${pid}/${name}`, 'latin1');
   } catch {
     return undefined;
   }
+}
+
+const megabytesOf = (pid: number): number =>
+  Number(/^Pss: +(\d+)/m.exec(readProcFile(pid, 'smaps_rollup') ?? '')?.[1] ?? 0) / 1024;
+
+function readStat(pid: number) {
+  const text = readProcFile(pid, 'stat');
+  if (text === undefined) return undefined;
   // The program's name may contain spaces. proc_pid_stat(5) numbers the field after it as 3.
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   const field = (number: number): number => Number(fields[number - 3]);
