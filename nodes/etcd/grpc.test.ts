@@ -114,6 +114,17 @@ test.each<[string, Reply, string]>([
     (stream) => stream.close(constants.NGHTTP2_REFUSED_STREAM),
     'connection-lost',
   ],
+  ['had its stream closed without an error', (stream) => stream.close(), 'connection-lost'],
+  [
+    'lost its connection after the message',
+    (stream, socket) => stream.write(framed(header), () => setImmediate(() => socket.destroy())),
+    'connection-lost',
+  ],
+  [
+    'lost its session',
+    (stream) => stream.session!.goaway(constants.NGHTTP2_INTERNAL_ERROR),
+    'connection-lost',
+  ],
   ['lost its connection', (_, socket) => socket.destroy(), 'connection-lost'],
   ['lost it by a reset', (_, socket) => socket.resetAndDestroy(), 'connection-lost'],
 ])('a write that %s may have happened, and is not sent again', async (_, reply, error) => {
@@ -134,6 +145,16 @@ test('a client that gives up closes its connection, unless it has sent nothing',
   await expect(session.put('k', 2, stop.signal)).rejects.toMatchObject({ code: 'aborted' });
   expect(session.isOpen?.()).toBe(false);
   expect(etcd.requests).toHaveLength(1);
+});
+
+test('a connection that was lost while idle is not reopened, and a write on it fails', async () => {
+  const etcd = await fakeEtcd(responds(header));
+  const session = await etcd.open();
+  etcd.sockets[0]!.destroy();
+  await expect.poll(() => session.isOpen?.(), { timeout: 10_000 }).toBe(false);
+  const outcome = await session.put('k', 1, never).catch(classify);
+  expect(outcome).toEqual({ type: 'fail', error: 'not-sent' });
+  expect(etcd.sockets).toHaveLength(1);
 });
 
 test('a node that shuts down completes the open request, and gets no other', async () => {

@@ -3,12 +3,13 @@
  * same as those of `HttpConnection`. A channel of grpc-js would reconnect on its own, and queue
  * calls meanwhile, so that a call which was never sent would look like one that was.
  */
+import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
 import type { Socket } from 'node:net';
 import { unescape } from 'node:querystring';
+import { messageOf } from '../../../src/core/errors.ts';
 import { SessionError } from '../../../src/core/model/error-registry.ts';
 import type { Address } from '../../../src/core/seams/system.ts';
-import { Http2Client, type Http2Response } from './http2/client.ts';
-import { encodeHeaderBlock } from './http2/hpack.ts';
+import { type Http2Response, readHttp2Response, responseBytesMax } from './http2-response.ts';
 import { openSocket } from './open-socket.ts';
 
 export type GrpcResponse =
@@ -17,16 +18,26 @@ export type GrpcResponse =
 
 /** A message follows a byte for its compression and four for its length. */
 const prefixBytes = 5;
+/** So large that no response waits for it, which would take extra round trips on a slow link. */
+const receiveWindowBytes = 2 * responseBytesMax;
 
 export class GrpcConnection {
-  readonly #client: Http2Client;
-  readonly #authority: string;
-  readonly #headersByPath = new Map<string, Buffer>();
+  readonly #socket: Socket;
+  readonly #session: ClientHttp2Session;
+  /** The `reject` functions of the calls without a response. */
+  readonly #rejects = new Set<(error: unknown) => void>();
   #metadata: Readonly<Record<string, string>> = {};
 
   private constructor({ host, port }: Address, socket: Socket) {
-    this.#client = new Http2Client(socket);
-    this.#authority = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+    this.#socket = socket;
+    this.#session = connect(`http://${host.includes(':') ? `[${host}]` : host}:${port}`, {
+      createConnection: () => socket,
+      settings: { enablePush: false, initialWindowSize: receiveWindowBytes },
+    });
+    this.#session.setLocalWindowSize(receiveWindowBytes);
+    // Each open stream gets the error too.
+    this.#session.on('error', () => {});
+    this.#session.on('close', () => this.close());
   }
 
   /** Resolves once connected; rejects with `not-connected`, also when `signal` aborts first. */
@@ -36,40 +47,58 @@ export class GrpcConnection {
 
   /** False once the connection is known to be closed, or the server accepts no more calls on it. */
   get isOpen(): boolean {
-    return this.#client.isOpen;
+    return !this.#session.closed && !this.#session.destroyed && !this.#socket.destroyed;
   }
 
   /** Applies to all further calls. */
   setMetadata(metadata: Readonly<Record<string, string>>): void {
     this.#metadata = metadata;
-    this.#headersByPath.clear();
   }
 
   /**
    * Calls a method, such as `/package.Service/Method`, and resolves whatever its status. Aborting
    * closes the connection.
    */
-  call(path: string, message: Uint8Array, signal: AbortSignal): Promise<GrpcResponse> {
-    const headers = this.#headersByPath.get(path) ?? this.#addHeaders(path);
-    return this.#client.request(headers, withPrefix(message), signal).then(responseOf);
+  async call(path: string, message: Uint8Array, signal: AbortSignal): Promise<GrpcResponse> {
+    if (signal.aborted || !this.isOpen) throw new SessionError('not-sent');
+    const stream = this.#openStream(path);
+    const { promise, resolve, reject } = Promise.withResolvers<Http2Response>();
+    const onAbort = (): void => this.#destroy(new SessionError('aborted'));
+    this.#rejects.add(reject);
+    signal.addEventListener('abort', onAbort);
+    readHttp2Response(stream).then(resolve, (error: unknown) => this.#destroy(error));
+    stream.end(withPrefix(message));
+    try {
+      return responseOf(await promise);
+    } finally {
+      this.#rejects.delete(reject);
+      signal.removeEventListener('abort', onAbort);
+    }
   }
 
   close(): void {
-    this.#client.close();
+    this.#destroy(new SessionError('connection-lost'));
   }
 
-  #addHeaders(path: string): Buffer {
-    const headers = encodeHeaderBlock({
-      ':method': 'POST',
-      ':scheme': 'http',
-      ':authority': this.#authority,
-      ':path': path,
-      'content-type': 'application/grpc',
-      te: 'trailers',
-      ...this.#metadata,
-    });
-    this.#headersByPath.set(path, headers);
-    return headers;
+  #openStream(path: string): ClientHttp2Stream {
+    try {
+      return this.#session.request({
+        ':method': 'POST',
+        ':path': path,
+        'content-type': 'application/grpc',
+        te: 'trailers',
+        ...this.#metadata,
+      });
+    } catch (error) {
+      throw new SessionError('not-sent', messageOf(error));
+    }
+  }
+
+  #destroy(error: unknown): void {
+    for (const reject of this.#rejects) reject(error);
+    // The session alone would wait to flush the socket, which a partition may never allow.
+    this.#socket.destroy();
+    this.#session.destroy();
   }
 }
 
@@ -82,15 +111,15 @@ function withPrefix(message: Uint8Array): Buffer {
 }
 
 function responseOf({ lastHeaders, body }: Http2Response): GrpcResponse {
-  const status = lastHeaders?.get('grpc-status');
+  const status = lastHeaders['grpc-status'];
   if (status === undefined) {
-    const httpStatus = lastHeaders?.get(':status') ?? '200';
+    const httpStatus = String(lastHeaders[':status'] ?? 200);
     if (httpStatus === '200') throw new SessionError('bad-answer', 'the response has no status');
     return { isOk: false, description: `status ${httpStatus}` };
   }
   if (status !== '0') {
-    const description = lastHeaders?.get('grpc-message') ?? `gRPC status ${status}`;
-    return { isOk: false, description: unescape(description) };
+    const description = lastHeaders['grpc-message'] ?? `gRPC status ${String(status)}`;
+    return { isOk: false, description: unescape(String(description)) };
   }
   const length = body.length - prefixBytes;
   if (length < 0 || body[0] !== 0 || body.readUInt32BE(1) !== length)
