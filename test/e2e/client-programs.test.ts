@@ -17,6 +17,7 @@ afterEach(() => project[Symbol.dispose]());
 const hasRedis = hasProgram('redis', 'redis-server');
 const languages = {
   python: hasProgram('python', 'python3'),
+  java: hasProgram('java', 'javac'),
   go: isAvailable('go', spawnSync('go', ['version']).status === 0 ? undefined : 'not on PATH'),
 };
 
@@ -26,7 +27,7 @@ for (const [client, isInstalled] of Object.entries(languages))
       ['yes', 0, /^valid/m],
       ['no', 1, /^invalid \(safety\).*lost/m],
     ])('with appendonly=%s exits with %i', async (appendonly, status, verdict) => {
-      for (const name of ['dsp.config.ts', 'package.json', 'client.py', 'client.go'])
+      for (const name of ['dsp.config.ts', 'package.json', 'client.py', 'client.go', 'Client.java'])
         cpSync(join(root, 'examples/client-programs', name), join(project.folder, name));
       const { exitCode, stdout, stderr } = await project.dsp(
         ...'test --nemesis kill --time-limit 6 --seed 1 --ready-timeout-ms 120000'.split(' '),
@@ -115,6 +116,20 @@ test('a mistake under load is an error, and the history gives no verdict later',
   expect(exitCode).toBe(69);
   expect(processesIn(project.folder)).toEqual([]);
   expect((await project.dsp('check', 'results/latest')).exitCode).toBeGreaterThan(1);
+});
+
+test('a crash of a shared process is an error, and the open operations are info', async () => {
+  writeProject(
+    "await session.call(++calls < 10 ? 'echo' : calls === 10 ? 'skip' : 'exit');",
+    "[process.execPath, 'client.mts', 'shared']",
+  );
+  const run = await project.dsp('test', '--nemesis', 'none', '--operation-timeout-ms', '60000');
+  expect(run.stdout + run.stderr).toContain('exited with code 3');
+  expect(run.exitCode).toBe(69);
+  const history = readFileSync(join(project.folder, 'results/latest/history.jsonl'), 'utf8');
+  const operations = history.split('\n').filter((line) => line.includes('"f":"greet"'));
+  expect(operations.filter((line) => line.includes('"type":"info"'))).toHaveLength(2);
+  expect(history).not.toContain('"type":"fail"');
 });
 
 test.each(['SIGINT', 'SIGKILL'] as const)('%s leaves no client that is stuck', async (signal) => {

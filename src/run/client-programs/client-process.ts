@@ -1,7 +1,8 @@
 /**
  * One process of a client program, which is a client that the user has written in any language
  * (docs/guides/client-programs.md). Requests go to its stdin, and results come from its stdout in
- * the same order. After a protocol error, further output is ignored.
+ * the same order, unless the process is shared. After a protocol error, further output is
+ * ignored.
  */
 import type { ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
@@ -15,7 +16,7 @@ import { errorLine } from '../../runtimes/error-line.ts';
 import { signalNode } from '../../runtimes/supervisor/group.ts';
 import type { Supervisor } from '../../runtimes/supervisor/supervisor.ts';
 import { writableLog } from '../../store/raw-logs.ts';
-import { readResult, type Request, type Result } from './protocol.ts';
+import { readResult, type Request, type Result, resultFieldsIn } from './protocol.ts';
 
 export interface ProcessSpec {
   readonly command: readonly string[];
@@ -42,8 +43,9 @@ export class ClientProcess {
   readonly ended: Promise<void>;
   readonly #spec: ProcessSpec;
   readonly #child: ChildProcess;
-  /** The requests without a result, oldest first. */
-  readonly #pending: Pending[] = [];
+  /** The requests without a result by their id, oldest first. */
+  readonly #pending = new Map<unknown, Pending>();
+  #isShared = false;
   #lastId = 0;
   #lastRequestLine = '';
   /** Output after the last newline. */
@@ -68,9 +70,14 @@ export class ClientProcess {
     this.#watchEnd(resolve);
   }
 
+  /** Whether it has offered to serve many sessions at a time. */
+  get isShared(): boolean {
+    return this.#isShared;
+  }
+
   /** The oldest request without a result, for messages. */
   get pendingRequest(): string {
-    return quoted(this.#pending[0]?.line ?? '');
+    return quoted(this.#oldest?.line ?? '');
   }
 
   /** `fields` is JSON without its braces. `onResult` is never called if the process ends first. */
@@ -83,7 +90,7 @@ export class ClientProcess {
     const id = ++this.#lastId;
     const line = `{"id":${id},"call":${JSON.stringify(call)},${fields}}`;
     this.#lastRequestLine = line;
-    this.#pending.push({ id, line, returns, onResult });
+    this.#pending.set(id, { id, call, line, returns, onResult });
     this.#child.stdin?.write(`${line}\n`);
   }
 
@@ -92,8 +99,16 @@ export class ClientProcess {
     const wrote =
       this.#partialLine === '' ? '' : `, and wrote ${quoted(this.#partialLine)} without a newline`;
     this.#fail(
-      `did not respond to ${this.pendingRequest} within ${ms} ms${wrote}: expected the line {"id":${this.#pending[0]?.id},"type":"ok"}`,
+      `did not respond to ${this.pendingRequest} within ${ms} ms${wrote}: expected the line {"id":${this.#oldest?.id},"type":"ok"}`,
       'flush stdout after each line; if the program needs longer to start, raise --ready-timeout-ms',
+    );
+  }
+
+  /** Reports that a shared process did not respond to a probe. */
+  reportBlocked(ms: number): void {
+    this.#fail(
+      `did not respond to the close of an unused session within ${ms} ms, while ${this.pendingRequest} was open: expected it to serve other sessions during a call`,
+      'give each session its own thread, or remove "shared" from the result of init',
     );
   }
 
@@ -108,6 +123,10 @@ export class ClientProcess {
     this.#child.stdin?.end();
     const timer = setTimeout(() => this.#kill(), graceMs);
     return this.ended.finally(() => clearTimeout(timer));
+  }
+
+  get #oldest(): Pending | undefined {
+    return this.#pending.values().next().value;
   }
 
   #kill(): void {
@@ -129,11 +148,19 @@ export class ClientProcess {
   }
 
   #handleLine(line: string): void {
-    const request = this.#pending[0];
+    const fields = resultFieldsIn(line);
+    const request = this.#isShared ? this.#pending.get(fields?.['id']) : this.#oldest;
+    const hasUnknownId = this.#isShared && fields !== undefined && request === undefined;
     // A string instead of a result describes what was expected.
-    const result = readResult(line, request, this.#spec.nodes);
-    if (typeof result !== 'string') return this.#pending.shift()!.onResult(result);
-    const inReply = request === undefined ? '' : ` in reply to ${this.pendingRequest}`;
+    const result = hasUnknownId
+      ? 'the "id" of a request that has had no result yet'
+      : readResult(line, request, this.#spec.nodes, fields);
+    if (typeof result !== 'string') {
+      this.#isShared ||= result.shared === true;
+      this.#pending.delete(request!.id);
+      return request!.onResult(result);
+    }
+    const inReply = request === undefined ? '' : ` in reply to ${quoted(request.line)}`;
     this.#fail(`wrote ${quoted(line)}${inReply}: expected ${result}`);
   }
 
@@ -173,7 +200,7 @@ export class ClientProcess {
     const { folder } = this.#spec;
     const loggedError = errorLine(folder, { stderr: 0, stdout: 0 });
     const [when, expected] =
-      this.#pending.length > 0
+      this.#pending.size > 0
         ? [`before it responded to ${this.pendingRequest}`, 'a result']
         : [`after it responded to ${quoted(this.#lastRequestLine)}`, 'it to run until stdin ends'];
     const logSuffix = loggedError === undefined ? '' : `, after logging "${quoted(loggedError)}"`;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { returns } from '../../core/seams/calls.ts';
 import { readResult } from './protocol.ts';
 
-const request = { id: 7, line: '', returns: returns.id };
+const request = { id: 7, call: 'get', line: '', returns: returns.id };
 const read = (line: string) => readResult(line, request, ['n1', 'n2']);
 
 test.each([
@@ -31,6 +31,7 @@ test.each([
   ['{"id":7,"type":"ok","value":3,"error":"timeout"}', /no "error"/],
   ['{"id":7,"type":"ok"}', /a "value" that is a number or a string/],
   ['{"id":7,"type":"ok","value":3,"isOpen":1}', /true or false/],
+  ['{"id":7,"type":"ok","shared":8}', /a "shared" that is true or false/],
   ['{"id":7,"type":"ok","value":3,"answeredBy":"n3"}', /names a node \(n1, n2\)/],
   ['{"id":7,"type":"ok","value":9007199254740993}', /9007199254740993 would be rounded/],
 ])('says what it expected in place of %s', (line, expected) => {

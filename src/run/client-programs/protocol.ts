@@ -8,8 +8,15 @@ import { shown } from '../../core/text/shown.ts';
 /** The protocol's own calls. */
 export const controlCalls: readonly string[] = ['init', 'connect', 'close'];
 
+export const noArguments = '"args":[]';
+
+/** The fields of a request to a shared process. */
+export const withSession = (session: number, fields: string): string =>
+  `"session":${session},${fields}`;
+
 export interface Request {
   readonly id: number;
+  readonly call: string;
   /** As it was sent, without the newline. */
   readonly line: string;
   readonly returns: CallReturnType | undefined;
@@ -21,27 +28,33 @@ export interface Result {
   readonly error?: string | null;
   readonly isOpen?: boolean | null;
   readonly answeredBy?: string | null;
+  /** In the result of `init`: one process serves all sessions, and responds in any order. */
+  readonly shared?: boolean | null;
 }
 
-const fields = new Set(['id', 'type', 'value', 'error', 'isOpen', 'answeredBy']);
+/** A result that is not yet validated. */
+type ResultFields = Readonly<Record<string, unknown>>;
+
+const fields = new Set(['id', 'type', 'value', 'error', 'isOpen', 'answeredBy', 'shared']);
 
 /**
- * Parses the result of the oldest open request. For an invalid line, returns a description of what
- * was expected. `nodes` are the valid values of `answeredBy`.
+ * Parses the result of `request`. For an invalid line, returns a description of what was expected.
+ * `nodes` are the valid values of `answeredBy`.
  */
 export function readResult(
   line: string,
   request: Request | undefined,
   nodes: readonly string[],
+  parsed: ResultFields | undefined = resultFieldsIn(line),
 ): Result | string {
-  const parsed = objectIn(line);
-  if (parsed === undefined || !('id' in parsed || 'type' in parsed))
+  if (parsed === undefined)
     return `one line of JSON such as {"id":${request?.id ?? 1},"type":"ok"}; logs belong on stderr`;
   if (request === undefined) return 'nothing, because every request has had its result';
   if (parsed['id'] !== request.id) return `"id":${request.id}, the id of the request`;
   const expected = wrongField(parsed, nodes);
   if (expected !== undefined) return expected;
   const result = parsed as unknown as Result;
+  if (result.shared && request.call !== 'init') return '"shared" only in the result of init';
   if (result.type !== 'ok') return result;
   if (request.returns?.accepts(result.value) === false)
     return `a "value" that is ${request.returns.description}`;
@@ -52,11 +65,12 @@ export function readResult(
     : `integers below 2^53, because ${rounded} would be rounded; send an id as a string, a time in microseconds`;
 }
 
-function objectIn(line: string): Readonly<Record<string, unknown>> | undefined {
+/** Undefined for a line that does not resemble a result, such as a log line. */
+export function resultFieldsIn(line: string): ResultFields | undefined {
   try {
     const parsed: unknown = JSON.parse(line);
     const isObject = typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed);
-    return isObject ? (parsed as Record<string, unknown>) : undefined;
+    return isObject && ('id' in parsed || 'type' in parsed) ? parsed : undefined;
   } catch {
     return undefined;
   }
@@ -66,18 +80,16 @@ function objectIn(line: string): Readonly<Record<string, unknown>> | undefined {
  * Describes what was expected of the first invalid field; undefined if all are valid. Null counts
  * as absent, because that is how many libraries write an unset field.
  */
-function wrongField(
-  result: Readonly<Record<string, unknown>>,
-  nodes: readonly string[],
-): string | undefined {
+function wrongField(result: ResultFields, nodes: readonly string[]): string | undefined {
   for (const name in result)
     if (!fields.has(name)) return `only the fields ${[...fields].join(', ')}, not ${shown(name)}`;
-  const { type, error, isOpen, answeredBy } = result;
+  const { type, error, isOpen, answeredBy, shared } = result;
   if (type !== 'ok' && type !== 'fail' && type !== 'info')
     return 'a "type" that is "ok", "fail" or "info"';
   if (type === 'ok' && (error ?? '') !== '') return 'no "error" in a result that is ok';
   if (type !== 'ok' && typeof error !== 'string') return 'an "error" that is a string';
   if (typeof (isOpen ?? true) !== 'boolean') return 'an "isOpen" that is true or false';
+  if (typeof (shared ?? true) !== 'boolean') return 'a "shared" that is true or false';
   if ((answeredBy ?? '') !== '' && !nodes.includes(answeredBy as string))
     return `an "answeredBy" that names a node (${nodes.join(', ')})`;
   return undefined;

@@ -1,46 +1,16 @@
 /** Sessions on a pool of real processes. */
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { classify } from '../../core/model/error-registry.ts';
-import type { NodeId } from '../../core/model/ids.ts';
 import { groupState } from '../../runtimes/supervisor/group.ts';
 import type { ProgramSession } from './client-program.ts';
-import { ClientPool, type PoolSpec } from './pool.ts';
-import { connectThrough } from './session.ts';
+import { poolOf, who } from './pool.fixture.ts';
+import type { PoolSpec } from './pool.ts';
 
-const client = join(import.meta.dirname, '../../../test/fixtures/programs/scripted-client.ts');
 const waiting = { timeout: 100_000 };
 const never = new AbortController().signal;
-
-function poolOf(mode = '', spec: Partial<PoolSpec> = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'dsp-clients-'));
-  const said: string[] = [];
-  const pool = new ClientPool({
-    command: [process.execPath, client, mode],
-    workingFolder: folder,
-    folder,
-    nodes: ['n1', 'n2'],
-    sessions: 1,
-    operationTimeoutMs: 200_000,
-    readyTimeoutMs: 200_000,
-    log: (line) => said.push(line),
-    ...spec,
-  });
-  onTestFinished(async () => {
-    await pool[Symbol.asyncDispose]();
-    rmSync(folder, { recursive: true });
-  });
-  const open = async (host = 'up', timeoutMs = 200_000) => {
-    const address = { host, port: 80, others: {} };
-    const context = { client: 'c', node: 'n1' as NodeId, nodes: { n1: address }, options: {} };
-    const connect = connectThrough(pool, ['get', 'put'], timeoutMs);
-    return (await connect(address, context)) as ProgramSession;
-  };
-  return { pool, folder, said, open };
-}
 
 async function started(spec?: Partial<PoolSpec>) {
   const made = poolOf('', spec);
@@ -48,7 +18,6 @@ async function started(spec?: Partial<PoolSpec>) {
   return made;
 }
 
-const who = (session: ProgramSession) => session.call<{ pid: number; connects: number }>('who');
 const reply = (session: ProgramSession, result: object) =>
   session.call('reply', JSON.stringify(result)).catch(classify);
 

@@ -1,7 +1,7 @@
 /**
  * Sessions that a client program (a client that the user has written in any language) serves. Each
- * takes a process from the pool at `connect`, forwards its calls to it as lines of JSON, and
- * returns the process at `close`. A result is `ok`, `fail` (it had no effect) or `info` (it may
+ * takes a channel from the pool at `connect`, forwards its calls to it as lines of JSON, and
+ * releases it at `close`. A result is `ok`, `fail` (it had no effect) or `info` (it may
  * have had one).
  */
 import { SessionError } from '../../core/model/error-registry.ts';
@@ -9,7 +9,7 @@ import { usageError } from '../../core/errors.ts';
 import type { CallReturnType } from '../../core/seams/calls.ts';
 import { OperationError } from '../../core/seams/client.ts';
 import type { ConnectContext, NodeAddress, Session } from '../../core/seams/system.ts';
-import type { ClientProcess } from './client-process.ts';
+import type { SessionChannel } from './channel.ts';
 import { offeredCalls, type OfferedCalls } from './offered-calls.ts';
 import type { ClientPool } from './pool.ts';
 import { controlCalls, type Result } from './protocol.ts';
@@ -29,8 +29,8 @@ export function connectThrough(
     const fields = { args: [], ...address, timeoutMs, node, client, options, nodes };
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     let session: OpenSession | undefined;
-    const cancelAcquire = pool.acquire((process) => {
-      session = new OpenSession(pool, process, offered);
+    const cancelAcquire = pool.acquire((channel) => {
+      session = new OpenSession(pool, channel, offered);
       resolve(session.request('connect', JSON.stringify(fields).slice(1, -1)));
     });
     const timer = setTimeout(() => {
@@ -58,13 +58,13 @@ class OpenSession {
   answeredBy: string | undefined;
   readonly #pool: ClientPool;
   /** Undefined once it is closed: the process may be serving another session. */
-  #process: ClientProcess | undefined;
-  /** The `reject` functions of the requests without a result, oldest first. */
-  readonly #rejects: ((error: Error) => void)[] = [];
+  #channel: SessionChannel | undefined;
+  /** The `reject` functions of the requests without a result. */
+  readonly #rejects = new Set<(error: Error) => void>();
 
-  constructor(pool: ClientPool, process: ClientProcess, offered: OfferedCalls) {
+  constructor(pool: ClientPool, channel: SessionChannel, offered: OfferedCalls) {
     this.#pool = pool;
-    this.#process = process;
+    this.#channel = channel;
     for (const [name, { returns, onCall }] of offered) {
       const call = (...args: unknown[]) => {
         onCall?.(args, () => this.close());
@@ -86,15 +86,15 @@ class OpenSession {
 
   /** Sends a request and resolves to its value. `fields` is a JSON object without its braces. */
   request(call: string, fields: string, returns?: CallReturnType): Promise<unknown> {
-    const process = this.#process;
+    const channel = this.#channel;
     // The session is closed. The error must not mean `fail`, because earlier calls of the same
     // operation may have had an effect.
-    if (process === undefined) return Promise.reject(new SessionError('aborted'));
+    if (channel === undefined) return Promise.reject(new SessionError('aborted'));
     return new Promise((resolve, reject) => {
-      this.#rejects.push(reject);
+      this.#rejects.add(reject);
       const onResult = ({ type, value, error, isOpen, answeredBy }: Result) => {
-        if (this.#process === undefined) return;
-        this.#rejects.shift();
+        if (this.#channel === undefined) return;
+        this.#rejects.delete(reject);
         // An error ends the session, unless it is `fail` and the program reports `isOpen`. A
         // connection that failed once may be dead, and a plain client would never replace it.
         this.isOpen &&= type !== 'info' && (isOpen ?? type === 'ok');
@@ -102,17 +102,18 @@ class OpenSession {
         if (type === 'ok') resolve(value);
         else reject(new OperationError(type, error || 'no reason given'));
       };
-      process.send(call, fields, onResult, returns);
+      channel.send(call, fields, onResult, returns);
     });
   }
 
   close(): void {
-    const process = this.#process;
-    if (process === undefined) return;
-    this.#process = undefined;
+    const channel = this.#channel;
+    if (channel === undefined) return;
+    this.#channel = undefined;
     this.isOpen = false;
-    for (const reject of this.#rejects.splice(0)) reject(new SessionError('timeout'));
-    this.#pool.release(process);
+    for (const reject of this.#rejects) reject(new SessionError('timeout'));
+    this.#rejects.clear();
+    channel.release();
   }
 
   #send(name: string, args: unknown[], returns?: CallReturnType): Promise<unknown> {

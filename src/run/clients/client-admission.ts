@@ -1,7 +1,7 @@
 /**
- * Admission control for a client program, which is a user's client that needs one process for each
- * session. A thread without a session gets no operation until a process is free. Long waits are
- * marked in the history, because a system that gets no requests cannot show that it is available.
+ * Admission control for a client program. A thread without a session gets no operation until a
+ * process can serve it. Long waits are marked in the history, because a system that gets no
+ * requests cannot show that it is available.
  */
 import { type Clock, nsPerMs } from '../../core/time.ts';
 import type { Lateness } from '../phases/host-lateness.ts';

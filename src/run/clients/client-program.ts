@@ -1,6 +1,6 @@
 /**
  * Starts the processes of a client program, before the cluster starts. A client program is a
- * system's client that the user has written in any language; each process serves one session.
+ * system's client that the user has written in any language.
  */
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -42,7 +42,7 @@ interface Context {
   readonly signal: AbortSignal;
 }
 
-/** The number of clients is limited, because each needs a process. */
+/** The number of clients is limited, because each may need a process. */
 const concurrencyMax = 250;
 
 /** Undefined for a system with any other `connect`. */
@@ -55,7 +55,7 @@ export async function startClientProgram(
   const { system, concurrency, operationTimeoutMs, readyTimeoutMs } = plan;
   if (concurrency > concurrencyMax)
     throw usageError(
-      `--concurrency is ${concurrency}; each client of ${system} is a process, and dsp runs at most ${concurrencyMax}`,
+      `--concurrency is ${concurrency}; each client of ${system} may need a process, and dsp runs at most ${concurrencyMax}`,
     );
   await using resources = new AsyncDisposableStack();
   const pool = resources.use(
@@ -72,7 +72,8 @@ export async function startClientProgram(
     }),
   );
   await pool.start(signal);
-  log(`${pool.idleCount} client processes are ready`);
+  const count = pool.processCount;
+  log(count === 1 ? 'the shared client process is ready' : `${count} client processes are ready`);
   const owned = resources.move();
   return {
     connect: connectThrough(pool, definitions.systems[system]!.offers, operationTimeoutMs),
