@@ -5,6 +5,7 @@
  * These also count as failures: a flaky test, which failed and then passed when vitest repeated it;
  * a missing result; and with `--no-skips` a test that is skipped in all results. With
  * `--without-histories`, the skipped tests of the public histories are named, and are no failures.
+ * Nor is a pair of the scoreboard that needed another seed, which is named too.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, relative } from 'node:path';
@@ -31,6 +32,8 @@ interface TestResult {
   readonly tags?: readonly string[];
   /** The errors of all attempts, even if the last attempt passed. */
   readonly failureMessages?: readonly string[];
+  /** The outcome of each seed with which a pair did not show its bug. */
+  readonly meta?: { readonly missedSeeds?: readonly string[] };
 }
 
 const missing: Results = {
@@ -97,6 +100,9 @@ if (leftOut.size > 0)
   print(
     `::: ${leftOut.size} left out, because ../shared/histories is missing; see CONTRIBUTING.md`,
   );
+for (const { fullName, status, meta } of tests)
+  if (status === 'passed' && meta?.missedSeeds?.length)
+    print(`::: needed another seed (${meta.missedSeeds.join(', ')}): ${fullName}`);
 for (const { fullName, failureMessages = [] } of tests.filter(isFlaky)) {
   // Vitest prints no error for a test that passes in the end.
   for (const message of failureMessages) print(message);

@@ -47,6 +47,16 @@ test.each([
   expect(sumUp('--no-skips', [skipped], [{ ...skipped, status }]).status).toBe(expected);
 });
 
+test('a pair that needed another seed is named, and is no failure', () => {
+  const { status, stdout } = sumUp('--no-skips', [
+    { fullName: 'weak', status: 'passed', meta: { missedSeeds: ['seed 1: missed'] } },
+    { fullName: 'strong', status: 'passed', meta: { missedSeeds: [] } },
+  ]);
+  expect(stdout).toContain('::: needed another seed (seed 1: missed): a.test.ts > weak\n');
+  expect(stdout).not.toContain('strong');
+  expect(status).toBe(0);
+});
+
 describe('a skipped test of the public histories', () => {
   const history = { fullName: 'etcd', status: 'skipped', tags: ['histories'] };
 

@@ -61,13 +61,17 @@ describe.runIf(canServeDisks()).concurrent('pair', () => {
       continue;
     }
 
-    test(`${pair.name}: the bug is found`, options, async ({ signal, skip }) => {
+    test(`${pair.name}: the bug is found`, options, async ({ signal, skip, task }) => {
       skip(!hasPrograms(pair));
       let result: Result | undefined;
+      const missedSeeds: string[] = [];
       for (const seed of seeds) {
         result = await run(pair, 'broken', seed, signal);
         if (result === undefined || ['found', 'error'].includes(result.outcome)) break;
+        missedSeeds.push(`seed ${seed}: ${result.outcome}`);
       }
+      // scripts/sum-tests.ts prints them, so that a weak pair does not pass unnoticed.
+      Object.assign(task.meta, { missedSeeds });
       expect(result?.outcome, result?.summary).toBe('found');
     });
   }
