@@ -5,10 +5,11 @@ import { describe, expect, test } from 'vitest';
 import { filesOf, twinKeyOf } from '../bench/verdicts/pair-files.ts';
 import { invocationOf, type Pair, parsePair, readPairs } from '../bench/verdicts/pair.ts';
 import { progressOf, readResults, type Result, saveResult } from '../bench/verdicts/results.ts';
+import { boardRows } from '../bench/verdicts/rows.ts';
 import { isAsExpected, type Observation, type Outcome, score } from '../bench/verdicts/score.ts';
 import { parseSelection, type Trial, trialName, trialsOf } from '../bench/verdicts/selection.ts';
 import { methodOf, summaryOf, withSummary } from '../bench/verdicts/summary.ts';
-import { withScoreboard } from '../bench/verdicts/table.ts';
+import { rowsInPage, withScoreboard } from '../bench/verdicts/table.ts';
 import { readGallery } from '../scripts/examples/gallery.ts';
 import type { Finding } from '../src/core/findings/verdict.ts';
 import { scratchFolder } from '../src/core/host/scratch-folder.ts';
@@ -19,7 +20,7 @@ function pairWith(name: string, fields: object = {}): Pair {
   return parsePair(name, JSON.stringify(file));
 }
 
-const loss = pairWith('loss', { groups: ['disks'] });
+const loss = pairWith('loss', { groups: ['disks'], deciding: '--option sweep.only=kill' });
 const vote = pairWith('vote', { knownMiss: 'too rare' });
 
 const select = (args: string): Trial[] => trialsOf(parseSelection(args.split(' '), [loss, vote]));
@@ -110,12 +111,15 @@ describe('pairs', () => {
 });
 
 describe('selection', () => {
-  test.each(['loss', 'disks', 'l*', 'loss disks'])('%s selects both sides of one pair', (names) => {
-    expect(select(`${names} --seeds 1`).map(trialName)).toEqual([
-      'loss.broken.whole.seed-1',
-      'loss.twin.whole.seed-1',
-    ]);
-  });
+  test.each(['loss', 'disks', 'sweeps', 'l*', 'loss disks'])(
+    '%s selects both sides of one pair',
+    (names) => {
+      expect(select(`${names} --seeds 1`).map(trialName)).toEqual([
+        'loss.broken.whole.seed-1',
+        'loss.twin.whole.seed-1',
+      ]);
+    },
+  );
 
   test('every pair runs a seed before any runs the next', () => {
     expect(select('--seeds 4-5 --only twin --deciding --busy 2').map(trialName)).toEqual([
@@ -126,8 +130,18 @@ describe('selection', () => {
     ]);
   });
 
+  test('--depth first runs the whole command of sweeps only', () => {
+    expect(select('--depth first --seeds 1 --only twin').map(trialName)).toEqual([
+      'loss.twin.first.seed-1',
+    ]);
+    expect(invocationOf(loss, 'twin', 'first').args).toEqual(['test', '--depth', 'first']);
+  });
+
   test.each([
     'typo',
+    '--depth all',
+    '--depth first --deciding',
+    '--depth first vote',
     '--seeds 0',
     '--seeds 5-4',
     '--seeds x',
@@ -214,6 +228,11 @@ describe('scoring', () => {
     expect(isAsExpected(loss, results.slice(0, 9))).toBe(false);
   });
 
+  test('--depth first may miss the bug, but not accuse the twin', () => {
+    expect(isAsExpected(loss, [{ side: 'broken', outcome: 'missed' }], 'first')).toBe(true);
+    expect(isAsExpected(loss, [{ side: 'twin', outcome: 'accused' }], 'first')).toBe(false);
+  });
+
   test('a known miss excuses neither an error nor a twin that does not pass', () => {
     expect(isAsExpected(vote, [{ side: 'broken', outcome: 'missed' }])).toBe(true);
     expect(isAsExpected(vote, [{ side: 'broken', outcome: 'error' }])).toBe(false);
@@ -283,11 +302,23 @@ describe("the manual's table", () => {
     expect(withScoreboard(page, [vote], [])).not.toContain(lossRow);
   });
 
-  test('a complete board leaves no older row', () => {
-    const broken = resultWith({ form: 'deciding' });
-    const twin = resultWith({ form: 'deciding', side: 'twin', outcome: 'passed' });
-    expect(withScoreboard(page, [loss], [broken])).toContain(lossRow);
-    expect(withScoreboard(page, [loss], [broken, twin])).not.toContain(lossRow);
+  test.each(['deciding', 'first'] as const)(
+    'results of the form %s keep the other rows',
+    (form) => {
+      const both = [resultWith({ form }), resultWith({ form, side: 'twin', outcome: 'passed' })];
+      const extended = withScoreboard(page, [loss], both);
+      expect(rowsInPage(extended)).toEqual(boardRows([loss], [...results, ...both]));
+    },
+  );
+
+  test('results of one side keep the other, and a miss does not add to the seconds', () => {
+    const broken = [
+      resultWith({ dspDigest: 'd2' }),
+      resultWith({ dspDigest: 'd2', outcome: 'missed', seconds: 500 }),
+    ];
+    const updated = withScoreboard(page, [loss], broken);
+    expect(updated).toContain('| 1 of 2 | 1 | 0 | 1 of 1 | 1 of 1 | 0 | 10 / 30 | d2 / d1 |');
+    expect(withScoreboard(updated, [loss], [])).toBe(updated);
   });
 });
 
@@ -295,21 +326,39 @@ describe('the totals', () => {
   const pairs = [loss, vote, pairWith('late', { deciding: '--time-limit 5' })];
   const results = [
     resultWith({}),
-    resultWith({ pair: 'vote' }),
+    resultWith({ pair: 'vote', form: 'deciding' }),
     resultWith({ pair: 'late', form: 'deciding', seed: 2 }),
     resultWith({ pair: 'late', form: 'deciding', outcome: 'unknown' }),
     resultWith({ side: 'twin', outcome: 'accused', run: 'shared' }),
     resultWith({ pair: 'vote', side: 'twin', outcome: 'accused', run: 'shared' }),
-    resultWith({ pair: 'late', side: 'twin', outcome: 'passed' }),
+    resultWith({ pair: 'late', form: 'deciding', side: 'twin', outcome: 'passed' }),
   ];
 
-  test('count neither a later seed nor a known miss as found, and a shared twin once', () => {
-    expect(summaryOf(pairs, results)).toContain('| 3 | 1 | 2 | 1 of 2 runs | 1 of 6 runs |');
+  const summaryWith = (...more: Result[]): string =>
+    summaryOf(pairs, boardRows(pairs, [...results, ...more]));
+
+  test('count whole commands, and no known miss as found', () => {
+    expect(summaryWith()).toContain('runs it | 2 of 3 | 1 of 2 | 10 | 2 of 2 | 0 of 4 programs |');
+  });
+
+  test('count a deciding step apart, until the whole command is measured', () => {
+    expect(summaryWith()).toContain('found 0 of 1 bugs in every run, and accused 0 of 1 twins');
+    const summary = summaryWith(
+      resultWith({ pair: 'late', seconds: 30 }),
+      resultWith({ pair: 'late', side: 'twin', outcome: 'unknown' }),
+    );
+    expect(summary).toContain('| 3 of 3 | 2 of 3 | 20 | 2 of 3 | 1 of 6 programs |');
+    expect(summary).not.toContain('leaves out');
+  });
+
+  test('say how many bugs --depth first finds', () => {
+    expect(summaryWith()).toContain('first` | 0 of 1 | - |');
+    expect(summaryWith(resultWith({ form: 'first', seconds: 4 }))).toContain(
+      'first` | 1 of 1 | 1 of 1 | 4 | - |',
+    );
   });
 
   test('say how they were measured', () => {
-    expect(summaryOf(pairs, results)).toContain('For 1 of the pairs, only');
-    expect(summaryOf([loss], [resultWith({ form: 'deciding' })])).not.toContain('only');
     expect(methodOf(results)).toMatch(/6 runs .* 3 at a time on 2 cores.*`d1`/s);
   });
 

@@ -9,8 +9,8 @@ import { readResults } from './results.ts';
 import { runBoard } from './run-board.ts';
 import { isAsExpected } from './score.ts';
 import { parseSelection, type Selection, trialsOf, usage } from './selection.ts';
-import { isComplete, methodOf, summaryOf, withSummary } from './summary.ts';
-import { terminalTable, withScoreboard } from './table.ts';
+import { methodOf, summaryOf, withSummary } from './summary.ts';
+import { rowsInPage, terminalTable, withScoreboard } from './table.ts';
 
 const exitStatus = { unexpected: 1, cannotRun: 64, interrupted: 130 };
 const manualPage = 'docs/internals/scoreboard.md';
@@ -41,7 +41,7 @@ async function run(selection: Selection): Promise<void> {
   for (const pair of selection.pairs) {
     if (pair.knownMiss !== undefined) console.log(`known miss: ${pair.name}: ${pair.knownMiss}`);
     const ofPair = results.filter((result) => result.pair === pair.name);
-    if (isAsExpected(pair, ofPair)) continue;
+    if (isAsExpected(pair, ofPair, selection.form)) continue;
     console.log(`unexpected: ${pair.name}`);
     process.exitCode = exitStatus.unexpected;
   }
@@ -71,18 +71,16 @@ function write({ pairs, out }: Selection): void {
   if (current[0]!.dspDigest !== digestOfSources(repository))
     console.error('warning: these results are from other sources of dsp than this checkout');
   const all = readPairs();
-  editPage(manualPage, (page) => withScoreboard(page, all, current));
+  const written = editPage(manualPage, (page) => withScoreboard(page, all, current));
   console.log(terminalTable(pairs, current));
-  if (!isComplete(all, current)) {
-    console.error('the totals are left as they are, because not every pair has results');
-    return;
-  }
-  const summary = summaryOf(all, current);
+  const summary = summaryOf(all, rowsInPage(written));
   editPage(manualPage, (page) => withSummary(page, `${summary}\n\n${methodOf(current)}`));
   editPage('README.md', (page) => withSummary(page, summary));
 }
 
-function editPage(name: string, edit: (page: string) => string): void {
+function editPage(name: string, edit: (page: string) => string): string {
   const path = join(repository, name);
-  writeFileSync(path, edit(readFileSync(path, 'utf8')));
+  const page = edit(readFileSync(path, 'utf8'));
+  writeFileSync(path, page);
+  return page;
 }

@@ -9,8 +9,8 @@ export const repository = resolve(import.meta.dirname, '../..');
 export const sides = ['broken', 'twin'] as const;
 export type Side = (typeof sides)[number];
 
-/** The command as a user runs it, or only the part of it that decides the verdict. */
-export type Form = 'whole' | 'deciding';
+/** The command as a user runs it, the same with `--depth first`, or only its deciding step. */
+export type Form = 'whole' | 'first' | 'deciding';
 
 const pattern = z.string().transform((source) => new RegExp(source, 'i'));
 const dspCommand = z.string().regex(/^(\w+=\S* )*dsp /);
@@ -97,9 +97,14 @@ export function parsePair(name: string, json: string): Pair {
   }
 }
 
+/** Where the configuration chooses the sweep, only the deciding step shows it. */
+export const isSweepPair = ({ command, deciding }: Pair): boolean =>
+  /(dsp|--nemesis) sweep\b/.test(command) || deciding.includes('sweep.only=');
+
 export function invocationOf(pair: Pair, side: Side, form: Form): Invocation {
   const deciding = side === 'twin' ? (pair.twinDeciding ?? pair.deciding) : pair.deciding;
-  return parseCommand(pair.command, pair[side], form === 'deciding' ? deciding : '');
+  const flags: Record<Form, string> = { whole: '', first: '--depth first', deciding };
+  return parseCommand(pair.command, pair[side], flags[form]);
 }
 
 /** No shell is involved: words are separated by spaces, and cannot be quoted. */

@@ -2,7 +2,7 @@
 import { matchesGlob } from 'node:path';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
-import type { Pair, Side } from './pair.ts';
+import type { Form, Pair, Side } from './pair.ts';
 
 /** `misreported` is a run with the right exit status, but without the expected finding or text. */
 export type Outcome =
@@ -58,13 +58,17 @@ function scorePass({ warning, twinText }: Pair['expected'], side: Side, output: 
 
 /**
  * Real processes interleave at random, so one run in ten may miss a bug. A twin must always pass,
- * and every run must end with a verdict.
+ * and every run must end with a verdict. `--depth first` leaves out steps, so it may miss any bug.
  */
-export function isAsExpected({ knownMiss }: Pair, results: readonly Scored[]): boolean {
+export function isAsExpected(
+  { knownMiss }: Pair,
+  results: readonly Scored[],
+  form?: Form,
+): boolean {
   if (results.some(({ outcome }) => outcome === 'error')) return false;
   const { broken = [], twin = [] } = Object.groupBy(results, ({ side }) => side);
   const isFound = broken.filter(isRight).length * 10 >= broken.length * 9;
-  return twin.every(isRight) && (isFound || knownMiss !== undefined);
+  return twin.every(isRight) && (isFound || knownMiss !== undefined || form === 'first');
 }
 
 function showsBug(

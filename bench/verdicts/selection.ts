@@ -1,12 +1,13 @@
 /** The command line of `npm run bench:verdicts`, and the trials that it selects. */
 import { matchesGlob } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type Form, type Pair, type Side, sides } from './pair.ts';
+import { type Form, isSweepPair, type Pair, type Side, sides } from './pair.ts';
 
 export const usage = `npm run bench:verdicts -- [PAIR | GROUP | GLOB]... [FLAG]...
   --list          print the selected pairs and their commands
   --seeds N|A-B   seeds 1 to N, or A to B [3]
   --deciding      run only each pair's deciding step
+  --depth first   run only the sweeps, each as its whole command with --depth first
   --only SIDE     broken or twin
   --jobs N        runs at a time [1]
   --busy N        busy loops beside the runs [0]
@@ -41,6 +42,7 @@ const options = {
   write: { type: 'boolean' },
   seeds: { type: 'string', default: '3' },
   deciding: { type: 'boolean' },
+  depth: { type: 'string' },
   only: { type: 'string' },
   jobs: { type: 'string', default: '1' },
   busy: { type: 'string', default: '0' },
@@ -53,12 +55,16 @@ export function parseSelection(args: readonly string[], all: readonly Pair[]): S
   const chosenSides = sides.filter((side) => (values.only ?? side) === side);
   if (chosenSides.length === 0) throw new Error('--only must be broken or twin');
   if (values.write && values.out === undefined) throw new Error('--write needs --out FOLDER');
+  const form = parseForm(values.depth, values.deciding === true);
+  const named = pairsNamed(positionals, all);
+  const pairs = form === 'first' ? named.filter(isSweepPair) : named;
+  if (pairs.length === 0) throw new Error('--depth first needs a pair whose command is a sweep');
   return {
     action: (['help', 'list', 'write'] as const).find((flag) => values[flag]) ?? 'run',
-    pairs: pairsNamed(positionals, all),
+    pairs,
     sides: chosenSides,
     seeds: parseSeeds(values.seeds),
-    form: values.deciding ? 'deciding' : 'whole',
+    form,
     jobs: parseCount('--jobs', values.jobs, 1),
     busyLoops: parseCount('--busy', values.busy, 0),
     out: values.out,
@@ -79,10 +85,19 @@ export const trialName = ({ pair, side, form, seed, busyLoops }: Trial): string 
 export function pairsNamed(names: readonly string[], all: readonly Pair[]): readonly Pair[] {
   if (names.length === 0) return all;
   const matches = (pair: Pair, name: string): boolean =>
-    pair.groups.includes(name) || matchesGlob(pair.name, name);
+    pair.groups.includes(name) ||
+    (name === 'sweeps' && isSweepPair(pair)) ||
+    matchesGlob(pair.name, name);
   const unknown = names.find((name) => !all.some((pair) => matches(pair, name)));
   if (unknown !== undefined) throw new Error(`no pair or group matches "${unknown}": see --list`);
   return all.filter((pair) => names.some((name) => matches(pair, name)));
+}
+
+function parseForm(depth: string | undefined, isDeciding: boolean): Form {
+  if (depth === undefined) return isDeciding ? 'deciding' : 'whole';
+  if (depth !== 'first') throw new Error('--depth must be first');
+  if (isDeciding) throw new Error('--depth cannot be combined with --deciding');
+  return 'first';
 }
 
 function parseSeeds(text: string): number[] {

@@ -1,8 +1,7 @@
 /** The scoreboard as a table, for the terminal and for the manual. */
 import type { Pair } from './pair.ts';
 import type { Result } from './results.ts';
-import type { Outcome } from './score.ts';
-import { isComplete } from './summary.ts';
+import { type BoardRow, boardRows, type BrokenRuns, type TwinRuns } from './rows.ts';
 
 type Row = readonly string[];
 
@@ -22,30 +21,23 @@ const notRun = 'not run';
 const tableInPage = /(?<=<!-- scoreboard -->\n)[^]*?(?=<!-- end of scoreboard -->)/;
 
 export function terminalTable(pairs: readonly Pair[], results: readonly Result[]): string {
-  const rows = [header, ...pairs.flatMap((pair) => rowsOf(pair, results))];
+  const rows = [header, ...boardRows(pairs, results).map(cellsOf)];
   const widths = header.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
   const line = (row: Row): string =>
     row.map((cell, column) => cell.padEnd(widths[column]!)).join('  ');
   return rows.map((row) => line(row).trimEnd()).join('\n');
 }
 
-/**
- * A complete board replaces the table. Otherwise rows without new results are kept, and their last
- * column says which dsp they measured.
- */
+/** Rows without new results are kept, and their last column says which dsp they measured. */
 export function withScoreboard(
   page: string,
   pairs: readonly Pair[],
   results: readonly Result[],
 ): string {
-  const oldTable = tableInPage.exec(page)?.[0];
-  if (oldTable === undefined) throw new Error('the page lacks the markers of the scoreboard');
-  const keptLines = isComplete(pairs, results) ? [] : oldTable.split('\n');
-  const oldRows = keptLines.map((line) => line.slice(2, -2).split(' | '));
+  const merged = boardRows(pairs, results, rowsInPage(page));
   const rows = pairs.flatMap((pair): Row[] => {
-    const old = oldRows.filter(([name, run]) => name === pair.name && run !== notRun);
-    const byRun = new Map([...old, ...rowsOf(pair, results)].map((row) => [row[1], row]));
-    if (byRun.size > 0) return [...byRun.values()];
+    const ofPair = merged.filter((row) => row.pair === pair.name);
+    if (ofPair.length > 0) return ofPair.map(cellsOf);
     return [[pair.name, notRun].concat(header.slice(2).fill('-'))];
   });
   const line = (row: Row): string => `| ${row.join(' | ')} |`;
@@ -57,40 +49,58 @@ export function withScoreboard(
   return page.replace(tableInPage, () => `\n${lines.join('\n')}\n\n`);
 }
 
-/** One row for each way in which the pair was run. */
-function rowsOf(pair: Pair, results: readonly Result[]): Row[] {
-  const byRun = Map.groupBy(
-    results.filter((result) => result.pair === pair.name),
-    ({ form, busyLoops }) => (busyLoops > 0 ? `${form}, ${busyLoops} busy` : form),
-  );
-  return Array.from(byRun, ([run, ofRun]) => {
-    const { broken = [], twin = [] } = Object.groupBy(ofRun, ({ side }) => side);
-    const found = having(broken, ['found', 'wrong-step']);
-    return [
-      pair.name,
-      run,
-      share(broken, 'found', 'wrong-step'),
-      count(broken, 'missed', 'misreported'),
-      count(broken, 'unknown', 'error'),
-      pair.expected.steps === undefined ? '-' : share(found, 'found'),
-      share(twin, 'accused'),
-      count(twin, 'unknown', 'error', 'misreported'),
-      `${meanSeconds(broken)} / ${meanSeconds(twin)}`,
-      ofRun[0]!.dspDigest.slice(0, 6),
-    ];
-  });
+export function rowsInPage(page: string): BoardRow[] {
+  const table = tableInPage.exec(page)?.[0];
+  if (table === undefined) throw new Error('the page lacks the markers of the scoreboard');
+  return table
+    .split('\n')
+    .map((line) => line.slice(2, -2).split(' | '))
+    .filter((cells) => cells.length === header.length && cells[1] !== notRun)
+    .slice(1)
+    .map(parseRow);
 }
 
-const having = (results: readonly Result[], outcomes: readonly Outcome[]): Result[] =>
-  results.filter(({ outcome }) => outcomes.includes(outcome));
+function cellsOf({ pair, run, broken, twin }: BoardRow): Row {
+  const digests = new Set([broken, twin].flatMap((side) => side?.dsp ?? []));
+  const cells = [
+    pair,
+    run,
+    broken && `${broken.found} of ${broken.runs}`,
+    broken && broken.runs - broken.found - broken.unknown,
+    broken?.unknown,
+    broken?.rightStep === undefined ? undefined : `${broken.rightStep} of ${broken.found}`,
+    twin && `${twin.accused} of ${twin.runs}`,
+    twin?.unknown,
+    `${broken?.seconds ?? '-'} / ${twin?.seconds ?? '-'}`,
+    [...digests].join(' / '),
+  ];
+  return cells.map((cell) => String(cell ?? '-'));
+}
 
-const count = (results: readonly Result[], ...outcomes: Outcome[]): string =>
-  results.length === 0 ? '-' : String(having(results, outcomes).length);
-
-const share = (results: readonly Result[], ...outcomes: Outcome[]): string =>
-  results.length === 0 ? '-' : `${count(results, ...outcomes)} of ${results.length}`;
-
-function meanSeconds(results: readonly Result[]): string {
-  const total = results.reduce((sum, { seconds }) => sum + seconds, 0);
-  return results.length === 0 ? '-' : (total / results.length).toFixed(0);
+function parseRow(cells: Row): BoardRow {
+  const cell = (column: string): string => cells[header.indexOf(column)]!;
+  const number = (column: string, index = 0): number =>
+    Number(cell(column).split(/ of | \/ /)[index]);
+  const digests = cell('dsp').split(' / ');
+  const broken: BrokenRuns = {
+    runs: number('found', 1),
+    found: number('found'),
+    rightStep: cell('right step') === '-' ? undefined : number('right step'),
+    unknown: number('unknown'),
+    seconds: number('seconds'),
+    dsp: digests[0]!,
+  };
+  const twin: TwinRuns = {
+    runs: number('twin accused', 1),
+    accused: number('twin accused'),
+    unknown: number('twin unknown'),
+    seconds: number('seconds', 1),
+    dsp: digests.at(-1)!,
+  };
+  return {
+    pair: cell('pair'),
+    run: cell('run'),
+    broken: cell('found') === '-' ? undefined : broken,
+    twin: cell('twin accused') === '-' ? undefined : twin,
+  };
 }
