@@ -25,13 +25,20 @@ export interface RareLine extends LoggedRecord {
   readonly nodes: readonly string[];
 }
 
+/** All focuses share it, so that its words are examined once. */
+interface TitledRecord {
+  readonly record: LoggedRecord;
+  readonly title: string;
+  wordWeight: number | undefined;
+}
+
 interface Kind {
   count: number;
   /** Up to the symptom. Later ones do not count, because a damaged node repeats its complaint. */
   bursts: number;
   burstsBefore: number;
   readonly lastNsByNode: Map<string, number>;
-  example?: LoggedRecord;
+  example: TitledRecord | undefined;
 }
 
 const kindsMax = 10_000;
@@ -46,17 +53,44 @@ export function rareLines(
   focus: LogFocus,
   countMax: number,
 ): RareLine[] {
-  const inPeriod = [...countKinds(records, focus)].filter(([, { example }]) => example);
+  return rareLinesOfEach(records, [focus], countMax)[0]!;
+}
+
+/** Like `rareLines` for each focus, in one pass over the records. */
+export function rareLinesOfEach(
+  records: Iterable<LoggedRecord>,
+  focuses: readonly LogFocus[],
+  countMax: number,
+): RareLine[][] {
+  const tables = focuses.map((focus) => ({ focus, kinds: new Map<string, Kind>() }));
+  const titleOf = cachedTitles();
+  for (const record of records) {
+    const titled: TitledRecord = { record, title: titleOf(record.text), wordWeight: undefined };
+    for (const { kinds, focus } of tables) countRecord(kinds, titled, focus);
+  }
+  return tables.map(({ kinds, focus }) => mostTelling(kinds, focus, countMax));
+}
+
+function mostTelling(
+  kinds: ReadonlyMap<string, Kind>,
+  focus: LogFocus,
+  countMax: number,
+): RareLine[] {
+  const inPeriod = [...kinds].filter(([, { example }]) => example);
   // Nodes that log little are quoted in full, apart from their routine.
   const isQuiet = inPeriod.length <= countMax;
   const ranked = inPeriod
-    .map(([title, kind]) => ({ kind, words: wordsOf(title), score: scoreOf(title, kind, focus) }))
+    .map(([title, kind]) => ({ title, kind, score: scoreOf(kind, focus) }))
     .filter(({ score, kind }) => score > 0 || (isQuiet && kind.burstsBefore < routineBurstsMin))
-    .toSorted((a, b) => b.score - a.score || b.kind.example!.timeNs - a.kind.example!.timeNs);
-  const chosen: typeof ranked = [];
-  for (const candidate of ranked)
-    if (chosen.length < countMax && !chosen.some(({ words }) => areAlike(words, candidate.words)))
-      chosen.push(candidate);
+    .toSorted(
+      (a, b) => b.score - a.score || b.kind.example!.record.timeNs - a.kind.example!.record.timeNs,
+    );
+  const chosen: { kind: Kind; words: ReadonlySet<string> }[] = [];
+  for (const { title, kind } of ranked) {
+    if (chosen.length >= countMax) break;
+    const words = wordsOf(title);
+    if (!chosen.some((each) => areAlike(each.words, words))) chosen.push({ kind, words });
+  }
   return chosen.map(({ kind }) => rareLineOf(kind));
 }
 
@@ -67,42 +101,36 @@ const areAlike = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean =>
   a.intersection(b).size >= 0.8 * a.union(b).size;
 
 const rareLineOf = ({ example, count, lastNsByNode }: Kind): RareLine => ({
-  ...example!,
+  ...example!.record,
   count,
   nodes: [...lastNsByNode.keys()],
 });
 
-function countKinds(records: Iterable<LoggedRecord>, focus: LogFocus): Map<string, Kind> {
-  const kinds = new Map<string, Kind>();
-  const titleOf = cachedTitles();
-  for (const record of records) {
-    const { node, timeNs, text } = record;
-    const title = titleOf(text);
-    let kind = kinds.get(title);
-    if (kind === undefined) {
-      if (kinds.size >= kindsMax) dropLeastTelling(kinds, focus);
-      kind = { count: 0, bursts: 0, burstsBefore: 0, lastNsByNode: new Map() };
-      kinds.set(title, kind);
-    }
-    const isAfterPause = Math.abs(timeNs - (kind.lastNsByNode.get(node) ?? Infinity)) > burstGapNs;
-    kind.count++;
-    kind.lastNsByNode.set(node, timeNs);
-    if (timeNs > focus.toNs) continue;
-    if (isAfterPause) kind.bursts++;
-    if (timeNs < focus.fromNs) {
-      if (isAfterPause || kind.count > routineLinesMin) kind.burstsBefore++;
-    } else if (!kind.example || nearnessOf(record, focus) > nearnessOf(kind.example, focus))
-      // A slice of a string would keep the whole chunk of the file in memory.
-      kind.example = structuredClone(record);
+function countRecord(kinds: Map<string, Kind>, titled: TitledRecord, focus: LogFocus): void {
+  const { record, title } = titled;
+  const { node, timeNs } = record;
+  let kind = kinds.get(title);
+  if (kind === undefined) {
+    if (kinds.size >= kindsMax) dropLeastTelling(kinds, focus);
+    kind = { count: 0, bursts: 0, burstsBefore: 0, lastNsByNode: new Map(), example: undefined };
+    kinds.set(title, kind);
   }
-  return kinds;
+  const isAfterPause = Math.abs(timeNs - (kind.lastNsByNode.get(node) ?? Infinity)) > burstGapNs;
+  kind.count++;
+  kind.lastNsByNode.set(node, timeNs);
+  if (timeNs > focus.toNs) return;
+  if (isAfterPause) kind.bursts++;
+  if (timeNs < focus.fromNs) {
+    if (isAfterPause || kind.count > routineLinesMin) kind.burstsBefore++;
+  } else if (!kind.example || nearnessOf(record, focus) > nearnessOf(kind.example.record, focus))
+    kind.example = titled;
 }
 
 /** Lines with random words are each a kind, and must not crowd out a later one that matters. */
 function dropLeastTelling(kinds: Map<string, Kind>, focus: LogFocus): void {
   const ranked = Array.from(kinds, ([title, kind]) => ({
     title,
-    worth: kind.example ? scoreOf(title, kind, focus) : kind.count - 1,
+    worth: kind.example ? scoreOf(kind, focus) : kind.count - 1,
   })).toSorted((a, b) => a.worth - b.worth);
   for (const { title } of ranked.slice(0, kindsMax / 2)) kinds.delete(title);
 }
@@ -157,13 +185,19 @@ type Weights = readonly (readonly [RegExp, number])[];
 const weightOf = (weights: Weights, text: string): number =>
   weights.find(([words]) => words.test(text))?.[1] ?? 0;
 
-function scoreOf(title: string, kind: Kind, focus: LogFocus): number {
-  const { example, bursts, burstsBefore, count } = kind;
+function wordWeightOf({ record, title }: TitledRecord): number {
+  const message = `${title} ${record.rest?.[0] ?? ''}`;
+  return weightOf(levels, record.text.slice(0, 160)) + weightOf(topics, message);
+}
+
+function scoreOf(kind: Kind, focus: LogFocus): number {
+  const { bursts, burstsBefore, count } = kind;
+  const example = kind.example!;
+  example.wordWeight ??= wordWeightOf(example);
+  const { record, wordWeight } = example;
   const frequency = Math.log2(Math.max(1, bursts)) + 1.5 * Math.log2(1 + burstsBefore);
-  const message = `${title} ${example!.rest?.[0] ?? ''}`;
-  const words = weightOf(levels, example!.text.slice(0, 160)) + weightOf(topics, message);
-  const score = nearnessOf(example!, focus) + words - frequency;
+  const score = nearnessOf(record, focus) + wordWeight - frequency;
   // A long sweep has many snapshots. Those of the failing node still fill any room that is left.
-  const isContext = words > 0 && count <= routineLinesMin && focus.nodes.includes(example!.node);
+  const isContext = wordWeight > 0 && count <= routineLinesMin && focus.nodes.includes(record.node);
   return isContext ? Math.max(score, 0.1 / (1 + frequency)) : score;
 }

@@ -26,6 +26,8 @@ export interface ClusterRecord {
   readonly logs: readonly LogPath[];
 }
 
+export type ClusterLogs = Pick<ClusterRecord, 'logs' | 'originNs'>;
+
 interface SeenElection {
   readonly node: string;
   readonly generation: number;
@@ -99,7 +101,7 @@ function electionsIn(folder: string, plan: Plan, originNs: number): SeenElection
 }
 
 /** File after file, with times from the run's origin. */
-export function* logRecordsIn({ logs, originNs }: ClusterRecord): Generator<LoggedRecord> {
+export function* logRecordsIn({ logs, originNs }: ClusterLogs): Generator<LoggedRecord> {
   for (const { node, path } of logs)
     yield* logRecordsOf(
       timedLinesOf(path).map(({ timeNs, end, text }) => ({

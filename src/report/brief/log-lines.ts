@@ -4,57 +4,48 @@ import { isNemesis } from '../../core/history/entry.ts';
 import { redactor } from '../../redaction/current.ts';
 import { compactRecord, type LoggedRecord } from '../../core/text/log-records.ts';
 import { grouped } from '../../core/text/numbers.ts';
-import { type RareLine, rareLines } from '../../core/text/rare-lines.ts';
+import type { RareLine } from '../../core/text/rare-lines.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
-import { type ClusterRecord, logRecordsIn } from './cluster-record.ts';
+import type { ClusterRecord } from './cluster-record.ts';
+import { briefLinesMax, type LogQuery, type ScannedLines } from './log-scan.ts';
 import type { BriefLogLine } from './model.ts';
 import { crashes, faultsBefore, faultTimeNs } from './suspect-faults.ts';
 import type { Symptom } from './symptom.ts';
 import { fields } from '../../core/data/fields.ts';
 import { evidenceOf } from '../../core/faults/evidence.ts';
 
-const linesMax = 14;
-const lastLinesMax = 2;
 /** What a node was doing when a fault hit it may matter as much as its recovery. */
 const leadNs = 0.5 * nsPerSecond;
 /** Logs are stamped at intervals, so a line may seem later than what followed it. */
 const stampDelayNs = { usual: 30 * nsPerMs, max: 250 * nsPerMs };
 
-/** The most telling first. `suspects` begin with the likeliest. */
-export function briefLogLines(
+/** `suspects` begin with the likeliest. */
+export function logQueryOf(
   symptom: Symptom,
   suspects: readonly Fault[],
   cluster: ClusterRecord,
-): BriefLogLine[] {
-  const { nodes, exit } = symptom;
+): LogQuery {
   const timesNs = [...suspects.map(faultTimeNs), symptom.fromNs].map((each) => each - leadNs);
-  const focus = {
-    nodes,
+  return {
+    nodes: symptom.nodes,
     fromNs: Math.min(...timesNs),
     causeNs: timesNs[0]!,
     toNs: endOfLines(symptom, cluster),
+    startNs: symptom.exit ? lastStartNs(symptom, cluster) + stampDelayNs.usual : undefined,
   };
-  const startNs = lastStartNs(symptom, cluster) + stampDelayNs.usual;
-  let last: LoggedRecord[] = [];
-  function* notingLast(): Generator<LoggedRecord> {
-    for (const record of logRecordsIn(cluster)) {
-      if (
-        exit &&
-        record.node === nodes[0] &&
-        startNs <= record.timeNs &&
-        record.timeNs <= focus.toNs
-      )
-        last = [...last, record].toSorted((a, b) => a.timeNs - b.timeNs).slice(-lastLinesMax);
-      yield record;
-    }
-  }
-  const rare = rareLines(notingLast(), focus, linesMax);
+}
+
+/** The most telling first. */
+export function briefLogLines(
+  { rare, last }: ScannedLines,
+  cluster: ClusterRecord,
+): BriefLogLine[] {
   return [
     ...last.map((record) => lineOf(record, 'just before its exit')),
     ...rare
       .filter((line) => !last.some(({ text }) => text === line.text))
       .map((line) => lineOf(line, frequencyOf(line, cluster))),
-  ].slice(0, linesMax);
+  ].slice(0, briefLinesMax);
 }
 
 /** A time between the last start of the symptom's node and the end of the one before it. */

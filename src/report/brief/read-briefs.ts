@@ -1,5 +1,6 @@
 /** Builds a brief for each distinct violation of a run, from the folder of its own cluster. */
 import { messageOf } from '../../core/errors.ts';
+import type { Fault } from '../../core/faults/timeline.ts';
 import { sampleFindings } from '../../core/findings/finding-title.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -12,13 +13,14 @@ import type { VerdictFile } from '../../store/verdict-file.ts';
 import { type ClusterRecord, readClusterRecord } from './cluster-record.ts';
 import { courseNotes, courseOfEvents } from './course.ts';
 import { concernedFiles } from './files.ts';
-import { briefLogLines } from './log-lines.ts';
+import { briefLogLines, logQueryOf } from './log-lines.ts';
+import { type ScannedLines, scanLogs } from './log-scan.ts';
 import { mapStrings } from './map-strings.ts';
 import type { FindingBrief } from './model.ts';
 import { withoutLocalPaths } from './portable.ts';
 import { measuredScenario, originalScenario, suggestedScenario } from './scenario.ts';
 import { suspectFaults } from './suspect-faults.ts';
-import { symptomOf } from './symptom.ts';
+import { type Symptom, symptomOf } from './symptom.ts';
 import { clusterFolder } from '../../store/clusters.ts';
 import { hasSimulatorFault, isAbout } from '../../core/findings/story-topics.ts';
 
@@ -28,7 +30,13 @@ interface Run {
   readonly verdict: VerdictFile;
 }
 
-/** Each takes a pass over the logs of its cluster. */
+interface LocatedFinding {
+  readonly finding: Finding;
+  readonly symptom: Symptom;
+  readonly suspects: readonly Fault[];
+}
+
+/** Each counts the kinds of all log lines of its cluster. */
 const briefsMax = 8;
 
 export const distinctViolations = ({ findings }: VerdictFile): Finding[] =>
@@ -51,7 +59,14 @@ export function readBriefs(run: Run): FindingBrief[] {
 function briefsOfCluster(run: Run, folder: string, findings: readonly Finding[]): FindingBrief[] {
   try {
     const cluster = readClusterRecord(folder, run.plan, findings);
-    return findings.map((finding) => briefOf(run, finding, cluster));
+    const located = findings.flatMap((finding) => locate(finding, cluster) ?? []);
+    const queries = located.map(({ symptom, suspects }) => logQueryOf(symptom, suspects, cluster));
+    const lines = scanLogs(cluster, queries);
+    return findings.map((finding) => {
+      const index = located.findIndex((each) => each.finding === finding);
+      if (index === -1) return bareBrief(run, finding);
+      return briefOf(run, located[index]!, lines[index]!, cluster);
+    });
   } catch (thrown) {
     const note = `The events before it cannot be shown: ${messageOf(thrown)}`;
     return findings.map((finding) => bareBrief(run, finding, [note]));
@@ -75,12 +90,19 @@ const bareBrief = (
   scenario: measuredScenario(folder, finding),
 });
 
-function briefOf(run: Run, finding: Finding, cluster: ClusterRecord): FindingBrief {
-  const bare = bareBrief(run, finding);
+function locate(finding: Finding, cluster: ClusterRecord): LocatedFinding | undefined {
   // A first start has a separate cluster, so no fault or log of this one concerns it.
   const symptom = finding.step?.startsWith('first-start') ? undefined : symptomOf(finding, cluster);
-  if (symptom === undefined) return bare;
-  const suspects = suspectFaults(finding, symptom, cluster);
+  return symptom && { finding, symptom, suspects: suspectFaults(finding, symptom, cluster) };
+}
+
+function briefOf(
+  run: Run,
+  { finding, symptom, suspects }: LocatedFinding,
+  lines: ScannedLines,
+  cluster: ClusterRecord,
+): FindingBrief {
+  const bare = bareBrief(run, finding);
   const isOfService = run.verdict.checks.some(({ checker }) => checker === 'actions');
   // A seed repeats a simulated run exactly, and scenarios are for clusters.
   const needsScenario = !traitsOf(run.plan.runtime).isVirtual && !isOfService;
@@ -90,7 +112,7 @@ function briefOf(run: Run, finding: Finding, cluster: ClusterRecord): FindingBri
     events: courseOfEvents(symptom, suspects, cluster),
     notes: courseNotes(finding, symptom, suspects, cluster),
     ...concernedFiles(suspects, symptom.nodes, cluster.faults),
-    logLines: briefLogLines(symptom, suspects, cluster),
+    logLines: briefLogLines(lines, cluster),
     scenario:
       bare.scenario ??
       originalScenario(run.folder, run.verdict.replay) ??
