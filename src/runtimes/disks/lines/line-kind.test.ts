@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { slugOfLine } from './line-kind.ts';
+import { lineClassifier } from './line-kind.ts';
+
+const slugOfLine = lineClassifier();
 
 test.for([
   ['saved-snapshot', '{"level":"info","ts":"10:43:39","msg":"saved snapshot","index":101}'],
@@ -38,5 +40,10 @@ test.for([
 });
 
 test('the names of nodes are values', () => {
-  expect(slugOfLine('East voted for west', new Set(['east', 'west']))).toBe('voted');
+  expect(lineClassifier(new Set(['east', 'west']))('East voted for west')).toBe('voted');
+});
+
+test('a kind does not depend on similar lines before it', () => {
+  const lines = ['peer 7dead', 'peer dead', '10:43:39 GET done', '10:430:39 GET done'];
+  expect(lines.map(lineClassifier())).toEqual(['peer', 'peer-dead', 'done', 'get-done']);
 });

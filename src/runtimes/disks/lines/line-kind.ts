@@ -8,6 +8,7 @@
  * on it. Users name kinds in options, so a change here outdates their commands. Unlike the title of
  * a crash (`messageTitle`), a kind omits the cause of an error and everything in quotes.
  */
+import { memoize } from '../../../core/data/memoize.ts';
 import { messageOfLine, splitMessage } from './log-formats.ts';
 
 const wordsMax = 6;
@@ -43,10 +44,26 @@ const beforeFreeText = setOf(`
   failed failure error exception cannot cant unable not statement execute query command request
   message body payload data got received`);
 
-/** Undefined for a line without a message. `nodeNames`, in lower case, count as values. */
-export function slugOfLine(line: string, nodeNames?: ReadonlySet<string>): string | undefined {
-  const message = messageOfLine(line);
-  if (message === undefined) return undefined;
+/** Returns undefined for a line without a message. */
+export type LineClassifier = (line: string) => string | undefined;
+
+/** `nodeNames`, in lower case, count as values. */
+export function lineClassifier(nodeNames?: ReadonlySet<string>): LineClassifier {
+  const slugOf = memoize((message) => slugOfMessage(message, nodeNames));
+  return (line) => {
+    const message = messageOfLine(line);
+    return message === undefined ? undefined : slugOf(withZeros(message));
+  };
+}
+
+/**
+ * Most messages differ from an earlier one only in numbers and hashes, which no kind contains.
+ * Short numbers keep their length, by which a time of day is recognised.
+ */
+const withZeros = (message: string): string =>
+  message.replaceAll(/[a-f]{0,8}\d[\da-f]{2,}/g, '000').replaceAll(/[1-9]/g, '0');
+
+function slugOfMessage(message: string, nodeNames?: ReadonlySet<string>): string | undefined {
   const tokens = withoutHeader(splitMessage(message.replace(pythonHeader, '')).tokens);
   const words: string[] = [];
   let isValueNext = false;

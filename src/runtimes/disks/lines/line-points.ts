@@ -12,6 +12,7 @@ import type { CrashTrap } from '../served/crash-trap.ts';
 import type { FuseRequest } from '../served/fuse/protocol.ts';
 import { mount, type Mount } from '../served/mount.ts';
 import { followLog } from './followed-log.ts';
+import { lineClassifier, type LineClassifier } from './line-kind.ts';
 import { LineReader, type ClassifiedLine } from './line-reader.ts';
 import { hasLogHeader } from './log-formats.ts';
 import { serveOutputFiles } from './output-files.ts';
@@ -53,7 +54,7 @@ export class LinePoints {
   /** By the name of an output, or the inode of a file on the disk. */
   readonly #readers = new Map<string | number, LineReader>();
   /** Undefined in a run without points. */
-  #nodeNames: ReadonlySet<string> | undefined;
+  #kindOf: LineClassifier | undefined;
   #mount: Mount | undefined;
   #outputWrites = 0;
   #isFollowing = false;
@@ -72,7 +73,7 @@ export class LinePoints {
   async watch({ logFolder, mountPoint, nodeNames }: LineSources): Promise<boolean> {
     // A kill may have cut off the last line.
     this.#readers.clear();
-    this.#nodeNames = new Set(nodeNames.map((name) => name.toLowerCase()));
+    this.#kindOf ??= lineClassifier(new Set(nodeNames.map((name) => name.toLowerCase())));
     if (this.#isFollowing) return false;
     if (mountPoint === undefined) this.#follow(logFolder, 'container');
     else if (isVerbose(this.#outputWrites, process.uptime())) this.#follow(logFolder, 'verbose');
@@ -97,7 +98,7 @@ export class LinePoints {
 
   /** The lines that a request to the disk adds to a text log in the data folder. */
   linesIn({ inode, body }: FuseRequest, call: DiskCall | undefined): readonly ClassifiedLine[] {
-    if (this.#nodeNames === undefined || call?.call !== 'write') return [];
+    if (this.#kindOf === undefined || call?.call !== 'write') return [];
     const bytes = body.subarray(40);
     if (!logName.test(call.files) || bytes.includes(0)) return [];
     return this.#read(inode, bytes, hasLogHeader);
@@ -131,7 +132,7 @@ export class LinePoints {
     bytes: Buffer,
     accepts?: (line: string) => boolean,
   ): ClassifiedLine[] {
-    const reader = this.#readers.get(log) ?? new LineReader(this.#nodeNames, accepts);
+    const reader = this.#readers.get(log) ?? new LineReader(this.#kindOf, accepts);
     // The least recently used reader comes first.
     this.#readers.delete(log);
     this.#readers.set(log, reader);
@@ -143,7 +144,8 @@ export class LinePoints {
     const call = { call: 'line', files: line.kind } as const;
     const first = this.#examples.get(line.kind);
     if (first === undefined && !this.#admit(line.kind)) return call;
-    this.#examples.set(line.kind, { ...(first ?? line), late });
+    if (first === undefined || first.late !== late)
+      this.#examples.set(line.kind, { ...(first ?? line), late });
     this.#record.count(call);
     return call;
   }

@@ -1,5 +1,5 @@
 /** Splits the writes to one log into lines, and gives each its kind. */
-import { slugOfLine } from './line-kind.ts';
+import { lineClassifier, type LineClassifier } from './line-kind.ts';
 import { hasLogHeader, splitMessage } from './log-formats.ts';
 
 export interface ClassifiedLine {
@@ -13,14 +13,14 @@ const lineBytesMax = 2000;
 const lineFeed = 10;
 
 export class LineReader {
-  readonly #nodeNames: ReadonlySet<string> | undefined;
+  readonly #kindOf: LineClassifier;
   readonly #accepts: ((line: string) => boolean) | undefined;
   /** The start of the current line. Some programs write a line in several pieces. */
   readonly #line = Buffer.alloc(lineBytesMax);
   #length = 0;
 
-  constructor(nodeNames?: ReadonlySet<string>, accepts?: (line: string) => boolean) {
-    this.#nodeNames = nodeNames;
+  constructor(kindOf: LineClassifier = lineClassifier(), accepts?: (line: string) => boolean) {
+    this.#kindOf = kindOf;
     this.#accepts = accepts;
   }
 
@@ -31,9 +31,9 @@ export class LineReader {
     let messageStart = '';
     for (const text of this.#split(bytes)) {
       if (this.#accepts?.(text) === false) continue;
-      if (!hasLogHeader(text) && splitMessage(messageStart).isOpen) continue;
+      if (messageStart !== '' && !hasLogHeader(text) && splitMessage(messageStart).isOpen) continue;
       messageStart = text.endsWith('…') ? '' : text;
-      const kind = slugOfLine(text, this.#nodeNames);
+      const kind = this.#kindOf(text);
       if (kind !== undefined) lines.push({ kind, text });
     }
     return lines;

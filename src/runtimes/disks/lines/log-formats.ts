@@ -3,9 +3,10 @@ import { stripVTControlCharacters } from 'node:util';
 
 /** A line may have been truncated, so the closing quote is optional and JSON is not parsed. */
 const quotedText = String.raw`"((?:\\.|[^"\\])*)`;
-const jsonMessages = ['msg|message', 'event|m|mt'].map(
-  (names) => new RegExp(String.raw`"[@_]?(?:${names})_?"\s*:\s*${quotedText}`, 'i'),
-);
+const jsonField = (names: string): RegExp =>
+  new RegExp(String.raw`"[@_]?(?:${names})_?"\s*:\s*${quotedText}`, 'i');
+const jsonMessage = jsonField('msg|message');
+const jsonEvent = jsonField('event|m|mt');
 const logfmtStart = /^[\w.]+=/;
 const logfmtMessage = new RegExp(String.raw`(?:^| )(?:msg|message|event)=(?:${quotedText}|(\S+))`);
 /** `I1231 10:43:47.455 7 db.go:12] "Compacted" level=1`, of Kubernetes' variant of glog. */
@@ -33,7 +34,7 @@ export function messageOfLine(coloured: string): string | undefined {
   const line = stripVTControlCharacters(coloured);
   if (continuation.test(line)) return undefined;
   if (/^\{\s*"/.test(line)) {
-    const message = jsonMessages.map((field) => field.exec(line)?.[1]).find(Boolean);
+    const message = jsonMessage.exec(line)?.[1] || jsonEvent.exec(line)?.[1];
     return message && unescaped(message);
   }
   if (/^\s/.test(line) && !hasLogHeader(line) && !/^ +[A-Z]{4,5} /.test(line)) return undefined;
