@@ -18,34 +18,33 @@ const onlyLostMax = 16;
 /** The harshest first, and `all-kept` last. */
 export function crashStatesOf(journal: MetadataJournal, paths: TreePaths): CrashState[] {
   const files = paths.dirtyFiles();
+  if (files.length === 0 && journal.entries.length === 0) return [{ name: allKept, signature: '' }];
   const patterns = distinct(files.map(({ pattern }) => pattern)).slice(0, onlyLostMax);
   const labels = journal.entries.flatMap((entry) => {
     const label = labelOf(entry, paths);
     return label === undefined ? [] : [{ entry, label }];
   });
-  const stateNamed = (name: string): { state: CrashState; effect: string } => {
+  const byEffect = new Map<string, CrashState>();
+  const addIfDistinct = (name: string): void => {
     const recipe = recipeNamed(name);
     const undone = new Set(recipe.undone?.(journal));
     const { outcomes } = outcomesOf(recipe, files, Infinity, journal.writeOrder);
-    const names = labels.map(
-      ({ entry, label }) => `${label} ${undone.has(entry) ? 'lost' : 'kept'}`,
-    );
+    const fates = labels.map(({ entry }) => (undone.has(entry) ? 'lost' : 'kept'));
+    const effect = [...fates, ...outcomes.map(effectOf)].join(';');
+    if (byEffect.has(effect)) return;
+    const names = labels.map(({ label }, i) => `${label} ${fates[i]!}`);
     const data = files.map((file, i) => `${changeOf(file)}:${file.pattern} ${outcomes[i]!.name}`);
-    return {
-      state: { name, signature: distinct([...names, ...data]).join(', ') },
-      effect: [...names, ...outcomes.map(effectOf)].join(';'),
-    };
+    byEffect.set(effect, { name, signature: distinct([...names, ...data]).join(', ') });
   };
-  const unharmed = stateNamed(allKept);
-  const byEffect = new Map<string, CrashState>();
   const names = [
+    allKept,
     ...linuxStates.filter((name) => journal.writeOrder === 'any-order' || !isOutOfOrder(name)),
     ...patterns.map((pattern) => `${onlyLostPrefix}${pattern}`),
     ...(journal.guarantees === 'posix' ? posixStates : []),
   ];
-  for (const { state, effect } of names.map(stateNamed))
-    if (effect !== unharmed.effect && !byEffect.has(effect)) byEffect.set(effect, state);
-  return [...byEffect.values(), unharmed.state];
+  for (const name of names) addIfDistinct(name);
+  const [unharmed, ...harmed] = byEffect.values();
+  return [...harmed, unharmed!];
 }
 
 const distinct = (strings: readonly string[]): string[] => [...new Set(strings)].toSorted();
