@@ -5,8 +5,9 @@
  * program is known by the addresses of its code and stack, which `exec` changes, and which threads
  * and forked workers inherit.
  */
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync, readlinkSync } from 'node:fs';
 import { readTcpListeners, tcpTablesOf } from '../../tcp-table.ts';
+import { readThreadFile } from './calls/thread-files.ts';
 
 export interface CallingProgram {
   readonly image: string;
@@ -29,7 +30,7 @@ export class CallingPrograms {
       mountNamespace: ifVisible(() => readlinkSync(`/proc/${thread}/ns/mnt`)),
       pids: new Set<number>(),
     };
-    const pid = /^Tgid:\s*(\d+)/m.exec(procFile(thread, 'status'))?.[1];
+    const pid = /^Tgid:\s*(\d+)/m.exec(readThreadFile(thread, 'status'))?.[1];
     if (pid !== undefined) program.pids.add(Number(pid));
     this.#byImage.set(image, program);
     this.#byThread.set(thread, program);
@@ -46,9 +47,9 @@ export class CallingPrograms {
 
 /** Fields 26 to 28 of proc_pid_stat(5). Field 2 is a name in parentheses, which may have spaces. */
 function imageOf(thread: number): string {
-  const stat = procFile(thread, 'stat');
-  const fromThird = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return fromThird.slice(23, 26).join();
+  const stat = readThreadFile(thread, 'stat');
+  const fromThird = stat.slice(stat.lastIndexOf(')') + 2).split(' ', 26);
+  return fromThird.slice(23).join();
 }
 
 function listens(pid: number): boolean {
@@ -59,9 +60,6 @@ function listens(pid: number): boolean {
   );
   return readTcpListeners(tcpTablesOf(pid)).some(({ inode }) => open.has(`socket:[${inode}]`));
 }
-
-const procFile = (thread: number, name: string): string =>
-  ifVisible(() => readFileSync(`/proc/${thread}/${name}`, 'utf8')) ?? '';
 
 /** A process may end at any time, or belong to another user. */
 function ifVisible<T>(read: () => T): T | undefined {

@@ -1,6 +1,7 @@
 /** Reads from /proc who has made a request to a served disk, and with which system call. */
-import { readFileSync, readlinkSync } from 'node:fs';
+import { readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
+import { readThreadFile } from './thread-files.ts';
 
 /** Shells, the tools of start scripts, and the programs that start containers. */
 const usualTools: ReadonlySet<string> = new Set(
@@ -39,7 +40,7 @@ export class Launchers {
     const program = programOf(pid);
     if (isStarting && program !== '' && this.#servers.size > 0) return !this.#servers.has(program);
     // runc calls itself `runc:[2:INIT]`, and a shell takes the name of its script.
-    const name = orEmpty(() => readFileSync(`/proc/${pid}/comm`, 'utf8'));
+    const name = readThreadFile(pid, 'comm');
     return name.startsWith('runc:') || usualTools.has(program || name.trim());
   }
 }
@@ -51,7 +52,7 @@ const programOf = (pid: number): string =>
 export function mayBeInStat(pid: number): boolean {
   if (statCalls === undefined) return true;
   for (let attempt = 0; attempt < asleep.attemptsMax; attempt++) {
-    const call = orEmpty(() => readFileSync(`/proc/${pid}/syscall`, 'utf8'));
+    const call = readThreadFile(pid, 'syscall');
     if (!call.startsWith('running'))
       return call === '' || statCalls.includes(Number.parseInt(call, 10));
     Atomics.wait(neverSignalled, 0, 0, asleep.pauseMs);
