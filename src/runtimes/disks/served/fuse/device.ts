@@ -1,6 +1,6 @@
 /** Reads requests from `/dev/fuse`, and writes replies to it. */
-import { read, writevSync } from 'node:fs';
-import { encodeReplyHeader, type ErrorName } from './protocol.ts';
+import { read, writeSync } from 'node:fs';
+import { encodeReply, type ErrorName } from './protocol.ts';
 
 /** How soon to read again after EPERM, with which reads fail until the file system is mounted. */
 const mountPollMs = 1;
@@ -23,7 +23,7 @@ export function nextRequest(device: number, buffer: Buffer): Promise<number | 'u
 
 export function writeReply(device: number, id: bigint, body: Uint8Array, error?: ErrorName): void {
   try {
-    writevSync(device, [encodeReplyHeader(id, body.length, error), body]);
+    writeSync(device, encodeReply(id, body, error));
   } catch (thrown) {
     // The request was cancelled, or the file system is being unmounted.
     if (

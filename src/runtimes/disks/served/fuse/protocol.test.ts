@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { newFile } from '../../model/inodes.ts';
 import { attributesReply, decodeChanges, entryReply } from './attributes.ts';
-import { decodeRequest, encodeReplyHeader } from './protocol.ts';
+import { decodeRequest, encodeReply } from './protocol.ts';
 
 const bytes = (...parts: readonly string[]): Buffer =>
   Buffer.from(parts.join('').replaceAll(' ', ''), 'hex');
@@ -29,8 +29,13 @@ describe('a request', () => {
 });
 
 test('a reply begins with its length, an error and the id of its request', () => {
-  expect(encodeReplyHeader(7n, 8)).toEqual(bytes('18000000 00000000 0700000000000000'));
-  expect(encodeReplyHeader(7n, 0, 'ENOENT')).toEqual(bytes('10000000 feffffff 0700000000000000'));
+  expect(encodeReply(7n, bytes('abcd'))).toEqual(bytes('12000000 00000000 0700000000000000 abcd'));
+  expect(encodeReply(7n, bytes(), 'ENOENT')).toEqual(bytes('10000000 feffffff 0700000000000000'));
+});
+
+test('the reply to the largest read is complete', () => {
+  const body = Buffer.alloc(2 ** 20, 'x');
+  expect(encodeReply(7n, body).subarray(16).equals(body)).toBe(true);
 });
 
 describe('attributes', () => {

@@ -78,13 +78,19 @@ export function decodeRequest(bytes: Buffer): FuseRequest {
 export const isMappedWrite = ({ operation, body }: FuseRequest): boolean =>
   operation === 'write' && (body.readUInt32LE(20) & 1) !== 0;
 
-/** `error` is a name such as `ENOENT`. */
-export function encodeReplyHeader(id: bigint, bodyBytes: number, error?: ErrorName): Buffer {
-  const header = Buffer.alloc(replyHeaderBytes);
-  header.writeUInt32LE(replyHeaderBytes + bodyBytes, 0);
-  header.writeInt32LE(error === undefined ? 0 : -constants.errno[error], 4);
-  header.writeBigUInt64LE(id, 8);
-  return header;
+/** Node.js allocates native memory for each new buffer that a system call gets. */
+const sharedReply = Buffer.allocUnsafeSlow(replyHeaderBytes + 128 * 1024);
+
+/** `error` is a name such as `ENOENT`. The result is only valid until the next call. */
+export function encodeReply(id: bigint, body: Uint8Array, error?: ErrorName): Buffer {
+  const length = replyHeaderBytes + body.length;
+  const reply =
+    length <= sharedReply.length ? sharedReply.subarray(0, length) : Buffer.allocUnsafe(length);
+  reply.writeUInt32LE(length, 0);
+  reply.writeInt32LE(error === undefined ? 0 : -constants.errno[error], 4);
+  reply.writeBigUInt64LE(id, 8);
+  reply.set(body, replyHeaderBytes);
+  return reply;
 }
 
 /**
@@ -115,7 +121,7 @@ export class OperationError extends Error {
 
 /** Sizes, positions and inode numbers are far below 2 ** 53. */
 export const uint64 = (bytes: Buffer, offset: number): number =>
-  Number(bytes.readBigUInt64LE(offset));
+  bytes.readUInt32LE(offset) + bytes.readUInt32LE(offset + 4) * 2 ** 32;
 
 export const writeUint64 = (bytes: Buffer, value: number, offset: number): void =>
   void bytes.writeBigUInt64LE(BigInt(value), offset);
