@@ -6,6 +6,7 @@ import type { DiskModel } from '../../../core/faults/disk-model.ts';
 import { joinUserNamespace, userNamespaceFlags } from '../../../core/host/privileges.ts';
 import { environmentError } from '../../../core/errors.ts';
 import { connectChild, type Remote } from '../../../core/host/rpc.ts';
+import { nodeFlags } from '../../node-flags.ts';
 import { unmountedStatus } from './mount.ts';
 import type { ServedDisk } from './served-disk.ts';
 
@@ -21,6 +22,16 @@ export interface DiskProcess {
 }
 
 /**
+ * The heap is too small to gain from the collector's threads. V8 would also derive so low a limit
+ * from it that the short-lived copies of overwritten pages cause a full collection every second.
+ */
+const heapFlags: readonly string[] = [
+  ...nodeFlags,
+  '--single-threaded-gc',
+  '--initial-old-space-size=32',
+];
+
+/**
  * Starts a process that leads its own group and ends with this one. It mounts nothing yet.
  * `networkPrefix` is a command prefix that enters a namespace of the run's network.
  */
@@ -32,7 +43,8 @@ export function startDiskProcess(
 ): DiskProcess {
   const main = fileURLToPath(new URL(`./disk-main${extname(import.meta.url)}`, import.meta.url));
   const namespaces = ['--mount', ...userNamespaceFlags];
-  const [file, ...args] = [...networkPrefix, 'unshare', ...namespaces, process.execPath, main];
+  const command = [process.execPath, ...heapFlags, main] as const;
+  const [file, ...args] = [...networkPrefix, 'unshare', ...namespaces, ...command] as const;
   const child = spawn(file, [...args, folder, seed, model], {
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     detached: true,
