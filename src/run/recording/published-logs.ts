@@ -3,7 +3,7 @@
  * Events, points and checkers read the originals. Those are redacted once the run has been judged,
  * when all its secrets are known, and then replace the copies.
  */
-import { appendFileSync, closeSync, copyFileSync, globSync, openSync, readSync } from 'node:fs';
+import { appendFileSync, closeSync, copyFileSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { placeholder } from '../../core/text/secret-placeholder.ts';
 import { redactor } from '../../redaction/current.ts';
@@ -66,7 +66,7 @@ class PublishedLogs implements Disposable {
 
   /** Call it only when the originals are redacted. */
   publish(): void {
-    this.#eachFile('*.{log,times}', (name) =>
+    this.#eachFile(/\.(?:log|times)$/, (name) =>
       copyFileSync(join(this.#raw, name), join(this.#folder, name)),
     );
     this[Symbol.dispose]();
@@ -78,15 +78,18 @@ class PublishedLogs implements Disposable {
   }
 
   #copyNewLines(): void {
-    this.#eachFile('*.log', (name) => {
+    this.#eachFile(/\.log$/, (name) => {
+      const isNew = !this.#progress.has(name);
       const progress = this.#progress.get(name) ?? { offset: 0, context: [], isInLongLine: false };
       this.#progress.set(name, progress);
       const lines = this.#readLines(name, progress).map((line) =>
         redactor().replaceKnown(line, () => placeholder(0)),
       );
-      const block = lines.length === 0 ? [] : [...progress.context, ...lines];
+      // An empty log gets its copy too.
+      if (lines.length === 0 && !isNew) return;
+      const block = [...progress.context, ...lines];
       const redacted = [...redactLines(block, this.#redactor)].slice(progress.context.length);
-      if (block.length > 0) progress.context = block.slice(-contextLines);
+      progress.context = block.slice(-contextLines);
       appendFileSync(join(this.#folder, name), redacted.map((line) => `${line}\n`).join(''));
     });
   }
@@ -104,12 +107,25 @@ class PublishedLogs implements Disposable {
     return lines;
   }
 
-  #eachFile(pattern: string, copy: (name: string) => void): void {
-    for (const name of globSync(`{nodes,clients}/*/${pattern}`, { cwd: this.#raw }))
+  #eachFile(ending: RegExp, copy: (name: string) => void): void {
+    for (const name of this.#files().filter((each) => ending.test(each)))
       try {
         copy(name);
       } catch {
         // The run itself reports a folder that is full or gone.
       }
+  }
+
+  /** A glob would compile its pattern at every poll, which costs more than the copying. */
+  #files(): string[] {
+    const children = (folder: string): string[] => {
+      try {
+        return readdirSync(join(this.#raw, folder)).map((name) => join(folder, name));
+      } catch {
+        // Most runs have no client programs, and no node has a folder before its start.
+        return [];
+      }
+    };
+    return ['nodes', 'clients'].flatMap(children).flatMap(children);
   }
 }
