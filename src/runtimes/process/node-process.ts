@@ -4,7 +4,7 @@
  * one of dsp's own nodes then exits by itself.
  */
 import { type ChildProcess, spawnSync } from 'node:child_process';
-import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { environmentError, messageOf } from '../../core/errors.ts';
@@ -44,7 +44,7 @@ export interface NodeCommand {
   readonly folder: string;
   /** If set, the caller reads its standard output, which is then not written to a file. */
   readonly hasStdoutPipe?: true;
-  /** An unused path. With it, standard input is a FIFO that stays open and empty. */
+  /** A temporary path. With it, standard input is a FIFO that stays open and empty. */
   readonly stdinFifo?: string;
   /**
    * For a server: whether faults also hit the daemons that it starts, as in a container. In the
@@ -156,18 +156,16 @@ function spawnNode(
 }
 
 /**
- * Creates and opens an unlinked FIFO for a server's standard input, or returns undefined where that
- * is not possible.
+ * Opens the FIFO for a server's standard input, which its first start creates. Returns undefined
+ * where that is not possible.
  *
  * An ordinary pipe does not work, because Node.js implements pipes as sockets. With a socket as
  * standard input, uWSGI accepts connections on it, and `bash -c` assumes a remote login and reads
  * ~/.bashrc. /dev/null would stop the servers that exit at the end of their input.
  */
 function openFifo(path: string): number | undefined {
-  if (spawnSync('mkfifo', ['-m', '600', path], { stdio: 'ignore' }).status !== 0) return undefined;
-  const descriptor = openSync(path, 'r+');
-  rmSync(path);
-  return descriptor;
+  if (!existsSync(path)) spawnSync('mkfifo', ['-m', '600', path], { stdio: 'ignore' });
+  return existsSync(path) ? openSync(path, 'r+') : undefined;
 }
 
 const nodeStates: Readonly<Record<GroupState, NodeState>> = {
