@@ -10,15 +10,16 @@ import { redactServerCommand } from '../redaction/server-command.ts';
 import { redactor } from '../redaction/current.ts';
 import type { ClusterSpec, Version } from '../core/seams/runtime.ts';
 import { appendLaunch, readLaunches } from '../store/launches.ts';
-import type { LaunchSpec } from './launch-spec.ts';
+import type { LaunchSpec, NodePlacement } from './launch-spec.ts';
 
 interface Start extends LaunchSpec {
   readonly version: Version | undefined;
   /** Only for a container. */
   readonly image?: string;
   readonly imageId?: string;
+  readonly dataFolder?: string;
   /** Only for a process, whose folders differ from run to run. */
-  readonly folders?: { readonly dataFolder: string; readonly temporaryFolder: string };
+  readonly folders?: Pick<NodePlacement, 'dataFolder' | 'temporaryFolder' | 'listenHost'>;
 }
 
 /** Only the first start of each version is recorded. */
@@ -46,9 +47,21 @@ export function recordLaunch(spec: ClusterSpec, node: NodeId, start: Start): voi
     command: redactServerCommand(command.map(withoutFolders)),
     environment: Object.fromEntries(
       Object.entries(environment).map(([name, value]) =>
-        shownVariable(name, withoutFolders(value)),
+        shownVariable(name, value === folders?.listenHost ? '$HOST' : withoutFolders(value)),
       ),
     ),
+    listenHost: folders?.listenHost,
+    workingFolder: folders && resolve(role.workingFolder ?? '.'),
+    temporaryFiles:
+      start.temporaryFiles &&
+      Object.fromEntries(
+        Object.entries(start.temporaryFiles).map(([name, text]) => [
+          name,
+          redactor().text(withoutFolders(text)),
+        ]),
+      ),
+    dataFolder: start.dataFolder,
+    replacesEntrypoint: image === undefined ? undefined : start.command !== undefined,
     host: `${type()} ${release()} ${machine()}`,
   });
 }
@@ -57,7 +70,7 @@ export function recordLaunch(spec: ClusterSpec, node: NodeId, start: Start): voi
 function shownVariable(name: string, value: string): [string, string] {
   const { names } = redactor();
   const isSecret = names.isSecretVariable(name) || names.secrecyOf(name) !== undefined;
-  const isSetting = /^(\d{1,5}|true|false|yes|no|on|off|\$DATA)$/i.test(value);
+  const isSetting = /^(\d{1,5}|true|false|yes|no|on|off|\$DATA|\$TMPDIR|\$HOST|)$/i.test(value);
   return [name, isSetting && !isSecret ? value : '…'];
 }
 

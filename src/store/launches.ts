@@ -20,6 +20,13 @@ const launchSchema = object({
   /** Redacted, with `$DATA` and `$TMPDIR` for the node's folders. */
   command: stringList,
   environment: stringsByName,
+  /** For a process: its `listenHost`, where it ran, and its files in `$TMPDIR`. */
+  listenHost: text.optional(),
+  workingFolder: text.optional(),
+  temporaryFiles: stringsByName.optional(),
+  /** For a container: where it has its disk, and whether `command` begins with the program. */
+  dataFolder: text.optional(),
+  replacesEntrypoint: flag.optional(),
   /** The operating system of dsp's host. */
   host: text,
 });

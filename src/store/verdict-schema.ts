@@ -58,7 +58,10 @@ const changedRange = object({
   ageMs: amount.exactOptional(),
 });
 const keptDisk = z.union(
-  [object({ folder: text, leftOut: stringList.exactOptional() }), object({ why: text })],
+  [
+    object({ folder: text, leftOut: stringList.exactOptional(), hasScript: flag.exactOptional() }),
+    object({ why: text }),
+  ],
   'a folder, or why there is none',
 );
 const affectedDisk = object({

@@ -58,9 +58,12 @@ export interface ChangedRange {
   readonly ageMs?: number;
 }
 
-/** `folder` is relative to the run's. `leftOut` are the files that may hold a secret. */
+/**
+ * `folder` is relative to the run's. `leftOut` are the files that may hold a secret. With
+ * `hasScript`, the file `FOLDER.sh` starts the server on it.
+ */
 export type KeptDisk =
-  | { readonly folder: string; readonly leftOut?: readonly string[] }
+  | { readonly folder: string; readonly leftOut?: readonly string[]; readonly hasScript?: boolean }
   | { readonly why: string };
 
 /** One fault in words. */

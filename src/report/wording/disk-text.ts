@@ -123,6 +123,9 @@ function keptNotes(disks: readonly AffectedDisk[], runFolder: string | undefined
     if (paths === undefined || paths.length <= leftOutMax) return paths?.join(', ');
     return `${paths.slice(0, leftOutMax).join(', ')} and ${paths.length - leftOutMax} more`;
   });
+  const scripts = byNodes(disks, ({ kept }) =>
+    kept && 'folder' in kept && kept.hasScript ? `${kept.folder}.sh` : undefined,
+  );
   const refusals = byNodes(disks, ({ kept }) => (kept && 'why' in kept ? kept.why : undefined));
   const pathOf = (parent: string): string =>
     runFolder === undefined ? `${parent} in the run's folder` : `${runFolder}/${parent}`;
@@ -130,6 +133,9 @@ function keptNotes(disks: readonly AffectedDisk[], runFolder: string | undefined
     ...parents.map(
       ([names, parent]) => `Disk of ${names} before the next start: ${pathOf(parent)}`,
     ),
+    ...scripts
+      .slice(0, 1)
+      .map(([name, script]) => `To start ${name} on it without dsp: sh ${pathOf(script)}`),
     ...leftOut.map(
       ([names, paths]) => `Left out of ${names} as possibly secret (--keep keeps all): ${paths}.`,
     ),

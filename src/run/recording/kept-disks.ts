@@ -2,7 +2,7 @@
  * Keeps the disks that the violations of a run refer to, as their faults left them. Served disks
  * save their images in a temporary folder, so a run without a violation leaves nothing.
  */
-import { rmSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../core/errors.ts';
 import type { AffectedDisk, DiskFault, KeptDisk } from '../../core/findings/disk-evidence.ts';
@@ -16,9 +16,11 @@ import {
   restoreImage,
 } from '../../runtimes/disks/served/restore-image.ts';
 import { reapedFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
+import { readLaunches } from '../../store/launches.ts';
 import { readHistory } from '../../store/read-history.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
+import { startScript } from './start-script.ts';
 
 const keptBytesMax = 400_000_000;
 
@@ -88,12 +90,19 @@ export class DiskKeeper implements Disposable {
         return { why: `a run keeps at most ${keptBytesMax / 1e6} MB of data` };
       this.#keptBytes += image.dataBytes;
       const leftOut = restoreImage(image, path, this.#keepsSecrets ? undefined : hasSecret);
-      if (leftOut.length === 0) return { folder };
-      return { folder, leftOut: leftOut.map((name) => redactor().text(name)) };
+      const kept = { folder, hasScript: this.#writeScript(node, path) };
+      if (leftOut.length === 0) return kept;
+      return { ...kept, leftOut: leftOut.map((name) => redactor().text(name)) };
     } catch (error) {
       rmSync(path, { recursive: true, force: true });
       return { why: redactor().text(`it could not be written: ${messageOf(error)}`) };
     }
+  }
+
+  #writeScript(node: string, path: string): boolean {
+    const [launch] = readLaunches(this.#runFolder, node);
+    if (launch) writeFileSync(`${path}.sh`, startScript(node, launch));
+    return launch !== undefined;
   }
 
   [Symbol.dispose](): void {

@@ -310,6 +310,7 @@ function serverContainer(
     version,
     image,
     imageId: imageAt(run, node).id,
+    dataFolder,
   });
   const { command: commandArguments, copies = {}, volumes = {}, ...settings } = container;
   // Drops the Compose file's mounts whose target the configuration uses for the data folder or a
