@@ -54,6 +54,8 @@ const endToEnd = {
     DSP_TEST_SIZE: process.env['DSP_TEST_SIZE'] ?? '1',
     DSP_SHRINK: 'false',
     DSP_QUIET_SECONDS: '0.2',
+    // A core that is idle for a moment would divide a sweep.
+    DSP_JOBS_MAX: '1',
   },
   testTimeout: 240_000,
   hookTimeout: 240_000,

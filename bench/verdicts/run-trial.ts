@@ -88,8 +88,11 @@ async function prepare(
 }
 
 /** Variables such as `DSP_QUIET_SECONDS` act as flags, and would change the pair's command. */
-export const withoutDspSettings = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
-  Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('DSP_')));
+export const withoutDspSettings = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => ({
+  ...Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('DSP_'))),
+  // The board's own jobs use the cores.
+  DSP_JOBS_MAX: '1',
+});
 
 function readVerdict(folder: string): VerdictFile | undefined {
   const path = join(folder, 'latest/verdict.json');

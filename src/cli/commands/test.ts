@@ -135,8 +135,9 @@ export async function runTest(typed: TestFlags): Promise<number> {
   const plans = plansOf({ ...config, option }, definitions, given, {
     addsWorkloads: typedSettings(flags).workload === undefined,
   });
-  const { divisionOf, stepLinesOf } = await import('../shards/division.ts');
-  const division = divisionOf(flags, plans.first, { ...config, definitions });
+  const { defaultDivisionOf, divisionOf, stepLinesOf } = await import('../shards/division.ts');
+  const settings = { ...config, definitions };
+  const division = divisionOf(flags, plans.first, settings);
   if (demoWarning) printMessage(`warning: ${demoWarning}`);
   if (!flags.quiet)
     printMessage([...systemNotes([config], definitions), ...assumptionNotes(plans.first)]);
@@ -161,14 +162,14 @@ export async function runTest(typed: TestFlags): Promise<number> {
   const { runAll } = await import('../run-all.ts');
   const { runShards } = await import('../shards/run-shards.ts');
   const { json, quiet, verbose } = flags;
+  const jobs = division ?? (await defaultDivisionOf(flags, plans.first, settings));
   return runAll(plans, {
-    ...config,
-    definitions,
+    ...settings,
     json,
     quiet,
     verbose,
     checkDeterminism,
     policy,
-    execute: division && ((plan, options) => runShards(plan, options, division)),
+    execute: jobs && ((plan, options) => runShards(plan, options, jobs)),
   });
 }

@@ -12,6 +12,7 @@ import { coordinatorLimits, takeQueueSettings } from '../campaign/queue-settings
 import { wholeNumberFlag } from '../numbers.ts';
 import type { OneRunOptions } from '../one-run.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
+import { defaultJobs } from './default-jobs.ts';
 
 export interface Division {
   readonly parts: number;
@@ -19,6 +20,8 @@ export interface Division {
   readonly name: string;
   readonly isLocal: boolean;
   readonly source: ShardSource;
+  /** No flag has asked for it, so one cluster takes over if several cannot share the host. */
+  readonly isDefault?: true;
 }
 
 type DivisionOptions = Pick<OneRunOptions, 'definitions' | 'keep' | 'stopOnViolation'>;
@@ -43,6 +46,28 @@ export function divisionOf(
   return division;
 }
 
+/** For a run that no flag divides. `DSP_JOBS_MAX` limits the number of jobs. */
+export async function defaultDivisionOf(
+  flags: ParsedFlags,
+  plan: Plan,
+  options: DivisionOptions,
+): Promise<Division | undefined> {
+  // The kept disks of further clusters would not be where scripts look for them.
+  if (modeNameOf(plan) !== 'sweep' || flags['jobs'] !== undefined || options.keep) return undefined;
+  const limit = wholeNumberFlag(
+    'DSP_JOBS_MAX',
+    process.env['DSP_JOBS_MAX'] || String(partsMax),
+    1,
+    partsMax,
+    1,
+  );
+  if (limit === 1) return undefined;
+  const division = localJobs(
+    Math.min(limit, await defaultJobs(plan, resolvePlan(plan, options.definitions))),
+  );
+  return division && { ...division, isDefault: true };
+}
+
 /** Lists the steps of each shard, or else those of the plan. Empty unless it is a sweep. */
 export function stepLinesOf(
   plan: Plan,
@@ -59,7 +84,10 @@ function amongJobs(flags: ParsedFlags): Division | undefined {
   const stray = Object.keys(coordinatorFlags).find((name) => flags[name] !== undefined);
   if (stray !== undefined) throw usageError(`--${stray} needs --shards`, 'for example --shards 8');
   const text = (flags['jobs'] as string | undefined) ?? '1';
-  const parts = wholeNumberFlag('--jobs', text, 1, partsMax, 4);
+  return localJobs(wholeNumberFlag('--jobs', text, 1, partsMax, 4));
+}
+
+function localJobs(parts: number): Division | undefined {
   if (parts === 1) return undefined;
   return { parts, name: `${parts} jobs`, isLocal: true, source: localShards };
 }

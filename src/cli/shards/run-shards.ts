@@ -4,18 +4,20 @@ import { availableParallelism } from 'node:os';
 import type { FailureKind } from '../../campaign/fingerprint.ts';
 import { isKnownUnder } from '../../campaign/policy.ts';
 import { type ShardFolders, shardLabel, splitPlan } from '../../campaign/shards/shard-source.ts';
-import { environmentError } from '../../core/errors.ts';
+import { DspError, environmentError, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { mergeRuns } from '../../run/clusters/merge-runs.ts';
 import { resolvePlan } from '../../run/plan/plan.ts';
 import { beginRedaction } from '../../run/recording/redaction.ts';
 import { copyScenario } from '../../run/recording/scenario-copy.ts';
+import { readVerdict } from '../../store/read-run.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import {
   firstSignalMessage,
   type OneRun,
   type OneRunOptions,
+  runWithProgress,
   secondSignalMessage,
 } from '../one-run.ts';
 import { printMessage } from '../output.ts';
@@ -32,6 +34,18 @@ export async function runShards(
   options: OneRunOptions,
   division: Division,
 ): Promise<OneRun> {
+  const outcome = await runDivided(plan, options, division).catch((error: unknown) => {
+    if (division.isDefault && error instanceof DspError && error.code === 'usage') return error;
+    throw error;
+  });
+  if (!(outcome instanceof DspError)) return outcome;
+  printMessage(
+    `note: starting again with one cluster: ${outcome.message.replace(/^--jobs: /, '')}`,
+  );
+  return runWithProgress(plan, options);
+}
+
+async function runDivided(plan: Plan, options: OneRunOptions, division: Division): Promise<OneRun> {
   const { outFolder, policy } = options;
   const sharesHost = division.isLocal && !traitsOf(plan.runtime).isVirtual;
   if (sharesHost && division.parts > availableParallelism())
@@ -45,6 +59,7 @@ export async function runShards(
   const interruptedBy = interruption.status;
   if (interruption.now.aborted || (folders.length === 0 && interruptedBy !== undefined))
     return { result: undefined, interruptedBy };
+  if (division.isDefault && interruptedBy === undefined) discardIfUnstarted(folders);
   if (folders.length === 0) throw errors[0] ?? environmentError('no shard has a result');
   const result = mergeRuns(folders, outFolder, policy && isKnownUnder(policy), plan);
   if (!division.isLocal) addScenario(result.folder, plan, options);
@@ -57,6 +72,15 @@ export async function runShards(
     );
   const errorStatus = worstStatus(errors.map(({ exitStatus }) => exitStatus));
   return { result, stoppedBy, interruptedBy, errorStatus };
+}
+
+/** A cluster may have failed to start only because another held its lock file. */
+function discardIfUnstarted(folders: readonly string[]): void {
+  const verdicts = folders.map((folder) => readVerdict(folder));
+  const hasUnstarted = verdicts.some(({ phases }) => phases.every(({ name }) => name !== 'load'));
+  if (!hasUnstarted || verdicts.some(({ verdict }) => verdict === 'invalid')) return;
+  for (const folder of folders) rmSync(folder, { recursive: true, force: true });
+  throw usageError('a cluster did not start beside the others');
 }
 
 /** Workers send no code, so the report's copy of a scenario is made here. */
