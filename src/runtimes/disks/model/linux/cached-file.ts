@@ -6,6 +6,7 @@
 import type { Random } from '../../../../core/random.ts';
 import type { ByteRange, FileBytes } from '../file-bytes.ts';
 import { SimulatedFile } from '../file.ts';
+import { OverlayBytes } from '../overlay-bytes.ts';
 import { sectorBytes } from '../overwritten-sectors.ts';
 import { SettledLength } from '../settled-length.ts';
 import { pageBytes } from '../unwritten-pages.ts';
@@ -69,6 +70,18 @@ export class CachedFile extends SimulatedFile {
       writes: this.#recent.all,
       flushed: this.#flushed,
     };
+  }
+
+  /** A copy that may only lose power, with the dirty pages up to `end`. Valid until a change. */
+  scratchCopy(end: number): { readonly file: CachedFile; readonly bytes: OverlayBytes } {
+    const bytes = new OverlayBytes(this.bytes);
+    const file = new CachedFile(bytes, this.#journal);
+    file.#pages.copyFrom(this.#pages, end);
+    file.#sizes = this.#sizes;
+    file.#recent = this.#recent;
+    file.#flushed = this.#flushed;
+    file.isMapped = this.isMapped;
+    return { file, bytes };
   }
 
   get damageableLength(): number {
@@ -136,12 +149,12 @@ export class CachedFile extends SimulatedFile {
       length < size ? 'truncate' : 'extend',
       [common, Math.max(length, size)],
       affected,
-      () => {
-        const lost = new Rollback(this.bytes, this.unsynced).cut(length);
-        this.bytes.resize(affected[0]);
-        this.bytes.resize(size);
-        this.#sizes = sizes;
-        this.#flushed = flushed;
+      (file) => {
+        const lost = new Rollback(file.bytes, file.unsynced).cut(length);
+        file.bytes.resize(affected[0]);
+        file.bytes.resize(size);
+        file.#sizes = sizes;
+        file.#flushed = flushed;
         return lost;
       },
     );
@@ -166,8 +179,8 @@ export class CachedFile extends SimulatedFile {
     if (to < end) this.write(to, zeroPage.subarray(0, end - to));
     const hole: ByteRange = [from, to];
     if (from === to || this.#pages.dataBytesIn(hole) === 0) return;
-    this.#record('clear', hole, hole, () => {
-      this.#zeroPages(hole);
+    this.#record('clear', hole, hole, (file) => {
+      file.#zeroPages(hole);
       return [];
     });
     this.#zeroPages(hole);
@@ -187,21 +200,21 @@ export class CachedFile extends SimulatedFile {
     kind: LayoutEntry['kind'],
     [start, end]: ByteRange,
     affected: ByteRange,
-    reset: () => readonly LostRange[],
+    reset: (file: CachedFile) => readonly LostRange[],
   ): void {
     this.#recent = new RecentWrites();
     const savedBytes = this.#pages.dataBytesIn(affected);
     if (savedBytes > savedBytesMax) return this.#journal.syncLayout(this);
     const saved = this.withoutDamage(() => this.#pages.save(affected));
     const stamp = this.#journal.stamp();
-    const undo = (): LostRange[] => {
+    const undo = (file: CachedFile): LostRange[] => {
       // Later writes to the first page are lost with it.
-      const head = (): Buffer => Buffer.from(this.slice(affected[0], start - affected[0]));
+      const head = (): Buffer => Buffer.from(file.slice(affected[0], start - affected[0]));
       const newerHead = head();
-      const lost = [...reset()];
-      this.#pages.drop(affected);
-      this.#pages.restore(saved);
-      this.#recent = new RecentWrites();
+      const lost = [...reset(file)];
+      file.#pages.drop(affected);
+      file.#pages.restore(saved);
+      file.#recent = new RecentWrites();
       if (!head().equals(newerHead))
         lost.push({ kind: 'reverted', start: affected[0], end: start, atMs: stamp.atMs });
       return [...lost, { kind: undoneKinds[kind], start, end, atMs: stamp.atMs }];
@@ -211,7 +224,7 @@ export class CachedFile extends SimulatedFile {
       ...stamp,
       file: this,
       savedBytes,
-      undo: () => this.withoutDamage(undo),
+      undo: (file: CachedFile) => file.withoutDamage(() => undo(file)),
     });
   }
 

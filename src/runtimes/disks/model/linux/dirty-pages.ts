@@ -10,7 +10,7 @@ import type { ByteRange, FileBytes } from '../file-bytes.ts';
 import { sectorBytes } from '../overwritten-sectors.ts';
 import { pageBytes } from '../unwritten-pages.ts';
 import type { Stamp } from './metadata-journal.ts';
-import { roundDown, roundUp } from './ranges.ts';
+import { roundDown, roundUp, wholeFile } from './ranges.ts';
 
 /** Its stamp is that of the write that made it dirty. */
 export interface DirtyPage extends Stamp {
@@ -46,6 +46,14 @@ export class DirtyPages {
   constructor(bytes: FileBytes) {
     this.#bytes = bytes;
     this.#written.add([0, roundUp(bytes.length)]);
+  }
+
+  /** Takes over the pages of another file with the same content, up to `end`. */
+  copyFrom(other: DirtyPages, end: number): void {
+    for (const page of other.dirtyIn([0, end])) this.dirty.set(page.start, page);
+    for (const [start, page] of other.failed) if (start < end) this.failed.set(start, page);
+    this.#written.delete(wholeFile);
+    for (const range of other.#dataIn([0, end])) this.#written.add(range);
   }
 
   hasData(position: number): boolean {

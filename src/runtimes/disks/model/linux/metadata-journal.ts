@@ -26,8 +26,8 @@ export interface LayoutEntry extends Stamp {
   readonly file: SimulatedFile;
   /** How much content `undo` keeps in memory. */
   readonly savedBytes: number;
-  /** The file's later entries must have been undone. */
-  undo(): readonly LostRange[];
+  /** `target` is the file or its scratch copy, in which later entries must have been undone. */
+  undo(target: SimulatedFile): readonly LostRange[];
 }
 
 export type JournalEntry = NamesEntry | LayoutEntry;

@@ -34,12 +34,20 @@ export class TreePaths {
     return pattern;
   }
 
-  /** The files that have unsynced data, or may have some in a mapping. */
-  dirtyFiles(): (DirtyFile & { readonly file: CachedFile })[] {
+  /**
+   * The files that have unsynced data, or may have some in a mapping. Those with a substitute are
+   * described by it.
+   */
+  dirtyFiles(
+    substitutes?: ReadonlyMap<SimulatedFile, CachedFile>,
+  ): (DirtyFile & { readonly file: CachedFile })[] {
     const dirty = [];
-    for (const [file, path] of this.files)
-      if (file instanceof CachedFile && (file.hasUnsyncedData || file.isMapped))
-        dirty.push({ ...file.unsynced, file, pattern: this.patternOf(path) });
+    for (const [file, path] of this.files) {
+      if (!(file instanceof CachedFile)) continue;
+      const content = substitutes?.get(file) ?? file;
+      if (content.hasUnsyncedData || content.isMapped)
+        dirty.push({ ...content.unsynced, file, pattern: this.patternOf(path) });
+    }
     return dirty;
   }
 }
