@@ -39,6 +39,7 @@ export const damageScenarios: readonly StepDefinition[] = [
     target: 'one',
     condition: 'a node is started on an empty disk',
     faults: [killOfOne],
+    optionalFaults: [...promotionFaults, 'slow-link'],
     run: ({ controls, role }) => returnWithEmptyDisk(controls, role),
   }),
   ...fileDamages.map(fileSteps),
