@@ -17,7 +17,7 @@ import {
 } from '../checkers/revisions/responses.ts';
 import { onRecoveryKey, readEveryKey, readOf } from './objects.ts';
 import { hotKeys, revisionOperations } from './revision-operations.ts';
-import { watch, type WatchCalls } from './watch.ts';
+import { watch, watchSince, type WatchCalls } from './watch.ts';
 
 export interface RevisionCalls extends WatchCalls {
   /** Resolves to the key's value, and the revision of the whole store at that moment. */
@@ -60,6 +60,7 @@ export const revisions = {
 
   finalReads: ({ random }) => sequence([readEveryKey(random, hotKeys), watch.finalReads()]),
   readOf,
+  readChangesSince: watchSince,
 
   client: (session) => ({
     ...watch.client(session),

@@ -11,6 +11,7 @@
  * returns the generator after an entry of the history.
  */
 import { usageError } from '../src/core/errors.ts';
+import type { Entry } from '../src/core/history/entry.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
 import type { SessionErrorCode } from '../src/core/model/error-registry.ts';
 import { compactedIn } from '../checkers/watch/events.ts';
@@ -140,6 +141,14 @@ function readDeletes({ deletes = 'false' }: Readonly<Record<string, string>>): b
 const compacted: SessionErrorCode = 'revision-compacted';
 
 export const watchFrom = (from: number): OperationSpec => ({ f: 'watch', value: { from } });
+
+/** Watches from the last acknowledged write of the history up to the write of a later trial. */
+export function watchSince(history: readonly Entry[]): Generator {
+  const last = history.findLast(({ type, f }) => type === 'ok' && f === 'write');
+  const isLast = ({ value }: Entry): boolean =>
+    !Array.isArray(value) || ((value as WatchedEvent[]).at(-1)?.[1] ?? recoveryKey) === recoveryKey;
+  return untilCompletion(isLast, following(watchFrom, Number(last?.value ?? firstRevision)));
+}
 
 /**
  * A watch or a write, with equal chances. The value written depends on `n` and the thread, so none

@@ -3,6 +3,7 @@ import type { DspError } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
 import type { Cluster, Runtime } from '../core/seams/runtime.ts';
 import type { ClusterOptions } from './cluster-options.ts';
+import type { Branches } from './clusters/branches.ts';
 import type { Interpreter } from './interpreter/interpreter.ts';
 import type { ActiveRun } from './phases/active-run.ts';
 import type { RunContext } from './phases/run-context.ts';
@@ -31,6 +32,10 @@ export interface LiveRun extends Pick<
   readonly isPrepared?: true;
   /** Uses the settled cluster instead of the mode's test, as `dsp record` does. */
   readonly test?: (run: ActiveRun) => Promise<DspError | void>;
+  /** Uses the cluster before it stops. After `stopWatching`, the nodes add no more events. */
+  readonly afterPhases?: (stopWatching: () => void) => Promise<void>;
+  /** Takes the crash images that fail. Without it, a sweep makes none. */
+  readonly branches?: Branches | undefined;
 }
 
 /** Starts one cluster, tests it and stops it. */

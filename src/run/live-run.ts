@@ -102,12 +102,8 @@ async function startAndRun(
   using host = isVirtual ? undefined : watchHost(clock, originNs, occupiedMs);
   const nodeFolders = spec.topology.nodes.map((node) => nodeFolder(runFolder, node));
   using _logTimes = isVirtual ? undefined : stampLogs(nodeFolders, () => clock.now());
-  if (plan.roles !== undefined && !run.isPrepared)
-    await prepareRoles(spec, {
-      runtime: runtime.name as RuntimeName,
-      options: plan.options,
-      signal,
-    });
+  const preparation = { runtime: runtime.name as RuntimeName, options: plan.options, signal };
+  if (plan.roles !== undefined && !run.isPrepared) await prepareRoles(spec, preparation);
   await using cluster = await startWithLedger(spec, { plan, resolved, runtime, log, signal });
   loadWatch?.prepare();
   logReady(cluster, log);
@@ -116,18 +112,16 @@ async function startAndRun(
     spec.readsLinks && !mode.running.controlsCluster
       ? new WireRecording(cluster.links, { ...plan, holdShare, runFolder, originNs })
       : undefined;
-  using statuses = recorder && watchStatuses(plan, system, cluster, recorder);
+  using watchers = new DisposableStack();
+  const statuses = watchers.use(recorder && watchStatuses(plan, system, cluster, recorder));
   const failures = [program, wire, statuses].flatMap((part) => part?.failed ?? []);
   const losses = [cluster.lost, ...failures];
   const untilLost = AbortSignal.any([signal, ...losses]);
 
   // Wait until it can be tested.
   const boundSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
-  const unsettled = await reportingFailure(
-    awaitCluster(cluster, spec, boundSeconds, untilLost),
-    cluster,
-    spec,
-  );
+  const settling = awaitCluster(cluster, spec, boundSeconds, untilLost);
+  const unsettled = await reportingFailure(settling, cluster, spec);
   await cluster.afterSetUp?.();
   if (unsettled && mode.running.explainUnsettled) {
     await mode.running.explainUnsettled(cluster);
@@ -139,7 +133,9 @@ async function startAndRun(
     for (const line of suggestedLogs(system, cluster.topology, runFolder)) spec.warn?.(line);
 
   if (!mode.running.controlsCluster) statuses?.start();
-  using events = watchEvents(system, cluster, { runFolder, isVirtual, given: plan.given });
+  const events = watchers.use(
+    watchEvents(system, cluster, { runFolder, isVirtual, given: plan.given }),
+  );
   const simulatedWatch = isVirtual ? watchSimulatedSweep(plan) : undefined;
   const context: RunContext = {
     ...passedToPhases(run),
@@ -172,7 +168,12 @@ async function startAndRun(
     stopNow: AbortSignal.any([run.stopNow, cluster.lost]),
   };
   await runPhases(context, withTest(mode, run));
+  if (run.afterPhases) await run.afterPhases(() => stopWatching(watchers, recorder));
   for (const loss of losses) loss.throwIfAborted();
+}
+
+function stopWatching(...watchers: readonly (Disposable | undefined)[]): void {
+  for (const watcher of watchers) watcher?.[Symbol.dispose]();
 }
 
 function logReady({ nodes, toxiproxy, network }: Cluster, log: LiveRun['log']): void {

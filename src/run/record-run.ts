@@ -12,6 +12,7 @@ import { runFiles } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';
 import { traceEnds } from '../store/trace-ends.ts';
 import { startClientProgram } from './clients/client-program.ts';
+import type { Branches } from './clusters/branches.ts';
 import { historyHeader, liveRun } from './live-run.ts';
 import { modeOf, modeOfRun } from './modes/registry.ts';
 import type { PortSearch } from './phases/listening-roles.ts';
@@ -37,6 +38,7 @@ export interface RunInFolder {
   readonly portSearch: PortSearch | undefined;
   /** The same for all clusters of a sweep. */
   readonly memoryKey: object;
+  readonly branches: Branches;
 }
 
 interface RecordingHooks {
@@ -103,6 +105,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
     loadWatch,
     explorationWatch: options.explorationWatch,
     portSearch: run.portSearch,
+    branches: run.branches,
     memoryKey: runtime.isVirtual ? undefined : run.memoryKey,
     onStart: (interpreter, cluster) => {
       progress.follow(interpreter, controlsCluster ? undefined : cluster);

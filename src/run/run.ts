@@ -15,16 +15,18 @@ import { createRunFolder, runFiles, writeVerdict } from '../store/run-folder.ts'
 import { openRunLog } from '../store/run-log.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { interceptUncaughtErrors } from './clients/uncaught-errors.ts';
+import { type Branch, Branches, writeBranch } from './clusters/branches.ts';
 import { continueSweep } from './clusters/continue-sweep.ts';
 import { withFoundPorts } from './found-ports.ts';
 import { modeOf } from './modes/registry.ts';
 import type { PortSearch } from './phases/listening-roles.ts';
+import { runnablePlan } from './plan/sweep-settings.ts';
 import { recordRun, type RunInFolder } from './record-run.ts';
 import { explainRun } from './recording/explain-run.ts';
 import { DiskKeeper } from './recording/kept-disks.ts';
 import { publishedLogsOf } from './recording/published-logs.ts';
 import { bufferDeliveries } from './recording/record-messages.ts';
-import { beginRedaction, mayHaveSecrets } from './recording/redaction.ts';
+import { beginRedaction, entryRedaction, mayHaveSecrets } from './recording/redaction.ts';
 import type { RunOptions } from './run-options.ts';
 import { budgetOf } from './verdict/checker-specs.ts';
 import { judgeRecording, stopReasonOf } from './verdict/judge-recording.ts';
@@ -41,7 +43,7 @@ export interface RunResult {
 export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResult> {
   using deadline = modeOf(plan).running.startDeadline?.(plan);
   // A run starts again, in a new folder, if it finds that its services listen on undeclared ports.
-  return await withFoundPorts(plan, options, (each, search) =>
+  return await withFoundPorts(runnablePlan(plan), options, (each, search) =>
     runInNewFolder(each, { ...options, deadline }, search),
   );
 }
@@ -55,14 +57,18 @@ async function runInNewFolder(
   const folder = createRunFolder(options.outFolder, plan, new Date());
   using storage = watchStorage();
   using _folder = storage.watch(folder, "the run's folder");
+  using branches = new Branches();
   options.onFolder?.(folder);
   try {
-    const shared = { options, storage, memoryKey: {} };
+    const shared = { options, storage, memoryKey: {}, branches };
     const first = { plan, verdict: await recordAndJudge({ ...shared, plan, folder, portSearch }) };
     // A sweep that keeps going replaces a broken cluster with a fresh one.
-    const verdict = await continueSweep(first, folder, options, (next, nextFolder, earlier) =>
-      recordAndJudge({ ...shared, plan: next, folder: nextFolder, portSearch: undefined }, earlier),
-    );
+    const verdict = await continueSweep(first, folder, shared, (next, path, earlier, branch) => {
+      // The round of a further workload learns its own points.
+      if (branch === undefined && next.sweep?.continued === undefined) shared.memoryKey = {};
+      const run = { ...shared, plan: next, folder: path, portSearch: undefined };
+      return recordAndJudge(run, earlier, branch);
+    });
     return { folder, verdict };
   } catch (error) {
     // A vanished folder causes all kinds of errors, and explains them better.
@@ -71,10 +77,11 @@ async function runInNewFolder(
   }
 }
 
-/** Runs one cluster. `earlier` are the findings of those before it. */
+/** Runs one cluster, unless it is a `branch`. `earlier` are the findings of those before it. */
 async function recordAndJudge(
   run: RunInFolder,
   earlier: readonly Finding[] = [],
+  branch?: Branch,
 ): Promise<VerdictFile> {
   const { plan, folder, options } = run;
   await using runLog = openRunLog(join(folder, runFiles.log));
@@ -89,12 +96,15 @@ async function recordAndJudge(
   using disks = new DiskKeeper(folder, options.keep);
   const hasRawLogs = mayHaveSecrets(plan) && !traitsOf(plan.runtime).isVirtual;
   using logs = hasRawLogs ? publishedLogsOf(folder, options.definitions) : undefined;
-  const recording = recordRun(run, {
-    log,
-    onDelivery: deliveries.keep,
-    onSettle: () => judge.prepare(),
-    imageFolderOf: (node) => disks.imageFolderOf(node),
-  });
+  const imageFolderOf = (node: string): string => disks.imageFolderOf(node);
+  const recording = branch
+    ? writeBranch(branch, folder, entryRedaction(plan, options.definitions), imageFolderOf)
+    : recordRun(run, {
+        log,
+        onDelivery: deliveries.keep,
+        onSettle: () => judge.prepare(),
+        imageFolderOf,
+      });
   const stopReason = await stopReasonOf(recording, run);
 
   logs?.stopCopying();

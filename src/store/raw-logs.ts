@@ -6,18 +6,21 @@ import { mkdirSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isWithin } from '../core/host/paths.ts';
 
-const rawFolders = new Map<string, string>();
+/** The latest first, since it may lie within an earlier one. */
+let diversions: readonly { readonly folder: string; readonly raw: string }[] = [];
 
 /** `raw` has the layout of `runFolder`, but only its logs. */
 export function divertLogs(runFolder: string, raw: string): Disposable {
-  const key = resolve(runFolder);
-  rawFolders.set(key, raw);
-  return { [Symbol.dispose]: () => void rawFolders.delete(key) };
+  const added = { folder: resolve(runFolder), raw };
+  diversions = [added, ...diversions];
+  return {
+    [Symbol.dispose]: () => void (diversions = diversions.filter((each) => each !== added)),
+  };
 }
 
 /** The actual place of a log or its folder, which belongs at `path` of a run's folder. */
 export function rawPathOf(path: string): string {
-  for (const [folder, raw] of rawFolders)
+  for (const { folder, raw } of diversions)
     if (isWithin(resolve(path), folder)) return join(raw, relative(folder, path));
   return path;
 }

@@ -17,6 +17,7 @@ import { MissedWrites } from './audit/missed-writes.ts';
 import { SweepDriver } from './driver.ts';
 import type { LoadPace, StepEnvironment } from './environment.ts';
 import type { StepSpec } from './step-spec.ts';
+import type { PointOrigin } from './steps/points/budgets.ts';
 import type { PointFault } from './steps/points/point-fault.ts';
 import { TriedStates } from './steps/points/tried-states.ts';
 import type { TimedFault } from './timed-fault.ts';
@@ -25,6 +26,8 @@ import { ClientTraffic } from './traffic.ts';
 import { Unreached } from './unreached.ts';
 
 const defaultPollMs = 50;
+/** Longer than a quick election, which therefore has the whole load. */
+const fullLoadSeconds = 3;
 /** For a condition that only reads counters, and so asks no node. */
 const counterPollMs = 10;
 /**
@@ -40,6 +43,9 @@ export interface RoleMembers {
   /** The field that names the role in a fault; empty in a system without roles. */
   readonly scope: { readonly role?: string };
 }
+
+/** What a step does while crash images are saved. `imageCount` gives their number so far. */
+export type RecordedWork = (imageCount: () => number) => Promise<void>;
 
 /** What has happened in the current step. */
 interface StepRecord {
@@ -98,6 +104,9 @@ export class StepControls {
   /** These teach the sweep its points. `onSurge` resolves with whether it wants a longer one. */
   onSurge: (seconds: number) => Promise<boolean> = async () => false;
   onRecovery: (crash: PointFault) => Promise<void> = async () => {};
+  /** Resolves with a function that records crash images during its work. */
+  prepareImages = (_origin: PointOrigin): Promise<(work: RecordedWork) => Promise<void>> =>
+    Promise.reject(new Unreached('this run cannot try crash images'));
   /** Rejects when the load ends. */
   readonly #interrupted: Promise<never>;
   #random: Random;
@@ -275,6 +284,22 @@ export class StepControls {
   lull(): void {
     this.#pace = 'lull';
     this.#setRate();
+  }
+
+  /**
+   * Until it is disposed, the usual load becomes a trickle after some seconds. While a lease runs
+   * out, more operations only cost time and memory.
+   */
+  trickleSoon(): Disposable | undefined {
+    const { clock, isRealTime, awaitsHiddenLeaders: isCluster } = this.environment;
+    if (!isRealTime || !isCluster || this.#pace !== 'usual') return undefined;
+    const cancel = clock.after(fullLoadSeconds * nsPerSecond, () => this.lull());
+    return {
+      [Symbol.dispose]: () => {
+        cancel();
+        this.calmDown();
+      },
+    };
   }
 
   calmDown(): void {

@@ -59,6 +59,8 @@ export interface StepSpec {
   /** The calls to the disk that it shows are credited to this occasion, or to this source. */
   readonly occasion?: Occasion | undefined;
   readonly source?: PointSource | undefined;
+  /** Present if it records crash images: its weight in the budget for their trials. */
+  readonly imageWeight?: number;
   /** Present if it is a fault at a point. */
   readonly point?: PointFault;
   /** The audit makes its crashed node the leader, even if that seems to serve reads. */

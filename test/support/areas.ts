@@ -29,7 +29,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
     below('src/config src/services src/compose src/assert'),
     e2e(`actions* assertions compose databases gallery* lost-reply maelstrom own-database restart
       recovery role* secrets tutorial warnings web-clients lifecycle image-files database-images
-      nothing-written mail-and-ports members sweep* leftovers injected-errors`),
+      nothing-written mail-and-ports members sweep* leftovers injected-errors crash-images`),
   ],
   cli: [
     below('src/cli test/fuzz'),
@@ -51,7 +51,7 @@ const quick = [
     database-images server-stdin wire statements-report simulated-wire sweep leftovers call-faults
     injected-errors explore explore-command sweep-cluster simulated-files released-fields
     explore-test-command scoreboard-pairs election-scenarios sweep-points
-    sweep-command sweep-keep-going user-scenarios`),
+    sweep-command sweep-keep-going user-scenarios crash-images`),
   'checkers/linearizability/recorded.long.test.ts',
   'src/report/make-report.long.test.ts',
   'src/runtimes/clocks/machine-code.long.test.ts',

@@ -43,3 +43,15 @@ export type CrashStateName =
 
 export const isCrashState = (name: string): boolean =>
   [...linuxStates, ...posixStates, allKept].includes(name) || name.startsWith(onlyLostPrefix);
+
+const statesWithDebris = new Set([
+  'zeros',
+  'torn',
+  'holes',
+  'reordered',
+  'torn-zeros',
+  'torn-at-byte',
+]);
+
+/** A recovery may pass over the debris of such a state, and append behind it. */
+export const leavesDebris = (state: string): boolean => statesWithDebris.has(state);

@@ -2,6 +2,7 @@
 import { fields } from '../data/fields.ts';
 import { marksBeforeAudit, type StepSpan } from '../history/sweep-spans.ts';
 import type { SweepStep } from '../model/sweep.ts';
+import { allKept } from './crash-state.ts';
 import { faultTimeline, type Fault } from './timeline.ts';
 
 /** The most specific first: a failed call is followed by a power loss, and not the reverse. */
@@ -28,9 +29,14 @@ export function faultFamiliesIn(span: StepSpan): string[] {
     ({ outcome }) => outcome !== 'skipped',
   );
   const seen = new Set(faults.map(familyOfFault));
+  if (faults.some(keepsAll)) seen.add('kill');
   if (span.fault === 'empty-disk') seen.add('damaged-disk');
   return [...new Set([...Object.keys(nemesesByFamily).filter((each) => seen.has(each)), ...seen])];
 }
+
+/** A crash image that loses nothing shows the bugs of a kill at its point. */
+const keepsAll = ({ family, start }: Fault): boolean =>
+  family === 'crash-point' && fields(fields(start.invoke.value)['state'])['name'] === allKept;
 
 function familyOfFault({ family, start }: Fault): string {
   const { at, crash } = fields(start.invoke.value);

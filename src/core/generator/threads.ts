@@ -26,14 +26,19 @@ export interface Threads {
 
 /**
  * Creates the threads, all of them free. There must be at least one, or the run could never
- * progress.
+ * progress. Their processes are at least `processMin`.
  */
-export function threadsOf(clientThreads: number, nemeses: readonly string[]): Threads {
+export function threadsOf(
+  clientThreads: number,
+  nemeses: readonly string[],
+  processMin = 0,
+): Threads {
   if (clientThreads + nemeses.length === 0) throw new RangeError('there are no threads');
   const clients = Array.from({ length: clientThreads }, (_, thread) => thread);
   const all: readonly ThreadId[] = [...clients, ...nemeses.map(nemesisProcess)];
   const free: ThreadId[] = [...all];
-  const processes = [...clients];
+  const firstProcess = Math.ceil(processMin / clientThreads) * clientThreads;
+  const processes = clients.map((thread) => firstProcess + thread);
   const processOf = (thread: ThreadId): ProcessId =>
     typeof thread === 'number' ? processes[thread]! : thread;
   const threadOf = (process: ProcessId): ThreadId | undefined => {

@@ -92,7 +92,7 @@ export function auditIn({ ended }: StepSpan): StepAudit | undefined {
 }
 
 /** The crash states of the step, if it had any. */
-export function statesIn({ ended }: StepSpan): StepStates | undefined {
+export function statesIn({ ended }: Pick<StepSpan, 'ended'>): StepStates | undefined {
   const { tried, equal, left } = fields(ended?.states);
   const states = { tried: namesIn(tried), equal: namesIn(equal), left: namesIn(left) };
   return Object.values(states).some(({ length }) => length > 0) ? states : undefined;

@@ -62,6 +62,8 @@ export interface Plan {
     readonly continued?: Continuation;
     /** It is the first round for a further workload of another sweep. */
     readonly isFurther?: true;
+    /** Its history leaves that of another cluster at a crash image, which this step recorded. */
+    readonly branchOf?: string;
   };
   /** What the system is held to. Absent for demos, services and plans of older versions. */
   readonly promises?: RunPromises;

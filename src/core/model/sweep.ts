@@ -132,7 +132,7 @@ export interface AuditDamage {
 }
 
 /**
- * The value of each mark, by name. All marks are in the load phase. A step spans the entries from
+ * The value of each mark, by name. Most are in the load phase. A step spans the entries from
  * its `sweep-step` to the next.
  */
 export interface SweepMarks {
@@ -162,6 +162,18 @@ export interface SweepMarks {
     /** A crash, a failure and a hang at one call count as separate points. */
     readonly points: TriedCounts;
     readonly states: TriedCounts;
+  };
+  /** After the final reads: what has become of the crash images of one point. */
+  'sweep-images': SweepStep & {
+    /** The step that has recorded them. */
+    readonly recordedIn: string;
+    readonly states: StepStates;
+    readonly requests: number;
+    readonly failed: number;
+    readonly recoverySeconds: number;
+    readonly promises: readonly string[];
+    /** One of them has failed. Its history is judged as that of a further cluster. */
+    readonly hasBranch: boolean;
   };
   /** The remaining steps need a fresh cluster. */
   'sweep-handover': Handover;
@@ -195,6 +207,9 @@ export interface SweepMarks {
     readonly states?: StepStates;
   };
 }
+
+/** The name of the steps that record crash images. */
+export const crashImages = 'crash-images';
 
 /** The first step of a sweep. It has no fault, and shows which links carry traffic. */
 export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };

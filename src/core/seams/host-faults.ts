@@ -11,6 +11,7 @@ import type {
 import type { PointStates, StateChoice } from '../faults/point-states.ts';
 import type { PowerLoss } from '../faults/power-loss.ts';
 import type { MonotonicTimeMs, WallTimeMs } from '../time.ts';
+import type { CrashImages } from './crash-images.ts';
 import type { FirstStart } from './first-start.ts';
 
 /** A node's clocks, read at one moment of true time. */
@@ -188,6 +189,7 @@ export type PointLoss = Partial<PowerLoss> & { readonly state?: string; readonly
 
 /** Crashes of nodes at chosen calls to their disks. */
 export interface CrashPoints {
+  readonly images?: CrashImages | undefined;
   /** The calls that the node has made so far. */
   calls(node: NodeId): Promise<readonly CountedDiskCall[]>;
   /** The states that its disk has offered at each point. */

@@ -197,6 +197,11 @@ export interface Workload<Calls extends object = object> {
   /** A read of all that one key holds, which a sweep may make at any time to audit old keys. */
   readonly readOf?: (key: Key) => OperationSpec;
   /**
+   * Reads what no key shows of the changes since the end of this history, such as a write that a
+   * recovery has applied twice. It is finite, and follows a `trial`.
+   */
+  readChangesSince?(history: readonly Entry[]): Generator;
+  /**
    * A write that replaces the key's value. Around a crash, a sweep may turn any write of the load
    * into such a write of a fresh key, or leave it out.
    */

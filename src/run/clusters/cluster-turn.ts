@@ -19,13 +19,14 @@ import { replacesClusters } from '../../core/model/mode-traits.ts';
 const replacements = { atFirst: 2, perSteps: 10 };
 
 /** A loss after a failed read then only warns, so the sweep must go on without that cluster. */
-export const excusesFailedReads = ({ promises, roles }: Plan): boolean =>
-  promises !== undefined &&
-  !promises.values.survives?.includes('io-error') &&
-  !roles?.some(({ external }) => external);
+export const excusesFailedReads = (plan: Plan): boolean =>
+  startsUsersCluster(plan) && !plan.promises!.values.survives?.includes('io-error');
+
+export const startsUsersCluster = ({ promises, roles }: Plan): boolean =>
+  promises !== undefined && !roles?.some(({ external }) => external);
 
 export const turnOf = (plan: Plan): ClusterTurn | undefined =>
-  replacesClusters(plan) || excusesFailedReads(plan)
+  replacesClusters(plan) || startsUsersCluster(plan)
     ? new ClusterTurn(sweepSettingsOf(plan).continued)
     : undefined;
 

@@ -13,15 +13,21 @@ import { shortened } from '../../core/text/visible-text.ts';
 import { clusterFolder, type JudgedCluster } from '../../store/clusters.ts';
 import { createIn, runFiles, writePlan, writeVerdict } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { sweepSettingsOf } from '../plan/sweep-settings.ts';
+import { isBranch, sweepSettingsOf } from '../plan/sweep-settings.ts';
 import { workloadsLeft } from '../promises/needed-workloads.ts';
 import type { RunOptions } from '../run-options.ts';
 import { mergeVerdicts } from '../verdict/merge/merge-verdicts.ts';
 import { withNewFirst } from '../verdict/new-first.ts';
+import type { Branch, Branches } from './branches.ts';
 import { planForWorkload } from './further-workloads.ts';
 import { planAfter, secondsOf } from './next-cluster.ts';
 
-type RunCluster = (plan: Plan, folder: string, earlier: readonly Finding[]) => Promise<VerdictFile>;
+type RunCluster = (
+  plan: Plan,
+  folder: string,
+  earlier: readonly Finding[],
+  branch?: Branch,
+) => Promise<VerdictFile>;
 
 const summaryLengthMax = 160;
 
@@ -29,28 +35,37 @@ const summaryLengthMax = 160;
 export async function continueSweep(
   first: JudgedCluster,
   folder: string,
-  options: RunOptions,
+  { options, branches }: { readonly options: RunOptions; readonly branches: Branches },
   runCluster: RunCluster,
 ): Promise<VerdictFile> {
   const clusters = [first];
-  const nextPlan = (): Plan | undefined =>
-    planAfter(clusters) ?? planOfNextWorkload(clusters, options);
-  if (first.verdict.sweepFacts?.handover === undefined && nextPlan() === undefined)
-    return first.verdict;
+  const nextPlan = (): Plan | undefined => {
+    const ofBranches = clusters.filter(({ plan }) => isBranch(plan));
+    if (!keepsGoing(first.plan) && ofBranches.some(({ verdict }) => verdict.verdict === 'invalid'))
+      return undefined;
+    const started = clusters.filter((each) => !ofBranches.includes(each));
+    return planAfter(started) ?? planOfNextWorkload(started, options);
+  };
+  const add = async (plan: Plan, branch?: Branch): Promise<void> => {
+    const next = clusterFolder(folder, clusters.length + 1);
+    createIn(options.outFolder, next, () => writePlan(next, plan));
+    const earlier = clusters.flatMap(({ verdict }) => verdict.findings);
+    clusters.push({ plan, verdict: await runCluster(plan, next, earlier, branch) });
+  };
+  const hasMore = first.verdict.sweepFacts?.handover ?? branches.unjudged[0] ?? nextPlan();
+  if (hasMore === undefined) return first.verdict;
   renameSync(join(folder, runFiles.verdict), join(folder, runFiles.clusterVerdict));
   for (;;) {
-    const plan = nextPlan();
     const last = clusters.at(-1)!.verdict;
-    if (plan === undefined || options.signal.aborted || mustStopAt(last, options)) break;
-    const number = clusters.length + 1;
+    for (const branch of branches.unjudged.splice(0)) await add(branch.plan, branch);
+    const plan = nextPlan();
+    const mustStop = clusters.some(({ verdict }) => mustStopAt(verdict, options));
+    if (plan === undefined || options.signal.aborted || mustStop) break;
     const reason = sweepSettingsOf(plan).continued
       ? shortened(last.summary, summaryLengthMax)
       : `the first round with the workload ${plan.workload}`;
-    options.onWarning?.(`continuing on cluster ${number}: ${reason}`);
-    const next = clusterFolder(folder, number);
-    createIn(options.outFolder, next, () => writePlan(next, plan));
-    const earlier = clusters.flatMap(({ verdict }) => verdict.findings);
-    clusters.push({ plan, verdict: await runCluster(plan, next, earlier) });
+    options.onWarning?.(`continuing on cluster ${clusters.length + 1}: ${reason}`);
+    await add(plan);
   }
   const merged = withNewFirst(mergeVerdicts(first.plan, clusters), options.isKnown);
   const isCutShort = options.signal.aborted && nextPlan() !== undefined;

@@ -4,7 +4,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { JudgedCluster } from '../../store/clusters.ts';
 import { continuedPlan, sweepSettingsOf } from '../plan/sweep-settings.ts';
-import { excusesFailedReads } from './cluster-turn.ts';
+import { startsUsersCluster } from './cluster-turn.ts';
 
 const clustersMax = 200;
 /** A crash without a fault may be rare, so one such cluster does not end the sweep. */
@@ -15,8 +15,8 @@ export function whyNoFreshCluster(chain: readonly JudgedCluster[]): string | und
   const { plan, verdict } = chain.at(-1)!;
   if (verdict.interrupted) return 'the run was interrupted';
   if (verdict.error !== undefined) return 'the run failed';
-  // Such a sweep has handed over only because its finding might have broken no promise.
-  if (verdict.verdict === 'invalid' && excusesFailedReads(plan) && !keepsGoing(plan))
+  // Such a sweep has handed over before it knew that its finding breaks a promise.
+  if (verdict.verdict === 'invalid' && startsUsersCluster(plan) && !keepsGoing(plan))
     return 'a step failed';
   if (secondsOf(chain.at(-1)!) >= (sweepSettingsOf(plan).timeLimitSeconds ?? Infinity))
     return 'raise or remove --time-limit';

@@ -41,6 +41,8 @@ export interface InterpreterOptions extends ClientSource {
   readonly record: (entry: Entry) => void;
   /** Whether an exception in dsp makes a fault indeterminate, instead of ending the run. */
   readonly recordsNemesisBugs?: boolean;
+  /** The history that it continues, in which no operation is open. */
+  readonly earlier?: readonly Entry[] | undefined;
   readonly limits?: Partial<InterpreterLimits>;
 }
 
@@ -125,15 +127,20 @@ class EventDrivenInterpreter implements Interpreter {
   #fatal: { readonly error: unknown } | undefined;
 
   constructor(options: InterpreterOptions) {
-    const { clock, clientThreads, nemeses, originNs } = options;
+    const { clock, clientThreads, nemeses, originNs, earlier = [] } = options;
+    const processMin = earlier.reduce(
+      (min, { process }) => (typeof process === 'number' ? Math.max(min, process + 1) : min),
+      0,
+    );
     this.#options = options;
     this.#limits = { ...defaultLimits, ...options.limits };
-    this.#threads = threadsOf(clientThreads, nemeses);
+    this.#threads = threadsOf(clientThreads, nemeses, processMin);
     this.#performers = performersOf(options, this.#limits);
-    this.#recorder = new Recorder(clock, originNs, (entry) => {
+    const record = (entry: Entry): void => {
       options.record(entry);
       this.#counter.count(entry);
-    });
+    };
+    this.#recorder = new Recorder(clock, originNs, record, earlier.length);
     this.#calls = new OpenCalls({
       clock,
       abandonedMax: this.#limits.abandonedCallsMax,

@@ -17,10 +17,11 @@ export class Recorder {
   readonly #clock: Clock;
   readonly #originNs: number;
   readonly #sink: (entry: Entry) => void;
-  #index = 0;
+  #index: number;
   #timeNs = 0;
 
-  constructor(clock: Clock, originNs: number, sink: (entry: Entry) => void) {
+  constructor(clock: Clock, originNs: number, sink: (entry: Entry) => void, firstIndex = 0) {
+    this.#index = firstIndex;
     this.#clock = clock;
     this.#originNs = originNs;
     this.#sink = sink;

@@ -78,6 +78,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
     nemeses: [...families.keys()],
     clock: cluster.clock,
     originNs,
+    earlier: context.earlier,
     operationTimeoutMs: settings.operationTimeoutMs,
     openClient(process: number, thread: number) {
       program?.admission.claim(thread);

@@ -34,6 +34,8 @@ export interface RunContext {
   readonly neverSettled?: NeverSettled | undefined;
   /** The clock's time at the run's origin. */
   readonly originNs: number;
+  /** The history that the run continues, past its set-up. */
+  readonly earlier?: readonly Entry[];
   /** Appends an entry to the history. */
   readonly record: (entry: Entry) => void;
   /** Writes a line to the terminal and to the run's log. */

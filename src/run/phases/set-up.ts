@@ -15,6 +15,7 @@ import {
 import { leakDetectionOff } from '../../../checkers/runtime-reports/leak-detection.ts';
 import { present } from '../../core/data/present.ts';
 import { usesEnv } from '../../core/model/roles.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
 import { setUpMark } from '../versions.ts';
 import type { ActiveRun } from './active-run.ts';
 import { exitedBeforeLoad, noOperationSucceeded, tryFirstOperation } from './first-operation.ts';
@@ -26,11 +27,7 @@ export function beginSetUp(run: ActiveRun): void {
   const { cluster, interpreter } = run;
   run.onStart(interpreter);
   interpreter.markPhase('set-up', setUpMark(cluster));
-  recordExits(run);
-  cluster.nodes.supervision?.onRecovered((node) => interpreter.note(nodeRecovered, { node }));
-  cluster.nodes.supervision?.onFailedStart((node, how, error) =>
-    interpreter.note(startFailed, { node, how, ...present({ error }) }),
-  );
+  recordExits(run, interpreter);
   const nodes = cluster.clocks?.nodesWithoutLeakDetection?.() ?? [];
   if (nodes.length > 0) interpreter.note(leakDetectionOff, { nodes });
   run.userCode?.errors.attach(interpreter);
@@ -52,7 +49,10 @@ export const hasEndedInSetUp = ({ actions, portSearch }: ActiveRun): boolean =>
  * Marks each unexpected exit of a node in the history, and collects in `exits` those that may
  * explain a failure.
  */
-function recordExits({ rules, cluster, interpreter, exits }: ActiveRun): void {
+export function recordExits(
+  { rules, cluster, exits }: ActiveRun,
+  interpreter: Pick<Interpreter, 'note'>,
+): void {
   // The listener is first called for the exits that happened while the cluster started.
   let isFromStartup = true;
   cluster.nodes.onUnexpectedExit((node, how, error, outcome) => {
@@ -63,6 +63,10 @@ function recordExits({ rules, cluster, interpreter, exits }: ActiveRun): void {
     interpreter.note(nodeExited, { node, how, ...details });
   });
   isFromStartup = false;
+  cluster.nodes.supervision?.onRecovered((node) => interpreter.note(nodeRecovered, { node }));
+  cluster.nodes.supervision?.onFailedStart((node, how, error) =>
+    interpreter.note(startFailed, { node, how, ...present({ error }) }),
+  );
 }
 
 /**

@@ -26,7 +26,7 @@ export async function testUnderFaults(
 ): Promise<void> {
   const { plan, cluster, interpreter, actions, signal } = run;
 
-  await setUp(run);
+  if (run.earlier === undefined) await setUp(run);
   if (hasEndedInSetUp(run)) return;
   if (run.usesDatabases && !(await run.usesDatabases())) return;
 

@@ -10,7 +10,7 @@ import { diskModelOption } from '../../core/faults/disk-model.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { survivableFaults } from '../../core/model/promises.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
-import { sweepShard } from '../../core/model/shard.ts';
+import { sweepShard, withoutShard } from '../../core/model/shard.ts';
 import type { Continuation } from '../../core/model/sweep-handover.ts';
 import {
   derivedSettings,
@@ -172,3 +172,24 @@ export const whySkipped = (word: string, { unpromised = {} }: SweepSettings): st
 
 /** Whether it is the first round for a further workload of another sweep. */
 export const isFurtherRound = (plan: Plan): boolean => plan.sweep?.isFurther === true;
+
+/** Whether it is the trial of a crash image that has failed (ADR 48). */
+export const isBranch = (plan: Plan): boolean => plan.sweep?.branchOf !== undefined;
+
+/** For a branch, the step that has recorded its image. */
+export const recordingOfBranch = (plan: Plan): string | undefined => plan.sweep?.branchOf;
+
+/** A trial has no traces, so it is judged without the invariants of patterns. */
+export function planOfBranch(plan: Plan, branchOf: string): Plan {
+  const { patterns: _patterns, patternsByRole: _byRole, ...untraced } = plan;
+  const { continued: _continued, ...sweep } = plan.sweep!;
+  return { ...untraced, invariants: [], sweep: { ...sweep, branchOf } };
+}
+
+/** The image of a branch is gone, so to repeat it means to repeat its recording. */
+export function runnablePlan(plan: Plan): Plan {
+  const recording = recordingOfBranch(plan);
+  if (recording === undefined) return plan;
+  const options = { ...withoutShard(plan).options, [sweepOnly]: recording };
+  return { ...plan, options, sweep: { fixed: plan.sweep!.fixed } };
+}

@@ -14,9 +14,10 @@ export type Problem = 'violation' | 'crash' | 'mistake';
 /** The problem that the entry shows; undefined if it shows none, or is not a mark. */
 export function problemIn({ process, f, value }: Entry): Problem | undefined {
   if (process !== phaseProcess) return undefined;
-  const { outcome, isCertain, failure, unfinished } = fields(value);
+  const { outcome, isCertain, failure, unfinished, hasBranch } = fields(value);
   if (f === 'workload-error') return 'mistake';
   if (f === nodeExited) return outcome === 'restarted' ? undefined : 'crash';
+  if (f === 'sweep-images') return hasBranch === true ? 'violation' : undefined;
   // `assertionFailed` comes from a node's own code, and 'assertion-failed' from the workload.
   const isReported = [assertionFailed, 'assertion-failed', 'violation-seen'].includes(f);
   // A leftover is something that a fault left behind, such as a leaked connection.

@@ -35,6 +35,7 @@ import { isUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
 import { breachTypes, sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
 import type { SweepFacts, VerdictFile } from '../../store/verdict-file.ts';
+import { isBranch } from '../plan/sweep-settings.ts';
 import { whyPromiseUntested } from '../promises/promise-account.ts';
 import { otherShardsNote, shardResultOf } from '../shards/shard-result.ts';
 import { auditFindings } from './audit-findings.ts';
@@ -108,7 +109,7 @@ export function withSweep(
   const gap =
     whyUndecided(steps) ??
     whyUnfinished(steps, sweepFacts, isInterrupted(outline.marks)) ??
-    (shard ? undefined : whyVacuous(plan, sweep, [sweepFacts!]));
+    (shard || isBranch(plan) ? undefined : whyVacuous(plan, sweep, [sweepFacts!]));
   const notes = traitsOf(plan.runtime).isVirtual && isService ? [effectsUntested] : [];
   if (shard) notes.push(otherShardsNote(shard));
   const complete = (check: CheckResult): CheckResult =>

@@ -31,11 +31,12 @@ import { actionMarks } from '../../core/model/action-marks.ts';
 import { keepsGoing } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
-import { breachTypes, damageTypes, omissionCauses } from '../../core/model/sweep.ts';
+import { breachTypes, crashImages, damageTypes, omissionCauses } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
-import { skippedByOption } from '../plan/sweep-settings.ts';
+import { recordingOfBranch, skippedByOption } from '../plan/sweep-settings.ts';
 import { otherFaultCommand, singleStepCommand } from '../plan/test-command.ts';
 import { firstStartResults } from './first-start-findings.ts';
+import { imageResults, unlessImagesUntried } from './image-results.ts';
 import { namedSteps } from './sweep-required.ts';
 
 type Outcome = Pick<StepResult, 'outcome' | 'why' | 'isUnreached'>;
@@ -110,8 +111,13 @@ export function stepResults(
   const notTried = planned
     .flatMap((each) => each.notTried ?? [])
     .map((step) => notTriedResult(plan, step));
+  // The earlier steps of a branch belong to the cluster that has recorded its image.
+  const branchOf = recordingOfBranch(plan);
+  if (branchOf !== undefined && ran.length > 0)
+    return [withStatus({ ...ran.at(-1)!, replay: singleStepCommand(plan, branchOf) })];
   return [
-    ...ran.concat(skipped).map(withCommand),
+    ...ran.concat(skipped).map((row) => withCommand(unlessImagesUntried(row, marks))),
+    ...imageResults(plan, marks),
     ...firstStartResults(plan, marks, findings),
     ...notTried,
   ].map(withStatus);
@@ -186,7 +192,7 @@ function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Ou
   const missed: unknown = span.ended?.missed;
   if (typeof missed === 'string')
     return { outcome, why: missed, ...(span.ended?.isUnreached === true && { isUnreached: true }) };
-  if (isCalm(span)) return undefined;
+  if (isCalm(span) || span.fault === crashImages) return undefined;
   if (counts.writes === 0 && calm.writes > 0)
     return { outcome, why: 'no write succeeded; if the load used up its data, seed more' };
   // This fault makes clients time out early, so only a timeout shows its effect.

@@ -40,10 +40,15 @@ export class Machines {
     return result;
   }
 
+  /** Takes effect at the node's next start. */
+  reboot(node: NodeId): void {
+    this.#boots.set(node, { id: randomUUID(), seconds: Math.floor(trueTimeNow() / nsPerSecond) });
+  }
+
   /** Precedes each start. Resolves to undefined while the node has the boot of the host. */
   async powerOn(node: NodeId): Promise<Boot | undefined> {
     if (this.#powerless.delete(node)) {
-      this.#boots.set(node, { id: randomUUID(), seconds: Math.floor(trueTimeNow() / nsPerSecond) });
+      this.reboot(node);
       await this.#setPower?.(node, 'on');
     }
     return this.#boots.get(node);

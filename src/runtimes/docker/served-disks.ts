@@ -12,6 +12,7 @@ import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { Machines, powerLossGaps, type SetPower } from '../disks/machines.ts';
 import { saveDiskImage, serveDisks, type ServedDisks } from '../disks/served/disks-of-servers.ts';
+import { showsDisk } from '../disks/served/mount.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import type { RunningContainer } from './container.ts';
 import { diskName } from './disks.ts';
@@ -76,7 +77,7 @@ export async function disksOfContainers(
     async check({ container }) {
       const isRunning = async () => (await container.inspect()).State.Running;
       const { State } = await container.inspect();
-      if (mountsOf(State.Pid).includes(' - fuse dsp ')) return;
+      if (showsDisk(mountsOf(State.Pid))) return;
       // The mount is missing. That is an error only if the container keeps running: a process that
       // has just ended has no mounts, and Docker learns of its end a little later.
       for (let waitedMs = 0; await isRunning(); waitedMs += pollMs) {

@@ -177,13 +177,12 @@ async function openBackend(
       const mounted = (await disks?.mounted(command)) ?? command;
       const forTracer = clocks && withoutLeakDetection({ ...process.env, ...mounted.environment });
       const environment = { ...mounted.environment, ...variables, ...forTracer };
-      const started = startNodeProcess(
-        { ...mounted, environment, ...daemons },
-        supervisor,
-        clocks?.launcher,
-      );
+      // The trials of crash images skew no clock, and a traced start costs more.
+      const tracing = disks?.images?.hasRestored ? undefined : clocks;
+      const whole = { ...mounted, environment, ...daemons };
+      const started = startNodeProcess(whole, supervisor, tracing?.launcher);
       processes.set(node, started);
-      clocks?.started(node, started.pid);
+      tracing?.started(node, started.pid);
       return started;
     }),
     foldersOf: (node) => foldersOf(spec, supervisor, node),

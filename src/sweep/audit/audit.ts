@@ -14,7 +14,7 @@ import type { Key } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { AuditDamage, StepAudit } from '../../core/model/sweep.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
-import { seededRandom } from '../../core/random.ts';
+import { seededRandom, type Random } from '../../core/random.ts';
 import type { StepControls } from '../controls.ts';
 import type { StepSpec } from '../step-spec.ts';
 import { mayPromote, promote, promotionFaults } from './promotion.ts';
@@ -56,6 +56,16 @@ export class Auditor {
     const { workload } = this.#controls.environment;
     const read = workload.readOf?.(0);
     return read !== undefined && this.#written.isReadBy(operationKindOf(read));
+  }
+
+  /** Whether more than a leader served reads in the calm step. */
+  get readsFollowers(): boolean {
+    return this.#usualNodes.length > 0;
+  }
+
+  /** The keys to read after a crash at this moment. */
+  keysAtRisk(random: Random, count: number): Key[] {
+    return [...new Set([...this.#written.inFlight, ...this.#written.sample(random, count)])];
   }
 
   beginStep(): void {

@@ -4,6 +4,7 @@ import { firstWriteOnceKey } from '../../../workloads/objects.ts';
 import { isClient, isNemesis, type Entry, type Key } from '../../core/history/entry.ts';
 import type { Random } from '../../core/random.ts';
 import type { Workload } from '../../core/seams/workload.ts';
+import { interleaved } from '../planner/order.ts';
 
 /** The most keys in a sample from each source. Any older keys fill it up. */
 const sampled = { recent: 24, nearEarlierFaults: 12, inAll: 48 };
@@ -56,6 +57,13 @@ export class WrittenKeys {
     this.#changedInStep.clear();
   }
 
+  /** The keys of the writes that have not ended. */
+  get inFlight(): Key[] {
+    return [...this.#open.values()]
+      .filter((invoke) => !isRead(operationKindOf(invoke)))
+      .flatMap((invoke) => invoke.key ?? this.#workload.keysOf?.(invoke) ?? []);
+  }
+
   /** Whether the load itself makes reads of this kind. */
   isReadBy(kind: string): boolean {
     return this.#kindsOfReads.has(kind);
@@ -71,7 +79,7 @@ export class WrittenKeys {
    * Damage is likeliest near a fault, also an earlier one: a kill may leave a record unsynced that
    * a later power loss takes. Recent and old keys alternate, in case the time runs out.
    */
-  sample(random: Random): Key[] {
+  sample(random: Random, size = sampled.inAll): Key[] {
     const candidates = [
       ...this.#latest(1),
       ...this.#nearFaultsOfStep,
@@ -82,8 +90,8 @@ export class WrittenKeys {
       ...random.shuffle([...this.#nearEarlierFaults]).slice(0, sampled.nearEarlierFaults),
       ...random.shuffle([...this.#keys]),
     ]);
-    const old = [...drawn.difference(new Set(recent))].slice(0, sampled.inAll - recent.length);
-    return recent.flatMap((key, index) => (index < old.length ? [key, old[index]!] : [key]));
+    const old = [...drawn.difference(new Set(recent))].slice(0, size - recent.length);
+    return interleaved([recent, old]);
   }
 
   /** The most recently written first. */

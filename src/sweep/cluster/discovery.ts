@@ -1,10 +1,12 @@
 /** Adds steps for what a cluster shows only while it runs: points, and traffic after a failure. */
 import type { Link } from '../../core/model/ids.ts';
+import { crashImages, type SweepMarks } from '../../core/model/sweep.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import { followsTraffic, noteUsedLinks, usedLinksOf } from '../../run/phases/used-links.ts';
+import type { Auditor } from '../audit/audit.ts';
 import type { StepControls } from '../controls.ts';
 import { LeaderSurvey } from '../leaders.ts';
-import { memoryOf } from '../memory.ts';
+import { memoryOf, type PendingImages } from '../memory.ts';
 import { learnsCrashPoints } from '../planner/obstacles.ts';
 import { firstRoundOf } from '../planner/order.ts';
 import { plannedSteps } from '../planner/plan-steps.ts';
@@ -13,11 +15,15 @@ import { assumedSystem, type SweptSystem } from '../planner/system.ts';
 import type { SweepState } from '../state.ts';
 import { isClosing } from '../step-spec.ts';
 import type { SelectedSteps, Step } from '../step.ts';
+import { weightOf } from '../steps/images/budgets.ts';
+import { ImageRecorder } from '../steps/images/recorder.ts';
 import { LearnedPoints } from '../steps/points/learned-points.ts';
 import { clusterCatalogue } from './catalogue.ts';
 import { noteSmallWrites } from './large-writes.ts';
 
 const nothingNew: SelectedSteps = { steps: [], notTried: [] };
+
+const recordsImages = ({ kind }: Step): boolean => kind === crashImages;
 
 export class Discovery {
   system: SweptSystem;
@@ -27,9 +33,10 @@ export class Discovery {
   readonly #controls: StepControls;
   readonly #state: SweepState;
   readonly #leaders: LeaderSurvey;
+  readonly #images: ImageRecorder | undefined;
   #planned = nothingNew;
 
-  constructor(run: ActiveRun, controls: StepControls, state: SweepState) {
+  constructor(run: ActiveRun, controls: StepControls, state: SweepState, auditor: Auditor) {
     const { plan, resolved, cluster, memoryKey } = run;
     const { topology, unavailable = {} } = cluster;
     this.#run = run;
@@ -38,8 +45,12 @@ export class Discovery {
     this.#leaders = new LeaderSurvey(controls);
     this.system = { ...assumedSystem(plan, resolved), topology, unavailable };
     const share = shareOf(clusterCatalogue, plan, resolved);
+    const memory = memoryOf(memoryKey);
+    const { images, setUpEntries } = memory;
+    memory.setUpEntries = undefined;
+    this.#images = setUpEntries && new ImageRecorder(run, controls, auditor, images, setUpEntries);
     this.points = learnsCrashPoints(this.system)
-      ? new LearnedPoints(cluster, controls, share, memoryOf(memoryKey).points)
+      ? new LearnedPoints(cluster, controls, images.steps, share, memory.points)
       : undefined;
   }
 
@@ -54,6 +65,7 @@ export class Discovery {
   }
 
   async furtherSteps(last: Step | undefined, left: readonly Step[]): Promise<SelectedSteps> {
+    if (!left.some(recordsImages)) this.#images?.close();
     const atPoint = last && isClosing(last) ? undefined : await this.#stepAtPoint(left);
     if (atPoint) return { steps: [atPoint], notTried: [] };
     const isLastFault =
@@ -63,6 +75,7 @@ export class Discovery {
 
   async handOver(): Promise<readonly Link[] | undefined> {
     memoryOf(this.#run.memoryKey).points = await this.points?.handOver();
+    this.#leaveImages();
     await noteSmallWrites(this.#run, this.#controls.environment);
     if (this.system.used === undefined) return undefined;
     await noteUsedLinks(this.#run);
@@ -71,12 +84,35 @@ export class Discovery {
 
   async finish(): Promise<void> {
     if (this.system.used && this.#state.mayContinue()) await noteUsedLinks(this.#run);
+    const pending = this.#leaveImages();
     if (this.points) {
       const { totals, notTried } = await this.points.summary(this.system);
       this.#state.note('sweep-extended', { steps: [], notTried });
-      this.#state.note('sweep-points', totals);
+      if (pending) await this.#prepareFallback(pending, totals);
+      else this.#state.note('sweep-points', totals);
     }
     await noteSmallWrites(this.#run, this.#controls.environment);
+  }
+
+  /** Leaves the crash images, if there are any, for their trials after the final reads. */
+  #leaveImages(): PendingImages | undefined {
+    const recorder = this.#images;
+    if (!recorder?.images.length) return undefined;
+    const own = recorder.origins.values().reduce((sum, origin) => sum + weightOf(origin), 0);
+    const all = this.#planned.steps.reduce((sum, { imageWeight = 0 }) => sum + imageWeight, 0);
+    const share = Math.min(1, own / all);
+    return (memoryOf(this.#run.memoryKey).pendingImages = { recorder, share });
+  }
+
+  async #prepareFallback(
+    pending: PendingImages,
+    totals: SweepMarks['sweep-points'],
+  ): Promise<void> {
+    const memory = memoryOf(this.#run.memoryKey);
+    const handover = this.#state.turn?.handover(this.system.used);
+    const points = await this.points!.handOver();
+    const fallback = handover && { handover, points, timings: this.#controls.timings };
+    memory.pendingImages = { ...pending, end: { totals, fallback } };
   }
 
   /**
@@ -90,6 +126,7 @@ export class Discovery {
       return undefined;
     return this.points?.nextStep(this.system, {
       isFirstRound: open.length > 0 || this.#controls.environment.depth === 'first',
+      awaitsImages: open.some(recordsImages),
       isForFreshCluster: this.#state.needsFreshCluster(),
     });
   }

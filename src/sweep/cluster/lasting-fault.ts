@@ -2,6 +2,7 @@
  * Keeps a fault, such as a wrong clock, active during the steps after its own. A system need not
  * work under it, so it ends early for a late recovery and before another attempt.
  */
+import { crashImages } from '../../core/model/sweep.ts';
 import type { StepControls } from '../controls.ts';
 import { isClosing, nemesesOf } from '../step-spec.ts';
 import type { Step } from '../step.ts';
@@ -38,6 +39,7 @@ export class LastingFault {
       next !== undefined &&
       !next.name.isScenario &&
       !isClosing(next) &&
+      next.kind !== crashImages &&
       nemesesOf(next).every((family) => family !== this.#owner?.leavesActive);
     if (!this.#mayLast || !suitsNext || this.#laterSteps >= laterStepsMax) await this.end();
   }

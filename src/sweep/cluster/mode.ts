@@ -12,6 +12,7 @@ import { underLoad, untilAborted } from '../perform.ts';
 import { sweptNemeses } from '../planner/nemeses.ts';
 import { SweepRunner } from '../runner.ts';
 import { withFirstStarts } from '../steps/first-start/after-sweep.ts';
+import { withCrashImages } from '../steps/images/after-sweep.ts';
 import { clusterCatalogue, clusterFamiliesOf } from './catalogue.ts';
 import { padValuesAtDiskFaults } from './large-writes.ts';
 import { ClusterSubject } from './subject.ts';
@@ -34,7 +35,7 @@ export const clusterSweepMode: Mode = {
       keepsHistory: false,
     }),
     test: (run) => testUnderFaults(run, clusterSweepLoadOf),
-    withFurtherClusters: withFirstStarts,
+    withFurtherClusters: (runCluster) => withFirstStarts(withCrashImages(runCluster)),
   },
   judging: sweepJudging,
   replayCommand: (settings) => randomMode.replayCommand(settings),

@@ -73,7 +73,6 @@ export class ClusterSubject implements Subject {
     this.#recovery = new RecoveryWatch(run, controls, this.state);
     this.#catchUps = new CatchUpWatch(controls);
     this.#relapses = new RelapseWatch(controls);
-    this.#discovery = new Discovery(run, controls, this.state);
     // Declared bounds are not judged for a node under a fault, so a lasting one would hide
     // breaches.
     this.#lasting = new LastingFault(
@@ -92,6 +91,7 @@ export class ClusterSubject implements Subject {
         this.state.noteViolation(damage.type);
       },
     });
+    this.#discovery = new Discovery(run, controls, this.state, this.#auditor);
     this.#writeProbe = new WriteProbe(controls, {
       nodes,
       outcomes: run.observations.outcomes,
@@ -108,6 +108,8 @@ export class ClusterSubject implements Subject {
 
   async calm(): Promise<void> {
     const load = async (): Promise<void> => {
+      // The load rewrites its first keys for long, so a lost snapshot would not be missed.
+      if (this.#run.cluster.disks?.crashPoints) this.controls.crashWrites.beforeCrash('half');
       await this.#recovery.watchCalm(calmSeconds.steady);
       this.controls.surge();
       await this.controls.loadFor(calmSeconds.surge);

@@ -131,6 +131,7 @@ export async function awaitNewLeader(
 ): Promise<NodeId | undefined> {
   const { environment, timings } = controls;
   const seconds = controls.stopwatch();
+  using _trickle = controls.trickleSoon();
   let leader = old;
   const isReplaced = async (): Promise<boolean> => {
     leader = (await environment.leaderOf(role)) ?? old;

@@ -18,6 +18,7 @@ import { lateAppends, lateVotes, staleLease } from './elections/late-messages.ts
 import { oldEntry } from './elections/old-entry.ts';
 import { doubleLag, unequalLag } from './elections/unequal-lag.ts';
 import { voterRestart } from './elections/voter-restart.ts';
+import { imageSteps } from './images/steps.ts';
 import { clientCuts, flakyLinks, lostReplies, slowLinks } from './link-faults.ts';
 import { membershipScenarios } from './membership/scenarios.ts';
 import { newAddresses, unresolvedNames } from './name-steps.ts';
@@ -74,6 +75,7 @@ export const clusterSteps: readonly StepDefinition[] = [
   ...patternScenarios,
   ...membershipScenarios,
   unresolvedNames,
+  imageSteps,
   pointSteps,
   stormStep,
   ...damageScenarios,

@@ -8,7 +8,7 @@ import { partCountOf, shardOf } from '../../../core/model/shard.ts';
 import { sweepName } from '../../../core/model/sweep.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import { whyNoFreshCluster } from '../../clusters/next-cluster.ts';
-import { isFurtherRound, sweepSettingsOf } from '../../plan/sweep-settings.ts';
+import { isBranch, isFurtherRound, sweepSettingsOf } from '../../plan/sweep-settings.ts';
 import { workloadsLeft } from '../../promises/needed-workloads.ts';
 import { gapsAmongShards, unfinishedShards } from '../../shards/completeness.ts';
 import { otherShards, otherShardsNote } from '../../shards/shard-result.ts';
@@ -74,7 +74,7 @@ function whyShardsIncomplete(plan: Plan, clusters: readonly JudgedCluster[]): Ga
 /** A chain is a cluster and those that have replaced it. Each shard has one. */
 function chainsOf(clusters: readonly JudgedCluster[]): JudgedCluster[][] {
   const chains: JudgedCluster[][] = [];
-  for (const cluster of clusters) {
+  for (const cluster of clusters.filter(({ plan }) => !isBranch(plan))) {
     const last = chains.at(-1);
     const { continued } = sweepSettingsOf(cluster.plan);
     if (last !== undefined && continued !== undefined) last.push(cluster);

@@ -11,10 +11,12 @@ import type { Plan } from '../../../core/model/plan.ts';
 import { shardOf } from '../../../core/model/shard.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { ClusterSummary, VerdictFile } from '../../../store/verdict-file.ts';
+import { isBranch } from '../../plan/sweep-settings.ts';
 import { promiseFields } from '../../promises/promise-account.ts';
 import { decidingChecks } from '../deciding-checks.ts';
 import { headlineOf, violationHeadlineOf } from '../headline.ts';
 import { bySeverity } from '../verdict-from.ts';
+import { withJudgedBranches } from './branches.ts';
 import { mergeChecks } from './checks.ts';
 import { mergeFindings, numbered } from './findings.ts';
 import { mergeSteps, stepsOfEachWorkload } from './steps.ts';
@@ -25,12 +27,14 @@ import { mergeTotals } from './totals.ts';
  * each follows the one that it continues. The commands and phases are those of the first.
  */
 export function mergeVerdicts(plan: Plan, unnumbered: readonly JudgedCluster[]): VerdictFile {
-  const clusters = unnumbered.map((cluster, index) => numbered(cluster, index + 1));
+  const clusters = withJudgedBranches(
+    unnumbered.map((cluster, index) => numbered(cluster, index + 1)),
+  );
   const verdicts = clusters.map(({ verdict }) => verdict);
   const { format, version, seed, replay, recheck, phases, versions, shard, build } = verdicts[0]!;
   const sweep = mergeSteps(verdicts);
   const checks = mergeChecks(plan, clusters, sweep);
-  const totals = mergeTotals(verdicts);
+  const totals = mergeTotals(clusters.flatMap((each) => (isBranch(each.plan) ? [] : each.verdict)));
   const deciding = decidingChecks(plan, checks, totals.counts);
   const verdict = combine(deciding.map((check) => check.verdict));
   const findings = distinctFindings(mergeFindings(verdicts, checks).toSorted(bySeverity), checks);

@@ -21,6 +21,9 @@ const goldenRatio = (Math.sqrt(5) - 1) / 2;
 /** Enough to distinguish the sync of a folder after a rename from the one after a removal. */
 const trailLength = 3;
 
+export const isSampled = (visit: number): boolean =>
+  (visit * goldenRatio) % 1 < Math.max(sampling.first / visit, sampling.shareMin);
+
 export type KeyedState = Pick<SeenState, 'name' | 'key'>;
 
 interface Samples {
@@ -32,6 +35,7 @@ interface Samples {
 }
 
 export class CallRecord {
+  onVisit: ((point: CrashPoint) => void) | undefined;
   readonly #statesNow: () => readonly CrashState[];
   readonly #calls = new Map<string, Map<string, CountedDiskCall>>();
   readonly #points = new Map<string, Samples>();
@@ -46,6 +50,10 @@ export class CallRecord {
 
   constructor(statesNow: () => readonly CrashState[]) {
     this.#statesNow = statesNow;
+  }
+
+  get phase(): NodePhase {
+    return this.#phase;
   }
 
   get calls(): readonly CountedDiskCall[] {
@@ -91,10 +99,10 @@ export class CallRecord {
     if (point.moment === 'after' && point.call !== 'line') this.#extendTrail(diskCallName(point));
     // `FirstStartWatch` has the points of the first start.
     if (this.#phase === 'first-start' || !this.#calls.get(point.call)?.has(point.files)) return;
+    this.onVisit?.(point);
     const seen = this.#samplesAt(crashPointName(point));
     seen.visits += 1;
-    const share = Math.max(sampling.first / seen.visits, sampling.shareMin);
-    if ((seen.visits * goldenRatio) % 1 >= share) return;
+    if (!isSampled(seen.visits)) return;
     const time = seen.samples === 0 ? this.#firstSamples : this.#laterSamples;
     const states = time.attempt(() => this.statesNow());
     if (states === undefined) return;
@@ -110,10 +118,11 @@ export class CallRecord {
   }
 
   /** The harshest first. */
-  statesNow(): KeyedState[] {
+  statesNow(withLine = true): KeyedState[] {
+    const line = withLine ? this.#line : '';
     return this.#statesNow().map(({ name, signature }) => ({
       name,
-      key: hash('sha256', [name, signature, this.#line, ...this.#trail].join('\n')).slice(0, 10),
+      key: hash('sha256', [name, signature, line, ...this.#trail].join('\n')).slice(0, 10),
     }));
   }
 

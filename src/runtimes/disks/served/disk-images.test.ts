@@ -15,9 +15,10 @@ import { seededRandom } from '../../../core/random.ts';
 import { holdsSecret } from '../../../redaction/binary.ts';
 import { Redactor } from '../../../redaction/redactor.ts';
 import type { FileInode } from '../model/inodes.ts';
-import { type DiskImage, DiskImages } from './disk-images.ts';
+import { crashImagePath, type DiskImage, DiskImages } from './disk-images.ts';
 import { chunkBytes } from './file-store.ts';
 import { importFiles, storeName } from './host-files.ts';
+import { readCrashImage, replaceContent } from './images/plain-folder.ts';
 import { readImage, restoreImage, type SecretTest } from './restore-image.ts';
 import { Volume } from './volume.ts';
 
@@ -41,6 +42,12 @@ function setUp(bytesMax?: number, fill?: (folder: string) => void) {
     folder,
     log: (root.entries.get('log') as FileInode).content(),
     save: (timeNs: number) => images.save(root, timeNs),
+    saveCrash: (state: string, id: number) => images.saveCrash(volume.disk.tree, state, id),
+    restoreCrash(id: number): string {
+      mkdirSync(join(scratch, 'plain'), { recursive: true });
+      replaceContent(join(scratch, 'plain'), readCrashImage(crashImagePath(folder, id)));
+      return join(scratch, 'plain');
+    },
     restore: (timeNs: number, hasSecret?: SecretTest) => {
       const path = join(scratch, String(timeNs));
       return {
@@ -107,4 +114,27 @@ test('leaves out files with secrets, and links that lead outside', () => {
   const { path, leftOut } = restore(1, (bytes) => holdsSecret(bytes, redactor));
   expect(leftOut.toSorted()).toEqual(['log', 'outside', 'settings', 'tls']);
   expect(readdirSync(path).toSorted()).toEqual(['current', 'values']);
+});
+
+test('a crash image has what its state leaves, however the disk changes later', () => {
+  const disk = setUp(100_000, (data) => writeFileSync(join(data, 'key'), '', { mode: 0o600 }));
+  disk.log.append(Buffer.from('synced'));
+  disk.log.sync();
+  disk.log.append(Buffer.from('new'));
+  const expected = { 'data-lost': 'synced', zeros: 'synced\0\0\0', 'all-kept': 'syncednew' };
+  for (const [id, state] of Object.keys(expected).entries())
+    expect(disk.saveCrash(state, id)).toMatchObject({ state });
+  for (let round = 1; round <= 20; round++) {
+    disk.log.write(0, Buffer.alloc(chunkBytes, round));
+    disk.save(round);
+  }
+  for (const [id, content] of Object.values(expected).entries())
+    expect(readFileSync(join(disk.restoreCrash(id), 'log'), 'utf8')).toBe(content);
+  expect(statSync(join(disk.restoreCrash(0), 'key')).mode & 0o777).toBe(0o600);
+});
+
+test('a disk that is too large has no crash image', () => {
+  const disk = setUp(1000);
+  disk.log.append(Buffer.alloc(2000, 1));
+  expect(disk.saveCrash('all-kept', 0)).toContain('more than');
 });

@@ -1,6 +1,7 @@
 /**
  * Saves an image of a served disk before each restart of its node: what the crash left, before the
  * recovery changes it. Which crash matters is known only after the verdict, so all are saved.
+ * It also saves crash images, of what a power loss would leave (ADR 48).
  *
  * An image is a list of files whose chunks are in a pool, a file that successive images share. Each
  * adds only the chunks that have changed, and none that holds only zeros.
@@ -9,10 +10,16 @@ import { randomUUID } from 'node:crypto';
 import { appendFileSync, constants, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../core/errors.ts';
-import type { FileInode, FolderInode, Inode } from '../model/inodes.ts';
+import type { PowerLoss } from '../../../core/faults/power-loss.ts';
+import type { FileTree } from '../model/file-tree.ts';
+import type { Attributes, FileInode, FolderInode, Inode } from '../model/inodes.ts';
+import { previewFailure, type FailurePreview } from '../model/linux/power-failure.ts';
+import type { OverlayBytes } from '../model/overlay-bytes.ts';
 import { chunkBytes, type FileStore } from './file-store.ts';
 
 const imageBytesMax = 128_000_000;
+/** Pools with crash images stay until the run ends. */
+const pinnedPoolsMax = 4;
 
 export interface PooledChunk {
   readonly position: number;
@@ -20,24 +27,28 @@ export interface PooledChunk {
   readonly poolPosition: number;
 }
 
-export interface ImageFile {
+export type Permissions = Pick<Attributes, 'mode' | 'uid' | 'gid'>;
+
+export interface ImageFile extends Permissions {
   readonly kind: 'file';
   readonly path: string;
   readonly inode: number;
   readonly size: number;
   readonly modifiedMs: number;
+  /** Where they overlap, the later one counts. */
   readonly chunks: readonly PooledChunk[];
 }
 
 export type ImageEntry =
   | ImageFile
-  | { readonly kind: 'folder'; readonly path: string }
+  | (Permissions & { readonly kind: 'folder'; readonly path: string })
   | { readonly kind: 'link'; readonly path: string; readonly target: string };
 
 export interface DiskImage {
   /** The path of the pool. */
   readonly pool: string;
   readonly dataBytes: number;
+  readonly root: Permissions;
   /** A folder comes before its content. */
   readonly entries: readonly ImageEntry[];
 }
@@ -59,6 +70,7 @@ export class DiskImages {
   #saved = new WeakMap<FileInode, SavedChunks>();
   #poolNumber = 0;
   #poolBytes = 0;
+  readonly #pinnedPools = new Set<number>();
 
   constructor(store: FileStore, folder: string, bytesMax = imageBytesMax) {
     this.#store = store;
@@ -77,7 +89,7 @@ export class DiskImages {
     } catch (error) {
       try {
         // The host's disk may be full, and the run needs the space.
-        rmSync(this.#poolPath(), { force: true });
+        this.#removePool(this.#poolNumber);
         this.#beginPool();
         write({ why: `it could not be saved: ${messageOf(error)}` });
       } catch {
@@ -86,42 +98,78 @@ export class DiskImages {
     }
   }
 
+  /** Returns the loss, or why no image can be made. */
+  saveCrash(tree: FileTree, state: string, id: number): PowerLoss | string {
+    using preview = previewFailure(tree, state);
+    if (hasXattrs(tree.root)) return 'it has extended attributes';
+    if (this.#poolBytes > 2 * this.#bytesMax) this.#beginPool();
+    if (!this.#pinnedPools.has(this.#poolNumber) && this.#pinnedPools.size >= pinnedPoolsMax)
+      return 'its images have used up their space';
+    try {
+      mkdirSync(this.#folder, { recursive: true });
+      const image = this.#imageOf(tree.root, preview.contents);
+      if ('why' in image) return image.why;
+      writeFileSync(crashImagePath(this.#folder, id), JSON.stringify(image));
+      this.#pinnedPools.add(this.#poolNumber);
+      return preview.loss;
+    } catch (error) {
+      // The pool may end in a part of a chunk.
+      this.#beginPool();
+      return `it could not be saved: ${messageOf(error)}`;
+    }
+  }
+
   #poolPath(number = this.#poolNumber): string {
     return join(this.#folder, `${this.#id}-${number}.pool`);
   }
 
-  /** Only two pools exist at a time, so a long run loses its oldest images. */
+  /** Only two unpinned pools exist at a time, so a long run loses its oldest images. */
   #beginPool(): void {
     this.#poolNumber += 1;
     this.#poolBytes = 0;
     this.#saved = new WeakMap();
-    rmSync(this.#poolPath(this.#poolNumber - 2), { force: true });
+    this.#removePool(this.#poolNumber - 2);
   }
 
-  #imageOf(root: FolderInode): SavedImage {
+  #removePool(number: number): void {
+    if (!this.#pinnedPools.has(number)) rmSync(this.#poolPath(number), { force: true });
+  }
+
+  #imageOf(root: FolderInode, contents?: FailurePreview['contents']): SavedImage {
     const entries: ImageEntry[] = [];
     let dataBytes = 0;
     appendFileSync(this.#poolPath(), '');
     for (const [path, inode] of walk(root)) {
       const { mode, modifiedMs } = inode.attributes;
       const type = mode & constants.S_IFMT;
-      if (inode.kind === 'folder') entries.push({ kind: 'folder', path });
+      if (inode.kind === 'folder') entries.push({ kind: 'folder', path, ...permissionsOf(inode) });
       else if (type === constants.S_IFLNK) {
         const target = Buffer.from(inode.content().content()).toString();
         entries.push({ kind: 'link', path, target });
       } else if (type === constants.S_IFREG) {
         const chunks: PooledChunk[] = [];
-        for (const chunk of this.#chunksOf(inode)) {
+        const overlay = contents?.get(inode.content());
+        for (const chunk of overlay ? this.#chunksWith(overlay, inode) : this.#chunksOf(inode)) {
           dataBytes += chunk.length;
           if (dataBytes > this.#bytesMax)
             return { why: `it had more than ${this.#bytesMax / 1e6} MB of data` };
           chunks.push(chunk);
         }
-        const { number, size } = inode;
-        entries.push({ kind: 'file', path, inode: number, size, modifiedMs, chunks });
+        const size = overlay?.length ?? inode.size;
+        const file = { path, inode: inode.number, size, modifiedMs, chunks };
+        entries.push({ kind: 'file', ...file, ...permissionsOf(inode) });
       }
     }
-    return { pool: this.#poolPath(), dataBytes, entries };
+    return { pool: this.#poolPath(), dataBytes, root: permissionsOf(root), entries };
+  }
+
+  *#chunksWith(overlay: OverlayBytes, inode: FileInode): Generator<PooledChunk> {
+    for (const chunk of this.#chunksOf(inode)) {
+      const length = Math.min(chunk.length, overlay.baseLength - chunk.position);
+      if (length > 0) yield { ...chunk, length };
+    }
+    for (const [position, page] of overlay.pages)
+      yield this.#append(position, page.subarray(0, overlay.length - position));
   }
 
   *#chunksOf(inode: FileInode): Generator<PooledChunk> {
@@ -146,14 +194,30 @@ export class DiskImages {
   }
 
   #addToPool(position: number, bytes: Uint8Array): PooledChunk | undefined {
+    return zeros.subarray(0, bytes.length).equals(bytes)
+      ? undefined
+      : this.#append(position, bytes);
+  }
+
+  #append(position: number, bytes: Uint8Array): PooledChunk {
     const { length } = bytes;
-    if (zeros.subarray(0, length).equals(bytes)) return undefined;
     const poolPosition = this.#poolBytes;
     appendFileSync(this.#poolPath(), bytes);
     this.#poolBytes += length;
     return { position, length, poolPosition };
   }
 }
+
+export const crashImagePath = (folder: string, id: number): string => join(folder, `${id}.crash`);
+
+const permissionsOf = ({ attributes: { mode, uid, gid } }: Inode): Permissions => ({
+  mode,
+  uid,
+  gid,
+});
+
+const hasXattrs = (root: FolderInode): boolean =>
+  Boolean(root.xattrs?.entries.size) || walk(root).some(([, { xattrs }]) => xattrs?.entries.size);
 
 function* walk(folder: FolderInode, prefix = ''): Generator<[path: string, inode: Inode]> {
   for (const [name, inode] of folder.entries) {

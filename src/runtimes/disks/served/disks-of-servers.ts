@@ -26,12 +26,14 @@ import { trackedCallFaults } from './calls/call-faults.ts';
 import { fileKindsOf } from './damage/disk-copies.ts';
 import { startDiskProcess, type DiskProcess } from './disk-process.ts';
 import { FirstStarts } from './first-starts.ts';
+import { ClusterImages } from './images/cluster-images.ts';
 import { noServedDisks } from './no-disks.ts';
 import { SyncReturns, type ReturnTracer } from './sync-returns.ts';
 
 /** The served disks of a run's nodes. */
 export interface ServedDisks extends Required<DiskInjector>, AsyncDisposable {
   readonly lines: NodeLines;
+  readonly images: ClusterImages | undefined;
   of(node: NodeId): DiskProcess;
   /** Must be called if the nodes are traced already. */
   useTracer(tracer: ReturnTracer): void;
@@ -118,7 +120,7 @@ export function serveDisks(
   folderOf: (node: NodeId) => string,
   networkPrefix: readonly string[] = [],
 ): ServedDisks {
-  const { topology, seed, keepDisks, storage } = spec;
+  const { topology, seed, keepDisks, storage, imageFolderOf } = spec;
   let isClosed = false;
   const processes = new Map(
     topology.nodes.map((node) => {
@@ -138,14 +140,17 @@ export function serveDisks(
     }),
   );
   const of = (node: NodeId) => processes.get(node)!;
+  const diskOf = (node: NodeId) => of(node).disk;
   /** The nodes whose disks have injected errors or damage. */
   const faulty = new Set<NodeId>();
   const full = new Set<NodeId>();
   const firstStarts = new FirstStarts(spec, of);
-  const callFaults = trackedCallFaults((node) => of(node).disk);
+  const callFaults = trackedCallFaults(diskOf);
   const syncReturns = new SyncReturns();
-  const lines = new NodeLines(spec, (node) => of(node).disk);
+  const lines = new NodeLines(spec, diskOf);
+  const images = imageFolderOf && new ClusterImages({ topology, machines, diskOf, imageFolderOf });
   return {
+    images,
     lines,
     of,
     useTracer: (tracer) => syncReturns.useTracer(tracer),
@@ -206,6 +211,7 @@ export function serveDisks(
       firstStartOf: (node) => firstStarts.of(node),
       callFaults,
       crashPoints: {
+        images,
         calls: (node) => lines.calls(node),
         states: (node) => lines.states(node),
         async crashAt(node, point, kind, choice) {

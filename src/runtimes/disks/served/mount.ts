@@ -4,9 +4,11 @@
  */
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError } from '../../../core/errors.ts';
 import { liftDirtyLimit } from './dirty-limit.ts';
+import { plainFolder } from './images/plain-folder.ts';
 
 export interface Mount {
   /** Flushes the operating system's cache to the disk, and unmounts it. */
@@ -48,7 +50,6 @@ export async function mount(
     await run('ignore', 'umount', '--internal-only', '--no-canonicalize', ...options, folder);
     await Promise.race([unmounted, sleep(releaseMsMax, undefined, { ref: false })]);
   };
-  const inNamespaceOf = (pid: number) => ['--internal-only', '--namespace', `/proc/${pid}/ns/mnt`];
   return {
     async unmount() {
       // If another namespace still uses the disk, unmounting it here flushes nothing, so sync
@@ -62,12 +63,31 @@ export async function mount(
   };
 }
 
+const inNamespaceOf = (pid: number) => ['--internal-only', '--namespace', `/proc/${pid}/ns/mnt`];
+
+/** Mounts the folder's `plainFolder` over it. */
+export async function mountPlain(folder: string): Promise<Mount> {
+  const bind = ['--bind', join(folder, plainFolder), folder];
+  const unmount = (): Promise<void> => run('ignore', 'umount', '--internal-only', '--lazy', folder);
+  await run('ignore', 'mount', '--internal-only', ...bind);
+  return {
+    unmount,
+    abandon: unmount,
+    mountFor: (pid) => run('ignore', 'mount', ...inNamespaceOf(pid), ...bind),
+    unmountFor: (pid) => run('ignore', 'umount', ...inNamespaceOf(pid), '--lazy', folder),
+  };
+}
+
+/** Whether this text of a `mountinfo` file has a served disk, or the folder that replaces one. */
+export const showsDisk = (mounts: string): boolean =>
+  mounts.includes(' - fuse dsp ') || mounts.includes(`/${plainFolder}`);
+
 /** Unmounts a served disk that was left over this folder, if there is one. */
 export async function unmountFrom(folder: string): Promise<void> {
   if (process.platform !== 'linux') return;
   const mounts = readFileSync('/proc/self/mountinfo', 'utf8').split('\n');
   // The fifth field of a line is the mount point.
-  if (mounts.some((line) => line.split(' ')[4] === folder && line.includes(' - fuse dsp ')))
+  if (mounts.some((line) => line.split(' ')[4] === folder && showsDisk(line)))
     await run('ignore', 'umount', '--internal-only', '--no-canonicalize', '--lazy', folder);
 }
 

@@ -3,10 +3,12 @@
  * faults. Faults that change files unmount the disk first, because the operating system would
  * otherwise keep serving its cached content.
  */
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DiskModel } from '../../../core/faults/disk-model.ts';
 import type { FileKind } from '../../../core/faults/disk-damage.ts';
 import { type Random, seededRandom } from '../../../core/random.ts';
+import type { RecordingEnd, RecordingLimits } from '../../../core/seams/crash-images.ts';
 import type {
   DamageRequest,
   DiskActivity,
@@ -37,7 +39,14 @@ import { serveFuseRequests } from './fuse/connection.ts';
 import type { FuseContext } from './fuse/handler.ts';
 import { SynchronousWrites } from './fuse/synchronous-writes.ts';
 import { exportFiles, hasNewFiles, importFiles, storeName } from './host-files.ts';
-import { mount, type Mount } from './mount.ts';
+import { ImageTrap, type Moment } from './images/image-trap.ts';
+import {
+  moveNewFiles,
+  plainFolder,
+  readCrashImage,
+  replaceContent,
+} from './images/plain-folder.ts';
+import { mount, mountPlain, type Mount } from './mount.ts';
 import type { ReturnDelay, ReturnDelayResult } from './return-delays.ts';
 import { SlowSyncs } from './slow-syncs.ts';
 import { SyncWatch } from './sync-watch.ts';
@@ -55,6 +64,7 @@ export class ServedDisk {
   readonly #onLost: (() => void) | undefined;
   readonly #record = new CallRecord(() => this.#volume.crashStates());
   readonly #crashTrap = new CrashTrap(this.#record);
+  readonly #imageTrap = new ImageTrap(this.#record);
   readonly #slowSyncs = new SlowSyncs();
   readonly #firstStart: FirstStartWatch;
   readonly #calls: CallWatch;
@@ -70,6 +80,8 @@ export class ServedDisk {
   #writesAtReady: number | undefined;
   /** Whether the server wrote after its startup in any earlier start. */
   #isUsed = false;
+  /** A plain folder has replaced the disk. */
+  #isPlain = false;
 
   /** The working folder of this process must be `folder`, and must not change. */
   constructor(folder: string, seed: string, model: DiskModel, onLost?: () => void) {
@@ -85,6 +97,7 @@ export class ServedDisk {
 
   /** Mounts the disk for a server that is about to start, with the folder's new files. */
   async open(): Promise<void> {
+    if (this.#isPlain) return moveNewFiles(this.#hostFolder, plainFolder);
     this.#isUsed = this.activity().isUsed;
     this.#writesAtReady = undefined;
     this.#record.beginStart();
@@ -105,7 +118,11 @@ export class ServedDisk {
       this.#record,
       this.#calls,
     );
-    const context = this.#firstStart.watching({ ...served, lines: this.#lines });
+    const context = this.#firstStart.watching({
+      ...served,
+      lines: this.#lines,
+      imageTrap: this.#imageTrap,
+    });
     const serve = (device: number) => serveFuseRequests(device, context);
     this.#mount = await mount(this.#folder, serve, this.#onLost);
     await this.#syncWatch.start();
@@ -171,8 +188,8 @@ export class ServedDisk {
     return this.#record.calls;
   }
 
-  watchLines(sources: LineSources): Promise<boolean> {
-    return this.#lines.watch(sources);
+  async watchLines(sources: LineSources): Promise<boolean> {
+    return !this.#isPlain && this.#lines.watch(sources);
   }
 
   lineExamples(): readonly LineExample[] {
@@ -302,9 +319,59 @@ export class ServedDisk {
 
   /** Saves the disk as it is, in `folder`, which must be the same in every call. */
   async saveImage(folder: string, timeNs: number): Promise<void> {
+    if (this.#isPlain) return;
     await this.#dropStaleCache();
     this.#images ??= new DiskImages(this.#volume.store, folder);
     this.#images.save(this.#volume.disk.tree.root, timeNs);
+  }
+
+  beginRecording(limits: RecordingLimits): void {
+    this.#imageTrap.begin(limits);
+  }
+
+  endRecording(): RecordingEnd['covered'] {
+    return this.#imageTrap.end();
+  }
+
+  untilMoment(): Promise<boolean> {
+    return this.#imageTrap.untilPending();
+  }
+
+  pendingMoment(): Moment | undefined {
+    return this.#imageTrap.pending;
+  }
+
+  holdChanges(): void {
+    this.#imageTrap.freeze();
+  }
+
+  /** `saved` has got images at this node or a replica. */
+  resumeChanges(endsMoment: boolean, saved?: Moment): void {
+    if (saved) this.#imageTrap.noteSaved(saved);
+    this.#imageTrap.thaw(endsMoment);
+  }
+
+  /** Saves an image of each state. A result is its loss, or why it could not be saved. */
+  async saveCrashImages(
+    folder: string,
+    firstId: number,
+    states: readonly string[],
+  ): Promise<(PowerLoss | string)[]> {
+    await this.#syncWatch?.flush();
+    if (this.#syncWatch?.blindSpots.missesSyncfs) return ['its calls of syncfs cannot be seen'];
+    const images = (this.#images ??= new DiskImages(this.#volume.store, folder));
+    return states.map((state, i) => images.saveCrash(this.#volume.disk.tree, state, firstId + i));
+  }
+
+  /** The node must be dead. */
+  async restoreCrashImage(path: string): Promise<void> {
+    if (!this.#isPlain) {
+      await this.#unmount();
+      mkdirSync(plainFolder);
+      this.#mount = await mountPlain(this.#folder);
+      this.#isPlain = true;
+    }
+    replaceContent(plainFolder, readCrashImage(path));
   }
 
   /** Leaves the files in the folder that the disk was mounted over. */
@@ -337,7 +404,7 @@ function servedFrom(
   crashTrap: CrashTrap,
   record: CallRecord,
   calls: CallWatch,
-): Omit<FuseContext, 'lines'> {
+): Omit<FuseContext, 'lines' | 'imageTrap'> {
   return {
     volume,
     syncWatch,

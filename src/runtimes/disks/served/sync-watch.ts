@@ -71,6 +71,11 @@ export class SyncWatch {
     this.#timer = setInterval(() => void this.#replaceMarker(), markerMsMax).unref();
   }
 
+  /** Processes the sync calls that have already returned. */
+  async flush(): Promise<void> {
+    if (this.#current) await this.#touch(this.#current);
+  }
+
   /** Processes the sync calls that have already returned, and ends the holders. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);

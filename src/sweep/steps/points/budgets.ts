@@ -12,6 +12,9 @@ export const pointBudgets = {
   all: { base: Infinity, perSource: Infinity, perPoint: Infinity, worthMin: 0 },
 } satisfies Record<SweepDepth, object>;
 
+/** With crash images, failed and hung calls get about as much as they do without. */
+export const shareBesideImages = 0.5;
+
 /**
  * What whole sweeps spend of `base` on each origin. The shares add up to a little more than 1,
  * because a shard cannot pass on what it does not need.

@@ -2,6 +2,7 @@
 import {
   changesDisk,
   crashPointsAround,
+  type CrashPoint,
   type DiskCallName,
 } from '../../../core/faults/crash-point.ts';
 import { rankOfLine } from '../../../core/faults/line-rank.ts';
@@ -39,6 +40,8 @@ const worths: Readonly<Record<string, Partial<Record<DiskCallName, number>>>> = 
   },
   hold: { sync: 0.75, line: 0.3, write: 0.2, rename: 0.2, read: 0.1 },
 };
+
+export const worthOfCrashAt = ({ moment, call }: CrashPoint): number => worths[moment]![call] ?? 0;
 
 /**
  * A `hot` file takes the clients' writes, as a log does. A `scratch` file is never synced, or is
@@ -105,7 +108,8 @@ function candidatesAt(
       isLine ? rankOfLine(call.files) : 1,
       reachable.isAlsoUnderLoad && changesDisk(call) ? 0.75 : 1,
       periodSeconds === Infinity ? 0.1 : 1,
-      way === 'hold' && !isReplicated ? 0.3 : 1,
+      // A hung disk only stops a single node, but a held line lets its other threads race.
+      way === 'hold' && !isReplicated && !isLine ? 0.3 : 1,
       // A running node's reads mostly come from the cache, or serve a single request.
       !isLine && !changesDisk(call) && origin.occasion !== 'start' ? 0.8 : 1,
       origin.source?.fault === 'crash-point' ? 0.7 : 1,

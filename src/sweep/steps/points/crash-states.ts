@@ -2,19 +2,15 @@
  * Crashes the nodes at one point in each of its distinct states. The nodes are led to the point
  * anew for each, and recover and are audited in between, so the run keeps a single history.
  */
-import { allKept } from '../../../core/faults/crash-state.ts';
+import { allKept, leavesDebris } from '../../../core/faults/crash-state.ts';
 import { harshestState, type StateChoice } from '../../../core/faults/point-states.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { StepControls } from '../../controls.ts';
+import { isBesideImages } from './beside-images.ts';
 import { crashAtPoint, nodesAllowingCrash } from './crash-at-point.ts';
-import { beforeMainSync } from './main-sync.ts';
-import { triggerOf, writeFreshKeys } from './occasions.ts';
-import { pointFault, type PointFault } from './point-fault.ts';
-import { pointSpecOf } from './point-spec.ts';
+import { tornWriteOf, triggerOf, writeFreshKeys } from './occasions.ts';
+import type { PointFault } from './point-fault.ts';
 import type { StateOptions } from './tried-states.ts';
-
-/** A recovery may pass over the debris of these states, and append behind it. */
-const leavesDebris = new Set(['zeros', 'torn', 'holes', 'reordered', 'torn-zeros', 'torn-at-byte']);
 
 export async function crashInEachState(controls: StepControls, step: PointFault): Promise<void> {
   const tried: string[] = [];
@@ -52,10 +48,12 @@ export async function crashInEachState(controls: StepControls, step: PointFault)
     const hasRoom = !step.state && tried.length + missed.length < (step.statesMax ?? Infinity);
     choice = hasRoom ? nextOf(options) : undefined;
     // A kill leaves unsynced data in the cache, where a recovery takes it for durable.
-    const hadUnsynced = Object.values(controls.record.states)
-      .flat()
-      .some((name) => name !== allKept && name !== 'names-lost');
-    const needsSecond = state === allKept ? hadUnsynced : !choice && leavesDebris.has(state ?? '');
+    const hadUnsynced =
+      isBesideImages(step) ||
+      Object.values(controls.record.states)
+        .flat()
+        .some((name) => name !== allKept && name !== 'names-lost');
+    const needsSecond = state === allKept ? hadUnsynced : !choice && leavesDebris(state ?? '');
     if (needsSecond && mayLosePower) await losePowerAfterRecovery(controls, dead);
     if (choice === undefined || !(await controls.checkpoint('audit'))) return;
   }
@@ -65,16 +63,9 @@ export async function crashInEachState(controls: StepControls, step: PointFault)
  * A start that follows a kill has unsynced data to lose. A kill in that start loses none, so it
  * interrupts the harder recovery from a torn write instead.
  */
-async function afterTornWrite(
-  { environment }: StepControls,
-  step: PointFault,
-): Promise<PointFault> {
+async function afterTornWrite(controls: StepControls, step: PointFault): Promise<PointFault> {
   if (step.occasion !== 'start' || step.source !== undefined) return step;
-  const point = await beforeMainSync(environment, environment.faultNodes);
-  const source = point && pointFault({ way: 'crash', point, waitSeconds: 0 });
-  return source && environment.allowsStep(pointSpecOf(source))
-    ? { ...step, source: { ...source, state: 'torn' } }
-    : step;
+  return { ...step, source: await tornWriteOf(controls) };
 }
 
 /** Another state will do too, because a start or a catch-up may pass the point only once. */

@@ -11,7 +11,8 @@ import type { SweptSystem } from '../../planner/system.ts';
 import { untriedStep, type StepSpec, type UntriedSteps } from '../../step-spec.ts';
 import type { Step } from '../../step.ts';
 import { runTrigger } from '../triggers.ts';
-import { budgetOfShard, budgetOfSweep, originOf } from './budgets.ts';
+import { besideImages } from './beside-images.ts';
+import { budgetOfShard, budgetOfSweep, originOf, shareBesideImages } from './budgets.ts';
 import { candidatesOf, type PointCandidate } from './candidates.ts';
 import { withoutLateHolds } from './late-lines.ts';
 import { triggerOfStep } from './occasions.ts';
@@ -36,6 +37,8 @@ export class LearnedPoints {
   readonly #cluster: Cluster;
   readonly #controls: StepControls;
   readonly #share: Share | undefined;
+  /** The ids of the steps that crash images cover. */
+  readonly #imaged: ReadonlySet<string>;
   readonly #queue: PointQueue;
   readonly #survey: PointSurvey;
   readonly #earlier: PointKnowledge | undefined;
@@ -44,11 +47,20 @@ export class LearnedPoints {
   #isFirstRoundOver = false;
   #current: PointCandidate | undefined;
 
-  constructor(cluster: Cluster, controls: StepControls, share?: Share, earlier?: PointKnowledge) {
+  constructor(
+    cluster: Cluster,
+    controls: StepControls,
+    imaged: ReadonlySet<string>,
+    share?: Share,
+    earlier?: PointKnowledge,
+  ) {
     this.#cluster = cluster;
     this.#controls = controls;
     this.#share = share;
-    const budgetOf = share ? budgetOfShard : budgetOfSweep;
+    this.#imaged = imaged;
+    const budgetOf: typeof budgetOfSweep = (steps, depth) =>
+      (share ? budgetOfShard : budgetOfSweep)(steps, depth) *
+      (imaged.size > 0 ? shareBesideImages : 1);
     this.#earlier = earlier;
     if (earlier) controls.triedStates = earlier.states;
     this.#survey = earlier?.survey ?? new PointSurvey(new Map());
@@ -107,16 +119,31 @@ export class LearnedPoints {
   /** With `isForFreshCluster`, the step before it has broken this one. */
   async nextStep(
     swept: SweptSystem,
-    { isFirstRound, isForFreshCluster }: Record<'isFirstRound' | 'isForFreshCluster', boolean>,
+    {
+      isFirstRound,
+      isForFreshCluster,
+      awaitsImages,
+    }: Record<'isFirstRound' | 'isForFreshCluster' | 'awaitsImages', boolean>,
   ): Promise<Step | undefined> {
     if (isFirstRound && this.#isFirstRoundOver) return undefined;
     const failure = isForFreshCluster ? this.#outcome : undefined;
     const rest = failure && this.#queue.failed(this.#current!, failure);
-    const candidate =
-      rest ?? this.#queue.next((await this.#candidates(swept)).runnable, isFirstRound);
+    const candidate = rest ?? (await this.#nextCandidate(swept, isFirstRound, awaitsImages));
     this.#isFirstRoundOver ||= candidate === undefined;
     this.#begin(candidate);
     return candidate && stepAtPoint(candidate.step);
+  }
+
+  async #nextCandidate(
+    swept: SweptSystem,
+    isFirstRound: boolean,
+    awaitsImages: boolean,
+  ): Promise<PointCandidate | undefined> {
+    const { runnable } = await this.#candidates(swept);
+    // Later recordings will cover most of the crashes that are still among these.
+    const skipsCrashes = isFirstRound && (awaitsImages || this.#imaged.size > 0);
+    const due = runnable.filter(({ step }) => !skipsCrashes || step.way !== 'crash');
+    return this.#queue.next(due, isFirstRound);
   }
 
   #begin(candidate: PointCandidate | undefined): void {
@@ -160,7 +187,8 @@ export class LearnedPoints {
     const { environment, triedStates } = this.#controls;
     triedStates.update(await environment.pointStates());
     const hasReplicas = environment.faultRoles.some(isReplicated);
-    const all = candidatesOf(this.#survey.reachableCalls(), hasReplicas).filter(
+    const seen = candidatesOf(this.#survey.reachableCalls(), hasReplicas);
+    const all = besideImages(seen, this.#imaged).filter(
       ({ step }) => this.#share?.hasPointsOf(originOf(step)) ?? true,
     );
     const { possible, lateHolds } = withoutLateHolds(all, await this.#countsOfAllClusters());

@@ -7,7 +7,9 @@ import { lagFollower } from '../catch-up.ts';
 import { nemesisSecondsMax } from '../node-faults.ts';
 import { firingInBackground, prepareLoad, type Trigger } from '../triggers.ts';
 import { crashAtPoint } from './crash-at-point.ts';
-import type { PointFault, PointSource } from './point-fault.ts';
+import { beforeMainSync } from './main-sync.ts';
+import { pointFault, type PointFault, type PointLead, type PointSource } from './point-fault.ts';
+import { pointSpecOf } from './point-spec.ts';
 
 /** A recovery has work to do, and a crash something to lose, only after some writes. */
 const leadingWrites = 4;
@@ -17,9 +19,9 @@ const unknownWaitSeconds = 15;
 const nothing = async (): Promise<void> => {};
 
 export const triggerOf = async (controls: StepControls, step: PointFault): Promise<Trigger> =>
-  firingInBackground(controls, await prepare(controls, step));
+  firingInBackground(controls, await prepareTrigger(controls, step));
 
-async function prepare(controls: StepControls, step: PointFault): Promise<Trigger> {
+export async function prepareTrigger(controls: StepControls, step: PointLead): Promise<Trigger> {
   const { occasion, source } = step;
   if (occasion === 'start') return prepareStart(controls, source);
   if (occasion === 'stop') return prepareStop(controls);
@@ -41,6 +43,15 @@ export async function triggerOfStep(controls: StepControls, source: PointSource)
 export async function writeFreshKeys(controls: StepControls): Promise<void> {
   controls.crashWrites.beforeCrash('half');
   await controls.requireWrites(leadingWrites);
+}
+
+/** The crash that leads to the hardest recovery; undefined if it is skipped or impossible. */
+export async function tornWriteOf({ environment }: StepControls): Promise<PointFault | undefined> {
+  const point = await beforeMainSync(environment, environment.faultNodes);
+  const crash = point && pointFault({ way: 'crash', point, waitSeconds: 0 });
+  return crash && environment.allowsStep(pointSpecOf(crash))
+    ? { ...crash, state: 'torn' }
+    : undefined;
 }
 
 /** Ends the nodes, by a kill or by the crash whose recovery has the point. */

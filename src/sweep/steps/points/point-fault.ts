@@ -35,6 +35,9 @@ export interface PointFault {
   readonly waitSeconds?: number | undefined;
 }
 
+/** What leads the nodes to a point. */
+export type PointLead = Pick<PointFault, 'source' | 'occasion' | 'waitSeconds'>;
+
 export const pointFault = (fault: Omit<PointFault, 'fault'>): PointFault => ({
   ...fault,
   fault: 'crash-point',

@@ -2,7 +2,13 @@
 import { crashKindAt } from '../../../core/faults/crash-point.ts';
 import type { BasicFault } from '../../../run/sweeps/skipped-faults.ts';
 import type { StepSpec } from '../../step-spec.ts';
-import { crashAtPointOf, nemesesOfWays, type PointFault, type PointSource } from './point-fault.ts';
+import {
+  crashAtPointOf,
+  nemesesOfWays,
+  type PointFault,
+  type PointLead,
+  type PointSource,
+} from './point-fault.ts';
 import { pointNameOf } from './point-names.ts';
 
 const faultsOfOccasions = {
@@ -34,7 +40,7 @@ export function pointSpecOf(point: PointFault): StepSpec {
 }
 
 function faultsOf(fault: PointFault): BasicFault[] {
-  const { way, occasion, point, source } = fault;
+  const { way, occasion, point } = fault;
   const needsKill = occasion === 'start' || way === 'fail';
   return [
     ...['crash-point', nemesesOfWays[way]].map((family) => ({
@@ -43,10 +49,14 @@ function faultsOf(fault: PointFault): BasicFault[] {
       role: undefined,
     })),
     ...(way === 'hold' ? [] : [crashAtPointOf(fault, needsKill ? 'kill' : crashKindAt(point))]),
-    ...(occasion ? [faultsOfOccasions[occasion]] : []),
-    ...(source ? faultsOfSource(source) : []),
+    ...faultsLeadingTo(fault),
   ];
 }
+
+export const faultsLeadingTo = ({ occasion, source }: PointLead): BasicFault[] => [
+  ...(occasion ? [faultsOfOccasions[occasion]] : []),
+  ...(source ? faultsOfSource(source) : []),
+];
 
 function faultsOfSource(source: PointSource | PointFault): BasicFault[] {
   if (source.fault === 'crash-point') return faultsOf(source);

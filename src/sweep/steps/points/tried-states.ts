@@ -3,6 +3,7 @@ import { crashKindAt, crashPointName, type CrashPoint } from '../../../core/faul
 import { allKept, posixStates } from '../../../core/faults/crash-state.ts';
 import type { PointStates, SeenState, StateChoice } from '../../../core/faults/point-states.ts';
 import type { SweepDepth } from '../../../core/model/sweep.ts';
+import { isBesideImages } from './beside-images.ts';
 import type { PointFault } from './point-fault.ts';
 import { pointNameOf } from './point-names.ts';
 
@@ -77,6 +78,7 @@ export class TriedStates {
     const equal: string[] = [];
     const rare: string[] = [];
     for (const [name, states] of Map.groupBy(merged(seen), (state) => state.name)) {
+      if (isBesideImages(step) && name !== step.state) continue;
       const situations = states.filter(
         ({ count }, i) => i === 0 || count >= shareMin.situation * samples,
       );
@@ -128,7 +130,7 @@ function merged(seen: readonly PointStates[]): SeenState[] {
   })).toSorted((a, b) => b.count - a.count);
 }
 
-function harshnessRank(name: string, point: CrashPoint): number {
+export function harshnessRank(name: string, point: CrashPoint): number {
   // Between two changes that belong together, keeping the first is as harsh as any loss.
   if (name === allKept) return crashKindAt(point) === 'kill' ? 0.5 : harshestFirst.length;
   return harshestFirst.includes(name) ? harshestFirst.indexOf(name) : harshestFirst.length + 1;

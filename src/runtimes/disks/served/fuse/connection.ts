@@ -48,7 +48,7 @@ function handleRequest(
   if (run === undefined) return reply(undefined, 'ENOSYS');
   const call = served.observe(request);
   if (call !== undefined && served.calls.mustHold(call)) {
-    const copy = { ...request, body: Buffer.from(request.body) };
+    const copy = detached(request);
     const resume = (): void => handleRequest(device, served, cached, copy);
     const abort = (): void => reply(undefined, 'EIO');
     return served.calls.hold.hold({ pid: request.pid, resume, abort });
@@ -57,28 +57,40 @@ function handleRequest(
     isChange(request) &&
     served.crashTrap.holds(moment, call, request.pid, () => reply(undefined, 'EIO'));
   if (isHeld('before')) return;
-  const lines = served.lines.linesIn(request, call);
-  const succeed = (body: Uint8Array | void): void => {
-    if (isHeld('after') || served.lines.holds(lines, request.pid, () => reply(body))) return;
-    reply(body);
+  const carryOut = (intact: FuseRequest): void => {
+    const lines = served.lines.linesIn(intact, call);
+    const succeed = (body: Uint8Array | void): void => {
+      if (isHeld('after') || served.lines.holds(lines, request.pid, () => reply(body))) return;
+      reply(body);
+    };
+    try {
+      cached.note(intact);
+      const result = runWatched(served, intact, () =>
+        served.calls.carryOut(intact, call, () => run(served, intact)),
+      );
+      if (result instanceof Promise)
+        result.then(succeed, (error: unknown) => reply(undefined, errorNameOf(error)));
+      else succeed(result);
+    } catch (error) {
+      const name = errorNameOf(error);
+      // A failed write is first dropped from the kernel's cache. Write-backs of memory-mapped pages
+      // are exempt: their pages are locked meanwhile, and hold what the program wants.
+      if (operation !== 'write' || name === 'ESTALE' || isMappedWrite(intact))
+        reply(undefined, name);
+      else void cached.drop(intact).then(() => reply(undefined, name));
+    }
   };
-  try {
-    cached.note(request);
-    const result = runWatched(served, request, () =>
-      served.calls.carryOut(request, call, () => run(served, request)),
-    );
-    if (result instanceof Promise)
-      result.then(succeed, (error: unknown) => reply(undefined, errorNameOf(error)));
-    else succeed(result);
-  } catch (error) {
-    const name = errorNameOf(error);
-    // A failed write is first dropped from the kernel's cache. Write-backs of memory-mapped pages
-    // are exempt: their pages are locked meanwhile, and hold what the program wants.
-    if (operation !== 'write' || name === 'ESTALE' || isMappedWrite(request))
-      reply(undefined, name);
-    else void cached.drop(request).then(() => reply(undefined, name));
-  }
+  if (!served.imageTrap.isHolding || call === undefined || !isChange(request))
+    return carryOut(request);
+  const copy = detached(request);
+  served.imageTrap.hold(() => carryOut(copy));
 }
+
+/** The next request overwrites the buffer of this one. */
+const detached = (request: FuseRequest): FuseRequest => ({
+  ...request,
+  body: Buffer.from(request.body),
+});
 
 /**
  * Runs the operation. `SyncWatch` detects `syncfs` by keeping a page of a hidden marker file dirty,

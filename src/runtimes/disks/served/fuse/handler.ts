@@ -3,6 +3,7 @@ import type { DiskCall } from '../../../../core/faults/crash-point.ts';
 import type { LinePoints } from '../../lines/line-points.ts';
 import type { CallWatch } from '../calls/call-watch.ts';
 import type { CrashTrap } from '../crash-trap.ts';
+import type { ImageTrap } from '../images/image-trap.ts';
 import type { SlowSyncs } from '../slow-syncs.ts';
 import type { SyncWatch } from '../sync-watch.ts';
 import type { Volume } from '../volume.ts';
@@ -23,6 +24,7 @@ export interface FuseContext {
   readonly slowSyncs: SlowSyncs;
   readonly synchronousWrites: SynchronousWrites;
   readonly crashTrap: CrashTrap;
+  readonly imageTrap: ImageTrap;
   readonly calls: CallWatch;
   readonly lines: LinePoints;
   /** Counts the request, and returns its name if it is a call that points refer to. */

@@ -1,0 +1,139 @@
+/** Tries the crash images of a cluster one after the other, as far as the depth allows. */
+import { rmSync } from 'node:fs';
+import { isMisdirected, isResponse } from '../../../../checkers/availability/error-classes.ts';
+import { leavesDebris } from '../../../core/faults/crash-state.ts';
+import type { Plan } from '../../../core/model/plan.ts';
+import type { Branch, Branches } from '../../../run/clusters/branches.ts';
+import type { Interpreter } from '../../../run/interpreter/interpreter.ts';
+import { recordAssertions } from '../../../run/phases/assertion-marks.ts';
+import { recordExits } from '../../../run/phases/set-up.ts';
+import { problemIn } from '../../../run/sweeps/violations.ts';
+import { pointNameOf } from '../points/point-names.ts';
+import { quickTrialSeconds } from './budgets.ts';
+import { mostVariedFirst } from './order.ts';
+import { lostFilesOf, type ReadableImage, type RecordedImage } from './recorded-image.ts';
+import type { ImageRecorder } from './recorder.ts';
+import { Screen } from './screen.ts';
+import { ImageTrial, killAll, type TrialContext } from './trial.ts';
+
+/** One bug may fail most images, and each costs a whole run. */
+const branchesMax = 6;
+
+const failedControl =
+  'the nodes do not work on an older copy of their data folders, so they may keep state elsewhere';
+const blindControl = 'the checks did not notice an outdated copy of the data folders';
+
+export interface TrialResult {
+  readonly requests: number;
+  readonly failed: number;
+  readonly recoverySeconds: number;
+  readonly promises: readonly string[];
+  readonly hasBranch: boolean;
+}
+
+export class ImageTrials {
+  readonly results = new Map<RecordedImage, TrialResult>();
+  readonly #recorder: ImageRecorder;
+  readonly #context: TrialContext;
+  readonly #branches: Branches;
+  /** The kinds of debris behind which a write has had to survive a restart. */
+  readonly #restartedOn = new Set<string>();
+  readonly #failures: RecordedImage[] = [];
+  #current: ImageTrial | undefined;
+
+  constructor(recorder: ImageRecorder, plan: Plan, branches: Branches) {
+    this.#recorder = recorder;
+    this.#context = { recorder, plan, screen: new Screen() };
+    this.#branches = branches;
+  }
+
+  /** Resolves with the reason if images prove nothing about this system. */
+  async run(budget: number, mayContinue: () => boolean): Promise<string | undefined> {
+    const { run, images, controls, controlImages, history } = this.#recorder;
+    await this.#takeOverNodes();
+    if (history.some(problemIn))
+      await this.#context.screen.ignoreViolationsIn(run.plan.checks!, history);
+    run.interpreter.showStep('controls of the crash images');
+    if (!(await this.#passesControl())) return failedControl;
+    const outdated = await this.#withTrial(controlImages!.outdated, (trial) => trial.run(false));
+    if (outdated !== 'violation') return blindControl;
+
+    let spent = 0;
+    for (const image of mostVariedFirst(images)) {
+      if (spent >= budget || this.#failures.length >= branchesMax || !mayContinue()) break;
+      if (this.#failures.some((failure) => areAlike(failure, image))) continue;
+      const progress = `image ${this.results.size + 1}/${Math.min(budget, images.length)}`;
+      run.interpreter.showStep(`${pointNameOf(image.fault).id} (${progress})`);
+      const seconds = controls.stopwatch();
+      const branch = await this.#withTrial(image, (trial) => this.#try(image, trial));
+      spent += branch ? 1 : Math.ceil(seconds() / quickTrialSeconds);
+      if (branch === undefined) continue;
+      // Earlier trials may have changed something outside the data folders.
+      if (!run.signal.aborted && !(await this.#passesControl()) && !run.signal.aborted) {
+        this.results.delete(image);
+        return failedControl;
+      }
+      this.#failures.push(image);
+      this.#branches.unjudged.push(branch);
+      if (branch.isViolation && !run.resolved.sweep!.keepsGoing) break;
+    }
+    return undefined;
+  }
+
+  async #takeOverNodes(): Promise<void> {
+    const { run } = this.#recorder;
+    await killAll(run);
+    // All images were recorded before an upgrade.
+    for (const node of run.cluster.nodes.ids) run.cluster.versions?.set(node, 'current');
+    const interpreter: Pick<Interpreter, 'note'> = {
+      note: (name, value) => this.#current?.note(name, value),
+    };
+    recordExits(run, interpreter);
+    recordAssertions(run.cluster.assertions, { rules: run.rules, interpreter });
+  }
+
+  #passesControl(): Promise<boolean> {
+    return this.#withTrial(
+      this.#recorder.controlImages!.intact,
+      async (trial) => (await trial.run(false)) === 'passed' || !(await trial.complete()),
+    );
+  }
+
+  async #try(image: RecordedImage, trial: ImageTrial): Promise<Branch | undefined> {
+    const { signal } = this.#recorder.run;
+    const debris = `${image.state} ${lostFilesOf(image)}`;
+    const result = await trial.run(leavesDebris(image.state) && !this.#restartedOn.has(debris));
+    this.#restartedOn.add(debris);
+    if (signal.aborted && result !== 'violation') return undefined;
+    const branch = result === 'passed' ? undefined : await trial.complete();
+    const { completions, recoverySeconds = 0, promises } = trial;
+    this.results.set(image, {
+      requests: completions.length,
+      failed: completions.filter((each) => !isResponse(each) && !isMisdirected(each)).length,
+      recoverySeconds,
+      promises,
+      hasBranch: branch !== undefined,
+    });
+    return branch;
+  }
+
+  async #withTrial<Result>(
+    image: ReadableImage,
+    use: (trial: ImageTrial) => Promise<Result>,
+  ): Promise<Result> {
+    const folder = this.#branches.newFolder();
+    try {
+      await using trial = new ImageTrial(this.#context, image, folder);
+      this.#current = trial;
+      return await use(trial);
+    } finally {
+      if (!this.results.get(image as RecordedImage)?.hasBranch)
+        rmSync(folder, { recursive: true, force: true });
+    }
+  }
+}
+
+/** Such images probably fail for the same reason. */
+const areAlike = (a: RecordedImage, b: RecordedImage): boolean =>
+  a.state === b.state &&
+  (lostFilesOf(a) || a.fault.point.files) === (lostFilesOf(b) || b.fault.point.files);
