@@ -47,10 +47,12 @@ export function writeFile(
 /**
  * How much of a write a full disk still takes: ext4 fills the file's last block. A short record
  * would get to the end of that block later, so it is cut now, unless such records fill it exactly.
+ * A short write that begins a file may be all of it, and then no disk would cut it.
  */
 function shortLength(start: number, length: number): number {
   const room = blockBytes - (start % blockBytes);
   if (length > room) return room;
+  if (start === 0) return 0;
   return blockBytes % length === 0 || length % sectorBytes === 0 ? 0 : Math.floor(length / 2);
 }
 

@@ -124,6 +124,13 @@ describe.runIf(canServeDisks())('a served disk', () => {
     expect(fs.statSync(at('log')).size).toBe(1004);
   });
 
+  test('writes a small file whole or not at all when it is full', async () => {
+    write('hint', '');
+    await mounted.disk.fill(true);
+    expect(() => write('hint', 'x'.repeat(34))).toThrow('ENOSPC');
+    expect(fs.statSync(at('hint')).size).toBe(0);
+  });
+
   test.each([
     [5000, 3],
     [4096, 4096],
