@@ -22,9 +22,11 @@ export function writeFile(
   if (all.length > sectorBytes) volume.writeCounts.longerThanSector += 1;
   const space = volume.spaceOf(inode);
   const fits = isMapped || space.fits(start, start + all.length, inode.size);
-  const lastBytes = fits
-    ? 0
-    : volume.disk.takeLastSpace(inode.content(), shortLength(start, all.length));
+  const startsInHole = !fits && start < inode.size && !space.fits(start, start + 1, inode.size);
+  const lastBytes =
+    fits || startsInHole
+      ? 0
+      : volume.disk.takeLastSpace(inode.content(), shortLength(start, all.length));
   const bytes = lastBytes > 0 ? all.subarray(0, lastBytes) : all;
   const end = start + bytes.length;
   const isInPlace = end <= inode.size && space.isWritten(start, end);

@@ -139,10 +139,6 @@ describe.runIf(canServeDisks())('a served disk', () => {
     write('sparse', '');
     fs.truncateSync(at('sparse'), 20_000);
     await mounted.disk.fill(true);
-    // A full disk cuts the first write to a file short, and refuses only later ones.
-    const first = fs.openSync(at('sparse'), 'r+');
-    expect(fs.writeSync(first, 'yyy', 19_000)).toBe(1);
-    fs.closeSync(first);
     // First without the file in the cache, then with it.
     for (let round = 0; round < 3; round++) {
       const file = fs.openSync(at('sparse'), 'r+');
