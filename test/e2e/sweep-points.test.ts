@@ -64,8 +64,10 @@ describe.runIf(canServeDisks())('the points of a sweep', { timeout: 300_000 }, (
         ]),
       );
       const { states } = passed.find(({ id }) => id === 'before-sync:store.wal')!;
-      expect(states?.tried[0]).toBe('data-lost');
-      expect(Object.values(states!).flat()).toContain('all-kept');
+      expect([...states!.tried, ...states!.equal]).toEqual(
+        expect.arrayContaining(['data-lost', 'torn', 'zeros', 'all-kept']),
+      );
+      expect(states!.left).toEqual([]);
     },
   );
 });

@@ -8,7 +8,8 @@ import { crashImages } from '../../core/model/sweep.ts';
 import { singleStepCommand } from '../plan/test-command.ts';
 
 /** The merge replaces such an outcome by that of the image's own history. */
-export const awaitsBranch = 'one of its crash images has failed, and was not judged';
+export const awaitsBranch =
+  'one of its crash images has failed, which only a further cluster can judge';
 
 export const imageResults = (plan: Plan, marks: readonly Entry[]): StepResult[] =>
   sweepMarks(marks, 'sweep-images').map((mark): StepResult => {

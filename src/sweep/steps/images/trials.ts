@@ -20,7 +20,8 @@ import { ImageTrial, killAll, type TrialContext } from './trial.ts';
 const branchesMax = 6;
 
 const failedControl =
-  'the nodes do not work on an older copy of their data folders, so they may keep state elsewhere';
+  'the nodes do not work on an older copy of their data folders: ' +
+  'they may keep state elsewhere, or an earlier step has damaged their data';
 const blindControl = 'the checks did not notice an outdated copy of the data folders';
 
 export interface TrialResult {
