@@ -16,6 +16,7 @@ import { CrashWrites } from './audit/crash-writes.ts';
 import { MissedWrites } from './audit/missed-writes.ts';
 import { SweepDriver } from './driver.ts';
 import type { LoadPace, StepEnvironment } from './environment.ts';
+import { HangingRequests } from './hanging-requests.ts';
 import type { StepSpec } from './step-spec.ts';
 import type { PointOrigin } from './steps/points/budgets.ts';
 import type { PointFault } from './steps/points/point-fault.ts';
@@ -28,6 +29,8 @@ import { Unreached } from './unreached.ts';
 const defaultPollMs = 50;
 /** Longer than a quick election, which therefore has the whole load. */
 const fullLoadSeconds = 3;
+/** A request hangs once this share of its timeout has passed. */
+const hangShare = 0.2;
 /** For a condition that only reads counters, and so asks no node. */
 const counterPollMs = 10;
 /**
@@ -109,6 +112,7 @@ export class StepControls {
     Promise.reject(new Unreached('this run cannot try crash images'));
   /** Rejects when the load ends. */
   readonly #interrupted: Promise<never>;
+  readonly #hangs: HangingRequests;
   #random: Random;
   #pace: LoadPace = 'usual';
   /** The nemeses that the current step has declared. */
@@ -130,6 +134,10 @@ export class StepControls {
     this.timings = new Timings(environment);
     this.traffic = new ClientTraffic((process) => placement.nodeOf(process % threads));
     this.crashWrites = new CrashWrites(workload);
+    this.#hangs = new HangingRequests(
+      environment.clock,
+      hangShare * environment.operationTimeoutSeconds * nsPerSecond,
+    );
     const missedWrites = new MissedWrites(
       environment.mustConverge ? (workload.firstWrite ?? workload.finalWrite) : undefined,
       () => this.#keyToAudit(),
@@ -148,6 +156,7 @@ export class StepControls {
       this.traffic.note(entry);
       this.crashWrites.note(entry);
       missedWrites.note(entry);
+      this.#hangs.note(entry);
     });
   }
 
@@ -291,9 +300,8 @@ export class StepControls {
    * out, more operations only cost time and memory.
    */
   trickleSoon(): Disposable | undefined {
-    const { clock, isRealTime, awaitsHiddenLeaders: isCluster } = this.environment;
-    if (!isRealTime || !isCluster || this.#pace !== 'usual') return undefined;
-    const cancel = clock.after(fullLoadSeconds * nsPerSecond, () => this.lull());
+    if (!this.#mayTrickle) return undefined;
+    const cancel = this.environment.clock.after(fullLoadSeconds * nsPerSecond, () => this.lull());
     return {
       [Symbol.dispose]: () => {
         cancel();
@@ -337,6 +345,17 @@ export class StepControls {
       await sleep(clock, (pollMs ?? (isCheap ? counterPollMs : defaultPollMs)) * nsPerMs, signal);
     }
     return true;
+  }
+
+  /** Like `waitFor`. The load is a trickle while only the timeouts of some requests are awaited. */
+  async waitForClients(condition: () => boolean, secondsMax: number): Promise<boolean> {
+    if (!this.#mayTrickle) return this.waitFor(condition, secondsMax);
+    using _pace = { [Symbol.dispose]: () => this.calmDown() };
+    return await this.waitFor(() => {
+      if (this.#hangs.areAllThatIsLeft) this.lull();
+      else this.calmDown();
+      return condition();
+    }, secondsMax);
   }
 
   /** A timeout ends the step as not reached, with `event` in its reason. */
@@ -423,6 +442,11 @@ export class StepControls {
       order: last === undefined ? followers : [...followers, last],
       scope: this.environment.hasRoles ? { role: role.name } : {},
     };
+  }
+
+  get #mayTrickle(): boolean {
+    const { isRealTime, awaitsHiddenLeaders: isCluster } = this.environment;
+    return isRealTime === true && isCluster && this.#pace === 'usual';
   }
 
   #perform(family: string, f: 'start' | 'stop', value: object | null): Promise<Entry> {

@@ -135,7 +135,7 @@ export class RecoveryWatch {
       if (waiting.length > 0) late = waiting;
       return progress.anyGotResponse && this.#load.isServedAgain && waiting.length === 0;
     };
-    const isOver = await this.#controls.waitFor(
+    const isOver = await this.#controls.waitForClients(
       () => this.#state.has('crash') || doAllWork(),
       secondsMax,
     );

@@ -207,12 +207,12 @@ export async function awaitRequestsAt(controls: StepControls, node: NodeId): Pro
   const wanted = traffic.hasReads ? readsAt : requestsAt;
   await controls.wait(overlapSeconds);
   // The node's clients may all be waiting for an earlier request, and draw a write next.
-  if (!(await controls.waitFor(() => wanted.has(node), 4 * environment.operationTimeoutSeconds)))
-    return 0;
+  const secondsMax = 4 * environment.operationTimeoutSeconds;
+  if (!(await controls.waitForClients(() => wanted.has(node), secondsMax))) return 0;
   // A node may serve stale data only once its own requests have timed out. A paused one must find
   // its reads still open when it wakes.
   if (!controls.activeFamilies.includes('pause'))
-    await controls.until('the reads ended', traffic.watchOpen(), Infinity);
+    await controls.waitForClients(traffic.watchOpen(), Infinity);
   return requestsAt.get(node) ?? 0;
 }
 
