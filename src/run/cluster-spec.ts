@@ -32,6 +32,7 @@ export function clusterSpecOf(
     images: plan.images,
     needs: capabilitiesOf(resolved, calm),
     requiredFaults: planning.requiredNemeses(resolved),
+    mayStopAtLines: planning.mayStopAtLines?.(plan, resolved),
     sharesMonotonicClock: resolved.sweep
       ? Boolean(resolved.sweep.scenarios?.length)
       : plan.nemeses.some((family) => family === 'clock' || family === 'failpoint'),

@@ -74,6 +74,8 @@ export interface ClusterSpec {
   readonly statusTimeoutMs: number;
   /** The faults that the run's nemeses need; some runtimes must prepare for them. */
   readonly needs: readonly Capability[];
+  /** If false, the nodes write their output to plain files, and dsp only counts its lines. */
+  readonly mayStopAtLines?: boolean | undefined;
   /**
    * The nemeses without which the run must not start. A sweep, which tries one fault per step, has
    * none: it skips that step.

@@ -9,7 +9,9 @@ import { beginLoad, type Load } from '../../run/phases/load.ts';
 import { testUnderFaults } from '../../run/phases/under-faults.ts';
 import { sweepJudging, sweepPlanning } from '../mode.ts';
 import { underLoad, untilAborted } from '../perform.ts';
+import { mayStopAtLines } from '../planner/log-points.ts';
 import { sweptNemeses } from '../planner/nemeses.ts';
+import { assumedSystem } from '../planner/system.ts';
 import { SweepRunner } from '../runner.ts';
 import { withFirstStarts } from '../steps/first-start/after-sweep.ts';
 import { withCrashImages } from '../steps/images/after-sweep.ts';
@@ -24,6 +26,8 @@ export const clusterSweepMode: Mode = {
   planning: {
     ...sweepPlanning(clusterCatalogue),
     checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
+    mayStopAtLines: (plan, resolved) =>
+      mayStopAtLines(clusterCatalogue, assumedSystem(plan, resolved)),
     catalogue: (swept, definitions, plan) =>
       sweptNemeses(clusterFamiliesOf(swept, plan), swept, definitions),
   },

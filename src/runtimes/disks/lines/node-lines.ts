@@ -33,13 +33,17 @@ export class NodeLines {
    * node's output there, within the disk's namespace. A run without points keeps its plain files.
    */
   async watch(node: NodeId, mountPoint?: string): Promise<readonly string[]> {
-    const { needs, runFolder, topology } = this.#spec;
+    const { needs, runFolder, topology, mayStopAtLines = true } = this.#spec;
     if (!needs.includes('disks.crash-points')) return [];
     const logFolder = resolve(rawPathOf(nodeFolder(runFolder, node)));
     mkdirSync(logFolder, { recursive: true });
     // The only node of a role has a name such as `store`, which is the same in every line.
     const nodeNames = topology.roles.flatMap(({ nodes }) => (nodes.length > 1 ? nodes : []));
-    const isMounted = await this.#diskOf(node).watchLines({ logFolder, mountPoint, nodeNames });
+    const isMounted = await this.#diskOf(node).watchLines({
+      logFolder,
+      mountPoint: mayStopAtLines ? mountPoint : undefined,
+      nodeNames,
+    });
     this.#watched.add(node);
     return isMounted ? outputTo(mountPoint!) : [];
   }
