@@ -26,7 +26,10 @@ export async function askRaftStatus(
   signal: AbortSignal,
 ): Promise<RaftStatus | undefined> {
   const response = await connection.ask({ method: 'GET', path: '/debug/vars' }, signal);
-  const status = fieldsOf(response)?.['raft.status'];
+  // Each variable has a line. Parsing the others, such as Go's memory statistics, costs the most.
+  const line = /^"raft\.status": .*\}/m.exec(response.text)?.[0];
+  const text = line === undefined ? response.text : `{${line}}`;
+  const status = fieldsOf({ ...response, text })?.['raft.status'];
   if (!isGatewayJson(status) || status['id'] === noMember) return undefined;
   return {
     id: decimalOf(status['id']),

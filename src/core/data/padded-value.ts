@@ -23,7 +23,8 @@ export function padValue(key: string, value: Plain, length: number): Plain {
   const header = `dsp${length}x${Buffer.from(JSON.stringify(value)).toString('hex')}x`;
   if (header.length >= length) return value;
   const hash = createHash('shake256', { outputLength: length }).update(header + key);
-  return (header + hash.digest('base64').replaceAll(/\W/g, '')).slice(0, length);
+  const filler = hash.digest('base64').replaceAll('+', '').replaceAll('/', '').replaceAll('=', '');
+  return (header + filler).slice(0, length);
 }
 
 /** The value in a padded string, or a short description of what is wrong with the string. */
