@@ -21,11 +21,11 @@ import type { StormFault, StormRole } from './storm-fault.ts';
 
 /** On slow nodes one round may take all the time, and its faults may miss. */
 const roundsMin = 2;
-const usualRounds = 5;
+const usualRounds = { first: roundsMin, reduced: 5, all: 5 };
 const writesBetweenRounds = 5;
 
 export async function runStorm(controls: StepControls, storm: StormFault): Promise<void> {
-  const { seed, listeners, stormSeconds, clockJumpMs } = controls.environment;
+  const { seed, listeners, stormSeconds, clockJumpMs, depth } = controls.environment;
   const random = seededRandom(seed).fork('sweep/storm');
   const rounds = drawStormRounds(storm, random.fork('rounds'), clockJumpMs);
   const runner = new RoundRunner(controls, random.fork('nodes'));
@@ -37,7 +37,7 @@ export async function runStorm(controls: StepControls, storm: StormFault): Promi
   const seconds = controls.stopwatch();
   const goesOn = (count: number): boolean =>
     stormSeconds === undefined
-      ? count < usualRounds / controls.timings.slowness
+      ? count < usualRounds[depth] / controls.timings.slowness
       : seconds() < stormSeconds;
   let hasBackground = false;
   for (let count = 0; count < roundsMin || goesOn(count); count++) {
