@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { hasRedis, startRedis } from '../support/queue.ts';
 import { canServeDisks } from '../support/served-disk.ts';
 
 const programs = 'bench/verdicts/programs';
@@ -89,6 +90,16 @@ describe.runIf(canServeDisks())('crash images', { timeout: 300_000 }, () => {
 
   test('a failed image of one job fails the merged sweep', full, async () => {
     const run = await sweep(`--only ${recording},pause:all --jobs 2 --option bug=keeps-debris`);
+    expect(run, run.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
+    expect(run.clusters).toHaveLength(3);
+  });
+
+  test.runIf(hasRedis)("a worker's failed image fails the sweep", full, async () => {
+    await using queue = await startRedis();
+    const worker = dsp(`worker --config ${programs}/imaged-log/dsp.config.ts --queue ${queue.url}`);
+    onTestFinished(() => void worker.kill('SIGKILL'));
+    const division = `--queue ${queue.url} --shards 2`;
+    const run = await sweep(`--only ${recording},pause:all ${division} --option bug=keeps-debris`);
     expect(run, run.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
     expect(run.clusters).toHaveLength(3);
   });

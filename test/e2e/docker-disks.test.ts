@@ -43,6 +43,7 @@ describe.runIf(docker !== undefined && hasRedis && canServeDisks())(
     });
 
     const config = 'test/fixtures/configs/redis-log.config.ts';
+    const stockConfig = 'test/fixtures/configs/redis-stock.config.ts';
     const start = (flags: string, seed = 1) =>
       dsp(
         `test --runtime docker --config ${config} --image redis=${image} --out ${out} --json ` +
@@ -69,6 +70,22 @@ describe.runIf(docker !== undefined && hasRedis && canServeDisks())(
       const [archive] = globSync('*/*/nodes/n1/data.tar', { cwd: out });
       const { stdout } = await execa('tar', ['-tf', join(out, archive!)]);
       expect(stdout).toMatch(/^data\/appendonlydir\/.*\.aof$/m);
+    });
+
+    test('its crash images pass if it syncs, and fail if not', { tags: 'full' }, async () => {
+      const sweep = async (fsync: string) => {
+        const { stdout } = await dsp(
+          `sweep --runtime docker --config ${stockConfig} --image redis=${image} --out ${out} --json ` +
+            `--seed 1 --depth first --only crash-images:load --option fsync=${fsync}`,
+        );
+        return JSON.parse(stdout) as VerdictFile;
+      };
+      const synced = await sweep('always');
+      expect(synced, synced.summary).toMatchObject({ verdict: 'valid' });
+      expect(synced.sweepPoints!.states.tried).toBeGreaterThan(0);
+      const unsynced = await sweep('no');
+      expect(unsynced, unsynced.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
+      expect(unsynced.findings[0]).toMatchObject({ cluster: 2 });
     });
 
     test('leaves nothing if the controller is killed while its container starts', async () => {
