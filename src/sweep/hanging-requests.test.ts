@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Entry, nemesisProcess, type ProcessId } from '../core/history/entry.ts';
+import type { TrueTimeNs } from '../core/time.ts';
 import { HangingRequests } from './hanging-requests.ts';
 
 const hangNs = 100;
@@ -7,7 +8,7 @@ const hangNs = 100;
 /** Client 0 has a request that hangs, and the others have just been served. */
 function afterQuickResponses() {
   let nowNs = 0;
-  const hangs = new HangingRequests({ now: () => nowNs }, hangNs);
+  const hangs = new HangingRequests({ now: () => nowNs as TrueTimeNs }, hangNs);
   const note = (process: ProcessId, type: Entry['type'], error?: string): void =>
     hangs.note({ index: 0, timeNs: nowNs, process, type, f: 'read', value: null, error } as Entry);
   const request = (tookNs: number, type: Entry['type'] = 'ok', error?: string): void => {

@@ -211,8 +211,8 @@ export async function awaitRequestsAt(controls: StepControls, node: NodeId): Pro
   if (!(await controls.waitForClients(() => wanted.has(node), secondsMax))) return 0;
   // A node may serve stale data only once its own requests have timed out. A paused one must find
   // its reads still open when it wakes.
-  if (!controls.activeFamilies.includes('pause'))
-    await controls.waitForClients(traffic.watchOpen(), Infinity);
+  const isPaused = controls.activeFamilies.includes('pause');
+  if (!isPaused && !(await controls.waitForClients(traffic.watchOpen(), secondsMax))) return 0;
   return requestsAt.get(node) ?? 0;
 }
 
