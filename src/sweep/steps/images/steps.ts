@@ -65,7 +65,8 @@ function stepOf(origin: PointOrigin, crashes: readonly BasicFault[]): Step {
       ...faultsLeadingTo(leadOf(origin)),
     ],
     optionalFaults: ['slow-disk', 'restart'],
-    retriesItself: true,
+    // A follower may need no snapshot by chance, and its points would then take live crashes.
+    ...(leadOf(origin).source?.fault !== 'catch-up' && { retriesItself: true }),
     bundle: bundleOfOrigin(origin),
     imageWeight: weightOf(origin),
     seconds: secondsPerWeight * weightOf(origin),
