@@ -5,6 +5,12 @@ import type { PointFault } from './point-fault.ts';
 import { pointNameOf } from './point-names.ts';
 
 /**
+ * Images have the recovery from a torn write. So the recovery from another crash is worth little if
+ * it costs more than this to get there, which it never does for a single node.
+ */
+const dearRecovery = { costMin: 5, worthFactor: 0.1 };
+
+/**
  * `imaged` has the ids of the steps that images cover. All of an image is durable, so it cannot
  * show a recovery that trusts what a kill has left in the cache. A kill before a sync does.
  */
@@ -13,8 +19,11 @@ export const besideImages = (
   imaged: ReadonlySet<string>,
 ): PointCandidate[] =>
   candidates.flatMap((candidate) => {
-    const { step, worth } = candidate;
-    if (!imaged.has(pointNameOf(step).id)) return [candidate];
+    const { step, cost } = candidate;
+    const isDear =
+      imaged.size > 0 && step.source?.fault === 'crash-point' && cost >= dearRecovery.costMin;
+    const worth = candidate.worth * (isDear ? dearRecovery.worthFactor : 1);
+    if (!imaged.has(pointNameOf(step).id)) return [{ ...candidate, worth }];
     if (step.point.moment !== 'before' || step.point.call !== 'sync') return [];
     return [{ ...candidate, step: { ...step, state: allKept }, worth: worth * 0.6 }];
   });
