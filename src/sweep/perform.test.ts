@@ -211,3 +211,27 @@ test.each([
     expect(owners).toEqual(Array.from({ length: count }, () => 'clock-back:leader'));
   },
 );
+
+test('the power fails after two idle periods, since one may follow a checkpoint', async () => {
+  const cluster = new ToyCluster({ isRealTime: true, electionSeconds: Infinity });
+  const step = stepNamed('quiet-power-loss:all');
+  await cluster.run((controls) => performStep(controls, step));
+  const { history } = cluster;
+  const idleSeconds = history
+    .filter(({ process, type, f }) => isNemesis(process) && type === 'invoke' && f === 'start')
+    .map(({ index, timeNs }) => (timeNs - history[index - 1]!.timeNs) / 1e9);
+  expect(idleSeconds.filter((seconds) => seconds >= 1.5)).toHaveLength(2);
+});
+
+test('the load trickles while only requests to a paused node are awaited', async () => {
+  const cluster = new ToyCluster({ isRealTime: true, followersServeReads: true });
+  const rates = new Set<number>();
+  const rateAfterwards = await cluster.run(async (controls) => {
+    const { driver } = controls;
+    await controls.start('pause', { target: 'one', order: role.nodes.toReversed() });
+    await controls.waitForClients(() => rates.add(driver.rateOpsPerSec).has(5), 10);
+    return driver.rateOpsPerSec;
+  });
+  expect([...rates]).toEqual([50, 5]);
+  expect(rateAfterwards).toBe(50);
+});

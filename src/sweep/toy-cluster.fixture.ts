@@ -20,7 +20,15 @@ import type { StepEnvironment } from './environment.ts';
 
 export const role = topologyOf({ nodes: 3 }).roles[0]!;
 const { nodes } = role;
-const toyNemeses = ['kill', 'pause', 'partition', 'unresolved-name', 'new-address', 'clock'];
+const toyNemeses = [
+  'kill',
+  'power-loss',
+  'pause',
+  'partition',
+  'unresolved-name',
+  'new-address',
+  'clock',
+];
 
 export interface ToyOptions {
   /** Infinite for a cluster without failover. */
@@ -28,6 +36,8 @@ export interface ToyOptions {
   readonly followersServeReads?: boolean;
   readonly isBoundFixed?: boolean;
   readonly hasStatus?: boolean;
+  /** The steps treat the nodes as real ones. */
+  readonly isRealTime?: boolean;
   readonly mustConverge?: boolean;
   readonly threads?: number;
   readonly naming?: StepEnvironment['naming'];
@@ -97,6 +107,7 @@ export class ToyCluster {
       signal: new AbortController().signal,
       seed: '1',
       awaitsHiddenLeaders: true,
+      isRealTime: this.#options.isRealTime ?? false,
       hasRoles: false,
       threads,
       placement: new ClientPlacement({ nodes, threads, mayMove: true, dividing }),
@@ -128,7 +139,7 @@ export class ToyCluster {
       withoutClients: [],
       nodesAllowing: () => nodes,
       canInject: () => true,
-      rateOf: () => 50,
+      rateOf: (pace) => (pace === 'lull' && this.#options.isRealTime ? 5 : 50),
       leaderOf: async () => (this.#options.hasStatus === false ? undefined : this.#leader),
       statusOf: async () => undefined,
       areSettled: async () => true,

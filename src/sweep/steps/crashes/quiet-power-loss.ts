@@ -6,8 +6,11 @@ import { defineStep } from '../../define-step.ts';
 import { finishWrites } from '../node-faults.ts';
 import { crashRole, wholeRoleCrash } from './whole-role.ts';
 
-/** The second pause leaves time for work that a store does when it is idle. */
-const quietSeconds = [0.05, 1.5];
+/**
+ * A long pause leaves time for work that a store does when it is idle. There is none if the last
+ * write has happened to cause a checkpoint, so real nodes get two. Recorded simulations have one.
+ */
+const quietSeconds = { real: [0.05, 1.5, 1.5], virtual: [0.05, 1.5] };
 
 export const quietPowerLoss = defineStep({
   ...wholeRoleCrash,
@@ -15,7 +18,8 @@ export const quietPowerLoss = defineStep({
   condition: 'the power fails while no write is open',
   faults: [{ family: 'power-loss', target: 'all' }],
   async run({ until, controls, role }) {
-    for (const [index, seconds] of quietSeconds.entries()) {
+    const pauses = quietSeconds[controls.environment.isRealTime ? 'real' : 'virtual'];
+    for (const [index, seconds] of pauses.entries()) {
       if (index > 0 && !(await controls.checkpoint('audit'))) return;
       await finishWrites(controls);
       await until.elapsed(seconds);
