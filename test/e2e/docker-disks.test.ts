@@ -76,7 +76,7 @@ describe.runIf(docker !== undefined && hasRedis && canServeDisks())(
       const sweep = async (fsync: string) => {
         const { stdout } = await dsp(
           `sweep --runtime docker --config ${stockConfig} --image redis=${image} --out ${out} --json ` +
-            `--seed 1 --depth first --only crash-images:load --option fsync=${fsync}`,
+            `--seed 1 --depth first --only crash-images:load --option disk.model=ordered --option fsync=${fsync}`,
         );
         return JSON.parse(stdout) as VerdictFile;
       };
