@@ -229,7 +229,8 @@ test('the load trickles while only requests to a paused node are awaited', async
   const rateAfterwards = await cluster.run(async (controls) => {
     const { driver } = controls;
     await controls.start('pause', { target: 'one', order: role.nodes.toReversed() });
-    await controls.waitForClients(() => rates.add(driver.rateOpsPerSec).has(5), 10);
+    const hasTrickled = (): boolean => rates.add(driver.rateOpsPerSec).has(5);
+    expect(await controls.waitForClients(hasTrickled, 10)).toBe(true);
     return driver.rateOpsPerSec;
   });
   expect([...rates]).toEqual([50, 5]);
