@@ -26,7 +26,7 @@ export async function askRaftStatus(
   signal: AbortSignal,
 ): Promise<RaftStatus | undefined> {
   const response = await connection.ask({ method: 'GET', path: '/debug/vars' }, signal);
-  // Each variable has a line. Parsing the others, such as Go's memory statistics, costs the most.
+  // Go prints each variable on its own line. Parsing only this one skips the large `memstats`.
   const line = /^"raft\.status": .*\}/m.exec(response.text)?.[0];
   const text = line === undefined ? response.text : `{${line}}`;
   const status = fieldsOf({ ...response, text })?.['raft.status'];

@@ -347,12 +347,12 @@ export class StepControls {
     return true;
   }
 
-  /** Like `waitFor`. The load is a trickle while only the timeouts of some requests are awaited. */
+  /** Like `waitFor`. It lowers the rate while a few requests hang and all others are served. */
   async waitForClients(condition: () => boolean, secondsMax: number): Promise<boolean> {
     if (!this.#mayTrickle) return this.waitFor(condition, secondsMax);
     using _pace = { [Symbol.dispose]: () => this.calmDown() };
     return await this.waitFor(() => {
-      if (this.#hangs.areAllThatIsLeft) this.lull();
+      if (this.#hangs.hasOnlyStragglers) this.lull();
       else this.calmDown();
       return condition();
     }, secondsMax);

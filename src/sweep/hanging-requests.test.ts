@@ -21,31 +21,31 @@ function afterQuickResponses() {
   return { hangs, note, request };
 }
 
-test('a hanging request is all that is left while the others are served quickly', () => {
+test('a hanging request is a straggler while the others are served quickly', () => {
   const { hangs, request } = afterQuickResponses();
   request(10, 'fail', 'not-leader');
-  expect(hangs.areAllThatIsLeft).toBe(true);
+  expect(hangs.hasOnlyStragglers).toBe(true);
 });
 
 test('slow responses need the whole load, because they may be a retry storm', () => {
   const { hangs, request } = afterQuickResponses();
   request(hangNs);
-  expect(hangs.areAllThatIsLeft).toBe(false);
+  expect(hangs.hasOnlyStragglers).toBe(false);
 });
 
 test('a failed request and a fault each bring the whole load back', () => {
   const failed = afterQuickResponses();
   failed.request(10, 'fail', 'not-connected');
-  expect(failed.hangs.areAllThatIsLeft).toBe(false);
+  expect(failed.hangs.hasOnlyStragglers).toBe(false);
 
   const healed = afterQuickResponses();
   healed.note(nemesisProcess('kill'), 'ok');
-  expect(healed.hangs.areAllThatIsLeft).toBe(false);
+  expect(healed.hangs.hasOnlyStragglers).toBe(false);
 });
 
-test('nothing is left once the request has timed out', () => {
+test('a request that has timed out is no longer a straggler', () => {
   const { hangs, note, request } = afterQuickResponses();
   note(0, 'info', 'timeout');
   for (let count = 0; count < 30; count++) request(10);
-  expect(hangs.areAllThatIsLeft).toBe(false);
+  expect(hangs.hasOnlyStragglers).toBe(false);
 });

@@ -19,8 +19,11 @@ export class HangingRequests {
     this.#hangNs = hangNs;
   }
 
-  /** False in an outage and in a retry storm, which a lower rate might end. */
-  get areAllThatIsLeft(): boolean {
+  /**
+   * Whether some requests hang while all others are served quickly. This is false in an outage, and
+   * in a retry storm, which a lower rate might end.
+   */
+  get hasOnlyStragglers(): boolean {
     const [oldestNs = Infinity] = this.#openSinceNs.values();
     return this.#quickResponses >= quickResponsesMin && this.#hasHung(oldestNs);
   }

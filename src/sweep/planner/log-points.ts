@@ -7,7 +7,10 @@ import type { SweptSystem } from './system.ts';
 
 const nemesesAtLines = new Set(['crash-point', 'hung-call']);
 
-/** A whole sweep learns its points. The index lacks the crashes in a first start. */
+/**
+ * True for a whole sweep, which learns its points as it runs, and for a crash in a first start,
+ * which is not in the index of steps.
+ */
 export function mayStopAtLines(catalogue: Catalogue, system: SweptSystem): boolean {
   const { only } = system.resolved.sweep!;
   if (only === undefined) return true;

@@ -7,8 +7,9 @@ import { finishWrites } from '../node-faults.ts';
 import { crashRole, wholeRoleCrash } from './whole-role.ts';
 
 /**
- * A long pause leaves time for work that a store does when it is idle. There is none if the last
- * write has happened to cause a checkpoint, so real nodes get two. Recorded simulations have one.
+ * A long pause leaves time for work that a store does when it is idle. The store has no such work
+ * if its last write triggered a checkpoint, so real nodes get two long pauses. Simulations keep
+ * one, so that recorded runs replay.
  */
 const quietSeconds = { real: [0.05, 1.5, 1.5], virtual: [0.05, 1.5] };
 

@@ -65,7 +65,7 @@ function stepOf(origin: PointOrigin, crashes: readonly BasicFault[]): Step {
       ...faultsLeadingTo(leadOf(origin)),
     ],
     optionalFaults: ['slow-disk', 'restart'],
-    // A follower may need no snapshot by chance, and its points would then take live crashes.
+    // The runner retries a catch-up that needed no snapshot, or its points would need live crashes.
     ...(leadOf(origin).source?.fault !== 'catch-up' && { retriesItself: true }),
     bundle: bundleOfOrigin(origin),
     imageWeight: weightOf(origin),

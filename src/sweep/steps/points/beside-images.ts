@@ -5,10 +5,10 @@ import type { PointFault } from './point-fault.ts';
 import { pointNameOf } from './point-names.ts';
 
 /**
- * Images have the recovery from a torn write. So the recovery from another crash is worth little if
- * it costs more than this to get there, which it never does for a single node.
+ * Images already cover the recovery from a torn write. So a fault in the recovery from another
+ * crash is worth little if it costs this much. On a single node, such a crash costs less.
  */
-const dearRecovery = { costMin: 5, worthFactor: 0.1 };
+const expensiveRecovery = { costMin: 5, worthFactor: 0.1 };
 
 /**
  * `imaged` has the ids of the steps that images cover. All of an image is durable, so it cannot
@@ -20,9 +20,9 @@ export const besideImages = (
 ): PointCandidate[] =>
   candidates.flatMap((candidate) => {
     const { step, cost } = candidate;
-    const isDear =
-      imaged.size > 0 && step.source?.fault === 'crash-point' && cost >= dearRecovery.costMin;
-    const worth = candidate.worth * (isDear ? dearRecovery.worthFactor : 1);
+    const isExpensive =
+      imaged.size > 0 && step.source?.fault === 'crash-point' && cost >= expensiveRecovery.costMin;
+    const worth = candidate.worth * (isExpensive ? expensiveRecovery.worthFactor : 1);
     if (!imaged.has(pointNameOf(step).id)) return [{ ...candidate, worth }];
     if (step.point.moment !== 'before' || step.point.call !== 'sync') return [];
     return [{ ...candidate, step: { ...step, state: allKept }, worth: worth * 0.6 }];
