@@ -20,6 +20,7 @@ export function clusterSpecOf(
   const { planning, running } = modeOfRun(plan, resolved);
   const { system } = resolved;
   const topology = topologyOf(plan);
+  const hasDisks = usesEnv(system) || (planning.usesServedDisks?.(plan, resolved) ?? true);
   return {
     ...options,
     system,
@@ -30,7 +31,7 @@ export function clusterSpecOf(
     bugs: plan.bugs,
     options: plan.options,
     images: plan.images,
-    needs: capabilitiesOf(resolved, calm),
+    needs: capabilitiesOf(resolved, calm).filter((need) => hasDisks || !need.startsWith('disks.')),
     requiredFaults: planning.requiredNemeses(resolved),
     mayStopAtLines: planning.mayStopAtLines?.(plan, resolved),
     sharesMonotonicClock: resolved.sweep

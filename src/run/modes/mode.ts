@@ -47,6 +47,8 @@ interface Planning {
   ): readonly Nemesis[];
   /** Present if the mode can tell that no fault will stop a node at a log line. */
   mayStopAtLines?(plan: Plan, resolved: ResolvedPlan): boolean;
+  /** Present if the mode can tell that servers may keep their data in plain folders. */
+  usesServedDisks?(plan: Plan, resolved: ResolvedPlan): boolean;
   /** The nemeses that must work. A mode leaves out others where the cluster cannot have them. */
   requiredNemeses(resolved: ResolvedPlan): readonly Nemesis[];
   /** The names that `--option` accepts for the mode and its faults. */

@@ -9,8 +9,8 @@ import { beginLoad, type Load } from '../../run/phases/load.ts';
 import { testUnderFaults } from '../../run/phases/under-faults.ts';
 import { sweepJudging, sweepPlanning } from '../mode.ts';
 import { underLoad, untilAborted } from '../perform.ts';
-import { mayStopAtLines } from '../planner/log-points.ts';
 import { sweptNemeses } from '../planner/nemeses.ts';
+import { mayStopAtLines, usesServedDisks } from '../planner/preparations.ts';
 import { assumedSystem } from '../planner/system.ts';
 import { SweepRunner } from '../runner.ts';
 import { withFirstStarts } from '../steps/first-start/after-sweep.ts';
@@ -28,6 +28,8 @@ export const clusterSweepMode: Mode = {
     checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
     mayStopAtLines: (plan, resolved) =>
       mayStopAtLines(clusterCatalogue, assumedSystem(plan, resolved)),
+    usesServedDisks: (plan, resolved) =>
+      usesServedDisks(clusterCatalogue, assumedSystem(plan, resolved)),
     catalogue: (swept, definitions, plan) =>
       sweptNemeses(clusterFamiliesOf(swept, plan), swept, definitions),
   },
