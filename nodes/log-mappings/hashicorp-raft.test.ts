@@ -63,8 +63,20 @@ test('ignores similar lines of the application', () => {
   expect(mappedEvents(hashicorpRaft, lines)).toEqual(['two is n2:7000', 'generation-entered 4']);
 });
 
-test('a process with two groups yields no event', () => {
-  expect(mappedEvents(hashicorpRaft, [pairs[0]!, ...pairs])).toEqual([
+const follower = 'raft: entering follower state: follower="Node at n1:7000 [Follower]"';
+
+test('a configuration that GetConfiguration has logged too is not a second group', () => {
+  expect(mappedEvents(hashicorpRaft, [pairs[0]!, pairs[0]!, follower, ...pairs.slice(1)])).toEqual(
+    mappedEvents(hashicorpRaft, pairs),
+  );
+});
+
+test.each([
+  ['other members', [pairs[0]!, pairs[0]!.replace(':7000', ':7001')]],
+  ['a start after the first', [pairs[0]!, follower, pairs[0]!]],
+  ['two starts at once', [pairs[0]!, pairs[0]!, follower, follower]],
+])('a process with two groups yields no event: %s', (_title, starts) => {
+  expect(mappedEvents(hashicorpRaft, [...starts, ...pairs.slice(1)])).toEqual([
     'two is n2:7000',
     expect.stringContaining('second member'),
   ]);

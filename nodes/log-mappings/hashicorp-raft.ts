@@ -13,25 +13,51 @@ export const hashicorpRaft: LogMapping = {
   description: 'hashicorp/raft',
   patterns: ['leader-and-followers', 'generation-clock'],
   signature: /Node at \S+ \[Follower\]|entering follower state.{0,200}"follower":/,
-  begin: (output) =>
-    ruleReader(/entering|election won|vot[ei]|initial conf/i, [
-      ...memberRules(output),
-      ...electionRules(output),
-    ]),
+  begin(output) {
+    const members = new MemberCount();
+    return ruleReader(/entering|election won|vot[ei]|initial conf/i, [
+      ...memberRules(output, members),
+      ...electionRules(output, members),
+    ]);
+  },
 };
 
+/**
+ * Notices a second member in the process. `GetConfiguration` logs the same configuration as
+ * `NewRaft`, but starts no member, so a repeat alone shows none.
+ */
+class MemberCount {
+  #servers: string | undefined;
+  #isRepeated = false;
+  #state: string | undefined;
+
+  /** Returns whether it is the first. */
+  noteConfiguration(servers: string): boolean {
+    if (this.#state !== undefined || servers !== (this.#servers ?? servers))
+      throw severalGroupsError();
+    this.#isRepeated = this.#servers !== undefined;
+    this.#servers = servers;
+    return !this.#isRepeated;
+  }
+
+  /** One member does not become a follower twice in a row. */
+  noteState(state: 'follower' | 'candidate'): void {
+    if (this.#isRepeated && state === 'follower' && this.#state === state)
+      throw severalGroupsError();
+    this.#state = state;
+  }
+}
+
 /** Votes name a server's id, which the application chooses. */
-function memberRules(output: MappingOutput): LineRule[] {
-  let hasStarted = false;
+function memberRules(output: MappingOutput, members: MemberCount): LineRule[] {
   return [
     [
       /\binitial configuration\b/i,
       (_, line) => {
         if (numberIn(line, 'index') === undefined) return;
-        if (hasStarted) throw severalGroupsError();
-        hasStarted = true;
-        for (const [, id, address] of line.text.matchAll(/ ID:(\S+) Address:([^\s}]+)/g))
-          output.identify(id!, address);
+        const servers = [...line.text.matchAll(/ ID:(\S+) Address:([^\s}]+)/g)];
+        if (!members.noteConfiguration(servers.join())) return;
+        for (const [, id, address] of servers) output.identify(id!, address);
       },
     ],
     [
@@ -52,13 +78,14 @@ function memberRules(output: MappingOutput): LineRule[] {
   ];
 }
 
-function electionRules(output: MappingOutput): LineRule[] {
+function electionRules(output: MappingOutput, members: MemberCount): LineRule[] {
   const leadership = new LoggedLeadership(output);
   let candidacy: number | undefined;
   return [
     [
       /\bentering candidate state\b/i,
       (_, line) => {
+        members.noteState('candidate');
         const term = numberIn(line, 'term');
         // A node that is cut off repeats its pre-vote for the same term.
         if (term !== undefined && term !== candidacy)
@@ -84,7 +111,13 @@ function electionRules(output: MappingOutput): LineRule[] {
         leadership.begin(term);
       },
     ],
-    [/\bentering follower state\b/i, () => leadership.end('became a follower')],
+    [
+      /\bentering follower state\b/i,
+      () => {
+        members.noteState('follower');
+        leadership.end('became a follower');
+      },
+    ],
   ];
 }
 
