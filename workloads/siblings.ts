@@ -7,7 +7,7 @@
  */
 import { fail } from '../src/core/seams/client.ts';
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
-import type { Workload } from '../src/core/seams/workload.ts';
+import type { Workload, WorkloadContext } from '../src/core/seams/workload.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Random } from '../src/core/random.ts';
 import { eachThread } from '../src/core/generator/each-thread.ts';
@@ -61,18 +61,18 @@ export const siblings = {
   options: {},
   calls,
 
-  generator: ({ random }) => eachThread(turns(random)),
+  generator: (context) => eachThread(turns(context.random, deletesIn(context))),
 
   // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'blind-write', value })),
 
   // A short probe of whether the system works: each kind of operation once.
-  trial: (_, unique) =>
+  trial: (context, unique) =>
     onRecoveryKey([
       { f: 'blind-write', value: unique },
       { f: 'read', value: null },
-      { f: 'delete', value: null },
+      ...(deletesIn(context) ? [{ f: 'delete', value: null }] : []),
       { f: 'write', value: unique + 1 },
     ]),
 
@@ -114,6 +114,10 @@ export const siblings = {
   checks: () => [{ checker: 'siblings' }, { checker: 'converged', options: { anyOrder: true } }],
 } satisfies Workload<SiblingCalls>;
 
+/** A simulated run keeps the operations that its seed has always drawn. */
+const deletesIn = ({ lacks = [], isReal }: WorkloadContext): boolean =>
+  isReal !== true || !lacks.includes('delete-siblings');
+
 /** The number of keys in use, and after how many turns a client moves on to others. */
 const keysAtATime = 5;
 const turnsPerKey = 8;
@@ -124,12 +128,15 @@ const threadsMax = 10_000;
  * The generator of one thread, from its n-th operation on. It waits while the thread is busy. A
  * turn is two operations on one key: usually a read, and then a change.
  */
-function turns(random: Random, n = 0): Generator {
+function turns(random: Random, deletes: boolean, n = 0): Generator {
   const self: Generator = {
     step: ({ free: [thread] }) =>
       thread === undefined
         ? pending(self)
-        : operationStep(operationOf(random, Number(thread), n), turns(random, n + 1)),
+        : operationStep(
+            operationOf(random, deletes, Number(thread), n),
+            turns(random, deletes, n + 1),
+          ),
     update: () => self,
   };
   return self;
@@ -139,7 +146,7 @@ function turns(random: Random, n = 0): Generator {
  * The n-th operation of a thread. One turn in five has no read, and so writes with the context of
  * an earlier one, which may be out of date.
  */
-function operationOf(random: Random, thread: number, n: number): OperationSpec {
+function operationOf(random: Random, deletes: boolean, thread: number, n: number): OperationSpec {
   const turn = Math.floor(n / 2);
   const drawn = random.fork(`${thread}/${turn}`);
   const key = Math.floor(turn / turnsPerKey) * keysAtATime + drawn.integer(0, keysAtATime - 1);
@@ -147,6 +154,6 @@ function operationOf(random: Random, thread: number, n: number): OperationSpec {
   if (isFirst && drawn.chance(0.8)) return { f: 'read', key, value: null };
   // Of ten changes, two delete, two write without a context, and six write with one.
   const choice = drawn.fork(`change/${n}`).integer(1, 10);
-  if (choice <= 2) return { f: 'delete', key, value: null };
+  if (choice <= 2 && deletes) return { f: 'delete', key, value: null };
   return { f: choice <= 4 ? 'blind-write' : 'write', key, value: n * threadsMax + thread };
 }
