@@ -9,9 +9,11 @@
 import type { Checker, CheckerSpec } from '../src/core/seams/checker.ts';
 import type { CheckResult, Finding } from '../src/core/findings/verdict.ts';
 import { invariantsOf, patternNames } from '../nodes/patterns/registry.ts';
+import { ruleChecker } from '../src/core/model/event-rules.ts';
 import type { Invariant } from '../src/core/seams/invariant.ts';
 import { invariantCheckers } from './invariants.ts';
 import { declaredIn, declaredInvariants } from './observed/declared.ts';
+import { ruleIn, userRuleInvariant } from './observed/user-rule.ts';
 import { makeChecker } from './registry.ts';
 import { siblingsSoFar } from './siblings/siblings.ts';
 
@@ -116,10 +118,12 @@ export function earlyInvariants(checks: readonly CheckerSpec[]): readonly Invari
     .map(({ options }) => declaredIn(options))
     .find((each) => each !== undefined);
   const invariants = declared ? declaredInvariants(declared, []) : invariantsOf(patternNames);
-  return invariants.filter(
+  const ofPatterns = invariants.filter(
     (invariant) =>
       checks.some(({ checker }) => checker === invariant.name) &&
       invariant.provedByItsEvents === true &&
       invariant.begin !== undefined,
   );
+  const rules = checks.filter(({ checker }) => checker === ruleChecker);
+  return [...ofPatterns, ...rules.map(({ options }) => userRuleInvariant(ruleIn(options), []))];
 }

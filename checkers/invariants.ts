@@ -52,7 +52,7 @@ function healedNs(history: History): TrueTimeNs | undefined {
   return mark && ((history.header.originNs + mark.timeNs) as TrueTimeNs);
 }
 
-/** A violated invariant is a violation of safety. `declared` is given for a user's system. */
+/** `declared` is given for a user's system. */
 export function invariantChecker(
   { name, description }: Pick<Invariant, 'name' | 'description'>,
   declared?: DeclaredPatterns,
@@ -64,15 +64,7 @@ export function invariantChecker(
     spec: { checker: name, ...(declared && { options: { patterns: declared } }) },
     check(input) {
       const outcome = outcomesOf(input).get(name) ?? vacuous('it does not apply to these traces');
-      if (outcome instanceof TornTrace)
-        return { checker: name, verdict: unknown('torn'), summary: outcome.message, findings: [] };
-      if (outcome instanceof Error) throw outcome;
-      const caveats = (outcome.kind !== 'violated' && outcome.caveats) || [];
-      const result = withCaveats(toResult(name, outcome), caveats);
-      if (pattern === undefined) return result;
-      // Only a whole pattern that was not judged makes a user's run unknown.
-      const isUnjudged = outcome.kind === 'vacuous' && !caveats[0]?.isUndecided;
-      return { ...result, pattern, ...(isUnjudged && { notApplicable: true }) };
+      return resultOfInvariant(name, outcome, pattern);
     },
   };
 
@@ -89,6 +81,23 @@ export function invariantChecker(
     outcomesByTrace.set(trace, outcomes);
     return outcomes;
   }
+}
+
+/** `pattern` is given for a user's system. */
+export function resultOfInvariant(
+  name: string,
+  outcome: InvariantOutcome,
+  pattern: string | undefined,
+): CheckResult {
+  if (outcome instanceof TornTrace)
+    return { checker: name, verdict: unknown('torn'), summary: outcome.message, findings: [] };
+  if (outcome instanceof Error) throw outcome;
+  const caveats = (outcome.kind !== 'violated' && outcome.caveats) || [];
+  const result = withCaveats(toResult(name, outcome), caveats);
+  if (pattern === undefined) return result;
+  // Only a whole pattern that was not judged makes a user's run unknown.
+  const isUnjudged = outcome.kind === 'vacuous' && !caveats[0]?.isUndecided;
+  return { ...result, pattern, ...(isUnjudged && { notApplicable: true }) };
 }
 
 /** Whether dsp wrote the trace. Each of those begins with `started`. */
@@ -137,20 +146,22 @@ function toResult(checker: string, judgement: InvariantResult): CheckResult {
         findings: [],
         ...present({ lacked: judgement.lacked }),
       };
-    case 'violated':
+    case 'violated': {
+      const violation = judgement.isLiveness ? 'liveness' : 'safety';
       return {
         checker,
-        verdict: invalid('safety'),
+        verdict: invalid(violation),
         summary,
         findings: [
           {
             type: checker,
-            kind: 'safety',
+            kind: violation,
             summary,
             entries: [],
             details: { events: judgement.events },
           },
         ],
       };
+    }
   }
 }

@@ -44,6 +44,7 @@ import {
 import { members } from './members.ts';
 import { messagesFrom } from './messages.ts';
 import { declaredIn } from './observed/declared.ts';
+import { ruleFrom, ruleDescription } from './observed/user-rule.ts';
 import { revisionsClaim } from './revisions/revisions.ts';
 import { scansFrom } from './scans/scans.ts';
 import { sequentialFrom } from './sequential/sequential.ts';
@@ -167,6 +168,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   leaks: fixed(leaks),
   assertions: fixed(assertions),
   calm: fixed(calm),
+  rule: { description: ruleDescription, make: ruleFrom },
   ...Object.fromEntries(invariantCheckers.map((checker) => [checker.name, invariant(checker)])),
 };
 

@@ -1,11 +1,16 @@
 /**
  * expired-lease: the owner of a lock in Redis stands still between its read and its write, until
  * the lock has expired and another owner has had it. It finds writes that rely on the lock alone.
+ *
+ * With `holder`, the lock may be in any service. The fault then only holds a write of that node,
+ * and its script has to take the lock away.
  */
 import { z } from 'zod';
 import { clientsHost, linkName } from '../src/core/model/ids.ts';
-import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
+import type { FaultEffect, FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
+import type { Cluster } from '../src/core/seams/runtime.ts';
 import type { StalledOwners } from '../src/core/seams/stalls.ts';
+import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
 import { faultCycle } from './cycle.ts';
 import { faultableLinks } from './roles.ts';
 
@@ -16,6 +21,14 @@ interface LeaseFault {
   readonly senders?: readonly string[];
   readonly order?: readonly string[];
 }
+
+interface HeldWrite extends Required<Pick<LeaseFault, 'senders' | 'order'>> {
+  readonly holder: string;
+  readonly isRepeated?: boolean;
+}
+
+const writeSecondsMax = 5;
+const writePollMs = 10;
 
 export const expiredLease: Nemesis = {
   family: 'expired-lease',
@@ -29,6 +42,12 @@ export const expiredLease: Nemesis = {
         order: z.array(names.node).optional().describe('the servers that grant them'),
         target: z.literal('all').optional().describe('always this value'),
       },
+      {
+        holder: names.node.describe('the node whose next write waits until the fault is healed'),
+        senders: z.array(names.host).describe('its peers; a kind of write that they send passes'),
+        order: z.array(names.node).describe('the servers that it writes to'),
+        isRepeated: z.boolean().optional().describe('the kinds that were held before pass too'),
+      },
     ],
   },
   isOnlyByName: true,
@@ -38,7 +57,9 @@ export const expiredLease: Nemesis = {
     return faultCycle({ ...context, draw: () => fault });
   },
   async apply({ value }, cluster) {
-    const { leaseMsMax, senders, order } = value as LeaseFault;
+    const fault = value as LeaseFault | HeldWrite;
+    if ('holder' in fault) return holdWrite(fault, cluster);
+    const { leaseMsMax, senders, order } = fault;
     const { connections, stalls } = cluster.links;
     const outgoing = faultableLinks(cluster).filter(
       ({ from }) => senders?.includes(from) ?? from !== clientsHost,
@@ -59,6 +80,25 @@ export const expiredLease: Nemesis = {
     return { outcome: 'installed', evidence: { takeovers } };
   },
 };
+
+async function holdWrite(fault: HeldWrite, cluster: Cluster): Promise<FaultReport> {
+  const { holder, senders, order, isRepeated = false } = fault;
+  const stalls = cluster.links.stalls!;
+  const links = faultableLinks(cluster).filter(
+    ({ from, to }) => (from === holder || senders.includes(from)) && order.includes(to),
+  );
+  await stalls.stallWrite({ holder, links, isRepeated });
+  const deadlineNs = cluster.clock.now() + writeSecondsMax * nsPerSecond;
+  while (!(await stalls.isWriteStalled())) {
+    if (cluster.clock.now() >= deadlineNs) {
+      await stalls.resumeOwners();
+      return { outcome: 'skipped', evidence: { why: `${holder} sent no such write` } };
+    }
+    await sleep(cluster.clock, writePollMs * nsPerMs);
+  }
+  const held = links.filter(({ from }) => from === holder).map(linkName);
+  return { outcome: 'installed', evidence: { links: held }, measure: async () => ({ hit: true }) };
+}
 
 function effectOf({ granted, held, takeovers }: StalledOwners, leaseMsMax: number): FaultEffect {
   if (takeovers.length > 0) return { hit: true };

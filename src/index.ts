@@ -96,6 +96,7 @@ export type {
   JsonLogEvent,
   SystemEvent,
 } from './core/model/system-events.ts';
+export type { EventRule } from './core/model/event-rules.ts';
 export type { Plan } from './core/model/plan.ts';
 export type { Generator, OperationSpec } from './core/seams/generator.ts';
 export type { WorkloadContext } from './core/seams/workload.ts';

@@ -21,6 +21,7 @@ import { shownList } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compareEffects, type ActionEffects } from './effects.ts';
 import { type PartialResult, combineResults } from './parts.ts';
+import { type OnceMark, stillQueuedText, withQueuedJobs } from './queued-results.ts';
 import { spanAt, type StepSpan, stepSpans } from '../../src/core/history/sweep-spans.ts';
 import { present } from '../../src/core/data/present.ts';
 import { fields } from '../../src/core/data/fields.ts';
@@ -49,10 +50,11 @@ export const once: NamedChecker = {
  * appears.
  */
 function judgeSteps(
-  results: readonly (Partial<ActionMarks['once']> & { readonly index: number })[],
+  recorded: readonly OnceMark[],
   operations: readonly PerformedAction[],
   spans: readonly StepSpan[],
 ): PartialResult[] {
+  const results = withQueuedJobs(recorded, operations);
   const reported = new Set<string>();
   const keyOf = ({ type, entries }: Finding): string => `${type} ${entries[0]}`;
   return results.flatMap((mark) => {
@@ -129,10 +131,7 @@ function judge(
     return { verdict: invalid('safety'), summary: first.summary + total, findings };
   }
   if (unfinished !== undefined && missing.length + refused.length > 0) {
-    const reason =
-      unfinished === 'catching-up'
-        ? 'others were still arriving: raise --recovery-bound-seconds'
-        : 'the run did not wait for them';
+    const reason = whyUnfinished[unfinished] ?? whyUnfinished['cut-short'];
     const expected = missing.length > 0 ? 'taken effect' : 'been undone';
     const summary = `${grouped(missing.length || refused.length)} of ${action} had not yet ${expected}, and ${reason}`;
     return { verdict: unknown('undecided'), summary };
@@ -143,6 +142,12 @@ function judge(
     summary: `${action} took effect once for each of ${grouped(acknowledged)} successes, and for ${grouped(effects.unknownFound)} of ${grouped(effects.unknown)} unknown outcomes`,
   };
 }
+
+const whyUnfinished = {
+  'catching-up': 'others were still arriving: raise --recovery-bound-seconds',
+  'cut-short': 'the run did not wait for them',
+  queued: `their jobs are ${stillQueuedText}`,
+};
 
 /** The quickest duplicate comes first, because the fewest unrelated faults overlap it. */
 function violationsIn({ repeated, refused, missing }: ActionEffects): Finding[] {

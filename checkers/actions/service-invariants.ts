@@ -11,6 +11,7 @@ import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { plainMessage } from './headline.ts';
 import { type PartialResult, combineResults } from './parts.ts';
+import { stillQueuedText } from './queued-results.ts';
 import { suspectActions } from './suspects.ts';
 import { spanAt, stepSpans } from '../../src/core/history/sweep-spans.ts';
 
@@ -50,8 +51,12 @@ function mergeSweepResults(results: readonly Result[]): Result[] {
   // The invariants that are currently broken. A conclusive failure adds one, and a pass after
   // healing removes it.
   const broken = new Set<string | undefined>();
-  const failures = results.filter(({ name, failure, underLoad, unfinished }) => {
-    const isNew = failure && !broken.has(name);
+  const failures = results.filter(({ name, failure, underLoad, unfinished, index }) => {
+    // While jobs are queued, only the last result counts.
+    const isDeferred =
+      unfinished === 'queued' &&
+      results.some((each) => each.name === name && each.index > index && !each.underLoad);
+    const isNew = failure && !broken.has(name) && !isDeferred;
     if (failure && unfinished === undefined) broken.add(name);
     if (!failure && !underLoad) broken.delete(name);
     return isNew;
@@ -77,6 +82,11 @@ function judge(mark: Result, operations: readonly PerformedAction[]): PartialRes
     const when = times === undefined ? 'after healing' : `${counted(times, 'time')} under load`;
     return { verdict: valid, summary: `"${name}" held ${when}` };
   }
+  if (unfinished === 'queued')
+    return {
+      verdict: unknown('undecided'),
+      summary: `"${name}" does not hold yet, and jobs are ${stillQueuedText}`,
+    };
   if (unfinished !== undefined)
     return { verdict: unknown('undecided'), summary: `the run did not wait for "${name}" to hold` };
   const { message, origin, rows } = failure;

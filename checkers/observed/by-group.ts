@@ -5,6 +5,7 @@
  */
 import { firstViolation } from '../../nodes/patterns/observed-judges.ts';
 import { getOrAdd } from '../../src/core/data/get-or-add.ts';
+import { conditionEvents } from '../../src/core/event-rules/node-conditions.ts';
 import { isObserved, type Observed } from '../../src/core/model/observed.ts';
 import type { Trace, Traced, TraceEventName } from '../../src/core/model/trace.ts';
 import {
@@ -37,7 +38,8 @@ const contextEvents = [
 export function judgedByGroup(invariant: ObservedInvariant, scope: InvariantScope): Invariant {
   const { name, description, needs } = invariant;
   const events = Object.keys(needs.fields) as TraceEventName[];
-  const reads = [...new Set([...contextEvents, ...events])];
+  const ofRules = invariant.rule ? [...conditionEvents, 'wait-expired' as const] : [];
+  const reads = [...new Set([...contextEvents, ...ofRules, ...events])];
   const judgeAgain = (trace: Trace, excuses: Excuses): InvariantResult => {
     const judge = new GroupsJudge(invariant, scope, excuses);
     const traced = (trace.remains ?? trace).of(...reads);
@@ -99,7 +101,8 @@ class GroupsJudge implements EventJudge {
     if (event.event === 'line-skipped') this.#rolesWithGaps.add(role);
     if (event.event === 'invariant-promised' && event.name === this.#invariant.name)
       this.#promisingRoles.add(role);
-    if (!(event.event in this.#invariant.needs.fields)) return undefined;
+    if (event.event === 'wait-expired') return this.#onOverdue(event, role);
+    if (!Object.hasOwn(this.#invariant.needs.fields, event.event)) return undefined;
     const group = getOrAdd(this.#groups, name, () => this.#newGroup(name, role));
     if (!group.needsCheck.admit(event)) return undefined;
     group.violation ??= group.judge.onEvent(event);
@@ -137,6 +140,14 @@ class GroupsJudge implements EventJudge {
     return [excused, ...groups.map(({ judge }) => judge.caveat?.())]
       .filter((caveat) => caveat !== undefined)
       .toSorted((a, b) => Number(b.isUndecided ?? false) - Number(a.isUndecided ?? false));
+  }
+
+  #onOverdue(wait: Observed, role: string): InvariantResult | undefined {
+    const groups = this.#groups.values().filter((group) => group.role === role);
+    return firstViolation(groups, (group) => {
+      group.violation ??= group.judge.onOverdue?.(wait);
+      return violationIn(group);
+    });
   }
 
   #usableGroups(): Group[] {

@@ -2,6 +2,7 @@
  * Tracks the starts of a role's nodes, and decides between which events they kept their memory and
  * their data.
  */
+import { NodeConditions } from '../../src/core/event-rules/node-conditions.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Observed, ObservedStamp } from '../../src/core/model/observed.ts';
 import type { ObservedGroup } from '../../src/core/seams/observed-invariant.ts';
@@ -30,6 +31,7 @@ export function continuityOf(all: readonly Discontinuity[], excuses: Excuses): C
   const starts = new Map<string, ObservedStamp>();
   const losses: ObservedStamp[] = [];
   const times = new EarliestTimes();
+  const conditions = new NodeConditions();
   // After a failed write, a node's own supervisor may restart it without dsp's knowledge.
   const resets = faults.filter(({ kind }) => kind !== 'damage');
   const during = ([fromNs, untilNs]: Span): Discontinuity[] =>
@@ -53,7 +55,9 @@ export function continuityOf(all: readonly Discontinuity[], excuses: Excuses): C
   return {
     nodes,
     losses,
+    conditions,
     note(event) {
+      conditions.note(event);
       if (event.event === 'started') noteStart(event);
       if (event.event === 'generation-entered') times.note(event);
     },

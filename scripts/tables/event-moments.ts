@@ -18,6 +18,13 @@ export const eventMoments: Partial<Record<TraceEventName, string>> = {
     "when it applies a committed entry; `generation` is the entry's, and `digest` a checksum of its command",
   'state-digested':
     'with a checksum of its data after entry `index`; only digests with the same `scope` are compared',
+  'lock-acquired': 'when it has got the lock; `generation` must grow with each holder',
+  'lock-used': 'before each piece of work that only the holder may do',
+  'lock-released': 'when it gives the lock up, or notices that it has lost it',
+  'ballot-promised':
+    'after the sync and before its reply; without `slot`, the promise is for all slots',
+  'yes-voted': 'after the sync of its vote, and before it sends that',
+  'version-assigned': 'after it has stored a write; `key` only if each key has its own counter',
   'leader-elected': 'when it has won, not when it becomes a candidate; repeating it is harmless',
   'leader-stepped-down': 'when it stops leading',
   'leader-followed': 'when it accepts a message of the leader of `generation`',

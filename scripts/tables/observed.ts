@@ -72,11 +72,12 @@ export function observedEventsTable(entries: Entries): Row[] {
   const read = new Set(invariantsIn(entries).flatMap(({ needs }) => Object.keys(needs.fields)));
   const rows = [...eventLabels]
     .filter(([name]) => read.has(name) || name === 'invariant-promised')
-    .map(([name, { fields, description }]) => [
+    .map(([name, { fields, optional = {}, description }]) => [
       code(name),
-      Object.entries(fields)
-        .map(([field, type]) => `${code(field)}: ${type}`)
-        .join(', '),
+      [
+        ...Object.entries(fields).map(([field, type]) => `${code(field)}: ${type}`),
+        ...Object.entries(optional).map(([field, type]) => `${code(field)}: ${type} (optional)`),
+      ].join(', '),
       eventMoments[name as TraceEventName] ?? `when it ${description}`,
     ]);
   return [['event', 'fields', 'a node prints it'], ...rows];

@@ -19,6 +19,7 @@ import { countLogLines } from '../store/node-logs.ts';
 import { type UserCode, userSystem } from './clients/user-system.ts';
 import { clusterSpecOf } from './cluster-spec.ts';
 import { TraceRecorder } from './events/recorder.ts';
+import { watchRules } from './events/rule-watch.ts';
 import { suggestedLogs } from './events/suggested-logs.ts';
 import { startWithLedger } from './external/start.ts';
 import type { LiveRun } from './live-run-input.ts';
@@ -96,6 +97,7 @@ async function startAndRun(
   const calm = calmBoundsOf(plan, system, isVirtual);
   const baseSpec = clusterSpecOf(plan, resolved, calm, clusterOptions);
   using recorder = plan.patterns && new TraceRecorder(plan, baseSpec, runtime);
+  const ruleWatch = recorder && watchRules(plan, resolved.nemeses, recorder, clock);
   const spec = searchingPorts({ ...baseSpec, recorder, observer: recorder }, run.portSearch);
 
   // Start the cluster, and what observes it.
@@ -154,12 +156,14 @@ async function startAndRun(
     events,
     statuses,
     recorder,
+    ruleWatch,
     wire,
     guard: spec.guard,
     warn: spec.warn,
     record(entry) {
       if (isNemesis(entry.process)) cluster.nodes.supervision?.endStartup();
       wire?.note(entry);
+      ruleWatch?.noteEntry(entry);
       run.record(entry);
       simulatedWatch?.note(entry);
     },

@@ -4,6 +4,7 @@
  * number and `count` a whole number, both 0 or more.
  */
 import { z } from 'zod';
+import { plannedRuleSchema } from '../core/event-rules/schema.ts';
 import { exploreDepths } from '../core/model/explore.ts';
 import { networkChoices, type Plan } from '../core/model/plan.ts';
 import { derivedSettings } from '../core/model/sweep.ts';
@@ -110,8 +111,10 @@ const plan = object({
   images: stringsByName.default({}),
   invariants: stringList.exactOptional(),
   patterns: stringList.exactOptional(),
+  eventRules: z.array(plannedRuleSchema, 'a list').exactOptional(),
   checks: checksSchema.exactOptional(),
   patternsByRole: z.record(z.string(), stringList, 'an object').exactOptional(),
+  patternWorkloads: stringsByName.exactOptional(),
   schedule: schedule.exactOptional(),
   given: object({
     config: text.exactOptional(),

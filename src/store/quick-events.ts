@@ -34,7 +34,7 @@ export class QuickEvents {
       fields: Object.entries(fields).map(([field, type]) => ({
         name: field,
         start: literal(`,"${field}":`),
-        isNumber: type === 'number',
+        isNumber: type === 'number' || type === 'id',
       })),
     }));
   }

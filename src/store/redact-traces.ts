@@ -2,6 +2,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventLabels } from '../../nodes/patterns/registry.ts';
+import { ownFieldsOf } from '../core/findings/event-evidence.ts';
 import type { Traced } from '../core/model/trace.ts';
 import { redactor } from '../redaction/current.ts';
 import { rewriteLines, type Rewritten } from './rewrite-lines.ts';
@@ -33,10 +34,13 @@ export function* redactTraces(folder: string): Generator<Rewritten, void> {
 function redactEvent(line: string): string {
   const traced = parseTraced(line);
   if (traced?.seen === undefined) return line;
-  const types = eventLabels.get(traced.event)?.fields ?? {};
+  const label = eventLabels.get(traced.event);
+  const types = { ...label?.fields, ...label?.optional };
+  const isFree = (name: string): boolean =>
+    traced.seen!.isCustom ? name in ownFieldsOf(traced) : ['string', 'id'].includes(types[name]!);
   const redacted = JSON.stringify(traced, (name, value: unknown) => {
     if (typeof value !== 'string') return value;
-    if (types[name] === 'string') return redactor().allKnownValues(redactor().text(value));
+    if (isFree(name)) return redactor().allKnownValues(redactor().text(value));
     // The quoted line lacks only the secrets that were learned after it was read.
     return name === 'text' || name === 'group' ? redactor().allKnownValues(value) : value;
   });

@@ -196,7 +196,7 @@ function readEvent(text: string, location: string): Traced | undefined {
   const traced = parseObject(text);
   if (traced === undefined || typeof traced.event !== 'string') return undefined;
   const label = eventLabels.get(traced.event);
-  if (label === undefined)
+  if (label === undefined && traced.seen?.isCustom !== true)
     throw dataError(
       `${location}: no pattern of this dsp traces the event ${traced.event}`,
       nearestHint(traced.event, [...eventLabels.keys()]),
@@ -205,11 +205,17 @@ function readEvent(text: string, location: string): Traced | undefined {
   if (typeof node !== 'string' || !Number.isSafeInteger(number) || typeof timeNs !== 'number')
     return undefined;
   const fields = traced as Readonly<Record<string, unknown>>;
-  for (const name in label.fields)
-    if (typeof fields[name] !== (label.fields[name] === 'number' ? 'number' : 'string'))
-      return undefined;
+  for (const name in label?.fields)
+    if (!jsonTypes[label.fields[name]!].includes(typeof fields[name])) return undefined;
   return traced as Traced;
 }
+
+const jsonTypes = {
+  number: ['number'],
+  string: ['string'],
+  node: ['string'],
+  id: ['number', 'string'],
+};
 
 function parseObject(text: string): Partial<Traced> | undefined {
   try {

@@ -25,6 +25,7 @@ import type { NodeStatus } from '../core/seams/system.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { nsPerSecond, type Clock } from '../core/time.ts';
 import type { ClientPlacement } from '../run/clients/placement.ts';
+import type { RuleWatch } from '../run/events/rule-watch.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import { faultTargets, workloadContext } from '../run/phases/generators.ts';
 import { stormSecondsOf, sweepsCluster } from '../run/plan/sweep-settings.ts';
@@ -50,6 +51,8 @@ export interface StepEnvironment extends ScenarioEnvironment {
   /** Waits cost time here, and the host's speed matters. */
   readonly isRealTime?: boolean;
   readonly snapshotSenders?: SnapshotSenders;
+  /** Present if a rule judges the events of some node. */
+  readonly rules?: RuleWatch | undefined;
   readonly hasRoles: boolean;
   readonly threads: number;
   readonly placement: ClientPlacement;
@@ -163,6 +166,7 @@ export function environmentOf(
     seed: plan.seed,
     awaitsHiddenLeaders: sweepsCluster(resolved.workload),
     ...(!run.isVirtual && { isRealTime: true, snapshotSenders: watchSnapshotSenders(run) }),
+    rules: run.ruleWatch,
     hasRoles: plan.roles !== undefined,
     threads: plan.concurrency,
     placement: run.clients.placement,

@@ -22,7 +22,7 @@ export class LeaderSurvey {
 
   /** Asks each replicated role once. `used` may show a joint role. */
   async systemOf(
-    { plan, resolved, cluster }: ActiveRun,
+    { plan, resolved, cluster, ruleWatch }: ActiveRun,
     used: readonly Link[] | undefined,
   ): Promise<SweptSystem> {
     const { topology, unavailable = {} } = cluster;
@@ -39,6 +39,7 @@ export class LeaderSurvey {
       unavailable,
       hasLeader: ({ name }) => this.#hasLeader.get(name) === true,
       hasKeyLeaders: ({ name }) => this.#withKeyLeaders.has(name),
+      hasEvent: (name, { nodes }) => (ruleWatch?.countSince(new Map(), [name], nodes) ?? 0) > 0,
       hasGenerations: ({ nodes }) => nodes.some((node) => this.#withGenerations.has(node)),
     };
   }

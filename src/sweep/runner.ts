@@ -159,6 +159,8 @@ export class SweepRunner {
     if (recovery === undefined) return undefined;
     this.#controls.noteRecovery(recovery);
     await learnFromLateFailover(this.#controls);
+    const { rules, signal } = this.#controls.environment;
+    if (rules) await rules.settle(signal, () => this.#state.mustStop());
     requireCondition(this.#controls, step);
     return recovery;
   }

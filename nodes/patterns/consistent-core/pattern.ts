@@ -9,7 +9,8 @@ import {
   observedMoversHaveLeases,
   observedOwnersServe,
 } from './observed.ts';
-import { observedOnePartitionOwner } from '../fixed-partitions/observed.ts';
+import { observedOnePartitionOwner, oldOwnersStop } from '../fixed-partitions/observed.ts';
+import { oneHolder } from '../lease/observed.ts';
 
 export const consistentCorePattern = {
   description: 'a few nodes with a replicated log decide which of many other nodes owns what',
@@ -25,6 +26,8 @@ export const consistentCorePattern = {
     observedOwnersServe,
     observedMapIsReadOnce,
     observedOnePartitionOwner,
+    oldOwnersStop,
+    oneHolder,
   ],
   clues: consistentCoreClues,
 } satisfies Pattern;

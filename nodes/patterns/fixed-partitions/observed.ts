@@ -1,5 +1,6 @@
 /** The guarantees of fixed partitions, as far as a user's events can prove them. */
 import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
+import { ruleInvariant } from '../../../src/core/event-rules/rule-invariant.ts';
 import { type Observed, precedes } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
 import {
@@ -91,3 +92,21 @@ export const observedJoinsMoveTheirShare = observedInvariant({
   },
   begin: (group) => eachStream(group, joinsMoveTheirShare),
 });
+
+/** Unlike `one-partition-owner`, it needs no restart to know that the old owner came too late. */
+export const oldOwnersStop = ruleInvariant(
+  {
+    name: 'old-owners-stop',
+    kind: 'one-at-a-time',
+    acquired: 'key-used',
+    acted: [],
+    released: [],
+    generation: 'change',
+    by: ['partition'],
+    isOnDemand: true,
+  },
+  {
+    description: 'the owner of a moved partition does not go on working beside the new one',
+    situation: 'a partition that moves away from a running node',
+  },
+);

@@ -8,6 +8,7 @@ import {
   observedJoinsMoveTheirShare,
   observedKeysKeepTheirPartition,
   observedOnePartitionOwner,
+  oldOwnersStop,
 } from './observed.ts';
 
 export const fixedPartitionsPattern = {
@@ -22,6 +23,7 @@ export const fixedPartitionsPattern = {
   invariants: [onePartitionOwner, keysKeepTheirPartition, joinsMoveTheirShare],
   observed: [
     observedOnePartitionOwner,
+    oldOwnersStop,
     observedKeysKeepTheirPartition,
     observedJoinsMoveTheirShare,
   ],

@@ -4,6 +4,7 @@ import { cutScanBugs, rangeBugs, resumeSplitsBugs, spanToReadBugs } from './bugs
 import { keyRangePartitionsClues } from './clues.ts';
 import { keyRangePartitionsEvents } from './events.ts';
 import { oneOwnerForAKey, rangesDoNotOverlap } from './invariants.ts';
+import { oldOwnersStop } from '../fixed-partitions/observed.ts';
 import { observedOneOwnerForAKey, observedRangesDoNotOverlap } from './observed.ts';
 
 export const keyRangePartitionsPattern = {
@@ -16,6 +17,6 @@ export const keyRangePartitionsPattern = {
   bugs: { ...cutScanBugs, ...spanToReadBugs, ...rangeBugs, ...resumeSplitsBugs },
   events: keyRangePartitionsEvents,
   invariants: [rangesDoNotOverlap, oneOwnerForAKey],
-  observed: [observedRangesDoNotOverlap, observedOneOwnerForAKey],
+  observed: [observedRangesDoNotOverlap, observedOneOwnerForAKey, oldOwnersStop],
   clues: keyRangePartitionsClues,
 } satisfies Pattern;

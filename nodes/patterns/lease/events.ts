@@ -28,6 +28,25 @@ export const leaseEvents = {
     description: 'took a lease for expired, when its monotonic clock showed `clockMs`',
     shown: 'evidence',
   },
+  // For the programs that take a lease from a lock service.
+  'lock-acquired': {
+    fields: {},
+    optional: { lock: 'string', generation: 'id' },
+    description: 'became the holder of a lock',
+    shown: 'timeline',
+  },
+  'lock-used': {
+    fields: {},
+    optional: { lock: 'string' },
+    description: 'began a piece of work as the holder of a lock',
+    shown: 'evidence',
+  },
+  'lock-released': {
+    fields: {},
+    optional: { lock: 'string', generation: 'id' },
+    description: 'gave a lock up, or noticed that it had lost it',
+    shown: 'timeline',
+  },
 } satisfies EventLabels;
 
 declare module '../../../src/core/model/trace.ts' {

@@ -1,5 +1,6 @@
 /** The guarantees of a lease, as far as a user's events can prove them. */
 import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
+import { ruleInvariant } from '../../../src/core/event-rules/rule-invariant.ts';
 import type { Observed } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
 import { claimOf, observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
@@ -69,3 +70,17 @@ export const revokedLeasesStayRevoked = observedInvariant({
     };
   },
 });
+
+export const oneHolder = ruleInvariant(
+  {
+    name: 'one-holder',
+    kind: 'one-at-a-time',
+    acquired: 'lock-acquired',
+    acted: ['lock-used'],
+    released: ['lock-released'],
+    generation: 'generation',
+    by: ['lock'],
+    isOnDemand: false,
+  },
+  { description: 'a lock has one holder at a time, and an election has one again after a fault' },
+);

@@ -4,7 +4,7 @@ import { fencingBugs, leaseBugs } from './bugs.ts';
 import { leaseClues } from './clues.ts';
 import { leaseEvents } from './events.ts';
 import { leasesLastTheirTime } from './invariants.ts';
-import { observedLeasesLastTheirTime, revokedLeasesStayRevoked } from './observed.ts';
+import { observedLeasesLastTheirTime, oneHolder, revokedLeasesStayRevoked } from './observed.ts';
 
 export const leasePattern = {
   description: 'a client holds a name for a limited time, and renews it before the time is over',
@@ -14,6 +14,6 @@ export const leasePattern = {
   bugs: { ...leaseBugs, ...fencingBugs },
   events: leaseEvents,
   invariants: [leasesLastTheirTime],
-  observed: [observedLeasesLastTheirTime, revokedLeasesStayRevoked],
+  observed: [observedLeasesLastTheirTime, revokedLeasesStayRevoked, oneHolder],
   clues: leaseClues,
 } satisfies Pattern;

@@ -4,16 +4,17 @@ import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 export const paxosEvents = {
   'ballot-promised': {
     fields: { ballot: 'number' },
+    optional: { slot: 'id' },
     description: 'promised a ballot',
     shown: 'diagrams',
   },
   'value-accepted': {
-    fields: { ballot: 'number', slot: 'number', value: 'string' },
+    fields: { ballot: 'number', slot: 'id', value: 'string' },
     description: 'has an accepted value on disk',
     shown: 'evidence',
   },
   'value-chosen': {
-    fields: { slot: 'number', value: 'string' },
+    fields: { slot: 'id', value: 'string' },
     description: 'learned a chosen value and applies it',
     shown: 'evidence',
   },

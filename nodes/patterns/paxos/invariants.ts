@@ -10,7 +10,7 @@ export const oneValuePerSlot = eventInvariant<'value-chosen'>({
   reads: ['value-chosen'],
   provedByItsEvents: true,
   begin() {
-    const learned = new Map<number, Traced<'value-chosen'>>();
+    const learned = new Map<number | string, Traced<'value-chosen'>>();
     return {
       onEvent(event) {
         const first = learned.get(event.slot);
@@ -39,7 +39,7 @@ export const learnedValuesAreChosen = eventInvariant<(typeof learningEvents)[num
   reads: learningEvents,
   begin({ trace }) {
     const votes = votesOf(trace);
-    const learned = new Set<number>();
+    const learned = new Set<number | string>();
     return {
       onEvent(event) {
         if (event.event === 'value-accepted') votes.add(event);
@@ -105,9 +105,9 @@ interface SlotVotes {
 /** Counts votes; every node that traces `started` is a member, however late it starts. */
 function votesOf(trace: Trace) {
   const members = new Set(Array.from(trace.of('started'), ({ node }) => node));
-  const slots = new Map<number, SlotVotes>();
+  const slots = new Map<number | string, SlotVotes>();
   return {
-    at: (slot: number) => slots.get(slot),
+    at: (slot: number | string) => slots.get(slot),
     /** Counts a vote, and marks its value as chosen if it completes a majority in its ballot. */
     add(event: Traced<'value-accepted'>): SlotVotes {
       const { slot, ballot, node } = event;

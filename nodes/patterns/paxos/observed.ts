@@ -1,5 +1,6 @@
 /** The guarantees of Paxos, as far as a user's events can prove them. */
 import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
+import { ruleInvariant } from '../../../src/core/event-rules/rule-invariant.ts';
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import type { Observed } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
@@ -95,7 +96,7 @@ export const observedChosenValuesStay = observedInvariant({
     order: 'none',
   },
   begin(group) {
-    const slots = new Map<number, Accepted[]>();
+    const slots = new Map<number | string, Accepted[]>();
     const binds = (vote: Accepted, contrary: Accepted): boolean =>
       group.restartedNs(vote) > contrary.timeNs &&
       group.allKeptData(vote, contrary) &&
@@ -122,3 +123,20 @@ export const observedChosenValuesStay = observedInvariant({
     };
   },
 });
+
+/** Without promises, an acceptance that a node logs again as it replays its log is no evidence. */
+export const promisesAreKept = ruleInvariant(
+  {
+    name: 'promises-are-kept',
+    kind: 'never-decreases',
+    field: 'ballot',
+    events: ['ballot-promised', 'value-accepted'],
+    by: ['node', 'slot'],
+    needsFirst: true,
+  },
+  {
+    description:
+      'no acceptor promises or accepts a ballot below one that it has promised or accepted, not even over a restart',
+    situation: 'an acceptor that takes part in a slot again',
+  },
+);

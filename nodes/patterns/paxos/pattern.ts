@@ -8,6 +8,7 @@ import {
   observedChosenValuesStay,
   observedLearnedValuesAreChosen,
   observedOneValuePerSlot,
+  promisesAreKept,
 } from './observed.ts';
 
 export const paxosPattern = {
@@ -19,6 +20,11 @@ export const paxosPattern = {
   bugs: { ...ballotBugs, ...acceptorBugs, ...proposerBugs },
   events: paxosEvents,
   invariants: [oneValuePerSlot, learnedValuesAreChosen, chosenValuesStay],
-  observed: [observedOneValuePerSlot, observedLearnedValuesAreChosen, observedChosenValuesStay],
+  observed: [
+    observedOneValuePerSlot,
+    observedLearnedValuesAreChosen,
+    observedChosenValuesStay,
+    promisesAreKept,
+  ],
   clues: paxosClues,
 } satisfies Pattern;

@@ -2,6 +2,12 @@
 import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const twoPhaseCommitEvents = {
+  // For a user's nodes.
+  'yes-voted': {
+    fields: { transaction: 'string' },
+    description: 'has its vote to commit a transaction on disk',
+    shown: 'evidence',
+  },
   'transaction-ended': {
     fields: { transaction: 'string', as: 'string' },
     description: 'finished a transaction on disk, as `committed` or `aborted`',

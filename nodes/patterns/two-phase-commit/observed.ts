@@ -1,4 +1,5 @@
 /** The guarantees of two-phase commit, as far as a user's events can prove them. */
+import { ruleInvariant } from '../../../src/core/event-rules/rule-invariant.ts';
 import { claimOf, observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
 import { agreeing } from '../observed-judges.ts';
 import { transactionsEndAlike } from './invariants.ts';
@@ -22,3 +23,17 @@ export const observedTransactionsEndAlike = observedInvariant({
         `${first.node} ${first.as} transaction ${first.transaction}, and ${other.node} ${other.as} it`,
     }),
 });
+
+export const yesVotesEnd = ruleInvariant(
+  {
+    name: 'yes-votes-end',
+    kind: 'every-gets',
+    begun: 'yes-voted',
+    ended: ['transaction-ended'],
+    by: ['node', 'transaction'],
+  },
+  {
+    description: 'a participant ends each transaction that it has voted for, even after a restart',
+    situation: 'a vote whose transaction has ended',
+  },
+);

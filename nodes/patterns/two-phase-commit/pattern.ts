@@ -4,7 +4,7 @@ import { coordinatorBugs, participantBugs } from './bugs.ts';
 import { twoPhaseCommitClues } from './clues.ts';
 import { twoPhaseCommitEvents } from './events.ts';
 import { transactionsEndAlike } from './invariants.ts';
-import { observedTransactionsEndAlike } from './observed.ts';
+import { observedTransactionsEndAlike, yesVotesEnd } from './observed.ts';
 
 export const twoPhaseCommitPattern = {
   description: 'a transaction on several nodes happens on all of them or on none',
@@ -14,6 +14,6 @@ export const twoPhaseCommitPattern = {
   bugs: { ...coordinatorBugs, ...participantBugs },
   events: twoPhaseCommitEvents,
   invariants: [transactionsEndAlike],
-  observed: [observedTransactionsEndAlike],
+  observed: [observedTransactionsEndAlike, yesVotesEnd],
   clues: twoPhaseCommitClues,
 } satisfies Pattern;

@@ -1,6 +1,8 @@
 /** Registry entry of the pattern Version Vector. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { versionVectorBugs } from './bugs.ts';
+import { versionVectorEvents } from './events.ts';
+import { countersNeverGoBack } from './observed.ts';
 
 export const versionVectorPattern = {
   description:
@@ -10,7 +12,8 @@ export const versionVectorPattern = {
   nemeses: ['partition', 'kill', 'pause'],
   options: { versions: 'vector' },
   bugs: versionVectorBugs,
-  events: {},
+  events: versionVectorEvents,
   invariants: [],
+  observed: [countersNeverGoBack],
   judgedBy: { checkers: ['siblings'] },
 } satisfies Pattern;

@@ -13,7 +13,16 @@ export const writeAheadLogPattern = {
   events: writeAheadLogEvents,
   invariants: [],
   judgedBy: {
-    checkers: ['linearizable', 'set', 'set-full', 'list-append', 'counter', 'log', 'total-queue'],
+    checkers: [
+      'linearizable',
+      'set',
+      'set-full',
+      'list-append',
+      'counter',
+      'log',
+      'total-queue',
+      'siblings',
+    ],
     under: ['kill', 'power-loss', 'crash-point', 'disk-error', 'disk-damage'],
   },
   clues: writeAheadLogClues,

@@ -78,8 +78,9 @@ function fieldsAt(schema: z.ZodType, path: readonly PropertyKey[]): readonly str
   // Unwraps `.optional()` and then `z.preprocess()`, to get at the object's own schema.
   const required = schema instanceof z.ZodOptional ? (schema.unwrap() as z.ZodType) : schema;
   const inner = required instanceof z.ZodPipe ? (required.out as z.ZodType) : required;
-  if (!(inner instanceof z.ZodObject)) return [];
   const [first, ...rest] = path;
+  if (inner instanceof z.ZodRecord) return fieldsAt(inner.valueType as z.ZodType, rest);
+  if (!(inner instanceof z.ZodObject)) return [];
   return first === undefined
     ? Object.keys(inner.shape)
     : fieldsAt(inner.shape[String(first)] as z.ZodType, rest);

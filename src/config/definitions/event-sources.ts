@@ -1,6 +1,6 @@
 /**
- * Validates the shape of `patterns`, `logs` and `events` in a system or a role. Their names are
- * checked when a run is planned (src/run/events/validate.ts).
+ * Validates the shape of `patterns`, `logs`, `events` and `rules` in a system or a role. Their
+ * names are checked when a run is planned (src/run/events/validate.ts).
  */
 import { types } from 'node:util';
 import { z } from 'zod';
@@ -26,6 +26,28 @@ const matcher = z.union([
 ]);
 const matchers = z.union([matcher, z.array(matcher).min(1)]);
 
+const names = is(
+  'a name, or a list of names',
+  (value) => isNonEmptyString(value) || (Array.isArray(value) && value.every(isNonEmptyString)),
+).optional();
+
+/** Which of these belong together is checked with their names. */
+const eventRuleSchema = z.strictObject(
+  {
+    neverDecreases: optionalString('the name of a field'),
+    neverChanges: optionalString('the name of a field'),
+    oneAtATime: optionalString('the name of an event'),
+    every: optionalString('the name of an event'),
+    acts: optionalString('the name of an event'),
+    in: names,
+    until: names,
+    gets: names,
+    by: names,
+    onDemand: z.boolean('true or false').optional(),
+  },
+  { error: "a rule, such as { neverDecreases: 'ballot', in: 'promised', by: 'node' }" },
+);
+
 export const eventSourceFields = {
   patterns: is(
     "a list of patterns: ['generation-clock']",
@@ -42,6 +64,9 @@ export const eventSourceFields = {
       { error: 'an object of events by their names: { election: { log: /became leader/ } }' },
     )
     .optional(),
+  rules: z
+    .record(z.string(), eventRuleSchema, { error: 'an object of rules by their names' })
+    .optional(),
   memberId: is(
     'a function of the node, or a regular expression',
     (value) => isFunction(value) || types.isRegExp(value),
@@ -53,6 +78,6 @@ export const eventSourceFields = {
 };
 
 export function eventSourcesOf(definition: EventSources): EventSources {
-  const { patterns, logs, events, memberId, eventGroup } = definition;
-  return present({ patterns, logs, events, memberId, eventGroup });
+  const { patterns, logs, events, rules, memberId, eventGroup } = definition;
+  return present({ patterns, logs, events, rules, memberId, eventGroup });
 }

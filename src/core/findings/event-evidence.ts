@@ -16,7 +16,7 @@ export function tracedEvidence({ details }: Pick<Finding, 'details'>): Traced[] 
 
 /** The true time of the last event, for a violation whose only evidence is events of traces. */
 export function brokenAtNs(finding: Finding): number | undefined {
-  if (finding.kind !== 'safety' || finding.entries.length > 0) return undefined;
+  if (finding.kind === 'note' || finding.entries.length > 0) return undefined;
   const times = tracedEvidence(finding).map(({ timeNs }) => timeNs);
   return times.length === 0 ? undefined : Math.max(...times);
 }

@@ -66,9 +66,11 @@ export interface ActionMarks {
 export interface InspectionEnding {
   /**
    * `cut-short`: the run did not wait for the whole time allowed for recovery. `catching-up`: the
-   * result was still improving.
+   * result was still improving. `queued`: jobs were waiting for their leases.
    */
-  readonly unfinished?: 'cut-short' | 'catching-up';
+  readonly unfinished?: 'cut-short' | 'catching-up' | 'queued';
+  /** dsp had advanced the clocks, so data that was there before may have expired. */
+  readonly isAfterJump?: true;
 }
 
 export interface FailedAssertion {

@@ -3,6 +3,7 @@
  * run's folder before anything starts; the same plan can be run again. `src/run/plan/plan.ts`
  * builds it from the settings.
  */
+import type { PlannedRule } from './event-rules.ts';
 import type { CheckerSpec } from '../seams/checker.ts';
 import type { Stability } from '../seams/stability.ts';
 import type { ExploreSettings } from './explore.ts';
@@ -127,7 +128,9 @@ export interface Plan {
    * plans of older versions.
    */
   readonly invariants?: readonly string[];
-  /** The patterns that a system of servers declares. Absent if there are none, and for a demo. */
+  /** The user's rules over the events of servers. */
+  readonly eventRules?: readonly PlannedRule[];
+  /** The patterns that a system of servers declares. Absent unless dsp traces their events. */
   readonly patterns?: readonly string[];
   /**
    * The workload's checks, which a configuration file may define. A run is also judged by
@@ -136,6 +139,8 @@ export interface Plan {
   readonly checks?: readonly CheckerSpec[];
   /** The patterns of servers, by the role or event group that declares them; `''` for others. */
   readonly patternsByRole?: Readonly<Record<string, readonly string[]>>;
+  /** For each of these that clients judge, a workload that would, if the system can run one. */
+  readonly patternWorkloads?: Readonly<Record<string, string>>;
   /**
    * The exact load, instead of what workload and nemeses would generate. The time limit still
    * applies.

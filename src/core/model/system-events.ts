@@ -3,6 +3,7 @@
  * them. A run that never reaches a snapshot says nothing about the code that takes one. With
  * fields, the same declarations supply the events of the system's patterns.
  */
+import type { EventRule } from './event-rules.ts';
 
 /** How dsp sees that an event has happened at a node. */
 export type SystemEvent =
@@ -46,6 +47,11 @@ export interface EventSources {
    * waits for `snapshot-taken` and `snapshot-installed`.
    */
   readonly events?: Readonly<Record<string, EventMatcher | readonly EventMatcher[]>>;
+  /**
+   * Claims about these events, by name: `{ ballots: { neverDecreases: 'ballot', in: 'promised', by:
+   * 'node' } }`. A system's rules compare all its nodes, and a role's only that role's.
+   */
+  readonly rules?: Readonly<Record<string, EventRule>>;
   /**
    * What events call a node, if not by a host name: a function of the node, or a pattern with the
    * group `id` for a line in which a node logs its own id. `index` counts a role's nodes from 0.

@@ -13,6 +13,8 @@ export interface EventLabel {
   readonly fields: Readonly<Record<string, keyof FieldTypes>> & {
     readonly [Field in keyof Stamp]?: never;
   };
+  /** Fields that a user's events may have as well. */
+  readonly optional?: EventLabel['fields'];
   /** Completes "the node …": `has an entry on disk`. */
   readonly description: string;
   /**
@@ -33,6 +35,8 @@ interface FieldTypes {
   readonly number: number;
   readonly string: string;
   readonly node: NodeId;
+  /** A number, or else a name. */
+  readonly id: number | string;
 }
 
 /** The events that the labels describe, each with the types of its fields. */
@@ -62,6 +66,37 @@ export const nodeEvents = {
   'invariant-promised': {
     fields: { name: 'string' },
     description: 'promises an invariant that correct designs may lack',
+    shown: 'evidence',
+  },
+  // dsp records the following for the rules over a user's events.
+  'fault-began': {
+    fields: { family: 'string', kind: 'string' },
+    description: 'may be hit by a fault from now on',
+    shown: 'evidence',
+  },
+  'fault-missed': {
+    fields: { family: 'string' },
+    description: 'has turned out to be no target of that fault',
+    shown: 'evidence',
+  },
+  'fault-ended': {
+    fields: { family: 'string' },
+    description: 'is free of that fault',
+    shown: 'evidence',
+  },
+  'output-flushed': {
+    fields: { stream: 'string', lagMsMax: 'number' },
+    description: 'has shown that no line of this stream waits longer in a buffer',
+    shown: 'evidence',
+  },
+  'wait-expired': {
+    fields: {},
+    description: 'has had the whole time for a recovery, and a rule still awaits an event',
+    shown: 'evidence',
+  },
+  'event-unmatched': {
+    fields: { name: 'string', nearest: 'string' },
+    description: 'logged a line that resembles an event which no line has matched',
     shown: 'evidence',
   },
 } satisfies EventLabels;
@@ -107,6 +142,10 @@ export interface Seen {
    * output may be buffered for any time. For a status it is when the request was sent.
    */
   readonly sinceNs: TrueTimeNs;
+  /** For a line of a node with rules: a later bound, from the stream's earlier flushes. */
+  readonly afterNs?: number;
+  /** The event has a name that the user chose, and all its fields are strings. */
+  readonly isCustom?: true;
   /**
    * Only events of one group are compared: `ROLE`, `ROLE/SHARD` or `/SHARD`. Absent for a system
    * with one group. `started` has no shard, and applies to all groups of its node.

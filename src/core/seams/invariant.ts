@@ -80,7 +80,13 @@ export type InvariantResult =
       readonly caveats?: readonly Caveat[];
     }
   /** The events are the evidence, the earliest first. */
-  | { readonly kind: 'violated'; readonly summary: string; readonly events: readonly Traced[] };
+  | {
+      readonly kind: 'violated';
+      readonly summary: string;
+      readonly events: readonly Traced[];
+      /** Something did not happen in time. Otherwise it is a violation of safety. */
+      readonly isLiveness?: true;
+    };
 
 /** What keeps an invariant of a user's system from simply holding, and proves no violation. */
 export interface Caveat {
@@ -102,4 +108,11 @@ export const violated = (summary: string, events: readonly Traced[]): InvariantR
   kind: 'violated',
   summary,
   events,
+});
+/** A violation of liveness. */
+export const stalled = (summary: string, events: readonly Traced[]): InvariantResult => ({
+  kind: 'violated',
+  summary,
+  events,
+  isLiveness: true,
 });

@@ -5,6 +5,8 @@
  * partly ordered, and may show a state that never reached the disk or another node. So an invariant
  * states what it needs, and reports a violation only if no such gap can explain it.
  */
+import type { NodeConditions } from '../event-rules/node-conditions.ts';
+import type { PlannedRule } from '../model/event-rules.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { ObservedStamp, Observed } from '../model/observed.ts';
 import type { TraceEventName, TraceEvents } from '../model/trace.ts';
@@ -15,6 +17,8 @@ export interface ObservedInvariant<Name extends TraceEventName = TraceEventName>
   readonly name: string;
   readonly description: string;
   readonly needs: Needs<Name>;
+  /** Present if it is expressed as a rule. A sweep then has that rule's steps. */
+  readonly rule?: PlannedRule;
   /** Called once for each group of nodes. */
   begin(group: ObservedGroup): ObservedJudge<Name>;
 }
@@ -44,6 +48,8 @@ export interface Needs<Name extends TraceEventName = TraceEventName> {
 /** Gets the events of one group in the order of their arrival. It returns only violations. */
 export interface ObservedJudge<Name extends TraceEventName = TraceEventName> {
   onEvent(event: Observed<Name>): InvariantResult | undefined;
+  /** dsp has waited in vain from `sinceNs` to `timeNs`, without a fault, for a rule's event. */
+  onOverdue?(wait: ObservedStamp): InvariantResult | undefined;
   /** For violations that a later event might have explained. */
   atEnd?(): InvariantResult | undefined;
   /** Called last, if there is no violation. Conflicts that a fault excuses are found without it. */
@@ -54,6 +60,8 @@ export interface ObservedJudge<Name extends TraceEventName = TraceEventName> {
 export interface ObservedGroup {
   /** The nodes of its role that have started so far. Not all of them need be members. */
   readonly nodes: ReadonlySet<NodeId>;
+  /** It knows faults and flushes only if the nodes have a rule. */
+  readonly conditions: NodeConditions;
   /** Records that one case was compared. An invariant without a case has judged nothing. */
   countCase(): void;
   /** The same for events of one stream of one process, between which it kept its memory. */

@@ -29,8 +29,8 @@ export interface Pattern {
   /** The invariants that judge a user's system, from the events that dsp observes there. */
   readonly observed?: readonly ObservedInvariant[];
   /**
-   * For a pattern without invariants, whose bugs clients can see: one of these checkers judges it
-   * in a user's system, provided that one of the faults in `under`, if given, has taken effect.
+   * For a pattern whose bugs clients can see: one of these checkers judges it in a user's system,
+   * provided that one of the faults in `under`, if given, has taken effect.
    */
   readonly judgedBy?: { readonly checkers: readonly string[]; readonly under?: readonly string[] };
   /** What its events can add to the story of a finding. */

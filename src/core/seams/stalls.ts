@@ -18,7 +18,19 @@ export interface LinkStalls {
   stallOwners(links: readonly Link[], leaseMsMax: number, holdable: readonly Link[]): Promise<void>;
   /** What has happened since the last `stallOwners`. */
   stalledOwners(): Promise<StalledOwners>;
+  /** Holds the next write of a lock's holder that its peers do not send. */
+  stallWrite(stall: WriteStall): Promise<void>;
+  isWriteStalled(): Promise<boolean>;
+  /** Ends both kinds of stall. */
   resumeOwners(): Promise<void>;
+}
+
+export interface WriteStall {
+  readonly holder: string;
+  /** From the holder and from its peers. */
+  readonly links: readonly Link[];
+  /** The kinds of write that were held before pass now. */
+  readonly isRepeated: boolean;
 }
 
 /** Stalls inside SQL replicas, which keep acknowledging changes, but do not apply them. */

@@ -3,13 +3,15 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
 export class GrowingFile implements Disposable {
   readonly #path: string;
+  readonly #lineEnds: readonly string[];
   #file: number | undefined;
   #bytesRead = 0;
   #partialLine: Buffer = Buffer.alloc(0);
 
-  /** The file need not exist yet. */
-  constructor(path: string) {
+  /** The file need not exist yet. `lineEnds` are the characters that may end a line. */
+  constructor(path: string, lineEnds: readonly string[] = ['\n']) {
     this.#path = path;
+    this.#lineEnds = lineEnds;
   }
 
   /** The next whole lines; empty if there are none yet. At most `bytesMax` are read at once. */
@@ -22,7 +24,7 @@ export class GrowingFile implements Disposable {
     const bytes = readSync(this.#file, buffer);
     this.#bytesRead += bytes;
     const read = Buffer.concat([this.#partialLine, buffer.subarray(0, bytes)]);
-    const end = read.lastIndexOf(lineEnd) + 1;
+    const end = Math.max(...this.#lineEnds.map((each) => read.lastIndexOf(each))) + 1;
     this.#partialLine = read.subarray(end);
     return read.subarray(0, end);
   }
@@ -31,8 +33,6 @@ export class GrowingFile implements Disposable {
     if (this.#file !== undefined) closeSync(this.#file);
   }
 }
-
-const lineEnd = 10;
 
 function tryOpen(path: string): number | undefined {
   try {

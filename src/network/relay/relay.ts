@@ -32,6 +32,7 @@ import { RationedHolds } from './rationed-holds.ts';
 import { RelayedConnection, type RelayState } from './relayed-connection.ts';
 import { ReplicationStalls } from './replication-stalls.ts';
 import type { TlsFailure } from './tls-failures.ts';
+import { WriteStalls } from './write-stalls.ts';
 
 /** One port of a link. */
 export interface RelayRoute {
@@ -77,9 +78,11 @@ export function createRelay(): RelayApi & Disposable {
     now: trueTimeNow,
     after: (delayMs, act) => void setTimeout(act, delayMs).unref(),
   });
+  const writes = new WriteStalls(trueTimeNow);
   const activity = new Activity();
   activity.leases.listener = owners;
-  const policies = [holds, dropper, policy, scheduler.policy, owners];
+  const policies = [holds, dropper, policy, scheduler.policy, owners, writes];
+  const faults = [late, replication, owners, writes];
   let isLosingReplies = false;
   let isExploring = false;
   const state: RelayState = {
@@ -87,7 +90,7 @@ export function createRelay(): RelayApi & Disposable {
     holds,
     deferred: new DeferredReads(),
     mustReadOnArrival: () =>
-      isLosingReplies || isExploring || late.isActive || replication.isActive || owners.isActive,
+      isLosingReplies || isExploring || faults.some(({ isActive }) => isActive),
     scheduler,
     late,
     backlog,
@@ -156,7 +159,9 @@ export function createRelay(): RelayApi & Disposable {
     resumeReplication: async () => replication.stop(),
     stallOwners: async (links, leaseMsMax, holdable) => owners.start(links, leaseMsMax, holdable),
     stalledOwners: async () => owners.totals,
-    resumeOwners: async () => owners.stop(),
+    stallWrite: async (stall) => writes.start(stall),
+    isWriteStalled: async () => writes.isHolding,
+    resumeOwners: async () => [owners, writes].forEach((each) => each.stop()),
     async vanish(node, mode) {
       state.gone.add(node);
       return [...state.open].filter((each) => each.abandon(node, mode)).length;

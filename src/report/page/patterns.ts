@@ -1,4 +1,5 @@
 /** The section of patterns: the result of each invariant, and the opening of the pattern's page. */
+import { userRules } from '../../core/model/event-rules.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import type { PageBlock, ReportPattern } from '../pattern-model.ts';
 import { patternPagePath } from '../text/pattern-results.ts';
@@ -56,7 +57,9 @@ const pageOf = ({ name, page }: ReportPattern): HTMLElement =>
       el(
         'p',
         { class: 'hint' },
-        `The whole page is ${patternPagePath(name)} in the package dsp-harness. Its timings and details are those of dsp’s demo.`,
+        name === userRules
+          ? `Rules are explained in ${patternPagePath(name)} in the package dsp-harness.`
+          : `The whole page is ${patternPagePath(name)} in the package dsp-harness. Its timings and details are those of dsp’s demo.`,
       ),
     ),
   );

@@ -1,6 +1,7 @@
 /** The text about a user's patterns: what was judged, and the events that violate an invariant. */
 import { relative } from 'node:path';
 import { ownFieldsOf, sourceText, tracedEvidence } from '../../core/findings/event-evidence.ts';
+import { userRules } from '../../core/model/event-rules.ts';
 import { isObserved } from '../../core/model/observed.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { installedPath } from '../../core/host/origin.ts';
@@ -20,11 +21,12 @@ export const patternText = (pattern: JudgedPattern): string => clausesOf(pattern
 /** For terminals: each pattern, with a line for each clause. */
 export function patternLines({ checks }: VerdictFile, columns: number): string[] {
   const lines = patternResults(checks).flatMap((pattern) =>
-    [`  pattern    ${pattern.name}`].concat(
+    [pattern.name === userRules ? `  ${userRules}` : `  pattern    ${pattern.name}`].concat(
       clausesOf(pattern).flatMap((clause) => wrapAtWords(`    ${clause}`, columns, '      ')),
     ),
   );
-  if (checks.every(({ lacked }) => lacked === undefined)) return lines;
+  if (checks.every(({ lacked, pattern }) => lacked === undefined || pattern === userRules))
+    return lines;
   return [
     ...lines,
     `  events     their fields are in ${shownPath('docs/reference/invariants.md')}`,
@@ -85,7 +87,9 @@ export function eventLines(finding: Finding): string[] {
 
 /** For files that are read on another machine, where a path of this one would lead nowhere. */
 export const pageReference = (pattern: string): string =>
-  `The pattern is explained in ${runFiles.report}#pattern-${pattern}, and in ${patternPagePath(pattern)} of dsp-harness.`;
+  pattern === userRules
+    ? `Rules are explained in ${patternPagePath(pattern)} of dsp-harness.`
+    : `The pattern is explained in ${runFiles.report}#pattern-${pattern}, and in ${patternPagePath(pattern)} of dsp-harness.`;
 
 export function patternsMarkdown(checks: readonly CheckResult[]): string[] {
   const rows = patternResults(checks).flatMap((pattern) =>

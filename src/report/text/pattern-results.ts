@@ -1,6 +1,7 @@
 /** Groups the results of invariants by their declared pattern, for all outputs. */
 import { invariantCaveat } from '../../core/findings/effect-notes.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
+import { userRules } from '../../core/model/event-rules.ts';
 
 export interface JudgedPattern {
   readonly name: string;
@@ -18,7 +19,8 @@ export interface JudgedInvariant {
 const outcomes = ['violated', 'undecided', 'held', 'partly judged', 'not judged'] as const;
 
 /** Relative to the package. */
-export const patternPagePath = (pattern: string): string => `docs/patterns/${pattern}.md`;
+export const patternPagePath = (pattern: string): string =>
+  pattern === userRules ? 'docs/guides/rules.md' : `docs/patterns/${pattern}.md`;
 
 export function patternResults(checks: readonly CheckResult[]): JudgedPattern[] {
   const declared = checks.flatMap((check) => check.declared ?? []);

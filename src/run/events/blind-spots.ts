@@ -39,7 +39,10 @@ function silentLogs(nodes: readonly ObservedNode[]): string[] {
 
 /** A cluster whose members are separate roles would pass without two of them being compared. */
 function loneNodes(nodes: readonly ObservedNode[]): string[] {
-  const active = nodes.filter(({ counts }) => counts.lineEvents + counts.statusEvents > 0);
+  // A rule of the whole system compares its roles.
+  const active = nodes
+    .filter(({ declaration }) => declaration.patterns.length > 0)
+    .filter(({ counts }) => counts.lineEvents + counts.statusEvents > 0);
   const groups = Map.groupBy(nodes, ({ declaration }) => declaration.group);
   const lone = active.filter(({ declaration }) => groups.get(declaration.group)!.length === 1);
   if (lone.length === 0 || active.length === 1) return [];
@@ -60,8 +63,9 @@ function loneShards(nodes: readonly ObservedNode[]): string[] {
 
 function matchersWithoutFields(nodes: readonly ObservedNode[]): string[] {
   // A sweep waits for `snapshot-installed`, which is useful without fields.
-  const names = nodes.flatMap(({ declaration: { counted, patterns } }) =>
+  const names = nodes.flatMap(({ declaration: { counted, traced, patterns } }) =>
     counted
+      .filter((each) => !traced.some(({ matcher }) => matcher === each.matcher))
       .map(({ name }) => name)
       .filter((name) => name !== snapshotInstalled && eventsReadBy(patterns).includes(name)),
   );

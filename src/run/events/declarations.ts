@@ -1,6 +1,8 @@
 /** Combines what a system, its roles and `--pattern` declare about patterns and their events. */
 import { logMappings } from '../../../nodes/log-mappings/registry.ts';
 import { eventLabels, observedInvariantsOf } from '../../../nodes/patterns/registry.ts';
+import { present } from '../../core/data/present.ts';
+import { eventsOfRule, type PlannedRule, plannedRule } from '../../core/model/event-rules.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import type { EventMatcher, EventSources } from '../../core/model/system-events.ts';
@@ -21,8 +23,10 @@ export interface RoleDeclaration {
   readonly mapping: LogMapping | undefined;
   /** The matchers whose events go into the trace. */
   readonly traced: readonly NamedMatcher<LineMatcher>[];
-  /** The others, which only show that a run has reached something. */
+  /** Those that no pattern reads, which show that a run has reached something. */
   readonly counted: readonly NamedMatcher[];
+  /** The user's rules for these nodes, and those of their patterns. */
+  readonly rules: readonly PlannedRule[];
   readonly memberId: EventSources['memberId'];
   readonly group: string | undefined;
 }
@@ -55,14 +59,36 @@ export function roleDeclarationOf(
   const matchers = Object.entries({ ...system.events, ...role.events }).flatMap(([name, listed]) =>
     [listed].flat().map((matcher) => ({ name, matcher })),
   );
+  const group = groupOf(system, roleName);
+  const own = userRulesOf(system).filter((rule) => (rule.group ?? group) === group);
+  const ofPatterns = observedInvariantsOf(patterns).flatMap(({ rule }) => rule ?? []);
+  const ruled = own.flatMap(eventsOfRule);
+  const isRuled = ({ name, matcher }: NamedMatcher): boolean =>
+    ruled.includes(name) && !('file' in matcher);
   return {
     patterns,
     mapping,
-    traced: matchers.filter((each) => isTraced(each, patterns)),
+    traced: matchers.filter(
+      (each): each is NamedMatcher<LineMatcher> => isRuled(each) || isTraced(each, patterns),
+    ),
     counted: matchers.filter((each) => !isTraced(each, patterns)),
+    rules: [...own, ...ofPatterns],
     memberId: role.memberId ?? system.memberId,
-    group: system.plannedRoles && (role.eventGroup ?? system.eventGroup ?? roleName),
+    group,
   };
+}
+
+const groupOf = (system: DeclaringSystem, roleName: string): string | undefined =>
+  system.plannedRoles && (system.roles[roleName]!.eventGroup ?? system.eventGroup ?? roleName);
+
+/** The system's rules, and then those of its roles. */
+export function userRulesOf(system: DeclaringSystem): PlannedRule[] {
+  const planned = ({ rules = {} }: EventSources): PlannedRule[] =>
+    Object.entries(rules).map(([name, rule]) => plannedRule(name, rule));
+  const ofRoles = Object.entries(system.roles).flatMap(([name, role]) =>
+    planned(role).map((rule) => Object.assign(rule, present({ group: groupOf(system, name) }))),
+  );
+  return [...planned(system), ...ofRoles];
 }
 
 const mappingNamed = (name: string | undefined): LogMapping | undefined =>
@@ -73,12 +99,9 @@ export const eventsReadBy = (patterns: readonly string[]): readonly string[] =>
   observedInvariantsOf(patterns).flatMap(({ needs }) => Object.keys(needs.fields));
 
 /** Any name may be used for something to reach, so a pattern's event must also supply fields. */
-function isTraced(
-  named: NamedMatcher,
-  patterns: readonly string[],
-): named is NamedMatcher<LineMatcher> {
-  const { name, matcher } = named;
+function isTraced({ name, matcher }: NamedMatcher, patterns: readonly string[]): boolean {
   if (patterns.length === 0 || 'file' in matcher || !eventLabels.has(name)) return false;
   if (matcher.fields !== undefined || groupNamesOf(matcher).length > 0) return true;
-  return 'json' in matcher && eventsReadBy(patterns).includes(name);
+  const needsNoField = Object.keys(eventLabels.get(name)!.fields).length === 0;
+  return ('json' in matcher || needsNoField) && eventsReadBy(patterns).includes(name);
 }

@@ -1,5 +1,7 @@
 /** Checks the fields of an observed event against its label, and converts them to their types. */
 import { eventLabels } from '../../../nodes/patterns/registry.ts';
+import { numberIn } from '../../core/event-rules/rule-event.ts';
+import { eventsOfRule, fieldsOfRule, type PlannedRule } from '../../core/model/event-rules.ts';
 import { briefHint } from '../../core/text/nearest.ts';
 import { primitiveText } from './log-line.ts';
 
@@ -26,18 +28,59 @@ export const eventNameHint = (name: string): string =>
   briefHint(name.slice(0, 100), [...eventLabels.keys()], 'docs/guides/patterns.md');
 
 /** Throws an error that says what is wrong, without the value: the caller quotes the line. */
-export function parseEvent(name: string, valueOf: FieldValues): ParsedEvent {
+export function parseEvent(
+  name: string,
+  valueOf: FieldValues,
+  rules: readonly PlannedRule[] = [],
+): ParsedEvent {
   const label = eventLabels.get(name);
-  if (label === undefined) throw new Error(`no pattern has this event (${eventNameHint(name)})`);
+  if (label === undefined) return parseCustomEvent(name, valueOf, rules);
   const fields: Record<string, string | number> = {};
   for (const field in label.fields) {
     const value = valueOf(field) ?? fieldDefaults[field];
     if (value === undefined) throw new Error(`${name} lacks the field ${field}`);
-    const convert = label.fields[field] === 'number' ? numberFrom : stringFrom;
-    fields[field] = convert(value, `${field} of ${name}`);
+    fields[field] = converters[label.fields[field]!](value, `${field} of ${name}`);
+  }
+  for (const field in label.optional) {
+    const value = valueOf(field) ?? undefined;
+    if (value !== undefined)
+      fields[field] = converters[label.optional[field]!](value, `${field} of ${name}`);
   }
   const shard = valueOf(groupField) ?? '';
   return { name, fields, shard: stringFrom(shard, `${groupField} of ${name}`) || undefined };
+}
+
+/** An event with a name of the user's choice has the fields that its rules read. */
+function parseCustomEvent(
+  name: string,
+  valueOf: FieldValues,
+  all: readonly PlannedRule[],
+): ParsedEvent {
+  const rules = all.filter((rule) => eventsOfRule(rule).includes(name));
+  if (rules.length === 0) throw new Error(`no pattern has this event (${eventNameHint(name)})`);
+  const fields: Record<string, string> = {};
+  for (const rule of rules) {
+    const isOptional = (field: string): boolean =>
+      'generation' in rule && field === rule.generation;
+    for (const field of [
+      ...fieldsOfRule(rule),
+      ...('generation' in rule ? [rule.generation] : []),
+    ]) {
+      const value = valueOf(field) ?? undefined;
+      if (value !== undefined) fields[field] = stringFrom(value, `${field} of ${name}`);
+      else if (!isOptional(field)) throw new Error(`${name} lacks the field ${field}`);
+    }
+    if (rule.kind === 'never-decreases' && numberIn(fields[rule.field]) === undefined)
+      throw new Error(`${rule.field} of ${name} is not a number`);
+  }
+  return { name, fields, shard: undefined };
+}
+
+const converters = { number: numberFrom, string: stringFrom, node: stringFrom, id: idFrom };
+
+function idFrom(value: unknown, subject: string): number | string {
+  const text = stringFrom(value, subject);
+  return numberForm.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : text;
 }
 
 const numberForm = /^(?:-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|0x[\da-f]+)$/i;

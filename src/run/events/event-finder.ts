@@ -16,9 +16,12 @@ export type LineReading = { readonly origin: EventOrigin } & (
   | { readonly problem: string }
 );
 
+type Declaration = Pick<RoleDeclaration, 'mapping' | 'traced' | 'memberId'> &
+  Partial<Pick<RoleDeclaration, 'rules'>>;
+
 /** The returned function never throws: what is wrong with a line becomes a `problem`. */
 export function eventFinder(
-  { mapping, traced, memberId }: Pick<RoleDeclaration, 'mapping' | 'traced' | 'memberId'>,
+  { mapping, traced, memberId, rules }: Declaration,
   node: NodeId,
   identify: MappingOutput['identify'],
 ): (line: LoggedLine) => readonly LineReading[] {
@@ -37,7 +40,7 @@ export function eventFinder(
       ? primitiveText(matchLine({ log: memberId }, line)?.('id'))
       : undefined;
     if (id !== undefined) identify(id);
-    readings = jsonReadings(line);
+    readings = jsonReadings(line, rules);
     if (readings.length > 0) return readings;
     // The matchers of one event are adjacent, and only the first that matches counts.
     let matchedName: string | undefined;
@@ -45,7 +48,7 @@ export function eventFinder(
       const valueOf = name === matchedName ? undefined : matchLine(matcher, line);
       if (valueOf === undefined) continue;
       matchedName = name;
-      readings.push(readingOf('matcher', name, valueOf));
+      readings.push(readingOf('matcher', name, valueOf, rules));
     }
     try {
       map?.(line);
@@ -60,7 +63,7 @@ export function eventFinder(
 const marker = /[{,] ?["']?dsp["']? ?: ?["']|"dsp"\s*:\s*"/;
 
 /** Reads `{"dsp":"leader-elected","generation":3}`. Other members, such as a time, are ignored. */
-function jsonReadings(line: LoggedLine): LineReading[] {
+function jsonReadings(line: LoggedLine, rules: Declaration['rules']): LineReading[] {
   if (!line.text.includes('dsp') || !marker.test(line.text)) return [];
   const { json } = line;
   if (json === undefined)
@@ -68,12 +71,17 @@ function jsonReadings(line: LoggedLine): LineReading[] {
   const name = json['dsp'];
   // dsp records each start itself.
   if (typeof name !== 'string' || name === 'started') return [];
-  return [readingOf('json', name, (field) => json[field])];
+  return [readingOf('json', name, (field) => json[field], rules)];
 }
 
-function readingOf(origin: EventOrigin, name: string, valueOf: FieldValues): LineReading {
+function readingOf(
+  origin: EventOrigin,
+  name: string,
+  valueOf: FieldValues,
+  rules?: Declaration['rules'],
+): LineReading {
   try {
-    return { origin, event: parseEvent(name, valueOf) };
+    return { origin, event: parseEvent(name, valueOf, rules) };
   } catch (error) {
     return { origin, problem: messageOf(error) };
   }

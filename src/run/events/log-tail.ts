@@ -12,16 +12,25 @@ export const eventLineBytesMax = 2 ** 16;
 
 const chunkBytes = 2 ** 16;
 const overlapBytes = 64;
-const lineEnd = 10;
+const lineFeed = 10;
+const carriageReturn = 13;
 const noBytes: Buffer = Buffer.alloc(0);
 
 /** `text` is undefined for a line that is too long. `number` counts the file's lines from 1. */
 type OnLine = (text: string | undefined, number: number) => void;
 
+export interface TailListener {
+  readonly onLine: OnLine;
+  readonly onTruncated: () => void;
+  /** Called before the lines of a read, with the bytes that the file has gained. */
+  readonly onGrowth?: ((bytes: number) => void) | undefined;
+  /** The file has been read to its end. */
+  readonly onEnd?: (() => void) | undefined;
+}
+
 export class LogTail implements Disposable {
   readonly #path: string;
-  readonly #onLine: OnLine;
-  readonly #onTruncated: () => void;
+  readonly #listener: TailListener;
   #file: number | undefined;
   #offset = 0;
   #lineCount = 0;
@@ -29,12 +38,13 @@ export class LogTail implements Disposable {
   #lastBytes = noBytes;
   /** Undefined once the unfinished line is too long. */
   #unfinished: Buffer | undefined = noBytes;
+  /** A line feed that comes next belongs to the same line end. */
+  #isAfterReturn = false;
 
   /** The file need not exist yet. */
-  constructor(path: string, onLine: OnLine, onTruncated: () => void) {
+  constructor(path: string, listener: TailListener) {
     this.#path = path;
-    this.#onLine = onLine;
-    this.#onTruncated = onTruncated;
+    this.#listener = listener;
   }
 
   /** Reads what the file has gained, up to `bytesMax`. */
@@ -42,8 +52,9 @@ export class LogTail implements Disposable {
     if (this.#file === undefined && !existsSync(this.#path)) return;
     this.#file ??= openSync(this.#path, 'r');
     const { size } = fstatSync(this.#file);
-    if (size === this.#offset) return;
+    if (size === this.#offset) return this.#listener.onEnd?.();
     if (this.#wasTruncated()) this.#rewind();
+    this.#listener.onGrowth?.(size - this.#offset);
     const end = Math.min(size, this.#offset + bytesMax);
     while (this.#offset < end) {
       const chunk = this.#bytesAt(this.#offset, Math.min(chunkBytes, end - this.#offset));
@@ -52,6 +63,7 @@ export class LogTail implements Disposable {
       this.#lastBytes = chunk.subarray(-overlapBytes);
       this.#split(chunk);
     }
+    if (end === size) this.#listener.onEnd?.();
   }
 
   /** Called when the node's process has ended, before the next one starts. */
@@ -72,7 +84,7 @@ export class LogTail implements Disposable {
   }
 
   #rewind(): void {
-    this.#onTruncated();
+    this.#listener.onTruncated();
     this.#offset = 0;
     this.#lineCount = 0;
     this.#lastBytes = noBytes;
@@ -85,15 +97,25 @@ export class LogTail implements Disposable {
   }
 
   #split(chunk: Buffer): void {
+    const hasReturns = chunk.includes(carriageReturn);
+    const endAfter = (from: number): number => {
+      if (!hasReturns) return chunk.indexOf(lineFeed, from);
+      const at = chunk.subarray(from).findIndex(isLineEnd);
+      return at < 0 ? at : from + at;
+    };
     let from = 0;
-    for (let to; (to = chunk.indexOf(lineEnd, from)) >= 0; from = to + 1) {
+    for (let to; (to = endAfter(from)) >= 0; from = to + 1) {
+      const isRestOfEnd = this.#isAfterReturn && to === from && chunk[to] === lineFeed;
+      this.#isAfterReturn = chunk[to] === carriageReturn;
+      if (isRestOfEnd) continue;
       const text =
         from === 0
           ? this.#joined(chunk.subarray(0, to))?.toString()
           : chunk.toString('utf8', from, to);
       this.#unfinished = noBytes;
-      this.#onLine(text, ++this.#lineCount);
+      this.#listener.onLine(text, ++this.#lineCount);
     }
+    if (from < chunk.length) this.#isAfterReturn = false;
     this.#unfinished = this.#joined(chunk.subarray(from));
   }
 
@@ -104,3 +126,5 @@ export class LogTail implements Disposable {
       : undefined;
   }
 }
+
+const isLineEnd = (byte: number): boolean => byte === lineFeed || byte === carriageReturn;

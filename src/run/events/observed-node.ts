@@ -1,6 +1,8 @@
 /** Turns what dsp observes of one node into the stamped events of its trace. */
 import { eventLabels } from '../../../nodes/patterns/registry.ts';
+import { present } from '../../core/data/present.ts';
 import { messageOf } from '../../core/errors.ts';
+import { getOrAdd } from '../../core/data/get-or-add.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Seen, Traced } from '../../core/model/trace.ts';
 import type { ObservedEvent } from '../../core/seams/events.ts';
@@ -8,9 +10,11 @@ import { type Clock, nsPerSecond, type TrueTimeNs } from '../../core/time.ts';
 import type { RoleDeclaration } from './declarations.ts';
 import { type ParsedEvent, parseEvent } from './event-fields.ts';
 import { eventFinder, type EventOrigin } from './event-finder.ts';
+import { StreamFlushes } from './flushes.ts';
 import { OutputLine } from './log-line.ts';
 import { eventLineBytesMax } from './log-tail.ts';
 import type { MemberNames } from './member-names.ts';
+import type { NearestLines } from './nearest-lines.ts';
 import { redactedExcerpt, type SkippedEvents } from './skipped-events.ts';
 
 /** What the nodes of a run share. */
@@ -18,6 +22,7 @@ export interface RecordingContext {
   readonly clock: Pick<Clock, 'now'>;
   readonly names: MemberNames;
   readonly problems: SkippedEvents;
+  readonly nearest: NearestLines;
   readonly write: (node: NodeId, events: readonly Traced[]) => void;
 }
 
@@ -41,6 +46,7 @@ export class ObservedNode {
   readonly #run: RecordingContext;
   /** By stream, for the current start. */
   readonly #readers = new Map<string, ReturnType<typeof eventFinder>>();
+  readonly #flushes = new Map<string, StreamFlushes>();
   readonly #pending: Pending[] = [];
   #start = 0;
   #startNs = 0 as TrueTimeNs;
@@ -61,6 +67,7 @@ export class ObservedNode {
   beginStart(): void {
     this.writePending('all');
     this.#readers.clear();
+    this.#flushes.clear();
     if (this.#isEmptied) {
       this.#disk += 1;
       this.#startsOnDisk = 0;
@@ -77,6 +84,12 @@ export class ObservedNode {
   /** Takes effect at the next start, because unread lines still belong to the old disk. */
   markEmptied(): void {
     this.#isEmptied = true;
+  }
+
+  /** Undefined unless a rule needs to know when the node's lines were written. */
+  flushesOf(stream: string): StreamFlushes | undefined {
+    if (this.declaration.rules.length === 0) return undefined;
+    return getOrAdd(this.#flushes, stream, () => new StreamFlushes(this.#startNs));
   }
 
   markTruncated(stream: string): void {
@@ -120,9 +133,12 @@ export class ObservedNode {
     }
     const output = new OutputLine(raw);
     const { text } = output;
-    for (const reading of this.#readerOf(stream)(output)) {
+    const readings = this.#readerOf(stream)(output);
+    if (readings.length === 0) this.#run.nearest.offer(this, text, `${stream}.log:${line}`);
+    for (const reading of readings) {
       const { origin } = reading;
-      const position = { stream, sinceNs: this.#startNs, line };
+      const afterNs = this.flushesOf(stream)?.afterNs;
+      const position = { stream, sinceNs: this.#startNs, ...present({ afterNs }), line };
       this.counts.lineEvents += 1;
       if ('problem' in reading) {
         if (origin === 'json') this.#gap ??= 'seen';
@@ -139,6 +155,7 @@ export class ObservedNode {
         origin === 'json'
           ? { source: 'json', ...position }
           : { source: 'log', ...position, text: redactedExcerpt(text) };
+      this.#run.nearest.noteMatch(reading.event.name);
       this.#pending.push({ event: reading.event, seen, origin, readNs: clock.now() });
     }
   }
@@ -174,7 +191,7 @@ export class ObservedNode {
 
   /** The event's fields with the names of nodes, or the first id that belongs to no node. */
   #withNodes(event: ParsedEvent): Pick<ParsedEvent, 'fields'> | { readonly unknownId: string } {
-    const types = eventLabels.get(event.name)!.fields;
+    const types = eventLabels.get(event.name)?.fields ?? {};
     const fields = { ...event.fields };
     for (const field in fields) {
       if (types[field] !== 'node') continue;
@@ -206,7 +223,7 @@ export class ObservedNode {
     if (events.length > 0) this.#run.write(this.id, events);
   }
 
-  #seenOf({ seen, event: { shard } }: Pending): Seen {
+  #seenOf({ seen, event: { name, shard } }: Pending): Seen {
     const { group: ofRole } = this.declaration;
     const group = shard === undefined ? ofRole : `${ofRole ?? ''}/${shard}`;
     return {
@@ -214,6 +231,7 @@ export class ObservedNode {
       start: this.#start,
       ...(this.#disk > 0 && { disk: this.#disk }),
       ...(group !== undefined && { group }),
+      ...(!eventLabels.has(name) && { isCustom: true }),
     };
   }
 

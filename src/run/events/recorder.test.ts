@@ -38,6 +38,13 @@ describe('lines', () => {
     ]);
   });
 
+  test('one may end in a bare carriage return, or in both ends with a read between them', () => {
+    using nodes = recordedNodes({ events });
+    nodes.log('leads term 1\rleads term 2\r');
+    nodes.log('\nleads term 3\n');
+    expect(nodes.events().map(({ seen }) => seen!.line)).toEqual([1, 2, 3]);
+  });
+
   test('a huge one is skipped with a note', () => {
     using nodes = recordedNodes({ events });
     nodes.log(`${'x'.repeat(2 ** 17)}leads term 1\nleads term 2\n`);

@@ -1,5 +1,5 @@
 /**
- * Writes the traces of servers that follow patterns, from their first line to their last
+ * Writes the traces of servers with patterns or rules, from their first line to their last
  * (docs/adr/0040-observed-events.md). It polls the logs of real nodes. The simulator hands it each
  * line instead, because a timer would change a simulated run.
  */
@@ -21,6 +21,7 @@ import { roleDeclarationOf, type DeclaringSystem } from './declarations.ts';
 import { primitiveText } from './log-line.ts';
 import { LogTail } from './log-tail.ts';
 import { MemberNames } from './member-names.ts';
+import { NearestLines } from './nearest-lines.ts';
 import { ObservedNode, type RecordingContext } from './observed-node.ts';
 import { SkippedEvents } from './skipped-events.ts';
 
@@ -40,11 +41,17 @@ interface RecordedRuntime extends Pick<RecordingContext, 'clock'> {
 
 /** Create it before the first node starts, and dispose of it after the last has ended. */
 export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
+  /** Called with each event that is written. */
+  readonly listeners = new Set<(event: Traced) => void>();
+  /** A program flushes its buffer when it exits, which shows nothing about its other lines. */
+  mayNodesExit = false;
   readonly #cluster: RecordedCluster;
   readonly #run: RecordingContext;
   readonly #nodes = new Map<NodeId, ObservedNode>();
   readonly #tails = new Map<NodeId, readonly LogTail[]>();
   readonly #timer: NodeJS.Timeout | undefined;
+  /** When the current poll began. */
+  #pollNs = 0;
   #simulatedTrace: ((event: Traced) => void) | undefined;
 
   constructor({ given }: Pick<Plan, 'given'>, cluster: RecordedCluster, runtime: RecordedRuntime) {
@@ -53,11 +60,12 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
       clock: runtime.clock,
       names: new MemberNames(cluster),
       problems: new SkippedEvents(cluster.warn),
+      nearest: new NearestLines(),
       write: (node, events) => this.#write(node, events),
     };
     for (const role of cluster.topology.roles) {
       const declaration = roleDeclarationOf(cluster.system, role.name, given?.pattern);
-      if (role.job || declaration.patterns.length === 0) continue;
+      if (role.job || declaration.patterns.length + declaration.rules.length === 0) continue;
       for (const [index, id] of role.nodes.entries()) {
         const node = new ObservedNode(id, declaration, this.#run);
         this.#nodes.set(id, node);
@@ -71,6 +79,10 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
 
   record(node: NodeId, event: ObservedEvent, seen: Pick<Seen, 'source' | 'sinceNs'>): void {
     this.#nodes.get(node)?.record(event, seen);
+  }
+
+  get nodes(): readonly ObservedNode[] {
+    return [...this.#nodes.values()];
   }
 
   onAddress(node: NodeId, ipAddress: string): void {
@@ -91,6 +103,7 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
   onLine(id: NodeId, text: string): void {
     const node = this.#nodes.get(id);
     if (node === undefined) return;
+    this.#noteLag(node, 'stderr', node.flushesOf('stderr')?.noteInstant(this.#run.clock.now()));
     for (const line of text.split('\n')) node.readLine('stderr', line, node.counts.lines + 1);
     this.poll();
   }
@@ -102,6 +115,7 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
 
   /** Reads all logs before it writes any event, since one log may explain the ids in another. */
   poll(bytesMax = Infinity): void {
+    if (this.#tails.size > 0) this.#pollNs = this.#run.clock.now();
     for (const [node, tails] of this.#tails)
       for (const tail of tails) this.#accessFiles(node, () => tail.read(bytesMax));
     for (const node of this.#nodes.values()) node.writePending('ready');
@@ -110,6 +124,7 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
   /** Reads what the nodes have logged so far, and returns what could not be recorded. */
   problems(): readonly EventProblem[] {
     this.#drain();
+    this.#run.nearest.recordUnmatched(this.#run.clock.now());
     const blindSpots = unusedSourcesOf(this.#cluster, [...this.#nodes.values()]);
     return [
       ...this.#run.problems.list(),
@@ -145,18 +160,31 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
     for (const each of [folder, rawPathOf(folder)]) mkdirSync(each, { recursive: true });
     if (roleAt(this.#cluster, node.id).external) return;
     const tailOf = (stream: string): LogTail =>
-      new LogTail(
-        join(rawPathOf(folder), `${stream}.log`),
-        (text, line) => {
+      new LogTail(join(rawPathOf(folder), `${stream}.log`), {
+        onLine(text, line) {
           node.readLine(stream, text, line);
           if (line % batchLinesMax === 0) node.writePending('ready');
         },
-        () => node.markTruncated(stream),
-      );
+        onTruncated: () => node.markTruncated(stream),
+        onGrowth: (bytes) => {
+          const flushes = node.flushesOf(stream);
+          flushes?.noteGrowth(this.#pollNs);
+          if (!this.mayNodesExit)
+            this.#noteLag(node, stream, flushes?.lagShownBy(bytes, this.#pollNs));
+        },
+        onEnd: () => node.flushesOf(stream)?.noteEnd(this.#pollNs),
+      });
     this.#tails.set(node.id, [tailOf('stdout'), tailOf('stderr')]);
   }
 
+  #noteLag(node: ObservedNode, stream: string, lagMsMax: number | undefined): void {
+    if (lagMsMax === undefined) return;
+    const seen = { source: 'dsp', sinceNs: this.#run.clock.now() } as const;
+    node.record({ event: 'output-flushed', stream, lagMsMax }, seen);
+  }
+
   #write(node: NodeId, events: readonly Traced[]): void {
+    for (const listener of this.listeners) events.forEach((event) => listener(event));
     if (this.#simulatedTrace) return events.forEach(this.#simulatedTrace);
     const lines = events.map((event) => `${JSON.stringify(event)}\n`).join('');
     this.#accessFiles(node, () => appendFileSync(tracePath(this.#cluster.runFolder, node), lines));

@@ -38,3 +38,31 @@ test.each<[string, EventSources]>([
 ])('accepts %s as an event to reach', (_title, sources) => {
   expect(validating(sources)).not.toThrow();
 });
+
+const events = {
+  promised: { log: /slot (?<slot>\d+): (?<ballot>\d+)/ },
+  saved: { file: '*.snap' },
+};
+const ballots = { neverDecreases: 'ballot', in: 'promised', by: ['node', 'slot'] };
+
+test.each<[string, object]>([
+  ['the event promise is not declared', { ...ballots, in: 'promise' }],
+  ['the event promised has no field balot', { ...ballots, neverDecreases: 'balot' }],
+  ['the event promised has no field key', { ...ballots, by: 'key' }],
+  ['the event leader-elected has no field ballot', { ...ballots, in: 'leader-elected', by: [] }],
+  ['lacks `by`', { neverDecreases: 'ballot', in: 'promised' }],
+  ['must have exactly one of', { ...ballots, neverChanges: 'ballot' }],
+  ['gets does not go with neverDecreases', { ...ballots, gets: 'promised' }],
+  ['could never fail', { ...ballots, by: 'ballot' }],
+  ['a rule needs log lines', { every: 'saved', gets: 'promised', by: 'node' }],
+  ['must name the lock', { oneAtATime: 'promised', by: 'node' }],
+  ['must name other events', { every: 'promised', gets: 'promised', by: 'slot' }],
+])('refuses a rule: %s', (message, rule) => {
+  const sources = { events, rules: { mine: rule } } as EventSources;
+  expect(validating(sources)).toThrowError(message);
+});
+
+test("refuses a rule with a checker's name, and accepts a whole one", () => {
+  expect(validating({ events, rules: { lock: ballots } })).toThrowError('another check');
+  expect(validating({ events, rules: { ballots } })).not.toThrow();
+});

@@ -9,18 +9,22 @@ import { nearest, nearestHint } from '../../core/text/nearest.ts';
 import { roleDeclarationOf, eventsReadBy, type NamedMatcher } from './declarations.ts';
 import { eventNameHint, fieldDefaults, groupField } from './event-fields.ts';
 import { groupNamesOf, type LineMatcher } from './matcher.ts';
+import { validateRules } from './validate-rules.ts';
 
 export function validateEventSources(system: System, addedPattern: string | undefined): void {
   const systemPath = `systems.${system.name}`;
   validateNames(systemPath, system);
+  validateRules(system);
   for (const [roleName, role] of Object.entries(system.roles)) {
     const rolePath = `${systemPath}.roles.${roleName}`;
     validateNames(rolePath, role);
     const { patterns, traced, counted } = roleDeclarationOf(system, roleName, addedPattern);
     const pathOf = ({ name }: NamedMatcher): string =>
       `${role.events?.[name] ? rolePath : systemPath}.events.${name}`;
-    for (const each of traced) validateFields(pathOf(each), each);
-    const misnamed = counted.find((each) => isMisnamed(each, patterns));
+    for (const each of traced) if (eventLabels.has(each.name)) validateFields(pathOf(each), each);
+    const misnamed = counted
+      .filter(({ name }) => !traced.some((each) => each.name === name))
+      .find((each) => isMisnamed(each, patterns));
     if (misnamed !== undefined)
       throw usageError(
         `${pathOf(misnamed)}: no pattern has this event`,
@@ -53,7 +57,8 @@ const fieldsOf = (event: string): readonly string[] => Object.keys(eventLabels.g
 
 function validateFields(path: string, { name, matcher }: NamedMatcher<LineMatcher>): void {
   if (name === 'started') throw usageError(`${path}: dsp records this event itself`, 'remove it');
-  const allowed = [...fieldsOf(name), groupField];
+  const { optional = {} } = eventLabels.get(name)!;
+  const allowed = [...fieldsOf(name), ...Object.keys(optional), groupField];
   const groups = groupNamesOf(matcher);
   const configured = Object.keys(matcher.fields ?? {});
   const rules = Object.values(matcher.fields ?? {});

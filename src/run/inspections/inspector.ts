@@ -21,9 +21,11 @@
 import { isResponse } from '../../../checkers/availability/error-classes.ts';
 import type { InspectionEnding } from '../../core/model/action-marks.ts';
 import { followsEffects } from '../../core/model/effects.ts';
+import { patienceSeconds } from '../../core/model/plan.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
 import type { Inspection } from '../../core/seams/inspection.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
+import type { JobQueues } from './job-queues.ts';
 import type { IsStill } from './stillness.ts';
 import {
   backlogOf,
@@ -68,11 +70,14 @@ const stillShare = 0.25;
 
 /** The ending of an inspection that did not wait for the whole recovery bound. */
 const cutShort: InspectionEnding = { unfinished: 'cut-short' };
+const stillQueued: InspectionEnding = { unfinished: 'queued' };
 const throwHint = "use assert for a violation, or throw info('…') if the service cannot be read";
 
 export class Inspector {
   /** What `once` has listed twice before the load. A sweep finds out whose bug that is. */
   readonly earlyRepeats: { readonly action: string; readonly message: string }[] = [];
+  /** Set by a sweep that can see the service's queues. */
+  queues: JobQueues | undefined;
   readonly #options: InspectorOptions;
   readonly #rules: Rules;
   /** One caller for each inspection of the workload. */
@@ -81,6 +86,8 @@ export class Inspector {
   readonly #brokenUnderLoad = new Set<InspectionCalls>();
   /** The checks that failed in an earlier step of a sweep, with the number of missing effects. */
   readonly #failedBefore = new Map<InspectionCalls, number>();
+  /** The checks that wait for queued jobs, with the number of missing effects. */
+  readonly #queued = new Map<InspectionCalls, number>();
   /** Whether the effects of the warm-up arrived late, as those of a batch job do. */
   #hasLagged = false;
 
@@ -107,14 +114,11 @@ export class Inspector {
     const { plan, note, signal } = this.#options;
     const startSeconds = this.#nowSeconds();
     for (const check of this.#checks) {
-      const patienceSeconds = { late: plan.recoveryBoundSeconds, unread: unreadSecondsMax };
+      const secondsMax = { late: plan.recoveryBoundSeconds, unread: unreadSecondsMax };
       let result = await check.inspect(callSeconds);
       while (result.state === 'late' || result.state === 'unread') {
         this.#hasLagged = true;
-        if (
-          this.#nowSeconds() - startSeconds >= patienceSeconds[result.state] ||
-          !(await this.#pause())
-        )
+        if (this.#nowSeconds() - startSeconds >= secondsMax[result.state] || !(await this.#pause()))
           break;
         result = await check.inspect(callSeconds);
       }
@@ -166,7 +170,7 @@ export class Inspector {
    * Inspects after a step of a sweep, and records the results.
    *
    * If the step has failed already (`isDecided`), each inspection is called once, and missing
-   * effects are not awaited. Otherwise they are polled for `boundSeconds`. `isStill` detects a
+   * effects are not awaited. Otherwise they are polled for the recovery bound. `isStill` detects a
    * service without traffic, which ends that wait early.
    *
    * In the outcome, `isInspected` means that every inspection could read the state, and `hasFailed`
@@ -175,7 +179,6 @@ export class Inspector {
   async afterStep(
     isDecided: boolean,
     isStill?: IsStill,
-    boundSeconds?: number,
   ): Promise<{ isInspected: boolean; hasFailed: boolean }> {
     const { plan, isVirtual } = this.#options;
     const outcome = { isInspected: true, hasFailed: false };
@@ -201,9 +204,60 @@ export class Inspector {
     } else {
       // If effects lag, as those of a batch job do, a lack of traffic proves nothing.
       const detectIdle = this.#hasLagged ? undefined : isStill;
-      await this.#poll(false, finish, quietSeconds, detectIdle, boundSeconds);
+      await this.#poll(false, this.#unlessQueued(finish, quietSeconds), quietSeconds, detectIdle);
     }
     return outcome;
+  }
+
+  /** Leaves overdue effects for the end of the sweep if their jobs are queued. */
+  #unlessQueued(finish: OnResults, quietSeconds: number, mayWait = true): OnResults {
+    const { queues } = this;
+    if (queues === undefined) return finish;
+    return async (results, ending) => {
+      const isOverdue = !ending.unfinished && results.some((each) => this.#hasBacklog(each));
+      const diagnosis = isOverdue ? await queues.diagnose() : undefined;
+      if (diagnosis === 'stalled' && mayWait) {
+        const next = this.#unlessQueued(finish, quietSeconds, false);
+        return this.#poll(false, next, quietSeconds, undefined, patienceSeconds);
+      }
+      if (diagnosis !== 'queued') return finish(results, ending);
+      for (const [index, result] of results.entries())
+        if (this.#hasBacklog(result)) this.#queued.set(this.#checks[index]!, backlogOf(result));
+      return finish(results, stillQueued);
+    };
+  }
+
+  /** Treats the effects of queued jobs as present, as long as no more are missing. */
+  #ignoringQueued(check: InspectionCalls, result: Result): Result {
+    if (result.state === 'holds') this.#queued.delete(check);
+    if (result.state !== 'late' || backlogOf(result) > (this.#queued.get(check) ?? -1))
+      return result;
+    this.#queued.set(check, backlogOf(result));
+    return {
+      state: 'holds',
+      record: (note, how) => result.record(note, { ...how, ...stillQueued }),
+    };
+  }
+
+  /** Tries the remedies in turn, until the queued jobs are done. */
+  #awaitQueued(queues: JobQueues): Promise<void> {
+    this.#queued.clear();
+    const remedies = queues.remedies();
+    const pollAfter = (applied: number): Promise<void> => {
+      const finish: OnResults = async (results, ending) => {
+        const isOverdue = ending !== cutShort && results.some((each) => this.#hasBacklog(each));
+        if (isOverdue && applied < remedies.length) {
+          await remedies[applied]!.apply();
+          return pollAfter(applied + 1);
+        }
+        if (applied === 0) return this.#record(results, isOverdue ? stillQueued : ending);
+        this.#record(results, { ...ending, isAfterJump: true });
+        await queues.afterRemedies(remedies.slice(0, applied), !isOverdue);
+      };
+      const seconds = applied === 0 && remedies.length > 0 ? 0 : patienceSeconds;
+      return this.#poll(false, finish, undefined, undefined, seconds);
+    };
+    return pollAfter(0);
   }
 
   /**
@@ -218,6 +272,7 @@ export class Inspector {
 
   /** The last inspection of a run. It also works if the service has not recovered. */
   afterHealing(): Promise<void> {
+    if (this.#queued.size > 0) return this.#awaitQueued(this.queues!);
     const { plan, isVirtual } = this.#options;
     const recheckSeconds = Math.min(lateSecondsMax, lateQuietPeriods * plan.quietSeconds);
     const checksAgainLater =
@@ -279,8 +334,10 @@ export class Inspector {
       // `isStill` compares traffic counters, so it takes a sample before and after the inspections.
       if (isStill) await isStill('pause');
       const results: Result[] = [];
-      for (const check of this.#checks)
-        results.push(this.#ignoringEarlierFailure(check, await check.inspect(callSeconds)));
+      for (const check of this.#checks) {
+        const result = this.#ignoringQueued(check, await check.inspect(callSeconds));
+        results.push(this.#ignoringEarlierFailure(check, result));
+      }
       const allPass = results.every(({ state }) => state === 'holds');
       const missing = results.reduce((sum, each) => sum + backlogOf(each), 0);
       const allWereRead = results.every(({ state }) => state !== 'unread');

@@ -92,7 +92,7 @@ export class EventWatch implements Disposable {
     this.#logs = (readsLogs ? cluster.nodes.ids : []).flatMap((node) =>
       logFiles.map((name) => ({
         node,
-        file: new GrowingFile(join(rawPathOf(nodeFolder(runFolder, node)), name)),
+        file: new GrowingFile(join(rawPathOf(nodeFolder(runFolder, node)), name), ['\n', '\r']),
       })),
     );
   }
@@ -126,7 +126,10 @@ export class EventWatch implements Disposable {
   flush(): void {
     for (const { node, file } of this.#logs) {
       for (let chunk = file.read(chunkBytes); chunk.length > 0; chunk = file.read(chunkBytes)) {
-        const lines = chunk.toString().split('\n').map(formsOf);
+        const lines = chunk
+          .toString()
+          .split(/\r\n?|\n/)
+          .map(formsOf);
         for (const { name, matcher, nodes } of this.#observed)
           if (!('file' in matcher) && nodes.includes(node))
             this.#record(name, node, countMatches(lines, matcher));

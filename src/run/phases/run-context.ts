@@ -9,6 +9,7 @@ import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { LineCounts } from '../../store/node-logs.ts';
 import type { RunningProgram } from '../clients/client-program.ts';
 import type { TraceRecorder } from '../events/recorder.ts';
+import type { RuleWatch } from '../events/rule-watch.ts';
 import type { Deadline } from '../modes/deadline.ts';
 import type { EventWatch } from './event-watch.ts';
 import type { HostWatch } from './host-lateness.ts';
@@ -56,6 +57,8 @@ export interface RunContext {
   readonly events?: EventWatch | undefined;
   /** Present if the system's servers follow patterns. */
   readonly recorder?: TraceRecorder | undefined;
+  /** Present if a rule judges the events of some node. */
+  readonly ruleWatch?: RuleWatch | undefined;
   /** Present if their `status` is a source of events. */
   readonly statuses?: StatusWatch | undefined;
   /** Watches for violations while the load lasts. */

@@ -53,6 +53,7 @@ export async function testUnderFaults(
 
   const recovery = { deadlineNs, isResponding, hadRecoverPhase: !load.includesRecovery };
   const isSettled = !signal.aborted && (await settleAfterHealing(run, recovery));
+  if (run.ruleWatch && !signal.aborted) await run.ruleWatch.settle(signal, () => false);
   if (run.statuses && !signal.aborted) await run.statuses.compareIdle();
   if (!isSettled) {
     // Final reads would prove nothing, because the state may still change.

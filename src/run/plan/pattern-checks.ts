@@ -1,6 +1,9 @@
 /** Plans which invariants judge a system of servers, and which of its roles. */
-import { observedInvariantsOf } from '../../../nodes/patterns/registry.ts';
+import { observedInvariantsOf, patternNamed } from '../../../nodes/patterns/registry.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import type { System } from '../../core/seams/system.ts';
+import type { Workload } from '../../core/seams/workload.ts';
+import { bindCalls } from '../clients/session-calls.ts';
 import { type DeclaringSystem, roleDeclarationOf } from '../events/declarations.ts';
 
 /**
@@ -27,4 +30,26 @@ export function patternChecksOf(
     invariants: observedInvariantsOf([...byRole.values()].flat()).map(({ name }) => name),
     patternsByRole: Object.fromEntries(byRole),
   };
+}
+
+/**
+ * For each declared pattern that clients judge, a workload that does so and that the system can
+ * run. A pattern without one is left out.
+ */
+export function patternWorkloadsOf(
+  patterns: readonly string[],
+  system: System,
+  workloads: readonly Workload[],
+): Record<string, string> {
+  const possible = workloads.filter(
+    (each) => (each.system ?? system.name) === system.name && bindCalls(each, system),
+  );
+  const judging = patterns.flatMap((name) => {
+    const { judgedBy, workload: usual } = patternNamed(name)!;
+    const names = possible
+      .filter((each) => each.checks({}).some(({ checker }) => judgedBy?.checkers.includes(checker)))
+      .map((each) => each.name);
+    return names.length === 0 ? [] : [[name, names.includes(usual) ? usual : names[0]!] as const];
+  });
+  return Object.fromEntries(judging);
 }

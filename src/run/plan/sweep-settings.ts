@@ -44,6 +44,8 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly keepsGoing: boolean;
   /** Present if earlier clusters have run some of the steps. */
   readonly continued?: Continuation | undefined;
+  /** Whether clocks may be advanced for queued jobs; undefined if the user has not said. */
+  readonly advancesClocks?: boolean | undefined;
   /** How many steps, points and states are tried. */
   readonly depth: SweepDepth;
 }
@@ -53,6 +55,7 @@ export const sweepSkip = 'sweep.skip';
 export const sweepDepth = 'sweep.depth';
 export const sweepWorkloads = 'sweep.workloads';
 export const sweepSurvives = 'sweep.survives';
+const sweepAdvanceClocks = 'sweep.advance-clocks';
 const sweepStormSeconds = 'sweep.storm-seconds';
 const virtualStormSeconds = 90;
 const stormSecondsMax = 86_400;
@@ -82,6 +85,8 @@ export const sweepEntry = {
       'first: one step of each family; reduced: all steps, and the likeliest points; all: every point [reduced]',
     [sweepShard]: 'the part of the steps to run, such as 2/4, as --shard sets it [all]',
     [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [5 rounds; simulated: ${virtualStormSeconds}]`,
+    [sweepAdvanceClocks]:
+      "true: advance a service's clocks at the end, if jobs still wait for their leases [if a role has no ports]",
     ...diskModelOption,
   },
 };
@@ -110,6 +115,9 @@ export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
   skip: plan.options?.[sweepSkip]?.split(','),
   survives: plan.options?.[sweepSurvives]?.split(','),
   keepsGoing: plan.options?.[sweepKeepGoing] === 'true',
+  ...(plan.options?.[sweepAdvanceClocks] && {
+    advancesClocks: plan.options[sweepAdvanceClocks] === 'true',
+  }),
   continued: plan.sweep?.continued,
   depth: sweepDepths.find((depth) => depth === plan.options?.[sweepDepth]) ?? 'reduced',
 });
@@ -133,6 +141,7 @@ export function validateSweep({ nemeses, options }: Plan): void {
       `--nemesis sweep, or --nemesis ${others}`,
     );
   choice(options, sweepKeepGoing, ['true', 'false']);
+  choice(options, sweepAdvanceClocks, ['true', 'false']);
   choice(options, sweepSurvives, survivableFaults);
   stormSecondsOf(options, false);
   const depth = options[sweepDepth];
@@ -181,7 +190,7 @@ export const recordingOfBranch = (plan: Plan): string | undefined => plan.sweep?
 
 /** A trial has no traces, so it is judged without the invariants of patterns. */
 export function planOfBranch(plan: Plan, branchOf: string): Plan {
-  const { patterns: _patterns, patternsByRole: _byRole, ...untraced } = plan;
+  const { patterns: _patterns, patternsByRole: _byRole, eventRules: _rules, ...untraced } = plan;
   const { continued: _continued, ...sweep } = plan.sweep!;
   return { ...untraced, invariants: [], sweep: { ...sweep, branchOf } };
 }

@@ -3,8 +3,15 @@
  * after the cluster has ended, when the traces are complete.
  */
 import { declaredInvariants } from '../../../checkers/observed/declared.ts';
+import { unmatchedEvents, userRuleInvariant } from '../../../checkers/observed/user-rule.ts';
 import { judgeTraces } from '../../../checkers/trace-pass.ts';
-import { eventLabels, observedInvariantsOf } from '../../../nodes/patterns/registry.ts';
+import {
+  eventLabels,
+  observedInvariantsOf,
+  patternNamed,
+} from '../../../nodes/patterns/registry.ts';
+import { liveTakeover } from '../../core/event-rules/rule-invariant.ts';
+import { eventsOfRule, type PlannedRule } from '../../core/model/event-rules.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { EventProblem } from '../../core/model/system-events.ts';
 import type { Trace, TraceEventName } from '../../core/model/trace.ts';
@@ -12,14 +19,14 @@ import type { DeclaredPatterns } from '../../core/seams/observed-invariant.ts';
 import { readTraces } from '../../store/traces.ts';
 import { type StageResult, TryoutProblem } from './stage.ts';
 
-/** Undefined for a system that declares no pattern. */
+/** Undefined for a system that declares no pattern and no rule. */
 export function checkEvents(
   plan: Plan,
   folder: string,
   problems: readonly EventProblem[],
 ): StageResult | undefined {
-  const declared = plan.patternsByRole;
-  if (declared === undefined) return undefined;
+  const { patternsByRole: declared = {}, eventRules = [] } = plan;
+  if (plan.patterns === undefined) return undefined;
   const malformed = problems.find(({ mustBeFixed }) => mustBeFixed);
   if (malformed !== undefined)
     throw new TryoutProblem(
@@ -28,8 +35,9 @@ export function checkEvents(
     );
   const stored = readTraces(folder, plan);
   const trace = stored.remains ?? stored;
-  const { judging, idle } = invariantsBySupport(declared, trace);
+  const { judging, idle } = invariantsBySupport(declared, eventRules, trace);
   const warnings = [
+    ...eventRules.flatMap((rule) => unmatchedEvents(rule, trace)),
     ...problems.map(({ summary }) => summary),
     ...idlePatterns(declared, judging).map(
       (name) => `nothing judged the pattern ${name}; a run in which that stays so is unknown`,
@@ -37,7 +45,7 @@ export function checkEvents(
   ];
   return {
     outcome: warnings.length === 0 ? 'ok' : 'warning',
-    summary: eventCounts(trace).join(', ') || 'none seen',
+    summary: eventCounts(trace, eventRules).join(', ') || 'none seen',
     notes: [
       ...(judging.length > 0 ? [`enough for ${judging.join(', ')}`] : []),
       ...idle,
@@ -49,14 +57,19 @@ export function checkEvents(
 /** Does not say whether an invariant held, because a tryout gives no verdict. */
 function invariantsBySupport(
   declared: DeclaredPatterns,
+  rules: readonly PlannedRule[],
   trace: Trace,
 ): { readonly judging: readonly string[]; readonly idle: readonly string[] } {
   const judging: string[] = [];
   const idle: string[] = [];
   const run = { trace, healedNs: () => undefined };
-  for (const [name, outcome] of judgeTraces(declaredInvariants(declared, []), run)) {
+  const ofRules = rules.map((rule) => userRuleInvariant(rule, []));
+  const invariants = [...declaredInvariants(declared, []), ...ofRules];
+  for (const [name, outcome] of judgeTraces(invariants, run)) {
     if (outcome instanceof Error) throw outcome;
-    if (outcome.kind === 'vacuous') idle.push(`judged nothing: ${name} ${outcome.summary}`);
+    // A tryout has no takeover, so the events of a holder are enough.
+    if (outcome.kind === 'vacuous' && !outcome.lacked?.includes(liveTakeover))
+      idle.push(`judged nothing: ${name} ${outcome.summary}`);
     else judging.push(name);
   }
   return { judging, idle };
@@ -66,12 +79,14 @@ function invariantsBySupport(
 const idlePatterns = (declared: DeclaredPatterns, judging: readonly string[]): string[] =>
   [...new Set(Object.values(declared).flat())].filter((pattern) => {
     const invariants = observedInvariantsOf([pattern]);
-    return invariants.length > 0 && !invariants.some(({ name }) => judging.includes(name));
+    const isOfEvents = invariants.length > 0 && patternNamed(pattern)!.judgedBy === undefined;
+    return isOfEvents && !invariants.some(({ name }) => judging.includes(name));
   });
 
-function eventCounts(trace: Trace): string[] {
+function eventCounts(trace: Trace, rules: readonly PlannedRule[]): string[] {
   const counts = new Map<string, number>();
-  for (const { event, seen } of trace.of(...([...eventLabels.keys()] as TraceEventName[])))
+  const names = [...eventLabels.keys(), ...rules.flatMap(eventsOfRule)] as TraceEventName[];
+  for (const { event, seen } of trace.of(...names))
     if (seen?.source !== 'dsp') counts.set(event, (counts.get(event) ?? 0) + 1);
   return Array.from(counts, ([event, count]) => `${count} ${event}`);
 }

@@ -4,6 +4,7 @@
  */
 import { dataError } from '../../core/errors.ts';
 import type { Budget, CheckerSpec } from '../../core/seams/checker.ts';
+import { ruleChecker } from '../../core/model/event-rules.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { builtIn } from '../plan/definitions.ts';
 import { modeOf } from '../modes/registry.ts';
@@ -25,7 +26,11 @@ export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
   const { patternsByRole: patterns, invariants } = plan;
   const specOf = (checker: string): CheckerSpec =>
     patterns && invariants?.includes(checker) ? { checker, options: { patterns } } : { checker };
-  return [...checks, ...general.map(specOf)];
+  const rules = (plan.eventRules ?? []).map((rule) => ({
+    checker: ruleChecker,
+    options: { rule },
+  }));
+  return [...checks, ...general.map(specOf), ...rules];
 }
 
 /** Looks up an own property only, because a damaged plan may contain any name, even `toString`. */

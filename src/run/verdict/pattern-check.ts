@@ -17,6 +17,8 @@ export const patternsChecker = 'patterns';
 interface Coverage {
   readonly checkers: readonly string[];
   readonly advice: string;
+  /** The system can run no workload that would judge it. */
+  readonly isImpossible?: boolean;
 }
 
 interface DeclaredPattern extends Coverage {
@@ -25,7 +27,9 @@ interface DeclaredPattern extends Coverage {
   readonly label: string;
 }
 
-type PatternPlan = Partial<Pick<Plan, 'patternsByRole' | 'system' | 'given' | 'options'>>;
+type PatternPlan = Partial<
+  Pick<Plan, 'patternsByRole' | 'patternWorkloads' | 'system' | 'workload' | 'given' | 'options'>
+>;
 
 /** `marks` include the faults. */
 export const patternsCheck = (
@@ -48,10 +52,12 @@ export function patternsCheckUnder(
 ): CheckResult[] {
   const { patternsByRole, system, given, options = {} } = plan;
   if (patternsByRole === undefined) return [];
-  const declared = declaredPatterns(patternsByRole, results, families);
+  const declared = declaredPatterns(plan, results, families);
   const unjudged = declared.filter(({ checkers }) => checkers.length === 0);
   // dsp itself declares the patterns of its etcd, so a run need not be one that exercises them.
-  const isWanted = unjudged.some(({ name }) => system !== etcd.name || name === given?.pattern);
+  const isWanted = unjudged
+    .filter(({ isImpossible }) => !isImpossible)
+    .some(({ name }) => system !== etcd.name || name === given?.pattern);
   // Another shard may judge the pattern, so the merge decides.
   const isRequired = isWanted && shardOf({ options }) === undefined;
   const sentences =
@@ -74,17 +80,21 @@ export function patternsCheckUnder(
 }
 
 function declaredPatterns(
-  patternsByRole: NonNullable<Plan['patternsByRole']>,
+  plan: PatternPlan,
   results: readonly CheckResult[],
   families: readonly string[],
 ): DeclaredPattern[] {
-  return Object.entries(patternsByRole).flatMap(([role, names]) =>
+  return Object.entries(plan.patternsByRole!).flatMap(([role, names]) =>
     names.map((name) => {
       const pattern = patternNamed(name);
-      const { checkers, advice } = pattern?.judgedBy
-        ? historyCoverage(pattern, results, families)
-        : invariantCoverage(pattern, role, results);
-      return { name, label: role === '' ? name : `${name} of ${role}`, checkers, advice };
+      const ofEvents = invariantCoverage(pattern, role, results);
+      const ofHistory = pattern?.judgedBy && historyCoverage(name, plan, results, families);
+      return {
+        ...(ofHistory ?? ofEvents),
+        name,
+        label: role === '' ? name : `${name} of ${role}`,
+        checkers: [...(ofHistory?.checkers ?? []), ...ofEvents.checkers],
+      };
     }),
   );
 }
@@ -119,22 +129,33 @@ function invariantCoverage(
 }
 
 function historyCoverage(
-  { judgedBy, workload }: Pattern,
+  name: string,
+  { patternWorkloads, workload: current }: PatternPlan,
   results: readonly CheckResult[],
   families: readonly string[],
 ): Coverage {
-  const { checkers, under } = judgedBy!;
+  const pattern = patternNamed(name)!;
+  const { checkers, under } = pattern.judgedBy!;
   const judging = results.filter((each) => checkers.includes(each.checker) && hasJudged(each));
-  if (judging.length === 0)
-    return {
-      checkers: [],
-      advice: `it is judged from what clients see; use --workload ${workload}`,
-    };
+  if (judging.length === 0) {
+    const workload = patternWorkloads ? patternWorkloads[name] : pattern.workload;
+    const advice = `it is judged from what clients see${workloadAdvice(pattern, workload, current)}`;
+    return { checkers: [], advice, isImpossible: workload === undefined };
+  }
   const isStressed = under === undefined || families.some((family) => under.includes(family));
   return {
     checkers: isStressed ? judging.map(({ checker }) => checker) : [],
     advice: `it matters only under a fault; use --nemesis ${under?.[0]}`,
   };
+}
+
+function workloadAdvice(
+  pattern: Pattern,
+  workload: string | undefined,
+  current: string | undefined,
+): string {
+  if (workload === undefined) return `, and the system lacks the calls of ${pattern.workload}`;
+  return workload === current ? `, and ${current} had no result` : `; use --workload ${workload}`;
 }
 
 /** Names the pattern's invariants that only the traces of demos can judge. */

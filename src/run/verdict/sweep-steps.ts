@@ -178,7 +178,9 @@ function inconclusiveOutcome(
       alreadyBroken,
     findings.some(({ type }) => type === uncheckedStep) &&
       'the search for further violations reached its limit',
-    results.some(({ unfinished }) => unfinished) && 'effects were still pending',
+    // Queued jobs are judged at the end of the sweep.
+    results.some(({ unfinished }) => unfinished && unfinished !== 'queued') &&
+      'effects were still pending',
   ];
   const why = reasons.find((reason) => reason !== false);
   return why === undefined ? undefined : { outcome: 'undecided', why };

@@ -14,8 +14,11 @@ import { clientCuts } from '../../sweep/steps/link-faults.ts';
 import { partitions } from '../../sweep/steps/partitions.ts';
 import { roleCuts } from '../../sweep/steps/role-cuts.ts';
 import { lostRoleReplies, outages, slowRoleLinks } from '../../sweep/steps/role-links.ts';
+import { eventSteps } from '../../sweep/steps/rules/event-steps.ts';
+import { holderSteps } from '../../sweep/steps/rules/holder-steps.ts';
 import { userScenarios } from '../../sweep/steps/user/user-steps.ts';
 import { isServiceCall } from '../../wire/protocols/registry.ts';
+import { mayAdvanceClocks } from './queued-jobs.ts';
 import {
   duplicates,
   errorReplies,
@@ -31,6 +34,8 @@ import {
 export const serviceCatalogue: Catalogue = {
   definitions: [
     userScenarios,
+    ...holderSteps,
+    ...eventSteps,
     roleRestarts,
     roleKills,
     replicaLags,
@@ -55,9 +60,10 @@ export const serviceCatalogue: Catalogue = {
   hasPoints: false,
 };
 
-export const serviceFamiliesOf = ({ sweep }: Swept): string[] => [
+export const serviceFamiliesOf = (swept: Swept): string[] => [
   ...nemesesIn(serviceCatalogue.definitions),
-  ...(sweep?.scenarios?.length ? scenarioFamilies : []),
+  ...(swept.sweep?.scenarios?.length ? scenarioFamilies : []),
+  ...(mayAdvanceClocks(swept) ? ['clock'] : []),
 ];
 
 /** The system with this traffic. dsp's own queries of a database are not a part of it. */

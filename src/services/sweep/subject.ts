@@ -11,6 +11,7 @@ import { present } from '../../core/data/present.ts';
 import { onThreads } from '../../core/generator/on-threads.ts';
 import { isNemesis, type Entry } from '../../core/history/entry.ts';
 import { followsEffects } from '../../core/model/effects.ts';
+import { hasFixedBound, patienceSeconds } from '../../core/model/plan.ts';
 import type { Leftover } from '../../core/model/sweep.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -43,8 +44,8 @@ import { starvedPools } from './leaks/starved-pools.ts';
 import type { WatchContext } from './leaks/view.ts';
 import { SweepLoad, type KeyRead } from './load.ts';
 import { acceptsNewKeys } from './new-keys.ts';
+import { hasOpaqueQueue, QueuedJobs } from './queued-jobs.ts';
 import { awaitRecovery } from './recovery.ts';
-import { effectBoundSeconds } from './redelivery.ts';
 import { StormProbe } from './storm-probe.ts';
 
 /**
@@ -162,6 +163,7 @@ export class ServiceSubject implements Subject {
       links,
     );
     if (!isVirtual) this.#stormProbe = new StormProbe(this.#run, this.#load, this.#settings);
+    if (this.#effects) actions!.inspector.queues = new QueuedJobs(this.#run, this.#effects, links);
     const readOnly = isVirtual ? undefined : resolved.workload.readOnly;
     return {
       system: this.#system,
@@ -218,7 +220,7 @@ export class ServiceSubject implements Subject {
   }
 
   async audit(step: Step | undefined): Promise<Inspection> {
-    const { plan, cluster, actions, isVirtual, signal } = this.#run;
+    const { cluster, actions, isVirtual, signal } = this.#run;
     const { state } = this;
     signal.throwIfAborted();
     const isDecided = (): boolean => !state.isUsable || state.mustStop();
@@ -234,17 +236,10 @@ export class ServiceSubject implements Subject {
     const { connections } = cluster.links;
     const mayEndEarly = step === undefined && !isVirtual && connections !== undefined;
     const isStill = mayEndEarly ? watchStillness(() => connections.activity()) : undefined;
-    const effectSecondsMax = step
-      ? effectBoundSeconds(plan, step, this.#system.links!)
-      : plan.recoveryBoundSeconds;
-    const { isInspected, hasFailed } = await actions!.inspector.afterStep(
-      isDecided(),
-      isStill,
-      effectSecondsMax,
-    );
+    const { isInspected, hasFailed } = await actions!.inspector.afterStep(isDecided(), isStill);
     if (hasFailed) state.noteViolation();
     if (step && this.#effects) {
-      await this.#effects.afterStep(isDecided(), effectSecondsMax);
+      await this.#effects.afterStep(isDecided(), this.#effectSecondsMax());
       if (this.#effects.hasViolation) state.noteViolation();
     }
     this.hasStopped = !isInspected || isDecided();
@@ -276,6 +271,13 @@ export class ServiceSubject implements Subject {
     controls.runStep = (id, options) =>
       runInnerStep(controls, clusterCatalogue, this.#system, id, options);
     return controls;
+  }
+
+  /** A queue that the census cannot read may still hand a job out again. */
+  #effectSecondsMax(): number {
+    const { plan } = this.#run;
+    const hasQueue = hasOpaqueQueue(this.#system.links!);
+    return plan.recoveryBoundSeconds + (hasQueue && !hasFixedBound(plan) ? patienceSeconds : 0);
   }
 
   #watchContext(): WatchContext {

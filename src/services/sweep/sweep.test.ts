@@ -18,7 +18,6 @@ import { SweepDriver } from '../../sweep/driver.ts';
 import { actionLoad, loadNumber } from '../actions/load.ts';
 import { calibrate, eased } from './calibration.ts';
 import { SweepLoad } from './load.ts';
-import { effectBoundSeconds } from './redelivery.ts';
 
 const service = { instances: 2, isVirtual: false };
 
@@ -120,34 +119,16 @@ test('waits for missing effects only if they are new, and briefly in a still sys
     sink: undefined,
     signal: new AbortController().signal,
   });
-  const step = async (missing: number, isStill?: IsStill, bound?: number) => {
+  const step = async (missing: number, isStill?: IsStill) => {
     result = { state: 'late', problem: 'misses some', missing, record() {} };
     const startNs = clock.now();
-    const { hasFailed } = await clock.until(inspector.afterStep(false, isStill, bound));
+    const { hasFailed } = await clock.until(inspector.afterStep(false, isStill));
     return [hasFailed, Math.floor((clock.now() - startNs) / nsPerSecond)];
   };
   expect(await step(1)).toEqual([true, 20]);
   expect(await step(1)).toEqual([false, 0]);
   expect(await step(2, async () => false)).toEqual([true, 20]);
   expect(await step(3, async () => true)).toEqual([true, 5]);
-  expect(await step(4, undefined, 100)).toEqual([true, 100]);
-});
-
-test.each([
-  ['worker', 20, 100],
-  ['worker → redis', 20, 100],
-  ['redis', 20, 100],
-  ['api → redis', 20, 20],
-  ['worker', 8, 8],
-])('after a fault of %s, with a bound of %i s, waits %i s for a job', (target, bound, seconds) => {
-  const link = { to: 'redis', protocol: 'redis', requests: 1, writes: 1 } as const;
-  const links = [
-    { ...link, from: 'api' },
-    { ...link, from: 'worker', takesJobs: true },
-  ];
-  expect(effectBoundSeconds({ recoveryBoundSeconds: bound }, { name: { target } }, links)).toBe(
-    seconds,
-  );
 });
 
 test.each([

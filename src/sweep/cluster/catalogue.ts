@@ -10,6 +10,7 @@ import type { Catalogue } from '../step.ts';
 import { damagesFiles, hasRealServers } from '../steps/damage/survives.ts';
 import { familiesOfPatterns, patternsOfFamily } from '../steps/patterns/families.ts';
 import { clusterSteps } from '../steps/registry.ts';
+import { familiesOfRules } from '../steps/rules/families.ts';
 import { blindSpots } from './blind-spots.ts';
 
 export const clusterCatalogue: Catalogue = {
@@ -33,6 +34,7 @@ export function clusterFamiliesOf(swept: Swept, plan: Pick<Plan, 'given'>): stri
     ...(usesEnv(swept.system) ? [] : ['lost-reply']),
     ...(hasRealServers(swept) ? ['disk-full'] : []),
     ...familiesOfPatterns(swept.system, plan),
+    ...familiesOfRules(swept, plan),
     ...(damagesFiles(swept) ? ['disk-damage'] : []),
   ];
 }

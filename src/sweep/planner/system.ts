@@ -43,6 +43,8 @@ export interface SweptSystem {
   readonly hasKeyLeaders?: (role: RoleNodes) => boolean;
   /** Whether a status has reported a generation; absent before the cluster runs. */
   readonly hasGenerations?: (role: RoleNodes) => boolean;
+  /** Whether a node of the role has logged a rule's event; absent before the cluster runs. */
+  readonly hasEvent?: (name: string, role: RoleNodes) => boolean;
   /** How the nodes address each other; absent if the run does not look. */
   readonly callersOf?: CallersOf | undefined;
 }

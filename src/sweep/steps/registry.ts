@@ -29,6 +29,8 @@ import { pointSteps } from './points/scripts.ts';
 import { restarts, upgrades } from './restarts.ts';
 import { roleCuts } from './role-cuts.ts';
 import { lostRoleReplies, outages, slowRoleLinks } from './role-links.ts';
+import { eventSteps } from './rules/event-steps.ts';
+import { holderSteps } from './rules/holder-steps.ts';
 import { stormStep } from './storm/storm-step.ts';
 import { successions } from './successions.ts';
 import { userScenarios } from './user/user-steps.ts';
@@ -39,6 +41,8 @@ export const clusterSteps: readonly StepDefinition[] = [
   // These two measure the failovers that later faults must outlast.
   ...crashesOfOne,
   partitions,
+  ...holderSteps,
+  ...eventSteps,
   ...crashesOfMany,
   actionSteps,
   roleCuts,

@@ -40,6 +40,7 @@ export class CensusTaker {
   /** By location. They are found in its first rows, while those are recent. */
   readonly #stamps = new Map<string, Map<string, boolean>>();
   readonly #intents: EffectIntents;
+  #calmIds: ReadonlySet<number> = new Set();
 
   constructor(stores: EffectStores, traffic: EffectTraffic, intents: EffectIntents) {
     this.#intents = intents;
@@ -73,11 +74,16 @@ export class CensusTaker {
       ({ table, location }) => table && !effectLocations.has(locationId(location)),
     );
     const queues = [...queued, ...otherTables];
+    const uses = this.#traffic.tables;
+    if (uses.isCalm) this.#calmIds = new Set(actions.map(({ id }) => id));
+    const isExample = ({ table }: ItemList, id: number): boolean =>
+      this.#calmIds.has(id) || !(table && uses.traitsOf(table).isQueue);
     return {
       locations: collections.flatMap((each) =>
         this.#changesIn(each, owners.byCollection.get(each)),
       ),
-      waiting: incomplete.size > 0 ? waitingJobs(incomplete, queues, owners, issued) : [],
+      waiting:
+        incomplete.size > 0 ? waitingJobs(incomplete, queues, owners, issued, isExample) : [],
       withTwins: incomplete.size > 0 ? this.#traffic.inputs.withTwins(incomplete, actions) : [],
       reads: this.#readSources(owners),
       unusedIntents: unusedIntents(this.#intents, this.#effectsIn(collections)),

@@ -2,6 +2,9 @@
  * Looks for a job that could still finish an incomplete action: a row or a Redis value that names
  * the action or its row, and has a form that those of complete actions do not have. A finished job
  * that a queue keeps, and an entry of a cache, have the same form for both.
+ *
+ * A worker that is killed leaves its jobs locked, whether or not they have had their effect. So in
+ * a table that is polled, only the actions of the calm step show the form of a finished job.
  */
 import { stateOfValue } from './describe.ts';
 import { holdsIds, type IssuedValues, type Owners, valuesBySlot } from './owners.ts';
@@ -17,9 +20,11 @@ export function waitingJobs(
   collections: readonly ItemList[],
   owners: Owners,
   issued: IssuedValues,
+  showsFinishedForm: (collection: ItemList, id: number) => boolean = () => true,
 ): WaitingJob[] {
   const found = new Map<number, string>();
-  for (const { location, items } of collections) {
+  for (const collection of collections) {
+    const { location, items } = collection;
     const idSlots = [...valuesBySlot(items)].filter(([, all]) => holdsIds(all, issued, 1));
     const isIdSlot = new Set(idSlots.map(([slot]) => slot));
     // A number in a job's data may be the key of any table. A whole cell is the job's own number.
@@ -34,7 +39,8 @@ export function waitingJobs(
     for (const item of items) {
       const ids = item.tokens.flatMap(idsOf).filter((id) => id !== undefined);
       const open = ids.filter((id) => incomplete.has(id));
-      if (open.length === 0 && ids.length > 0) formsOfComplete.add(formOf(item));
+      const isExample = ids.some((id) => showsFinishedForm(collection, id));
+      if (open.length === 0 && isExample) formsOfComplete.add(formOf(item));
       for (const id of open) candidates.push([id, formOf(item)]);
     }
     for (const [id, form] of candidates)

@@ -34,6 +34,8 @@ const pauseSeconds = 0.25;
 const calmQuietSeconds = 1.2;
 /** A backlog that keeps shrinking is awaited for this many bounds. */
 const boundsMax = 3;
+/** A census that only seeks jobs must not find anything overdue. */
+const searchBoundSeconds = 86_400;
 /** A read is compared with this many last actions as soon as it ends. */
 const recentActionsMax = 300;
 
@@ -118,6 +120,25 @@ export class EffectWatcher {
     await this.#takeCensus(true, boundSeconds);
     if (!isDecided) await this.#awaitWhile(() => this.#judge.awaited.length > 0, boundSeconds);
     this.#hasStaleRead = false;
+  }
+
+  /** Counts the actions whose job is stored, and says whether the latest action is complete. */
+  async findWaitingJobs(): Promise<{ readonly waiting: number; readonly isMoving: boolean }> {
+    // The first census shows which actions are incomplete, and the second seeks their jobs.
+    await this.#takeCensus(true, searchBoundSeconds);
+    const { waiting = [] } = await this.#takeCensus(false, searchBoundSeconds);
+    const { log, usual, open } = this.#judge;
+    const incomplete = new Set(open.map(({ actions }) => actions[0].id));
+    const names = new Set(
+      log.actions.filter(({ id }) => incomplete.has(id)).map(({ action }) => action),
+    );
+    const latest = log.actions.findLast(
+      ({ action, outcome }) => outcome === 'ok' && names.has(action) && usual.has(action),
+    );
+    return {
+      waiting: waiting.length,
+      isMoving: latest !== undefined && !incomplete.has(latest.id),
+    };
   }
 
   /** Gives the work that is still pending after the last step the whole bound, too. */

@@ -67,7 +67,7 @@ async function tryImages(
   for (const step of steps) history.note('sweep-images', step);
   if (steps.length > 0 && plan.patterns)
     noteUntried(
-      'patterns after a crash image',
+      `${plan.patterns.length > 0 ? 'patterns' : 'rules'} after a crash image`,
       `--skip ${crashImages} crashes live, at fewer points`,
     );
   if (why === undefined || signal.aborted) history.note('sweep-points', { depth, ...totals });

@@ -3,6 +3,7 @@
  * continuation of the history up to the image. Only a suspicious trial gets the closing phases of
  * an ordinary run, with their patience and their final reads.
  */
+import { ruleChecker } from '../../../core/model/event-rules.ts';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeExited } from '../../../../checkers/exit-marks.ts';
@@ -202,7 +203,9 @@ export class ImageTrial implements AsyncDisposable {
         cluster,
         runFolder,
         calm,
-        checks: checks.filter(({ checker }) => !plan.invariants?.includes(checker)),
+        checks: checks.filter(
+          ({ checker }) => checker !== ruleChecker && !plan.invariants?.includes(checker),
+        ),
         userCode,
         program,
         signal,

@@ -1,0 +1,72 @@
+/** The checker `rule`, which judges one of the rules in a user's configuration. */
+import { usageError } from '../../src/core/errors.ts';
+import { ruleInvariant } from '../../src/core/event-rules/rule-invariant.ts';
+import { plannedRuleSchema } from '../../src/core/event-rules/schema.ts';
+import { notTested } from '../../src/core/findings/effect-notes.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
+import {
+  claimOfRule,
+  eventsOfRule,
+  type PlannedRule,
+  ruleChecker,
+  userRules,
+} from '../../src/core/model/event-rules.ts';
+import type { Trace } from '../../src/core/model/trace.ts';
+import type { CheckerSpec } from '../../src/core/seams/checker.ts';
+import type { Invariant } from '../../src/core/seams/invariant.ts';
+import { resultOfInvariant } from '../invariants.ts';
+import type { NamedChecker } from '../spec.ts';
+import { judgeTraces } from '../trace-pass.ts';
+import { judgedByGroup } from './by-group.ts';
+import { discontinuitiesIn, type Discontinuity } from './discontinuities.ts';
+
+export const ruleDescription = "a rule of the configuration held for the nodes' events";
+
+export function ruleIn(options: CheckerSpec['options']): PlannedRule {
+  const { data } = plannedRuleSchema.safeParse(options?.['rule']);
+  if (data !== undefined) return data;
+  throw usageError(
+    `the checker ${ruleChecker} judges only the rules that a run has recorded`,
+    'declare them in `rules` of the system',
+  );
+}
+
+export function userRuleInvariant(
+  rule: PlannedRule,
+  discontinuities: readonly Discontinuity[],
+): Invariant {
+  const listedRoles = rule.group === undefined ? [] : [rule.group];
+  const scope = { roles: [rule.group ?? ''], listedRoles, discontinuities };
+  return judgedByGroup(ruleInvariant(rule, { acrossRoles: true }), scope);
+}
+
+export function ruleFrom(options: NonNullable<CheckerSpec['options']>): NamedChecker {
+  const rule = ruleIn(options);
+  const { name } = rule;
+  return {
+    name,
+    description: claimOfRule(rule),
+    spec: { checker: ruleChecker, options },
+    check({ trace, history }) {
+      const invariant = userRuleInvariant(rule, discontinuitiesIn(history));
+      const outcome = judgeTraces([invariant], { trace, healedNs: () => undefined }).get(name)!;
+      const result = resultOfInvariant(name, outcome, userRules);
+      if (!result.notApplicable) return result;
+      const notes = unmatchedEvents(rule, trace.remains ?? trace).map((summary): Finding => ({
+        type: notTested,
+        kind: 'note',
+        summary,
+        entries: [],
+      }));
+      return { ...result, findings: [...result.findings, ...notes] };
+    },
+  };
+}
+
+/** A sentence for each of the rule's events that no line has matched, though one came close. */
+export const unmatchedEvents = (rule: PlannedRule, trace: Trace): string[] =>
+  [...trace.of('event-unmatched')]
+    .filter(({ name }) => eventsOfRule(rule).includes(name))
+    .map(
+      ({ name, nearest }) => `rule ${rule.name}: no line matched ${name}; nearest is ${nearest}`,
+    );

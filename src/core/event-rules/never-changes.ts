@@ -1,0 +1,63 @@
+/** Judges that a key has one value, in whatever order its events arrive. */
+import type { ValueRule } from '../model/event-rules.ts';
+import { type Caveat, type InvariantResult, violated } from '../seams/invariant.ts';
+import type { ObservedGroup } from '../seams/observed-invariant.ts';
+import { evidenceOf, keyOf, keyText, processOf, type RuleEvent, valueOf } from './rule-event.ts';
+import type { RuleJudge } from './rule-judge.ts';
+
+export class NeverChanges implements RuleJudge {
+  readonly #rule: ValueRule;
+  readonly #group: ObservedGroup;
+  /** By key, the first event of each process that has the current value. */
+  readonly #witnesses = new Map<string, RuleEvent[]>();
+  #caveat: Caveat | undefined;
+
+  constructor(rule: ValueRule, group: ObservedGroup) {
+    this.#rule = rule;
+    this.#group = group;
+  }
+
+  onEvent(event: RuleEvent): InvariantResult | undefined {
+    const { field } = this.#rule;
+    const key = keyOf(this.#rule, event);
+    const witnesses = this.#witnesses.get(key);
+    if (witnesses === undefined) return void this.#witnesses.set(key, [event]);
+    this.#group.countCase();
+    const own = witnesses.find((each) => processOf(each) === processOf(event));
+    if (valueOf(witnesses[0]!, field) === valueOf(event, field)) {
+      if (own === undefined) witnesses.push(event);
+      return undefined;
+    }
+    const proof = own ?? this.#bindingOf(witnesses, event);
+    if (proof !== undefined)
+      return violated(this.#describe(proof, event), evidenceOf(proof, event));
+    return void this.#witnesses.set(key, [event]);
+  }
+
+  caveat(): Caveat | undefined {
+    return this.#caveat;
+  }
+
+  #bindingOf(witnesses: readonly RuleEvent[], other: RuleEvent): RuleEvent | undefined {
+    const group = this.#group;
+    const kept = witnesses.filter(
+      (each) => group.allKeptData(each, other) && !group.writeMayHaveFailed(each, other),
+    );
+    const stored = kept.find((each) => group.conditions.hadTimeToStore(each));
+    const [first] = kept;
+    if (stored === undefined && first !== undefined)
+      this.#caveat ??= {
+        summary: `${this.#describe(first, other)}, but ${first.node} may have crashed before it stored the first`,
+        events: evidenceOf(first, other),
+      };
+    return stored;
+  }
+
+  #describe(first: RuleEvent, other: RuleEvent): string {
+    const { field } = this.#rule;
+    const isRestarted = first.seen.start !== other.seen.start;
+    const later = isRestarted ? 'after a restart' : 'later';
+    const who = first.node === other.node ? later : other.node;
+    return `${field} changed${keyText(this.#rule, other)}: ${first.node} logged ${valueOf(first, field)}, and ${who} ${valueOf(other, field)}`;
+  }
+}
