@@ -13,6 +13,7 @@ test('every example says what it shows, but for those without an unsafe and a sa
     'applications',
     'checkout',
     'client-programs',
+    'leader-election',
     'raft-store',
     'services',
     'stores',

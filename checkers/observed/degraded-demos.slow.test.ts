@@ -83,7 +83,12 @@ async function isProved(pattern: string, source: Source): Promise<boolean> {
   return false;
 }
 
-describe.each(patternNames.filter((name) => patternNamed(name)!.observed))('%s', (pattern) => {
+// The version vectors' demo prints no counter. The pair `rule-resets-counter` has one that does.
+const withEvents = patternNames.filter(
+  (name) => patternNamed(name)!.observed && name !== 'version-vector',
+);
+
+describe.each(withEvents)('%s', (pattern) => {
   const seeds = Array.from({ length: scaled(1) }, (_, i) => String(i + 1));
 
   test.each(seeds)('a correct demo is judged and never accused, seed %s', async (seed) => {

@@ -50,15 +50,16 @@ export function ruleFrom(options: NonNullable<CheckerSpec['options']>): NamedChe
     check({ trace, history }) {
       const invariant = userRuleInvariant(rule, discontinuitiesIn(history));
       const outcome = judgeTraces([invariant], { trace, healedNs: () => undefined }).get(name)!;
-      const result = resultOfInvariant(name, outcome, userRules);
-      if (!result.notApplicable) return result;
+      const { notApplicable, ...result } = resultOfInvariant(name, outcome, userRules);
+      if (!notApplicable) return result;
       const notes = unmatchedEvents(rule, trace.remains ?? trace).map((summary): Finding => ({
         type: notTested,
         kind: 'note',
         summary,
         entries: [],
       }));
-      return { ...result, findings: [...result.findings, ...notes] };
+      const findings = [...result.findings, ...notes];
+      return { ...result, findings, ...(!rule.isRequired && { notApplicable }) };
     },
   };
 }

@@ -4,7 +4,12 @@ import type { PlannedRule } from '../model/event-rules.ts';
 
 const name = z.string('a name');
 const names = z.array(name, 'a list of names');
-const named = { name, by: names, group: name.exactOptional() };
+const named = {
+  name,
+  by: names,
+  group: name.exactOptional(),
+  isRequired: z.literal(true).exactOptional(),
+};
 
 export const plannedRuleSchema: z.ZodType<PlannedRule> = z.discriminatedUnion(
   'kind',

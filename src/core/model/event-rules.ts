@@ -26,7 +26,7 @@ interface NeverChangesRule {
 }
 
 interface OneAtATimeRule {
-  /** The event with which a node becomes the holder. Its field `generation` is used if it has one. */
+  /** The event with which a node becomes the holder. Its `generation` is used if it has one. */
   readonly oneAtATime: string;
   /** The event with which the holder begins a piece of work. */
   readonly acts?: string;
@@ -53,6 +53,8 @@ interface NamedRule {
   readonly by: readonly string[];
   /** The event group whose nodes it judges; absent for all nodes. */
   readonly group?: string;
+  /** The workload checks nothing, so the run is `unknown` if this judges nothing either. */
+  readonly isRequired?: true;
 }
 
 export interface ValueRule extends NamedRule {

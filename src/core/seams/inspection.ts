@@ -45,6 +45,8 @@ export type InspectionResult =
       readonly problem: string;
       /** The size of the backlog, if known. */
       readonly missing?: number;
+      /** The actions that have succeeded, and are not listed. */
+      readonly missingIds?: readonly number[];
       /** The action whose id is listed more than once. */
       readonly repeatedAction?: string;
       /** Only data is missing, which a service may delete after a while. */

@@ -63,6 +63,12 @@ export interface RelayApi
   scheduler(request: RpcRequest): Promise<unknown>;
 }
 
+async function setListening(server: Server, route: RelayRoute, isWanted: boolean): Promise<void> {
+  if (server.listening === isWanted) return;
+  if (isWanted) await once(server.listen({ ...route.listen, ...listening }), 'listening');
+  else server.close();
+}
+
 /** Creates a relay in this process. It has no routes until `open`. */
 export function createRelay(): RelayApi & Disposable {
   let random = seededRandom('');
@@ -106,13 +112,6 @@ export function createRelay(): RelayApi & Disposable {
   const servers = new Map<RelayRoute, Server>();
   const close = (): void => servers.forEach((server) => server.close());
 
-  async function setListening(route: RelayRoute, isWanted: boolean): Promise<void> {
-    const server = servers.get(route)!;
-    if (server.listening === isWanted) return;
-    if (isWanted) await once(server.listen({ ...route.listen, ...listening }), 'listening');
-    else server.close();
-  }
-
   return state.deferred.flushingBefore<RelayApi & Disposable>({
     ...errors,
     async open(routes, seed, reads) {
@@ -120,7 +119,7 @@ export function createRelay(): RelayApi & Disposable {
       random = seededRandom(seed).fork('lost replies');
       for (const route of routes) servers.set(route, serverFor(route, state, tls));
       try {
-        for (const route of routes) await setListening(route, true);
+        for (const [route, server] of servers) await setListening(server, route, true);
       } catch (error) {
         close();
         throw error;
@@ -128,7 +127,7 @@ export function createRelay(): RelayApi & Disposable {
     },
     async setRefused(link, isRefused) {
       const routes = [...servers.keys()].filter((each) => linkName(each.link) === linkName(link));
-      await Promise.all(routes.map((route) => setListening(route, !isRefused)));
+      await Promise.all(routes.map((each) => setListening(servers.get(each)!, each, !isRefused)));
     },
     nowNs: async () => trueTimeNow(),
     async record(isOn) {

@@ -23,9 +23,12 @@ const pollNs = 100 * nsPerMs;
 /** The live judge leaves the newest events for later. */
 const liveJudgeLagNs = 600 * nsPerMs;
 
-/** A plan of an earlier version may lack the invariant of a pattern's rule. */
-export const isPlanned = ({ eventRules = [], invariants = [] }: Plan, rule: PlannedRule): boolean =>
-  invariants.includes(rule.name) || eventRules.some(({ name }) => name === rule.name);
+/**
+ * A plan of an earlier version may lack the invariant of a pattern's rule. One that is still being
+ * made lists no invariants yet.
+ */
+export const isPlanned = ({ eventRules = [], invariants }: Plan, { name }: PlannedRule): boolean =>
+  (invariants?.includes(name) ?? true) || eventRules.some((rule) => rule.name === name);
 
 /** Undefined if no rule applies. Call it before the first node starts. */
 export function watchRules(

@@ -117,11 +117,16 @@ function validateRoles(path: string, rule: PlannedRule): void {
       `${path}.by must name the lock, and holders are always compared between nodes`,
       'leave out node and process',
     );
+  if (rule.acted.length === 0 && rule.released.length === 0)
+    throw usageError(
+      `${path} needs \`acts\` or \`until\`, or no line could show two holders`,
+      `such as ${forms.oneAtATime.like}`,
+    );
   if (rule.released.some((name) => name === rule.acquired || rule.acted.includes(name)))
     throw usageError(`${path}.until must name other events than oneAtATime and acts`);
 }
 
-/** For each source of the event, its fields. Those of a JSON line are not known until it is read. */
+/** For each source of the event, its fields. Those of a JSON line are unknown until it is read. */
 function fieldListsOf(name: string, matchers: readonly EventMatcher[]): (readonly string[])[] {
   const label = eventLabels.get(name);
   if (label !== undefined) return [Object.keys({ ...label.fields, ...label.optional })];

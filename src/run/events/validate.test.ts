@@ -55,6 +55,7 @@ test.each<[string, object]>([
   ['gets does not go with neverDecreases', { ...ballots, gets: 'promised' }],
   ['could never fail', { ...ballots, by: 'ballot' }],
   ['a rule needs log lines', { every: 'saved', gets: 'promised', by: 'node' }],
+  ['needs `acts` or `until`', { oneAtATime: 'promised' }],
   ['must name the lock', { oneAtATime: 'promised', by: 'node' }],
   ['must name other events', { every: 'promised', gets: 'promised', by: 'slot' }],
 ])('refuses a rule: %s', (message, rule) => {

@@ -215,7 +215,8 @@ export class Inspector {
     if (queues === undefined) return finish;
     return async (results, ending) => {
       const isOverdue = !ending.unfinished && results.some((each) => this.#hasBacklog(each));
-      const diagnosis = isOverdue ? await queues.diagnose() : undefined;
+      const missing = results.flatMap((each) => ('missingIds' in each && each.missingIds) || []);
+      const diagnosis = isOverdue ? await queues.diagnose(missing) : undefined;
       if (diagnosis === 'stalled' && mayWait) {
         const next = this.#unlessQueued(finish, quietSeconds, false);
         return this.#poll(false, next, quietSeconds, undefined, patienceSeconds);

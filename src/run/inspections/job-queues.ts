@@ -5,7 +5,7 @@ export interface JobQueues {
    * Called when effects are overdue. `queued`: their jobs are stored, while later jobs get done.
    * `stalled`: a queue may still deliver them soon. Undefined if nothing suggests a queue.
    */
-  diagnose(): Promise<'queued' | 'stalled' | undefined>;
+  diagnose(missingIds: readonly number[]): Promise<'queued' | 'stalled' | undefined>;
   /** What makes queued jobs due, the mildest first. None if dsp cannot advance the clocks. */
   remedies(): readonly QueueRemedy[];
   /** Records what was done, and whether the jobs have then run. */

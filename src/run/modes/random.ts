@@ -3,9 +3,11 @@ import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
+import { observedPatternsOf, userRulesOf } from '../events/declarations.ts';
 import { randomLoadOf } from '../phases/load.ts';
 import { testUnderFaults } from '../phases/under-faults.ts';
 import { builtIn } from '../plan/definitions.ts';
+import { checksNothing } from '../plan/pattern-checks.ts';
 import { testCommand } from '../plan/test-command.ts';
 import { workloadOptionsOf } from '../promises/run-promises.ts';
 import type { Mode } from './mode.ts';
@@ -13,8 +15,13 @@ import type { Mode } from './mode.ts';
 export const randomMode: Mode = {
   planning: {
     validate: () => {},
-    checks: ({ options }, { system, workload }) =>
-      workload.checks(workloadOptionsOf(system, options)),
+    checks(plan, { system, workload }) {
+      const checks = workload.checks(workloadOptionsOf(system, plan.options));
+      const judgesEvents = observedPatternsOf(system, plan).length + userRulesOf(system).length > 0;
+      return checks.map((check) =>
+        judgesEvents && checksNothing(check) ? { checker: check.checker } : check,
+      );
+    },
     requiredNemeses: ({ nemeses }) => nemeses,
     optionNames: ({ nemeses }) => nemeses.flatMap(({ options }) => Object.keys(options)),
   },

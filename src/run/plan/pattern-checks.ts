@@ -1,10 +1,12 @@
 /** Plans which invariants judge a system of servers, and which of its roles. */
 import { observedInvariantsOf, patternNamed } from '../../../nodes/patterns/registry.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import type { PlannedRule } from '../../core/model/event-rules.ts';
+import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { bindCalls } from '../clients/session-calls.ts';
-import { type DeclaringSystem, roleDeclarationOf } from '../events/declarations.ts';
+import { type DeclaringSystem, roleDeclarationOf, userRulesOf } from '../events/declarations.ts';
 
 /**
  * A role that declares patterns itself must be judged by them. The system's patterns apply to all
@@ -52,4 +54,14 @@ export function patternWorkloadsOf(
     return names.length === 0 ? [] : [[name, names.includes(usual) ? usual : names[0]!] as const];
   });
   return Object.fromEntries(judging);
+}
+
+/** Whether it is the check with which a workload of actions says that it has no other. */
+export const checksNothing = ({ options }: CheckerSpec): boolean =>
+  options?.['checksNothing'] === true;
+
+/** A run must not pass because its only checks are rules that judged nothing. */
+export function plannedRulesOf(system: System, ofWorkload: readonly CheckerSpec[]): PlannedRule[] {
+  const required = ofWorkload.some(checksNothing) ? ({ isRequired: true } as const) : {};
+  return userRulesOf(system).map((rule) => Object.assign(rule, required));
 }

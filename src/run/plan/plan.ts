@@ -26,7 +26,7 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
-import { observedPatternsOf, userRulesOf } from '../events/declarations.ts';
+import { observedPatternsOf } from '../events/declarations.ts';
 import { validateEventSources } from '../events/validate.ts';
 import { withinReach } from '../external/reach.ts';
 import { validateExternal } from '../external/refusals.ts';
@@ -37,7 +37,7 @@ import { withinPromises } from '../promises/unpromised-faults.ts';
 import { allNemesesOf, helperImages, type Definitions } from './definitions.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
-import { patternChecksOf, patternWorkloadsOf } from './pattern-checks.ts';
+import { patternChecksOf, patternWorkloadsOf, plannedRulesOf } from './pattern-checks.ts';
 import { withAcceptedGroups, withPlannedGroups } from './planned-groups.ts';
 import { withPlannedPorts } from './planned-ports.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
@@ -79,7 +79,8 @@ function planWith(roles: Plan['roles'], settings: Settings, definitions: Definit
   // An exploration rewinds the system's state, which no invariant allows for.
   const patterns = running.controlsCluster ? [] : observedPatternsOf(resolved.system, plan);
   const workloads = Object.values(definitions.workloads);
-  const eventRules = running.controlsCluster ? [] : userRulesOf(resolved.system);
+  const ownChecks = resolved.workload.checks(workloadOptionsOf(resolved.system, plan.options));
+  const eventRules = running.controlsCluster ? [] : plannedRulesOf(resolved.system, ownChecks);
   return {
     ...plan,
     ...promises,

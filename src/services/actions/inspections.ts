@@ -121,7 +121,8 @@ function inspectEffects(
     note('once', { action, ids, ...settings, ...circumstances });
   const list = (actions: readonly { id: number }[]) => shownList(actions.map(({ id }) => id));
   const backlog = missing.length + (awaitsUndo ? refused.length : 0);
-  const broken = { state: 'broken', missing: backlog, record } as const;
+  const missingIds = missing.map(({ id }) => id);
+  const broken = { state: 'broken', missing: backlog, missingIds, record } as const;
   if (repeated.length > 0)
     return {
       ...broken,
@@ -140,7 +141,7 @@ function inspectEffects(
   }
   if (missing.length === 0) return { state: 'holds', record };
   const problem = `does not return ${list(missing)}, which succeeded (it returns ${shown(ids)})`;
-  return { state: 'late', problem, missing: backlog, mayHaveExpired: true, record };
+  return { state: 'late', problem, missing: backlog, missingIds, mayHaveExpired: true, record };
 }
 
 /** Describes what is wrong with the result of a `once`, unless it is a list of numbers. */

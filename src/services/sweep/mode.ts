@@ -13,6 +13,7 @@ import type { ActiveRun, ClientSettings } from '../../run/phases/active-run.ts';
 import { beginLoad, type Load } from '../../run/phases/load.ts';
 import type { RunContext } from '../../run/phases/run-context.ts';
 import { testUnderFaults } from '../../run/phases/under-faults.ts';
+import { checksNothing } from '../../run/plan/pattern-checks.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
 import { sweepJudging, sweepPlanning } from '../../sweep/mode.ts';
 import { untilAborted } from '../../sweep/perform.ts';
@@ -44,7 +45,7 @@ function sweepChecks(plan: Plan, resolved: ResolvedPlan): readonly CheckerSpec[]
   const checks = randomMode.planning.checks(plan, resolved);
   const { workload } = resolved;
   if (traitsOf(plan.runtime).isVirtual) return checks;
-  const complaint = checks.find(({ options }) => options?.['checksNothing'] === true);
+  const complaint = checks.find(checksNothing);
   const { idempotent = [], intents = {} } = workload;
   const options = {
     isOnlyCheck: complaint !== undefined,

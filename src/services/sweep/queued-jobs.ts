@@ -41,10 +41,10 @@ export class QueuedJobs implements JobQueues {
     this.#links = links;
   }
 
-  async diagnose(): Promise<'queued' | 'stalled' | undefined> {
-    const { waiting, isMoving } = await this.#effects.findWaitingJobs();
-    if (waiting > 0 && isMoving) return 'queued';
-    const hasQueue = waiting > 0 || hasOpaqueQueue(this.#links);
+  async diagnose(missing: readonly number[]): Promise<'queued' | 'stalled' | undefined> {
+    const { hasJobs, isMoving } = await this.#effects.findWaitingJobs(missing);
+    if (hasJobs && isMoving) return 'queued';
+    const hasQueue = hasJobs || hasOpaqueQueue(this.#links);
     return hasQueue && !hasFixedBound(this.#run.plan) ? 'stalled' : undefined;
   }
 
@@ -81,7 +81,7 @@ export class QueuedJobs implements JobQueues {
       title: 'queued jobs',
       message,
     });
-    await this.#effects.findWaitingJobs();
+    await this.#effects.findWaitingJobs([]);
   }
 
   #workers(): NodeId[] {

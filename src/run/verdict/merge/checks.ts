@@ -85,9 +85,9 @@ const checkersOfOccasions = new Set(['stats', 'detection', 'messages']);
  * tested nothing. Only where a violation has ended a cluster do its audits stand in.
  */
 function leavesStepsUnjudged({ invariants }: Plan, { run, check }: ClusterResult): boolean {
-  const { checker, notApplicable } = check;
-  if (notApplicable || invariants?.includes(checker) || checkersOfOccasions.has(checker))
-    return false;
+  const { checker, notApplicable, pattern } = check;
+  const isInvariant = pattern !== undefined || invariants?.includes(checker);
+  if (notApplicable || isInvariant || checkersOfOccasions.has(checker)) return false;
   const isBroken = run.verdict === 'invalid';
   if (checkersOfLoad.has(checker)) return !isBroken;
   return passedFaults(run).some(({ audit }) => !isBroken || audit === undefined);

@@ -28,6 +28,8 @@ export interface CensusRequest {
   /** The ids of the locations that hold effects. A row in one of them is not a job. */
   readonly effectLocations: ReadonlySet<string>;
   readonly withSchema: boolean;
+  /** Also seeks jobs in such a location if it is polled, as where a queue keeps finished jobs. */
+  readonly seeksEverywhere?: boolean;
 }
 
 const noEffect = JSON.stringify({ count: 0 } satisfies RecordedEffect);
@@ -50,7 +52,7 @@ export class CensusTaker {
 
   /** `flush` resolves when the traffic so far has been observed. */
   async take(
-    { actions, incomplete, effectLocations, withSchema }: CensusRequest,
+    { actions, incomplete, effectLocations, withSchema, seeksEverywhere }: CensusRequest,
     flush: () => Promise<void>,
   ): Promise<Omit<Census, 'boundSeconds'>> {
     let queued: readonly ItemList[];
@@ -70,11 +72,12 @@ export class CensusTaker {
     };
     const collections = [...stored, ...this.#traffic.requests.collections];
     const owners = ownersOf(collections, issued);
-    const otherTables = stored.filter(
-      ({ table, location }) => table && !effectLocations.has(locationId(location)),
-    );
-    const queues = [...queued, ...otherTables];
     const uses = this.#traffic.tables;
+    const mayHoldJobs = ({ table, location }: ItemList): boolean =>
+      table !== undefined &&
+      (!effectLocations.has(locationId(location)) ||
+        (seeksEverywhere === true && uses.traitsOf(table).isQueue === true));
+    const queues = [...queued, ...stored.filter(mayHoldJobs)];
     if (uses.isCalm) this.#calmIds = new Set(actions.map(({ id }) => id));
     const isExample = ({ table }: ItemList, id: number): boolean =>
       this.#calmIds.has(id) || !(table && uses.traitsOf(table).isQueue);

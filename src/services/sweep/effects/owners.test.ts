@@ -147,3 +147,14 @@ test.each([
     expected,
   );
 });
+
+test('a locked job can finish its action, although that of a complete one looks the same', () => {
+  const jobs = tableOf(
+    'jobs',
+    [20, 21].map((n) => ({ data: `{"row":${n}}`, state: 'locked' })),
+  );
+  const isOfCalmStep = (_jobs: unknown, id: number): boolean => id < ids[10]!;
+  expect(
+    waitingJobs(new Set([ids[20]!]), [jobs], ownersOf([orders], issued), issued, isOfCalmStep),
+  ).toEqual([{ id: ids[20], where: 'jobs at db' }]);
+});

@@ -39,7 +39,7 @@ export function waitingJobs(
     for (const item of items) {
       const ids = item.tokens.flatMap(idsOf).filter((id) => id !== undefined);
       const open = ids.filter((id) => incomplete.has(id));
-      const isExample = ids.some((id) => showsFinishedForm(collection, id));
+      const isExample = ids.length > 0 && ids.every((id) => showsFinishedForm(collection, id));
       if (open.length === 0 && isExample) formsOfComplete.add(formOf(item));
       for (const id of open) candidates.push([id, formOf(item)]);
     }

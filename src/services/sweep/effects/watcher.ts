@@ -29,6 +29,11 @@ export interface KeyReader {
   spare(key: Key): void;
 }
 
+interface QueueState {
+  readonly hasJobs: boolean;
+  readonly isMoving: boolean;
+}
+
 const pauseSeconds = 0.25;
 /** The calm step's effects are complete once nothing has changed for this long. */
 const calmQuietSeconds = 1.2;
@@ -122,23 +127,19 @@ export class EffectWatcher {
     this.#hasStaleRead = false;
   }
 
-  /** Counts the actions whose job is stored, and says whether the latest action is complete. */
-  async findWaitingJobs(): Promise<{ readonly waiting: number; readonly isMoving: boolean }> {
+  /**
+   * Whether jobs are stored for the actions that lack an effect, and whether the latest such action
+   * has it. `missing` are those that `once` has not listed.
+   */
+  async findWaitingJobs(missing: readonly number[]): Promise<QueueState> {
     // The first census shows which actions are incomplete, and the second seeks their jobs.
     await this.#takeCensus(true, searchBoundSeconds);
-    const { waiting = [] } = await this.#takeCensus(false, searchBoundSeconds);
-    const { log, usual, open } = this.#judge;
-    const incomplete = new Set(open.map(({ actions }) => actions[0].id));
-    const names = new Set(
-      log.actions.filter(({ id }) => incomplete.has(id)).map(({ action }) => action),
-    );
-    const latest = log.actions.findLast(
-      ({ action, outcome }) => outcome === 'ok' && names.has(action) && usual.has(action),
-    );
-    return {
-      waiting: waiting.length,
-      isMoving: latest !== undefined && !incomplete.has(latest.id),
-    };
+    const { log, open } = this.#judge;
+    const ids = new Set(missing.length > 0 ? missing : open.map(({ actions }) => actions[0].id));
+    const { waiting = [] } = await this.#takeCensus(false, searchBoundSeconds, ids);
+    const names = new Set(log.actions.filter(({ id }) => ids.has(id)).map(({ action }) => action));
+    const latest = log.actions.findLast((each) => each.outcome === 'ok' && names.has(each.action));
+    return { hasJobs: waiting.length > 0, isMoving: latest !== undefined && !ids.has(latest.id) };
   }
 
   /** Gives the work that is still pending after the last step the whole bound, too. */
@@ -227,6 +228,7 @@ export class EffectWatcher {
   async #takeCensus(
     withSchema: boolean,
     boundSeconds = this.#run.plan.recoveryBoundSeconds,
+    sought: ReadonlySet<number> = new Set(),
   ): Promise<Census> {
     const { interpreter, wire } = this.#run;
     const incomplete = this.#judge.open.filter(({ type }) => type !== 'write-not-read');
@@ -235,9 +237,10 @@ export class EffectWatcher {
       .filter(({ location }) => !location.isTransient);
     const request = {
       actions: this.#judge.log.actions,
-      incomplete: new Set(incomplete.map(({ actions }) => actions[0].id)),
+      incomplete: new Set(incomplete.map(({ actions }) => actions[0].id)).union(sought),
       effectLocations: new Set(lasting.map(({ location }) => locationId(location))),
       withSchema,
+      seeksEverywhere: sought.size > 0,
     };
     const taken = await this.#taker.take(request, async () => wire?.flush());
     const unread = wire ? [] : ['calls, messages, leases and rows left pending: wire.read is off'];

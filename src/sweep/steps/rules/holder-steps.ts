@@ -105,7 +105,7 @@ async function cutFrom(context: HolderContext, partner: RoleNodes): Promise<void
   controls.observe(seen ?? `no node took over from ${old} for ${secondsMax.toFixed(1)} s`);
 }
 
-const holdWrites = defineHolderSteps('hold-write', 'held writes', [], (own, holders) =>
+const holdWrites = defineHolderSteps('late-write', 'late writes', [], (own, holders) =>
   holders.callees.map((partner) =>
     ruleStep(own, holders, {
       partner,

@@ -1,6 +1,7 @@
-/** Finds the rules that bring steps, with the nodes that log their events and those they talk to. */
+/** Finds the rules that bring steps, the nodes that log their events, and those nodes' partners. */
 import { eventsOfRule, type PlannedRule } from '../../../core/model/event-rules.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
+import { usesEnv } from '../../../core/model/roles.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { roleDeclarationOf } from '../../../run/events/declarations.ts';
 import { isPlanned } from '../../../run/events/rule-watch.ts';
@@ -18,7 +19,7 @@ export interface RuledNodes<Rule extends PlannedRule = PlannedRule> {
 
 export function ruledNodesOf(system: SweptSystem): RuledNodes[] {
   const { plan, resolved, topology } = system;
-  if (plan.patterns === undefined) return [];
+  if (usesEnv(resolved.system)) return [];
   const declared = faultRolesOf(topology.roles)
     .filter(({ external }) => !external)
     .flatMap((role) => {
