@@ -151,8 +151,19 @@ export async function resolveSplit(
     for (const sides of choices) if (await cutsTraffic(sides)) return sides;
     return choices[0] ?? isolate(order.slice(0, 1));
   };
+  // Nodes that have a leader but never talk to each other have elected it through another role.
+  const aimed = async (split: Split): Promise<Split> => {
+    const { shape, role, order } = split;
+    if (!isForLeader(shape) || (await cutsTraffic([order, [...order, ...backingCutBy(split)]])))
+      return split;
+    const { leader } = await findLeader(restrictToRole(cluster, role).nodes);
+    if (leader === undefined) return split;
+    const alone: Split = { ...split, shape: 'one', order: [...new Set([leader, ...order])] };
+    return (await cutsTraffic((await sidesOf(alone))!)) ? alone : split;
+  };
   // A shape without sides divides one role, so any traffic within that role counts.
-  const split = await firstThatHits<Split>(drawn, async (each) => {
+  const chosen = await firstThatHits<Split>(drawn, async (candidate) => {
+    const each = await aimed(candidate);
     const { shape, role, order, alsoFrom } = each;
     // Of a primary's role and its monitors, only one has the leader.
     if (alsoFrom && isForLeader(shape)) {
@@ -161,6 +172,7 @@ export async function resolveSplit(
     }
     return cutsTraffic((await sidesOf(each)) ?? [order, [...order, ...backingCutBy(each)]]);
   });
+  const split = await aimed(chosen);
   const sides = await sidesOf(split);
   return { ...split, ...(sides && { sides }) };
 }
