@@ -38,9 +38,10 @@ test('holds the first write that only the holder sends, until it is stopped', as
   await expect(held).resolves.toBeUndefined();
 });
 
-test('a later round holds another kind of write', () => {
+test('a later round holds another kind of write, also one that the successor has sent', () => {
   const { send, begin } = holding();
   expect(send('w1', 'INSERT INTO invoices VALUES (2)')).toBeDefined();
+  expect(send('w2', 'DELETE FROM orders WHERE id = 2')).toBeUndefined();
   begin(true);
   expect(send('w1', 'INSERT INTO invoices VALUES (3)')).toBeUndefined();
   expect(send('w1', 'DELETE FROM orders WHERE id = 3')).toBeDefined();

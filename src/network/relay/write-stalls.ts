@@ -48,13 +48,14 @@ export class WriteStalls implements Policy {
   }
 
   stall(link: Link, request: OpenExchange | undefined): Promise<void> | undefined {
-    if (!this.isActive || !this.#links.has(linkName(link))) return undefined;
+    // Once a write is held, a peer takes over, and then sends the holder's writes too.
+    if (!this.isActive || this.isHolding || !this.#links.has(linkName(link))) return undefined;
     // On a link that dsp cannot read, any message may be the write.
     const shape = request ? shapeOf(request.exchange) : '';
     if (link.from !== this.#holder) return void (request && this.#passing.add(shape));
     const isWrite = (request?.access.kind ?? 'write') === 'write';
     const isDue = this.#now() - this.#beganNs >= watchNs;
-    if (this.isHolding || !isWrite || !isDue || this.#passing.has(shape)) return undefined;
+    if (!isWrite || !isDue || this.#passing.has(shape)) return undefined;
     this.#passing.add(shape);
     this.#held = Promise.withResolvers();
     return this.#held.promise;

@@ -43,7 +43,7 @@ export function watchRules(
   return nodes.length === 0 ? undefined : new RuleWatch({ plan, nemeses, recorder, clock, nodes });
 }
 
-type EventCounts = ReadonlyMap<string, number>;
+export type EventCounts = ReadonlyMap<string, number>;
 
 interface WatchedRun {
   readonly plan: Plan;

@@ -83,15 +83,15 @@ const cutHolders = defineHolderSteps('cut-holder', 'cut holders', ['partition'],
 async function cutFromAll(context: HolderContext): Promise<void> {
   const { cluster, controls, roles, allNodes } = context;
   const first = await awaitHolder(context);
-  await cluster.isolate(first, { from: allNodes, mode: 'disconnect' });
+  await cluster.isolate(first.node, { from: allNodes, mode: 'disconnect' });
   const wasReplaced = await requireTakeover(context, first);
   await cluster.heal('partition');
   if (!wasReplaced || !(await settleLock(context))) return;
   const second = await awaitHolder(context);
-  await cluster.isolate(second, { from: allNodes, mode: 'blackhole' });
+  await cluster.isolate(second.node, { from: allNodes, mode: 'blackhole' });
   const seen = await outlastHolder(context, second, controls.timings.failoverSecondsMax(roles[0]!));
   await cluster.heal('partition');
-  const silent = seen ?? `${second} kept the lock`;
+  const silent = seen ?? `${second.node} kept the lock`;
   controls.observe(`${controls.record.observed}; in a silent cut, ${silent}`);
 }
 
@@ -99,10 +99,10 @@ async function cutFrom(context: HolderContext, partner: RoleNodes): Promise<void
   const { cluster, controls, roles } = context;
   const old = await awaitHolder(context);
   const secondsMax = controls.timings.electionSecondsMax(roles[0]!);
-  await cluster.isolate(old, { from: partner.nodes, mode: 'blackhole' });
+  await cluster.isolate(old.node, { from: partner.nodes, mode: 'blackhole' });
   const seen = await outlastHolder(context, old, secondsMax);
   await cluster.heal('partition');
-  controls.observe(seen ?? `no node took over from ${old} for ${secondsMax.toFixed(1)} s`);
+  controls.observe(seen ?? `no node took over from ${old.node} for ${secondsMax.toFixed(1)} s`);
 }
 
 const holdWrites = defineHolderSteps('late-write', 'late writes', [], (own, holders) =>
@@ -121,14 +121,19 @@ async function holdWritesTo(context: HolderContext, partner: RoleNodes): Promise
   const { cluster, until, controls, nodes, allNodes } = context;
   for (let round = 0; round < writeRoundsMax; round++) {
     const holder = await awaitHolder(context);
-    const fault = { holder, senders: nodes, order: partner.nodes, isRepeated: round > 0 };
+    const fault = {
+      holder: holder.node,
+      senders: nodes,
+      order: partner.nodes,
+      isRepeated: round > 0,
+    };
     if ((await controls.attempt(heldWrites, fault)).type !== 'ok') {
       await controls.stop(heldWrites);
-      const why = `${holder} sent ${partner.name} no write that only a holder sends`;
+      const why = `${holder.node} sent ${partner.name} no write that only a holder sends`;
       if (round === 0) controls.notReached(why, { isFinal: true });
       return;
     }
-    await cluster.isolate(holder, { from: allNodes, mode: 'blackhole' });
+    await cluster.isolate(holder.node, { from: allNodes, mode: 'blackhole' });
     const wasReplaced = await requireTakeover(context, holder);
     await cluster.heal('partition');
     await controls.stop(heldWrites);
@@ -145,7 +150,7 @@ const hitHolders = (fault: 'pause' | 'kill', family: string): StepDefinition =>
       seconds: 8,
       async run(context) {
         const old = await awaitHolder(context);
-        await context.cluster[fault](old);
+        await context.cluster[fault](old.node);
         await requireTakeover(context, old);
         await context.cluster.heal(fault);
         // What the old holder does when it is back may cost its successor the lock.
@@ -176,7 +181,7 @@ const stopServices = defineHolderSteps(
             await controls.lastUntil(() => controls.mustStop(), seconds);
             await cluster.heal('pause');
             const seen = await outlastHolder(context, old, seconds);
-            const after = seen ?? `no other node took over from ${old}`;
+            const after = seen ?? `no other node took over from ${old.node}`;
             controls.observe(
               `${partner.name} stood still for ${seconds.toFixed(1)} s; then ${after}`,
             );

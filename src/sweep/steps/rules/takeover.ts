@@ -2,6 +2,7 @@
 import { counted } from '../../../../checkers/claims/shown.ts';
 import type { HolderRule } from '../../../core/model/event-rules.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
+import type { EventCounts } from '../../../run/events/rule-watch.ts';
 import type { RuleContext } from './rule-step.ts';
 
 export type HolderContext = RuleContext<HolderRule>;
@@ -13,11 +14,17 @@ const overlapSeconds = 3;
 const successorActs = 3;
 const actSecondsMax = 30;
 
-export async function awaitHolder({ controls, watch, rule }: HolderContext): Promise<NodeId> {
+export interface Holder {
+  readonly node: NodeId;
+  /** From before the fault, which may take longer to install than a takeover does. */
+  readonly before: EventCounts;
+}
+
+export async function awaitHolder({ controls, watch, rule }: HolderContext): Promise<Holder> {
   const secondsMax = controls.timings.recoverySecondsMax();
   const hasHolder = (): boolean => watch.busyNodes(rule).length > 0;
   await controls.until(`a node logged ${rule.acquired}`, hasHolder, secondsMax, holderPollMs);
-  return controls.random.pick(watch.busyNodes(rule));
+  return { node: controls.random.pick(watch.busyNodes(rule)), before: watch.counts() };
 }
 
 /**
@@ -26,7 +33,7 @@ export async function awaitHolder({ controls, watch, rule }: HolderContext): Pro
  */
 export async function outlastHolder(
   { controls, watch, rule, roles, nodes }: HolderContext,
-  old: NodeId,
+  { node: old, before }: Holder,
   secondsMax: number,
 ): Promise<string | undefined> {
   const others = nodes.filter((node) => node !== old);
@@ -34,7 +41,6 @@ export async function outlastHolder(
     watch.busyNodes(rule).includes(old)
       ? undefined
       : others.find((node) => watch.countSince(before, [rule.acquired], [node]) > 0);
-  const before = watch.counts();
   const seconds = controls.stopwatch();
   const hasEnded = await controls.waitFor(
     () => successor() !== undefined || controls.mustStop(),
@@ -56,14 +62,14 @@ export async function outlastHolder(
 }
 
 /** Like `outlastHolder`, for a fault without which the step has tested nothing. */
-export async function requireTakeover(context: HolderContext, old: NodeId): Promise<boolean> {
+export async function requireTakeover(context: HolderContext, old: Holder): Promise<boolean> {
   const { controls, roles } = context;
   const secondsMax = controls.timings.failoverSecondsMax(roles[0]!);
   const seen = await outlastHolder(context, old, secondsMax);
   if (seen !== undefined) controls.observe(seen);
   else if (!controls.mustStop()) {
     controls.timings.noteNoFailover(roles[0]!);
-    const why = `no other node took over from ${old} within ${Math.round(secondsMax)} s`;
+    const why = `no other node took over from ${old.node} within ${Math.round(secondsMax)} s`;
     controls.notReached(why, { isFinal: true });
   }
   return seen !== undefined;
