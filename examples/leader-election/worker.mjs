@@ -20,12 +20,12 @@ async function stillLeads(candidate) {
 async function campaignOnce() {
   const candidate = randomUUID();
   const campaign = election.campaign(candidate);
-  let isLost = false;
-  campaign.on('error', () => (isLost = true));
+  const lost = new AbortController();
+  campaign.on('error', () => lost.abort());
   const isElected = await campaign.wait().then(Boolean, () => false);
   if (isElected) {
     console.log('elected');
-    for (; !isLost; await sleep(500))
+    for (; !lost.signal.aborted; await sleep(500))
       if (await stillLeads(candidate)) console.log('sending reminders');
     console.log('no longer the leader');
   }

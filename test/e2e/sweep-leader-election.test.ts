@@ -22,6 +22,11 @@ describe.runIf(hasNetworks && isAvailable('etcd', problem))(example, { timeout: 
   }, 120_000);
   afterAll(() => rmSync(project, { recursive: true, force: true }));
 
+  test('a tryout counts each of the three lines, also the one that has not come', async () => {
+    const { stdout } = await dsp(`try --config ${project}/dsp.config.ts`);
+    expect(stdout).toMatch(/✓ events +1 lock-acquired, \d+ lock-used, 0 lock-released/);
+  });
+
   test('a leader that waits for the library to report its loss works beside its successor', async () => {
     const { stdout, exitCode } = await dsp(sweep);
     expect(stdout).toMatch(/invalid \(safety\): in step cut-holder:one-holder, two holders/);

@@ -81,7 +81,7 @@ export class EveryGets implements RuleJudge {
   }
 
   caveat(): Caveat | undefined {
-    const [lost] = this.#open.values().filter((each) => !this.#isOwed(each));
+    const lost = this.#open.values().find((each) => !this.#isOwed(each));
     if (this.#undecided !== undefined || lost === undefined) return this.#undecided;
     return {
       summary: `${this.#describe(lost)}, but a crash or a disk fault may have swallowed the line`,
@@ -90,7 +90,7 @@ export class EveryGets implements RuleJudge {
   }
 
   #owed(sinceNs: number): RuleEvent[] {
-    return [...this.#open.values().filter((each) => each.timeNs <= sinceNs && this.#isOwed(each))];
+    return [...this.#open.values()].filter((each) => each.timeNs <= sinceNs && this.#isOwed(each));
   }
 
   /** Whether every process that could have ended it would have shown that. */

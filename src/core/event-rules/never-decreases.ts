@@ -42,9 +42,8 @@ export class NeverDecreases implements RuleJudge {
     if (value === undefined || !this.#hasBegun) return undefined;
     const key = keyOf(rule, event);
     // An event without the key's fields, such as a promise for all slots, binds every key.
-    const earlier = [...new Set([key, keyOf(rule, event, true)])].flatMap((each) => [
-      ...(this.#readings.get(each) ?? []),
-    ]);
+    const keys = [...new Set([key, keyOf(rule, event, true)])];
+    const earlier = keys.flatMap((each) => Array.from(this.#readings.get(each) ?? []));
     if (earlier.length > 0) this.#group.countCase();
     const stream = this.#group.streamOf(event);
     for (const [other, readings] of earlier) {

@@ -201,7 +201,8 @@ export class OneAtATime implements RuleJudge {
       hasActs
         ? firstLateAct !== undefined && nowNs - last.timeNs < 2 * overlapNsMin
         : hasReleases && release === undefined;
-    return [...locks.values().flatMap((lock) => lock.values())].filter(
+    const tenures = Array.from(locks.values().flatMap((lock) => lock.values()));
+    return tenures.filter(
       (each) =>
         each.successor &&
         !each.isReported &&

@@ -89,6 +89,9 @@ export function exitInWords({ value, timeNs }: Entry): string {
 
 const traceEventsMax = 4;
 
+const fieldsText = (fields: ReturnType<typeof ownFieldsOf>): string =>
+  Object.keys(fields).length === 0 ? '' : ` ${abridged(fields)}`;
+
 function ofTraceEvents(finding: Finding, { originNs }: ClusterRecord): Symptom | undefined {
   const traced = tracedEvidence(finding)
     .toSorted((a, b) => a.timeNs - b.timeNs)
@@ -97,7 +100,7 @@ function ofTraceEvents(finding: Finding, { originNs }: ClusterRecord): Symptom |
   const events = traced.map((each): BriefEvent => ({
     timeNs: each.timeNs - originNs,
     kind: each === traced.at(-1) ? 'symptom' : 'operation',
-    text: `${each.node} reports ${each.event} ${abridged(ownFieldsOf(each))}.`,
+    text: `${each.node} reports ${each.event}${fieldsText(ownFieldsOf(each))}.`,
   }));
   const nodes = traced.map(({ node }) => node);
   return { fromNs: events[0]!.timeNs, toNs: events.at(-1)!.timeNs, nodes, events };

@@ -62,9 +62,9 @@ export function roleDeclarationOf(
   const group = groupOf(system, roleName);
   const own = userRulesOf(system).filter((rule) => (rule.group ?? group) === group);
   const ofPatterns = observedInvariantsOf(patterns).flatMap(({ rule }) => rule ?? []);
-  const ruled = own.flatMap(eventsOfRule);
+  const ruled = new Set(own.flatMap(eventsOfRule));
   const isRuled = ({ name, matcher }: NamedMatcher): boolean =>
-    ruled.includes(name) && !('file' in matcher);
+    ruled.has(name) && !('file' in matcher);
   return {
     patterns,
     mapping,

@@ -31,17 +31,17 @@ export function faultEventsOf(
   return hasDied ? [{ event: 'fault-began', family, kind: 'crash' }] : [];
 }
 
-const stallNeeds: readonly string[] = [
+const stallNeeds: ReadonlySet<string> = new Set([
   'nodes.pause',
   'disks.slow',
   'disks.crash-points',
   'code.failpoints',
-];
+]);
 
 function kindOf(nemesis: Nemesis | undefined): FaultKind {
   if (nemesis === undefined || nemesis.custom) return 'stall';
   const { needs } = nemesis;
-  if (needs.some((need) => stallNeeds.includes(need))) return 'stall';
+  if (needs.some((need) => stallNeeds.has(need))) return 'stall';
   if (needs.some((need) => need.startsWith('nodes.'))) return 'crash';
   return needs.some((need) => need.startsWith('clocks.')) ? 'clock' : 'link';
 }

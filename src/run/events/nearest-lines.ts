@@ -61,9 +61,9 @@ export class NearestLines {
 }
 
 function wordsByEvent({ rules, traced }: RoleDeclaration): (readonly [string, string[]])[] {
-  const names = rules.flatMap(eventsOfRule);
+  const names = new Set(rules.flatMap(eventsOfRule));
   return traced
-    .filter(({ name }) => names.includes(name))
+    .filter(({ name }) => names.has(name))
     .map(({ name, matcher }) => [name, wordsOf(matcher)]);
 }
 

@@ -147,6 +147,6 @@ export class RuleWatch {
   }
 
   #allJudges(): RuleJudge[] {
-    return [...this.#judges.values().flatMap((judges) => judges.values())];
+    return Array.from(this.#judges.values().flatMap((judges) => judges.values()));
   }
 }

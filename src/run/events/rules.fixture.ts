@@ -107,6 +107,6 @@ export class RuledNodes implements Disposable {
 
   #note(family: string, type: Entry['type'], f: string, value: unknown = null): void {
     const entry = { index: 0, timeNs: 0, process: nemesisProcess(family), type, f, value };
-    this.watch.noteEntry(entry as Entry);
+    this.watch.noteEntry(entry);
   }
 }

@@ -45,7 +45,8 @@ export function checkEvents(
   ];
   return {
     outcome: warnings.length === 0 ? 'ok' : 'warning',
-    summary: eventCounts(trace, eventRules).join(', ') || 'none seen',
+    summary:
+      eventCounts(trace, [...eventRules, ...rulesOfPatterns(declared)]).join(', ') || 'none seen',
     notes: [
       ...(judging.length > 0 ? [`enough for ${judging.join(', ')}`] : []),
       ...idle,
@@ -83,10 +84,17 @@ const idlePatterns = (declared: DeclaredPatterns, judging: readonly string[]): s
     return isOfEvents && !invariants.some(({ name }) => judging.includes(name));
   });
 
+const rulesOfPatterns = (declared: DeclaredPatterns): PlannedRule[] =>
+  observedInvariantsOf(Object.values(declared).flat()).flatMap(({ rule }) => rule ?? []);
+
 function eventCounts(trace: Trace, rules: readonly PlannedRule[]): string[] {
   const counts = new Map<string, number>();
   const names = [...eventLabels.keys(), ...rules.flatMap(eventsOfRule)] as TraceEventName[];
   for (const { event, seen } of trace.of(...names))
     if (seen?.source !== 'dsp') counts.set(event, (counts.get(event) ?? 0) + 1);
+  // A rule can judge without some of its events, so only a count of 0 shows a wrong matcher.
+  for (const events of rules.map(eventsOfRule))
+    if (counts.has(events[0]!))
+      for (const event of events) counts.set(event, counts.get(event) ?? 0);
   return Array.from(counts, ([event, count]) => `${count} ${event}`);
 }

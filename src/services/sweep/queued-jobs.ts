@@ -85,9 +85,11 @@ export class QueuedJobs implements JobQueues {
   }
 
   #workers(): NodeId[] {
-    const takers = this.#links.filter(({ takesJobs }) => takesJobs).map(({ from }) => from);
+    const takers = new Set(
+      this.#links.filter(({ takesJobs }) => takesJobs).map(({ from }) => from),
+    );
     return this.#run.cluster.topology.roles
-      .filter(({ name, faults }) => faults && takers.includes(name))
+      .filter(({ name, faults }) => faults && takers.has(name))
       .flatMap(({ nodes }) => nodes);
   }
 }

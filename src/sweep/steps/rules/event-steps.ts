@@ -154,10 +154,10 @@ async function crashInRounds(
 function mayAllCrash({ controls }: RuleContext, family: string, nodes: readonly NodeId[]): boolean {
   const target = nodes.length > 1 ? 'all' : 'one';
   const { environment } = controls;
-  const allowed = environment.faultRoles.flatMap((role) =>
+  const byRole = environment.faultRoles.map((role) =>
     environment.nodesAllowing({ family, target: role.nodes.length > 1 ? target : 'all', role }),
   );
-  return nodes.every((node) => allowed.includes(node));
+  return nodes.every((node) => byRole.some((allowed) => allowed.includes(node)));
 }
 
 /** Waits until no node has logged an event of the rule for long enough to have stored the last. */
