@@ -28,6 +28,8 @@ const takeoverNs = 2 * nsPerSecond;
 const noticeNs = 60 * nsPerSecond;
 /** A lock that is held for this long at the first fault, and was never released, is an election. */
 const standingSeconds = 2;
+/** A holder whose last line is older than this when a recovery begins must act again. */
+const silenceNs = 2 * nsPerSecond;
 
 export class OneAtATime implements RuleJudge {
   readonly #rule: HolderRule;
@@ -37,6 +39,7 @@ export class OneAtATime implements RuleJudge {
   #standing: Set<Lock> | undefined;
   #uncountedTakeovers = 0;
   #undecided: Caveat | undefined;
+  #silence: Caveat | undefined;
   #excused: Caveat | undefined;
   #unproved: Caveat | undefined;
 
@@ -59,8 +62,9 @@ export class OneAtATime implements RuleJudge {
     return kind === 'began' ? this.#judgeGeneration(lock, tenure) : this.#judgeAct(tenure, event);
   }
 
-  isPending(_sinceNs: number, nowNs: number): boolean {
-    return this.#vacantLocks().length > 0 || this.#deposed(nowNs).length > 0;
+  isPending(sinceNs: number, nowNs: number): boolean {
+    const isOpen = this.#vacantLocks().length > 0 || this.#deposed(nowNs).length > 0;
+    return isOpen || this.#silentHolder(sinceNs) !== undefined;
   }
 
   busyNodes(): readonly NodeId[] {
@@ -71,6 +75,7 @@ export class OneAtATime implements RuleJudge {
   onOverdue(wait: ObservedStamp): InvariantResult | undefined {
     const [deposed] = this.#tenures.hasActs ? [] : this.#deposed(wait.timeNs);
     const [vacant] = this.#vacantLocks();
+    this.#noteSilence(wait);
     if (deposed !== undefined) return this.#judgeKeptLock(deposed, wait);
     if (vacant === undefined) return undefined;
     this.#standing!.delete(vacant);
@@ -83,7 +88,7 @@ export class OneAtATime implements RuleJudge {
   }
 
   caveat(): Caveat | undefined {
-    return this.#undecided ?? this.#excused ?? this.#unproved;
+    return this.#undecided ?? this.#silence ?? this.#excused ?? this.#unproved;
   }
 
   /** Acquisitions alone cannot overlap, so they count only once their end can be seen. */
@@ -183,6 +188,25 @@ export class OneAtATime implements RuleJudge {
       .faultsDuring(first, fromNs, successor.timeNs)
       .filter(({ kind }) => kind === 'stall' || kind === 'clock')
       .find(({ untilNs }) => conditions.earliestNs(late) < untilNs + noticeNs);
+  }
+
+  /** No line tells a holder that is stuck from one that has no work, so this is no violation. */
+  #noteSilence(wait: ObservedStamp): void {
+    const silent = this.#silentHolder(wait.seen.sinceNs);
+    if (silent === undefined) return;
+    const { first, last } = silent;
+    this.#silence = {
+      summary: `${last.node} neither acted nor released the lock${keyText(this.#rule, last)} for ${secondsText(wait.timeNs - last.timeNs)}, and no node took over; unless it had no work, it is stuck`,
+      events: evidenceOf(first, last),
+    };
+  }
+
+  /** Only the first is awaited: a holder that acts on demand would delay every step. */
+  #silentHolder(sinceNs: number): Tenure | undefined {
+    if (!this.#tenures.hasActs || this.#silence !== undefined) return undefined;
+    return Array.from(this.#standing ?? [], (lock) => this.#holderOf(lock)).find(
+      (holder) => holder !== undefined && holder.last.timeNs < sinceNs - silenceNs,
+    );
   }
 
   #doubt(summary: string, events: Caveat['events']): undefined {

@@ -143,6 +143,20 @@ describe('with only acquisitions and releases', () => {
   });
 });
 
+test('a holder that falls silent in a fault is awaited once, and the result names it', async () => {
+  using nodes = withActs();
+  await elect(nodes);
+  nodes.start('partition', 'n1');
+  await nodes.log('n2', 'got the lock');
+  await nodes.repeat(3, { n2: job });
+  await nodes.wait(5);
+  nodes.stop('partition');
+  expect(await nodes.settle()).toBe(90);
+  expect(await nodes.settle()).toBe(0);
+  expect(await outcomeOf(nodes)).toBe('partly judged');
+  expect((await nodes.result()).summary).toContain('n2 neither acted nor released the lock for 9');
+});
+
 describe('after the crash of the holder', () => {
   test('an election must get another', async () => {
     using nodes = withActs();

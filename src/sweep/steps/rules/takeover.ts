@@ -18,13 +18,15 @@ export interface Holder {
   readonly node: NodeId;
   /** From before the fault, which may take longer to install than a takeover does. */
   readonly before: EventCounts;
+  readonly secondsSince: () => number;
 }
 
 export async function awaitHolder({ controls, watch, rule }: HolderContext): Promise<Holder> {
   const secondsMax = controls.timings.recoverySecondsMax();
   const hasHolder = (): boolean => watch.busyNodes(rule).length > 0;
   await controls.until(`a node logged ${rule.acquired}`, hasHolder, secondsMax, holderPollMs);
-  return { node: controls.random.pick(watch.busyNodes(rule)), before: watch.counts() };
+  const node = controls.random.pick(watch.busyNodes(rule));
+  return { node, before: watch.counts(), secondsSince: controls.stopwatch() };
 }
 
 /**
@@ -33,7 +35,7 @@ export async function awaitHolder({ controls, watch, rule }: HolderContext): Pro
  */
 export async function outlastHolder(
   { controls, watch, rule, roles, nodes }: HolderContext,
-  { node: old, before }: Holder,
+  { node: old, before, secondsSince }: Holder,
   secondsMax: number,
 ): Promise<string | undefined> {
   const others = nodes.filter((node) => node !== old);
@@ -41,7 +43,7 @@ export async function outlastHolder(
     watch.busyNodes(rule).includes(old)
       ? undefined
       : others.find((node) => watch.countSince(before, [rule.acquired], [node]) > 0);
-  const seconds = controls.stopwatch();
+  const seconds = successor() === undefined ? controls.stopwatch() : secondsSince;
   const hasEnded = await controls.waitFor(
     () => successor() !== undefined || controls.mustStop(),
     secondsMax,
