@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { PerformedAction } from '../../../core/history/performed-actions.ts';
+import { role } from '../../../../test/support/shop-roles.ts';
+import type { ActionLog, PerformedAction } from '../../../core/history/performed-actions.ts';
 import type { Exchange } from '../../../core/model/exchange.ts';
+import { topologyOf } from '../../../core/model/topology.ts';
 import { Commits } from './commits.ts';
 import { ActionInputs } from './inputs.ts';
 import { LeaseWatch } from './lease-watch.ts';
@@ -8,6 +10,7 @@ import { ReadSources } from './read-sources.ts';
 import { SeenRequests } from './requests.ts';
 import type { TableSchema } from './items.ts';
 import { TableUses } from './table-use.ts';
+import { EffectTraffic } from './traffic.ts';
 
 let nowNs = 0;
 
@@ -175,4 +178,12 @@ test('names the server that was asked for the row of a 404', () => {
   sources.noteRequest(request);
   sources.noteRequest({ ...request, result: '200' });
   expect(sources.take()).toEqual([{ id: 17, servers: ['replica'], values: ['17'] }]);
+});
+
+test('a call of a participant of two-phase commit is no effect', () => {
+  const topology = topologyOf({ nodes: 1, roles: [role('payments'), role('store')] });
+  const traffic = new EffectTraffic(topology, {} as ActionLog, { store: ['two-phase-commit'] });
+  for (const to of ['payments', 'store'])
+    traffic.noteExchange(exchangeOf('POST /commit → 200 null', { to }));
+  expect(traffic.requests.collections.map(({ location }) => location.server)).toEqual(['payments']);
 });

@@ -2,6 +2,7 @@
 import type { ActionLog } from '../../../core/history/performed-actions.ts';
 import { clientsHost } from '../../../core/model/ids.ts';
 import type { RoleNodes, Topology } from '../../../core/model/topology.ts';
+import type { DeclaredPatterns } from '../../../core/seams/observed-invariant.ts';
 import { isKeyValue, isServiceCall, isSql } from '../../../wire/protocols/registry.ts';
 import { accessOf } from '../../../wire/access.ts';
 import type { Exchange, UnreadLink } from '../../../core/model/exchange.ts';
@@ -30,10 +31,12 @@ export class EffectTraffic implements WireObserver {
   readonly #commits = new Commits();
   readonly #roles = new Map<string, RoleNodes>();
   readonly #log: ActionLog;
+  readonly #patterns: DeclaredPatterns;
 
-  constructor({ roles }: Topology, log: ActionLog) {
+  constructor({ roles }: Topology, log: ActionLog, patterns: DeclaredPatterns = {}) {
     for (const role of roles) for (const node of role.nodes) this.#roles.set(node, role);
     this.#log = log;
+    this.#patterns = patterns;
   }
 
   endCalm(): void {
@@ -50,7 +53,8 @@ export class EffectTraffic implements WireObserver {
       this.inputs.note(exchange);
     } else if (isServiceCall(protocol)) {
       // A call of the service itself is a callback, which its sender may rightly repeat.
-      if (!receiver.servesClients) this.requests.addCall(exchange, receiver.name);
+      if (!receiver.servesClients && !this.#isParticipant(receiver))
+        this.requests.addCall(exchange, receiver.name);
     } else if (isKeyValue(protocol)) {
       this.reads.noteStatement(exchange);
       this.requests.addMessage(exchange, receiver.name);
@@ -76,6 +80,11 @@ export class EffectTraffic implements WireObserver {
     const [sender, receiver] = [from, to].map((host) => this.#roles.get(host)?.name ?? host);
     this.unread.set(`${sender} ${receiver}`, { from: sender!, to: receiver!, reason });
     this.requests.markPartial(receiver!);
+  }
+
+  /** Its calls are messages of a protocol, in which it asks for an outcome that it has missed. */
+  #isParticipant({ name }: RoleNodes): boolean {
+    return (this.#patterns[name] ?? this.#patterns[''] ?? []).includes('two-phase-commit');
   }
 
   #isBackground({ from, arrivedNs }: Exchange): boolean {

@@ -69,7 +69,7 @@ export class EffectWatcher {
     this.#judge = new EffectJudge(idempotent, intents);
     for (const entry of history) this.#judge.note(entry);
     listeners.add((entry) => this.#note(entry));
-    this.traffic = new EffectTraffic(topology, actions!.log);
+    this.traffic = new EffectTraffic(topology, actions!.log, run.plan.patternsByRole);
     wire?.observe(this.traffic);
     this.#stores = new EffectStores({
       topology,
