@@ -75,9 +75,11 @@ export const expiredLease: Nemesis = {
     return { outcome: 'installed', evidence: { links: outgoing.map(linkName) }, measure };
   },
   async heal({ links: { stalls } }) {
+    const hasWrite = await stalls!.isWriteStalled();
     await stalls!.resumeOwners();
+    const isWriteLost = hasWrite && (await stalls!.wasWriteLost());
     const { takeovers } = await stalls!.stalledOwners();
-    return { outcome: 'installed', evidence: { takeovers } };
+    return { outcome: 'installed', evidence: { takeovers, ...(isWriteLost && { isWriteLost }) } };
   },
 };
 

@@ -21,6 +21,8 @@ export interface LinkStalls {
   /** Holds the next write of a lock's holder that its peers do not send. */
   stallWrite(stall: WriteStall): Promise<void>;
   isWriteStalled(): Promise<boolean>;
+  /** Whether the receiver had closed the connection when the last stalled write was let go. */
+  wasWriteLost(): Promise<boolean>;
   /** Ends both kinds of stall. */
   resumeOwners(): Promise<void>;
 }

@@ -46,6 +46,22 @@ describe.each(servers)('the relay in front of the $name server', (server) => {
     once(socket, 'data').then(String, (error: NodeJS.ErrnoException) => error.code);
   const ask = (socket: Socket): Promise<unknown> => (socket.write(request), replyOn(socket));
 
+  test('passes on a close some time after the stalled write that it follows', async () => {
+    const socket = await greeted();
+    const stalls = links.stalls!;
+    await stalls.stallWrite({ holder: link.from, links: [link], isRepeated: false });
+    await vi.waitUntil(async () => (await stalls.isWriteStalled()) || void socket.write(request), {
+      timeout: 10_000,
+      interval: 200,
+    });
+    socket.resume().end();
+    const resumedMs = performance.now();
+    await stalls.resumeOwners();
+    await once(socket, 'close');
+    expect(performance.now() - resumedMs).toBeGreaterThan(450);
+    expect(await stalls.wasWriteLost()).toBe(false);
+  });
+
   test('resets an open connection in place of its reply, and records when', async () => {
     const socket = await greeted();
     expect(await ask(socket)).toBe(request);

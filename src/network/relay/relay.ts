@@ -160,6 +160,7 @@ export function createRelay(): RelayApi & Disposable {
     stalledOwners: async () => owners.totals,
     stallWrite: async (stall) => writes.start(stall),
     isWriteStalled: async () => writes.isHolding,
+    wasWriteLost: async () => state.wasStalledDataLost === true,
     resumeOwners: async () => [owners, writes].forEach((each) => each.stop()),
     async vanish(node, mode) {
       state.gone.add(node);

@@ -43,6 +43,8 @@ export interface RelayState {
   reads: boolean;
   readonly late: LateMessages;
   readonly replication: ReplicationStalls;
+  /** Of the latest stall. A server closes a connection that has been idle for too long. */
+  wasStalledDataLost?: boolean;
   /** The hosts that have vanished. */
   readonly gone: Set<HostId>;
   readonly open: Set<RelayedConnection>;
@@ -60,8 +62,13 @@ interface Lane {
   readonly write: (bytes: Uint8Array) => void;
   /** Runs an action in order with the data, so that not even a close overtakes a delayed chunk. */
   readonly next: (act: () => void) => void;
+  /** Like `next`, for a close, which must not directly follow a request that was stalled. */
+  readonly end: (act: () => void) => void;
   readonly isBlocked: () => boolean;
 }
+
+/** A server may drop a request whose connection closes at the moment when it arrives. */
+const stalledCloseMs = 500;
 
 export class RelayedConnection {
   readonly #link: Link;
@@ -124,7 +131,7 @@ export class RelayedConnection {
     });
     // These wrap the action that passes on a close or a reset, so that it waits behind held data.
     const senderEnded = (act: () => void) => () =>
-      this.#hidesEnd(sender) || releaseAfterHeld(this.#channel?.outbound, () => forward.next(act));
+      this.#hidesEnd(sender) || releaseAfterHeld(this.#channel?.outbound, () => forward.end(act));
     const receiverEnded = (act: () => void) => () => {
       // A vanished host must not refuse a new connection either, so the refusal is hidden.
       if (!hasReceiverSent && state.gone.has(link.to)) this.abandon(link.to, 'reset');
@@ -324,6 +331,7 @@ export class RelayedConnection {
   #lane(from: Socket, to: Socket, pair: HostPair): Lane {
     // The actions that wait behind a delayed chunk. Undefined while nothing is delayed.
     let queued: (() => void)[] | undefined;
+    let unstalledMs = -Infinity;
     const next = (act: () => void): void => void (queued ? queued.push(act) : act());
     const write = (bytes: Uint8Array): void => {
       if (to.write(bytes) || to.destroyed) return;
@@ -357,7 +365,11 @@ export class RelayedConnection {
       if (stall !== undefined)
         next(() => {
           block();
-          void stall.then(release);
+          void stall.then(() => {
+            unstalledMs = performance.now();
+            state.wasStalledDataLost = !to.readable;
+            release();
+          });
         });
       next(() => {
         const heldMs = sentMs === undefined ? chunk?.holdMs : performance.now() - sentMs;
@@ -367,6 +379,12 @@ export class RelayedConnection {
         if (chunk?.response) to.end().emit('data', chunk.response);
       });
     };
-    return { pass, write, next, isBlocked: () => queued !== undefined };
+    const end = (act: () => void): void =>
+      next(() => {
+        const waitMs = unstalledMs + stalledCloseMs - performance.now();
+        if (waitMs <= 0) return act();
+        setTimeout(act, waitMs).unref();
+      });
+    return { pass, write, next, end, isBlocked: () => queued !== undefined };
   }
 }

@@ -1,4 +1,5 @@
 /** The steps of a rule that one node at a time holds a lock. */
+import { fields } from '../../../core/data/fields.ts';
 import type { HolderRule } from '../../../core/model/event-rules.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { BasicFault } from '../../../run/sweeps/skipped-faults.ts';
@@ -134,9 +135,14 @@ async function holdWritesTo(context: HolderContext, partner: RoleNodes): Promise
       return;
     }
     await cluster.isolate(holder.node, { from: allNodes, mode: 'blackhole' });
-    const wasReplaced = await requireTakeover(context, holder);
+    // The write goes on as soon as it can do harm, because servers close idle connections.
+    const wasReplaced = await requireTakeover(context, holder, { awaitsOverlap: false });
     await cluster.heal('partition');
-    await controls.stop(heldWrites);
+    const { value } = await controls.heal(heldWrites);
+    if (fields(fields(value)['evidence'])['isWriteLost'] === true)
+      controls.notReached(
+        `${partner.name} closed the connection of a held write; shorten the lease`,
+      );
     await until.elapsed(deliverySeconds);
     if (!wasReplaced || !(await settleLock(context))) return;
   }

@@ -37,6 +37,7 @@ export async function outlastHolder(
   { controls, watch, rule, roles, nodes }: HolderContext,
   { node: old, before, secondsSince }: Holder,
   secondsMax: number,
+  { awaitsOverlap = true } = {},
 ): Promise<string | undefined> {
   const others = nodes.filter((node) => node !== old);
   const successor = (): NodeId | undefined =>
@@ -56,7 +57,7 @@ export async function outlastHolder(
 
   const acts = (): number => watch.countSince(before, rule.acted, others);
   const mayAct = watch.countSince(new Map(), rule.acted, nodes) > 0;
-  await controls.lastUntil(() => controls.mustStop(), overlapSeconds);
+  if (awaitsOverlap || !mayAct) await controls.lastUntil(() => controls.mustStop(), overlapSeconds);
   if (mayAct)
     await controls.lastUntil(() => acts() >= successorActs || controls.mustStop(), actSecondsMax);
   const work = mayAct ? `, and acted ${counted(acts(), 'time')}` : '';
@@ -64,10 +65,14 @@ export async function outlastHolder(
 }
 
 /** Like `outlastHolder`, for a fault without which the step has tested nothing. */
-export async function requireTakeover(context: HolderContext, old: Holder): Promise<boolean> {
+export async function requireTakeover(
+  context: HolderContext,
+  old: Holder,
+  options?: Parameters<typeof outlastHolder>[3],
+): Promise<boolean> {
   const { controls, roles } = context;
   const secondsMax = controls.timings.failoverSecondsMax(roles[0]!);
-  const seen = await outlastHolder(context, old, secondsMax);
+  const seen = await outlastHolder(context, old, secondsMax, options);
   if (seen !== undefined) controls.observe(seen);
   else if (!controls.mustStop()) {
     controls.timings.noteNoFailover(roles[0]!);
