@@ -18,5 +18,6 @@ export const keyRangePartitionsPattern = {
   events: keyRangePartitionsEvents,
   invariants: [rangesDoNotOverlap, oneOwnerForAKey],
   observed: [observedRangesDoNotOverlap, observedOneOwnerForAKey, oldOwnersStop],
+  judgedBy: { checkers: ['scans'] },
   clues: keyRangePartitionsClues,
 } satisfies Pattern;
