@@ -63,6 +63,21 @@ export interface RelayApi
   scheduler(request: RpcRequest): Promise<unknown>;
 }
 
+function stallsOf(state: RelayState, owners: OwnerStalls, writes: WriteStalls): LinkStalls {
+  const { replication } = state;
+  return {
+    stallReplication: async (links) => replication.start(links),
+    stalledStreams: async () => replication.count,
+    resumeReplication: async () => replication.stop(),
+    stallOwners: async (links, leaseMsMax, holdable) => owners.start(links, leaseMsMax, holdable),
+    stalledOwners: async () => owners.totals,
+    stallWrite: async (stall) => writes.start(stall),
+    isWriteStalled: async () => writes.isHolding,
+    wasWriteLost: async () => state.wasStalledDataLost === true,
+    resumeOwners: async () => [owners, writes].forEach((each) => each.stop()),
+  };
+}
+
 async function setListening(server: Server, route: RelayRoute, isWanted: boolean): Promise<void> {
   if (server.listening === isWanted) return;
   if (isWanted) await once(server.listen({ ...route.listen, ...listening }), 'listening');
@@ -153,15 +168,7 @@ export function createRelay(): RelayApi & Disposable {
     delay: async (pairs, delayMs) => late.start(pairs, delayMs),
     lateCount: async () => late.count,
     stopDelaying: async () => late.stop(performance.now()),
-    stallReplication: async (links) => replication.start(links),
-    stalledStreams: async () => replication.count,
-    resumeReplication: async () => replication.stop(),
-    stallOwners: async (links, leaseMsMax, holdable) => owners.start(links, leaseMsMax, holdable),
-    stalledOwners: async () => owners.totals,
-    stallWrite: async (stall) => writes.start(stall),
-    isWriteStalled: async () => writes.isHolding,
-    wasWriteLost: async () => state.wasStalledDataLost === true,
-    resumeOwners: async () => [owners, writes].forEach((each) => each.stop()),
+    ...stallsOf(state, owners, writes),
     async vanish(node, mode) {
       state.gone.add(node);
       return [...state.open].filter((each) => each.abandon(node, mode)).length;
