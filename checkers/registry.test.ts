@@ -1,10 +1,16 @@
 import { describe, expect, test } from 'vitest';
+import { plannedRule } from '../src/core/model/event-rules.ts';
+import type { CheckerSpec } from '../src/core/seams/checker.ts';
 import { checkerNames, checkers, makeChecker } from './registry.ts';
+
+const requiredOptions: Readonly<Record<string, CheckerSpec['options']>> = {
+  linearizable: { model: 'kv' },
+  rule: { rule: plannedRule('rule', { neverChanges: 'outcome', in: 'ended', by: 'tx' }) },
+};
 
 describe('the registry of checkers', () => {
   test.each(checkerNames)('%s makes a checker of that name, and can be written down', (name) => {
-    const spec = name === 'linearizable' ? { model: 'kv' } : {};
-    const checker = makeChecker({ checker: name, options: spec });
+    const checker = makeChecker({ checker: name, options: requiredOptions[name] ?? {} });
     expect(checker.name).toBe(name);
     expect(checkers[name]?.description).not.toBe('');
     expect(checker.spec?.checker).toBe(name);

@@ -24,9 +24,15 @@ export function systemOfRoles(
   roles: readonly PlannedRole[],
   skip: readonly string[] = [],
 ): SweptSystem {
+  const { system: servers } = etcd.resolved;
+  const [server] = Object.values(servers.roles);
+  const system = {
+    ...servers,
+    roles: Object.fromEntries(roles.map(({ name }) => [name, server!])),
+  };
   return assumedSystem(
     { ...etcd.plan, roles },
-    { ...etcd.resolved, sweep: { ...etcd.resolved.sweep!, skip } },
+    { ...etcd.resolved, system, sweep: { ...etcd.resolved.sweep!, skip } },
   );
 }
 
