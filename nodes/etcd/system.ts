@@ -1,6 +1,6 @@
 /**
  * The system `etcd`: an unmodified third-party server. Its members address each other by name and
- * port; each client uses the gRPC API of one node. See docs/guides/your-own-system.md.
+ * port; each client uses the gRPC API of one node. See docs/guides/drivers.md.
  */
 import { paddedBytes } from '../../src/core/data/padded-value.ts';
 import { snapshotInstalled, snapshotTaken } from '../../src/core/model/system-events.ts';

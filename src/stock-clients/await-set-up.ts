@@ -28,6 +28,6 @@ export async function awaitSetUp(
   }
   throw environmentError(
     `the stock client cannot use the cluster: ${problem}`,
-    `it tried for ${limitMs / 1000} s, which --ready-timeout-ms extends; see docs/guides/clients.md`,
+    `it tried for ${limitMs / 1000} s, which --ready-timeout-ms extends; see docs/guides/drivers.md`,
   );
 }

@@ -43,7 +43,7 @@ describe.runIf(hasSshHosts() && hasProgram('etcd', 'etcd'))('etcd on three hosts
     project = await ownProject([]);
     const config = filesIn('docs/guides/running-clusters.md')('dsp.config.ts');
     project.write('package.json', '{ "type": "module" }');
-    project.write('isolate.ts', filesIn('docs/guides/custom-faults.md')('isolate.ts'));
+    project.write('isolate.ts', filesIn('docs/guides/scenarios.md')('isolate.ts'));
     project.write(
       'dsp.config.ts',
       `import { isolate } from './isolate.ts';\n${config.replace("system: 'staging'", '$&, nemeses: { isolate }')}`,

@@ -1,4 +1,4 @@
-/** The example of docs/guides/leader-election.md, with its real library and a real etcd. */
+/** The example of docs/guides/rules.md, with its real library and a real etcd. */
 import { cpSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { missingPrograms } from '../../src/cli/init/programs.ts';

@@ -50,7 +50,7 @@ export interface LocalClusterOptions {
 }
 
 /**
- * A role whose nodes are started by one command line each: see docs/guides/your-own-system.md. What
+ * A role whose nodes are started by one command line each: see docs/guides/roles.md. What
  * they write into the project goes to a private copy.
  */
 export function localCluster(

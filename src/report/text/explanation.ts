@@ -49,7 +49,7 @@ export function explanationOf({
       'Next: supply what the pattern needs, or remove it from `patterns` (more in docs/guides/patterns.md).',
     ];
   if (checks.some((check) => check.checker === 'event-sources' && check.summary === summary))
-    return ['Next: fix that line or its entry in `events` (more in docs/guides/patterns.md).'];
+    return ['Next: fix that line or its entry in `events` (more in docs/guides/events.md).'];
   const isAboutSweep = checks.some(
     (check) => check.checker === sweepName && summary.includes(check.summary),
   );

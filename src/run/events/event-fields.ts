@@ -25,7 +25,7 @@ export const fieldDefaults: Readonly<Record<string, string>> = {
 };
 
 export const eventNameHint = (name: string): string =>
-  briefHint(name.slice(0, 100), [...eventLabels.keys()], 'docs/guides/patterns.md');
+  briefHint(name.slice(0, 100), [...eventLabels.keys()], 'docs/guides/events.md');
 
 /** Throws an error that says what is wrong, without the value: the caller quotes the line. */
 export function parseEvent(

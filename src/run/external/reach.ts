@@ -19,7 +19,8 @@ interface Obstacle {
   readonly hint: string;
 }
 
-const useCustom = 'defineNemesis can inject it with your commands: docs/guides/custom-faults.md';
+const useCustom =
+  'defineNemesis can inject it with your commands: docs/guides/scenarios.md#custom-faults';
 
 /** The error for a nemesis that can target no role of the system; undefined if it can. */
 export function unreachable(nemesis: Nemesis, system: System): DspError | undefined {

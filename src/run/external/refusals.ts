@@ -55,7 +55,7 @@ function rejectPeerLinkOptions(plan: Plan, { system }: ResolvedPlan): void {
   const refuse = (option: string): never => {
     throw usageError(
       `option ${option}: dsp has no links between nodes that already run`,
-      'defineNemesis can cut them with your commands: docs/guides/custom-faults.md',
+      'defineNemesis can cut them with your commands: docs/guides/scenarios.md#custom-faults',
     );
   };
 

@@ -38,7 +38,7 @@ export async function steppingTools(): Promise<SteppingTools> {
   if (platform !== 'linux')
     throw environmentError(
       '--runtime sim runs databases on Linux only',
-      'run dsp in a Linux container (docs/guides/simulated-databases.md), or use --runtime docker',
+      'run dsp in a Linux container (docs/guides/simulator.md#on-a-mac), or use --runtime docker',
     );
   sourceDigest ??= digestOfSources();
   const folder = await cachedTemplate('stepping', { sourceDigest, flags, arch }, async (into) => {
