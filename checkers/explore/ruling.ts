@@ -88,7 +88,7 @@ export const hasRedirect = ({ replies }: MaskedObservation): boolean =>
 export const describeBothSucceeded = ({ baseline }: TrialEvidence): string =>
   `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
 
-/** The user's own checks come first, then lost and doubled data, outages, and the rest. */
+/** The user's own checks come first, and then whatever damages data. */
 const typesByHarm = [
   'broken-check',
   'assertion',
@@ -110,11 +110,6 @@ const typesByHarm = [
   'leftover-rows',
   'acknowledged-but-partial',
   'duplicate-value',
-  'stale-read',
-  'crash',
-  'open-transaction',
-  'hang',
-  'no-recovery',
   'repeated-call',
   'refused-but-applied',
   'partial',
@@ -123,6 +118,12 @@ const typesByHarm = [
   'job-differs',
   'loser-left-changes',
   'not-serializable',
+  // These leave the data intact.
+  'stale-read',
+  'crash',
+  'open-transaction',
+  'hang',
+  'no-recovery',
   'wrong-read',
   'unsettled',
   'race-error',
