@@ -3,13 +3,12 @@ import type { FailureKind } from '../campaign/fingerprint.ts';
 import type { FailurePolicy } from '../campaign/policy.ts';
 import { violationOptions } from '../campaign/violation-options.ts';
 import type { Plan } from '../core/model/plan.ts';
-import { modeTraitsOf } from '../core/model/mode-traits.ts';
-import type { ExploreProgress } from '../core/seams/exploration-watch.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
 import { listenForInterruption } from './interruption.ts';
 import { printMessage } from './output.ts';
-import { explorationLine, statusLine } from './progress/status.ts';
+import { RunProgress } from './progress/run-progress.ts';
+import { stopwatch } from './progress/snapshot.ts';
 import { progressView } from './progress/view.ts';
 
 export interface OneRunOptions {
@@ -44,14 +43,8 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
   const warnings: string[] = [];
   // Printed after the progress view closes, because closing erases its output.
   using _ = { [Symbol.dispose]: () => printMessage(warnings) };
-  // An exploration (`dsp explore`) has no client load, and shows its own progress instead.
-  let explored: ExploreProgress | undefined;
-  const { hasClientLoad, hasTimeLimit } = modeTraitsOf(plan);
-  const limitSeconds = hasTimeLimit ? plan.timeLimitSeconds : undefined;
-  const lineOf: typeof statusLine = hasClientLoad
-    ? statusLine
-    : (_earlier, now) => explorationLine(now, explored, limitSeconds);
-  await using view = progressView(options.title, options.quiet, lineOf);
+  const progress = new RunProgress(plan, stopwatch());
+  await using view = progressView(options.title, options.quiet, progress.lineOf.bind(progress));
   using interruption = listenForInterruption((first) =>
     view.note(first ? firstSignalMessage : secondSignalMessage),
   );
@@ -63,14 +56,14 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
       keep: options.keep,
       snapshots: options.snapshots,
       checkDeterminism: options.checkDeterminism,
-      onProgress: (snapshot) => view.update(snapshot),
+      onProgress: (snapshot) => view.update(progress.snapshotOf(snapshot)),
       stopOnViolation: options.stopOnViolation,
       ...violationOptions(options.policy, (line, kind) => {
         stoppedBy ??= kind;
         view.note(line);
       }),
       explorationWatch: {
-        onProgress: (progress) => void (explored = progress),
+        onProgress: (explored) => void (progress.explored = explored),
         onFinding: (grade, summary) => view.list(`${grade}: ${summary}`),
       },
       onWarning: (line) => view.note(line),

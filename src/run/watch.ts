@@ -55,12 +55,15 @@ export function watchRun(
     leader = found?.isKnown === true ? found.leader : undefined;
     isPolling = false;
   };
-  const report = () => {
+  const show = (): void => {
     const progress = interpreter?.progress();
     const step = stopping ? 'stop' : ((progress?.phase ?? 'set-up') as RunSnapshot['step']);
     const elapsedSeconds = (clock.now() - originNs) / nsPerSecond;
     onProgress?.({ step, elapsedSeconds, progress, leader });
-    const isUp = !stopping && progress?.phase !== 'done';
+  };
+  const report = (): void => {
+    show();
+    const isUp = !stopping && interpreter?.progress().phase !== 'done';
     if (cluster !== undefined && isUp && !isVirtual) void pollLeader(cluster);
   };
   const timer = onProgress === undefined ? undefined : setInterval(report, watchIntervalMs);
@@ -68,6 +71,7 @@ export function watchRun(
     follow(started, running) {
       interpreter = started;
       cluster = running;
+      started.onStep = onProgress && show;
     },
     stopping: () => void (stopping = true),
     [Symbol.asyncDispose]: async () => clearInterval(timer),

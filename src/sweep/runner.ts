@@ -15,6 +15,7 @@ import { excusesFailedReads } from '../run/clusters/cluster-turn.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import type { StepControls } from './controls.ts';
 import { memoryOf } from './memory.ts';
+import { Outlook } from './outlook.ts';
 import { requireCondition } from './perform.ts';
 import { plannedSteps } from './planner/plan-steps.ts';
 import { promisesAtRisk } from './planner/promises-at-risk.ts';
@@ -36,8 +37,7 @@ export class SweepRunner {
   readonly #state: SweepState;
   readonly #controls: StepControls;
   #left: Step[] = [];
-  /** The steps that have begun, also in earlier clusters, with one calm step. */
-  #count: number;
+  #outlook: Outlook | undefined;
   /** The entries of nemeses and phases in the current attempt. */
   #marks: Entry[] = [];
 
@@ -46,7 +46,6 @@ export class SweepRunner {
     this.#subject = subject;
     this.#state = subject.state;
     this.#controls = subject.controls;
-    this.#count = 1 + (subject.state.turn?.earlier.done.length ?? 0);
     this.#controls.mustStop = () => this.#state.mustStop();
     const { timings } = memoryOf(run.memoryKey);
     if (timings) this.#controls.timings.inherit(timings);
@@ -80,7 +79,7 @@ export class SweepRunner {
 
   async #runCalm(): Promise<void> {
     this.#state.note('sweep-step', calmStep);
-    this.#run.interpreter.showStep(calmStep.id);
+    this.#run.interpreter.showStep({ name: calmStep.id });
     this.#controls.beginStep(calmStep.id, []);
     await this.#subject.calm();
     await this.#endStep(undefined, await this.#recover(undefined), 1);
@@ -101,6 +100,7 @@ export class SweepRunner {
     ]);
     const due = (share?.stepsToRun(steps) ?? steps).filter(({ name }) => !covered.has(name.id));
     this.#left = [...due, ...inherited];
+    this.#outlook = new Outlook(catalogue, system, { planned: steps, own: this.#left }, share);
     this.#state.note('sweep-planned', {
       ...facts,
       steps: namesOfSteps(this.#left),
@@ -117,13 +117,15 @@ export class SweepRunner {
 
   async #runStep(step: Step): Promise<void> {
     const { id } = step.name;
-    this.#count += 1;
     this.#state.isStepExcused = failsRead(step.name) && excusesFailedReads(this.#run.plan);
     this.#state.note('sweep-step', {
       ...step.name,
       ...present({ after: this.#subject.lastingStep }),
     });
-    this.#run.interpreter.showStep(`${id} (${this.#count}/${this.#count + this.#left.length})`);
+    this.#run.interpreter.showStep({
+      name: id,
+      workLeft: this.#outlook!.workFrom(step, this.#left),
+    });
     this.#subject.beginStep(step, this.#left[0]);
 
     for (let attempt = 1; ; attempt++) {

@@ -50,7 +50,7 @@ export interface StepSpec {
   readonly effect?: string | undefined;
   /** Its script makes its own attempts, so the runner adds more only if the user has named it. */
   readonly retriesItself?: boolean | undefined;
-  /** A rough length for three etcd nodes. It only balances shards, so the ratios matter. */
+  /** A rough length for three etcd nodes. Only the ratios matter (`planner/work.ts`). */
   readonly seconds?: number | undefined;
   /** Steps of one bundle run in the same shard. */
   readonly bundle?: string | undefined;

@@ -28,7 +28,12 @@ export async function runShard(
       ...violationOptions(policy, (line, stoppedBy) =>
         send({ kind: 'violation', line, stoppedBy }),
       ),
-      onProgress: ({ step, progress }) => send({ kind: 'step', step: progress?.step ?? step }),
+      onProgress: ({ step, progress }) =>
+        send({
+          kind: 'step',
+          step: progress?.step?.name ?? step,
+          workLeft: progress?.step?.workLeft,
+        }),
       onFolder(folder) {
         folders.push(folder);
         send({ kind: 'folder', folder });

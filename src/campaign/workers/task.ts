@@ -44,7 +44,7 @@ export interface ShardSettings {
 
 export type ShardEvent =
   | { readonly kind: 'folder'; readonly folder: string }
-  | { readonly kind: 'step'; readonly step: string }
+  | { readonly kind: 'step'; readonly step: string; readonly workLeft: number | undefined }
   | { readonly kind: 'secret-kept'; readonly line: string }
   /** `stoppedBy` is set if the violation has ended the load. */
   | {

@@ -1,11 +1,11 @@
 /**
- * Progress for logs: a plain line when a step begins, and one every few seconds to show that the
+ * Progress for logs: a plain line when a step begins, and one after a silence, to show that the
  * process is not stuck.
  */
 import { printMessage } from '../output.ts';
 import type { ProgressFormatter, ProgressView, ProgressSnapshot } from './snapshot.ts';
 
-const intervalSeconds = 5;
+const silenceSecondsMax = { usual: 5, betweenSteps: 60 };
 
 /** Writes the title immediately. */
 export function heartbeatView<S extends ProgressSnapshot>(
@@ -16,9 +16,10 @@ export function heartbeatView<S extends ProgressSnapshot>(
   printMessage(title);
   return {
     update(now) {
-      const due = now.elapsedSeconds - (lastPrinted?.elapsedSeconds ?? 0) >= intervalSeconds;
+      const silence = now.elapsedSeconds - (lastPrinted?.elapsedSeconds ?? 0);
+      const due = silence >= silenceSecondsMax[now.hasSteps ? 'betweenSteps' : 'usual'];
       if (!due && lastPrinted?.step === now.step) return;
-      printMessage(`  ${lineOf(lastPrinted, now)}`);
+      printMessage(`  ${lineOf(lastPrinted, now, false)}`);
       lastPrinted = now;
     },
     note: printMessage,

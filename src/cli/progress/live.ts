@@ -44,7 +44,7 @@ export function liveView<S extends ProgressSnapshot>(
     update(now) {
       while (recent.length > 1 && now.elapsedSeconds - recent[0]!.elapsedSeconds > windowSeconds)
         recent.shift();
-      wrapper.output = [...listed.slice(-listedMax), lineOf(recent[0], now)]
+      wrapper.output = [...listed.slice(-listedMax), lineOf(recent[0], now, true)]
         .map((line) => terminalLine(line))
         .join('\n');
       recent.push(now);

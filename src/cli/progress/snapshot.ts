@@ -5,12 +5,15 @@ export interface ProgressSnapshot {
   /** The current step; a change is shown immediately. */
   readonly step: string;
   readonly elapsedSeconds: number;
+  /** The steps are many and short, so a log needs few lines between them. */
+  readonly hasSteps?: true;
 }
 
-/** Formats the progress between two snapshots as one line. */
+/** Formats the progress between two snapshots as one line. A live one is redrawn on a terminal. */
 export type ProgressFormatter<S extends ProgressSnapshot> = (
   earlier: S | undefined,
   now: S,
+  isLive: boolean,
 ) => string;
 
 /** After disposal, stderr is ready for the next line. */
@@ -20,4 +23,10 @@ export interface ProgressView<S extends ProgressSnapshot> extends AsyncDisposabl
   note(line: string): void;
   /** Like `note`, but on a terminal the next line does not replace it. */
   list(line: string): void;
+}
+
+/** Returns a function for the real seconds since this call. */
+export function stopwatch(): () => number {
+  const startMs = performance.now();
+  return () => (performance.now() - startMs) / 1000;
 }

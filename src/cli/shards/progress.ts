@@ -1,17 +1,65 @@
 /** The progress of a sweep's shards on one line. */
+import { barText, steadyShare, timeText } from '../progress/bar.ts';
+import { Forecast } from '../progress/forecast.ts';
 import type { ProgressSnapshot } from '../progress/snapshot.ts';
 
-export interface ShardsProgress extends ProgressSnapshot {
-  readonly finished: number;
-  readonly planned: number;
-  /** The current step of each shard that runs on this machine. */
-  readonly steps: readonly string[];
+interface RunningShard {
+  readonly forecast: Forecast;
+  step: string;
 }
 
-/** `42 s · 1 of 3 shards done · kill:all (4/20) · storm:all (18/19)`. */
-export const shardsLine = (_: ShardsProgress | undefined, now: ShardsProgress): string =>
-  [
-    `${Math.round(now.elapsedSeconds)} s`,
-    `${now.finished} of ${now.planned} shards done`,
-    ...now.steps,
-  ].join(' · ');
+export class ShardsProgress {
+  readonly #planned: number;
+  readonly #clock: () => number;
+  readonly #shareOf = steadyShare();
+  /** By label. Shards on other machines report only their end. */
+  readonly #running = new Map<string, RunningShard>();
+  #finished = 0;
+  #latest: string | undefined;
+
+  /** `clock` has the seconds since the start. */
+  constructor(planned: number, clock: () => number) {
+    this.#planned = planned;
+    this.#clock = clock;
+  }
+
+  noteStep(label: string, step: string, workLeft: number | undefined): void {
+    const shard = this.#running.get(label) ?? { forecast: new Forecast(), step: '' };
+    this.#running.set(label, shard);
+    shard.forecast.note(workLeft, this.#clock());
+    if (shard.step !== step) this.#latest = `${label}: ${step}`;
+    shard.step = step;
+  }
+
+  noteEnd(label: string): void {
+    this.#finished += 1;
+    this.#running.delete(label);
+  }
+
+  snapshot(): ProgressSnapshot {
+    return {
+      step: this.#latest ?? this.#countText(),
+      elapsedSeconds: this.#clock(),
+      hasSteps: true,
+    };
+  }
+
+  /** A log has the step that has just begun, and a terminal those of all shards. */
+  lineOf({ step, elapsedSeconds }: ProgressSnapshot, isLive: boolean): string {
+    const shards = [...this.#running.values()];
+    const estimates = shards.map(
+      ({ forecast }) => forecast.secondsLeft(elapsedSeconds) ?? Infinity,
+    );
+    const left = shards.length === 0 ? Infinity : Math.max(...estimates);
+    const time = timeText(elapsedSeconds, left);
+    if (!isLive) return `${time} · ${step}`;
+    if (shards.length === 0)
+      return `${barText(this.#finished / this.#planned)} ${time} · ${this.#countText()}`;
+    const bar = barText(this.#shareOf(elapsedSeconds, left));
+    return [`${bar} ${time}`, ...shards.map((shard) => shard.step)].join(' · ');
+  }
+
+  #countText(): string {
+    return `${this.#finished} of ${this.#planned} shards done`;
+  }
+}

@@ -21,10 +21,11 @@ import {
   secondSignalMessage,
 } from '../one-run.ts';
 import { printMessage } from '../output.ts';
+import { stopwatch } from '../progress/snapshot.ts';
 import { progressView } from '../progress/view.ts';
 import { worstStatus } from '../verdict-status.ts';
 import type { Division } from './division.ts';
-import { shardsLine } from './progress.ts';
+import { ShardsProgress } from './progress.ts';
 
 const progressMs = 500;
 
@@ -104,31 +105,27 @@ async function runWithView(
   const warnings: string[] = [];
   // Printed after the progress view closes, because closing erases its output.
   using _warnings = { [Symbol.dispose]: () => printMessage(warnings) };
-  await using view = progressView(`${options.title} · ${division.name}`, quiet, shardsLine);
+  const progress = new ShardsProgress(plans.length, stopwatch());
+  await using view = progressView(`${options.title} · ${division.name}`, quiet, (_, now, isLive) =>
+    progress.lineOf(now, isLive),
+  );
   const firstMessage = division.isLocal
     ? firstSignalMessage
     : 'interrupted: merging the finished shards';
   using interruption = listenForInterruption((first) =>
     view.note(first ? firstMessage : secondSignalMessage),
   );
-  const startMs = performance.now();
-  const steps = new Map<Plan, string>();
-  let finished = 0;
   let stoppedBy: FailureKind | undefined;
-  const updateView = (): void =>
-    view.update({
-      step: 'shards',
-      elapsedSeconds: (performance.now() - startMs) / 1000,
-      finished,
-      planned: plans.length,
-      steps: plans.flatMap((each) => steps.get(each) ?? []),
-    });
+  const updateView = (): void => view.update(progress.snapshot());
   using _timer = setInterval(updateView, progressMs);
   const shards = await division.source(plans, {
     settings: { keep, stopOnViolation, checkDeterminism, policy },
     outFolder,
     onEvent(shard, event) {
-      if (event.kind === 'step') steps.set(shard, event.step);
+      if (event.kind === 'step') {
+        progress.noteStep(shardLabel(shard), event.step, event.workLeft);
+        updateView();
+      }
       if (event.kind === 'folder' && options.verbose) view.note(event.folder);
       if (event.kind === 'secret-kept') warnings.push(`warning: ${event.line}`);
       if (event.kind !== 'violation') return;
@@ -136,8 +133,7 @@ async function runWithView(
       view.note(`${shardLabel(shard)}: ${event.line}`);
     },
     onEnd(shard, outcome) {
-      finished += 1;
-      steps.delete(shard);
+      progress.noteEnd(shardLabel(shard));
       view.list(`${shardLabel(shard)}: ${outcome}`);
     },
     onNote: (line) => view.note(line),

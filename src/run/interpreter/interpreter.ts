@@ -21,7 +21,7 @@ import { defaultLimits, type InterpreterLimits } from './limits.ts';
 import { type ApplyNemesis, NemesisThread } from './nemesis-thread.ts';
 import { type Call, OpenCalls } from './open-calls.ts';
 import type { RecordedCompletion, Performer } from './performer.ts';
-import { type Progress, ProgressCounter } from './progress.ts';
+import { type Progress, ProgressCounter, type ShownStep } from './progress.ts';
 import { Recorder } from './recorder.ts';
 
 export interface InterpreterOptions extends ClientSource {
@@ -69,7 +69,9 @@ export interface Interpreter extends AsyncDisposable {
   /** Applies to the clients' operations that begin from now on. */
   setOperationTimeout(timeoutMs: number): void;
   /** Names the step of a sweep in the progress, until the next phase. */
-  showStep(step: string): void;
+  showStep(step: ShownStep): void;
+  /** Is called after `showStep`, because a step may be too short to be seen by polling. */
+  onStep?: (() => void) | undefined;
   /** Records the beginning of a phase of the run. */
   markPhase(name: string, value?: unknown): void;
   /**
@@ -103,6 +105,7 @@ interface Run {
 }
 
 class EventDrivenInterpreter implements Interpreter {
+  onStep: (() => void) | undefined;
   readonly #options: InterpreterOptions;
   readonly #limits: InterpreterLimits;
   readonly #threads: Threads;
@@ -172,8 +175,9 @@ class EventDrivenInterpreter implements Interpreter {
       if (performer instanceof ClientThread) performer.timeoutNs = timeoutMs * nsPerMs;
   }
 
-  showStep(step: string): void {
+  showStep(step: ShownStep): void {
     this.#counter.step = step;
+    this.onStep?.();
   }
 
   markPhase(name: string, value: unknown = null): void {

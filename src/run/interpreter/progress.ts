@@ -6,8 +6,7 @@ import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
 export interface Progress {
   /** The phase marked last. */
   readonly phase: string | undefined;
-  /** In a sweep: `kill:db (4/12)`. */
-  readonly step?: string;
+  readonly step?: ShownStep;
   /** Clients' operations, by outcome; `operations` also counts the open ones. */
   readonly operations: number;
   readonly ok: number;
@@ -16,6 +15,15 @@ export interface Progress {
   readonly inFlight: number;
   /** By family; contains only faults that are or may be active. */
   readonly faults: Readonly<Record<string, ActiveFault>>;
+}
+
+/** The current step of a sweep. */
+export interface ShownStep {
+  readonly name: string;
+  /** How far a long step has come. */
+  readonly detail?: string;
+  /** An estimate of the sweep's work from here on, in units of about a second. */
+  readonly workLeft?: number;
 }
 
 export interface ActiveFault {
@@ -28,7 +36,7 @@ export interface ActiveFault {
 
 export class ProgressCounter {
   phase: string | undefined;
-  step: string | undefined;
+  step: ShownStep | undefined;
   readonly #counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
   readonly #faults = new Map<string, ActiveFault>();
 

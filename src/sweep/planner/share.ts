@@ -5,18 +5,11 @@ import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
 import { divideWork, type BundleOwner, type WorkEstimate } from '../../run/shards/division.ts';
 import { firstStart, namesFirstStart } from '../../run/sweeps/first-start-marks.ts';
 import type { Catalogue, Step } from '../step.ts';
-import { budgetOfOrigin, bundleOfOrigin, type PointOrigin } from '../steps/points/budgets.ts';
-import { occasions } from '../steps/points/point-fault.ts';
+import { bundleOfOrigin, type PointOrigin } from '../steps/points/budgets.ts';
 import { learnsCrashPoints } from './obstacles.ts';
 import { plannedSteps } from './plan-steps.ts';
 import { assumedSystem, type SweptSystem } from './system.ts';
-
-/** `--depth all` has no budget. It takes about this many times as long as `reduced`. */
-const allDepthFactor = 20;
-const firstStartSeconds = { first: 6, reduced: 18, all: 18 * allDepthFactor };
-/** Many actions change no file, and then have few points. A catch-up waits for snapshots. */
-const secondsPerBudget: Partial<Record<string, number>> = { action: 0.6, 'catch-up': 1.5 };
-const usualSeconds = { fault: 4, scenario: 6 };
+import { firstStartSeconds, originsIn, workOf, workOfPoints } from './work.ts';
 
 /** Undefined for a whole sweep. */
 export function shareOf(
@@ -84,28 +77,14 @@ export class Share {
   }
 
   #originsIn(steps: readonly Step[]): PointOrigin[] {
-    return this.#learnsPoints
-      ? ['load', ...occasions, ...steps.flatMap(({ source }) => source ?? [])]
-      : [];
+    return this.#learnsPoints ? originsIn(steps) : [];
   }
 
   #workOfPoints({ resolved }: SweptSystem, steps: readonly Step[]): WorkEstimate[] {
     const { depth, only } = resolved.sweep!;
-    const work = this.#originsIn(steps).map((origin) => {
-      const budget =
-        depth === 'all'
-          ? allDepthFactor * budgetOfOrigin(origin, 'reduced')
-          : budgetOfOrigin(origin, depth);
-      const kind = typeof origin === 'string' ? origin : origin.fault;
-      return { bundle: bundleOfOrigin(origin), seconds: budget * (secondsPerBudget[kind] ?? 1) };
-    });
+    const work = this.#originsIn(steps).map((origin) => workOfPoints(origin, depth));
     if (only?.some(namesFirstStart) ?? this.#learnsPoints)
       work.push({ bundle: firstStart, seconds: firstStartSeconds[depth] });
     return work;
   }
 }
-
-const workOf = ({ name, bundle, occasion, seconds }: Step): WorkEstimate => ({
-  bundle: bundle ?? (occasion ? bundleOfOrigin(occasion) : name.id),
-  seconds: seconds ?? usualSeconds[name.isScenario ? 'scenario' : 'fault'],
-});

@@ -70,7 +70,7 @@ async function sweepAndCrash(
       deadlineNs: run.originNs + loadNs + timeLimitSeconds * nsPerSecond,
       hasFailed: !keepsGoing && (hasProblem || !hasSettled),
       note: (name, value) => history.note(name, value),
-      showStep: (id) => started.interpreter!.showStep(id),
+      showStep: (id) => started.interpreter!.showStep({ name: id }),
     });
     isInterrupted = run.signal.aborted;
   } finally {

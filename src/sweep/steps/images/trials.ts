@@ -3,12 +3,13 @@ import { rmSync } from 'node:fs';
 import { isMisdirected, isResponse } from '../../../../checkers/availability/error-classes.ts';
 import { leavesDebris } from '../../../core/faults/crash-state.ts';
 import type { Plan } from '../../../core/model/plan.ts';
+import { crashImages } from '../../../core/model/sweep.ts';
 import type { Branch, Branches } from '../../../run/clusters/branches.ts';
 import type { Interpreter } from '../../../run/interpreter/interpreter.ts';
 import { recordAssertions } from '../../../run/phases/assertion-marks.ts';
 import { recordExits } from '../../../run/phases/set-up.ts';
 import { problemIn } from '../../../run/sweeps/violations.ts';
-import { pointNameOf } from '../points/point-names.ts';
+import { furtherWorkloadSeconds, imageTrialSeconds } from '../../planner/work.ts';
 import { quickTrialSeconds } from './budgets.ts';
 import { mostVariedFirst } from './order.ts';
 import { lostFilesOf, type ReadableImage, type RecordedImage } from './recorded-image.ts';
@@ -54,7 +55,7 @@ export class ImageTrials {
     await this.#takeOverNodes();
     if (history.some(problemIn))
       await this.#context.screen.ignoreViolationsIn(run.plan.checks!, history);
-    run.interpreter.showStep('controls of the crash images');
+    run.interpreter.showStep({ name: crashImages, detail: 'controls' });
     if (!(await this.#passesControl())) return failedControl;
     const outdated = await this.#withTrial(controlImages!.outdated, (trial) => trial.run(false));
     if (outdated !== 'violation') return blindControl;
@@ -63,8 +64,7 @@ export class ImageTrials {
     for (const image of mostVariedFirst(images)) {
       if (spent >= budget || this.#failures.length >= branchesMax || !mayContinue()) break;
       if (this.#failures.some((failure) => areAlike(failure, image))) continue;
-      const progress = `image ${this.results.size + 1}/${Math.min(budget, images.length)}`;
-      run.interpreter.showStep(`${pointNameOf(image.fault).id} (${progress})`);
+      this.#showProgress(Math.min(budget - spent, images.length - this.results.size));
       const seconds = controls.stopwatch();
       const branch = await this.#withTrial(image, (trial) => this.#try(image, trial));
       spent += branch ? 1 : Math.ceil(seconds() / quickTrialSeconds);
@@ -79,6 +79,15 @@ export class ImageTrials {
       if (branch.isViolation && !run.resolved.sweep!.keepsGoing) break;
     }
     return undefined;
+  }
+
+  #showProgress(trialsLeft: number): void {
+    const { interpreter, plan } = this.#recorder.run;
+    interpreter.showStep({
+      name: crashImages,
+      detail: `${this.results.size} tried`,
+      workLeft: trialsLeft * imageTrialSeconds + furtherWorkloadSeconds(plan),
+    });
   }
 
   async #takeOverNodes(): Promise<void> {
