@@ -53,6 +53,8 @@ const endToEnd = {
   env: {
     DSP_TEST_SIZE: process.env['DSP_TEST_SIZE'] ?? '1',
     DSP_SHRINK: 'false',
+    // Tests read the table of steps and the whole story. The walkthroughs see the short result.
+    DSP_DETAILS: 'true',
     DSP_QUIET_SECONDS: '0.2',
     // A core that is idle for a moment would divide a sweep.
     DSP_JOBS_MAX: '1',

@@ -92,6 +92,8 @@ export const withoutDspSettings = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
   ...Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('DSP_'))),
   // The board's own jobs use the cores.
   DSP_JOBS_MAX: '1',
+  // A pair's expected text may stand anywhere in the whole result.
+  DSP_DETAILS: 'true',
 });
 
 function readVerdict(folder: string): VerdictFile | undefined {

@@ -4,6 +4,7 @@
  */
 import { confidenceSentence } from '../campaign/confidence.ts';
 import { verdictWords } from '../report/text/judged-run.ts';
+import { verdictColours } from '../report/text/terminal.ts';
 import type { RunResult } from '../run/run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { paint } from './paint.ts';
@@ -24,10 +25,3 @@ export function runRow({ folder, verdict: file }: RunResult): string {
   const reason = file.verdict === 'valid' ? [] : [file.summary];
   return [label, `seed ${file.seed}`, ...reason, folder].join(' · ');
 }
-
-export const verdictColours = {
-  valid: 'green',
-  invalid: 'red',
-  unknown: 'yellow',
-  error: 'magenta',
-} as const;

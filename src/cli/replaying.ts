@@ -23,7 +23,10 @@ import { compareClusters } from '../run/clusters/compare-clusters.ts';
 import { shardOf } from '../core/model/shard.ts';
 import { readOwnPlan } from '../store/clusters.ts';
 
-export interface ReplayFlags extends Pick<RunAllOptions, 'out' | 'json' | 'quiet' | 'verbose'> {
+export interface ReplayFlags extends Pick<
+  RunAllOptions,
+  'out' | 'json' | 'details' | 'quiet' | 'verbose'
+> {
   readonly times: number;
   readonly search: boolean;
 }

@@ -1,5 +1,5 @@
 /**
- * Runs one plan after the other. A single run is reported in full, several runs with one row each.
+ * Runs one plan after the other. A single run ends with its result, and several with a row each.
  *
  * The exit status is that of the worst run. With a policy (`--known`, `--fail-on`), a gate decides
  * it instead, from the failures that the policy does not excuse.
@@ -17,7 +17,6 @@ import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { faultNamesOf, modeTraitsOf } from '../core/model/mode-traits.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import { closingText } from '../report/text/terminal.ts';
 import { readJudgedRun } from '../report/text/write-gate-files.ts';
 import { announce } from './announce.ts';
 import { runRow, tallyLine } from './closing.ts';
@@ -30,10 +29,10 @@ import { type GatedRun, gatedRun } from './gated-run.ts';
 import { gateStatus } from './gate-status.ts';
 import { updateIndex } from './overview.ts';
 import { runWithProgress } from './one-run.ts';
-import { print, printJson, printMessage, printJsonMessage, terminalColumns } from './output.ts';
+import { print, printJson, printMessage, printJsonMessage } from './output.ts';
 import { runCount } from './plans.ts';
-import { paint } from './paint.ts';
 import { annotate, writeRunReports } from './reports.ts';
+import { resultText } from './result-text.ts';
 import { shrinkAfterTest, type FailedTest } from './shrink-after-test.ts';
 import { exitStatusOfVerdict, worstStatus } from './verdict-status.ts';
 
@@ -43,6 +42,7 @@ export interface RunAllOptions extends Pick<
 > {
   readonly definitions: Definitions;
   readonly json: boolean;
+  readonly details: boolean;
   readonly quiet: boolean;
   readonly verbose: boolean;
   readonly checkDeterminism: boolean;
@@ -124,7 +124,7 @@ function printResult(
   result: RunResult,
   plan: Plan,
   runs: number,
-  { json, checkDeterminism, definitions, policy }: RunAllOptions,
+  { json, details, checkDeterminism, definitions, policy }: RunAllOptions,
   { hasFailed }: GatedRun,
 ): void {
   const { verdict } = result.verdict;
@@ -150,9 +150,7 @@ function printResult(
       : {}),
   };
   const text =
-    runs === 1
-      ? closingText(readJudgedRun(result.folder), paint, extraRows, terminalColumns())
-      : runRow(result);
+    runs === 1 ? resultText(readJudgedRun(result.folder), extraRows, details) : runRow(result);
   if (verdict === 'error') printMessage(text);
   else if (!json) print(text);
 }

@@ -10,20 +10,20 @@ import {
 import { exitStatus } from '../core/errors.ts';
 import { modeNameOf } from '../core/model/mode-traits.ts';
 import { shortened } from '../core/text/visible-text.ts';
-import { closingText } from '../report/text/terminal.ts';
 import { readJudgedRun } from '../report/text/write-gate-files.ts';
 import { runFiles } from '../store/run-folder.ts';
-import { print, printJson, printMessage, terminalColumns } from './output.ts';
+import { print, printJson, printMessage } from './output.ts';
 import { updateIndex } from './overview.ts';
-import { paint } from './paint.ts';
 import { countWithPlural } from './progress/shrink-status.ts';
 import { writeRunReports } from './reports.ts';
 import { rateRowOf, recordReproduction } from './reproduction.ts';
+import { resultText } from './result-text.ts';
 import { worstStatus } from './verdict-status.ts';
 
 interface ScenarioShrinking extends Omit<CauseShrinkOptions, 'onRun' | 'onCollision'> {
   readonly budgetSeconds: number;
   readonly json: boolean;
+  readonly details: boolean;
   readonly quiet: boolean;
 }
 
@@ -109,6 +109,6 @@ async function finish(
     test: join(folder, runFiles.test),
   };
   if (options.json) printJson(run.verdict);
-  else print(closingText(run, paint, rows, terminalColumns()));
+  else print(resultText(run, rows, options.details));
   return status;
 }

@@ -39,7 +39,6 @@ import { traitsOf } from '../core/model/runtime-traits.ts';
 import { sweepKeepGoing } from '../core/model/sweep.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
 import { storyOf } from '../report/text/story.ts';
-import { closingText } from '../report/text/terminal.ts';
 import { readJudgedRun } from '../report/text/write-gate-files.ts';
 import { planForWorkload } from '../run/clusters/further-workloads.ts';
 import { isFurtherRound } from '../run/plan/sweep-settings.ts';
@@ -50,14 +49,14 @@ import { readOwnPlan } from '../store/clusters.ts';
 import { readHistory } from '../store/read-history.ts';
 import { announce } from './announce.ts';
 import { listenForInterruption, type Interruption } from './interruption.ts';
-import { print, printJson, printMessage, terminalColumns } from './output.ts';
+import { print, printJson, printMessage } from './output.ts';
 import { updateIndex } from './overview.ts';
-import { paint } from './paint.ts';
 import { shrinkStatusLine, sizeText } from './progress/shrink-status.ts';
 import { progressView } from './progress/view.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { writeRunReports } from './reports.ts';
 import { rateRowOf, recordReproduction } from './reproduction.ts';
+import { resultText } from './result-text.ts';
 import { shrinkToScenario } from './shrink-to-scenario.ts';
 import { exitStatusOfVerdict, worstStatus } from './verdict-status.ts';
 
@@ -72,6 +71,7 @@ export interface ShrinkingOptions {
   readonly jobs: number | undefined;
   readonly out: string;
   readonly json: boolean;
+  readonly details: boolean;
   readonly quiet: boolean;
 }
 
@@ -234,6 +234,7 @@ async function write(
     out,
     trials,
     json,
+    details,
     budgetSeconds,
     deadlineMs,
     faultsMax,
@@ -289,7 +290,7 @@ async function write(
       test,
     };
     const rows = modeTraitsOf(smallest).isExhaustive ? { test } : sizeRows;
-    print(closingText(run, paint, rows, terminalColumns()));
+    print(resultText(run, rows, details));
     const { header, entries } = readHistory(folder);
     const originUs = timestampOrigin(run.verdict.findings[0]?.type ?? '', header.startedAt);
     if (shrunk) print(['', ...storyOf([...entries], originUs)]);

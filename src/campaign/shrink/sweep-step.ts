@@ -10,10 +10,9 @@ import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { effectsChecker } from '../../core/model/effects.ts';
 import { withoutShard } from '../../core/model/shard.ts';
-import { type SweepMarks, sweepName } from '../../core/model/sweep.ts';
+import { type SweepMarks, sweepName, sweepOnly } from '../../core/model/sweep.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
 import { nsPerSecond } from '../../core/time.ts';
-import { sweepOnly } from '../../run/plan/sweep-settings.ts';
 import { giveUp } from '../../services/sweep/steps.ts';
 
 /** Lets delayed clients finish their schedule. */

@@ -1,9 +1,9 @@
 /** `dsp check`: judges recorded runs again, or histories from other tools. */
 import { existsSync, statSync } from 'node:fs';
 import { Args, Flags } from '@oclif/core';
+import { verdictColours } from '../../report/text/terminal.ts';
 import { checkPath, isDspFolder, selectedChecker } from '../check-path.ts';
 import { checkerOptions } from '../checker-options.ts';
-import { verdictColours } from '../closing.ts';
 import { DspCommand } from '../command.ts';
 import { findRun } from '../find-run.ts';
 import { positiveNumber } from '../numbers.ts';

@@ -98,6 +98,7 @@ export class Explore extends DspCommand {
     ...gateFlags,
     'dry-run': Test.flags['dry-run'],
     json: Flags.boolean({ summary: 'print the verdict file' }),
+    details: Test.flags.details,
     quiet: Test.flags.quiet,
     verbose: Test.flags.verbose,
   };
@@ -136,13 +137,14 @@ export class Explore extends DspCommand {
       return exitStatus.valid;
     }
     const { runAll } = await import('../run-all.ts');
-    const { json, quiet, verbose } = flags;
+    const { json, details, quiet, verbose } = flags;
     const once = { repeat: 1, untilFail: false, checkDeterminism: false };
     return runAll([plan], {
       ...resolved.config,
       ...once,
       definitions,
       json,
+      details,
       quiet,
       verbose,
       policy,

@@ -1,6 +1,7 @@
 /** `dsp merge`: makes one run of the shards of a sweep, and reports it as `dsp test` would. */
 import { Args, Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
+import { detailsFlag } from '../details-flag.ts';
 import { gateFlags } from '../gate-flags.ts';
 import { usageError } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
@@ -26,6 +27,7 @@ export class MergeCommand extends DspCommand {
     }),
     ...gateFlags,
     json: Flags.boolean({ summary: 'print the merged verdict file' }),
+    details: detailsFlag,
   };
 
   override async run(): Promise<number> {
@@ -39,6 +41,7 @@ export class MergeCommand extends DspCommand {
       out: await resultsFolder(flags),
       policy,
       json: flags.json,
+      details: flags.details,
     });
   }
 }

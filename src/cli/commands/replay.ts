@@ -1,6 +1,7 @@
 /** `dsp replay`: repeats a recorded run from its folder. */
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
+import { detailsFlag } from '../details-flag.ts';
 import { positiveNumber } from '../numbers.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { outFlag, runArgument, runDefault } from '../run-argument.ts';
@@ -29,6 +30,7 @@ export class Replay extends DspCommand {
     ...trustFlags,
     out: outFlag,
     json: Flags.boolean({ summary: 'print the verdict file (of several runs an array of them)' }),
+    details: detailsFlag,
     quiet: Flags.boolean({ char: 'q', summary: 'no progress', exclusive: ['verbose'] }),
     verbose: Flags.boolean({ char: 'v', summary: 'print the run folder and the plan' }),
   };
@@ -39,8 +41,8 @@ export class Replay extends DspCommand {
     const out = await resultsFolder(flags);
     const { recordedRun } = await import('../recorded-run.ts');
     const { replayRecordedRun: replay } = await import('../replaying.ts');
-    const { search, json, quiet, verbose } = flags;
+    const { search, json, details, quiet, verbose } = flags;
     const recorded = await recordedRun(args.run ?? runDefault, out, flags);
-    return replay(recorded, { times, out, search, json, quiet, verbose });
+    return replay(recorded, { times, out, search, json, details, quiet, verbose });
   }
 }

@@ -1,5 +1,6 @@
 /** `dsp show`: a run's verdict and findings, as they were judged. */
 import { Flags } from '@oclif/core';
+import { shortResult } from '../../report/text/short/result.ts';
 import { DspCommand } from '../command.ts';
 import { print, printJson, terminalColumns } from '../output.ts';
 import { paint } from '../paint.ts';
@@ -16,6 +17,10 @@ export class Show extends DspCommand {
   static override args = { run: runArgument };
   static override flags = {
     json: Flags.boolean({ summary: 'print the verdict file' }),
+    short: Flags.boolean({
+      summary: 'print only the one screen with which the run ended',
+      exclusive: ['json'],
+    }),
     out: outFlag,
   };
 
@@ -24,6 +29,7 @@ export class Show extends DspCommand {
     const folder = await namedRun(args.run, flags);
     const run = readJudgedRun(folder);
     if (flags.json) printJson(run.verdict);
+    else if (flags.short) print(shortResult(run, paint, {}, terminalColumns()));
     else print(showText(run, paint, terminalColumns()));
     return exitStatus.valid;
   }

@@ -1,6 +1,7 @@
 /** `dsp shrink`: finds a smaller run that fails like a recorded one. */
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
+import { detailsFlag } from '../details-flag.ts';
 import { positiveNumber } from '../numbers.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { outFlag, runArgument, runDefault } from '../run-argument.ts';
@@ -41,6 +42,7 @@ export class Shrink extends DspCommand {
     ...trustFlags,
     out: outFlag,
     json: Flags.boolean({ summary: "print the smaller run's verdict file" }),
+    details: detailsFlag,
     quiet: Flags.boolean({ char: 'q', summary: 'no progress' }),
   };
 
@@ -57,8 +59,17 @@ export class Shrink extends DspCommand {
     const out = await resultsFolder(flags);
     const { recordedRun } = await import('../recorded-run.ts');
     const { shrinkRecorded } = await import('../shrinking.ts');
-    const { json, quiet, finding } = flags;
+    const { json, details, quiet, finding } = flags;
     const recorded = await recordedRun(args.run ?? runDefault, out, flags);
-    return shrinkRecorded(recorded, { budgetSeconds, trials, finding, jobs, out, json, quiet });
+    return shrinkRecorded(recorded, {
+      budgetSeconds,
+      trials,
+      finding,
+      jobs,
+      out,
+      json,
+      details,
+      quiet,
+    });
   }
 }

@@ -9,6 +9,7 @@ import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { shardName, sweepShard } from '../../core/model/shard.ts';
 import { sweepDepths, sweepKeepGoing } from '../../core/model/sweep.ts';
 import { DspCommand } from '../command.ts';
+import { detailsFlag } from '../details-flag.ts';
 import { gateFlags } from '../gate-flags.ts';
 import { shardFrom } from '../numbers.ts';
 import { print, printJson, printMessage } from '../output.ts';
@@ -68,6 +69,7 @@ export class Test extends DspCommand {
     ...gateFlags,
     'dry-run': Flags.boolean({ summary: 'print the plan and start nothing' }),
     json: Flags.boolean({ summary: 'print the verdict file (of several runs an array of them)' }),
+    details: detailsFlag,
     quiet: Flags.boolean({ char: 'q', summary: 'no progress', exclusive: ['verbose'] }),
     verbose: Flags.boolean({ char: 'v', summary: 'print the run folder and the plan' }),
   };
@@ -104,21 +106,8 @@ export async function runTest(typed: TestFlags): Promise<number> {
   const config = withSelection(resolved, selection.flags, definitions);
   const { isSweep, pastKnownFailures, sweepDepth } =
     await import('../../run/plan/sweep-settings.ts');
-  if (flags.depth && !isSweep(config.nemesis, definitions))
-    throw usageError('--depth: only a sweep has a depth', 'dsp sweep');
-  if (flags['keep-going'] && !isSweep(config.nemesis, definitions))
-    throw usageError('--keep-going: only a sweep has steps to continue with', 'dsp sweep');
-  if ((flags.only ?? flags.skip) && !isSweep(config.nemesis, definitions))
-    throw usageError(
-      `${flags.only ? '--only' : '--skip'}: only a sweep has steps to select`,
-      'dsp sweep',
-    );
   const shard = shardFrom(flags.shard);
-  if (shard && !isSweep(config.nemesis, definitions))
-    throw usageError(
-      '--shard: only a sweep has steps to divide',
-      'dsp sweep; dsp campaign --shard divides runs with random faults',
-    );
+  if (!isSweep(config.nemesis, definitions)) refuseFlagsOfSweeps(flags);
   // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
   // that the later faults are still tried.
   const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
@@ -161,15 +150,32 @@ export async function runTest(typed: TestFlags): Promise<number> {
     );
   const { runAll } = await import('../run-all.ts');
   const { runShards } = await import('../shards/run-shards.ts');
-  const { json, quiet, verbose } = flags;
+  const { json, details, quiet, verbose } = flags;
   const jobs = division ?? (await defaultDivisionOf(flags, plans.first, settings));
   return runAll(plans, {
     ...settings,
     json,
+    details,
     quiet,
     verbose,
     checkDeterminism,
     policy,
     execute: jobs && ((plan, options) => runShards(plan, options, jobs)),
   });
+}
+
+function refuseFlagsOfSweeps(flags: TestFlags): void {
+  if (flags.depth) throw usageError('--depth: only a sweep has a depth', 'dsp sweep');
+  if (flags['keep-going'])
+    throw usageError('--keep-going: only a sweep has steps to continue with', 'dsp sweep');
+  if (flags.only ?? flags.skip)
+    throw usageError(
+      `${flags.only ? '--only' : '--skip'}: only a sweep has steps to select`,
+      'dsp sweep',
+    );
+  if (flags.shard !== undefined)
+    throw usageError(
+      '--shard: only a sweep has steps to divide',
+      'dsp sweep; dsp campaign --shard divides runs with random faults',
+    );
 }

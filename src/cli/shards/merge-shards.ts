@@ -17,7 +17,7 @@ import { readConsistently } from '../finished-run.ts';
 import { printMessage } from '../output.ts';
 import { runAll, type RunAllOptions } from '../run-all.ts';
 
-type MergeOptions = Pick<RunAllOptions, 'out' | 'policy' | 'json'>;
+type MergeOptions = Pick<RunAllOptions, 'out' | 'policy' | 'json' | 'details'>;
 
 /** One run of a shard. `judged` is a temporary copy if the run's own folder has no verdict. */
 interface Attempt extends FoundShard {

@@ -11,6 +11,12 @@ export const sweepName = 'sweep';
 /** The name of the option that lets a sweep continue after a step has failed. */
 export const sweepKeepGoing = 'sweep.keep-going';
 
+/** The option that selects steps. */
+export const sweepOnly = 'sweep.only';
+
+/** Why the steps that aim at a leader cannot run. */
+export const withoutLeader = 'no node names a leader';
+
 /**
  * The settings that a sweep chooses from what it measures, unless the user has set them. Maps each
  * key of the configuration to its field in the plan.

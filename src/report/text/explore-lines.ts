@@ -26,13 +26,19 @@ const terminalSubjectsMax = 12;
  * The statements of a finding's trial, and a table that compares its results with undisturbed runs.
  */
 export function trialLines(finding: Finding, columns = Infinity): string[] {
-  const trial = shownTrial(finding);
-  if (trial === undefined) return [];
-  const table = tableLines(trial.table.slice(0, rowsMax + 1), columns);
-  const more = trial.table.slice(rowsMax + 1).length + trial.omitted;
-  if (more > 0) table.push(`  and ${more} more`);
-  return [statementLines(finding, columns, statementsMax), table].flatMap((lines) =>
-    lines.length === 0 ? [] : [''].concat(lines),
+  if (shownTrial(finding) === undefined) return [];
+  const parts = [
+    statementLines(finding, columns, statementsMax),
+    comparisonLines(finding, columns),
+  ];
+  return parts.flatMap((lines) => (lines.length === 0 ? [] : [''].concat(lines)));
+}
+
+export function comparisonLines(finding: Finding, columns: number): string[] {
+  const { table = [], omitted = 0 } = shownTrial(finding) ?? {};
+  const more = table.slice(rowsMax + 1).length + omitted;
+  return tableLines(table.slice(0, rowsMax + 1), columns).concat(
+    more > 0 ? `  and ${more} more` : [],
   );
 }
 
@@ -82,7 +88,7 @@ export function adviceLines(finding: Finding): string[] {
   ].flat();
 }
 
-const reported = ({ findings }: VerdictFile): FindingGroup<Finding>[] =>
+export const reportedGroups = ({ findings }: VerdictFile): FindingGroup<Finding>[] =>
   groupFindings(
     findings.filter((finding) => gradeOf(finding) !== 'note'),
     (finding) => shownTrial(finding)?.trialIndex,
@@ -106,7 +112,7 @@ export function explorationLines(
   const indented = (text: string): string[] => wrapAtWords(`    ${text}`, columns);
   const alsoLines = ({ also }: FindingGroup<Finding>): string[] =>
     also.flatMap((text) => indented(`also: ${text}`));
-  const groups = reported(verdict);
+  const groups = reportedGroups(verdict);
   const shown = groups.map(({ first }) => first);
   const entryLines = (group: FindingGroup<Finding>): string[] => [
     ...labelled(gradeOf(group.first), group.summary),
@@ -178,7 +184,7 @@ export const coverageRows = (verdict: VerdictFile): string[][] =>
 export function explorationMarkdown(verdict: VerdictFile): string[] {
   const { tried, remarks, endpoints = [] } = shownExploration(verdict)!;
   const endpointRows = endpoints.map(({ endpoint, result, why }) => [endpoint, result, why]);
-  const findings = reported(verdict);
+  const findings = reportedGroups(verdict);
   const subjects = coverageRows(verdict);
   const more =
     findings.splice(findingsMax).length +

@@ -1,6 +1,7 @@
 /**
- * The text of a run for terminals: the closing lines of `dsp test`, and the details of `dsp show`.
- * Callers must escape control characters (`src/cli/output.ts`).
+ * The whole text of a run for terminals: the result of `dsp test --details`, and `dsp show`.
+ * `short/` makes one screen of the same parts. Callers must escape control characters
+ * (`src/cli/output.ts`).
  */
 import { isEffectNote, labelledEffectNotes, notTested } from '../../core/findings/effect-notes.ts';
 import { isLostWrite, sampleFindings } from '../../core/findings/finding-title.ts';
@@ -47,9 +48,14 @@ export type Paint = (style: Parameters<typeof styleText>[0], text: string) => st
 
 export const plain: Paint = (_, text) => text;
 
-const colours = { valid: 'green', invalid: 'red', unknown: 'yellow', error: 'magenta' } as const;
+export const verdictColours = {
+  valid: 'green',
+  invalid: 'red',
+  unknown: 'yellow',
+  error: 'magenta',
+} as const;
 
-type Fields = Readonly<Record<string, string>>;
+export type Fields = Readonly<Record<string, string>>;
 
 /**
  * The verdict, its explanation and the next commands. `more` are additional fields. The report's
@@ -92,12 +98,13 @@ export function closingText(
       : { 're-check': verdict.recheck };
   return [
     ...opening,
-    ...lateViolationLines(verdict, columns),
-    ...clusterLines(verdict, columns),
+    ...closingRows(verdict).flatMap(([label, text]) =>
+      wrapAtWords(field(label, text, plain), columns),
+    ),
     ...otherViolationLines(run, columns),
     ...(verdict.verdict === 'unknown' ? effectLines(verdict, paint, columns) : []),
     ...(verdict.verdict === 'unknown' ? notTriedLines(verdict, paint, columns) : []),
-    ...noteLines({ ...verdict, findings: verdict.findings.filter(isAlwaysShown) }, paint, columns),
+    ...noteLines(verdict, paint, columns),
     `  ${paint('dim', totalsOf(verdict))}`,
     ...fieldLines(
       { ...first, ...more, ...findingCommands(run, verdict.findings[0]), report },
@@ -106,44 +113,45 @@ export function closingText(
   ];
 }
 
-/** Explains a table in which every step has passed, although the run has not. */
-function lateViolationLines({ verdict, sweep = [] }: VerdictFile, columns: number): string[] {
-  const isInNoStep = sweep.every(({ outcome }) => outcome !== 'violation');
-  if (verdict !== 'invalid' || sweep.length === 0 || !isInNoStep) return [];
-  const text = 'the violation was seen after the last step, and any step may have caused it';
-  return wrapAtWords(field('note', text, plain), columns);
-}
+type Row = readonly [label: string, text: string];
 
-/** Where the leading violation was seen, and what a sweep of several clusters has left out. */
-function clusterLines({ verdict, findings, clusters }: VerdictFile, columns: number): string[] {
-  if (verdict !== 'invalid' || findings[0] === undefined) return [];
-  const seen = occurrencesText(findings[0]);
+/** When and where the leading violation was seen, and what several clusters have left out. */
+export function closingRows({ verdict, findings, clusters, sweep = [] }: VerdictFile): Row[] {
+  if (verdict !== 'invalid') return [];
+  const rows: Row[] = [];
+  // Explains why every step has passed, although the run has not.
+  if (sweep.length > 0 && sweep.every(({ outcome }) => outcome !== 'violation'))
+    rows.push([
+      'note',
+      'the violation was seen after the last step, and any step may have caused it',
+    ]);
+  const seen = findings[0] ? occurrencesText(findings[0]) : '';
+  if (seen !== '') rows.push(['seen', seen]);
   const gaps = findings.filter(
     ({ type, cluster }) => clusters && !cluster && (type === unfinishedCheck || type === notTested),
   );
-  return [
-    ...(seen === '' ? [] : [field('seen', seen, plain)]),
-    ...gaps
-      .slice(0, notesMax)
-      .map(({ type, summary }) =>
-        field(type === notTested ? 'not tested' : 'incomplete', summary, plain),
-      ),
-  ].flatMap((line) => wrapAtWords(line, columns));
+  for (const { type, summary } of gaps.slice(0, notesMax))
+    rows.push([type === notTested ? 'not tested' : 'incomplete', summary]);
+  return rows;
+}
+
+/**
+ * A sweep that keeps going may find several bugs, so this is the first violation of each other
+ * kind. Any other run has only a lost write, which is worse than a stale read before it.
+ */
+export function otherViolationsOf({ plan, verdict }: JudgedRun): string[] {
+  const keepsGoing = plan.options[sweepKeepGoing] === 'true' || verdict.clusters !== undefined;
+  const violations = verdict.findings.filter(({ kind }) => kind !== 'note');
+  return sampleFindings(violations, 0)
+    .slice(1)
+    .filter((finding) => keepsGoing || isLostWrite(finding))
+    .map((finding) => withOccurrences(withoutFloods(finding.summary), finding));
 }
 
 const otherViolationsMax = 8;
 
-/**
- * A sweep that keeps going may find several bugs. Shows the first violation of each other kind. Any
- * other run shows only a lost write, which is worse than the stale read that may precede it.
- */
-function otherViolationLines({ plan, verdict }: JudgedRun, columns: number): string[] {
-  const keepsGoing = plan.options[sweepKeepGoing] === 'true' || verdict.clusters !== undefined;
-  const violations = verdict.findings.filter(({ kind }) => kind !== 'note');
-  const others = sampleFindings(violations, 0)
-    .slice(1)
-    .filter((finding) => keepsGoing || isLostWrite(finding))
-    .map((finding) => withOccurrences(withoutFloods(finding.summary), finding));
+function otherViolationLines(run: JudgedRun, columns: number): string[] {
+  const others = otherViolationsOf(run);
   const more = others.splice(otherViolationsMax).length;
   return [...others, ...(more > 0 ? [`${more} more kinds in the report`] : [])].flatMap((text) =>
     wrapAtWords(field('also', text, plain), columns),
@@ -184,7 +192,7 @@ const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
   type === 'broken-requests' || type === 'message-figures';
 
 /** Shortens a story to its first two sentences, its last one, and those about faults. */
-const shortStory = (story: readonly string[]): string[] =>
+export const shortStory = (story: readonly string[]): string[] =>
   sentencesOf(story).filter(
     (sentence, i, { length }) =>
       i < 2 || i === length - 1 || isAbout(sentence, 'faults', 'simulator'),
@@ -205,7 +213,7 @@ function openingLines(
   const indented = (line: string): string[] => wrapAtWords(`  ${line}`, columns);
   const [first = '', ...rest] = wrapAtWords(`${words}: ${headline}`, columns);
   const head = [
-    first.replace(words, () => paint(['bold', colours[verdict.verdict]], words)),
+    first.replace(words, () => paint(['bold', verdictColours[verdict.verdict]], words)),
     ...rest,
     ...details.flatMap(indented),
     ...failureLines(verdict, paint),
@@ -213,6 +221,7 @@ function openingLines(
   ];
   if (verdict.exploration) return [...head, ...explorationLines(verdict, paint, columns)];
   const intent = verdict.verdict === 'invalid' ? intentLines(verdict.findings[0]) : [];
+  const noFaults = noFaultsRow(run);
   return [
     ...head,
     ...violatedInvariantLines(verdict),
@@ -223,24 +232,20 @@ function openingLines(
     ...tallyLines(verdict, columns),
     ...pointLines(verdict, columns),
     ...promiseLines(verdict, columns),
-    ...(plan.nemeses.length === 0 && verdict.verdict !== 'error'
-      ? [
-          field(
-            'faults',
-            `${noneText(sentences)}${verdict.verdict === 'invalid' ? '' : ': choose --nemesis'}`,
-            paint,
-          ),
-        ]
-      : []),
+    ...(noFaults ? [field(...noFaults, paint)] : []),
     ...patternLines(verdict, columns),
     ...warningLines(verdict, paint, columns),
     ...unreadNotes(verdict).flatMap((text) => wrapAtWords(field('note', text, plain), columns)),
   ];
 }
 
-function warningLines({ findings, sweep }: VerdictFile, paint: Paint, columns: number): string[] {
-  // With a limit of 0, `sampleFindings` picks a representative of each kind of warning.
-  const kinds = sampleFindings(findings.filter(isWarning), 0);
+/** One of each kind. */
+export const warningsOf = ({ findings }: VerdictFile): Finding[] =>
+  sampleFindings(findings.filter(isWarning), 0);
+
+function warningLines(verdict: VerdictFile, paint: Paint, columns: number): string[] {
+  const { findings, sweep } = verdict;
+  const kinds = warningsOf(verdict);
   const all = kinds.map((each) => withoutRepeatedIntent(each, [findings[0]!, ...kinds]));
   const more =
     all.length > notesMax ? [{ summary: `and ${all.length - notesMax} more in the report` }] : [];
@@ -256,15 +261,16 @@ function warningLines({ findings, sweep }: VerdictFile, paint: Paint, columns: n
   );
 }
 
-/**
- * The text of the `faults` field for a run without a nemesis. The simulator may still have injected
- * faults at random, in which case the story mentions them.
- */
-const noneText = (sentences: readonly string[]): string =>
-  sentences.some(hasSimulatorFault) ? 'none by a nemesis' : 'none were injected';
+/** For a run without a nemesis. The simulator may still have injected faults, as the story says. */
+export function noFaultsRow({ plan, verdict }: JudgedRun): Row | undefined {
+  if (plan.nemeses.length > 0 || verdict.verdict === 'error') return undefined;
+  const isSimulated = sentencesOf(explanationOf(verdict)).some(hasSimulatorFault);
+  const none = isSimulated ? 'none by a nemesis' : 'none were injected';
+  return ['faults', verdict.verdict === 'invalid' ? none : `${none}: choose --nemesis`];
+}
 
 /** `1 of 24 checks failed · 3,187 operations · 6 faults · seed 1` */
-function totalsOf({ verdict, checks, counts, seed }: VerdictFile): string {
+export function totalsOf({ verdict, checks, counts, seed }: VerdictFile): string {
   const [wanted, outcome] = verdict === 'invalid' ? ['invalid', 'failed'] : ['valid', 'passed'];
   // A valid check that had no case to judge has not passed anything.
   const counted = verdict === 'valid' ? checks.filter(({ judged }) => judged !== 0) : checks;
@@ -281,7 +287,7 @@ function totalsOf({ verdict, checks, counts, seed }: VerdictFile): string {
   ].join(' · ');
 }
 
-const quantity = (count: number, noun: string): string =>
+export const quantity = (count: number, noun: string): string =>
   `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 const fieldLines = (fields: Fields, paint: Paint): string[] =>
@@ -352,22 +358,24 @@ function judgedByLines(verdict: VerdictFile, paint: Paint, columns: number): str
   ];
 }
 
-/**
- * The first few notes. Message statistics come first, because they are what users of `dsp
- * maelstrom` want to see.
- */
-const noteLines = ({ findings }: VerdictFile, paint: Paint, columns: number): string[] =>
+/** Message statistics come first, because they are what users of `dsp maelstrom` want to see. */
+export const notesOf = ({ verdict, findings }: VerdictFile): string[] =>
   findings
+    .filter((finding) => verdict === 'valid' || isAlwaysShown(finding))
     .filter((finding) => !isWarning(finding) && !isUnreadNote(finding) && !isEffectNote(finding))
     .toSorted((a, b) => Number(b.type === 'message-figures') - Number(a.type === 'message-figures'))
+    .map(({ summary }) => summary);
+
+const noteLines = (verdict: VerdictFile, paint: Paint, columns: number): string[] =>
+  notesOf(verdict)
     .slice(0, notesMax)
-    .flatMap(({ summary }) => wrapAtWords(field('note', summary, plain), columns))
+    .flatMap((summary) => wrapAtWords(field('note', summary, plain), columns))
     .map((line) => line.replace(/(?<=^ {2})note/, (label) => paint('dim', label)));
 
 const checksMax = 4;
 const notesMax = 3;
 
-function failureLines(
+export function failureLines(
   { verdict, error, errorHint, interrupted, summary, checks }: VerdictFile,
   paint: Paint,
 ): string[] {
@@ -399,7 +407,7 @@ function checkLines(
   { checker, verdict, summary, findings, figures }: CheckResult,
   paint: Paint,
 ): string[] {
-  const colour = colours[verdict.verdict];
+  const colour = verdictColours[verdict.verdict];
   const numbers = Object.entries(figures ?? {}).map(([name, value]) => `${name} ${value}`);
   const more = findings.length - findingsMax;
   return [

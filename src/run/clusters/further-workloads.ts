@@ -3,9 +3,10 @@ import { modeNameOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
 import { withoutShard } from '../../core/model/shard.ts';
+import { sweepOnly } from '../../core/model/sweep.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import { checkPlan, resolvePlan, withDefaultOptions } from '../plan/plan.ts';
-import { sweepDepth, sweepOnly, sweepWorkloads } from '../plan/sweep-settings.ts';
+import { sweepDepth, sweepWorkloads } from '../plan/sweep-settings.ts';
 import { workloadsNeededBy } from '../promises/needed-workloads.ts';
 import { workloadOptionsOf } from '../promises/run-promises.ts';
 

@@ -9,7 +9,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { currentRules, rulesOf } from '../../core/model/rules.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
 import { withoutShard } from '../../core/model/shard.ts';
-import { sweepOnly } from './sweep-settings.ts';
+import { sweepOnly } from '../../core/model/sweep.ts';
 
 type RecordedStep = Pick<StepResult, 'id' | 'outcome'>;
 

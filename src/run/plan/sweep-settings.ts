@@ -19,6 +19,7 @@ import {
   sweepName,
   type DerivedSetting,
   type SweepDepth,
+  sweepOnly,
 } from '../../core/model/sweep.ts';
 import { unknownStep } from '../../core/model/unknown-role.ts';
 import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
@@ -50,7 +51,6 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly depth: SweepDepth;
 }
 
-export const sweepOnly = 'sweep.only';
 export const sweepSkip = 'sweep.skip';
 export const sweepDepth = 'sweep.depth';
 export const sweepWorkloads = 'sweep.workloads';

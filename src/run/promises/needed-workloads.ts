@@ -9,13 +9,14 @@ import {
 } from '../../core/model/promises.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
 import { shardOf } from '../../core/model/shard.ts';
+import { sweepOnly } from '../../core/model/sweep.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import type { JudgedCluster } from '../../store/clusters.ts';
 import { bindCalls, missingIn } from '../clients/session-calls.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-import { sweepOnly, sweepWorkloads } from '../plan/sweep-settings.ts';
+import { sweepWorkloads } from '../plan/sweep-settings.ts';
 
 /** Where several workloads can test a promise, these find the most. */
 const strongest = ['register', 'revisions', 'append', 'delivery'];

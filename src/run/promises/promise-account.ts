@@ -16,8 +16,8 @@ import {
   type PromiseName,
 } from '../../core/model/promises.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
+import { sweepOnly } from '../../core/model/sweep.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { sweepOnly } from '../plan/sweep-settings.ts';
 import type { Gap } from '../verdict/sweep-required.ts';
 import { weakerPromise } from './weaker-promise.ts';
 

@@ -1,9 +1,9 @@
 /** The steps that only a service has. */
 import { nemeses, type NemesisName } from '../../../nemeses/registry.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
+import { sweepOnly } from '../../core/model/sweep.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { suitsWorkload } from '../../run/plan/families.ts';
-import { sweepOnly } from '../../run/plan/sweep-settings.ts';
 import { interleaved } from '../../sweep/planner/order.ts';
 import type { SweptSystem, UsedLink } from '../../sweep/planner/system.ts';
 import { impossible, type Obstacle, type StepSpec } from '../../sweep/step-spec.ts';

@@ -2,6 +2,7 @@
 import { nemeses } from '../../../nemeses/registry.ts';
 import { present } from '../../core/data/present.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
+import { withoutLeader } from '../../core/model/sweep.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import { reachOf } from '../../run/external/reach.ts';
@@ -18,8 +19,7 @@ export function obstacleOf(step: StepSpec, system: SweptSystem): Obstacle | unde
   if (isSkipped(step, system)) return { cause: 'skipped', why: skippedByOption };
   // A step that is not wanted lacks its nemesis, which would hide the real reason.
   if (step.obstacle !== undefined && step.obstacle.cause !== 'impossible') return step.obstacle;
-  if (step.needsLeader && !system.hasLeader(step.role!))
-    return impossible('no node names a leader');
+  if (step.needsLeader && !system.hasLeader(step.role!)) return impossible(withoutLeader);
   if (needsElection(step) && step.role && system.hasKeyLeaders?.(step.role))
     return impossible('each key has its own leader');
   const reasons = step.faults.map(({ family, role }) => whyNotInjectable(family, role, system));

@@ -1,8 +1,8 @@
 /** Rejects a sweep without steps, and words in its options that are not steps. */
 import { usageError } from '../../core/errors.ts';
-import { calmStep } from '../../core/model/sweep.ts';
+import { calmStep, sweepOnly } from '../../core/model/sweep.ts';
 import { unknownStep } from '../../core/model/unknown-role.ts';
-import { stepHint, sweepOnly, validateSkip } from '../../run/plan/sweep-settings.ts';
+import { stepHint, validateSkip } from '../../run/plan/sweep-settings.ts';
 import { namesFirstStart } from '../../run/sweeps/first-start-marks.ts';
 import { NothingToSweep } from '../../run/sweeps/nothing-to-sweep.ts';
 import type { Catalogue } from '../step.ts';

@@ -9,10 +9,10 @@ import { modeNameOf } from '../../../core/model/mode-traits.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { sweepScenario } from '../../../core/model/scenarios.ts';
-import { sweepKeepGoing, sweepName } from '../../../core/model/sweep.ts';
+import { sweepKeepGoing, sweepName, sweepOnly } from '../../../core/model/sweep.ts';
 import type { Definitions } from '../../../run/plan/definitions.ts';
 import { withDefaultOptions } from '../../../run/plan/plan.ts';
-import { fixedSettings, sweepOnly, sweepSkip } from '../../../run/plan/sweep-settings.ts';
+import { fixedSettings, sweepSkip } from '../../../run/plan/sweep-settings.ts';
 import type { RunTestOptions } from '../../testing/test-run.ts';
 
 const selections = new Set([sweepOnly, sweepScenario, sweepKeepGoing, 'sweep.shard']);

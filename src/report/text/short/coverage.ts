@@ -1,0 +1,108 @@
+/** The rows of a short result that say what a run has not tested, and what it has assumed. */
+import { labelledEffectNotes } from '../../../core/findings/effect-notes.ts';
+import {
+  accountOf,
+  type CountedStep,
+  reasonOf,
+  statusOf,
+  stepIdsOf,
+} from '../../../core/findings/sweep-account.ts';
+import { notTriedOf, type StepStatus } from '../../../core/findings/sweep-table.ts';
+import type { TriedCounts } from '../../../core/model/sweep.ts';
+import { grouped } from '../../../core/text/numbers.ts';
+import type { VerdictFile } from '../../../store/verdict-file.ts';
+import { type JudgedInvariant, patternResults } from '../pattern-results.ts';
+import { quantity } from '../terminal.ts';
+import { type Block, ranks } from './fit.ts';
+import type { Layout, Row } from './layout.ts';
+
+const notTested = 'not tested';
+
+/** Every kind of gap has a line at `rank`. */
+export function coverageBlocks(verdict: VerdictFile, layout: Layout, rank: number): Block[] {
+  const notes = Map.groupBy(labelledEffectNotes(verdict.findings), ([label]) => label);
+  const notesOf = (...labels: string[]): Row[] => labels.flatMap((each) => notes.get(each) ?? []);
+  return [
+    layout.growingRow(heldRow(verdict), rank + ranks.important),
+    layout.list(notesOf('checked'), rank + ranks.useful),
+    layout.list(notesOf('assumed', 'declared'), rank),
+    layout.growingRow(stepsRow(verdict, 'not-tested'), rank),
+    layout.growingRow(pointsRow(verdict), rank),
+    layout.growingRow(unjudgedRow(verdict), rank),
+    layout.growingRow(blindSpotsRow(verdict), rank),
+    layout.list(notesOf(notTested), rank),
+    layout.growingRow(stepsRow(verdict, 'skipped'), rank),
+  ];
+}
+
+export const stepsWith = ({ sweep = [] }: VerdictFile, status: StepStatus): CountedStep[] =>
+  accountOf(sweep).filter((step) => step.status === status);
+
+/** Steps with one reason are listed after it. Several reasons would not fit beside the names. */
+function stepsRow(verdict: VerdictFile, status: StepStatus): Row | undefined {
+  const steps = stepsWith(verdict, status);
+  if (steps.length === 0) return undefined;
+  const [reason, ...others] = new Set(steps.map(({ row }) => reasonOf(row)));
+  const why = reason !== undefined && others.length === 0 ? ` (${reason})` : '';
+  const text = `${quantity(steps.length, 'step')}${why}: ${familiesFirst(steps).join(', ')}`;
+  return [status.replace('-', ' '), text];
+}
+
+/** The first step of each fault comes first, so that a cut list still names them all. */
+function familiesFirst(steps: readonly CountedStep[]): string[] {
+  const ids = steps.map(({ id }) => id);
+  const byFault = Map.groupBy(ids, (id) => id.split(':', 1)[0]);
+  return [...new Set([...byFault.values().map(([first]) => first!), ...ids])];
+}
+
+/** `94 % of 812 crash points, and 99 % of 4,315 crash states` */
+function pointsRow({ sweepPoints }: VerdictFile): Row | undefined {
+  if (sweepPoints === undefined) return undefined;
+  const shares = [
+    ...shareLeft(sweepPoints.points, 'crash point'),
+    ...shareLeft(sweepPoints.states, 'crash state'),
+  ];
+  return shares.length === 0 ? undefined : [notTested, shares.join(', and ')];
+}
+
+function shareLeft({ tried, equal, left }: TriedCounts, noun: string): string[] {
+  const all = tried + equal + left;
+  if (left === 0) return [];
+  // Rounding must not say that all or none are left.
+  const percent = left === all ? 100 : Math.min(99, Math.max(1, Math.round((100 * left) / all)));
+  return [`${grouped(left)} of ${quantity(all, noun)} (${percent} %)`];
+}
+
+/** What no step covers, such as torn writes or a real reboot. */
+function blindSpotsRow({ sweep = [] }: VerdictFile): Row | undefined {
+  const names = notTriedOf(sweep)
+    .filter((row) => stepIdsOf(row).length === 0 && statusOf(row) !== undefined)
+    .map(({ fault, target }) => (target === '' ? fault : `${fault} (${target})`));
+  return names.length === 0 ? undefined : [notTested, [...new Set(names)].join('; ')];
+}
+
+/** An invariant of several patterns counts once. */
+export function invariantsWith(
+  { checks }: VerdictFile,
+  ...outcomes: JudgedInvariant['outcome'][]
+): string[] {
+  const names = patternResults(checks).flatMap((pattern) =>
+    pattern.invariants
+      .filter(({ outcome }) => outcomes.includes(outcome))
+      .map(({ name }) => (checks.some(({ checker }) => checker === name) ? name : pattern.name)),
+  );
+  return [...new Set(names)];
+}
+
+function heldRow(verdict: VerdictFile): Row | undefined {
+  const names = invariantsWith(verdict, 'held');
+  if (names.length === 0) return undefined;
+  return ['held', `${quantity(names.length, 'invariant')}: ${names.join(', ')}`];
+}
+
+function unjudgedRow(verdict: VerdictFile): Row | undefined {
+  const partly = invariantsWith(verdict, 'partly judged').map((name) => `${name} (in part)`);
+  const names = [...invariantsWith(verdict, 'undecided', 'not judged'), ...partly];
+  if (names.length === 0) return undefined;
+  return ['not judged', `${quantity(names.length, 'invariant')}: ${names.join(', ')}`];
+}

@@ -1,0 +1,169 @@
+/**
+ * The result of a run on one screen. A pass has the verdict, each promise, what was not tested and
+ * the setting that would test most. A failure opens with its finding. Whatever is cut is counted,
+ * and `dsp show` has it. Callers must escape control characters (`src/cli/output.ts`).
+ */
+import {
+  promiseLabel,
+  promiseOutcome,
+  type PromiseResult,
+  weakerAdvice,
+} from '../../../core/findings/promise-results.ts';
+import { tallyOf } from '../../../core/findings/sweep-account.ts';
+import { runFiles } from '../../../store/run-folder.ts';
+import type { VerdictFile } from '../../../store/verdict-file.ts';
+import { scenarioText } from '../../wording/step-text.ts';
+import { unreadNotes } from '../../wording/unread-notes.ts';
+import { findingCommands } from '../command-labels.ts';
+import { shownTrial } from '../exploration.ts';
+import type { JudgedRun } from '../judged-run.ts';
+import {
+  closingRows,
+  type Fields,
+  noFaultsRow,
+  notesOf,
+  otherViolationsOf,
+  type Paint,
+  totalsOf,
+  warningsOf,
+} from '../terminal.ts';
+import { coverageBlocks } from './coverage.ts';
+import { explorationCoverageBlocks, findingRows } from './exploration.ts';
+import { evidenceBlocks, headlineBlocks } from './finding.ts';
+import { type Block, fit, painted, ranks } from './fit.ts';
+import { fixedBlock, Layout, type Row } from './layout.ts';
+import { nextSettingOf } from './next-setting.ts';
+import { join } from 'node:path';
+
+export const linesMax = { pass: 20, failure: 40 } as const;
+
+/** `more` are further rows of commands or figures, which are always shown. */
+export function shortResult(
+  run: JudgedRun,
+  paint: Paint,
+  more: Fields = {},
+  columns = Infinity,
+): string[] {
+  const layout = new Layout(columns);
+  const hasPassed = run.verdict.verdict === 'valid';
+  const blocks = [
+    ...headlineBlocks(run, layout),
+    ...(hasPassed ? passBlocks(run, layout) : failureBlocks(run, layout)),
+    ...commandBlocks(run, more, layout),
+  ];
+  const lines = fit(blocks, hasPassed ? linesMax.pass : linesMax.failure, layout.width);
+  return lines.map((line) => painted(line, paint));
+}
+
+function passBlocks(run: JudgedRun, layout: Layout): Block[] {
+  const next = nextSettingOf(run);
+  return [
+    promisesBlock(run.verdict.promises ?? [], layout),
+    layout.list(warningRows(run.verdict), ranks.essential, 2),
+    ...gapBlocks(run, layout, ranks.essential),
+    layout.growingRow(next === undefined ? undefined : ['test more', next], ranks.essential),
+  ];
+}
+
+function failureBlocks(run: JudgedRun, layout: Layout): Block[] {
+  const { verdict } = run;
+  const { promises = [], sweep, exploration } = verdict;
+  const isUnknown = verdict.verdict === 'unknown';
+  const violations = exploration
+    ? findingRows(verdict, 'violation')
+    : otherViolationsOf(run).map((text): Row => ['also', text]);
+  const broken = promises.filter(({ status }) => status === 'broken');
+  const [advice] = broken.flatMap((each) => weakerAdvice(each) ?? []);
+  return [
+    ...evidenceBlocks(run, layout),
+    layout.growingRow(failedStepRow(verdict), ranks.essential + 1),
+    layout.list(closingRows(verdict), ranks.essential, 2),
+    promisesBlock(isUnknown ? promises : broken, layout),
+    layout.growingRow(advice === undefined ? undefined : ['', advice], ranks.important),
+    layout.list(violations, ranks.essential, 2),
+    layout.list(warningRows(verdict), ranks.essential, 2),
+    layout.growingRow(sweep && ['sweep', tallyOf(sweep)], ranks.essential),
+    // A sweep stops at a violation, so its gaps say little.
+    ...(isUnknown || (exploration && verdict.verdict !== 'error')
+      ? gapBlocks(run, layout, isUnknown ? ranks.important : ranks.useful)
+      : noteBlocks(run, layout, ranks.important)),
+  ];
+}
+
+const gapBlocks = (run: JudgedRun, layout: Layout, rank: number): Block[] =>
+  run.verdict.exploration
+    ? explorationCoverageBlocks(run.verdict, layout, rank)
+    : [...coverageBlocks(run.verdict, layout, rank), ...noteBlocks(run, layout, rank)];
+
+function noteBlocks(run: JudgedRun, layout: Layout, rank: number): Block[] {
+  const notes = [...notesOf(run.verdict), ...unreadNotes(run.verdict)];
+  return [
+    layout.growingRow(noFaultsRow(run), rank),
+    layout.list(
+      notes.map((text) => ['note', text]),
+      rank + 1,
+      2,
+    ),
+  ];
+}
+
+const warningRows = (verdict: VerdictFile): Row[] =>
+  verdict.exploration
+    ? findingRows(verdict, 'warning')
+    : warningsOf(verdict).map(({ summary }) => ['warning', summary]);
+
+/** What the step of the leading finding has brought about. */
+function failedStepRow({ verdict, findings, sweep = [] }: VerdictFile): Row | undefined {
+  const step = sweep.find(({ id }) => verdict === 'invalid' && id === findings[0]?.step);
+  if (step === undefined || scenarioText(step) === '') return undefined;
+  return ['step', `${step.id}: ${scenarioText(step)}`];
+}
+
+/** A line for each promise. If they do not fit, those that have held share one. */
+function promisesBlock(promises: readonly PromiseResult[], layout: Layout): Block {
+  if (promises.length === 0) return [];
+  const width = Math.max(...promises.map((each) => promiseLabel(each).length));
+  const rowOf = (each: PromiseResult): Row => [
+    'promise',
+    `${promiseLabel(each).padEnd(width)}  ${promiseOutcome(each)}`,
+  ];
+  const byStatus = Array.from(
+    Map.groupBy(promises, ({ status }) => status.replace('-', ' ')),
+    ([status, group]) => `${status}: ${group.map(({ name }) => name).join(', ')}`,
+  );
+  const whole = (linesEach: number) =>
+    promises.flatMap((each) => layout.row(rowOf(each), linesEach));
+  return [
+    { rank: ranks.essential, lines: layout.row(['promises', byStatus.join('; ')], 2) },
+    { rank: ranks.essential + 1, lines: whole(1) },
+    { rank: ranks.useful, lines: whole(3) },
+  ];
+}
+
+/** The report's path ends the last line, so that it is easy to find after a long run. */
+function commandBlocks(run: JudgedRun, more: Fields, layout: Layout): Block[] {
+  const { folder, verdict } = run;
+  const onFolder = (command: string): string => verdict.recheck.replace(' check ', ` ${command} `);
+  const essential = (row: Row): Block => layout.command(row, ranks.essential);
+  const [repeat, ...alternatives] = Object.entries(repeatCommands(run));
+  return [
+    verdict.exploration ? [] : fixedBlock([`  ${totalsOf(verdict)}`], ranks.essential),
+    verdict.verdict === 'invalid' ? essential(['look', onFolder('open')]) : [],
+    verdict.verdict === 'unknown'
+      ? layout.command(['re-check', verdict.recheck], ranks.useful)
+      : [],
+    ...Object.entries(more).map(essential),
+    repeat ? essential(repeat) : [],
+    ...alternatives.map((row) => layout.command(row, ranks.spare)),
+    essential(['details', onFolder('show')]),
+    essential(['report', join(folder, runFiles.report)]),
+  ];
+}
+
+function repeatCommands(run: JudgedRun): Fields {
+  const { verdict, exploration, findings, replay } = run.verdict;
+  if (verdict === 'valid') return {};
+  if (exploration === undefined) return findingCommands(run, findings[0]);
+  const trial = verdict === 'invalid' && findings[0] ? shownTrial(findings[0]) : undefined;
+  return { repeat: trial?.replay ?? replay };
+}
