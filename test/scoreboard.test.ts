@@ -1,15 +1,17 @@
 /** How `npm run bench:verdicts` selects, scores, resumes and prints its runs. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { groupDescriptions } from '../bench/verdicts/groups.ts';
+import { updatedPages, withBlocks } from '../bench/verdicts/pages.ts';
 import { filesOf, twinKeyOf } from '../bench/verdicts/pair-files.ts';
 import { invocationOf, type Pair, parsePair, readPairs } from '../bench/verdicts/pair.ts';
 import { progressOf, readResults, type Result, saveResult } from '../bench/verdicts/results.ts';
-import { boardRows } from '../bench/verdicts/rows.ts';
+import { type BoardRow, boardRows, readRows, saveRows } from '../bench/verdicts/rows.ts';
 import { isAsExpected, type Observation, type Outcome, score } from '../bench/verdicts/score.ts';
 import { parseSelection, type Trial, trialName, trialsOf } from '../bench/verdicts/selection.ts';
-import { methodOf, summaryOf, withSummary } from '../bench/verdicts/summary.ts';
-import { rowsInPage, withScoreboard } from '../bench/verdicts/table.ts';
+import { groupsTable, missesTable, summaryOf, totalsTable } from '../bench/verdicts/summary.ts';
+import { terminalTable } from '../bench/verdicts/table.ts';
 import { readGallery } from '../scripts/examples/gallery.ts';
 import type { Finding } from '../src/core/findings/verdict.ts';
 import { scratchFolder } from '../src/core/host/scratch-folder.ts';
@@ -147,7 +149,7 @@ describe('selection', () => {
     '--seeds x',
     '--jobs 0',
     '--only both',
-    '--write',
+    '--busy x',
   ])('%s is rejected by name', (args) => {
     expect(() => select(args)).toThrow(args.split(' ')[0]);
   });
@@ -277,37 +279,38 @@ describe('resuming', () => {
   });
 });
 
-describe("the manual's table", () => {
-  const empty = 'Above\n<!-- scoreboard -->\n<!-- end of scoreboard -->\nBelow';
+describe('rows', () => {
   const outcomes: Outcome[] = ['found', 'wrong-step', 'missed', 'misreported', 'unknown'];
   const results = [
     ...outcomes.map((outcome) => resultWith({ outcome })),
     resultWith({ side: 'twin', outcome: 'accused', seconds: 30 }),
   ];
-  const page = withScoreboard(empty, [loss, vote], results);
-  const lossRow = '| loss | whole | 2 of 5 | 2 | 1 | 1 of 2 | 1 of 1 | 0 | 10 / 30 | d1 |';
+  const rows = boardRows([loss, vote], results);
 
-  test('shows misses, and pairs that have not run', () => {
-    expect(page).toContain(lossRow);
-    expect(page).toContain('| vote | not run |');
-    expect(page).toContain('| `vote` | loses data | too rare |');
-    expect(withScoreboard(page, [loss, vote], results)).toBe(page);
+  test("the terminal's table counts each outcome", () => {
+    const cells = terminalTable([loss], results).split('\n')[1]!.split(/ {2,}/);
+    expect(cells.join('|')).toBe('loss|whole|2 of 5|2|1|1 of 2|1 of 1|0|10 / 30');
   });
 
-  test('keeps a row until its pair is measured again or removed', () => {
-    const extended = withScoreboard(page, [loss, vote], [resultWith({ pair: 'vote' })]);
-    expect(extended).toContain(lossRow);
-    expect(extended).not.toContain('not run');
-    expect(withScoreboard(page, [loss], [resultWith({})])).not.toContain(lossRow);
-    expect(withScoreboard(page, [vote], [])).not.toContain(lossRow);
+  test('are read as they were saved', () => {
+    using folder = scratchFolder();
+    const path = join(folder.path, 'rows.jsonl');
+    const saved = boardRows([loss, vote], [resultWith({ pair: 'vote' })], rows);
+    saveRows(saved, path);
+    expect(readRows(path)).toEqual(saved);
+  });
+
+  test('a row is kept until its pair is measured again or removed', () => {
+    expect(boardRows([loss, vote], [resultWith({ pair: 'vote' })], rows)).toContainEqual(rows[0]);
+    expect(boardRows([loss], [resultWith({})], rows)).toMatchObject([{ broken: { runs: 1 } }]);
+    expect(boardRows([vote], [], rows)).toEqual([]);
   });
 
   test.each(['deciding', 'first'] as const)(
     'results of the form %s keep the other rows',
     (form) => {
       const both = [resultWith({ form }), resultWith({ form, side: 'twin', outcome: 'passed' })];
-      const extended = withScoreboard(page, [loss], both);
-      expect(rowsInPage(extended)).toEqual(boardRows([loss], [...results, ...both]));
+      expect(boardRows([loss], both, rows)).toEqual(boardRows([loss], [...results, ...both]));
     },
   );
 
@@ -316,9 +319,30 @@ describe("the manual's table", () => {
       resultWith({ dspDigest: 'd2' }),
       resultWith({ dspDigest: 'd2', outcome: 'missed', seconds: 500 }),
     ];
-    const updated = withScoreboard(page, [loss], broken);
-    expect(updated).toContain('| 1 of 2 | 1 | 0 | 1 of 1 | 1 of 1 | 0 | 10 / 30 | d2 / d1 |');
-    expect(withScoreboard(updated, [loss], [])).toBe(updated);
+    expect(boardRows([loss], broken, rows)).toMatchObject([
+      { broken: { runs: 2, found: 1, seconds: 10, dsp: 'd2' }, twin: rows[0]!.twin },
+    ]);
+  });
+
+  test('the table of misses has each wrong outcome, and pairs that have not run', () => {
+    expect(missesTable([loss, vote], rows).split('\n').slice(2)).toEqual([
+      '| `loss` | loses data | missed in 2 of 5 `whole` runs; unknown in 1 of 5 `whole` runs; ' +
+        'found in an unexpected step in 1 of 5 `whole` runs; ' +
+        'twin accused in 1 of 1 `whole` runs | - |',
+      '| `vote` | loses data | not measured | too rare |',
+    ]);
+  });
+
+  test('the table of misses leaves out a pair that was right, unless it is a known miss', () => {
+    const right = boardRows([loss, vote], [resultWith({}), resultWith({ pair: 'vote' })]);
+    expect(missesTable([loss, vote], right).split('\n').slice(2)).toEqual([
+      '| `vote` | loses data | - | too rare |',
+    ]);
+  });
+
+  test('the table of misses has a twin that was unknown', () => {
+    const unknown = boardRows([loss], [resultWith({ side: 'twin', outcome: 'error' })]);
+    expect(missesTable([loss], unknown)).toContain('| twin unknown in 1 of 1 `whole` runs |');
   });
 });
 
@@ -334,37 +358,57 @@ describe('the totals', () => {
     resultWith({ pair: 'late', form: 'deciding', side: 'twin', outcome: 'passed' }),
   ];
 
-  const summaryWith = (...more: Result[]): string =>
-    summaryOf(pairs, boardRows(pairs, [...results, ...more]));
+  const rowsWith = (...more: Result[]): BoardRow[] => boardRows(pairs, [...results, ...more]);
 
   test('count whole commands, and no known miss as found', () => {
-    expect(summaryWith()).toContain('runs it | 2 of 3 | 1 of 2 | 10 | 2 of 2 | 0 of 4 programs |');
+    expect(totalsTable(pairs, rowsWith())).toContain('it | 1 of 2 | 2 of 2 | 0 of 4 | 4 of 4 |');
   });
 
   test('count a deciding step apart, until the whole command is measured', () => {
-    expect(summaryWith()).toContain('found 0 of 1 bugs in every run, and accused 0 of 1 twins');
-    const summary = summaryWith(
-      resultWith({ pair: 'late', seconds: 30 }),
+    expect(totalsTable(pairs, rowsWith())).toContain('step | 0 of 1 | 0 of 1 | 1 of 2 | 1 of 2 |');
+    const rows = rowsWith(
+      resultWith({ pair: 'late' }),
       resultWith({ pair: 'late', side: 'twin', outcome: 'unknown' }),
     );
-    expect(summary).toContain('| 3 of 3 | 2 of 3 | 20 | 2 of 3 | 1 of 6 programs |');
-    expect(summary).not.toContain('leaves out');
+    expect(totalsTable(pairs, rows)).toContain('it | 2 of 3 | 2 of 3 | 1 of 6 | 6 of 6 |');
+    expect(totalsTable(pairs, rows)).toContain('step | - | - | - | - |');
   });
 
   test('say how many bugs --depth first finds', () => {
-    expect(summaryWith()).toContain('first` | 0 of 1 | - |');
-    expect(summaryWith(resultWith({ form: 'first', seconds: 4 }))).toContain(
-      'first` | 1 of 1 | 1 of 1 | 4 | - |',
+    expect(totalsTable(pairs, rowsWith())).toContain('first` | - |');
+    expect(totalsTable(pairs, rowsWith(resultWith({ form: 'first' })))).toContain(
+      'first` | 1 of 1 | - |',
     );
   });
 
-  test('say how they were measured', () => {
-    expect(methodOf(results)).toMatch(/6 runs .* 3 at a time on 2 cores.*`d1`/s);
+  test('of a group count only its pairs', () => {
+    expect(groupsTable(pairs, rowsWith())).toContain('| `disks` | 1 | 1 of 1 | - |');
   });
 
-  test('replace only the text between their markers', () => {
-    const page = 'A\n<!-- scoreboard-summary -->\n\nold\n\n<!-- /scoreboard-summary -->\nB';
-    expect(withSummary(page, 'new')).toBe(page.replace('old', 'new'));
-    expect(() => withSummary('A', 'new')).toThrow('markers');
+  test("the README's three lines tell whole commands from deciding steps", () => {
+    const rows = rowsWith(resultWith({ form: 'first', outcome: 'missed' }));
+    expect(summaryOf(pairs, rows).split('\n')).toEqual([
+      expect.stringMatching(/3 bugs, 2 were tested with the whole command .* found 1\.$/),
+      expect.stringMatching(/^For 1, only the step .* found 0\. `--depth first` found 0 of 1\.$/),
+      expect.stringMatching(/accused 2 of 2 .* whole command, and 0 of 1 with that step/),
+    ]);
+  });
+});
+
+describe('the pages', () => {
+  test('show the saved rows; npm run bench:verdicts -- --write updates them', () => {
+    for (const [path, text] of updatedPages(readPairs(), readRows()))
+      expect(readFileSync(path, 'utf8')).toBe(text);
+  });
+
+  test('describe exactly the groups that pairs name', () => {
+    const groups = readPairs().flatMap((pair) => pair.groups);
+    expect(new Set(groups)).toEqual(new Set(Object.keys(groupDescriptions)));
+  });
+
+  test('a block replaces only the text between its markers', () => {
+    const page = 'A\n<!-- totals -->\nold\n<!-- /totals -->\nB';
+    expect(withBlocks(page, { totals: 'new' })).toBe(page.replace('old', 'new'));
+    expect(() => withBlocks(page, { misses: 'new' })).toThrow('markers of misses');
   });
 });

@@ -1,19 +1,19 @@
 /** `npm run bench:verdicts`: how often dsp is right about broken programs and their twins. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { digestOfSources } from '../../src/cli/build-stamp.ts';
 import { messageOf } from '../../src/core/errors.ts';
+import { updatedPages } from './pages.ts';
 import { digestOfPair } from './pair-files.ts';
-import { invocationOf, readPairs, repository } from './pair.ts';
-import { readResults } from './results.ts';
+import { invocationOf, type Pair, readPairs, repository } from './pair.ts';
+import { readResults, type Result } from './results.ts';
+import { boardRows, readRows, saveRows } from './rows.ts';
 import { runBoard } from './run-board.ts';
 import { isAsExpected } from './score.ts';
 import { parseSelection, type Selection, trialsOf, usage } from './selection.ts';
-import { methodOf, summaryOf, withSummary } from './summary.ts';
-import { rowsInPage, terminalTable, withScoreboard } from './table.ts';
+import { terminalTable } from './table.ts';
 
 const exitStatus = { unexpected: 1, cannotRun: 64, interrupted: 130 };
-const manualPage = 'docs/internals/scoreboard.md';
 
 try {
   const selection = parseSelection(process.argv.slice(2), readPairs());
@@ -60,9 +60,18 @@ function list({ pairs, sides, form }: Selection): void {
 }
 
 function write({ pairs, out }: Selection): void {
+  const results = out === undefined ? [] : currentResults(pairs, out);
+  if (results.length > 0) console.log(terminalTable(pairs, results));
+  const all = readPairs();
+  const rows = boardRows(all, results, readRows());
+  saveRows(rows);
+  for (const [path, text] of updatedPages(all, rows)) writeFileSync(path, text);
+}
+
+function currentResults(pairs: readonly Pair[], out: string): Result[] {
   const digests = new Map(pairs.map((pair) => [pair.name, digestOfPair(pair)]));
   const { current = [], outdated = [] } = Object.groupBy(
-    readResults(out!).filter(({ pair }) => digests.has(pair)),
+    readResults(out).filter(({ pair }) => digests.has(pair)),
     ({ pair, pairDigest }) => (pairDigest === digests.get(pair) ? 'current' : 'outdated'),
   );
   for (const name of new Set(outdated.map(({ pair }) => pair)))
@@ -70,17 +79,5 @@ function write({ pairs, out }: Selection): void {
   if (current.length === 0) throw new Error(`${out} has no results of the selected pairs`);
   if (current[0]!.dspDigest !== digestOfSources(repository))
     console.error('warning: these results are from other sources of dsp than this checkout');
-  const all = readPairs();
-  const written = editPage(manualPage, (page) => withScoreboard(page, all, current));
-  console.log(terminalTable(pairs, current));
-  const summary = summaryOf(all, rowsInPage(written));
-  editPage(manualPage, (page) => withSummary(page, `${summary}\n\n${methodOf(current)}`));
-  editPage('README.md', (page) => withSummary(page, summary));
-}
-
-function editPage(name: string, edit: (page: string) => string): string {
-  const path = join(repository, name);
-  const page = edit(readFileSync(path, 'utf8'));
-  writeFileSync(path, page);
-  return page;
+  return current;
 }

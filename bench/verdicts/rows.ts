@@ -1,7 +1,9 @@
 /**
- * A row sums up one pair's runs of one form. The manual's table is their only store, so that a
+ * A row sums up one pair's runs of one form. `rows.jsonl` keeps the latest rows, so that a
  * measurement of a few pairs needs no results of the others.
  */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Pair } from './pair.ts';
 import type { Result } from './results.ts';
 import type { Outcome } from './score.ts';
@@ -32,6 +34,17 @@ export interface BrokenRuns extends SideRuns {
 export interface TwinRuns extends SideRuns {
   readonly accused: number;
 }
+
+const rowsFile = join(import.meta.dirname, 'rows.jsonl');
+
+export const readRows = (path: string = rowsFile): BoardRow[] =>
+  readFileSync(path, 'utf8')
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => JSON.parse(line) as BoardRow);
+
+export const saveRows = (rows: readonly BoardRow[], path: string = rowsFile): void =>
+  writeFileSync(path, rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
 
 /** Results replace only their own side of their own row. Rows of removed pairs are dropped. */
 export function boardRows(

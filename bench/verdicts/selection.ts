@@ -13,7 +13,7 @@ export const usage = `npm run bench:verdicts -- [PAIR | GROUP | GLOB]... [FLAG].
   --busy N        busy loops beside the runs [0]
   --out FOLDER    save results there, and resume from them [results/verdicts/TIME]
   --dsp FOLDER    test another checkout of dsp, which must be built
-  --write         run nothing, and write the results in --out into the manual and the README`;
+  --write         run nothing, save the results in --out (if any), and update the manual`;
 
 /** One run of dsp. */
 export interface Trial {
@@ -54,7 +54,6 @@ export function parseSelection(args: readonly string[], all: readonly Pair[]): S
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const chosenSides = sides.filter((side) => (values.only ?? side) === side);
   if (chosenSides.length === 0) throw new Error('--only must be broken or twin');
-  if (values.write && values.out === undefined) throw new Error('--write needs --out FOLDER');
   const form = parseForm(values.depth, values.deciding === true);
   const named = pairsNamed(positionals, all);
   const pairs = form === 'first' ? named.filter(isSweepPair) : named;

@@ -1,98 +1,95 @@
-/**
- * The totals of the board's rows, for the README and the manual. Only whole commands are in the
- * table, because a user would not know to select the deciding step.
- */
-import { type Form, isSweepPair, type Pair } from './pair.ts';
-import type { Result } from './results.ts';
-import type { BoardRow, BrokenRuns, TwinRuns } from './rows.ts';
+/** What the README and the manual show of the board's rows: totals, groups and wrong verdicts. */
+import { groupDescriptions } from './groups.ts';
+import type { Form, Pair } from './pair.ts';
+import type { BoardRow } from './rows.ts';
+import { totalsOf } from './totals.ts';
 
-interface Totals {
-  readonly bugs: readonly BrokenRuns[];
-  readonly found: readonly BrokenRuns[];
-  readonly twins: readonly TwinRuns[];
-}
+type Cells = readonly string[];
 
-const summaryInPage = /(?<=<!-- scoreboard-summary -->)[^]*?(?=<!-- \/scoreboard-summary -->)/;
-
-export function withSummary(page: string, summary: string): string {
-  if (!summaryInPage.test(page)) throw new Error('a page lacks the markers of scoreboard-summary');
-  return page.replace(summaryInPage, () => `\n\n${summary}\n\n`);
-}
+const labels: Readonly<Record<Form, string>> = {
+  whole: 'the whole command, as a user runs it',
+  deciding: 'only the deciding step',
+  first: 'a sweep with `--depth first`',
+};
 
 export function summaryOf(pairs: readonly Pair[], rows: readonly BoardRow[]): string {
-  const rowsOf = (form: Form): BoardRow[] => rows.filter(({ run }) => run === form);
-  const whole = rowsOf('whole');
-  const sweeps = pairs.filter(isSweepPair);
-  const lines = [
-    '| command | pairs measured | bugs found in every run | median seconds to the finding | twins accused | unknown |',
-    '|---|---|---|---|---|---|',
-    tableLine('whole, as a user runs it', pairs, whole),
-    tableLine('sweeps with `--depth first`', sweeps, rowsOf('first')),
-  ];
-  const apart = rowsOf('deciding').map((row) => withoutSidesOf(whole, row));
-  const { bugs, found, twins } = totalsOf(pairs, apart);
-  if (bugs.length + twins.length > 0)
-    lines.push(
-      '',
-      'The table leaves out programs for which only the step that is known to show the bug was run.',
-      `That step found ${found.length} of ${bugs.length} bugs in every run, and accused ${accusedCount(twins)} of ${twins.length} twins.`,
-    );
-  return lines.join('\n');
+  const { whole, deciding, first } = totalsOf(pairs, rows);
+  return [
+    `Of the scoreboard's ${pairs.length} bugs, ${whole.bugs} were tested with the whole command that a user would run, and dsp found ${whole.found}.`,
+    `For ${deciding.bugs}, only the step that is known to show the bug was run, and it found ${deciding.found}. \`--depth first\` found ${first.found} of ${first.bugs}.`,
+    `dsp accused ${whole.accused} of ${whole.twins} correct programs with the whole command, and ${deciding.accused} of ${deciding.twins} with that step alone.`,
+  ].join('\n');
 }
 
-/** The conditions of the measurement, as the results have recorded them. */
-export function methodOf(results: readonly Result[]): string {
-  const valuesOf = (field: (result: Result) => string | number): string =>
-    [...new Set(results.map(field))].join(' or ');
-  const sources = valuesOf(({ dspDigest }) => `\`${dspDigest.slice(0, 6)}\``);
-  const load = `${valuesOf(({ jobs }) => jobs)} at a time on ${valuesOf(({ cores }) => cores)} cores`;
-  // A shared twin has a result for each of its pairs.
-  const runs = new Set(results.map(({ run }) => run));
-  return `The latest ${runs.size} runs were made ${load}.\nThe digest of their sources begins with ${sources}.`;
+export function totalsTable(pairs: readonly Pair[], rows: readonly BoardRow[]): string {
+  const totals = totalsOf(pairs, rows);
+  return markdownTable(
+    ['what ran', 'bugs found', 'twins accused', 'programs unknown', 'programs that ran only once'],
+    (Object.keys(labels) as Form[]).map((form) => {
+      const { bugs, found, twins, accused, unknown, runOnce } = totals[form];
+      return [
+        labels[form],
+        share(found, bugs),
+        share(accused, twins),
+        share(unknown, bugs + twins),
+        share(runOnce, bugs + twins),
+      ];
+    }),
+  );
 }
 
-function tableLine(label: string, pairs: readonly Pair[], rows: readonly BoardRow[]): string {
-  const { bugs, found, twins } = totalsOf(pairs, rows);
-  const programs = [...bugs, ...twins];
-  const unknown = programs.filter((program) => program.unknown > 0);
-  const cells = [
-    label,
-    `${rows.length} of ${pairs.length}`,
-    bugs.length === 0 ? '-' : `${found.length} of ${bugs.length}`,
-    found.length === 0 ? '-' : medianSeconds(found),
-    twins.length === 0 ? '-' : `${accusedCount(twins)} of ${twins.length}`,
-    programs.length === 0 ? '-' : `${unknown.length} of ${programs.length} programs`,
-  ];
-  return `| ${cells.join(' | ')} |`;
+export function groupsTable(pairs: readonly Pair[], rows: readonly BoardRow[]): string {
+  return markdownTable(
+    ['group', 'pairs', 'found by the whole command', 'found by the deciding step', 'programs'],
+    Object.entries(groupDescriptions).map(([group, description]) => {
+      const members = pairs.filter(({ groups }) => groups.includes(group));
+      const { whole, deciding } = totalsOf(members, rows);
+      return [
+        `\`${group}\``,
+        String(members.length),
+        share(whole.found, whole.bugs),
+        share(deciding.found, deciding.bugs),
+        description,
+      ];
+    }),
+  );
 }
 
-/** A bug must be found in every run, so that further seeds cannot improve the score. */
-function totalsOf(pairs: readonly Pair[], rows: readonly BoardRow[]): Totals {
-  const knownMisses = new Set(pairs.filter(({ knownMiss }) => knownMiss).map(({ name }) => name));
-  return {
-    bugs: rows.flatMap(({ broken }) => broken ?? []),
-    found: rows
-      .filter(({ pair }) => !knownMisses.has(pair))
-      .flatMap(({ broken }) => broken ?? [])
-      .filter(({ found, runs }) => found === runs),
-    twins: rows.flatMap(({ twin }) => twin ?? []),
+/** Every pair that is a known miss, has a wrong run of any form, or has not been measured. */
+export function missesTable(pairs: readonly Pair[], rows: readonly BoardRow[]): string {
+  return markdownTable(
+    ['pair', 'bug', 'what went wrong', 'known cause'],
+    pairs.flatMap(({ name, bug, knownMiss }) => {
+      const ofPair = rows.filter(({ pair }) => pair === name);
+      const problems = ofPair.length > 0 ? ofPair.flatMap(problemsOf) : ['not measured'];
+      if (problems.length === 0 && knownMiss === undefined) return [];
+      return [[`\`${name}\``, bug, problems.join('; ') || '-', knownMiss ?? '-']];
+    }),
+  );
+}
+
+function problemsOf({ run, broken, twin }: BoardRow): string[] {
+  const problems: string[] = [];
+  const add = (outcome: string, count: number, runs: number): void => {
+    if (count > 0) problems.push(`${outcome} in ${count} of ${runs} \`${run}\` runs`);
   };
+  if (broken !== undefined) {
+    const { runs, found, unknown, rightStep = found } = broken;
+    add('missed', runs - found - unknown, runs);
+    add('unknown', unknown, runs);
+    add('found in an unexpected step', found - rightStep, runs);
+  }
+  if (twin !== undefined) {
+    add('twin accused', twin.accused, twin.runs);
+    add('twin unknown', twin.unknown, twin.runs);
+  }
+  return problems;
 }
 
-function withoutSidesOf(counted: readonly BoardRow[], row: BoardRow): BoardRow {
-  const other = counted.find(({ pair }) => pair === row.pair);
-  return {
-    ...row,
-    broken: other?.broken === undefined ? row.broken : undefined,
-    twin: other?.twin === undefined ? row.twin : undefined,
-  };
-}
+const share = (count: number, total: number): string =>
+  total === 0 ? '-' : `${count} of ${total}`;
 
-const accusedCount = (twins: readonly TwinRuns[]): number =>
-  twins.filter(({ accused }) => accused > 0).length;
-
-function medianSeconds(bugs: readonly BrokenRuns[]): number {
-  const sorted = bugs.map(({ seconds }) => seconds).toSorted((left, right) => left - right);
-  const middle = (sorted.length - 1) / 2;
-  return Math.round((sorted[Math.floor(middle)]! + sorted[Math.ceil(middle)]!) / 2);
+function markdownTable(header: Cells, rows: readonly Cells[]): string {
+  const line = (cells: Cells): string => `| ${cells.join(' | ')} |`;
+  return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n');
 }
