@@ -4,7 +4,7 @@
  *
  *     npm run applications                    all whose programs are installed
  *     npm run applications -- gitea kinto     these
- *     npm run applications -- --write         also records the times for the track record
+ *     npm run applications -- --write         also records each case's time in its application.json
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +19,6 @@ import {
   type Application,
   type Case,
 } from './applications/manifest.ts';
-import { writeTables } from './docs-tables.ts';
 
 interface Run {
   readonly exitCode?: number;
@@ -55,7 +54,6 @@ for (const application of selected()) {
   if (write) await record({ ...application, cases: measured });
 }
 
-if (write) writeTables(new URL('../docs/start/track-record.md', import.meta.url));
 say(`cases: ${counts.passed} as expected, ${counts.failed} failed, ${counts.skipped} skipped`);
 say(`installs and reports are in ${installsFolder}`);
 process.exitCode = counts.failed === 0 && counts.passed > 0 ? 0 : 1;

@@ -128,7 +128,7 @@ function tableOf(name: string, pattern: string | undefined): string {
   return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n');
 }
 
-export const writeTables = (document: URL): void =>
+const writeTables = (document: URL): void =>
   writeFileSync(document, withTables(readFileSync(document, 'utf8')));
 
 if (import.meta.main) for (const document of documents) writeTables(document);

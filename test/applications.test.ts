@@ -66,12 +66,12 @@ test.each([
 });
 
 test('the tables put published bugs first, mark warnings, and list passes separately', () => {
-  const cases = [pass, { ...defect, exitStatus: 0, seconds: 7 }, published];
+  const cases = [pass, { ...defect, exitStatus: 0 }, published];
   const applications = [{ ...manifest, name: 'wiki', folder: '', cases }];
   expect(defectsTable(applications).map((row) => row.slice(2))).toEqual([
-    ['outcome', 'seconds', 'upstream report'],
-    ['Text.', '–', '[report](https://example.org/1), fixed in 1.0.1'],
-    ['**Warning:** Text.', '7', 'none known'],
+    ['outcome', 'upstream report'],
+    ['Text.', '[report](https://example.org/1), fixed in 1.0.1'],
+    ['**Warning:** Text.', 'none known'],
   ]);
   expect(passesTable(applications).map((row) => row[2])).toEqual(['outcome', 'Text.']);
 });

@@ -1,11 +1,11 @@
-/** The tables of applications in the track record. */
+/** The tables of applications in docs/internals/cases.md. */
 import type { Application, Case } from './manifest.ts';
 
 type Row = readonly string[];
 
 /** Published bugs come first. */
 export const defectsTable = (applications: readonly Application[]): readonly Row[] => [
-  ['application', 'requests', 'outcome', 'seconds', 'upstream report'],
+  ['application', 'requests', 'outcome', 'upstream report'],
   ...casesOf(applications)
     .filter(([, { finding }]) => finding !== undefined)
     .toSorted(([, a], [, b]) => Number(a.report === undefined) - Number(b.report === undefined))
@@ -13,7 +13,7 @@ export const defectsTable = (applications: readonly Application[]): readonly Row
 ];
 
 export const passesTable = (applications: readonly Application[]): readonly Row[] => [
-  ['application', 'requests', 'outcome', 'seconds'],
+  ['application', 'requests', 'outcome'],
   ...casesOf(applications)
     .filter(([, { finding }]) => finding === undefined)
     .map(([application, testCase]) => rowOf(application, testCase)),
@@ -23,12 +23,11 @@ const casesOf = (applications: readonly Application[]): readonly (readonly [Appl
   applications.flatMap((each) => each.cases.map((testCase) => [each, testCase] as const));
 
 function rowOf({ name, title }: Application, testCase: Case): Row {
-  const { version, requests, outcome, finding, exitStatus, seconds } = testCase;
+  const { version, requests, outcome, finding, exitStatus } = testCase;
   return [
     `[${title} ${version}](../../examples/applications/${name})`,
     requests,
     finding !== undefined && exitStatus === 0 ? `**Warning:** ${outcome}` : outcome,
-    String(seconds ?? '–'),
   ];
 }
 

@@ -26,7 +26,7 @@ const measured: readonly Measured[] = [
     .map((finding) => ({ example, finding })),
 );
 
-/** Everything, for a page in `docs/start`. */
+/** Everything, for docs/internals/cases.md. */
 export const trackRecord = (): readonly Row[] => [
   header,
   ...measured.map(rowFrom('../../examples/')),

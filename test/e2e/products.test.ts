@@ -1,6 +1,6 @@
 /**
  * Six real products, held to the promises of their documents in the first round of a sweep.
- * docs/start/track-record.md has their whole sweeps, and the cause of each bug that is listed here.
+ * docs/internals/cases.md has their whole sweeps, and the cause of each bug that is listed here.
  */
 import { cpSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
