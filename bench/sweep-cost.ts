@@ -3,29 +3,25 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { VerdictFile } from '../src/store/verdict-file.ts';
-import { builtDspIn } from './built-dsp.ts';
+import { builtDsp } from './built-dsp.ts';
 import { ProcessTreeMeter } from './process-tree.ts';
 
 const columns = ['wall s', 'CPU s', 'etcd', 'dsp', 'control', 'disks', 'proxy', 'peak MB'] as const;
-export type SweepCost = Readonly<Record<(typeof columns)[number], number>>;
+type SweepCost = Readonly<Record<(typeof columns)[number], number>>;
 
 const printRow = (name: string, ...cells: readonly string[]): void =>
   console.log(name.padEnd(10) + cells.map((cell) => cell.padStart(9)).join(''));
 
 export const printHeading = (): void => printRow('', ...columns, 'passed', 'states', 'left');
 
-export const printRatios = (cost: SweepCost, baseline: SweepCost): void =>
-  printRow('  ratio', ...columns.map((column) => (cost[column] / baseline[column]).toFixed(2)));
-
-/** `build` is a built checkout of dsp. The command's output is saved beside the folder `out`. */
+/** The command's output is saved beside the folder `out`. */
 export async function measureSweep(
   name: string,
-  build: string,
   out: string,
   args: readonly string[],
-): Promise<SweepCost> {
+): Promise<void> {
   const beganMs = performance.now();
-  const command = builtDspIn(build, ...args, '--out', out);
+  const command = builtDsp(...args, '--out', out);
   const child = execa(process.execPath, command, { reject: false, all: true });
   using meter = new ProcessTreeMeter(child.pid!);
   const { exitCode, all } = await child;
@@ -46,7 +42,6 @@ export async function measureSweep(
   printRow(name, ...columns.map((column) => cost[column].toFixed(0)), ...coverageOf(out));
   // A sweep that has stopped early would look fast.
   if (exitCode !== 0) throw new Error(`${name} exited with ${exitCode}:\n${all.slice(-3000)}`);
-  return cost;
 }
 
 /** The steps that passed of those that ran, and the crash states that were tried and left. */
