@@ -13,7 +13,7 @@ import { serviceCatalogue } from '../src/services/sweep/catalogue.ts';
 import { clusterCatalogue } from '../src/sweep/cluster/catalogue.ts';
 import { readApplications } from './applications/manifest.ts';
 import { defectsTable, passesTable } from './applications/tables.ts';
-import { highlights, trackRecord } from './examples/track-record.ts';
+import { trackRecord } from './examples/track-record.ts';
 import { shippedPages } from './reference/pages.ts';
 import { stepFamiliesTable } from './tables/sweep-steps.ts';
 import { callsTable } from './tables/calls.ts';
@@ -80,7 +80,6 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
   applicationDefects: () => defectsTable(readApplications()),
   applicationPasses: () => passesTable(readApplications()),
   trackRecord,
-  highlights,
 };
 
 const eventsOfInvariants: ReadonlySet<string> = new Set(

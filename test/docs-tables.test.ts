@@ -31,21 +31,6 @@ test.each(patternNames)(
   },
 );
 
-test('the README shows what was found soonest, of five systems, and the page has all of it', () => {
-  const rowsOf = (name: string) =>
-    [
-      ...withTables(`<!-- table: ${name} -->\n<!-- end of table -->`).matchAll(
-        /^\| \[([A-Za-z ]+) [\d.]+\]\(\S+\) \| (.+?) \|.* (\d+) \|$/gm,
-      ),
-    ].map(([, server, finding, seconds]) => ({ server, finding, seconds: Number(seconds) }));
-  const few = rowsOf('highlights');
-  const all = rowsOf('trackRecord');
-  expect(new Set(few.map(({ server }) => server)).size).toBe(5);
-  expect(few).toHaveLength(5);
-  expect(all).toEqual(expect.arrayContaining(few));
-  expect(few[0]!.seconds).toBe(Math.min(...all.map(({ seconds }) => seconds)));
-});
-
 test('a table that is out of date is noticed', () => {
   const old = '<!-- table: patterns -->\n\n| `quorums` | … |\n\n<!-- end of table -->\nafter it';
   const now = withTables(old);
