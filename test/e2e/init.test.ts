@@ -1,8 +1,10 @@
 /** `dsp init` as its user meets it: what it writes type-checks, loads, and makes a plan. */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { awkwardApi } from '../../src/cli/init/openapi/awkward.fixture.ts';
+import { launcher } from '../support/dsp.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
 let project: OwnProject;
@@ -21,7 +23,7 @@ const servers: readonly (readonly [string, Readonly<Record<string, string>>])[] 
     'a-go-service',
     {
       'go.mod': 'require github.com/lib/pq v1.10.9',
-      'main.go': 'func main() {}',
+      'main.go': 'func main() { http.ListenAndServe(":8080", nil) }',
       'api_test.go': 'http.Post("http://localhost:8080/orders", kind, body)',
     },
   ],
@@ -47,7 +49,8 @@ test.each(servers)(
   async (name, files) => {
     mkdirSync(join(project.folder, name));
     for (const [file, text] of Object.entries(files)) project.write(join(name, file), text);
-    const written = await project.dsp('init', name);
+    const flags = name === 'a-dockerfile' ? ['--kind', 'cluster'] : [];
+    const written = await project.dsp('init', name, ...flags);
     expect(written.stderr).toBe('');
     expect(written.exitCode).toBe(0);
     const [, path = ''] = /^wrote (\S+)$/m.exec(written.stdout) ?? [];
@@ -81,6 +84,26 @@ test('in an empty folder it writes a skeleton, which is a usage error until it i
   const { exitCode, stderr } = await project.dsp('test', '--config', 'nothing/dsp.config.mts');
   expect(stderr).toContain('the command of n1 still has FILL-IN');
   expect(exitCode).toBe(64);
+});
+
+test('where the kind is unclear, it names the flag without a terminal, and asks on one', async () => {
+  const folder = join(project.folder, 'unclear');
+  mkdirSync(folder);
+  project.write('unclear/Dockerfile', 'FROM scratch\nEXPOSE 7000\n');
+  const { exitCode, stdout, stderr } = await project.dsp('init', 'unclear');
+  expect(stderr).toMatch(
+    /^dsp: cannot tell whether unclear is .*\n.*--kind service .*--kind cluster/,
+  );
+  expect({ exitCode, stdout }).toEqual({ exitCode: 64, stdout: '' });
+  expect(readdirSync(folder)).toEqual(['Dockerfile']);
+
+  const onTerminal = await execa('script', ['-qec', '"$NODE" "$DSP" init', '/dev/null'], {
+    cwd: folder,
+    input: '2\n',
+    env: { CI: '', NODE: process.execPath, DSP: launcher },
+  });
+  expect(onTerminal.stdout).toMatch(/What is unclear\?[^]*wrote dsp\.config\.mts/);
+  expect(readFileSync(join(folder, 'dsp.config.mts'), 'utf8')).toContain('httpClient(');
 });
 
 test('what it writes from an OpenAPI file checks nothing, until its example is filled in', async () => {

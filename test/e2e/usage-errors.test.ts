@@ -53,6 +53,8 @@ test.each([
   [['merge', 'bin'], /there is no shard of a sweep in bin/],
   [['list', 'bogs'], /bogs is not known\n.*did you mean bugs\?/],
   [['init', '/nowhere'], /there is no folder \/nowhere/],
+  [['init', '--kind', 'clutser'], /clutser .*\n.*did you mean cluster\?/],
+  [['init', '--kind', 'service', '--client', 'http'], /--kind service cannot be combined/],
   [['show', 'no-such-run', '--out', '/nowhere'], /unknown run no-such-run/],
   [['show', '--out', 'package.json'], /the results folder package\.json is a file/],
   [['clean', '--out', 'package.json'], /the results folder package\.json is a file/],

@@ -7,7 +7,8 @@ import { relative, resolve } from 'node:path';
 import { isatty } from 'node:tty';
 import { Args, Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
-import type { ClientCandidate } from '../init/compose-system.ts';
+import { projectKinds } from '../init/kind/evidence.ts';
+import type { InitOptions } from '../init/survey.ts';
 import { print, printMessage } from '../output.ts';
 import { packageFolder } from '../package-folder.ts';
 import { textTableLines } from '../table.ts';
@@ -19,11 +20,12 @@ export class Init extends DspCommand {
   static override usage = 'init [FOLDER] [FLAGS]';
   static override description =
     'Looks at package.json, .env, Dockerfile, Compose file and Procfile for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service; runs nothing, ' +
-    'and never writes over a file that is there. On a terminal it asks which service clients use, if that is in doubt. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +
+    'and never writes over a file that is there. If it is in doubt whether the project is a service or a cluster, it asks on a terminal, and otherwise needs --kind. It also asks which service clients use. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +
     'Redis or Kafka, or else a short one to finish, and guesses are marked GUESS. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
   static override examples = [
     'dsp init',
     'dsp init ../my-kv',
+    'dsp init --kind cluster',
     'dsp init --compose deploy/cluster.yml',
     'dsp init --server mongodb',
   ];
@@ -31,6 +33,12 @@ export class Init extends DspCommand {
     folder: Args.string({ description: 'where the server is [.]', ignoreStdin: true }),
   };
   static override flags = {
+    kind: Flags.option({
+      options: projectKinds,
+      summary: 'a web application or a replicated system [what the files show]',
+      helpValue: 'cluster',
+      exclusive: ['server'],
+    })(),
     server: Flags.string({
       summary: 'the stock database to test, whatever the folder has',
       helpValue: 'mongodb',
@@ -65,23 +73,18 @@ export class Init extends DspCommand {
   override async run(): Promise<number> {
     const { args, flags } = await this.parse(Init);
     const { reservedSystemNames } = await import('../../run/plan/definitions.ts');
-    const { clientCandidatesIn: candidatesIn, init, initWithCi } = await import('../init/init.ts');
+    const { hasConfig, init, initWithCi } = await import('../init/init.ts');
     const { folder = '.' } = args;
-    const { server, openapi, client } = flags;
+    const { kind, server, openapi, client } = flags;
     const compose = pathInProject(folder, '--compose', flags.compose);
     const procfile = pathInProject(folder, '--procfile', flags.procfile);
-    const options = { openapi, compose, procfile, client };
-    const mayAsk = isatty(0) && isatty(2) && !process.env['CI'] && server === undefined;
-    // If it is unclear which service the clients should call, ask the user on a terminal.
-    const candidates = mayAsk ? candidatesIn(folder, reservedSystemNames, options) : [];
-    const chosenService = candidates.length > 1 ? await ask(candidates) : undefined;
-    const initArguments = [
-      folder,
-      server,
-      reservedSystemNames,
-      packageFolder,
-      { ...options, clients: chosenService },
-    ] as const;
+    const given = { kind, openapi, compose, procfile, client };
+    const mayAsk = isatty(0) && isatty(2) && !process.env['CI'];
+    const options =
+      mayAsk && server === undefined && !hasConfig(folder)
+        ? await askOnTerminal(folder, reservedSystemNames, given)
+        : given;
+    const initArguments = [folder, server, reservedSystemNames, packageFolder, options] as const;
     const { written, rows } =
       flags.ci === undefined ? init(...initArguments) : initWithCi(flags.ci, ...initArguments);
     for (const path of written) print(`wrote ${path}`);
@@ -98,9 +101,17 @@ function pathInProject(folder: string, flag: string, path: string | undefined): 
   return relative(folder, found);
 }
 
-async function ask(candidates: readonly ClientCandidate[]): Promise<string | undefined> {
+async function askOnTerminal(
+  folder: string,
+  reservedNames: readonly string[],
+  options: InitOptions,
+): Promise<InitOptions> {
   const { createInterface } = await import('node:readline');
-  const { askForClients } = await import('../init/ask.ts');
-  using lines = createInterface({ input: process.stdin, terminal: false });
-  return await askForClients(candidates, lines, printMessage);
+  const { ask } = await import('../init/ask.ts');
+  const { withAnswers } = await import('../init/questions.ts');
+  using input = createInterface({ input: process.stdin, terminal: false });
+  const lines = input[Symbol.asyncIterator]();
+  return await withAnswers(folder, reservedNames, options, (question) =>
+    ask(question, lines, printMessage),
+  );
 }

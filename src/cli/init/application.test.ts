@@ -4,9 +4,13 @@ import { type Files, projectFolder } from '../../compose/project/folder.fixture.
 import { fullHost } from './folder.fixture.ts';
 import { init } from './init.ts';
 
+/** `kind/evidence.test.ts` tests which projects need the flag. */
 function initialized(files: Files) {
   const dsp = new URL('../../../', import.meta.url);
-  const { written, rows } = init(projectFolder(files), undefined, [], dsp, { host: fullHost });
+  const { written, rows } = init(projectFolder(files), undefined, [], dsp, {
+    host: fullHost,
+    kind: 'service',
+  });
   return { text: readFileSync(written[0]!, 'utf8'), rows: rows.map((row) => row.join(' | ')) };
 }
 
@@ -130,20 +134,10 @@ test.each<[Files, RegExp]>([
     { 'go.mod': 'lib/pq\nhashicorp/memberlist', Dockerfile: 'FROM a\nEXPOSE 80 81' },
     /db: postgres/,
   ],
-])('%j is a web application, and not a cluster', (files, expected) => {
+])('finds how the application in %j starts', (files, expected) => {
   const { text, rows } = initialized(files);
   expect(text).toContain('defineWorkload');
   expect([...rows, text].join('\n')).toMatch(expected);
-});
-
-test.each<Files>([
-  { 'go.mod': 'github.com/hashicorp/raft v1\ngithub.com/lib/pq v1', 'main.go': goServer },
-  { 'go.mod': 'github.com/hashicorp/memberlist v1', 'main.go': goServer },
-  { 'go.mod': '', 'main.go': `var peers = flag.String("peers")\n${goServer}` },
-  { 'Cargo.toml': 'axum = "1"', 'src/raft/log.rs': '' },
-  { 'go.mod': '', 'main.go': 'func main() { net.Listen("tcp", ":1") }' },
-])('%j stays a cluster', (files) => {
-  expect(configOf(files)).toContain('offers: ');
 });
 
 test("the database's address has the names and the scheme that the application uses", () => {

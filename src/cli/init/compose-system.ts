@@ -11,7 +11,7 @@ import type { ProjectSurvey } from './survey.ts';
 import { ambiguityMargin, uncomposedScore } from './target.ts';
 
 /** A role that clients might connect to. A higher `score` makes that more likely. */
-export type ClientCandidate = Pick<ComposeRole, 'name' | 'origin' | 'port' | 'score'>;
+type ClientCandidate = Pick<ComposeRole, 'name' | 'origin' | 'port' | 'score'>;
 
 export interface ComposeSystem {
   readonly compose: ComposeSurvey;
@@ -72,13 +72,6 @@ export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefi
     sharesData: compose.stock.length > 0 || addedDatabase !== undefined,
     usesDocker: runtime.usesDocker,
   };
-  const hasProjectCode = roles.some(({ kind, isBuilt }) => kind === 'own' || isBuilt);
-  const isService =
-    !clientRole ||
-    surveyed.api !== undefined ||
-    (hasProjectCode && !clientRole.isCluster) ||
-    // Instances that know each other and keep their data in a database are not a replicated store.
-    (surveyed.isWeb && clientRole.kind === 'own' && hasSql(databases));
   return {
     compose,
     clients,
@@ -88,7 +81,7 @@ export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefi
     databases,
     addedDatabase,
     runtime,
-    isService,
+    isService: surveyed.kind !== 'cluster',
   };
 }
 

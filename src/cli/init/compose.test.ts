@@ -1,11 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { projectFolder, type Files } from '../../compose/project/folder.fixture.ts';
 import { readProject } from '../../compose/project/project.ts';
-import { askForClients } from './ask.ts';
 import { fullHost } from './folder.fixture.ts';
-import { clientCandidatesIn, init } from './init.ts';
+import { init } from './init.ts';
 import type { Host } from './runtime.ts';
 import { type InitOptions, surveyProject } from './survey.ts';
 
@@ -97,7 +95,7 @@ test.each([
 });
 
 test('a proxy is tested where there is nothing else, and its port is asked for', () => {
-  const { text } = initialized('  edge: { image: haproxy }\n');
+  const { text } = initialized('  edge: { image: haproxy }\n', {}, { kind: 'cluster' });
   expect(text).toMatch(/FILL IN: the port.*\n {2}roles: \{ edge: \{ ports/);
 });
 
@@ -112,29 +110,27 @@ test('two instances of a web service get actions, at their HTTP port', () => {
   expect(text).not.toContain('which of these');
 });
 
-test('ambiguous candidates are listed, unless the user has chosen one', async () => {
+test('ambiguous candidates are listed, unless the user has chosen one', () => {
   const services = '  orders: { image: a, ports: [80] }\n  users: { image: b, ports: [81] }\n';
   expect(initialized(services).text).toMatch(/FILL IN: which.*\n.*orders \(a, port 80\)\n.*users /);
-  const candidates = clientCandidatesIn(
-    projectFolder({ 'compose.yml': `services:\n${services}` }),
-    [],
-    {},
-  );
-  const ask = (...lines: string[]) => askForClients(candidates, Readable.from(lines), () => {});
-  const chosen = await Promise.all([ask('3', '0', '2'), ask('users'), ask(' '), ask('x')]);
-  expect(chosen).toEqual(['users', 'users', 'orders', undefined]);
   const { text } = initialized(services, {}, { clients: 'users' });
   expect(text).toContain("clients: 'users'");
   expect(text).not.toContain('which of these');
 });
 
-test.each<[Files, RegExp]>([
-  [{ 'go.mod': '', '.env.example': 'DB_HOST=x' }, /DB_HOST: 'db'[^]*FILL IN: what starts/],
+const asService: InitOptions = { kind: 'service' };
+
+test.each<[Files, RegExp, InitOptions?]>([
+  [
+    { 'go.mod': '', '.env.example': 'DB_HOST=x' },
+    /DB_HOST: 'db'[^]*FILL IN: what starts/,
+    asService,
+  ],
   [{ 'pom.xml': 'spring-boot' }, /jdbc:postgresql:\/\/db:5432\/postgres[^]*java -jar/],
   [{ 'backend/manage.py': 'django' }, /workingFolder: 'backend'[^]*migrate: [^]*runserver/],
-  [{ Dockerfile }, /build: \{ context: '\.' \}[^]*runtime: 'docker'/],
-])('the application of %j is tested, and not its database', (files, expected) => {
-  expect(initialized(db, files).text).toMatch(expected);
+  [{ Dockerfile }, /build: \{ context: '\.' \}[^]*runtime: 'docker'/, asService],
+])('the application of %j is tested, and not its database', (files, expected, given) => {
+  expect(initialized(db, files, given).text).toMatch(expected);
 });
 
 test('no application is added beside the images that are built from it', () => {

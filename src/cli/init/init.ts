@@ -6,12 +6,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
-import { type ClientKind, clientKindNamed } from './cluster/clients/choice.ts';
-import { packagedProduct } from './cluster/image-nodes.ts';
-import { recogniseCluster, type Recognition } from './cluster/recognise.ts';
+import { clientKindNamed } from './cluster/clients/choice.ts';
+import { recogniseCluster } from './cluster/recognise.ts';
 import { writeCluster } from './cluster/write-cluster.ts';
-import { type ClientCandidate, composeSystemOf } from './compose-system.ts';
+import { composeSystemOf } from './compose-system.ts';
 import type { Sourced } from './detected-facts.ts';
+import { draftKindOf } from './kind/draft-kind.ts';
+import { unclearKindError } from './kind/question.ts';
 import {
   brokenRows,
   composeRows,
@@ -21,9 +22,8 @@ import {
   stockServerRow,
 } from './next-steps.ts';
 import type { InitRow } from './row.ts';
-import { isService } from './service-scaffold.ts';
 import { type InitOptions, type ProjectSurvey, surveyProject } from './survey.ts';
-import { writeConfig } from './write-config.ts';
+import { newConfigPath, writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';
 import type { CiService } from './workflow-text.ts';
 import { newWorkflow, writeWorkflow } from './write-workflow.ts';
@@ -46,11 +46,10 @@ export function init(
   dspPackage: URL,
   options: InitOptions = {},
 ): InitResult {
-  const client = options.client === undefined ? undefined : clientKindNamed(options.client);
   const surveyed = surveyProject(folder, reservedNames, options);
   const { written, rows } =
     server === undefined
-      ? draft(folder, surveyed, recogniseCluster(surveyed, options), client, dspPackage)
+      ? draft(folder, surveyed, options, dspPackage)
       : copyExample(folder, surveyed, { value: server, from: '--server' }, dspPackage);
   return { written, rows: [...brokenRows(surveyed), ...rows] };
 }
@@ -58,34 +57,33 @@ export function init(
 function draft(
   folder: string,
   surveyed: ProjectSurvey,
-  { source, rows: alternatives }: Recognition,
-  client: ClientKind | undefined,
+  options: InitOptions,
   dspPackage: URL,
 ): InitResult {
-  const { findings, stock, hasConsensus } = surveyed;
-  const system = composeSystemOf(surveyed);
-  // The members of a store may well have a start script and an HTTP port.
-  const isStore = hasConsensus && stock.length === 0 && surveyed.api === undefined;
-  const isCluster =
-    (source ?? client) !== undefined ||
-    isStore ||
-    (!system && packagedProduct(surveyed) !== undefined);
-  if (!isCluster && (system !== undefined || isService(surveyed))) {
-    const rows = system
-      ? composeRows(surveyed, system, dspPackage)
-      : [...foundRows(surveyed), ...ownServerRows(surveyed, dspPackage)];
-    return { written: writeConfig(folder, surveyed), rows: [...rows, ...alternatives] };
+  const client = options.client === undefined ? undefined : clientKindNamed(options.client);
+  const { source, rows: alternatives } = recogniseCluster(surveyed, options);
+  switch (draftKindOf(surveyed, source, options)) {
+    case 'roles': {
+      const system = composeSystemOf(surveyed);
+      const rows = system
+        ? composeRows(surveyed, system, dspPackage)
+        : [...foundRows(surveyed), ...ownServerRows(surveyed, dspPackage)];
+      return { written: writeConfig(folder, surveyed), rows: [...rows, ...alternatives] };
+    }
+    case 'cluster': {
+      const { written, rows } = writeCluster(folder, surveyed, source, client, dspPackage);
+      const hasServer = (source ?? surveyed.kind) !== undefined;
+      return { written, rows: [...rows, ...alternatives, ...(hasServer ? [] : [stockServerRow])] };
+    }
+    case 'example': {
+      const { value, from } = surveyed.stock[0]!;
+      return copyExample(folder, surveyed, { value: value.example, from }, dspPackage);
+    }
+    case undefined:
+      // An existing configuration is reported first, because no flag would help.
+      newConfigPath(folder, surveyed.isModule);
+      throw unclearKindError(surveyed);
   }
-  const hasServer = isCluster || hasConsensus || findings.image !== undefined;
-  if (!hasServer && stock[0] !== undefined)
-    return copyExample(
-      folder,
-      surveyed,
-      { ...stock[0], value: stock[0].value.example },
-      dspPackage,
-    );
-  const { written, rows } = writeCluster(folder, surveyed, source, client, dspPackage);
-  return { written, rows: [...rows, ...alternatives, ...(hasServer ? [] : [stockServerRow])] };
 }
 
 function copyExample(
@@ -103,20 +101,8 @@ function copyExample(
   };
 }
 
-const hasConfig = (folder: string): boolean =>
+export const hasConfig = (folder: string): boolean =>
   configFileNames.some((name) => existsSync(join(folder, name)));
-
-/** The roles that the clients of a new configuration might use. */
-export function clientCandidatesIn(
-  folder: string,
-  reservedNames: readonly string[],
-  options: InitOptions,
-): readonly ClientCandidate[] {
-  if (hasConfig(folder) || options.client !== undefined) return [];
-  const surveyed = surveyProject(folder, reservedNames, options);
-  if (recogniseCluster(surveyed, options).source !== undefined) return [];
-  return composeSystemOf(surveyed)?.candidates ?? [];
-}
 
 /** Writes a CI job, and a configuration if the folder has none. */
 export function initWithCi(
@@ -127,8 +113,12 @@ export function initWithCi(
   const workflow = newWorkflow(folder, service);
   const { written, rows } =
     hasConfig(folder) &&
-    (server ?? options?.openapi ?? options?.compose ?? options?.procfile ?? options?.client) ===
-      undefined
+    (server ??
+      options?.kind ??
+      options?.openapi ??
+      options?.compose ??
+      options?.procfile ??
+      options?.client) === undefined
       ? { written: [], rows: [] }
       : init(...initArguments);
   const steps = writeWorkflow(workflow);

@@ -157,6 +157,10 @@ export const traitsIn = (tree: ProjectTree, manifests: readonly string[]): Sourc
     });
   });
 
+/** The first manifest with a dependency of this trait, as in `go.mod (lib/pq)`. */
+export const manifestWith = (tree: ProjectTree, trait: Trait): string | undefined =>
+  traitsIn(tree, manifestsOf(tree)).find(({ value }) => value === trait)?.from;
+
 /** What these npm packages show. */
 export const traitsOfPackages = (packages: readonly string[]): Trait[] =>
   Object.entries(ecosystemOf('package.json')!.packages)

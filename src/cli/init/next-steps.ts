@@ -165,7 +165,7 @@ const composeClusterSteps: readonly InitRow[] = [
   sweepRow,
 ];
 
-const clusterRow: InitRow = ['or', 'npx dsp init --client http', 'if it is a replicated store'];
+const clusterRow: InitRow = ['or', 'npx dsp init --kind cluster', 'if it is a replicated store'];
 
 export const stockServerRow: InitRow = [
   'or',

@@ -12,21 +12,6 @@ import { defaultDatabases } from './database.ts';
 import { chooseRuntime, type RuntimeChoice } from './runtime.ts';
 import { serviceLines } from './service-workload.ts';
 import type { ProjectSurvey } from './survey.ts';
-import { mayBePlainHttp } from './target.ts';
-
-/**
- * Whether to treat the server as a service. It is treated as a member of a cluster instead only if
- * nothing is known about it, or only an image with a second port that may be for its peers.
- */
-export const isService = ({
-  isWeb,
-  api,
-  findings: { command, image, ports },
-}: ProjectSurvey): boolean =>
-  isWeb ||
-  api !== undefined ||
-  command !== undefined ||
-  (image !== undefined && (ports?.value.filter(mayBePlainHttp).length ?? 0) < 2);
 
 /**
  * The service's role. Its database drivers (`stock`) determine which databases it gets. A server

@@ -11,8 +11,8 @@ import { depthOf, isProductFile, type ProjectTree } from './project-tree.ts';
 export interface StoreSurvey {
   /** At most one SQL database. SQLite is listed only if the application can use no server. */
   readonly stores: readonly Sourced<DataStore>[];
-  /** One of the project's dependencies is a web application with a database. */
-  readonly hasPackagedServer: boolean;
+  /** The dependency that is a web application with a database, as in `package.json (flags)`. */
+  readonly packagedServer: string | undefined;
   /** The variables in its settings that may address a database, such as `DB_HOST`. */
   readonly variables: readonly string[];
   /** The variables that its env files set to a database URL. */
@@ -73,7 +73,7 @@ export function surveyStores(tree: ProjectTree, folder: string): StoreSurvey {
   const mongo = drivers.find(({ value }) => value === 'mongodb' && value !== main?.value);
   return {
     stores: [main, mongo, redis].filter((each) => each !== undefined),
-    hasPackagedServer: indirect?.isOfServer === true,
+    packagedServer: indirect?.isOfServer ? indirect.from : undefined,
     variables: files.flatMap(
       (file) =>
         tree.code(file).match(/\b(DB_|DATABASE_|POSTGRES|PG|MYSQL_|REDIS_)[A-Z_]+\b/g) ?? [],

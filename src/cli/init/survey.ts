@@ -11,6 +11,11 @@ import { rankedRoles, surveyCompose, type ComposeSurvey } from './compose.ts';
 import { mergeFacts, type DetectedFacts, type Sourced } from './detected-facts.ts';
 import { dockerfileFindings, hasOnlyTools } from './dockerfile.ts';
 import { namesInEnvFiles, portInEnvFiles } from './env-file.ts';
+import { clusterSigns, hasConsensusCode } from './kind/cluster-signs.ts';
+import { type Evidence, kindShownBy, type ProjectKind } from './kind/evidence.ts';
+import { type OwnProduct, ownProductOf } from './kind/own-product.ts';
+import { httpServerIn, serviceSigns } from './kind/service-signs.ts';
+import { kindStatedIn } from './kind/stated-kind.ts';
 import { surveyApi, type Api } from './openapi/api.ts';
 import {
   dependenciesIn,
@@ -27,10 +32,10 @@ import { serverOfImage, serversOfDrivers } from './stock-servers.ts';
 import { needsSqlServer, surveyStores, type StoreSurvey } from './stores.ts';
 import { httpPortOf } from './target.ts';
 import { noTraffic, surveyTraffic, type TrafficSurvey } from './traffic/survey.ts';
-import { hasConsensusCode, isWebApplication } from './web-application.ts';
 
 /** What the user specified, by flags or at the prompt. */
 export interface InitOptions {
+  readonly kind?: ProjectKind | undefined;
   /** The path of the service's OpenAPI file. */
   readonly openapi?: string | undefined;
   /** The role that the user chose for clients. */
@@ -50,7 +55,12 @@ export interface ProjectSurvey extends Pick<InitOptions, 'clients'> {
   readonly name: string;
   readonly findings: DetectedFacts;
   readonly application: Application | undefined;
-  /** The files show a web application, and nothing shows a replicated store. */
+  /** Undefined if the user has not said it, and the evidence does not show it. */
+  readonly kind: ProjectKind | undefined;
+  readonly evidence: Evidence;
+  /** The well-known server that the project builds. */
+  readonly product: OwnProduct | undefined;
+  /** Its code serves HTTP or needs an SQL server, and it is not known to be a cluster. */
   readonly isWeb: boolean;
   /** The project's own code has a consensus algorithm. */
   readonly hasConsensus: boolean;
@@ -81,23 +91,30 @@ export function surveyProject(
   options: InitOptions = {},
 ): ProjectSurvey {
   const { openapi, clients, host = thisHost() } = options;
+  const statedKind = kindStatedIn(options);
   const root = resolve(folder);
   const manifest = readProjectFile(join(root, 'package.json')) ?? '';
   const fromPackage = packageFindings(manifest, (file) => existsSync(join(root, file)));
   const name = systemName(fromPackage.name?.value ?? basename(root), reservedNames);
   const tree = new ProjectTree(root);
   const { compose, problem } = surveyCompose(tree, name, options.compose);
-  const { application, storage, isWeb } = surveyApplication(tree, compose);
-  const applicationFolder = join(root, application?.folder ?? '.');
-  const { port: envPort, problem: envProblem } = portInEnvFiles(applicationFolder);
   // Among several OpenAPI files, prefer one in the folder of the service that clients use.
   const apiSurvey = surveyApi(
     root,
     openapi,
     clients ?? (compose && rankedRoles(compose, 'own')[0]?.name),
   );
+  const { application, storage, ...nature } = surveyApplication(tree, compose, {
+    name,
+    statedKind,
+    packageStart: fromPackage.command && (fromPackage.program?.value ?? 'package.json'),
+    apiFile: apiSurvey.api?.file,
+  });
+  const api = nature.kind === 'cluster' ? undefined : apiSurvey.api;
+  const applicationFolder = join(root, application?.folder ?? '.');
+  const { port: envPort, problem: envProblem } = portInEnvFiles(applicationFolder);
   const findings = findingsOf(root, name, application, fromPackage, envPort);
-  const isServer = isWeb || (findings.command ?? apiSurvey.api) !== undefined;
+  const isServer = nature.kind === 'service' || nature.isWeb;
   const port =
     (compose && rankedRoles(compose, 'own')[0]?.port) ?? httpPortOf(findings.ports?.value ?? []);
   const dependencies = dependenciesIn(manifest);
@@ -110,7 +127,7 @@ export function surveyProject(
     name,
     findings,
     application,
-    isWeb,
+    ...nature,
     hasConsensus: hasConsensusCode(tree),
     storage,
     traffic:
@@ -118,7 +135,7 @@ export function surveyProject(
         ? surveyTraffic(tree, { folder: application?.folder ?? '.', port })
         : noTraffic,
     compose,
-    api: apiSurvey.api,
+    api,
     envPort,
     envNames: [...namesInEnvFiles(applicationFolder), ...storage.variables],
     parseErrors: [
@@ -140,23 +157,46 @@ export function surveyProject(
   };
 }
 
-/** The application, its databases, and whether it is a web application. */
+interface KnownFacts {
+  readonly name: string;
+  readonly statedKind: ProjectKind | undefined;
+  /** The file that shows how the root's package starts. */
+  readonly packageStart: string | undefined;
+  readonly apiFile: string | undefined;
+}
+
+/** The application, its databases, and what kind of project they belong to. */
 function surveyApplication(
   tree: ProjectTree,
   compose: ComposeSurvey | undefined,
-): Pick<ProjectSurvey, 'application' | 'storage' | 'isWeb'> {
+  { name, statedKind, packageStart, apiFile }: KnownFacts,
+): Pick<ProjectSurvey, 'application' | 'storage' | 'kind' | 'evidence' | 'product' | 'isWeb'> {
   const found = findApplication(tree, {
     hasCompose: compose !== undefined,
     isComposed: compose?.roles.some(({ kind }) => kind === 'own') ?? false,
   });
+  const started = found && withStartCommand(tree, found);
   const storage = surveyStores(tree, found?.folder ?? '.');
+  const httpServer = httpServerIn(tree) ?? storage.packagedServer;
+  // Every compiled program has a `main`, so that shows nothing.
+  const frameworkStart = started?.build === undefined ? started?.findings.command?.from : undefined;
+  const product = ownProductOf(tree, name);
+  const evidence = {
+    service: serviceSigns({
+      startFile: started === undefined ? packageStart : frameworkStart,
+      httpFile: httpServer ?? apiFile,
+      storage,
+      compose,
+    }),
+    cluster: clusterSigns(tree, compose, product),
+  };
+  const kind = statedKind ?? kindShownBy(evidence);
   // A driver alone, with nothing to start, is a project that wants to test the database.
   const hasProgram = found !== undefined || tree.has('Dockerfile');
-  const isWeb = isWebApplication(
-    tree,
-    storage.hasPackagedServer || (hasProgram && needsSqlServer(storage)),
-  );
-  return { application: found && isWeb ? withStartCommand(tree, found) : found, storage, isWeb };
+  const isWeb =
+    kind !== 'cluster' && (httpServer !== undefined || (hasProgram && needsSqlServer(storage)));
+  const application = isWeb || statedKind === 'service' ? started : found;
+  return { application, storage, kind, evidence, product, isWeb };
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Product } from './product.ts';
 
 export const nats: Product = {
   title: 'NATS',
+  repositories: ['nats-io/nats-server'],
   client: 'nats',
   images: 'nats',
   programs: 'nats-server',
@@ -67,6 +68,7 @@ export const nats: Product = {
 
 export const kafka: Product = {
   title: 'Kafka',
+  repositories: ['apache/kafka', 'redpanda-data/redpanda'],
   client: 'kafka',
   images: 'kafka cp-server confluent-local redpanda',
   programs: String.raw`kafka-server-start(\.sh)? redpanda`,
@@ -99,6 +101,7 @@ export const kafka: Product = {
 
 export const rabbitmq: Product = {
   title: 'RabbitMQ',
+  repositories: ['rabbitmq/rabbitmq-server'],
   client: 'program',
   images: 'rabbitmq',
   programs: 'rabbitmq-server',

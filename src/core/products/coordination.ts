@@ -3,6 +3,7 @@ import type { Product } from './product.ts';
 
 export const etcd: Product = {
   title: 'etcd',
+  repositories: ['etcd-io/etcd'],
   client: 'etcd',
   images: 'etcd',
   programs: 'etcd',
@@ -41,6 +42,7 @@ export const etcd: Product = {
 
 export const zookeeper: Product = {
   title: 'ZooKeeper',
+  repositories: ['apache/zookeeper'],
   client: 'zookeeper',
   images: 'zookeeper',
   programs: String.raw`zkServer\.sh zookeeper-server-start(\.sh)?`,
@@ -73,6 +75,7 @@ export const zookeeper: Product = {
 
 export const consul: Product = {
   title: 'Consul',
+  repositories: ['hashicorp/consul'],
   client: 'http',
   images: 'consul',
   port: 8500,
@@ -95,6 +98,7 @@ export const consul: Product = {
 
 export const vault: Product = {
   title: 'Vault',
+  repositories: ['hashicorp/vault', 'openbao/openbao'],
   client: 'http',
   images: 'vault openbao',
   port: 8200,
@@ -103,6 +107,7 @@ export const vault: Product = {
 
 export const hazelcast: Product = {
   title: 'Hazelcast',
+  repositories: ['hazelcast/hazelcast'],
   client: 'program',
   images: 'hazelcast',
   port: 5701,

@@ -4,6 +4,8 @@ import type { StockClientName, StockClientSettings } from '../model/stock-client
 
 export interface Product {
   readonly title: string;
+  /** Where its servers are developed, as `owner/name`. */
+  readonly repositories: readonly string[];
   /** The stock client that fits it, or else the kind of client that the user has to finish. */
   readonly client: StockClientName | 'http' | 'program';
   /** Patterns for the last part of an image's name, separated by spaces. */

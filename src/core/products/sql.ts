@@ -3,6 +3,7 @@ import { beforePort, type Product } from './product.ts';
 
 export const cockroachdb: Product = {
   title: 'CockroachDB',
+  repositories: ['cockroachdb/cockroach'],
   client: 'postgresql',
   images: 'cockroach(db)?',
   programs: String.raw`cockroach\sstart`,
@@ -40,6 +41,7 @@ export const cockroachdb: Product = {
 
 export const yugabytedb: Product = {
   title: 'YugabyteDB',
+  repositories: ['yugabyte/yugabyte-db'],
   client: 'postgresql',
   images: 'yugabyte',
   port: 5433,
@@ -69,6 +71,7 @@ export const yugabytedb: Product = {
 
 export const postgresql: Product = {
   title: 'PostgreSQL',
+  repositories: ['postgres/postgres', 'patroni/patroni'],
   client: 'postgresql',
   images: 'postgres(ql)? postgis pgvector timescaledb patroni spilo citus repmgr pg_auto_failover',
   programs: String.raw`postgres patroni(\.py)? pg_basebackup pg_ctl pg_autoctl repmgrd stolon-keeper`,
@@ -141,6 +144,7 @@ export const postgresql: Product = {
 
 export const tidb: Product = {
   title: 'TiDB',
+  repositories: ['pingcap/tidb'],
   client: 'mysql',
   images: 'tidb tikv pd tiflash',
   port: 4000,
@@ -161,6 +165,7 @@ export const tidb: Product = {
 
 export const mysql: Product = {
   title: 'MySQL',
+  repositories: ['mysql/mysql-server', 'MariaDB/server'],
   client: 'mysql',
   images: 'mysql mariadb percona galera pxc',
   programs: 'mysqld(_safe)? mariadbd',
@@ -227,6 +232,7 @@ export const mysql: Product = {
 
 export const rqlite: Product = {
   title: 'rqlite',
+  repositories: ['rqlite/rqlite'],
   client: 'http',
   images: 'rqlite',
   programs: 'rqlited',
@@ -239,6 +245,7 @@ export const rqlite: Product = {
 
 export const clickhouse: Product = {
   title: 'ClickHouse',
+  repositories: ['ClickHouse/ClickHouse'],
   client: 'http',
   images: 'clickhouse(?!-keeper)',
   port: 8123,

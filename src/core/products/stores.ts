@@ -3,6 +3,7 @@ import { beforePort, type Product } from './product.ts';
 
 export const redis: Product = {
   title: 'Redis',
+  repositories: ['redis/redis', 'valkey-io/valkey'],
   client: 'redis',
   images: 'redis valkey keydb dragonfly',
   programs: '(redis|valkey|keydb)-(server|sentinel)',
@@ -54,6 +55,7 @@ export const redis: Product = {
 
 export const mongodb: Product = {
   title: 'MongoDB',
+  repositories: ['mongodb/mongo'],
   client: 'program',
   images: 'mongo(db)?',
   programs: 'mongo[ds]',
@@ -86,6 +88,7 @@ export const mongodb: Product = {
 
 export const cassandra: Product = {
   title: 'Cassandra',
+  repositories: ['apache/cassandra', 'scylladb/scylladb'],
   client: 'program',
   images: 'cassandra scylla',
   port: 9042,
@@ -109,6 +112,7 @@ export const cassandra: Product = {
 
 export const minio: Product = {
   title: 'MinIO',
+  repositories: ['minio/minio'],
   client: 'program',
   images: 'minio',
   port: 9000,
@@ -116,6 +120,7 @@ export const minio: Product = {
 
 export const couchdb: Product = {
   title: 'CouchDB',
+  repositories: ['apache/couchdb'],
   client: 'http',
   images: 'couchdb',
   port: 5984,
@@ -124,6 +129,7 @@ export const couchdb: Product = {
 
 export const elasticsearch: Product = {
   title: 'Elasticsearch',
+  repositories: ['elastic/elasticsearch', 'opensearch-project/OpenSearch'],
   client: 'http',
   images: 'elasticsearch opensearch',
   port: 9200,
@@ -136,6 +142,7 @@ export const elasticsearch: Product = {
 
 export const qdrant: Product = {
   title: 'Qdrant',
+  repositories: ['qdrant/qdrant'],
   client: 'http',
   images: 'qdrant',
   port: 6333,
@@ -143,6 +150,7 @@ export const qdrant: Product = {
 
 export const solr: Product = {
   title: 'Solr',
+  repositories: ['apache/solr'],
   client: 'http',
   images: 'solr',
   port: 8983,
@@ -151,6 +159,7 @@ export const solr: Product = {
 
 export const typesense: Product = {
   title: 'Typesense',
+  repositories: ['typesense/typesense'],
   client: 'http',
   images: 'typesense',
   port: 8108,

@@ -1,6 +1,7 @@
 /** Recognises the images that are published from this project, by the project's names. */
 import { basename, join } from 'node:path';
 import { imageName } from '../../../compose/project/images.ts';
+import type { Sourced } from '../detected-facts.ts';
 import { readProjectFile } from '../project-files.ts';
 
 export const nameParts = (name: string): string[] => name.toLowerCase().match(/[a-z\d]+/g) ?? [];
@@ -9,19 +10,29 @@ export const nameParts = (name: string): string[] => name.toLowerCase().match(/[
 export const isGenericWord = (word: string): boolean =>
   /^(server|app|api|web|backend|core|ce|oss|community|edition|monorepo|root|src|v\d+)$/.test(word);
 
-/** The names of the package, the folder, the Git remotes and the Go module, without separators. */
+/** The name without separators and generic words: `rabbitmq` for `rabbitmq-server`. */
+export const distinctiveName = (name: string): string =>
+  nameParts(name)
+    .filter((word) => !isGenericWord(word))
+    .join('');
+
+/** The Git remotes and the Go module, as `owner/name`. */
+export function repositoriesOf(root: string): Sourced<string>[] {
+  const pathsIn = (file: string, pattern: RegExp, from: string): Sourced<string>[] =>
+    Array.from((readProjectFile(join(root, file)) ?? '').matchAll(pattern), ([, url]) => {
+      const parts = url!.replace(/(\/v\d+)?(\.git)?\/?$/, '').split(/[/:]/);
+      return { value: parts.slice(-2).join('/'), from };
+    });
+  return [
+    ...pathsIn('.git/config', /^\[remote [^[]*?\burl\s*=\s*(\S+)/gm, 'its Git remote'),
+    ...pathsIn('go.mod', /^module\s+(\S+)/gm, 'go.mod'),
+  ];
+}
+
+/** The distinctive names of the package, the folder, the Git remotes and the Go module. */
 export function projectNamesOf(root: string, systemName: string): ReadonlySet<string> {
-  const read = (file: string): string => readProjectFile(join(root, file)) ?? '';
-  const remotes = read('.git/config').matchAll(/^\[remote [^[]*?\burl\s*=\s*(\S+)/gm);
-  const modules = read('go.mod').matchAll(/^module\s+(\S+)/gm);
-  const repositories = [...remotes, ...modules].map(([, path]) =>
-    basename(path!.replace(/(\/v\d+)?(\.git)?\/?$/, '')),
-  );
-  const names = [systemName, basename(root), ...repositories].map((name) =>
-    nameParts(name)
-      .filter((word) => !isGenericWord(word))
-      .join(''),
-  );
+  const repositories = repositoriesOf(root).map(({ value }) => basename(value));
+  const names = [systemName, basename(root), ...repositories].map(distinctiveName);
   return new Set(names.filter((name) => name !== ''));
 }
 

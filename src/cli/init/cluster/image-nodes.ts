@@ -1,21 +1,12 @@
 /** Drafts the nodes of a cluster of which the project has only a Dockerfile. */
-import { parseDockerfile } from '../../../compose/project/dockerfile.ts';
-import type { Product } from '../../../core/products/product.ts';
 import { fillIn } from '../scaffold.ts';
 import type { ProjectSurvey } from '../survey.ts';
 import { printLiteral } from '../typescript.ts';
 import { guess, projectPathCode, type NodesDraft } from './nodes-draft.ts';
-import { productOfImage } from './products.ts';
-
-/** The well-known server that the project's Dockerfile packages, if it has no application. */
-export const packagedProduct = ({ tree, isWeb, findings }: ProjectSurvey): Product | undefined =>
-  isWeb || findings.command
-    ? undefined
-    : productOfImage(parseDockerfile(tree.read('Dockerfile')).base);
 
 export function imageNodes(surveyed: ProjectSurvey): NodesDraft {
   const { ports, dataFolder } = surveyed.findings;
-  const product = packagedProduct(surveyed);
+  const product = surveyed.product?.value;
   const [client = 8080, ...peers] = new Set([product?.port ?? [], ports?.value ?? []].flat());
   const role = [
     `build: { context: ${projectPathCode('.')} },`,

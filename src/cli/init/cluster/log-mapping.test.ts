@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compose, drafted, thrice } from './drafted.fixture.ts';
 
 const logsLine = (files: Readonly<Record<string, string>>): string | undefined =>
-  /(\/\/ )?logs: '.*?'/.exec(drafted(files).text)?.[0];
+  /(\/\/ )?logs: '.*?'/.exec(drafted(files, { kind: 'cluster' }).text)?.[0];
 
 test.each([
   ['', "logs: 'etcd-raft'"],

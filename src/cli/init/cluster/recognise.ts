@@ -2,6 +2,7 @@
 import { DspError, usageError } from '../../../core/errors.ts';
 import { quoted } from '../../../core/text/shell-quoting.ts';
 import type { Sourced } from '../detected-facts.ts';
+import { kindStatedIn } from '../kind/stated-kind.ts';
 import { depthOf } from '../project-tree.ts';
 import type { InitRow } from '../row.ts';
 import type { InitOptions, ProjectSurvey } from '../survey.ts';
@@ -26,16 +27,17 @@ export interface Recognition {
   readonly rows: readonly InitRow[];
 }
 
-/** The paths in `options` are relative to the project. With `client`, the user wants a cluster. */
+/** The paths in `options` are relative to the project. */
 export function recogniseCluster(surveyed: ProjectSurvey, options: InitOptions): Recognition {
   const { tree, isWeb, hasConsensus } = surveyed;
-  if (options.openapi !== undefined) return { source: undefined, rows: [] };
+  const statedKind = kindStatedIn(options);
+  if (statedKind === 'service') return { source: undefined, rows: [] };
   if (options.procfile !== undefined) {
     const source = membersInProcfile(tree.root, options.procfile);
     if (source.members.length === 0) throw usageError(`${options.procfile} has no commands`);
     return { source, rows: [] };
   }
-  const isWanted = options.client !== undefined;
+  const isWanted = statedKind === 'cluster';
   if (options.compose !== undefined) {
     const cluster = readClusterFile(options.compose, surveyed);
     return isWanted || !cluster?.servesApplication
@@ -43,7 +45,10 @@ export function recogniseCluster(surveyed: ProjectSurvey, options: InitOptions):
       : { source: undefined, rows: usedClusterRows(cluster) };
   }
   const { clusters, problems } = findClusterFiles(surveyed);
-  const composed = clusters.filter((cluster) => isWanted || isSubject(cluster, surveyed));
+  const composed = clusters.filter(
+    (cluster) =>
+      options.client !== undefined || (isWanted && cluster.isOwn) || isSubject(cluster, surveyed),
+  );
   const procfiles = readProcfiles(surveyed);
   const mayBeStore = isWanted || !isWeb || surveyed.storage.stores.length === 0;
   const local = procfiles.clusters.filter(
@@ -78,10 +83,11 @@ const alternativesMax = 5;
  */
 function isSubject(
   cluster: ClusterFile,
-  { compose, hasConsensus, storage, isWeb }: ProjectSurvey,
+  { compose, hasConsensus, storage, isWeb, product }: ProjectSurvey,
 ): boolean {
   if (cluster.servesApplication) return false;
   if (cluster.file === compose?.file) return true;
+  if (product?.isUpstream) return cluster.store.product === product.value;
   if (cluster.isOwn) return !isWeb || storage.stores.length === 0;
   const hasOwnService =
     compose?.roles.some(({ kind, source, port }) => kind === 'own' && source && port) === true;

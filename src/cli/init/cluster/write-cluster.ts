@@ -52,12 +52,18 @@ export function writeCluster(
     written: Array.from(files, ([path, content]) => writeNew(path, content)),
     rows: [
       ['system', surveyed.name, nodes.from],
+      ...productRows(surveyed, nodes),
       ...found,
       ...steps,
       ...clusterSteps(surveyed, text, packages, dspPackage),
     ],
   };
 }
+
+const productRows = ({ product }: ProjectSurvey, nodes: NodesDraft): InitRow[] =>
+  product !== undefined && product.value === nodes.product
+    ? [['product', product.value.title, product.from]]
+    : [];
 
 function nodesOf(
   source: ClusterSource | undefined,

@@ -237,7 +237,7 @@ describe('dsp init', () => {
       'npx dsp explore --depth first',
       'npx dsp explore',
       'npx dsp test',
-      'npx dsp init --client http',
+      'npx dsp init --kind cluster',
     ]);
   });
 

@@ -52,7 +52,7 @@ test.each([{}, { 'server.js': 'app.listen(3000)', 'raft.js': '' }])(
 );
 
 test('an image with ports for peers gets a key-value client', () => {
-  expect(drafted({ Dockerfile: 'EXPOSE 80 81' }).text).toMatch(
+  expect(drafted({ Dockerfile: 'EXPOSE 80 81' }, { kind: 'cluster' }).text).toMatch(
     /ports: \{ client: 80, peers: \[81\] \},[^]*offers: /,
   );
 });

@@ -73,7 +73,7 @@ export function localNodes(
 }
 
 /** For a project whose files do not show how its members start. */
-export function skeletonNodes({ findings }: ProjectSurvey): NodesDraft {
+export function skeletonNodes({ findings, product }: ProjectSurvey): NodesDraft {
   const program = findings.command?.value.join(' ') ?? './my-server';
   const entries = [1, 2, 3].map((id) => {
     const command = printLiteral(`${program} ${fillInMark} --id ${id} --data $DATA_FOLDER`);
@@ -88,7 +88,7 @@ export function skeletonNodes({ findings }: ProjectSurvey): NodesDraft {
     imports: ['localCluster'],
     rows: [],
     usesDocker: false,
-    product: undefined,
+    product: product?.value,
     stockClient: undefined,
   };
 }
