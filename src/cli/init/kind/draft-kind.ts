@@ -19,13 +19,16 @@ export function draftKindOf(
   if ((source ?? options.client) !== undefined) return 'cluster';
   if (options.kind === undefined && hasOnlyDriver(surveyed)) return 'example';
   if (kind === 'service') return 'roles';
-  if (kind === 'cluster') {
-    const system = product === undefined ? composeSystemOf(surveyed) : undefined;
-    return system !== undefined && system.added === undefined ? 'roles' : 'cluster';
-  }
+  if (kind === 'cluster') return !product && isComposed(surveyed) ? 'roles' : 'cluster';
   // A folder without code was made for testing a cluster that is built elsewhere.
-  const hasCode = hasProgram(surveyed) || surveyed.tree.matching(sourceFile).length > 0;
-  return hasCode ? undefined : 'cluster';
+  return hasProgram(surveyed) || hasSources(surveyed) ? undefined : 'cluster';
+}
+
+/** Whether the Compose file runs the system, and not only the servers that its code connects to. */
+function isComposed(surveyed: ProjectSurvey): boolean {
+  const system = composeSystemOf(surveyed);
+  const role = system?.compose.roles.find(({ name }) => name === system.clients);
+  return role !== undefined && (role.kind === 'own' || !hasSources(surveyed));
 }
 
 const hasOnlyDriver = (surveyed: ProjectSurvey): boolean =>
@@ -36,3 +39,5 @@ const hasProgram = ({ application, findings, compose, api, isWeb }: ProjectSurve
 
 const sourceFile =
   /\.(c|cc|cpp|zig|go|rs|py|rb|php|java|kt|scala|clj|cs|fs|[cm]?[jt]sx?|exs?|erl|hs|ml|swift|dart|cr|lua|pl)$/;
+
+const hasSources = ({ tree }: ProjectSurvey): boolean => tree.matching(sourceFile).length > 0;

@@ -151,6 +151,15 @@ test("a product's checkout gets its own cluster, and not that of a server which 
   expect(drafted({ ...files, ...own }).text).toContain("compose: 'docs/four.yml'");
 });
 
+test('a cluster takes a Compose file that runs it, and not one with the servers for its tests', () => {
+  const draftWith = (service: string): string => {
+    const services = compose('db: { image: postgres }', 'cache: { image: memcached }', service);
+    return drafted({ 'src/broker.erl': '', 'compose.yml': services }, { kind: 'cluster' }).text;
+  };
+  expect(draftWith('broker: { image: acme/broker }')).toMatch(/clients: 'broker',\n {2}offers: /);
+  expect(draftWith('queue: { image: redis }')).toContain('localCluster(');
+});
+
 test("a folder's name counts for a product, but not against the example for a driver", () => {
   const plugin = { 'pom.xml': '', 'metrics/pom.xml': 'javalin' };
   expect(initIn(project(plugin, 'zookeeper'))).toContain("stockClient: 'zookeeper'");
