@@ -27,10 +27,11 @@ export function plansOf(
   const plan = makePlan(settingsFromConfig(config, given), definitions);
   const first = addsWorkloads ? withNeededWorkloads(plan, definitions) : plan;
   for (const workload of furtherWorkloadsOf(first)) planForWorkload(first, workload, definitions);
-  return Object.assign(withSeeds(first, runCount(config)), { first });
+  return Object.assign(withSeeds([first], runCount(config)), { first });
 }
 
-function* withSeeds(first: Plan, runs: number): Generator<Plan> {
-  for (let ordinal = 1; ordinal <= runs; ordinal++)
-    yield { ...first, seed: seedOfRun(first.seed, ordinal) };
+/** Each plan with its own seed, and then each with the next one. */
+export function* withSeeds(plans: readonly Plan[], seeds: number): Generator<Plan> {
+  for (let ordinal = 1; ordinal <= seeds; ordinal++)
+    for (const plan of plans) yield { ...plan, seed: seedOfRun(plan.seed, ordinal) };
 }

@@ -49,6 +49,8 @@ export interface RunAllOptions extends Pick<
   readonly policy?: FailurePolicy | undefined;
   /** Produces a plan's result instead of this process, for example from shards. */
   readonly execute?: typeof runWithProgress | undefined;
+  /** If the runs differ in more than their seeds, one plan of each kind. */
+  readonly cells?: readonly Plan[];
   /** The plans have already run, so there is nothing to announce. */
   readonly isRecorded?: true;
   /** Called after each run is reported. */
@@ -74,7 +76,8 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   for (const plan of plans) {
     ordinal += 1;
     const title = titleOf(plan, ordinal, runs);
-    if (ordinal === 1 && !options.isRecorded) announce([plan], options.definitions);
+    if (ordinal === 1 && !options.isRecorded)
+      announce(options.cells ?? [plan], options.definitions);
     if (options.verbose) printJsonMessage(plan);
     const { result, stoppedBy, interruptedBy, errorStatus } = await execute(plan, {
       ...options,

@@ -2,6 +2,7 @@
  * Chooses the plan of a tryout: that of the command which the user runs next. The nodes then start
  * as they will under that command, with the same network, disks and clock tracer.
  */
+import { allNemeses } from '../campaign/cells.ts';
 import type { ResolvedConfig } from '../config/resolve.ts';
 import { settingsFromConfig } from '../config/settings.ts';
 import type { Plan } from '../core/model/plan.ts';
@@ -28,9 +29,12 @@ export function tryoutPlan(resolved: ResolvedConfig, definitions: Definitions): 
     const exploration = { preemptions: 1, overrides: [], traffic: {} };
     return { plan: explorationPlan(resolved, exploration, definitions), nextCommand: ['explore'] };
   }
-  if (config.nemesis.length > 0) return { plan: planWith(config.nemesis), nextCommand: ['test'] };
+  // A sweep starts the nodes with all that the runs of `--nemesis all` need.
+  const isAll = config.nemesis.includes(allNemeses);
+  if (config.nemesis.length > 0 && !isAll)
+    return { plan: planWith(config.nemesis), nextCommand: ['test'] };
   try {
-    return { plan: planWith([sweepName]), nextCommand: ['sweep'] };
+    return { plan: planWith([sweepName]), nextCommand: [isAll ? 'test' : 'sweep'] };
   } catch (thrown) {
     if (!(thrown instanceof NothingToSweep)) throw thrown;
     return { plan: planWith([]), nextCommand: ['test'] };

@@ -22,7 +22,9 @@ export const configSchema = z.strictObject({
   workload: name.default('register').describe('what clients do (dsp list workloads)'),
   nemesis: names
     .default([])
-    .describe('kinds of faults, comma-separated; none for no faults (dsp list nemeses)'),
+    .describe(
+      'kinds of faults, comma-separated; none for no faults; all for each in turn (dsp list nemeses)',
+    ),
   runtime: name
     .default('process')
     .describe('where nodes run: process, docker, or sim for the simulator'),

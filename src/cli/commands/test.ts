@@ -34,6 +34,7 @@ export class Test extends DspCommand {
     'dsp test --pattern quorum',
     'dsp test --nemesis partition,kill,pause --time-limit 60 --seed 42',
     'dsp test --nemesis partition --bug quorum/half-is-enough --until-fail',
+    'dsp test --runtime sim --nemesis all',
     'dsp test --nemesis kill --repeat 50 --json',
     'dsp test --runtime sim --nemesis partition,kill --check-determinism',
     'dsp test --nemesis partition --dry-run',
@@ -95,7 +96,7 @@ export async function runTest(typed: TestFlags): Promise<number> {
     path: flags.config,
     folder: process.cwd(),
   });
-  const { plansOf } = await import('../plans.ts');
+  const { plansOf, runCount, withSeeds } = await import('../plans.ts');
   const { definitionsWith, withScenarioFile } = await import('../../run/plan/definitions.ts');
   const { withAddedPattern, withSelection } = await import('../select-pattern.ts');
   const definitions = await withScenarioFile(
@@ -121,9 +122,14 @@ export async function runTest(typed: TestFlags): Promise<number> {
   };
   const demoWarning = demoWarningOf(resolved, flags);
   const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
-  const plans = plansOf({ ...config, option }, definitions, given, {
-    addsWorkloads: typedSettings(flags).workload === undefined,
-  });
+  const { plansOfEveryNemesis } = await import('../every-nemesis.ts');
+  const pattern = selection.flags['pattern'] as string | undefined;
+  const cells = await plansOfEveryNemesis({ ...config, option }, definitions, given, pattern);
+  const plans = cells
+    ? Object.assign(withSeeds(cells, runCount(config)), { first: cells[0]! })
+    : plansOf({ ...config, option }, definitions, given, {
+        addsWorkloads: typedSettings(flags).workload === undefined,
+      });
   const { defaultDivisionOf, divisionOf, stepLinesOf } = await import('../shards/division.ts');
   const settings = { ...config, definitions };
   const division = divisionOf(flags, plans.first, settings);
@@ -137,8 +143,8 @@ export async function runTest(typed: TestFlags): Promise<number> {
   if (flags['dry-run']) {
     const plan = plans.first;
     const { announce } = await import('../announce.ts');
-    announce([plan], definitions);
-    printJson(plan);
+    announce(cells ?? [plan], definitions);
+    printJson(cells ?? plan);
     if (!flags.quiet) printMessage(stepLinesOf(plan, division, definitions));
     return exitStatus.valid;
   }
@@ -160,6 +166,7 @@ export async function runTest(typed: TestFlags): Promise<number> {
     verbose,
     checkDeterminism,
     policy,
+    ...(cells && { cells, repeat: cells.length * runCount(config) }),
     execute: jobs && ((plan, options) => runShards(plan, options, jobs)),
   });
 }

@@ -153,7 +153,9 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
     workload,
     nemeses: [...new Set(plan.nemeses)]
       .filter((family) => family !== 'none')
-      .map((family) => withinReach(nemesisOf(family, ['none', sweepName], definitions), system)),
+      .map((family) =>
+        withinReach(nemesisOf(family, ['none', 'all', sweepName], definitions), system),
+      ),
     runtime,
     ...(traffic && { traffic }),
   };
