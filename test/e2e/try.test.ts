@@ -58,6 +58,8 @@ test.each([
   const { exitCode, stdout, stderr } = await dsp(`try ${flags}`);
   expect(exitCode, stdout + stderr).toBe(0);
   expect(stagesIn(stdout)).toContain('✓ calls, ✓ cut, ✓ restart');
+  // None of them has a replica of a database.
+  expect(stdout).not.toContain('replica-lag');
 });
 
 test('a store in memory gets only a warning', async () => {

@@ -2,8 +2,12 @@
 import type { ActiveRun } from '../phases/active-run.ts';
 import { skipped, type StageResult, worked } from './stage.ts';
 
-export function listFaults({ resolved: { nemeses }, cluster }: ActiveRun): StageResult {
-  if (nemeses.length === 0) return skipped('none are configured');
+export async function listFaults({ resolved, cluster }: ActiveRun): Promise<StageResult> {
+  if (resolved.nemeses.length === 0) return skipped('none are configured');
+  // A sweep is started with all its nemeses, and plans the lag of a replica only if it sees one.
+  const links = (await cluster.links.connections?.activity()) ?? [];
+  const hasReplica = links.some(({ replicates }) => replicates);
+  const nemeses = resolved.nemeses.filter(({ family }) => family !== 'replica-lag' || hasReplica);
   const byReason = Map.groupBy(nemeses, ({ needs }) =>
     needs.map((need) => cluster.unavailable?.[need]).find((why) => why !== undefined),
   );
