@@ -67,8 +67,9 @@ function toUsageError(
   if (issue.code !== 'unrecognized_keys')
     return usageError(`${field} must be ${issue.message}`, `it is ${shown(issue.input)}`);
   const unknownKey = issue.keys[0] ?? '';
+  const owner = issue.path.at(-2) === 'rules' ? 'rule' : kind;
   return usageError(
-    `${field}.${unknownKey} is not a field of a ${kind}`,
+    `${field}.${unknownKey} is not a field of a ${owner}`,
     nearestHint(unknownKey, fieldsAt(schema, issue.path)),
   );
 }

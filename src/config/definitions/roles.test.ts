@@ -42,6 +42,10 @@ test.each<[definition: object, message: string]>([
   [{ roles: { a: server }, command }, 'shop.command belongs to a role'],
   [{ roles: { a: { ports: { client: 1 } } } }, 'shop.roles.a must have an image, a command'],
   [{ roles: { a: { ...server, cuont: 2 } } }, 'shop.roles.a.cuont is not a field of a role'],
+  [
+    { roles: { a: { ...server, rules: { up: { neverDecreses: 'n' } } } } },
+    'shop.roles.a.rules.up.neverDecreses is not a field of a rule',
+  ],
   [{ roles: { a: { ...server, count: 0 } } }, 'shop.roles.a.count must be a whole number'],
   [{ roles: { a: { ...server, count: ['x', 'x'] } } }, 'shop.roles.a.count names a node twice'],
   [{ roles: { a: { ...server, dependsOn: ['b'] } } }, 'shop.roles.a.dependsOn: b is not a role'],
