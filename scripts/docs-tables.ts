@@ -1,16 +1,14 @@
 /**
- * Writes the tables of faults, patterns, invariants, planted bugs, trace events, workloads' calls
- * and examples into the documents, from the registries and `examples/`: `npm run docs`. A table
- * stands between `<!-- table: NAME -->` and `<!-- end of table -->`; with a pattern behind its name
- * it has only that pattern's rows. `test/docs-tables.test.ts` fails if a table is out of date.
+ * Writes tables into the documents, from the registries, `src/explain` and `examples/`:
+ * `npm run docs`. A table stands between `<!-- table: NAME -->` and `<!-- end of table -->`. A word
+ * behind its name selects rows, such as those of one pattern. `test/docs-tables.test.ts` fails if a
+ * table is out of date.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { patterns } from '../nodes/patterns/registry.ts';
 import type { Pattern } from '../src/core/seams/pattern.ts';
 import type { BugTrigger } from '../src/core/seams/system.ts';
 import { nodeEvents, type EventLabels } from '../src/core/model/trace.ts';
-import { serviceCatalogue } from '../src/services/sweep/catalogue.ts';
-import { clusterCatalogue } from '../src/sweep/cluster/catalogue.ts';
 import { readApplications } from './applications/manifest.ts';
 import { defectsTable, passesTable } from './applications/tables.ts';
 import { trackRecord } from './examples/track-record.ts';
@@ -18,20 +16,32 @@ import { shippedPages } from './reference/pages.ts';
 import { stepFamiliesTable } from './tables/sweep-steps.ts';
 import { callsTable } from './tables/calls.ts';
 import { code, codes, codesOrDash, type Row } from './tables/cells.ts';
+import {
+  checkersTable,
+  crashStatesTable,
+  findingsTable,
+  pointFaultsTable,
+  pointLeadsTable,
+  promisesTable,
+  stepConditionsTable,
+  stepsTable,
+  unknownReasonsTable,
+  rulesTable,
+  verdictsTable,
+} from './tables/explained.ts';
 import { aimFieldsTable, faultFieldsTable } from './tables/fault-fields.ts';
 import { nemesesTable, nemesisLimitsTable, partitionShapesTable } from './tables/nemeses.ts';
 import {
   historyPatternsTable,
   observedEventsTable,
   observedInvariantsTable,
-  observedPatternsTable,
 } from './tables/observed.ts';
 
 type Entries = readonly (readonly [string, Pattern])[];
 
 const all: Entries = Object.entries(patterns);
 
-const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
+const tables: Readonly<Record<string, (entries: Entries, selected?: string) => readonly Row[]>> = {
   patterns: (entries) => [
     ['pattern', 'in one sentence', 'tested in', 'workload', 'faults'],
     ...entries.map(([name, { description, system, workload, nemeses }]) => [
@@ -65,7 +75,6 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
     ...eventRows('every node', nodeEvents),
     ...entries.flatMap(([name, { events }]) => eventRows(code(name), events)),
   ],
-  observedPatterns: observedPatternsTable,
   historyPatterns: historyPatternsTable,
   observedInvariants: observedInvariantsTable,
   observedEvents: observedEventsTable,
@@ -74,8 +83,18 @@ const tables: Readonly<Record<string, (entries: Entries) => readonly Row[]>> = {
   partitionShapes: partitionShapesTable,
   aimFields: aimFieldsTable,
   faultFields: faultFieldsTable,
-  clusterSteps: () => stepFamiliesTable(clusterCatalogue),
-  serviceSteps: () => stepFamiliesTable(serviceCatalogue),
+  stepFamilies: stepFamiliesTable,
+  steps: (_, selected) => stepsTable(selected),
+  stepConditions: stepConditionsTable,
+  pointFaults: pointFaultsTable,
+  pointLeads: pointLeadsTable,
+  crashStates: (_, selected) => crashStatesTable(selected),
+  findings: (_, selected) => findingsTable(selected),
+  checkers: (_, selected) => checkersTable(selected),
+  promises: promisesTable,
+  unknownReasons: unknownReasonsTable,
+  rules: rulesTable,
+  verdicts: verdictsTable,
   calls: callsTable,
   applicationDefects: () => defectsTable(readApplications()),
   applicationPasses: () => passesTable(readApplications()),
@@ -116,14 +135,15 @@ export const documents: readonly URL[] = shippedPages()
 export const withTables = (text: string): string =>
   text.replaceAll(
     /(<!-- table: (\w+)(?: ([\w-]+))? -->\n)[^]*?(<!-- end of table -->)/g,
-    (_, begin: string, name: string, pattern: string | undefined, end: string) =>
-      `${begin}\n${tableOf(name, pattern)}\n\n${end}`,
+    (_, begin: string, name: string, selected: string | undefined, end: string) =>
+      `${begin}\n${tableOf(name, selected)}\n\n${end}`,
   );
 
-function tableOf(name: string, pattern: string | undefined): string {
-  const entries = all.filter(([each]) => pattern === undefined || each === pattern);
-  const [header = [], ...rows] = tables[name]?.(entries) ?? [];
-  const line = (cells: Row): string => `| ${cells.join(' | ')} |`;
+function tableOf(name: string, selected: string | undefined): string {
+  const entries = all.filter(([each]) => selected === undefined || each === selected);
+  const [header = [], ...rows] = tables[name]?.(entries, selected) ?? [];
+  // Descriptions link from the package's root, and their tables stand one folder below `docs`.
+  const line = (cells: Row): string => `| ${cells.join(' | ')} |`.replaceAll('](docs/', '](../');
   return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n');
 }
 

@@ -114,6 +114,12 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'nodes/patterns',
     'nemeses',
   ],
+  'src/explain': [
+    ...src('core run/plan sweep services/sweep'),
+    'nodes/patterns',
+    'nemeses',
+    'checkers',
+  ],
   'src/cli': ['src', ...registries],
   'src/cli/init': src('core sql wire config compose'),
   // The public API, in one file.

@@ -14,13 +14,6 @@ const invariantsIn = (entries: Entries) => [
 
 const linkTo = (pattern: string): string => `[${code(pattern)}](../patterns/${pattern}.md)`;
 
-export const observedPatternsTable = (entries: Entries): Row[] => [
-  ['pattern', 'invariants'],
-  ...entries.flatMap(([name, { observed }]) =>
-    observed ? [[linkTo(name), codes(observed.map((each) => each.name))]] : [],
-  ),
-];
-
 export const historyPatternsTable = (entries: Entries): Row[] => [
   ['pattern', 'one of these checkers', 'for example with', 'under one of these faults'],
   ...entries.flatMap(([name, { judgedBy, workload }]) =>

@@ -1,16 +1,14 @@
-/** The families of a sweep's steps, and what those may inject. */
+/** The order in which sweeps take the families of their steps. */
+import { serviceCatalogue } from '../../src/services/sweep/catalogue.ts';
+import { clusterCatalogue } from '../../src/sweep/cluster/catalogue.ts';
 import type { Catalogue } from '../../src/sweep/step.ts';
-import { nemesesIn } from '../../src/sweep/planner/nemeses.ts';
-import { codes, type Row } from './cells.ts';
+import type { Row } from './cells.ts';
 
-export function stepFamiliesTable({ definitions }: Catalogue): readonly Row[] {
-  const families = Map.groupBy(definitions, ({ family }) => family);
-  return [
-    ['family', 'steps', 'faults that they may inject'],
-    ...Array.from(families, ([family, same]) => [
-      family,
-      codes([...new Set(same.map(({ name }) => name))]),
-      codes(nemesesIn(same)) || 'your own',
-    ]),
-  ];
-}
+const familiesIn = ({ definitions }: Catalogue): string =>
+  [...new Set(definitions.map(({ family }) => family))].join(', ');
+
+export const stepFamiliesTable = (): readonly Row[] => [
+  ['sweep of', 'families, in their order'],
+  ['a cluster', familiesIn(clusterCatalogue)],
+  ['a [service](../guides/sweep.md#steps)', familiesIn(serviceCatalogue)],
+];

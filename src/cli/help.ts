@@ -48,6 +48,7 @@ const tasks: Record<CommandName | 'autocomplete' | 'help', string> = {
   doctor: 'SET UP',
   list: 'SET UP',
   show: 'INVESTIGATE A RUN',
+  explain: 'INVESTIGATE A RUN',
   open: 'INVESTIGATE A RUN',
   replay: 'INVESTIGATE A RUN',
   shrink: 'INVESTIGATE A RUN',

@@ -289,6 +289,7 @@ describe('help', () => {
     'explore',
     'shrink',
     'show',
+    'explain',
     'list',
     'init',
     'try',

@@ -53,6 +53,7 @@ const quick = [
     explore-test-command scoreboard-pairs election-scenarios sweep-points
     sweep-command sweep-keep-going user-scenarios crash-images`),
   'checkers/linearizability/recorded.long.test.ts',
+  'src/explain/finding-types.long.test.ts',
   'src/report/make-report.long.test.ts',
   'src/runtimes/clocks/machine-code.long.test.ts',
   'test/posted-histories.long.test.ts',

@@ -16,6 +16,7 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   replay: async () => (await import('./replay.ts')).Replay,
   shrink: async () => (await import('./shrink.ts')).Shrink,
   show: async () => (await import('./show.ts')).Show,
+  explain: async () => (await import('./explain.ts')).Explain,
   known: async () => (await import('./known.ts')).Known,
   open: async () => (await import('./open.ts')).Open,
   report: async () => (await import('./report.ts')).Report,

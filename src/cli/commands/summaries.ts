@@ -16,6 +16,7 @@ export const summaries = {
   replay: 'repeat a recorded run',
   shrink: 'find a smaller run that fails in the same way',
   show: "print a run's verdict and findings",
+  explain: 'describe a step, finding, promise or other name in a result',
   known: "add a run's findings to a file for --known",
   open: "open a run's report in the browser",
   report: "render a run's report again and print its path",

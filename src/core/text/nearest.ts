@@ -5,14 +5,15 @@
  * that is small enough for a typo.
  */
 export function nearest(input: string, candidates: readonly string[]): string | undefined {
-  const distances = candidates.map((candidate) => ({
-    candidate,
-    distance: distanceOf(input, candidate),
-  }));
-  const best = distances.toSorted((a, b) => a.distance - b.distance)[0];
-  return best !== undefined && best.distance <= Math.max(2, input.length / 2)
-    ? best.candidate
-    : undefined;
+  return nearestFew(input, candidates)[0];
+}
+
+/** The first few of the candidates that are nearest to the input, if they are near enough. */
+export function nearestFew(input: string, candidates: readonly string[]): string[] {
+  const distances = candidates.map((candidate) => distanceOf(input, candidate));
+  const least = distances.reduce((a, b) => Math.min(a, b), Infinity);
+  if (least > Math.max(2, input.length / 2)) return [];
+  return candidates.filter((_, index) => distances[index] === least).slice(0, suggestionsMax);
 }
 
 /** One sentence: the nearest value if there is one, then all of them. */
@@ -29,6 +30,7 @@ export function briefHint(input: string, candidates: readonly string[], listedIn
   return suggestion === undefined ? `see ${listedIn}` : `did you mean ${suggestion}?`;
 }
 
+const suggestionsMax = 6;
 const listedMax = 30;
 const abbreviationLengthMin = 3;
 

@@ -1,0 +1,246 @@
+/** The findings about recovery, and about what a run did not test. */
+import type { FindingGroup } from './description.ts';
+
+export const recoveryFindings: FindingGroup = {
+  source: 'availability',
+  effect: 'liveness',
+  next: 'Read the logs of the nodes in `dsp open`. If the system is only slow, raise `--recovery-bound-seconds`.',
+  page: 'docs/reference/availability.md#recovery',
+  types: {
+    'not-recovered':
+      'After all faults had healed, a kind of operation that had worked kept failing for the whole recovery bound',
+    'not-settled': 'The nodes did not become ready, or agree on a leader, in time',
+    stall: {
+      what: 'No client got a response for longer than `stallSecondsMax`, although a majority was up and connected',
+      next: 'Look for a leader that neither commits nor steps down. Omit the bound if your system needs more than a majority.',
+      page: 'docs/reference/availability.md#stalls',
+    },
+    'retry-storm': {
+      what: 'A steady load was served before a fault, and is not served after it has healed',
+      next: 'Look for retries without a limit or a backoff, and for a circuit breaker that stays open.',
+      page: 'docs/reference/checkers.md#retry-storms',
+    },
+    'kept-connection': {
+      what: 'A service kept using a connection that a failover had made read-only',
+      effect: 'graded',
+      next: 'Discard a connection when the database says that it is read-only.',
+      page: 'docs/reference/injected-errors.md',
+    },
+    leak: {
+      what: 'A count that a node reports stayed above its `max` after the load had ended',
+      next: 'Look for what is not released after a failed or abandoned request.',
+      page: 'docs/reference/availability.md#leaks',
+    },
+    'slow-response': {
+      what: 'Before any fault, an operation took longer than `calm.responseMsMax`',
+      next: 'Find the operation in `dsp open`, or raise the bound.',
+      page: 'docs/reference/availability.md#a-calm-cluster',
+    },
+    'too-many-failures': {
+      what: 'Before any fault, more operations failed than `calm.failureShareMax` allows',
+      next: 'Read their errors in `dsp open`, or raise the bound.',
+      page: 'docs/reference/availability.md#a-calm-cluster',
+    },
+    'never-idle': {
+      what: 'Without any load, the nodes sent more messages than `calm.idleMessagesPerSecondMax`',
+      next: 'Look for messages that are resent for ever, or raise the bound.',
+      page: 'docs/reference/availability.md#a-calm-cluster',
+    },
+    'first-reads-differ': {
+      what: 'The replicas did not agree within `calm.agreeWithinSeconds`, unless reads repaired them',
+      next: 'Check the repair that runs in the background, or raise the bound.',
+      page: 'docs/reference/availability.md#a-calm-cluster',
+    },
+    unavailable: {
+      what: 'Fewer operations succeeded than the Maelstrom workload demands',
+      next: 'Read the errors that the finding counts.',
+      page: 'docs/guides/maelstrom.md',
+    },
+    'slow-recovery': {
+      what: 'The system recovered from a step, but took over 20 s',
+      effect: 'warning',
+      next: 'Read the log of the node that it names. `--recovery-bound-seconds` turns a limit into a violation.',
+      page: 'docs/reference/sweep-steps.md#how-long-a-step-waits',
+    },
+    'clients-stay-at-followers': {
+      what: 'Some clients never succeeded, because they kept asking followers',
+      effect: 'warning',
+      next: 'Let the client throw `not-leader`, so that dsp tries another node.',
+    },
+    'sold-out': {
+      what: 'A kind of action was refused from some moment on, probably because the load used something up',
+      effect: 'note',
+      next: 'Create enough stock in `setUp` for the whole run.',
+    },
+    'broken-requests': {
+      what: 'Counts the requests that graceful restarts broke',
+      effect: 'note',
+      next: 'If a deployment should break none, let the server finish its requests after SIGTERM.',
+      page: 'docs/reference/faults.md#a-deployment',
+    },
+    'hung-call-outage': {
+      what: "No write succeeded for a while, because one node's disk hung",
+      effect: 'note',
+      next: "To make that a violation, promise `survives: ['hung-disk']`.",
+      page: 'docs/reference/disks.md#failed-and-hung-calls',
+    },
+    'message-figures': {
+      what: "Counts the messages that Maelstrom's nodes sent for each operation",
+      effect: 'note',
+      next: 'Compare the figures with the goal of your exercise.',
+      page: 'docs/guides/maelstrom.md',
+    },
+  },
+};
+
+export const auditFindings: FindingGroup = {
+  source: 'the audit',
+  effect: 'liveness',
+  next: 'Read the logs of the nodes in `dsp open`. If the system is only slow, raise `--recovery-bound-seconds`.',
+  page: 'docs/reference/sweep-steps.md#rules-of-the-audit',
+  types: {
+    'unreadable-key': 'No node serves a key, while other keys can be read',
+    'unwritable-key': 'Every write to a key fails',
+    'not-converged':
+      'The nodes disagree about a key that no client is writing. This applies where reads may be stale without limit',
+  },
+};
+
+export const nameFindings: FindingGroup = {
+  source: 'names and addresses',
+  effect: 'graded',
+  next: 'Resolve the name of a peer for each connection, and tolerate a failed look-up.',
+  page: 'docs/reference/sweep-steps.md#names-and-addresses',
+  types: {
+    'needs-peer-name':
+      'A node cannot rejoin while the name of a stopped peer does not resolve, although it can if the name resolves',
+    'stale-address':
+      'After a peer has moved, a node keeps connecting to its old address. This is a violation if the node accepts no write under a partition that the cluster survived before the move, and otherwise a warning',
+  },
+};
+
+export const clusterFindings: FindingGroup = {
+  source: "a cluster's sweep",
+  effect: 'liveness',
+  next: 'Read the logs of the nodes in `dsp open`. If the system is only slow, raise `--recovery-bound-seconds`.',
+  page: 'docs/guides/your-own-system.md#failover-and-catching-up',
+  types: {
+    'leader-not-replaced': {
+      what: 'The leader was killed, paused or cut off, and no other node took over in the time that `failover` promises',
+      next: 'Read the logs of the other nodes in `dsp open`. If the system needs longer, or never fails over, declare `failover`.',
+    },
+    'replica-stuck':
+      'A replica was behind after a step and did not move on, which breaks the promise `catchUp`',
+    'blocked-by-disk': {
+      what: "No write succeeded while one node's disk hung, although the system promises to survive `'hung-disk'`",
+      next: 'Look for a leader that keeps its role while its disk hangs.',
+    },
+    'members-differ': {
+      what: "A node's list of members differed from the leader's for the whole recovery bound, while writes were accepted",
+      effect: 'graded',
+      next: 'Check that a change of members survives a restart, and is rolled back with the log.',
+      page: 'docs/reference/sweep-steps.md#changes-of-members',
+    },
+    'broken-first-start': {
+      what: 'A node that crashed during its first start does not come up again',
+      effect: 'graded',
+      next: 'Write each file under a temporary name, sync it, and rename it.',
+      page: 'docs/reference/disks.md#the-first-start',
+    },
+    'allowed-loss': {
+      what: "Acknowledged writes were lost after a fault, which `durability: 'none'` allows",
+      effect: 'note',
+      next: 'Nothing, unless the system should promise more.',
+      page: 'docs/guides/your-own-system.md#durability',
+    },
+  },
+};
+
+export const gapFindings: FindingGroup = {
+  source: 'coverage',
+  effect: 'note',
+  next: 'Read its reason in `dsp show`, and remove the cause if that part matters to you.',
+  page: 'docs/reference/verdicts.md#the-steps-of-a-sweep',
+  types: {
+    'not-tested': 'Names something that the run did not test, and says why',
+    'hit-nothing': {
+      what: 'The fault of a step had no effect, so the step tested nothing',
+      effect: 'warning',
+    },
+    'step-remedy': {
+      what: 'Says what to do about a step that had to be tested and was not',
+      next: 'Do what it says, or leave the step out with `--skip`.',
+    },
+    'unchecked-step': {
+      what: 'The search for further violations did not cover a step, which may therefore hide one',
+      next: 'Fix the violations that were found, or run that step alone with `--only`.',
+    },
+    'unfinished-check': {
+      what: 'A check found a violation but could not judge the rest of the history, so `--known` cannot make the run pass',
+      next: 'Fix the violation. If the budget ended, raise `--check-budget-seconds`.',
+      page: 'docs/reference/verdicts.md#what-to-do-after-unknown',
+    },
+    'audit-incomplete': {
+      what: 'After a step, the audit could not read some keys, so it may have missed their loss',
+      effect: 'warning',
+      next: 'Read the errors of those reads in `dsp open`.',
+      page: 'docs/reference/sweep-steps.md#rules-of-the-audit',
+    },
+    'keys-not-read': {
+      what: 'The time ran out before the final reads had read every key',
+      next: 'Raise `--recovery-bound-seconds`.',
+      page: 'docs/reference/availability.md#stuck-keys',
+    },
+    'replica-not-read': {
+      what: 'One node returned errors for keys that others served, so its data was not checked',
+      next: "Read that node's log.",
+      page: 'docs/reference/availability.md#stuck-keys',
+    },
+    'no-effect': {
+      what: 'The faults of a nemesis hit nothing',
+      next: 'Make the server use `dataFolder` and the addresses that dsp gives it.',
+      page: 'docs/reference/faults.md#when-a-fault-counts',
+    },
+    'no-failover': {
+      what: 'The leader was out of reach, but led before and after, so no change of leader was tested',
+      next: 'Make faults outlast an election, with `--fault-seconds`.',
+      page: 'docs/reference/faults.md#when-a-fault-counts',
+    },
+    'missed-datagrams': {
+      what: 'A fault of the network may have let UDP datagrams through',
+      page: 'docs/reference/faults.md#datagrams',
+    },
+    'undeclared-port': {
+      what: 'A node tried to connect to a port of a peer that no link covers',
+      next: 'Add the port to `ports.peers`.',
+      page: 'docs/reference/networks.md',
+    },
+    'unlinked-role': {
+      what: 'A role listens at a port that it does not declare, so faults miss the calls to it',
+      effect: 'warning',
+      next: 'Add the port to `expose` of its service.',
+      page: 'docs/reference/networks.md#services-without-a-declared-port',
+    },
+    'calls-blocked': {
+      what: 'dsp blocked calls to hosts outside the system, so the code behind them was not tested',
+      next: 'Add a stand-in for each such host as a role.',
+      page: 'docs/reference/networks.md#the-outside-world',
+    },
+    'ordered-disk': {
+      what: 'With `disk.model=ordered`, power losses left no zeros, holes or reordered writes',
+      next: 'Run with `--option disk.model=linux`.',
+      page: 'docs/reference/disks.md#ordered-writes',
+    },
+    'demo-tested': {
+      what: "The run tested one of dsp's demo systems, and not yours",
+      effect: 'warning',
+      next: 'Name your system with `--system`.',
+      page: 'docs/reference/systems.md',
+    },
+    'malformed-history': {
+      what: 'The history file has entries that do not fit together',
+      next: 'Fix the program that wrote the file, at the entries that the note names.',
+      page: 'docs/reference/histories.md#malformed-files',
+    },
+  },
+};

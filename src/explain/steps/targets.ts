@@ -1,0 +1,34 @@
+/** The targets of steps, which end their ids. */
+import { partitionShapes } from '../../../nemeses/partition-shapes.ts';
+
+const targets = new Map([
+  ['leader', 'the node that `status` names as the leader'],
+  ['follower', 'a node that does not lead'],
+  ['one', 'one node'],
+  ['minority', 'fewer than half of the nodes'],
+  ['majority', 'more than half of the nodes'],
+  ['all', 'all nodes'],
+  ['peers', 'the links between the nodes'],
+  ['clients', 'the links between the clients and the nodes'],
+]);
+
+const cuts = new Map([
+  ...Object.entries(partitionShapes).map(([name, shape]) => [name, shape.description] as const),
+  ['clients', 'the clients are cut from the nodes'],
+  ['role-alone', 'the role is cut from all roles that it talks to'],
+]);
+
+/** The targets that a step of this kind may have, apart from those that name a role. */
+export const targetNamesOf = (kind: string): string[] => [
+  ...(kind === 'partition' ? cuts : targets).keys(),
+];
+
+/** Undefined if the word is no target of this kind of step. */
+export function describeTarget(kind: string, target: string): string | undefined {
+  if (kind !== 'partition') return targets.get(target);
+  const [, nodes, other] = /^(all|one)-from-(.+)$/.exec(target) ?? [];
+  if (other === undefined) return cuts.get(target);
+  return nodes === 'all'
+    ? `all nodes of the role are cut from ${other}`
+    : `the role's leader, or else each node in turn, is cut from ${other}`;
+}

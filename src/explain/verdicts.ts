@@ -1,0 +1,75 @@
+/** The verdicts of a run, and the reasons for `unknown`. */
+import type { InvalidKind, UnknownReason } from '../core/findings/verdict.ts';
+import { type Explanation, topicOf } from './explanation.ts';
+import { inspectEvidence } from './findings/description.ts';
+
+type Meaning = readonly [what: string, next: string];
+
+/** A reason may have several causes. */
+export const unknownReasons: Readonly<Record<UnknownReason, readonly Meaning[]>> = {
+  vacuous: [['too little happened', 'supply what the summary says was missing']],
+  undecided: [
+    ['the result depends on an unstated guarantee', 'set the option that the summary names'],
+    ['the host was overloaded', 'lower `--concurrency` or `--rate`'],
+    ["dsp's thread was blocked", 'remove synchronous calls such as `execSync` from the client'],
+    ['clients timed out even without faults', 'raise `--operation-timeout-ms`'],
+  ],
+  budget: [
+    [
+      'a checker ran out of time or memory',
+      'raise `--check-budget-seconds` or `--check-memory-megabytes`, or use fewer clients',
+    ],
+  ],
+  torn: [['the history or a trace is incomplete', 'repeat the run']],
+  'assumption-broken': [
+    ['the faults exceeded what the system claims to tolerate', 'use weaker faults'],
+  ],
+  'check-failed': [
+    ['a checker, action, invariant or assertion has an error', 'fix what the summary names'],
+  ],
+  disputed: [
+    [
+      'two checking algorithms disagree',
+      "check your custom model, or report a bug with the run's folder",
+    ],
+  ],
+};
+
+export const verdictMeanings: Readonly<
+  Record<'valid' | 'invalid' | 'unknown' | InvalidKind, Meaning>
+> = {
+  valid: [
+    'the faults took effect, enough writes succeeded, the system recovered, and every check passed',
+    'Read what the result lists as not tested.',
+  ],
+  invalid: ['a check found a violation of safety or of liveness', inspectEvidence],
+  safety: ['a client or node saw something that a correct system never shows', inspectEvidence],
+  liveness: ['the system crashed, stalled or did not recover in time', inspectEvidence],
+  unknown: [
+    'the run proves nothing either way',
+    'Explain the reason in parentheses, as in `dsp explain vacuous`.',
+  ],
+};
+
+const explanationsOf = (kind: string, page: string, name: string, meanings: readonly Meaning[]) =>
+  meanings.map(([what, next]): Explanation => ({
+    name,
+    kind,
+    what,
+    facts: [['next', next]],
+    page,
+  }));
+
+export const verdicts = topicOf('verdicts', [
+  ...Object.entries(verdictMeanings).flatMap(([name, meaning]) =>
+    explanationsOf('verdict', 'docs/reference/verdicts.md', name, [meaning]),
+  ),
+  ...Object.entries(unknownReasons).flatMap(([name, meanings]) =>
+    explanationsOf(
+      'reason for the verdict unknown',
+      'docs/reference/verdicts.md#what-to-do-after-unknown',
+      name,
+      meanings,
+    ),
+  ),
+]);
