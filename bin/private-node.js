@@ -10,6 +10,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { npmSettingsFor } from './yarn-registry.js';
 
 /** The binaries of the npm package `node`. Not every release is published for macOS. */
 const builds = {
@@ -98,8 +99,10 @@ function fetchBuild({ spec, sha512 }, path) {
   try {
     // npm runs in the project, whose .npmrc may name a registry. Without --force it refuses a
     // project whose `devEngines` asks for another package manager.
-    const flags = ['--force', '--prefer-offline', '--ignore-scripts', '--loglevel=error'];
-    run('npm', ['pack', spec, '--pack-destination', staging, ...flags]);
+    const quiet = ['--loglevel=error', '--no-update-notifier'];
+    const flags = ['--force', '--prefer-offline', '--ignore-scripts', ...quiet];
+    const yarn = npmSettingsFor(process.cwd(), process.env);
+    run('npm', ['pack', spec, '--pack-destination', staging, ...flags, ...yarn.flags], yarn.env);
     const archive = join(staging, `${spec.replace('@', '-')}.tgz`);
     if (createHash('sha512').update(fs.readFileSync(archive)).digest('base64') !== sha512)
       throw new Error(`the registry's ${spec} has an unexpected checksum`);
@@ -110,8 +113,8 @@ function fetchBuild({ spec, sha512 }, path) {
   }
 }
 
-function run(program, args) {
-  const { status, error, stderr } = spawnSync(program, args, { encoding: 'utf8' });
+function run(program, args, env = process.env) {
+  const { status, error, stderr } = spawnSync(program, args, { encoding: 'utf8', env });
   if (status !== 0)
     throw new Error(`${program} failed: ${error?.message ?? stderr.trim().split('\n')[0]}`);
 }

@@ -1,6 +1,9 @@
 /** The packed dsp in a project on an older Node, which must keep that Node. */
 import * as fs from 'node:fs';
-import { join } from 'node:path';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { dirname, join } from 'node:path';
+import { once } from 'node:events';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freshFolder, nothingLeft, runningWith } from '../support/dsp.ts';
@@ -111,4 +114,107 @@ test('a download with another checksum is not kept', async () => {
   expect(stderr).toContain('unexpected checksum');
   expect(exitCode).toBe(69);
   expect(fs.globSync('dsp/*/*', { cwd: tools })).toEqual([]);
+});
+
+describe('in a Yarn project', () => {
+  const yarns = { classic: 'yarn@1.22.22', berry: '@yarnpkg/cli-dist@4.19.0' };
+  const name = `node-linux-${process.arch}`;
+  const requests: string[] = [];
+  let archive: string;
+  let origin: string;
+
+  /** Any path is a registry, but only `/mirror` has the package. */
+  const registry = createServer(({ url, headers }, response) => {
+    requests.push([url!.split('/')[1], headers.authorization].join(' ').trim());
+    const dist = { tarball: `${origin}/mirror/node.tgz` };
+    const published = { [pinnedNodeVersion]: { name, version: pinnedNodeVersion, dist } };
+    if (url === `/mirror/${name}`) response.end(JSON.stringify({ name, versions: published }));
+    else if (url === '/mirror/node.tgz') fs.createReadStream(archive).pipe(response);
+    else response.writeHead(404).end('{}');
+  });
+
+  async function download(spec: string, into: string): Promise<string> {
+    const cwd = join(folder, into);
+    fs.mkdirSync(cwd);
+    return join(cwd, (await execa('npm', ['pack', spec], { cwd, env: fromCache })).stdout);
+  }
+
+  beforeAll(async () => {
+    for (const [kind, spec] of Object.entries(yarns))
+      await execa('tar', ['-xzf', await download(spec, kind), '-C', join(folder, kind)]);
+    archive = await download(`${name}@${pinnedNodeVersion}`, 'published');
+    await once(registry.listen(0, '127.0.0.1'), 'listening');
+    origin = `http://127.0.0.1:${(registry.address() as AddressInfo).port}`;
+  }, 300_000);
+
+  afterAll(() => void registry.close());
+
+  type Texts = Readonly<Record<string, string>>;
+
+  /** Starts dsp in a new project and home. `@` in a file or a variable is the mock's origin. */
+  async function start(kind: keyof typeof yarns, by: 'yarn' | 'npx', files: Texts, set: Texts) {
+    const cwd = fs.mkdtempSync(join(folder, 'yarn-'));
+    const filled = (texts: Texts): [string, string][] =>
+      Object.entries(texts).map(([key, text]) => [key, text.replaceAll('@', origin)]);
+    const manifest = JSON.stringify({ license: 'MIT', scripts: { dsp: `node ${launcher}` } });
+    const all = [['package.json', manifest], ['yarn.lock', ''], ...filled(files)] as const;
+    for (const [path, text] of all) {
+      fs.mkdirSync(dirname(join(cwd, path)), { recursive: true });
+      fs.writeFileSync(join(cwd, path), text);
+    }
+    const env = {
+      PATH: optionsOn(versions[0]!).env.PATH,
+      HOME: join(cwd, 'home'),
+      YARN_ENABLE_TELEMETRY: '0',
+      ...Object.fromEntries(filled(set)),
+    };
+    const run = execa({ cwd, env, extendEnv: false, stdin: 'ignore', reject: false });
+    const yarn = join(folder, kind, 'package/bin/yarn.js');
+    if (kind === 'berry') await run('node', [yarn, 'install']);
+    requests.length = 0;
+    const command = by === 'yarn' ? [yarn, 'run', 'dsp'] : [launcher];
+    return run('node', [...command, '--version']);
+  }
+
+  const npmrc = { '.npmrc': 'registry=@/npmrc' };
+  const yarnrc = { '.yarnrc': 'registry "@/yarnrc"' };
+  const berry = (...lines: string[]): Texts => ({
+    ...npmrc,
+    '.yarnrc.yml': ['npmRegistryServer: "@/berry"', ...lines].join('\n'),
+  });
+
+  test.each<[keyof typeof yarns, string, Texts, Texts?]>([
+    ['classic', 'yarnrc', yarnrc],
+    ['classic', 'home', { 'home/.yarnrc': 'registry "@/home"' }],
+    ['classic', 'npmrc', { ...yarnrc, ...npmrc }],
+    ['classic', 'variable', { ...yarnrc, ...npmrc }, { YARN_REGISTRY: '@/variable' }],
+    ['berry', 'berry', berry('npmAuthToken: only-for-publishing')],
+    ['berry', 'home', { ...npmrc, 'home/.yarnrc.yml': 'npmRegistryServer: "@/home"' }],
+    ['berry', 'variable', berry(), { YARN_NPM_REGISTRY_SERVER: '@/variable' }],
+    ['berry', 'berry Basic YTpi', berry('npmAlwaysAuth: true', 'npmAuthIdent: "a:b"')],
+    [
+      'berry',
+      'berry Bearer secret',
+      berry('npmRegistries: { "@/berry": { npmAlwaysAuth: true, npmAuthToken: "${TOKEN:-x}" } }'),
+      { TOKEN: 'secret' },
+    ],
+  ])('with Yarn %s, the request goes to %s', async (kind, expected, files, variables = {}) => {
+    for (const by of ['yarn', 'npx'] as const) {
+      const { stderr } = await start(kind, by, files, variables);
+      expect([...new Set(requests)], `${by}: ${stderr}`).toEqual([expected]);
+    }
+  });
+
+  test("dsp runs on the Node from Yarn's registry", async () => {
+    const files = { ...npmrc, '.yarnrc.yml': 'npmRegistryServer: "@/mirror"' };
+    const { stdout, stderr } = await start('berry', 'yarn', files, {});
+    expect(stdout, stderr).toContain(`node-v${pinnedNodeVersion}`);
+    expect([...new Set(requests)]).toEqual(['mirror']);
+  });
+
+  test("a project of another package manager ignores Yarn's settings", async () => {
+    const files = { ...npmrc, 'pnpm-lock.yaml': '' };
+    await start('classic', 'npx', files, { YARN_REGISTRY: '@/variable' });
+    expect([...new Set(requests)]).toEqual(['npmrc']);
+  });
 });
