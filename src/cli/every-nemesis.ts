@@ -7,8 +7,15 @@ import { usageError } from '../core/errors.ts';
 import type { Plan, SettingSources } from '../core/model/plan.ts';
 import { triggerSettings } from '../run/plan/bug-settings.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
+import { workloadsOfSystem } from './all-workloads.ts';
 import { unavailableFamilies } from './campaign/unavailable-families.ts';
 import { printMessage } from './output.ts';
+
+interface Selection {
+  readonly given: SettingSources;
+  readonly pattern: string | undefined;
+  readonly hasAllWorkloads: boolean;
+}
 
 /**
  * A plan for each nemesis that suits the system, and one for all of them together. Undefined unless
@@ -18,15 +25,17 @@ import { printMessage } from './output.ts';
 export async function plansOfEveryNemesis(
   config: CompleteConfig,
   definitions: Definitions,
-  given?: SettingSources,
-  pattern = '',
+  { given, pattern = '', hasAllWorkloads }: Selection,
 ): Promise<readonly Plan[] | undefined> {
   if (!config.nemesis.includes(allNemeses)) return undefined;
   const unavailable = await unavailableFamilies(config.runtime);
+  const workloads = hasAllWorkloads
+    ? workloadsOfSystem(config.system, config.workload, definitions)
+    : [config.workload];
   const cells = cellsOf(
     settingsFromConfig(config, given),
     {
-      systems: new Map([[config.system, [config.workload]]]),
+      systems: new Map([[config.system, workloads]]),
       nemeses: [config.nemesis],
       without: [...unavailable.keys()],
       defaultOptions: {

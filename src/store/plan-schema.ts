@@ -79,6 +79,7 @@ const plan = object({
     fixed: z.array(z.enum(derivedSettings), 'a list of settings'),
     continued: continuationSchema.exactOptional(),
     isFurther: z.literal(true, 'true').exactOptional(),
+    dividesWorkloads: z.literal(true, 'true').exactOptional(),
     branchOf: text.exactOptional(),
   }).exactOptional(),
   promises: runPromisesSchema.exactOptional(),

@@ -33,6 +33,8 @@ export const runFiles = {
   clusterReport: 'cluster-report.html',
   /** Only for merged shards: the plan of the first. */
   clusterPlan: 'cluster-plan.json',
+  /** Only after `--retry-unknown`: the folder of the run that this one repeats. */
+  firstAttempt: 'first-attempt',
   /** Only in the folder of a shrunk run. */
   test: 'regression.test.ts',
   /** Only for a simulated run that `dsp test` has shrunk. */

@@ -20,6 +20,14 @@ test('it plans the cells of a campaign', async () => {
   expect(plans.map(({ nemeses }) => nemeses)).toContainEqual(['kill']);
 });
 
+test('with --workload all, each workload has its own runs', async () => {
+  const plans = JSON.parse((await dsp(`test ${all} --workload all --dry-run`)).stdout) as Plan[];
+  const killed = plans.filter(({ nemeses }) => nemeses.join() === 'kill');
+  expect(killed.map(({ workload }) => workload)).toEqual(
+    expect.arrayContaining(['register', 'set']),
+  );
+});
+
 test('it makes a run for each plan, with a row that names its nemesis', async () => {
   const flags = `${all} --nodes 3 --time-limit 10`;
   const { length } = JSON.parse((await dsp(`test ${flags} --dry-run`)).stdout) as Plan[];

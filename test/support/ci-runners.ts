@@ -3,10 +3,11 @@
  * registry is needed: test/fixtures/ci-runners builds stand-ins from Debian's packages.
  */
 import { realpathSync } from 'node:fs';
-import { join, matchesGlob } from 'node:path';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { parse } from 'yaml';
 import { type Container, type Outcome, startContainer, unconfined } from './ci-container.ts';
+import { gitlabJobIn } from './ci-on-host.ts';
 import { startDockerService } from './docker-service.ts';
 import { imagesForTests } from './docker.ts';
 
@@ -23,26 +24,21 @@ export interface Repository {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-interface GitlabJob {
-  readonly services?: readonly { readonly alias: string }[];
-  readonly variables?: Readonly<Record<string, string>>;
-  readonly script: readonly string[];
-  readonly artifacts: { readonly reports: { readonly junit: string | readonly string[] } };
-}
-
 /** As root under Docker's default profile. A Docker service of the job gets `images`. */
 export async function runOnGitlab(
   repository: Repository,
   images: readonly string[] = [],
 ): Promise<JobRun> {
-  const { dsp: job } = parse(repository.yaml) as { dsp: GitlabJob };
+  const job = gitlabJobIn(repository.yaml, 'dsp');
   await using resources = new AsyncDisposableStack();
   const flags = ['--network', 'bridge', ...asFlags(job.variables ?? {})];
   const runner = await startRunner('gitlab', repository, flags, resources);
   for (const { alias } of job.services ?? [])
     await startDockerService(runner, alias, images, resources);
-  const outcome = await runner.run(['set -o pipefail', ...job.script].join('\n'));
-  return { ...outcome, artifacts: await filesAt(runner, [job.artifacts.reports.junit].flat()) };
+  const outcome = await runner.run(
+    ['set -o pipefail', ...job.before_script, ...job.script].join('\n'),
+  );
+  return { ...outcome, artifacts: await filesAt(runner, job.artifacts.reports.junit) };
 }
 
 interface GithubStep {
@@ -57,8 +53,8 @@ export async function runOnGithub(repository: Repository): Promise<JobRun> {
   await using resources = new AsyncDisposableStack();
   const machine = ['--network', 'bridge', '--user=runner', ...unconfined];
   const flags = [...machine, '--security-opt=systempaths=unconfined'];
-  const summary = '--env=GITHUB_STEP_SUMMARY=/tmp/summary';
-  const runner = await startRunner('github', repository, [...flags, summary], resources);
+  const variables = asFlags({ GITHUB_STEP_SUMMARY: '/tmp/summary', RUNNER_TEMP: '/tmp' });
+  const runner = await startRunner('github', repository, [...flags, ...variables], resources);
   let exitCode: number | undefined = 0;
   let output = '';
   for (const { run, if: condition } of steps) {
@@ -69,11 +65,9 @@ export async function runOnGithub(repository: Repository): Promise<JobRun> {
     if (exitCode === 0) exitCode = step.exitCode;
     output += `${step.output}\n`;
   }
-  const uploaded = steps.flatMap((step) => step.with?.path?.trim().split('\n') ?? []);
-  const paths = ['/tmp/summary', ...uploaded.filter((path) => !path.startsWith('!'))];
-  const isKept = (file: string): boolean =>
-    !uploaded.some((path) => path.startsWith('!') && matchesGlob(file, path.slice(1)));
-  return { exitCode, output, artifacts: (await filesAt(runner, paths)).filter(isKept) };
+  const upload = steps.findLast((step) => step.with?.path)!.with!.path!;
+  const packed = await filesIn(runner, upload.replace('${{ runner.temp }}', '/tmp'));
+  return { exitCode, output, artifacts: [...(await filesAt(runner, ['/tmp/summary'])), ...packed] };
 }
 
 /** Docker's cache makes every build but the first take a moment. */
@@ -118,5 +112,10 @@ async function startRunner(
 
 async function filesAt(runner: Container, patterns: readonly string[]): Promise<string[]> {
   const { output } = await runner.run(`find ${patterns.join(' ')} -type f -size +0 2>/dev/null`);
+  return output.split('\n').filter(Boolean);
+}
+
+async function filesIn(runner: Container, archive: string): Promise<string[]> {
+  const { output } = await runner.run(`tar -tzf ${archive} 2>/dev/null`);
   return output.split('\n').filter(Boolean);
 }

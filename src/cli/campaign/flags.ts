@@ -39,7 +39,10 @@ export const matrixFlags = {
     'replicated-log',
     'what is tested; repeatable, each is an entry of the matrix',
   ),
-  workload: matrixFlag('register', 'what clients do; repeatable, each is an entry of the matrix'),
+  workload: matrixFlag(
+    'register',
+    'what clients do; all for each one that the system can run; repeatable, each is an entry of the matrix',
+  ),
   nemesis: matrixFlag(
     'partition,kill',
     'kinds of faults to use together, comma-separated; none for no faults; all for each kind alone and then together; repeatable, each is an entry of the matrix',

@@ -11,12 +11,15 @@ import { settingsFromConfig } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { versions } from '../../run/versions.ts';
+import { workloadsOfSystem } from '../all-workloads.ts';
 import { shardFrom, wholeNumberFlag } from '../numbers.ts';
 
 /** The unparsed flag values; a repeatable flag has a list. */
 export interface RawCampaignFlags {
   readonly system: readonly string[] | undefined;
   readonly workload: readonly string[] | undefined;
+  /** `--workload all`, which is not in `workload`. */
+  readonly hasAllWorkloads?: boolean;
   readonly nemesis: readonly string[] | undefined;
   readonly seeds: string | undefined;
   readonly shard: string | undefined;
@@ -59,20 +62,21 @@ export function newCampaign(
   const shard = shardFrom(flags.shard);
   if (shard !== undefined && config.seed === undefined)
     throw usageError('--shard needs --seed: without it, each part draws other seeds', '--seed 1');
+  const workloadsOf = (system: string): readonly string[] =>
+    flags.hasAllWorkloads
+      ? workloadsOfSystem(system, defaults.workloadOf(system), definitions)
+      : (flags.workload ?? [defaults.workloadOf(system)]);
+  const isChosen = flags.hasAllWorkloads === true || flags.workload !== undefined;
   const entries: MatrixEntries = {
     systems: new Map(
-      (flags.system ?? [settings.system]).map((system) => [
-        system,
-        flags.workload ?? [defaults.workloadOf(system)],
-      ]),
+      (flags.system ?? [settings.system]).map((system) => [system, workloadsOf(system)]),
     ),
     nemeses: flags.nemesis?.map((text) => fromText('nemesis', [text], '') as string[]) ?? [
       config.nemesis,
     ],
     defaultOptions: defaults.options,
     without: defaults.without ?? [],
-    workloadSource:
-      flags.workload === undefined ? (defaults.workloadSource ?? 'default') : 'chosen',
+    workloadSource: isChosen ? 'chosen' : (defaults.workloadSource ?? 'default'),
   };
   const cells = cellsOf(settings, entries, definitions, flags.isFree);
   const count =

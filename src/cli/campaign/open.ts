@@ -35,6 +35,7 @@ import { hasPreview } from '../../run/external/previews.ts';
 import { isOldSweep, oldSweepNote, onCurrentEngine } from '../../run/plan/old-sweep.ts';
 import { checkPlan } from '../../run/plan/plan.ts';
 import { versions } from '../../run/versions.ts';
+import { splitAllWorkloads } from '../all-workloads.ts';
 import { announce } from '../announce.ts';
 import { wholeNumberFlag } from '../numbers.ts';
 import { printMessage } from '../output.ts';
@@ -67,7 +68,8 @@ export function openCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     : mergeCampaigns(flags, merged);
 }
 
-async function beginCampaign(allFlags: ParsedFlags): Promise<OpenedCampaign> {
+async function beginCampaign(typed: ParsedFlags): Promise<OpenedCampaign> {
+  const { flags: allFlags, hasAllWorkloads } = await splitAllWorkloads(typed);
   const configured = await resolveWithFile({
     ...sourcesOf(allFlags),
     nemeses: listFlag(allFlags, 'nemesis'),
@@ -102,6 +104,7 @@ async function beginCampaign(allFlags: ParsedFlags): Promise<OpenedCampaign> {
     {
       system: listFlag(flags, 'system'),
       workload: listFlag(flags, 'workload'),
+      hasAllWorkloads,
       nemesis: listFlag(flags, 'nemesis'),
       seeds: stringFlag(flags, 'seeds'),
       shard: stringFlag(flags, 'shard'),

@@ -28,7 +28,10 @@ const sharedSettings: Partial<
   Record<ConfigKey, { readonly summary?: string; readonly helpValue?: string }>
 > = {
   system: { summary: 'the service, from the configuration file', helpValue: 'shop' },
-  workload: { summary: 'a workload of actions, from the configuration file', helpValue: 'orders' },
+  workload: {
+    summary: 'a workload of actions, from the configuration file; all for each, and the traffic',
+    helpValue: 'orders',
+  },
   runtime: { summary: 'where nodes run: process or docker [process]', helpValue: 'docker' },
   nodes: {},
   seed: { summary: "seed of the actions' random values [1]" },
@@ -96,6 +99,7 @@ export class Explore extends DspCommand {
     ),
     config: Test.flags.config,
     ...gateFlags,
+    'retry-unknown': Test.flags['retry-unknown'],
     'dry-run': Test.flags['dry-run'],
     json: Flags.boolean({ summary: 'print the verdict file' }),
     details: Test.flags.details,
@@ -105,7 +109,9 @@ export class Explore extends DspCommand {
 
   override async run(): Promise<number> {
     const [argv, command] = splitAtCommand(this.argv);
-    const { flags } = await this.parse(Explore, argv);
+    const parsed = await this.parse(Explore, argv);
+    const { splitAllWorkloads } = await import('../all-workloads.ts');
+    const { flags, hasAllWorkloads } = await splitAllWorkloads(parsed.flags);
     const givenTraffic = trafficSettingsOf(flags, command);
     const settings = exploreSettings(flags);
     const policy = (await import('../policy.ts')).policyOf(flags);
@@ -118,18 +124,19 @@ export class Explore extends DspCommand {
       folder: process.cwd(),
     });
     const { definitionsWith } = await import('../../run/plan/definitions.ts');
-    const { explorationPlan } = await import('../../services/explore/run/plan.ts');
+    const { explorationPlans } = await import('../exploration-plans.ts');
     const definitions = definitionsWith(resolved.file);
     // The settings that a flag or a variable gives, as opposed to the configuration file.
-    const overrides = Object.keys(sharedSettings).filter(
-      (key) => key in typed || (process.env[variableName(key)] ?? '') !== '',
-    );
+    const overrides = Object.keys(sharedSettings)
+      .filter((key) => key in typed || (process.env[variableName(key)] ?? '') !== '')
+      .filter((key) => key !== 'workload' || !hasAllWorkloads);
     const selectsWorkload = overrides.includes('workload');
     const traffic =
       definitions.traffic &&
       (await plannedTrafficOf(givenTraffic, definitions.traffic, selectsWorkload));
     const explore = { ...settings, overrides, ...(traffic && { traffic }) };
-    const plan = explorationPlan(resolved, explore, definitions);
+    const plans = explorationPlans(resolved, explore, definitions, hasAllWorkloads);
+    const plan = plans[0]!;
     if (!flags.quiet) printMessage(systemNotes([plan], definitions));
     if (flags['dry-run']) {
       const { withRedactedCommand } = await import('../../redaction/command.ts');
@@ -138,8 +145,9 @@ export class Explore extends DspCommand {
     }
     const { runAll } = await import('../run-all.ts');
     const { json, details, quiet, verbose } = flags;
-    const once = { repeat: 1, untilFail: false, checkDeterminism: false };
-    return runAll([plan], {
+    const { retryingUnknown } = await import('../retry-unknown.ts');
+    const once = { repeat: plans.length, untilFail: false, checkDeterminism: false };
+    return runAll(plans, {
       ...resolved.config,
       ...once,
       definitions,
@@ -148,6 +156,7 @@ export class Explore extends DspCommand {
       quiet,
       verbose,
       policy,
+      execute: flags['retry-unknown'] ? retryingUnknown() : undefined,
     });
   }
 }

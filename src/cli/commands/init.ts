@@ -65,7 +65,7 @@ export class Init extends DspCommand {
     }),
     ci: Flags.option({
       options: ['github', 'gitlab'] as const,
-      summary: 'also write a CI job that runs dsp and keeps its reports',
+      summary: 'also write CI jobs that run dsp for each pull request and every night',
       helpValue: 'github',
     })(),
   };

@@ -14,12 +14,22 @@ import { gateFlags } from '../gate-flags.ts';
 import { shardFrom } from '../numbers.ts';
 import { print, printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
+import type { RunAllOptions } from '../run-all.ts';
 import { scenarioFlag, withScenarioFlag } from '../scenario-flag.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { parallelFlags } from '../shards/flags.ts';
 import { stepFlags, stepOptions } from '../step-flags.ts';
 import { assumptionNotes, demoWarningOf, systemNotes } from '../system-notes.ts';
 import { summaries } from './summaries.ts';
+
+/** Only the flag accepts `all`, and neither a variable nor the configuration file. */
+const workloadFlag: typeof settingFlags = {
+  workload: {
+    ...settingFlags['workload']!,
+    summary:
+      'what clients do (dsp list workloads); all for each that the system can run [register]',
+  },
+};
 
 export class Test extends DspCommand {
   static override summary = summaries.test;
@@ -45,6 +55,7 @@ export class Test extends DspCommand {
     ),
     scenario: scenarioFlag,
     ...settingFlags,
+    ...workloadFlag,
     config: Flags.string({
       helpValue: 'dsp.config.ts',
       summary: 'the configuration file [the one in the working folder, if any]',
@@ -68,6 +79,9 @@ export class Test extends DspCommand {
       summary: 'run twice and compare history and traces byte for byte (with --runtime sim)',
     }),
     ...gateFlags,
+    'retry-unknown': Flags.boolean({
+      summary: 'repeat a run once if its verdict is unknown; never one that is invalid',
+    }),
     'dry-run': Flags.boolean({ summary: 'print the plan and start nothing' }),
     json: Flags.boolean({ summary: 'print the verdict file (of several runs an array of them)' }),
     details: detailsFlag,
@@ -87,7 +101,8 @@ type TestFlags = Interfaces.InferredFlags<typeof Test.flags> & {
 
 /** Also runs `dsp sweep`. Resolves to the exit status. */
 export async function runTest(typed: TestFlags): Promise<number> {
-  const flags = withScenarioFlag(typed);
+  const { splitAllWorkloads } = await import('../all-workloads.ts');
+  const { flags, hasAllWorkloads } = await splitAllWorkloads(withScenarioFlag(typed));
   const { policyOf } = await import('../policy.ts');
   const policy = policyOf(flags);
   const resolved = await resolveWithFile({
@@ -96,7 +111,7 @@ export async function runTest(typed: TestFlags): Promise<number> {
     path: flags.config,
     folder: process.cwd(),
   });
-  const { plansOf, runCount, withSeeds } = await import('../plans.ts');
+  const { plansOf, withSeeds } = await import('../plans.ts');
   const { definitionsWith, withScenarioFile } = await import('../../run/plan/definitions.ts');
   const { withAddedPattern, withSelection } = await import('../select-pattern.ts');
   const definitions = await withScenarioFile(
@@ -122,14 +137,17 @@ export async function runTest(typed: TestFlags): Promise<number> {
   };
   const demoWarning = demoWarningOf(resolved, flags);
   const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
+  const unlessAll = typedSettings(flags).workload === undefined ? 'needed' : 'one';
+  const workloads = hasAllWorkloads ? 'all' : unlessAll;
   const { plansOfEveryNemesis } = await import('../every-nemesis.ts');
-  const pattern = selection.flags['pattern'] as string | undefined;
-  const cells = await plansOfEveryNemesis({ ...config, option }, definitions, given, pattern);
+  const cells = await plansOfEveryNemesis({ ...config, option }, definitions, {
+    given,
+    pattern: selection.flags['pattern'] as string | undefined,
+    hasAllWorkloads,
+  });
   const plans = cells
-    ? Object.assign(withSeeds(cells, runCount(config)), { first: cells[0]! })
-    : plansOf({ ...config, option }, definitions, given, {
-        addsWorkloads: typedSettings(flags).workload === undefined,
-      });
+    ? withSeeds(cells, config)
+    : plansOf({ ...config, option }, definitions, given, workloads);
   const { defaultDivisionOf, divisionOf, stepLinesOf } = await import('../shards/division.ts');
   const settings = { ...config, definitions };
   const division = divisionOf(flags, plans.first, settings);
@@ -158,16 +176,20 @@ export async function runTest(typed: TestFlags): Promise<number> {
   const { runShards } = await import('../shards/run-shards.ts');
   const { json, details, quiet, verbose } = flags;
   const jobs = division ?? (await defaultDivisionOf(flags, plans.first, settings));
+  const execute: RunAllOptions['execute'] =
+    jobs && ((plan, options) => runShards(plan, options, jobs));
+  const { retryingUnknown } = await import('../retry-unknown.ts');
   return runAll(plans, {
     ...settings,
+    repeat: plans.repeat,
     json,
     details,
     quiet,
     verbose,
     checkDeterminism,
     policy,
-    ...(cells && { cells, repeat: cells.length * runCount(config) }),
-    execute: jobs && ((plan, options) => runShards(plan, options, jobs)),
+    ...(cells && { cells }),
+    execute: flags['retry-unknown'] ? retryingUnknown(execute) : execute,
   });
 }
 

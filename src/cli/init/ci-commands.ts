@@ -23,7 +23,7 @@ export interface CiCommands {
 export function ciCommands(code: string, folder: string, flags: readonly string[]): CiCommands {
   const whyNot = whyNotExplored(code, folder);
   // Traffic is enough for an exploration, but faults need actions that the service has.
-  const onlyExplores = whyNot === undefined && hasTraffic(code) && !hasOwnActions(code);
+  const onlyExplores = whyNot === undefined && hasOnlyTraffic(code);
   const commands = [
     ...(whyNot === undefined ? [exploreCommand(code)] : []),
     ...(onlyExplores ? [] : faultCommands(code)),
@@ -42,10 +42,19 @@ export function ciCommands(code: string, folder: string, flags: readonly string[
 
 const isSimulated = (code: string): boolean => /\bruntime\s*:\s*['"]sim['"]/.test(code);
 
+const allWorkloads = '--workload all';
+
+const firstRoundIfQuick = { quick: ['--depth first'], nightly: [allWorkloads] };
+
 const exploreCommand = (code: string): CiCommand => ({
   name: 'explore',
   flags: isSimulated(code) ? ['--runtime', 'process'] : [],
-  why: `with the ${hasTraffic(code) ? 'traffic' : 'actions'}; for pull requests only --depth first`,
+  // Beside traffic, the only workload may still be the example, whose actions the service lacks.
+  flagsOfTier: { ...firstRoundIfQuick, ...(hasOnlyTraffic(code) && { nightly: [] }) },
+  why: `with the ${hasTraffic(code) ? 'traffic' : 'actions'}`,
+  // Nothing merges the shards of an exploration, so none would notice that most endpoints are
+  // untested.
+  isSharded: false,
 });
 
 const trafficRow: InitRow = [
@@ -68,6 +77,8 @@ const hasOwnActions = (code: string): boolean => hasActions(code) && !code.inclu
 const hasAddresses = (code: string): boolean => /\baddresses\s*:/.test(code);
 
 const hasTraffic = (code: string): boolean => /\btraffic\s*[:,}]/.test(code);
+
+const hasOnlyTraffic = (code: string): boolean => hasTraffic(code) && !hasOwnActions(code);
 
 /** Whether the code has a property `once`, `invariants` or `checks` that is not `{}` or `[]`. */
 const hasChecks = (code: string): boolean =>
@@ -117,22 +128,44 @@ const hasTimeLimit = (code: string): boolean => /\btimeLimit\s*[:,}]/.test(code)
 
 /** `test` leaves the choice of the sweep to the configuration. */
 function sweepCommand(code: string, name: 'sweep' | 'test', flags: readonly string[]): CiCommand {
-  if (!isSimulated(code))
-    return { name, flags, why: 'the sweep, one fault at a time', mayShard: isOwnCluster(code) };
+  if (!isSimulated(code)) {
+    const why = 'the sweep, one fault at a time';
+    // Shards would disturb each other through whatever they share.
+    const isSharded = !hasAddresses(code) && !/\boutside\s*[:,}]/.test(code);
+    return { name, flags, flagsOfTier: firstRoundIfQuick, why, isSharded };
+  }
   const nemesis = name === 'sweep' ? ['--nemesis', 'sweep'] : [];
-  return campaignCommand('the sweep', [...nemesis, ...flags, '--seeds', '5']);
+  return campaignCommand('the sweep', [...nemesis, ...flags], {
+    quick: ['--option sweep.depth=first', '--seeds 5'],
+    nightly: [allWorkloads, '--seeds 4'],
+  });
 }
 
 function randomFaultsCommand(code: string): CiCommand {
   const faults = 'the configured faults';
-  if (isSimulated(code)) return campaignCommand(faults, ['--seeds', '20']);
+  if (isSimulated(code))
+    return campaignCommand(faults, [], {
+      quick: ['--seeds 20'],
+      nightly: [allWorkloads, '--seeds 100'],
+    });
+  const test = {
+    name: 'test',
+    flagsOfTier: { quick: [], nightly: [allWorkloads] },
+    isSharded: false,
+  } as const;
   return hasTimeLimit(code)
-    ? { name: 'test', flags: [], why: faults }
-    : { name: 'test', flags: ['--time-limit', '60'], why: `${faults}, for 60 s` };
+    ? { ...test, flags: [], why: faults }
+    : { ...test, flags: ['--time-limit', '60'], why: `${faults}, for 60 s` };
 }
 
-const campaignCommand = (faults: string, flags: readonly string[]): CiCommand => ({
+const campaignCommand = (
+  faults: string,
+  flags: readonly string[],
+  flagsOfTier: CiCommand['flagsOfTier'],
+): CiCommand => ({
   name: 'campaign',
   flags,
+  flagsOfTier,
+  isSharded: true,
   why: `${faults} with several seeds, because simulated runs are cheap`,
 });

@@ -122,5 +122,5 @@ export function initWithCi(
       ? { written: [], rows: [] }
       : init(...initArguments);
   const steps = writeWorkflow(workflow);
-  return { written: [...written, workflow.path], rows: [...rows, ...steps] };
+  return { written: [...written, ...workflow.paths], rows: [...rows, ...steps] };
 }

@@ -21,6 +21,8 @@ function project(files: Readonly<Record<string, string>>) {
   };
 }
 
+const nightlyFile = '.github/workflows/dsp.nightly.yml';
+
 const apt: unknown[] = [
   expect.stringMatching(/apt-get update$/),
   expect.stringMatching(/--yes iproute2 nftables$/),
@@ -28,7 +30,7 @@ const apt: unknown[] = [
 
 test('a new project gets a configuration, and a workflow that uploads failed runs too', () => {
   const { init, read } = project({});
-  expect(init('github')).toEqual(['dsp.config.mts', '.github/workflows/dsp.yml']);
+  expect(init('github')).toEqual(['dsp.config.mts', '.github/workflows/dsp.yml', nightlyFile]);
   const install = { run: 'npm install --prefix . --no-save ./dsp-harness-*.tgz' };
   const upload = expect.objectContaining({ if: 'always()', uses: 'actions/upload-artifact@v7' });
   expect(read('.github/workflows/dsp.yml')).toMatchObject({
@@ -42,10 +44,8 @@ test('an existing configuration and pipeline are kept', () => {
   expect(init('gitlab')).toEqual(['.gitlab/dsp.yml']);
   expect(read('.gitlab-ci.yml')).toEqual({ ours: 1 });
   expect(read('.gitlab/dsp.yml')).toMatchObject({
-    dsp: {
-      script: [...apt, 'npm ci', expect.stringContaining('dsp sweep')],
-      artifacts: { when: 'always' },
-    },
+    '.dsp': { before_script: [...apt, 'npm ci'], artifacts: { when: 'always' } },
+    dsp: { extends: '.dsp', script: [expect.stringContaining('dsp sweep')] },
   });
 });
 
@@ -87,7 +87,10 @@ test.each([
   ["nemesis: ['kill'], addresses: ['10.0.0.1:80']", ['test --time-limit 60']],
   [shop, ['explore', faults]],
   [`${shop}, nemesis: ['kill']`, ['explore', 'test --time-limit 60']],
-  [`${sweep}, runtime: 'sim'`, ['explore --runtime process', 'campaign --seeds 5']],
+  [
+    `${sweep}, runtime: 'sim'`,
+    ['explore --runtime process', 'campaign --option sweep.depth=first --seeds 5'],
+  ],
   ["import { all } from './other.js'", ['explore', 'test']],
   ['db: postgres() /* actions: {} */', [faults]],
   ["actions: { pay }, nemesis: ['sweep']", ['test']],
@@ -98,21 +101,28 @@ test.each([
 ])('the job of %s runs %j', (config, commands) => {
   for (const each of ['github', 'gitlab'] as const) {
     const { init, read } = project({ 'dsp.config.ts': config, 'other.ts': sweep });
-    const job = JSON.stringify(read(init(each)[0]!));
-    expect(job.match(/(?<=-- dsp )(?!merge)\w.*?(?= --shard| --out results)/g)).toEqual(commands);
+    const file = read(init(each)[0]!) as { dsp?: object };
+    const command = /(?<=-- dsp )\w.*?(?= --depth| --retry| --out results)/g;
+    expect(JSON.stringify(file.dsp ?? file).match(command)).toEqual(commands);
   }
 });
 
 test.each([
   ["nemesis: ['sweep']", true],
   ["nemesis: ['sweep'], addresses: ['10.0.0.1:80']", false],
-  ["nemesis: ['sweep'], actions: { pay }", false],
-  ["nemesis: ['kill']", false],
-])('the job for GitHub of %s merges shards: %s', (config, isSharded) => {
+  ["nemesis: ['sweep'], outside: ['api.example.com:443']", false],
+  ["nemesis: ['sweep'], actions: { pay }", true],
+  ["nemesis: ['kill']", true],
+  ["nemesis: ['kill'], actions: { pay }", false],
+])('the night of %s merges shards: %s', (config, isSharded) => {
   const { init, read } = project({ 'dsp.config.ts': config });
-  const { jobs } = read(init('github')[0]!) as { jobs: Record<string, object> };
-  expect(Object.keys(jobs)).toEqual(isSharded ? ['shard', 'dsp'] : ['dsp']);
-  expect(/dsp test --shard.*"needs":"shard".*dsp merge/.test(JSON.stringify(jobs))).toBe(isSharded);
+  const { jobs } = read(init('github')[1]!) as { jobs: Record<string, object> };
+  expect(Object.keys(jobs)).toEqual(isSharded ? ['shard', 'merge'] : ['nightly']);
+  expect(/--shard.*"needs":"shard".*dsp merge/.test(JSON.stringify(jobs))).toBe(isSharded);
+  const pipeline = JSON.stringify(read(init('gitlab')[0]!));
+  expect(/"parallel":4.*--shard.*"needs":\["dsp-nightly"].*dsp merge/.test(pipeline)).toBe(
+    isSharded,
+  );
 });
 
 test('a new job with traffic does not run the example actions', () => {
@@ -121,41 +131,81 @@ test('a new job with traffic does not run the example actions', () => {
   const { init, read } = project({ 'server.js': '', 'package.json': manifest, 'traffic.har': har });
   const job = JSON.stringify(read(init('github')[1]!));
   expect(job.match(/(?<=-- dsp )\w+/g)).toEqual(['explore']);
+  expect(JSON.stringify(read(nightlyFile))).toContain('dsp explore --seed');
 });
 
 /** The arguments that dsp gets when a shell runs these lines with these variables. */
 function argumentsIn(lines: readonly string[], env: Readonly<Record<string, string>>): string[] {
-  const script = lines.filter((line) => /-- dsp \w|dsp_depth=/.test(line)).join('\n');
-  const printing = script.replaceAll(/^.*-- dsp /gm, 'echo ');
+  const script = lines.filter((line) => /-- dsp \w|^NIGHTLY_SEED=/.test(line)).join('\n');
+  const printing = script.replaceAll(/(sudo .*)?npx --no -- dsp /g, 'echo ');
   return execFileSync('/bin/sh', ['-ec', printing], { env, encoding: 'utf8' }).trim().split('\n');
 }
 
-const whole = ['explore --out results', 'test --out results'];
-const first = ['explore --out results --depth first', 'test --out results'];
+const quick = ['explore', 'test'].map(
+  (name) => `${name} --depth first --retry-unknown --out results`,
+);
 
-test('on GitHub a pull request gets --depth first, and the main branch and the night all', () => {
+const nightly = (seed: string, shard: number): string[] => [
+  ...(shard === 1 ? [`explore --workload all --seed ${seed} --retry-unknown --out results`] : []),
+  `test --workload all --seed ${seed} --shard ${shard}/4 --retry-unknown --out results`,
+];
+
+interface GithubWorkflow {
+  readonly on: unknown;
+  readonly env: unknown;
+  readonly jobs: Record<string, { readonly steps: readonly { run?: string; if?: string }[] }>;
+}
+
+test('on GitHub a pull request gets --depth first, and its push nothing', () => {
   const { init, read } = project({ 'dsp.config.ts': sweep });
-  const { on, jobs } = read(init('github')[0]!) as {
-    on: object;
-    jobs: { dsp: { steps: { run?: string }[] } };
-  };
-  const lines = jobs.dsp.steps.map(({ run = '' }) => run);
-  expect(argumentsIn(lines, { GITHUB_BASE_REF: 'main' })).toEqual(first);
-  expect(argumentsIn(lines, { GITHUB_BASE_REF: '' })).toEqual(whole);
-  expect(on).toEqual({
-    pull_request: null,
-    push: { branches: ['main', 'master'], tags: ['**'] },
-    schedule: [{ cron: '17 3 * * *' }],
-  });
+  const { on, jobs } = read(init('github')[0]!) as GithubWorkflow;
+  const lines = jobs['dsp']!.steps.map(({ run = '' }) => run);
+  expect(on).toBe('pull_request');
+  expect(argumentsIn(lines, {})).toEqual(quick);
 });
 
-test('on GitLab only the default branch and tags get the whole exploration', () => {
+test('on GitHub the shards of a night have one seed, and the first also explores', () => {
   const { init, read } = project({ 'dsp.config.ts': sweep });
-  const { script } = (read(init('gitlab')[0]!) as { dsp: { script: string[] } }).dsp;
-  const on = (branch: string) =>
-    argumentsIn(script, { CI_COMMIT_REF_NAME: branch, CI_DEFAULT_BRANCH: 'trunk' });
-  expect([on('fix'), on('trunk')]).toEqual([first, whole]);
-  expect(argumentsIn(script, { CI_COMMIT_REF_NAME: 'v1', CI_COMMIT_TAG: 'v1' })).toEqual(whole);
+  const { on, env, jobs } = read(init('github')[1]!) as GithubWorkflow;
+  expect(Object.keys(on as object)).toEqual(['schedule', 'workflow_dispatch']);
+  expect(env).toEqual({ NIGHTLY_SEED: '${{ inputs.seed || github.run_id }}' });
+  for (const shard of [1, 2]) {
+    const lines = jobs['shard']!.steps.filter(
+      (step) => shard === 1 || !step.if?.includes('matrix.shard == 1'),
+    ).map(({ run = '' }) =>
+      run.replace('${{ matrix.shard }}/${{ strategy.job-total }}', `${shard}/4`),
+    );
+    expect(argumentsIn(lines, { NIGHTLY_SEED: '7' })).toEqual(nightly('7', shard));
+  }
+});
+
+type GitlabJobs = Record<string, { readonly script: string[]; readonly rules: object[] }>;
+
+test("on GitLab a night's seed follows from its pipeline, unless a variable sets it", () => {
+  const { init, read } = project({ 'dsp.config.ts': sweep });
+  const jobs = read(init('gitlab')[0]!) as GitlabJobs;
+  expect(argumentsIn(jobs['dsp']!.script, {})).toEqual(quick);
+  const { script } = jobs['dsp-nightly']!;
+  const env = { CI_PIPELINE_ID: '42', CI_NODE_INDEX: '1', CI_NODE_TOTAL: '4' };
+  expect(argumentsIn(script, env)).toEqual(nightly('42000', 1));
+  const repeated = { ...env, CI_NODE_INDEX: '2', NIGHTLY_SEED: '7' };
+  expect(argumentsIn(script, repeated)).toEqual(nightly('7', 2));
+});
+
+const inMergeRequest = '$CI_PIPELINE_SOURCE == "merge_request_event"';
+const inBranch = '$CI_COMMIT_BRANCH && $CI_COMMIT_BRANCH != $CI_DEFAULT_BRANCH';
+
+test.each([
+  [undefined, inMergeRequest],
+  ['workflow: { rules: [{ if: $CI_MERGE_REQUEST_IID }] }', inMergeRequest],
+  ['build: { script: make } # no merge_requests', inBranch],
+])('beside the pipeline %s, the quick job for GitLab runs only if %s', (pipeline, condition) => {
+  const files = { 'dsp.config.ts': sweep, ...(pipeline && { '.gitlab-ci.yml': pipeline }) };
+  const { init, read } = project(files);
+  expect((read(init('gitlab')[0]!) as GitlabJobs)['dsp']!.rules).toEqual([
+    { if: expect.stringContaining('"schedule"'), when: 'never' },
+    { if: condition },
+  ]);
 });
 
 test.each([
@@ -213,8 +263,12 @@ test.each([
 
 test('nothing is written where the workflow exists', () => {
   const { init, folder } = project({});
-  rmSync(join(folder, init('github')[0]!));
+  const [config, quick] = init('github');
+  rmSync(join(folder, config!));
   expect(() => init('github')).toThrow(/dsp.yml already exists/);
+  rmSync(join(folder, quick!));
+  expect(() => init('github')).toThrow(/dsp.nightly.yml already exists/);
+  expect(readdirSync(join(folder, '.github/workflows'))).toEqual(['dsp.nightly.yml']);
   expect(readdirSync(folder)).toEqual(['.github']);
 });
 
@@ -230,7 +284,8 @@ const workspace = {
 test('the workflow of a member of a workspace is in the root, and names its folders', () => {
   const { init, read } = project(workspace);
   const file = '.github/workflows/dsp-js-apps-api.yml';
-  expect(init('github', 'js/apps/api')).toEqual([file]);
+  const nightly = '.github/workflows/dsp-js-apps-api.nightly.yml';
+  expect(init('github', 'js/apps/api')).toEqual([file, nightly]);
   const inMember = { 'working-directory': 'js/apps/api' };
   const steps = [
     { uses: 'actions/checkout@v7' },
@@ -243,6 +298,7 @@ test('the workflow of a member of a workspace is in the root, and names its fold
     { run: 'pnpm exec dsp --version', ...inMember },
     { run: expect.stringMatching(/^sudo .*"PATH=\$PATH".* pnpm exec dsp sweep /), ...inMember },
     { run: expect.stringContaining('sudo chown'), if: 'always()', ...inMember },
+    { run: expect.stringContaining('summary.md'), if: 'always()', ...inMember },
     {
       run: expect.stringContaining("--exclude='requests.json' --exclude='*.har' results"),
       if: 'always()',
@@ -255,39 +311,46 @@ test('the workflow of a member of a workspace is in the root, and names its fold
       },
     },
   ];
-  expect(read(file)).toMatchObject({ name: 'dsp js/apps/api', jobs: { shard: { steps } } });
+  expect(read(file)).toMatchObject({ name: 'dsp js/apps/api', jobs: { dsp: { steps } } });
+  expect(read(nightly)).toMatchObject({ jobs: { shard: { steps } } });
   const merging = ['pnpm exec dsp merge', 'summary.md'].map((text): unknown =>
     expect.objectContaining({ run: expect.stringContaining(text), ...inMember }),
   );
-  expect(read(file)).toMatchObject({ jobs: { dsp: { steps: expect.arrayContaining(merging) } } });
+  expect(read(nightly)).toMatchObject({
+    jobs: { merge: { steps: expect.arrayContaining(merging) } },
+  });
 });
 
 test('so is its job for GitLab', () => {
   const { init, read } = project(workspace);
   expect(init('gitlab', 'js/apps/api')).toEqual(['.gitlab-ci.yml']);
   expect(read('.gitlab-ci.yml')).toMatchObject({
-    'dsp js/apps/api': {
-      script: [
+    'dsp js/apps/api': { script: [expect.stringMatching(/^pnpm exec dsp sweep /)] },
+    '.dsp js/apps/api': {
+      before_script: [
         ...apt,
         'npm install --global pnpm@10',
         'cd js',
         'pnpm install --frozen-lockfile',
         'cd apps/api',
-        expect.stringMatching(/^pnpm exec dsp sweep /),
+      ],
+      after_script: [
+        'cd js/apps/api',
+        expect.stringContaining("--exclude='requests.json' --exclude='*.har' results"),
       ],
       artifacts: {
-        exclude: ['js/apps/api/results/**/requests.json', 'js/apps/api/results/**/*.har'],
-        reports: { junit: 'js/apps/api/results/*-*/*/junit.xml' },
+        paths: ['js/apps/api/dsp-results-$CI_JOB_ID.tgz'],
+        reports: { junit: ['js/apps/api/results/*-*/*/junit.xml'] },
       },
     },
   });
 });
 
 test.each(['github', 'gitlab'] as const)('each folder gets one file for %s', (service) => {
-  const folders = ['a/b', 'a-b', 'a: #b', 'é', ''];
+  const folders = ['a/b', 'a-b', 'a: #b', 'é', 'nightly', ''];
   const configs = Object.fromEntries(folders.map((each) => [join(each, 'dsp.config.ts'), '']));
   const { init, read } = project({ '.git': '', ...configs });
-  const files = folders.flatMap((folder) => init(service, folder));
+  const files = folders.map((folder) => init(service, folder)[0]!);
   expect(new Set(files).size).toBe(folders.length);
   expect(JSON.stringify(read(files[2]!))).toContain(
     service === 'github' ? '"working-directory":"a: #b"' : '"a: #b/results/',

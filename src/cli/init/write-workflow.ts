@@ -1,9 +1,11 @@
-/** Writes a CI job into the root of the repository; never overwrites a file. */
+/** Writes the CI jobs into the root of the repository; never overwrites a file. */
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { environmentError, messageOf } from '../../core/errors.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { ciCommands } from './ci-commands.ts';
+import { nightlyWorkflow, pullRequestWorkflow } from './ci-github.ts';
+import { gitlabPipeline, type PipelineKind, pipelineKindOf } from './ci-gitlab.ts';
 import { projectNode } from './ci-node.ts';
 import { configuredPackages } from './ci-packages.ts';
 import { serverPackages, switchesToDocker, usesDocker } from './ci-servers.ts';
@@ -11,7 +13,14 @@ import { configText } from './config-text.ts';
 import { type Installation, installation } from './package-manager.ts';
 import { foldersUp, readProjectFile } from './project-files.ts';
 import type { InitRow } from './row.ts';
-import { type CiService, hasShards, jobName, workflowText } from './workflow-text.ts';
+import {
+  type CiService,
+  hasShards,
+  type Job,
+  jobName,
+  shardCount,
+  type Tier,
+} from './workflow-text.ts';
 import { alreadyExists } from './write-config.ts';
 
 export interface Workflow {
@@ -21,14 +30,14 @@ export interface Workflow {
   /** The tested folder and the new file, relative to `root`. */
   readonly folder: string;
   readonly file: string;
-  /** The new file as it is shown to the user. */
-  readonly path: string;
+  /** The new files as they are shown to the user: `file`, and on GitHub the nightly workflow. */
+  readonly paths: readonly string[];
 }
 
 const gitlabFile = '.gitlab-ci.yml';
 
 /**
- * Chooses the path of the new file. Throws a usage error if the folder already has a job. An
+ * Chooses the paths of the new files. Throws a usage error if the folder already has a job. An
  * existing GitLab pipeline gets a separate file to include.
  */
 export function newWorkflow(testedFolder: string, service: CiService): Workflow {
@@ -37,8 +46,11 @@ export function newWorkflow(testedFolder: string, service: CiService): Workflow 
   const folder = relative(root, real);
   const file = fileFor(service, root, folder);
   const path = folder === '' ? join(testedFolder, file) : relative('.', join(root, file));
-  if (existsSync(path)) throw alreadyExists(path, 'it has a job for dsp');
-  return { service, root, folder, file, path };
+  // No folder's own file has a second dot in its name.
+  const paths = service === 'github' ? [path, path.replace(/\.yml$/, '.nightly.yml')] : [path];
+  const existing = paths.find((each) => existsSync(each));
+  if (existing !== undefined) throw alreadyExists(existing, 'it has a job for dsp');
+  return { service, root, folder, file, paths };
 }
 
 /** Returns the file that already has the folder's job, or else an unused file name. */
@@ -62,8 +74,9 @@ function fileFor(service: CiService, root: string, folder: string): string {
   return file;
 }
 
-/** Writes the job. Returns rows for the user: what the job runs, and the next steps. */
-export function writeWorkflow({ service, root, folder, file, path }: Workflow): readonly InitRow[] {
+/** Writes the jobs. Returns rows for the user: what they run, and the next steps. */
+export function writeWorkflow(workflow: Workflow): readonly InitRow[] {
+  const { service, root, folder, file, paths } = workflow;
   const tested = join(root, folder);
   const code = configText(tested);
   const packages = withConfiguredPackages(installation(root, folder), root, code);
@@ -79,27 +92,35 @@ export function writeWorkflow({ service, root, folder, file, path }: Workflow): 
     commands,
     usesDocker: isSwitched || usesDocker(code),
   };
-  const text = workflowText(service, job);
+  const kind =
+    service === 'gitlab' ? pipelineKindOf(readProjectFile(join(root, gitlabFile))) : undefined;
+  const contents = kind
+    ? [gitlabPipeline(job, kind)]
+    : [pullRequestWorkflow(job), nightlyWorkflow(job)];
+  for (const [index, path] of paths.entries()) writeNewFile(path, contents[index]!);
+  const isIncluded = service === 'gitlab' && file !== gitlabFile;
+  return [
+    ...tierRows(job, kind),
+    ...rows,
+    ...(service === 'gitlab' && job.usesDocker ? [remoteDaemonRow] : []),
+    ['job uses', `Node ${node.major}`, node.file ?? 'no file pins a version'],
+    ...(isIncluded ? [['next', `add "include: ${file}"`, `to ${gitlabFile}`]] : []),
+    ...(service === 'gitlab' ? [scheduleRow, job.usesDocker ? runnerRow : processesRow] : []),
+    ...(packages.isPlugAndPlay ? [linkerRow] : []),
+    ['next', `edit ${kind ? paths[0] : 'both workflows'}`, 'build or install your server there'],
+    packages.tarball === undefined
+      ? ['next', 'check package.json', 'CI needs dsp as a git URL or a file of the repository']
+      : ['next', `commit ${packages.tarball}`, 'CI installs dsp from that file'],
+  ];
+}
+
+function writeNewFile(path: string, text: string): void {
   try {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text, { flag: 'wx' });
   } catch (cause) {
     throw environmentError(`${path} cannot be written: ${messageOf(cause)}`, undefined, cause);
   }
-  const isIncluded = service === 'gitlab' && file !== gitlabFile;
-  return [
-    ...rows,
-    ...(hasShards(service, job) ? [mergeRow] : []),
-    ...(service === 'gitlab' && job.usesDocker ? [remoteDaemonRow] : []),
-    ['job uses', `Node ${node.major}`, node.file ?? 'no file pins a version'],
-    ...(isIncluded ? [['next', `add "include: ${file}"`, `to ${gitlabFile}`]] : []),
-    ...(service === 'gitlab' ? [job.usesDocker ? runnerRow : processesRow] : []),
-    ...(packages.isPlugAndPlay ? [linkerRow] : []),
-    ['next', `edit ${path}`, 'build or install your server there'],
-    packages.tarball === undefined
-      ? ['next', 'check package.json', 'CI needs dsp as a git URL or a file of the repository']
-      : ['next', `commit ${packages.tarball}`, 'CI installs dsp from that file'],
-  ];
 }
 
 /** Without a package.json, only the job's command says what to install. */
@@ -109,7 +130,24 @@ function withConfiguredPackages(packages: Installation, root: string, code: stri
   return { ...packages, install: [packages.install, ...others].join(' ') };
 }
 
-const mergeRow: InitRow = ['job runs', 'dsp merge', 'the sweep is divided among four runners'];
+function tierRows(job: Job, kind: PipelineKind | undefined): readonly InitRow[] {
+  const flagsOf = (tier: Tier): string[] => {
+    const flags = new Set(job.commands.flatMap(({ flagsOfTier }) => flagsOfTier[tier]));
+    // Each campaign has its own number of seeds.
+    return [...flags].filter((flag) => !flag.startsWith('--seeds'));
+  };
+  const shards = hasShards(job) ? [`${shardCount} shards`] : [];
+  return [
+    ['tier', `each ${kind ?? 'pull request'}`, flagsOf('quick').join(', ') || 'as configured'],
+    ['tier', 'every night', [...flagsOf('nightly'), 'a new seed', ...shards].join(', ')],
+  ];
+}
+
+const scheduleRow: InitRow = [
+  'next',
+  'create a pipeline schedule',
+  'GitLab starts the nightly jobs only from one',
+];
 
 const remoteDaemonRow: InitRow = [
   'job omits',

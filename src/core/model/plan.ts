@@ -63,6 +63,8 @@ export interface Plan {
     readonly continued?: Continuation;
     /** It is the first round for a further workload of another sweep. */
     readonly isFurther?: true;
+    /** Its shards share the further workloads. Without this, the first shard has them all. */
+    readonly dividesWorkloads?: true;
     /** Its history leaves that of another cluster at a crash image, which this step recorded. */
     readonly branchOf?: string;
   };

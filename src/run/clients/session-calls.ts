@@ -25,6 +25,9 @@ export function bindCalls(
   return substitute !== undefined && has(substitute.calls) ? substitute : undefined;
 }
 
+export const runsOn = (workload: Workload, system: System): boolean =>
+  (workload.system ?? system.name) === system.name && bindCalls(workload, system) !== undefined;
+
 /** The required calls of the table that the system does not offer. */
 export const missingIn = (table: CallTable<object>, offers: readonly string[]): string[] =>
   Object.entries<CallInfo>(table as CallTable<Record<string, unknown>>).flatMap(

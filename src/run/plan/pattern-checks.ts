@@ -5,7 +5,7 @@ import type { PlannedRule } from '../../core/model/event-rules.ts';
 import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
-import { bindCalls } from '../clients/session-calls.ts';
+import { runsOn } from '../clients/session-calls.ts';
 import { type DeclaringSystem, roleDeclarationOf, userRulesOf } from '../events/declarations.ts';
 
 /**
@@ -43,9 +43,7 @@ export function patternWorkloadsOf(
   system: System,
   workloads: readonly Workload[],
 ): Record<string, string> {
-  const possible = workloads.filter(
-    (each) => (each.system ?? system.name) === system.name && bindCalls(each, system),
-  );
+  const possible = workloads.filter((each) => runsOn(each, system));
   const judging = patterns.flatMap((name) => {
     const { judgedBy, workload: usual } = patternNamed(name)!;
     const names = possible

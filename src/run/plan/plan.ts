@@ -25,7 +25,7 @@ import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { missingCapabilities } from '../../runtimes/capabilities.ts';
-import { bindCalls, missingIn } from '../clients/session-calls.ts';
+import { bindCalls, missingIn, runsOn } from '../clients/session-calls.ts';
 import { observedPatternsOf } from '../events/declarations.ts';
 import { validateEventSources } from '../events/validate.ts';
 import { withinReach } from '../external/reach.ts';
@@ -285,9 +285,7 @@ function validateCalls({ system, workload }: ResolvedPlan, { workloads }: Defini
       `--system ${workload.system}`,
     );
   if (bindCalls(workload, system) !== undefined) return;
-  const possible = Object.values(workloads).filter(
-    (each) => (each.system ?? system.name) === system.name && bindCalls(each, system) !== undefined,
-  );
+  const possible = Object.values(workloads).filter((each) => runsOn(each, system));
   throw usageError(
     `--workload: ${workload.name} needs ${missingCalls(workload, system)}, which ${system.name} does not offer`,
     possible.length === 0

@@ -182,6 +182,14 @@ export const whySkipped = (word: string, { unpromised = {} }: SweepSettings): st
 /** Whether it is the first round for a further workload of another sweep. */
 export const isFurtherRound = (plan: Plan): boolean => plan.sweep?.isFurther === true;
 
+/** Lets the shards share the further workloads, if there are several. */
+export function withDividedWorkloads(plan: Plan): Plan {
+  if (plan.sweep === undefined || !plan.options[sweepWorkloads]?.includes(',')) return plan;
+  return { ...plan, sweep: { ...plan.sweep, dividesWorkloads: true } };
+}
+
+export const dividesWorkloads = (plan: Plan): boolean => plan.sweep?.dividesWorkloads === true;
+
 /** Whether it is the trial of a crash image that has failed (ADR 48). */
 export const isBranch = (plan: Plan): boolean => plan.sweep?.branchOf !== undefined;
 

@@ -13,10 +13,10 @@ import { sweepOnly } from '../../core/model/sweep.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import type { JudgedCluster } from '../../store/clusters.ts';
-import { bindCalls, missingIn } from '../clients/session-calls.ts';
+import { bindCalls, missingIn, runsOn } from '../clients/session-calls.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
-import { sweepWorkloads } from '../plan/sweep-settings.ts';
+import { dividesWorkloads, sweepWorkloads } from '../plan/sweep-settings.ts';
 
 /** Where several workloads can test a promise, these find the most. */
 const strongest = ['register', 'revisions', 'append', 'delivery'];
@@ -32,13 +32,11 @@ export function workloadsNeededBy(
     ...strongest.map((name) => workloads[name]!),
     ...Object.values(workloads),
   ];
-  const runsHere = (each: Workload): boolean =>
-    (each.system ?? system.name) === system.name && bindCalls(each, system) !== undefined;
   const needed = promiseNamesIn(promises)
     .filter(needsWorkload)
     .map((name) => {
       const judges = (each: Workload): boolean => isJudgedBy(name, each.checks({}));
-      const found = candidates.filter(runsHere).find(judges);
+      const found = candidates.find((each) => runsOn(each, system) && judges(each));
       if (found !== undefined) return found.name;
       const missing = missingIn(candidates.find(judges)!.calls, system.offers);
       throw usageError(
@@ -49,11 +47,21 @@ export function workloadsNeededBy(
   return [...new Set(needed)].filter((name) => name !== workload.name);
 }
 
-/** Those that this run adds. Of several shards, the first runs them. */
-export function furtherWorkloadsOf({ options, sweep }: Plan): readonly string[] {
-  const isPartial = sweepOnly in options || sweepScenario in options;
-  if (sweep === undefined || isPartial || (shardOf({ options })?.index ?? 1) > 1) return [];
-  return options[sweepWorkloads]?.split(',') ?? [];
+/** Whether it is a sweep, or a shard of one, whose steps the user has not selected. */
+export const hasAllSteps = ({ options, sweep }: Plan): boolean =>
+  sweep !== undefined && !(sweepOnly in options || sweepScenario in options);
+
+/**
+ * Those that this run adds. Each shard gets a consecutive block of them, so the parts into which
+ * `--jobs` splits a shard have exactly that shard's workloads.
+ */
+export function furtherWorkloadsOf(plan: Plan): readonly string[] {
+  if (!hasAllSteps(plan)) return [];
+  const all = plan.options[sweepWorkloads]?.split(',') ?? [];
+  const { index, of } = shardOf(plan) ?? { index: 1, of: 1 };
+  const ownerOf = (position: number): number =>
+    dividesWorkloads(plan) ? Math.floor((position * of) / all.length) + 1 : 1;
+  return all.filter((_, position) => ownerOf(position) === index);
 }
 
 export const workloadsLeft = (whole: Plan, clusters: readonly JudgedCluster[]): string[] =>

@@ -1,0 +1,129 @@
+/**
+ * Runs the jobs that `dsp init --ci` writes on this host, each in a fresh copy of the project. The
+ * steps that prepare a runner are left out: ci-runners.ts tests those in containers.
+ */
+import * as fs from 'node:fs';
+import { basename, join } from 'node:path';
+import { execa } from 'execa';
+import { parse } from 'yaml';
+
+type Variables = Readonly<Record<string, string>>;
+
+export interface HostJob {
+  readonly project: string;
+  readonly name: string;
+  /** Of four. */
+  readonly shard?: number;
+  /** The archives of the jobs that this one needs. */
+  readonly downloads?: readonly string[];
+  readonly variables?: Variables;
+}
+
+export interface HostRun {
+  readonly exitCode: number | undefined;
+  readonly output: string;
+  /** The file that the job uploads. */
+  readonly archive: string;
+}
+
+/** Both the id of the workflow run and that of the pipeline. */
+export const runId = '4711';
+
+const preparesRunner = /sysctl|apparmor_parser|apt-get|chown|npm (ci|install)/;
+
+interface GithubStep {
+  readonly run?: string;
+  readonly if?: string;
+  readonly uses?: string;
+  readonly with?: { readonly path?: string };
+}
+
+interface GithubWorkflow {
+  readonly env?: Variables;
+  readonly jobs: Readonly<Record<string, { readonly steps: readonly GithubStep[] }>>;
+}
+
+export async function runGithubJob(file: string, job: HostJob): Promise<HostRun> {
+  const cwd = checkOut(job.project);
+  const temporary = fs.mkdtempSync(`${cwd}-temporary-`);
+  const text = fs
+    .readFileSync(join(cwd, '.github/workflows', file), 'utf8')
+    .replaceAll('${{ inputs.seed || github.run_id }}', `'${runId}'`)
+    .replaceAll('${{ matrix.shard }}', String(job.shard))
+    .replaceAll('${{ strategy.job-total }}', '4')
+    .replaceAll('${{ runner.temp }}', temporary)
+    .replaceAll('sudo --preserve-env ', '');
+  const { env, jobs } = parse(text) as GithubWorkflow;
+  const own = { RUNNER_TEMP: temporary, GITHUB_STEP_SUMMARY: join(temporary, 'summary') };
+  const { steps } = jobs[job.name]!;
+  let exitCode: number | undefined = 0;
+  let output = '';
+  for (const { run, uses, if: condition, with: inputs } of steps) {
+    if (uses?.includes('download-artifact')) {
+      for (const [index, archive] of (job.downloads ?? []).entries())
+        fs.cpSync(archive, join(inputs!.path!, String(index), basename(archive)));
+    }
+    if (run === undefined || preparesRunner.test(run)) continue;
+    if (exitCode !== 0 && condition === undefined) continue;
+    if (condition?.includes('matrix.shard == 1') && job.shard !== 1) continue;
+    const step = await shell([run], cwd, { ...job.variables, ...env, ...own });
+    if (exitCode === 0) exitCode = step.exitCode;
+    output += `${step.all}\n`;
+  }
+  const upload = steps.find(({ uses }) => uses?.includes('upload-artifact'))!;
+  return { exitCode, output, archive: upload.with!.path! };
+}
+
+export interface GitlabJob {
+  readonly services?: readonly { readonly alias: string }[];
+  readonly variables?: Variables;
+  readonly before_script: readonly string[];
+  readonly script: readonly string[];
+  readonly after_script: readonly string[];
+  readonly artifacts: {
+    readonly paths: readonly string[];
+    readonly reports: { readonly junit: readonly string[] };
+  };
+}
+
+/** With the keys of the job that it extends. */
+export function gitlabJobIn(yaml: string, name: string): GitlabJob {
+  const jobs = parse(yaml) as Record<string, GitlabJob & { readonly extends: string }>;
+  const job = jobs[name]!;
+  return { ...jobs[job.extends], ...job };
+}
+
+export async function runGitlabJob(job: HostJob): Promise<HostRun> {
+  const cwd = checkOut(job.project);
+  const keys = gitlabJobIn(fs.readFileSync(join(cwd, '.gitlab-ci.yml'), 'utf8'), job.name);
+  for (const archive of job.downloads ?? []) fs.cpSync(archive, join(cwd, basename(archive)));
+  const jobId = basename(cwd);
+  const env = {
+    ...job.variables,
+    CI_PIPELINE_ID: runId,
+    CI_JOB_ID: jobId,
+    ...(job.shard && { CI_NODE_INDEX: String(job.shard), CI_NODE_TOTAL: '4' }),
+  };
+  const lines = [...keys.before_script, ...keys.script].filter(
+    (line) => !preparesRunner.test(line),
+  );
+  const { exitCode, all } = await shell(lines, cwd, env);
+  await shell(keys.after_script, cwd, env);
+  const archive = join(cwd, keys.artifacts.paths[0]!.replace('$CI_JOB_ID', jobId));
+  return { exitCode, output: all, archive };
+}
+
+function checkOut(project: string): string {
+  const copy = fs.mkdtempSync(`${project}-job-`);
+  fs.cpSync(project, copy, { recursive: true, verbatimSymlinks: true });
+  return copy;
+}
+
+const shell = (lines: readonly string[], cwd: string, env: Variables) =>
+  execa('bash', ['-eo', 'pipefail', '-c', lines.join('\n')], {
+    cwd,
+    env: { CI: 'true', NO_COLOR: '1', ...env },
+    all: true,
+    reject: false,
+    stdin: 'ignore',
+  });
