@@ -21,7 +21,9 @@ import type { SpaceTimeSources } from './space-time/make-space-time.ts';
 import { summariseHistory } from './survey.ts';
 import { textOfLine } from './text-table.ts';
 import type { TimeRange } from './time-model.ts';
-import type { StepResult } from '../core/findings/sweep-table.ts';
+import type { Coverage } from '../core/model/explore.ts';
+import type { TriedCounts } from '../core/model/sweep.ts';
+import { mapStrings } from './brief/map-strings.ts';
 import { faultNamesOf, modeTraitsOf } from '../core/model/mode-traits.ts';
 import { shownExploration } from './text/exploration.ts';
 import { reportPatterns } from './patterns.ts';
@@ -70,10 +72,8 @@ export function makeReport(run: RunOnDisk): Report {
     repeatsExactly: repeatsExactly(plan),
     ...present({ briefs: run.briefs, clusters: run.clusters }),
     counts: verdict.counts,
-    ...(verdict.sweep && { sweep: verdict.sweep.map(reportStep) }),
-    ...(verdict.promises && { promises: verdict.promises }),
-    ...(verdict.sweepPoints && { sweepPoints: verdict.sweepPoints }),
-    ...(verdict.exploration && { exploration: shownExploration(verdict) }),
+    ...coverageFields(verdict),
+    recoveryBoundSeconds: plan.recoveryBoundSeconds,
     range,
     phases,
     faults,
@@ -110,12 +110,28 @@ export function makeReport(run: RunOnDisk): Report {
 const shownEntries = ({ plan, history }: RunOnDisk): Iterable<Entry> =>
   modeTraitsOf(plan).hasClientLoad ? (history?.entries ?? []) : [];
 
-/** A step of a sweep, with its strings bounded and made safe to display. */
-function reportStep(step: StepResult): StepResult {
-  const strings = Object.entries(step).flatMap(([name, value]) =>
-    typeof value === 'string' ? [[name, textOfLine(value, 2000)] as const] : [],
+/** What a sweep or an exploration has tested, with all strings bounded and safe to display. */
+function coverageFields(verdict: VerdictFile): Partial<Report> {
+  const { sweep, promises, sweepPoints, exploration } = verdict;
+  const results = mapStrings(present({ sweep, promises, sweepPoints }), (text) =>
+    textOfLine(text, 2000),
   );
-  return { ...step, ...Object.fromEntries(strings) };
+  if (exploration === undefined) return results;
+  const trials = {
+    races: trialCounts(exploration.coverage, 'races'),
+    failures: trialCounts(exploration.coverage, 'failures'),
+  };
+  return { ...results, exploration: shownExploration(verdict), trials };
+}
+
+/** The trials that `--depth first` has skipped are left too. */
+function trialCounts(coverage: readonly Coverage[], kind: Coverage['kind']): TriedCounts {
+  const counts = { tried: 0, equal: 0, left: 0 };
+  for (const { tried, planned, skipped = 0 } of coverage.filter((each) => each.kind === kind)) {
+    counts.tried += tried;
+    counts.left += Math.max(0, planned - tried) + skipped;
+  }
+  return counts;
 }
 
 const versionFacts = ({ setUp, verdict }: RunOnDisk): Fact[] => [

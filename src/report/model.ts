@@ -12,6 +12,7 @@ import type { PointCounts } from '../core/findings/point-counts.ts';
 import type { PromiseResult } from '../core/findings/promise-results.ts';
 import type { Interleaving } from '../core/findings/statements.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
+import type { TriedCounts } from '../core/model/sweep.ts';
 import type { RunCounts } from '../store/verdict-file.ts';
 import type { FindingBrief } from './brief/model.ts';
 import type { FindingEvidence } from './evidence-model.ts';
@@ -50,6 +51,10 @@ export interface Report {
   readonly promises?: readonly PromiseResult[];
   /** Only for a run of `dsp explore`. */
   readonly exploration?: ShownExploration | undefined;
+  /** How many of its interleavings and injected failures an exploration has tried. */
+  readonly trials?: Readonly<Record<'races' | 'failures', TriedCounts>>;
+  /** How long the system may take to recover from a fault; absent for a history file. */
+  readonly recoveryBoundSeconds?: number;
   /**
    * The range of the time axes: from just before the first operation or fault to the last entry.
    */

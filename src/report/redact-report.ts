@@ -13,6 +13,7 @@ export function redactReport(report: Report): Report {
     ...quoting,
     leaders: report.leaders,
     ...(sweep && { sweep }),
+    ...(report.promises && { promises: report.promises }),
     ...(exploration && { exploration }),
   });
   // A pattern's page is from the manual, and stays as it is.

@@ -1,10 +1,11 @@
 /**
- * The top of the page: the verdict, its reason with the story and picture of its finding, the run,
- * and the commands that repeat, shrink and check it.
+ * The top of the page: the verdict, its reason with the story and picture of its finding, the
+ * overview of the run, and the commands that repeat, shrink and check it. A failed run has its
+ * finding before the overview.
  */
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { unreadNotes } from '../wording/unread-notes.ts';
-import type { Report, ReportFinding } from '../model.ts';
+import type { Report } from '../model.ts';
 import { asides } from './asides.ts';
 import type { Context } from './context.ts';
 import { commandRow, stepRow } from './copy.ts';
@@ -13,7 +14,8 @@ import { countWithNoun, formatCount, formatDuration } from './format.ts';
 import { leadingFinding, story } from './story.ts';
 import { verdictSign } from './verdict-sign.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
-import { sweepTable } from './sweep.ts';
+import { stepRemedy } from '../../core/findings/sweep-account.ts';
+import { overview, overviewLine } from './overview/overview.ts';
 import { explorationRemarks } from './exploration.ts';
 import { clusterLinks } from './clusters.ts';
 
@@ -25,6 +27,8 @@ export function banner(context: Context): HTMLElement {
   const [headline, ...details] = headlineLines(verdict.summary, report);
   const repeatLabel = leading?.trial ? 'Repeat all' : 'Repeat';
   const word = verdict.word[0]!.toUpperCase() + verdict.word.slice(1);
+  const hasFailed = verdict.word === 'invalid';
+  const remedy = report.findings.find(({ type }) => type === stepRemedy);
   return el(
     'header',
     { class: `banner ${verdict.word}` },
@@ -45,14 +49,17 @@ export function banner(context: Context): HTMLElement {
       : el('p', {}, verdict.error),
     verdict.hint === undefined ? undefined : el('p', { class: 'hint' }, verdict.hint),
     ...unreadNotes(report).map((text) => el('p', { class: 'hint unread' }, `Note: ${text}`)),
-    leading?.warning ? el('p', { class: 'warned' }, `Warning: ${leading.summary}`) : undefined,
+    remedy && el('p', {}, el('strong', {}, 'Next: '), remedy.summary),
+    ...(hasFailed ? [overviewLine(report)] : [warningsLink(report), overview(report)]),
+    leading?.warning
+      ? el('p', { class: 'warned leading-warning' }, `Warning: ${leading.summary}`)
+      : undefined,
     // A finding has a `trial` only in a report of `dsp explore`, which lists its remarks instead.
     ...(leading === undefined
       ? []
       : story(context, leading, leading.trial ? undefined : asides(context, leading))),
-    warningsLink(report, leading),
+    hasFailed ? warningsLink(report) : undefined,
     report.exploration ? explorationRemarks(report, leading) : undefined,
-    sweepTable(report),
     clusterLinks(report),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
@@ -63,18 +70,16 @@ export function banner(context: Context): HTMLElement {
       commandRow('Shrink', report.shrink),
       commandRow('Re-check', report.recheck),
     ),
+    hasFailed ? overview(report) : undefined,
   );
 }
 
 /** Counts the warnings and links to the first. Their text is in the section of checks. */
-function warningsLink(
-  { findings }: Report,
-  leading: ReportFinding | undefined,
-): HTMLElement | undefined {
-  const warnings = findings.filter((finding) => finding.warning && finding !== leading);
+function warningsLink({ findings }: Report): HTMLElement | undefined {
+  const warnings = findings.filter(({ warning }) => warning);
   if (warnings.length === 0) return undefined;
   const href = `#finding-${findings.indexOf(warnings[0]!) + 1}`;
-  const count = countWithNoun(warnings.length, leading?.warning ? 'more warning' : 'warning');
+  const count = countWithNoun(warnings.length, 'warning');
   const types = [...new Set(warnings.map(({ type }) => type))];
   return el('p', { class: 'warned' }, el('a', { href }, count), `: ${types.join(', ')}`);
 }

@@ -37,8 +37,8 @@ export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[
 }
 
 /**
- * Lists the violations besides the `leading` finding, and the remarks that the verdict's summary
- * does not already contain.
+ * Lists the violations besides the `leading` finding, and the remarks that neither the verdict's
+ * summary nor the overview already contains.
  */
 export function explorationRemarks(
   { exploration, findings, verdict }: Report,
@@ -62,7 +62,7 @@ export function explorationRemarks(
       },
     ),
     ...[...remarks, { name: 'coverage', value: tried ?? '' }]
-      .filter(({ value }) => !verdict.summary.includes(value))
+      .filter(({ name, value }) => name !== 'untested' && !verdict.summary.includes(value))
       .flatMap(({ name, value }) => item(name, value, name)),
   );
 }

@@ -20,6 +20,8 @@ export function openLinkedFinding(context: Context): void {
   if (store.get().finding !== index) toggleFinding(context, index);
   const button = document.querySelector<HTMLElement>(`[data-finding="${index}"]`);
   button?.focus({ preventScroll: true });
-  if (finding === leadingFinding(report)) scrollTo(0, 0);
+  // The story of the leading finding is at the top of the page, where a warning's is not first.
+  const warning = document.querySelector('.leading-warning');
+  if (finding === leadingFinding(report)) (warning ?? document.body).scrollIntoView();
   else button?.scrollIntoView();
 }

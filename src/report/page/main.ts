@@ -17,7 +17,9 @@ import { operationTable } from './table.ts';
 import { timeline } from './timeline.ts';
 import { tooltip } from './tooltip.ts';
 import { coverageTable, endpointTable } from './exploration.ts';
-import { openLinkedPattern, patternList } from './patterns.ts';
+import { openLinkedElement } from './fragments.ts';
+import { patternList } from './patterns.ts';
+import { stepList } from './steps.ts';
 import './styles/base.css';
 import './styles/banner.css';
 import './styles/findings.css';
@@ -49,8 +51,9 @@ function showPage(report: Report): void {
     withSmallPicture(context, banner(context)),
     ...report.notices.map((notice) => el('p', { class: 'notice' }, notice)),
     ...(report.exploration?.endpoints ? [section('Endpoints', endpointTable(report))] : []),
-    ...(report.exploration ? [section('Coverage', coverageTable(report))] : []),
+    ...(report.exploration ? [section('Requests and pairs', coverageTable(report))] : []),
     section('Checks', findings(context)),
+    ...(report.sweep ? [section('Steps', stepList(report, report.sweep))] : []),
     ...(report.patterns ? [section('Patterns', ...patternList(report))] : []),
     ...(report.exploration ? [] : loadParts(context)),
     runFacts(report),
@@ -63,8 +66,8 @@ function showPage(report: Report): void {
   document.body.prepend(el('main', {}, ...parts), inspector(context));
   openLinkedFinding(context);
   addEventListener('hashchange', () => openLinkedFinding(context));
-  openLinkedPattern();
-  addEventListener('hashchange', openLinkedPattern);
+  openLinkedElement();
+  addEventListener('hashchange', openLinkedElement);
 }
 
 /** The sections about the clients' load: totals, charts, timeline, operations and faults. */

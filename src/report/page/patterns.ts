@@ -4,6 +4,7 @@ import type { Report, ReportFinding } from '../model.ts';
 import type { PageBlock, ReportPattern } from '../pattern-model.ts';
 import { patternPagePath } from '../text/pattern-results.ts';
 import { type DomChild, el } from './dom.ts';
+import { linkTo } from './fragments.ts';
 import './styles/patterns.css';
 
 export const patternList = ({ patterns = [], findings }: Report): HTMLElement[] =>
@@ -24,7 +25,7 @@ export function patternLink(
   const invariants = patterns.find(({ name }) => name === pattern)?.invariants;
   const claim = invariants?.find(({ name }) => name === checker)?.claim;
   if (pattern === undefined || !claim || kind === 'note') return undefined;
-  const link = el('a', { href: `#${idOf(pattern)}` }, pattern);
+  const link = linkTo(idOf(pattern), pattern);
   return el(
     'p',
     { class: 'pattern-link' },
@@ -32,15 +33,6 @@ export function patternLink(
     link,
     `, which requires that ${claim}.`,
   );
-}
-
-/** Opens the page of the pattern in the URL's fragment, if there is one. */
-export function openLinkedPattern(): void {
-  for (const page of document.querySelectorAll<HTMLDetailsElement>('.pattern > details')) {
-    if (location.hash !== `#${page.id}`) continue;
-    page.open = true;
-    page.scrollIntoView();
-  }
 }
 
 const idOf = (pattern: string): string => `pattern-${pattern}`;

@@ -39,9 +39,7 @@ export function withSmallPicture(context: Context, banner: HTMLElement): HTMLEle
   const anchorSelector = frame?.querySelector('.interleaving') ? '.story, .scene' : '.scene';
   if (frame !== undefined)
     banner
-      .querySelector(
-        `:scope > :is(${anchorSelector}, .interleaving, .sequence, .sweep, .particulars)`,
-      )
+      .querySelector(`:scope > :is(${anchorSelector}, .interleaving, .sequence, .particulars)`)
       ?.before(frame, ...banner.querySelectorAll('.commands'), label);
   return banner;
 }
