@@ -5,7 +5,7 @@
 import { fail } from '../src/core/seams/client.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Value } from '../src/core/seams/system.ts';
-import type { Perform, WorkloadContext } from '../src/core/seams/workload.ts';
+import type { Perform, Workload, WorkloadContext } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
 import { fromFunction } from '../src/core/generator/operations.ts';
 import { onRecoveryKey } from './objects.ts';
@@ -63,6 +63,10 @@ export const registerTrial = ({ lacks = [] }: WorkloadContext, unique: number): 
     : [{ f: 'compare-and-set', value: [first, second] }];
   return onRecoveryKey([{ f: 'write', value: first }, ...swaps, read()]);
 };
+
+/** A fresh key holds nothing, so the comparison fails. */
+export const refusedWriteOf: NonNullable<Workload['refusedWriteOf']> = (key, { lacks = [] }) =>
+  lacks.includes('compare-and-set') ? undefined : { f: 'compare-and-set', key, value: [1, 2] };
 
 const read = (): OperationSpec => ({ f: 'read', value: null });
 

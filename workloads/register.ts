@@ -13,7 +13,12 @@ import { route } from '../src/core/generator/route.ts';
 import { recoveryAttempts, keysInTurn, readEveryKey, readOf, overwriteOf } from './objects.ts';
 import { readersApart } from './readers-apart.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
-import { registerClient, registerOperations, registerTrial } from './register-operations.ts';
+import {
+  refusedWriteOf,
+  registerClient,
+  registerOperations,
+  registerTrial,
+} from './register-operations.ts';
 import { session } from './session.ts';
 import { staleMsMaxOf } from './stale-reads.ts';
 
@@ -45,6 +50,7 @@ export const register = {
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
   readOf,
   overwriteOf,
+  refusedWriteOf,
   readsEveryKey: true,
   finalWrite: overwriteOf,
 

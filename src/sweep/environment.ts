@@ -60,12 +60,15 @@ export interface StepEnvironment extends ScenarioEnvironment {
     Workload,
     | 'readOf'
     | 'overwriteOf'
+    | 'refusedWriteOf'
     | 'firstWrite'
     | 'finalWrite'
     | 'openLedger'
     | 'keysOf'
     | 'refusalsMayLast'
   >;
+  /** The workload's optional calls that the system does not offer. */
+  readonly lacks?: readonly string[] | undefined;
   /** The system promises that its nodes converge, and single reads may be stale. */
   readonly mustConverge: boolean;
   /** Called with every entry of the history. */
@@ -152,7 +155,7 @@ export function environmentOf(
   usualFamilies: readonly string[],
 ): StepEnvironment {
   const { plan, resolved, cluster, events } = run;
-  const { options } = workloadContext(plan, resolved, 'load');
+  const { options, lacks } = workloadContext(plan, resolved, 'load');
   const { skip = [] } = resolved.sweep!;
   const nemesisOf = (family: string) => resolved.nemeses.find((each) => each.family === family);
   const targets = faultNodes(cluster.topology);
@@ -171,6 +174,7 @@ export function environmentOf(
     threads: plan.concurrency,
     placement: run.clients.placement,
     workload: resolved.workload,
+    lacks,
     mustConverge: run.checks.some(({ checker }) => checker === 'converged'),
     listeners: run.listeners,
     recoveryBoundSeconds: plan.recoveryBoundSeconds,

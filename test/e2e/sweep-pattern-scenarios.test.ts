@@ -29,17 +29,14 @@ const bugOfStep: Readonly<Record<string, string>> = {
   'flipped-bit:all': 'write-ahead-log/cut-at-any-damage',
 };
 
-/** The demo's client sends a waiting write again, which usually makes the wrong response true. */
-const knownMiss = 'waiting-writes:leader';
-
 test.each(patternScenarios.map(({ name }) => name))(
-  '%s finds its bug unless it is the known miss, and is passed without it',
+  '%s finds its bug, and is passed without it',
   async (kind) => {
     const id = Object.keys(bugOfStep).find((each) => each.startsWith(`${kind}:`))!;
     const bug = bugOfStep[id]!;
     const step = `${sweep} --option sweep.only=${id}`;
     const broken = await dsp(`${step} --bug ${bug}`);
-    expect(id === knownMiss ? [0, 1] : [1], broken.stderr).toContain(broken.exitCode);
+    expect(broken.exitCode, broken.stderr).toBe(1);
 
     const { system, workload, option } = triggerSettings([bug], 'sim')!;
     const options = Object.entries(option)

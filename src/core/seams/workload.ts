@@ -206,6 +206,14 @@ export interface Workload<Calls extends object = object> {
    * into such a write of a fresh key, or leave it out.
    */
   readonly overwriteOf?: (key: Key, value: number) => OperationSpec;
+  /**
+   * A conditional write that a correct system refuses for a fresh key, so that a success can only
+   * be another request's response. Undefined if the system lacks the call.
+   */
+  readonly refusedWriteOf?: (
+    key: Key,
+    context: Pick<WorkloadContext, 'lacks'>,
+  ) => OperationSpec | undefined;
   /** Its final reads cover exactly the given keys, so the run can retry those that failed. */
   readonly readsEveryKey?: true;
   /**

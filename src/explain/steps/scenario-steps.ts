@@ -66,7 +66,7 @@ export const patternSteps: StepTable = {
       patterns: ['request-waiting-list'],
       what: 'A leader is cut off and replaced, and returns while its clients still wait for their writes',
       finds:
-        "responses are matched to requests by log index alone. Clients that resend writes, as those of dsp's demo do, hide this bug",
+        'responses are matched to requests by log index alone. If waiting writes are sent again, only a system with compare-and-set shows this bug',
     },
     {
       ids: ['early-read:leader'],

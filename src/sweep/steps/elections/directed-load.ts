@@ -37,10 +37,15 @@ export class DirectedLoad {
     driver.isHeld = false;
   }
 
-  /** Resolves with the number of writes that the node has accepted. */
-  async write(node: NodeId, count: number): Promise<number> {
+  /**
+   * Resolves with the number of writes that the node has accepted. With `withRefusals`, every
+   * second one must be refused, if the workload has such a write.
+   */
+  async write(node: NodeId, count: number, { withRefusals = false } = {}): Promise<number> {
     if (!this.#hasFreshKeys) return this.#runWorkload(node, 'acceptedWritesAt', 1);
-    const writes = this.#freshKeys(count).map((key) => this.#writeOf(key));
+    const writes = this.#freshKeys(count).map((key, n) =>
+      withRefusals && n % 2 === 1 ? this.#refusedWriteOf(key) : this.#writeOf(key),
+    );
     const results = await this.#send(node, writes);
     const accepted = results.filter(({ type }) => type === 'ok');
     this.#controls.record.keys.push(...accepted.map(({ key }) => key!));
@@ -88,6 +93,11 @@ export class DirectedLoad {
 
   #writeOf(key: Key): OperationSpec {
     return this.#controls.environment.workload.overwriteOf!(key, ++this.#value);
+  }
+
+  #refusedWriteOf(key: Key): OperationSpec {
+    const { workload, lacks = [] } = this.#controls.environment;
+    return workload.refusedWriteOf?.(key, { lacks }) ?? this.#writeOf(key);
   }
 
   async #send(node: NodeId, operations: readonly OperationSpec[]): Promise<Entry[]> {

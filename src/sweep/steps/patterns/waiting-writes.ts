@@ -1,6 +1,9 @@
 /**
  * A leader is cut off, and returns while its clients still wait for their writes. Its successor has
  * used the same positions of the log, so a response that goes by position alone is another write's.
+ *
+ * A node that passes its waiting writes on to the new leader makes such a success true a moment
+ * later. So some of the writes are conditional ones that must be refused.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
 import { Unreached } from '../../unreached.ts';
@@ -21,14 +24,17 @@ export const waitingWrites = electionScenario({
     await stage.connect([minority, majority]);
     const window = controls.traffic.fromNow();
     const replace = async (): Promise<number> => {
-      await stage.elected(majority, first);
+      const next = await stage.elected(majority, first);
+      // A refusal at the same position would be the right response by chance.
+      if (controls.environment.workload.refusedWriteOf) await load.write(next.node, writesWanted);
       const open = controls.traffic.openWritesAt(first.node, window);
       await stage.heal();
       // The new leader needs entries at the positions of the waiting writes.
       controls.driver.isHeld = false;
       return open;
     };
-    const [, waiting] = await bothOf(load.write(first.node, writesWanted), replace());
+    const writing = load.write(first.node, writesWanted, { withRefusals: true });
+    const [, waiting] = await bothOf(writing, replace());
     if (waiting === 0)
       throw new Unreached(`no write waited at ${first.node} until it was replaced`);
     return `${first.node} was replaced, and returned with ${counted(waiting, 'write')} waiting`;
