@@ -42,11 +42,10 @@ test.each([
   expect(verdict.sweep![1]).toMatchObject({ id: `${name}:leader`, outcome: 'violation' });
 });
 
-// With five nodes, split votes often keep `voter-restart` from being reached.
 test.each([
   [3, ['voter-restart', 'unequal-lag', 'old-entry', 'late-appends']],
   [4, ['voter-restart']],
-  [5, ['double-lag']],
+  [5, ['voter-restart', 'double-lag']],
 ])('%i correct nodes pass, and each step has its evidence', async (nodes, more) => {
   const names = ['longer-log', 'shorter-log', 'stale-lease', 'late-votes', ...more];
   const verdict = await sweep(names, `--nodes ${nodes}`, 0);
