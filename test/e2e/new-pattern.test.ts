@@ -4,26 +4,18 @@
  * `test/fixtures/new-pattern` has such a folder and a small system. They are put into a copy of the
  * sources, with the lines that a contributor would write, and nothing else is changed there.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Report } from '../../src/report/model.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
+import { copyOfSources } from '../support/copy-of-sources.ts';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
-const sources = ['bin', 'src', 'nodes', 'checkers', 'workloads', 'nemeses', 'dist/report'];
-const settings = ['package.json', 'tsconfig.json', 'tsconfig.build.json'];
-let copy: string;
+const { folder: copy, register, dsp, typecheck, remove } = copyOfSources();
+afterAll(remove);
 
 beforeAll(() => {
-  copy = mkdtempSync(join(tmpdir(), 'dsp-new-pattern-'));
-  for (const path of [...sources, ...settings])
-    cpSync(join(root, path), join(copy, path), { recursive: true });
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
-  cpSync(join(root, 'test/fixtures/new-pattern'), copy, { recursive: true });
+  cpSync('test/fixtures/new-pattern', copy, { recursive: true });
   register('nodes/patterns/registry.ts', {
     import: "import { idBlockPattern } from './id-block/pattern.ts';",
     after: 'export const patterns = {',
@@ -40,35 +32,6 @@ beforeAll(() => {
     line: "'id-server': { program: idServerNode, connect: openIdSession },",
   });
 });
-afterAll(() => rmSync(copy, { recursive: true }));
-
-interface Registration {
-  readonly import: string;
-  /** The line that opens the registry. */
-  readonly after: string;
-  readonly line: string;
-}
-
-function register(path: string, { import: imported, after, line }: Registration): void {
-  const file = join(copy, path);
-  const text = readFileSync(file, 'utf8');
-  expect(text).toContain(after);
-  writeFileSync(file, `${imported}\n${text.replace(after, `${after}\n  ${line}`)}`);
-}
-
-const dsp = (...args: readonly string[]) =>
-  execa(process.execPath, ['bin/dsp.js', ...args], {
-    cwd: copy,
-    reject: false,
-    env: { CI: 'true', NO_COLOR: '1' },
-  });
-
-const typecheck = () =>
-  execa('tsc', ['-p', 'tsconfig.build.json', '--noEmit'], {
-    cwd: copy,
-    preferLocal: true,
-    reject: false,
-  });
 
 describe('a pattern that is a folder and a line of the registry', () => {
   const simulated = ['test', '--pattern', 'id-block', '--runtime', 'sim', '--seed', '1', '--json'];

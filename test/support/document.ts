@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
  */
 export function filesIn(page: string): (name: string) => string {
   const text = readFileSync(new URL(`../../${page}`, import.meta.url), 'utf8');
-  const blocks = [...text.matchAll(/```\w+\n\/\/ (\S+)\n([\s\S]*?)```/g)];
+  const blocks = [...text.matchAll(/```\w+\n(?:\/\/|#) (\S+)\n([\s\S]*?)```/g)];
   return (name) => {
     const block = blocks.find(([, file]) => file === name);
     if (block === undefined) throw new Error(`${name} is not in ${page}`);
