@@ -26,6 +26,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 
 const pictures: Readonly<Record<string, Picture>> = {
   'first-screen': { writeReport: partitionedStore, widthPx: 1150 },
+  overview: { writeReport: sweptEtcd, selector: '.overview', widthPx: 1150 },
   'stale-read': { writeReport: staleRead, selector: '.counterexample' },
   'stale-read-messages': { writeReport: shrunkStaleRead, selector: '.space-time' },
   cycle: { writeReport: readSkew, selector: '.evidence' },
@@ -66,6 +67,14 @@ async function partitionedStore(folder: string): Promise<string> {
   await mkdir(join(folder, 'node_modules'), { recursive: true });
   await symlink(root, join(folder, 'node_modules/dsp-harness'));
   return reportOf('test --nemesis partition --seed 1', folder);
+}
+
+/** Needs etcd, and the privileges for disk faults. */
+function sweptEtcd(folder: string): Promise<string> {
+  return reportOf(
+    'sweep --system etcd --nodes 3 --workload register --depth first --seed 1',
+    folder,
+  );
 }
 
 function staleRead(folder: string): Promise<string> {
@@ -127,7 +136,7 @@ async function reportOf(command: string, folder: string, cwd = folder): Promise<
   return join(results, 'latest/report.html');
 }
 
-/** Ignores the exit status, because these runs are meant to fail. */
+/** Ignores the exit status, because most of these runs are meant to fail. */
 async function dsp(command: string, cwd: string): Promise<void> {
   const args = [join(root, 'bin/dsp.js'), ...command.split(' ')];
   await execa(process.execPath, args, { cwd, reject: false, stdio: 'inherit' });

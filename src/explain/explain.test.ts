@@ -28,7 +28,7 @@ describe('a step', () => {
     ['crash-after:promises-are-kept', /of the rule promises-are-kept/],
     ['flipped-bit:all', /^All nodes restart with a flipped bit/],
     ['flipped-bit:wal/*.wal', /^One node restarts with that damage to wal\/\*\.wal/],
-    ['flush+kill', /one-shot action flush /],
+    ['flush+kill', /one-shot action flush;/],
     ['crash-images:catch-up:follower', /each point that catch-up:follower leads to/],
     ['voter-restart:leader', /finds: the vote .*family: votes; may inject: partition/],
     [

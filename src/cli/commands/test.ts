@@ -4,10 +4,12 @@
  */
 import { Flags, type Interfaces } from '@oclif/core';
 import { resolveWithFile } from '../../config/resolve.ts';
+import type { CompleteConfig } from '../../config/schema.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { shardName, sweepShard } from '../../core/model/shard.ts';
 import { sweepDepths, sweepKeepGoing } from '../../core/model/sweep.ts';
+import type { Definitions } from '../../run/plan/definitions.ts';
 import { DspCommand } from '../command.ts';
 import { detailsFlag } from '../details-flag.ts';
 import { gateFlags } from '../gate-flags.ts';
@@ -120,21 +122,7 @@ export async function runTest(typed: TestFlags): Promise<number> {
   );
   const selection = withAddedPattern(resolved, flags, definitions);
   const config = withSelection(resolved, selection.flags, definitions);
-  const { isSweep, pastKnownFailures, sweepDepth } =
-    await import('../../run/plan/sweep-settings.ts');
-  const shard = shardFrom(flags.shard);
-  if (!isSweep(config.nemesis, definitions)) refuseFlagsOfSweeps(flags);
-  // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
-  // that the later faults are still tried.
-  const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
-  const option = {
-    ...(continuesPastKnown && pastKnownFailures),
-    ...config.option,
-    ...stepOptions(flags, config.option),
-    ...(flags['keep-going'] && { [sweepKeepGoing]: 'true' }),
-    ...(flags.depth && { [sweepDepth]: flags.depth }),
-    ...(shard && { [sweepShard]: shardName(shard) }),
-  };
+  const option = await optionsOf(flags, config, definitions);
   const demoWarning = demoWarningOf(resolved, flags);
   const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
   const unlessAll = typedSettings(flags).workload === undefined ? 'needed' : 'one';
@@ -191,6 +179,29 @@ export async function runTest(typed: TestFlags): Promise<number> {
     ...(cells && { cells }),
     execute: flags['retry-unknown'] ? retryingUnknown(execute) : execute,
   });
+}
+
+/** The configured options, with those that the flags of a sweep stand for. */
+async function optionsOf(
+  flags: TestFlags,
+  config: CompleteConfig,
+  definitions: Definitions,
+): Promise<CompleteConfig['option']> {
+  const { isSweep, pastKnownFailures, sweepDepth } =
+    await import('../../run/plan/sweep-settings.ts');
+  const shard = shardFrom(flags.shard);
+  if (!isSweep(config.nemesis, definitions)) refuseFlagsOfSweeps(flags);
+  // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
+  // that the later faults are still tried.
+  const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
+  return {
+    ...(continuesPastKnown && pastKnownFailures),
+    ...config.option,
+    ...stepOptions(flags, config.option),
+    ...(flags['keep-going'] && { [sweepKeepGoing]: 'true' }),
+    ...(flags.depth && { [sweepDepth]: flags.depth }),
+    ...(shard && { [sweepShard]: shardName(shard) }),
+  };
 }
 
 function refuseFlagsOfSweeps(flags: TestFlags): void {
