@@ -1,5 +1,6 @@
 /** The fields of a partition, which has a shape, groups, or a wiring. */
 import { z } from 'zod';
+import { clientsHost } from '../src/core/model/ids.ts';
 import type { FaultSchema } from '../src/core/seams/fault-schema.ts';
 import { shapeNames } from './partition-roles.ts';
 import { partitionShapeNames } from './partition-shapes.ts';
@@ -23,7 +24,9 @@ export const partitionSchema: FaultSchema = {
       others: z.array(names.role).optional().describe('the roles that `node-from-role` tries'),
     };
     const byGroups = {
-      groups: z.array(nodes).describe('the sides; a node of `order` that is in none is alone'),
+      groups: z
+        .array(z.array(names.host))
+        .describe('the sides; a node of `order` that is in none is alone'),
       mode,
       ...orderFields(names),
     };
@@ -36,5 +39,6 @@ export const partitionSchema: FaultSchema = {
     };
     return [byShape, byGroups, byWiring];
   },
-  implied: ({ groups }) => (Array.isArray(groups) ? { order: groups.flat() } : {}),
+  implied: ({ groups }) =>
+    Array.isArray(groups) ? { order: groups.flat().filter((host) => host !== clientsHost) } : {},
 };
