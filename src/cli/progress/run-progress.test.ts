@@ -34,6 +34,16 @@ test('a sweep has a bar on a terminal, and the step with the time left in a log'
   expect(live).toBe(`[#####---------------] 20 s, about 60 s left · pause:leader · ${figures}`);
 });
 
+test('a sweep that has left its steps promises no more time', () => {
+  const { logged } = follow(
+    { ...random, sweep: { fixed: [] } },
+    [0, { name: 'kill:all', workLeft: 80 }],
+    [20, { name: 'pause:leader', workLeft: 60 }],
+    [25],
+  );
+  expect(logged).toBe('25 s · load');
+});
+
 test('the trials of crash images are one step', () => {
   const trial = { name: 'crash-images', detail: '7 tried' };
   const { step, logged } = follow({ ...random, sweep: { fixed: [] } }, [5, trial]);

@@ -65,8 +65,10 @@ export class RunProgress {
     { step, elapsedSeconds, run }: RunProgressSnapshot,
     isLive: boolean,
   ): string {
-    const left = this.#forecast.secondsLeft(elapsedSeconds);
-    const time = timeText(elapsedSeconds, left, this.#allowedSeconds(run));
+    // Between steps, it is not known whether the sweep goes on or has stopped at a violation.
+    const isInStep = run.progress?.step !== undefined;
+    const left = isInStep ? this.#forecast.secondsLeft(elapsedSeconds) : undefined;
+    const time = timeText(elapsedSeconds, left, isInStep ? this.#allowedSeconds(run) : Infinity);
     const detail = run.progress?.step?.detail;
     const name = detail === undefined ? step : `${step}, ${detail}`;
     if (!isLive) return `${time} · ${name}`;
