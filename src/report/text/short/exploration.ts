@@ -57,8 +57,12 @@ export function explorationCoverageBlocks(
 function untestedRow({ subjects, endpoints }: ShownExploration): Row | undefined {
   const names = endpoints
     ? endpoints.filter(({ result }) => result.startsWith('not ')).map(({ endpoint }) => endpoint)
-    : subjects.filter(({ result }) => result.startsWith('not ')).map(({ id }) => id);
+    : subjects
+        .filter(({ result }) => result.startsWith('not '))
+        .map(({ id, result, tried }) => `${id} (${result === 'not tested' ? tried : result})`);
   if (names.length === 0) return undefined;
-  const count = quantity(names.length, endpoints ? 'endpoint' : 'subject');
+  const count = endpoints
+    ? quantity(names.length, 'endpoint')
+    : `${names.length} of ${subjects.length} requests and pairs`;
   return ['not tested', `${count}: ${names.join(', ')}`];
 }
