@@ -19,7 +19,7 @@ test.runIf(canServeDisks())(
     await install(installation!.lines, project);
     const output = await follow(steps, project, { stablePartOf: firstClause });
     expect(output).toContain('not judged: leaders-hold-committed-entries');
-    expect(output).toContain('violated: leaders-hold-committed-entries');
-    expect(output).toMatch(/held: .*leaders-hold-committed-entries/);
+    expect(output).toMatch(/violated +leaders-hold-committed-entries/);
+    expect(output).toMatch(/held +\d+ invariants: .*leaders-hold-committed-entries/);
   },
 );

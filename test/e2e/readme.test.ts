@@ -54,7 +54,7 @@ test('the demo system passes, and fails with its planted bug', { timeout }, asyn
 test.runIf(canServeDisks())('the Raft store fails, and gets a gate', { timeout }, async () => {
   const project = await copyProject(installed, 'cluster');
   const steps = stepsOf(sections.cluster, sections.gate);
-  expect(await follow(steps, project, { stablePartOf: firstClause })).toContain('dsp merge');
+  expect(await follow(steps, project, { stablePartOf: firstClause })).toContain('4 shards');
 });
 
 const apiTest = `
