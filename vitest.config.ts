@@ -76,9 +76,9 @@ export default defineConfig({
         test: {
           name: 'unit',
           tags,
-          setupFiles,
+          setupFiles: ['test/support/direct-imports.ts', ...setupFiles],
           include: ['{src,nodes,workloads,checkers,nemeses}/**/*.test.ts', 'test/*.test.ts'],
-          exclude: ['**/*.slow.test.ts', ...(hasSize ? [] : ['**/*.long.test.ts'])],
+          exclude: ['**/*.slow.test.ts', ...(hasSize ? [] : ['**/*.{medium,long}.test.ts'])],
           testTimeout: 240_000,
           hookTimeout: 240_000,
           // A fresh process for each file would take longer than most files: a test leaves its

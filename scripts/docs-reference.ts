@@ -1,6 +1,6 @@
 /**
- * Writes the pages that are generated as a whole: `npm run docs`. `test/docs-reference.test.ts`
- * fails if one is out of date.
+ * Writes the pages that are generated as a whole: `npm run docs`.
+ * `test/docs-reference.medium.test.ts` fails if one is out of date.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

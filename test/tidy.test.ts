@@ -193,14 +193,14 @@ const banned: readonly {
     in: /./,
     // They show that such a call is noticed, follows the seed, or is replayed.
     except:
-      /^src\/(simulator\/(process\/env-bypass|nodejs\/isolation)|services\/actions\/requests\/requests)\.test\.ts$/,
+      /^src\/(simulator\/(process\/env-bypass|nodejs\/isolation)|services\/actions\/requests\/requests\.medium)\.test\.ts$/,
   },
   {
     what: 'the wall clock: time is monotonic, or a stamp that only people read',
     pattern: /\bDate\.now\b|\bnew Date\(\)(?!\.toISOString\(\))/,
     in: /./,
     except:
-      /^src\/(cli|core\/time|run|sweep|services\/(sweep|explore\/run)|services\/actions\/requests\/(ambient-values|timing|requests\.test)|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
+      /^src\/(cli|core\/time|run|sweep|services\/(sweep|explore\/run)|services\/actions\/requests\/(ambient-values|timing|requests\.medium\.test)|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
   },
   {
     what: 'node code that bypasses Env',

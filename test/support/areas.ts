@@ -52,6 +52,7 @@ const quick = [
     injected-errors explore explore-command sweep-cluster simulated-files released-fields
     explore-test-command scoreboard-pairs election-scenarios sweep-points
     sweep-command sweep-keep-going user-scenarios crash-images`),
+  '{src,nodes,workloads,checkers,nemeses,test}/**/*.medium.test.ts',
   'checkers/linearizability/recorded.long.test.ts',
   'src/explain/finding-types.long.test.ts',
   'src/report/make-report.long.test.ts',

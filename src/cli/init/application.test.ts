@@ -4,7 +4,7 @@ import { type Files, projectFolder } from '../../compose/project/folder.fixture.
 import { fullHost } from './folder.fixture.ts';
 import { init } from './init.ts';
 
-/** `kind/evidence.test.ts` tests which projects need the flag. */
+/** `kind/evidence.medium.test.ts` tests which projects need the flag. */
 function initialized(files: Files) {
   const dsp = new URL('../../../', import.meta.url);
   const { written, rows } = init(projectFolder(files), undefined, [], dsp, {

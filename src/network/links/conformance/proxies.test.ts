@@ -1,6 +1,6 @@
 /**
  * Proxies through the HTTP API: create, show, update, populate, reset, delete. For connections see
- * `connections.test.ts`.
+ * `connections.medium.test.ts`.
  */
 import { describe, expect, test } from 'vitest';
 import { type ApiResponse, call } from './call.fixture.ts';

@@ -99,6 +99,7 @@ test.each<[NemesisName, object, object]>([
   ['kill', { disk: 'empty' }, { target: 'one', role: 'db' }],
   ['partition', { shape: 'halves' }, { role: 'db', mode: expect.any(String) }],
   ['partition', { groups: [['api-1'], ['db-1']] }, { order: ['api-1', 'db-1'] }],
+  ['partition', { groups: [['clients'], ['api-1']] }, { order: ['api-1'] }],
   ['slow-link', { latencyMs: 1 }, { kind: 'delay', jitterMs: 0 }],
   ['clock', { rate: 2 }, { mode: 'drift' }],
 ])('%s completes %j with fields that suit it', (family, given, drawn) => {
