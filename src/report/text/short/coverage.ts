@@ -22,6 +22,9 @@ const notTested = 'not tested';
 export function coverageBlocks(verdict: VerdictFile, layout: Layout, rank: number): Block[] {
   const notes = Map.groupBy(labelledEffectNotes(verdict.findings), ([label]) => label);
   const notesOf = (...labels: string[]): Row[] => labels.flatMap((each) => notes.get(each) ?? []);
+  // The headline of an unknown run already gives the reason of its untested step.
+  const isNew = ([, text]: Row): boolean =>
+    !verdict.summary.includes(text.replace(': ', ' was not tested: '));
   return [
     layout.growingRow(heldRow(verdict), rank + ranks.important),
     layout.list(notesOf('checked'), rank + ranks.useful),
@@ -30,7 +33,7 @@ export function coverageBlocks(verdict: VerdictFile, layout: Layout, rank: numbe
     layout.growingRow(pointsRow(verdict), rank),
     layout.growingRow(unjudgedRow(verdict), rank),
     layout.growingRow(blindSpotsRow(verdict), rank),
-    layout.list(notesOf(notTested), rank),
+    layout.list(notesOf(notTested).filter(isNew), rank),
     layout.growingRow(stepsRow(verdict, 'skipped'), rank),
   ];
 }

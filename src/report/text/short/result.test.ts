@@ -84,6 +84,7 @@ describe('a pass', () => {
         skipped    2 steps (skipped by sweep.skip): skipped:0, skipped:1
         test more  --depth all tries the crash points that are left
         1 check passed · seed 42
+        terms      dsp explain NAME
         details    dsp show results/run
         report     results/run/report.html"
     `);
@@ -146,6 +147,7 @@ describe('a failure', () => {
         1 of 1 check failed · 3 operations · 2 faults · seed 42
         look       dsp open results/run
         try again  dsp test --seed 42
+        terms      dsp explain NAME
         details    dsp show results/run
         report     results/run/report.html"
     `);

@@ -155,6 +155,10 @@ function commandBlocks(run: JudgedRun, more: Fields, layout: Layout): Block[] {
     ...Object.entries(more).map(essential),
     repeat ? essential(repeat) : [],
     ...alternatives.map((row) => layout.command(row, ranks.spare)),
+    layout.command(
+      ['terms', onFolder('explain').replace(/ explain .*/s, ' explain NAME')],
+      ranks.spare,
+    ),
     essential(['details', onFolder('show')]),
     essential(['report', join(folder, runFiles.report)]),
   ];
