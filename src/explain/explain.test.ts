@@ -66,6 +66,8 @@ test.each([
   ['failover:db', ['gap in a sweep']],
   ['unknown (vacuous)', ['reason for the verdict unknown']],
   ['invalid (safety):', ['verdict']],
+  ['skipped', ['outcome of a step']],
+  ['not judged', ['outcome of a check or invariant']],
   ['longer-log:leader,', ['step']],
   ['one-holder (in part)', ['invariant']],
   ['a real reboot', ['gap in a sweep']],

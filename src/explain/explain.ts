@@ -5,6 +5,7 @@ import { checkers } from './checkers.ts';
 import type { Explanation, Topic } from './explanation.ts';
 import { findings } from './findings/groups.ts';
 import { namesOfLabel } from './labels.ts';
+import { outcomes } from './outcomes.ts';
 import { bugs, invariants, patterns } from './patterns.ts';
 import { promises } from './promises.ts';
 import { rules } from './rules.ts';
@@ -21,6 +22,7 @@ export const topics: readonly Topic[] = [
   invariants,
   rules,
   verdicts,
+  outcomes,
   checkers,
   gaps,
   crashStates,
