@@ -38,7 +38,8 @@ test('kills and reads at any byte leave exactly the events of the whole lines', 
       nodes.log(bytes.subarray(0, readAt));
       nodes.log(bytes.subarray(readAt));
       nodes.recorder.onLaunch(nodeId(1));
-      const whole = lines.slice(0, bytes.toString().split('\n').length - 1);
+      // A carriage return ends a line, even if the kill came before its line feed.
+      const whole = lines.slice(0, bytes.toString().split(/\r\n?|\n/).length - 1);
       return whole.map(({ term }) => ({ generation: term, seen: { start: index + 1 } }));
     });
     expect(nodes.events()).toMatchObject(expected);
