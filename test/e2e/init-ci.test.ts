@@ -76,7 +76,7 @@ describe.each(services)('on $service', { timeout: 600_000 }, ({ seed, quick, sha
   test.each([
     ['unreached', ['unknown', 'valid'], 0],
     ['unreached,unreached', ['unknown', 'unknown'], 2],
-    ['kill', ['invalid'], 1],
+    ['wrong-read', ['invalid'], 1],
   ])('a pull request with the mishaps %s has the runs %j', async (MISHAPS, attempts, status) => {
     const run = await quick({ variables: { MISHAPS } });
     expect(run.exitCode, run.output).toBe(status);
