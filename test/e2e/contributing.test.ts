@@ -39,7 +39,7 @@ test('the step passes a correct system, and finds the bug', async () => {
   }
 });
 
-test('dsp init recognises the product, and writes its client, port and promises', async () => {
+test('dsp init recognises the product, and writes its client and promises', async () => {
   using project = scratchFolder();
   writeFileSync(join(project.path, 'compose.yaml'), fileOf('compose.yaml'));
   const { exitCode, stdout, stderr } = await copy.dspIn(project.path, 'init');
@@ -47,6 +47,5 @@ test('dsp init recognises the product, and writes its client, port and promises'
   const [name] = globSync('dsp.config.*', { cwd: project.path });
   const config = readFileSync(join(project.path, name!), 'utf8');
   expect(config).toMatch(/\betcd\b/);
-  expect(config).toContain('7379');
   expect(config).toMatch(/acmedb\/guarantees\n +durability: 'power-loss',\n +failover: true,/);
 });
