@@ -21,6 +21,7 @@ import {
 import type { AddressedCluster, ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { hostClock, hostDate } from '../../core/time.ts';
+import { rawPathOf } from '../../store/raw-logs.ts';
 import { clientMembers } from '../addresses.ts';
 import { AssertionFiles } from '../assertions/real-nodes.ts';
 import { hasHostFaults } from '../capabilities.ts';
@@ -253,7 +254,7 @@ const runStorageOf = (
   { layout }: PrivateFiles,
   node: NodeId,
 ): RunStorage => ({
-  folders: [runFolder, temporaryFolder],
+  folders: [runFolder, rawPathOf(runFolder), temporaryFolder],
   copies: layout?.binds.get(node)?.map(({ to }) => to) ?? [],
 });
 
