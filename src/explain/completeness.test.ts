@@ -69,7 +69,8 @@ function recordedVerdicts(): VerdictFile[] {
   const unpacked = globSync(join(root, 'test/fixtures/{released,old-sweeps}/*.tar.gz')).map(
     (archive) => {
       const target = mkdtempSync(join(folder, 'archive-'));
-      execFileSync('tar', ['-xzf', archive, '-C', target]);
+      // The archived folders are read-only, so only root could remove them again.
+      execFileSync('tar', ['-xzf', archive, '-C', target, '--wildcards', '*/verdict.json']);
       return target;
     },
   );

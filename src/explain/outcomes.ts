@@ -10,6 +10,13 @@ const ofChecks = {
   page: 'docs/reference/invariants.md#results',
 };
 
+const notJudged: Explanation = {
+  ...ofChecks,
+  name: 'not-judged',
+  what: 'There was nothing to check, so it has neither held nor failed',
+  facts: [['next', '`dsp show` names the event or situation that an invariant lacked.']],
+};
+
 const explanations: readonly Explanation[] = [
   {
     ...ofSteps,
@@ -29,12 +36,8 @@ const explanations: readonly Explanation[] = [
     what: 'It held, but a conflict could not be proved, or a replica or role could not be judged',
     facts: [['next', '`dsp show` says which part is missing.']],
   },
-  ...['not-judged', 'judged-nothing'].map((name): Explanation => ({
-    ...ofChecks,
-    name,
-    what: 'There was nothing to check, so it has neither held nor failed',
-    facts: [['next', '`dsp show` names the event or situation that an invariant lacked.']],
-  })),
+  notJudged,
+  { ...notJudged, name: 'judged-nothing' },
 ];
 
 export const outcomes = topicOf('outcomes', explanations);
