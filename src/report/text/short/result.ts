@@ -144,6 +144,7 @@ function promisesBlock(promises: readonly PromiseResult[], layout: Layout): Bloc
 function commandBlocks(run: JudgedRun, more: Fields, layout: Layout): Block[] {
   const { folder, verdict } = run;
   const onFolder = (command: string): string => verdict.recheck.replace(' check ', ` ${command} `);
+  const [program] = verdict.recheck.split(' check ', 1);
   const essential = (row: Row): Block => layout.command(row, ranks.essential);
   const [repeat, ...alternatives] = Object.entries(repeatCommands(run));
   return [
@@ -155,10 +156,7 @@ function commandBlocks(run: JudgedRun, more: Fields, layout: Layout): Block[] {
     ...Object.entries(more).map(essential),
     repeat ? essential(repeat) : [],
     ...alternatives.map((row) => layout.command(row, ranks.spare)),
-    layout.command(
-      ['terms', onFolder('explain').replace(/ explain .*/s, ' explain NAME')],
-      ranks.spare,
-    ),
+    layout.command(['terms', `${program} explain NAME`], ranks.spare),
     essential(['details', onFolder('show')]),
     essential(['report', join(folder, runFiles.report)]),
   ];
