@@ -45,7 +45,7 @@ export const judged = (
 ): Promise<CheckResult> => check(makeChecker({ checker, options }), history);
 
 /**
- * Checks `details.steps` of every finding that is a cycle against `docs/reference/isolation.md`;
+ * Checks `details.steps` of every finding that is a cycle against `docs/reference/checkers.md`;
  * returns the number of cycles.
  */
 export function checkSteps({ findings }: CheckResult): number {

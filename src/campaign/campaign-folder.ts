@@ -1,6 +1,6 @@
 /**
  * Creates and finds the folders of campaigns: `results/campaigns/<UTC time>-<seed>/`. Their files
- * and formats are documented in `docs/reference/campaign-files.md`.
+ * and formats are documented in `docs/reference/run-files.md#campaign-files`.
  */
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -15,12 +15,15 @@ const results = { page: 'docs/reference/checkers.md#other-checks-of-results' };
 const order = { page: 'docs/reference/checkers.md#checkers-of-order-and-time' };
 const watches = { page: 'docs/reference/checkers.md#checkers-of-locks-and-watches' };
 const errors = { page: 'docs/reference/checkers.md#checkers-of-errors-and-logs' };
-const isolation = { misses: 'predicate reads', page: 'docs/reference/isolation.md' };
+const isolation = {
+  misses: 'predicate reads',
+  page: 'docs/reference/checkers.md#transaction-isolation',
+};
 const actions = { page: 'docs/guides/actions.md' };
 
 /** The reference has a table of those that share a section. */
 export const checkerDescriptions: Readonly<Record<string, CheckerDescription>> = {
-  linearizable: { page: 'docs/reference/linearizability.md' },
+  linearizable: { page: 'docs/reference/checkers.md#linearizability' },
   'list-append': isolation,
   'rw-register': isolation,
   'weak-isolation': isolation,

@@ -12,7 +12,7 @@ const portDefault = '8474';
 export class Toxiproxy extends DspCommand {
   static override summary = summaries.toxiproxy;
   static override description =
-    "The same HTTP API and toxics as Shopify's server; docs/internals/toxiproxy.md lists the differences.";
+    "The same HTTP API and toxics as Shopify's server; docs/reference/networks.md lists the differences.";
   static override examples = ['dsp toxiproxy', 'dsp toxiproxy --port 0 --seed 42'];
   static override flags = {
     host: Flags.string({ helpValue: 'localhost', summary: 'address of the API [localhost]' }),

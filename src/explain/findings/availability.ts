@@ -24,7 +24,7 @@ export const recoveryFindings: FindingGroup = {
       what: 'A service kept using a connection that a failover had made read-only',
       effect: 'graded',
       next: 'Discard a connection when the database says that it is read-only.',
-      page: 'docs/reference/injected-errors.md',
+      page: 'docs/reference/faults.md#injected-errors',
     },
     leak: {
       what: 'A count that a node reports stayed above its `max` after the load had ended',

@@ -32,7 +32,7 @@ export const isolationFindings: FindingGroup = {
   source: 'transactions',
   effect: 'isolation',
   next: '`dsp open` shows the transactions involved. If the database promises a weaker level, declare its `isolation`.',
-  page: 'docs/reference/isolation.md#anomalies',
+  page: 'docs/reference/checkers.md#anomalies',
   types: {
     ...Object.fromEntries(cyclesWith('')),
     ...simpleMeanings,

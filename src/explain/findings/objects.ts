@@ -9,7 +9,7 @@ export const registerFindings: FindingGroup = {
   types: {
     'not-linearizable': {
       what: 'No order of the operations both respects real time and explains their results. The title says how: a stale read, a lost write, a lost update, or an impossible read or update',
-      page: 'docs/reference/linearizability.md',
+      page: 'docs/reference/checkers.md#linearizability',
     },
     'lost-write': {
       what: 'An acknowledged write is missing from every final read of its key',
@@ -42,19 +42,19 @@ export const registerFindings: FindingGroup = {
       what: 'The hints of a custom model allow no order, but the budget ended before its steps alone could prove that',
       effect: 'unknown',
       next: 'Raise `--check-budget-seconds`.',
-      page: 'docs/reference/linearizability.md',
+      page: 'docs/reference/checkers.md#linearizability',
     },
     'engines-disagree': {
       what: 'One engine finds no order of the operations, and the other does. One of them, or the model, is wrong',
       effect: 'unknown',
       next: "Check your custom model, or report a bug with the run's folder.",
-      page: 'docs/reference/linearizability.md',
+      page: 'docs/reference/checkers.md#linearizability',
     },
     'read-of-nil': {
       what: 'The violation involves a read of nil, which dsp takes for an empty register',
       effect: 'note',
       next: 'If nil may match any value, as in Knossos, check with `--option nilMatchesAny=true`.',
-      page: 'docs/reference/linearizability.md#options',
+      page: 'docs/reference/checkers.md#options-of-linearizable',
     },
   },
 };

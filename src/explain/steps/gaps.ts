@@ -76,7 +76,7 @@ const descriptions: Readonly<Record<string, readonly [what: string, next: string
     failover: [
       "A service's sweep does not make connections to a database read-only, because most services fail that",
       'Run `dsp test --nemesis failover`.',
-      'docs/reference/injected-errors.md',
+      'docs/reference/faults.md#injected-errors',
     ],
     silent: [
       "A service's sweep does not let connections go silent without closing, because most services fail that",

@@ -25,8 +25,8 @@ export const serviceSteps: StepTable = {
     },
     {
       ids: ['error-reply:CALLER:CALLEE'],
-      what: 'CALLER gets [errors](docs/reference/injected-errors.md) from CALLEE, such as a deadlock or HTTP 503',
-      page: 'docs/reference/injected-errors.md',
+      what: 'CALLER gets [errors](docs/reference/faults.md#injected-errors) from CALLEE, such as a deadlock or HTTP 503',
+      page: 'docs/reference/faults.md#injected-errors',
     },
     {
       ids: ['slow:CALLER:CALLEE'],

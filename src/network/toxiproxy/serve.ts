@@ -3,7 +3,7 @@
  * created through it.
  *
  * It replaces the real server if that is not installed: same API, same toxics.
- * docs/internals/toxiproxy.md lists the differences. Its randomness comes from the seed, by proxy,
+ * docs/reference/networks.md lists the differences. Its randomness comes from the seed, by proxy,
  * connection and toxic.
  */
 import { once } from 'node:events';

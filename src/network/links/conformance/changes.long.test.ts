@@ -10,7 +10,7 @@ import { servers, useServer } from '../servers.fixture.ts';
 /**
  * The maximum severity of toxics. An unlimited delay lasts until the toxic is removed. The real
  * server may then wait as well, because it makes every toxic pass on its data before it changes the
- * next (docs/internals/toxiproxy.md), so it is not tested with that.
+ * next (docs/reference/networks.md#toxiproxy), so it is not tested with that.
  */
 const forEverMs = 3_600_000;
 const badness = {
