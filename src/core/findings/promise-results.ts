@@ -41,4 +41,4 @@ export function promiseOutcome({ status, steps, why }: PromiseResult): string {
 }
 
 export const weakerAdvice = ({ weaker }: PromiseResult): string | undefined =>
-  weaker && `if the system does not promise that, declare promises: { ${weaker} }`;
+  weaker && `if the system is designed to allow this, declare promises: { ${weaker} }`;

@@ -41,12 +41,16 @@ export function coverageBlocks(verdict: VerdictFile, layout: Layout, rank: numbe
 export const stepsWith = ({ sweep = [] }: VerdictFile, status: StepStatus): CountedStep[] =>
   accountOf(sweep).filter((step) => step.status === status);
 
-/** Steps with one reason are listed after it. Several reasons would not fit beside the names. */
+/**
+ * Steps with one reason are listed after it, unless the headline has it. Several reasons would not
+ * fit beside the names.
+ */
 function stepsRow(verdict: VerdictFile, status: StepStatus): Row | undefined {
   const steps = stepsWith(verdict, status);
   if (steps.length === 0) return undefined;
   const [reason, ...others] = new Set(steps.map(({ row }) => reasonOf(row)));
-  const why = reason !== undefined && others.length === 0 ? ` (${reason})` : '';
+  const isShared = reason !== undefined && others.length === 0;
+  const why = isShared && !verdict.summary.includes(reason) ? ` (${reason})` : '';
   const text = `${quantity(steps.length, 'step')}${why}: ${familiesFirst(steps).join(', ')}`;
   return [status.replace('-', ' '), text];
 }

@@ -142,7 +142,7 @@ describe('a failure', () => {
         It stayed missing.
         step       longer-log:leader: n2 was elected
         promise    durability: true  broken in kill:all
-                   if the system does not promise that, declare promises: { durability: 'kill' }
+                   if the system is designed to allow this, declare promises: { durability: 'kill' }
         sweep      40 of 41 steps passed, 1 failed
         1 of 1 check failed · 3 operations · 2 faults · seed 42
         look       dsp open results/run
@@ -167,6 +167,21 @@ describe('a failure', () => {
     );
     expect(text).toContain('│ B  UPDATE wallets SET balance = 1 WHERE id = 1');
     expect(text).toMatch(/wallets.balance \(id = 1\) +1 +2 +2\n/);
+  });
+
+  test('to reach a step gives the reason once', () => {
+    const why = 'n5 began no generation';
+    const text = textOf(
+      judgedRun({
+        verdict: 'unknown',
+        reason: 'vacuous',
+        summary: `step late-votes:leader was not tested: ${why}`,
+        sweep: [step('late-votes:leader', { outcome: 'hit-nothing', why })],
+        findings: [note('not-tested', `step late-votes:leader: ${why}`)],
+      }),
+    );
+    expect(text).toContain('not tested 1 step: late-votes:leader');
+    expect(text.split(why)).toHaveLength(2);
   });
 
   test('of the harness keeps its message whole', () => {

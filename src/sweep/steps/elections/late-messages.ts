@@ -97,9 +97,12 @@ export const lateVotes = electionScenario({
     await messages.hold(inbound);
     const asking = await laterThan([candidate], first.generation, 3);
     if (asking === undefined)
-      throw new Unreached(`${candidate} began no generation without the support of others`, {
-        isFinal: true,
-      });
+      throw new Unreached(
+        `${candidate} began no generation while it heard no voter, so there was no vote to delay`,
+        {
+          isFinal: true,
+        },
+      );
     let voter = await laterThan(voters, first.generation, 0.5);
     if (voter === undefined) {
       // These voters refuse while they have a leader, and without it they stand themselves. So the
