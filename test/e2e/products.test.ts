@@ -2,10 +2,12 @@
  * Six real products, held to the promises of their documents in the first round of a sweep.
  * docs/internals/cases.md has their whole sweeps, and the cause of each bug that is listed here.
  */
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { missingPrograms } from '../../src/cli/init/programs.ts';
+import type { Finding } from '../../src/core/findings/verdict.ts';
+import { clusterFolder } from '../../src/store/clusters.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { builtPackage } from '../support/built.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
@@ -19,6 +21,8 @@ interface Product {
   readonly program: string;
   /** The steps that can show a real bug of the pinned version, depending on timing. */
   readonly buggySteps?: RegExp;
+  /** What a node logs when such a bug has damaged its cluster, so that a later step may fail. */
+  readonly damageLog?: RegExp;
   /** A promise that the pinned version breaks in any step. */
   readonly buggyPromise?: string;
   /** The promise that `MORE=1` strengthens, and the steps that break it. */
@@ -26,7 +30,6 @@ interface Product {
 }
 
 const products: readonly Product[] = [
-  { system: 'patroni', need: 'postgresql', program: 'patroni', buggySteps: /^pause:db:leader$/ },
   {
     system: 'rabbitmq',
     need: 'brokers',
@@ -55,6 +58,14 @@ const products: readonly Product[] = [
     buggySteps: /^disk-full:/,
     more: { promise: 'durability', only: 'partition:leader-alone' },
   },
+  {
+    system: 'patroni',
+    need: 'postgresql',
+    program: 'patroni',
+    buggySteps: /^pause:db:leader$/,
+    // The woken primary has taken over from its successor, without that one's commits.
+    damageLog: /highest timeline \d+ of the primary is behind recovery timeline/,
+  },
 ];
 
 const project = freshFolder();
@@ -74,14 +85,22 @@ async function sweep(system: string, flags: string, env = {}): Promise<VerdictFi
   return JSON.parse(stdout) as VerdictFile;
 }
 
+/** Whether a node of the finding's cluster, in the latest run, has logged this. */
+function hasLogged({ cluster = 1 }: Finding, line: RegExp): boolean {
+  const folder = clusterFolder(join(project, 'results/latest'), cluster);
+  const logs = globSync(join(folder, 'nodes/*/stderr.log'));
+  return logs.some((log) => line.test(readFileSync(log, 'utf8')));
+}
+
 const isInstalled = ({ need, program }: Product): boolean =>
   hasNetworks &&
   isAvailable(need, missingPrograms([program]).length > 0 ? `${program} is missing` : undefined);
 
 for (const product of products) {
-  const { system, buggySteps, buggyPromise, more } = product;
+  const { system, buggySteps, damageLog, buggyPromise, more } = product;
 
-  describe.runIf(isInstalled(product))(system, { timeout: 40 * 60_000 }, () => {
+  // A second attempt would take up to a quarter of an hour, and could not pass the run.
+  describe.runIf(isInstalled(product))(system, { timeout: 40 * 60_000, retry: 0 }, () => {
     test('keeps its promises, except where it has a known bug', async () => {
       const verdict = await sweep(system, '--depth first --keep-going');
       const violations = verdict.checks
@@ -89,6 +108,7 @@ for (const product of products) {
         .filter(({ kind }) => kind !== 'note');
       const unexplained = violations
         .filter(({ step = '' }) => !buggySteps?.test(step))
+        .filter((finding) => damageLog === undefined || !hasLogged(finding, damageLog))
         .filter(({ promise = '' }) => promise !== buggyPromise);
       expect(unexplained, verdict.summary).toEqual([]);
       expect(verdict.verdict, verdict.summary).toBe(violations.length > 0 ? 'invalid' : 'valid');
