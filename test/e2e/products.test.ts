@@ -21,7 +21,7 @@ interface Product {
   readonly program: string;
   /** The steps that can show a real bug of the pinned version, depending on timing. */
   readonly buggySteps?: RegExp;
-  /** What a node logs when such a bug has damaged its cluster, so that a later step may fail. */
+  /** What a node logs when a real bug has damaged its cluster, after which any step may fail. */
   readonly damageLog?: RegExp;
   /** A promise that the pinned version breaks in any step. */
   readonly buggyPromise?: string;
@@ -30,20 +30,6 @@ interface Product {
 }
 
 const products: readonly Product[] = [
-  {
-    system: 'rabbitmq',
-    need: 'brokers',
-    program: 'rabbitmq-server',
-    buggySteps: /^disk-full:/,
-    more: { promise: 'delivery', only: 'kill:all,kill:follower,partition:one' },
-  },
-  {
-    system: 'zookeeper',
-    need: 'java',
-    program: 'zkServer.sh',
-    // A power loss can leave an empty log file, and a full disk a torn record.
-    buggySteps: /power-loss:|^(write-during-sync|fail-sync|storm|disk-full):/,
-  },
   { system: 'etcd', need: 'etcd', program: 'etcd', buggyPromise: 'watches' },
   {
     system: 'nats',
@@ -57,6 +43,22 @@ const products: readonly Product[] = [
     program: 'redis-server',
     buggySteps: /^disk-full:/,
     more: { promise: 'durability', only: 'partition:leader-alone' },
+  },
+  {
+    system: 'zookeeper',
+    need: 'java',
+    program: 'zkServer.sh',
+    // A power loss can take snapshots that were never synced, and a full disk can tear a record.
+    buggySteps: /power-loss:|^(write-during-sync|fail-sync|storm|disk-full):/,
+    // Any crash can leave a new log file empty.
+    damageLog: /FileHeader\.deserialize.*\n.*FileTxnIterator/,
+  },
+  {
+    system: 'rabbitmq',
+    need: 'brokers',
+    program: 'rabbitmq-server',
+    buggySteps: /^disk-full:/,
+    more: { promise: 'delivery', only: 'kill:all,kill:follower,partition:one' },
   },
   {
     system: 'patroni',
