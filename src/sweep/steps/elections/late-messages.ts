@@ -99,9 +99,7 @@ export const lateVotes = electionScenario({
     if (asking === undefined)
       throw new Unreached(
         `${candidate} began no generation while it heard no voter, so there was no vote to delay`,
-        {
-          isFinal: true,
-        },
+        { isFinal: true },
       );
     let voter = await laterThan(voters, first.generation, 0.5);
     if (voter === undefined) {
