@@ -41,6 +41,8 @@ const endsInAmbiguousWord = either(atEnd(words.ambiguousWord), atEnd(words.short
 /** Only these suffixes exempt a name that the user added, so `tax` also covers `tax_id`. */
 const notMetadataOfAdded = '(?!.*_(?:at|count|enabled|required|valid|verified)$)';
 
+export type NameRule = Pick<SecretNames, 'secrecyOf'>;
+
 const cachedMax = 10_000;
 const nameLengthMax = 128;
 /** A shorter added name must start a word, or else `age` would match `message`. */
@@ -62,6 +64,14 @@ export class SecretNames {
     const lastWords = Array.from(this.#added, (name) => name.replace(/^.*_|y$/g, ''));
     this.#stems = new RegExp([words.stems, ...lastWords].join('|'), 'i');
     this.#cache.clear();
+  }
+
+  /** The rule of the added names alone. Undefined if there are none. */
+  get declared(): NameRule | undefined {
+    const pattern = this.#addedPattern;
+    const isDeclared = (name: string): boolean =>
+      this.secrecyOf(name) === 'always' && pattern!.test(snakeCase(name));
+    return pattern && { secrecyOf: (name) => (isDeclared(name) ? 'always' : undefined) };
   }
 
   /** A fast test that rules out most strings. */

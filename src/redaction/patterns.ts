@@ -1,7 +1,7 @@
 /** Finds secrets in free text by what precedes them, or by a well-known format. */
 import { jsonStringFinder } from './json-strings.ts';
-import type { Secrecy, SecretNames } from './names.ts';
-import { looksGenerated } from './values.ts';
+import type { NameRule, Secrecy } from './names.ts';
+import { isSecret, looksGenerated } from './values.ts';
 
 /** Returns a placeholder, or the value itself if it is not secret. */
 export type Hide = (value: string, secrecy: Secrecy) => string;
@@ -22,6 +22,10 @@ const anyFormat =
   /\w\$|:\/\/|earer |Basic |eyJ|k_[lt]|whsec_|gh._|_pat_|xox|AKIA|key=|code=|cookie|rization/i;
 
 export const mayHaveFormat = (text: string): boolean => anyFormat.test(text);
+
+/** Whether the text has a URL's password, a JSON Web Token or a vendor's key. */
+export const hasCredential = (text: string): boolean =>
+  mayHaveFormat(text) && (text.search(urlPassword) >= 0 || text.search(formats) >= 0);
 
 /** Hides the secrets that have a well-known format, such as a URL's password or an API key. */
 export function hideFormats(text: string, hide: Hide): string {
@@ -69,7 +73,7 @@ const mayBeSecretSegment = (value: string): boolean =>
   looksGenerated(value) && !runFolderName.test(value);
 
 /** Hides the values of secret names in JSON, queries, forms, headers, flags and log lines. */
-export function hideNamed(text: string, names: SecretNames, hide: Hide): string {
+export function hideNamed(text: string, names: NameRule, hide: Hide): string {
   const stringEndAt = jsonStringFinder(text);
   let result = '';
   let copied = 0;
@@ -107,6 +111,16 @@ export function hideNamed(text: string, names: SecretNames, hide: Hide): string 
     }
   }
   return result + text.slice(copied);
+}
+
+/** The values that `hideNamed` would hide. */
+export function namedValuesIn(text: string, names: NameRule): string[] {
+  const values: string[] = [];
+  hideNamed(text, names, (value, secrecy) => {
+    if (isSecret(value, secrecy)) values.push(value);
+    return value;
+  });
+  return values;
 }
 
 function valueAt(text: string, start: number, isInPath: boolean): RegExpExecArray | undefined {

@@ -1,4 +1,5 @@
 /** Redacts dsp's own records, such as marks and verdicts, and keeps their structure. */
+import { keepCitedValues } from './captured-values.ts';
 import { redactor } from './current.ts';
 import { placeholders } from '../core/text/secret-placeholder.ts';
 import type { Redactor } from './redactor.ts';
@@ -10,7 +11,10 @@ export const identifierFields =
 /**
  * Field names do not make a value secret here: in `{ secrets: 'running' }`, `secrets` is a node.
  */
-export const redactRecord = <T>(record: T): T => redactField(record, '') as T;
+export function redactRecord<T>(record: T): T {
+  keepCitedValues(record);
+  return redactField(record, '') as T;
+}
 
 /** Redacts a record from a run's files, which may have the placeholders of another process. */
 export function redactStored<T>(record: T): T {

@@ -2,12 +2,24 @@
  * The one policy for secrets in what dsp writes (docs/reference/host.md). A secret is recognised by
  * its name, by its format, or by its value once that is known. Equal secrets get equal
  * placeholders, and different ones different placeholders.
+ *
+ * A secret is *certain* if the run was given it or has used it, or if the user has declared its
+ * name. One that only its context suggests, such as `token=0x1a07` in a log, is a *guess*. Both are
+ * hidden, but a guess yields to evidence: it stays readable if an event captures it, and does not
+ * keep a node's file out of the results.
  */
 import { unescape } from 'node:querystring';
 import { hideDatabaseValues } from './database-messages.ts';
 import { KnownValues } from './known-values.ts';
 import { type Secrecy, SecretNames } from './names.ts';
-import { type Hide, hideFormats, hideNamed, mayHaveFormat } from './patterns.ts';
+import {
+  hasCredential,
+  type Hide,
+  hideFormats,
+  hideNamed,
+  mayHaveFormat,
+  namedValuesIn,
+} from './patterns.ts';
 import { hasPlaceholder, placeholder, placeholders } from '../core/text/secret-placeholder.ts';
 import { hasDatabaseMessage } from './quoted-values.ts';
 import { hideLiteral, hideQuotedSql } from './sql.ts';
@@ -39,6 +51,9 @@ export class Redactor {
   readonly #numbers = new Map<string, number>();
   readonly #public = new Set<string>();
   readonly #knownOnWire = new KnownValues();
+  /** Certain secrets that are too common to be searched for. */
+  readonly #weak = new Set<string>();
+  readonly #evidence = new Set<string>();
   #isOnWire = false;
   #lastNumber = 0;
 
@@ -70,11 +85,16 @@ export class Redactor {
 
   /** Hides the value wherever it occurs from this call on, unless it is too common for that. */
   addSecret(value: string): void {
-    if (this.#known.secretOf(value) !== undefined || hasPlaceholder(value) || this.#isFull) return;
-    const known = this.#isOnWire ? this.#knownOnWire : this.#known;
-    // The scheme is removed, so that x has the same placeholder alone and in `Bearer x`.
-    for (const each of [value.replace(scheme, ''), ...partsOf(value)])
-      if (isSearchable(each) && !this.#public.has(each)) known.add(each);
+    this.#add(value, false);
+  }
+
+  /** Keeps a value readable under any name, unless it is or becomes a certain secret. */
+  addEvidence(value: string): void {
+    this.#evidence.add(value);
+  }
+
+  get evidenceCount(): number {
+    return this.#evidence.size;
   }
 
   /**
@@ -94,16 +114,21 @@ export class Redactor {
     }
   }
 
-  /** Remembers the secrets in data that is not written itself, but may be quoted later. */
-  learn(data: unknown, secrecy?: Secrecy, depth = 0): void {
-    if (typeof data === 'string')
-      this.#hideByContext(this.#remember(data, secrecy), this.#remember, (value) => value);
-    else if (typeof data !== 'object' || data === null || depth > depthMax) return;
-    else if (Array.isArray(data)) for (const item of data) this.learn(item, secrecy, depth + 1);
-    else
-      for (const [name, value] of Object.entries(data))
-        if (typeof value !== 'number')
-          this.learn(value, this.#fieldSecrecy(secrecy, name), depth + 1);
+  /** Remembers the secrets in the run's inputs, which are not written, but may be quoted later. */
+  learn(data: unknown, secrecy?: Secrecy): void {
+    this.#scan(data, secrecy, this.#know);
+  }
+
+  /** The same for a client's request or response, where a `token` or `session` may be a lock's. */
+  learnFromClient(data: unknown): void {
+    this.#scan(data, undefined, (value, secrecy) =>
+      secrecy === 'always' ? this.#know(value, secrecy) : this.#guess(value, secrecy),
+    );
+  }
+
+  /** The same for what the system under test has written, where every name is only a hint. */
+  guessFrom(data: unknown): void {
+    this.#scan(data, undefined, this.#guess);
   }
 
   /** Continues the numbering after the placeholders that another process has put into `text`. */
@@ -116,8 +141,8 @@ export class Redactor {
   readonly hide: Hide = (whole, secrecy) => {
     if (secrecy === undefined) return whole;
     const value = whole.replace(scheme, '');
-    if (!isSecret(value, secrecy)) return whole;
-    return whole.slice(0, -value.length) + this.#placeholderOf(this.#remember(value, secrecy));
+    if (!isSecret(value, secrecy) || this.#isEvidence(value)) return whole;
+    return whole.slice(0, -value.length) + this.#placeholderOf(this.#guess(value, secrecy));
   };
 
   /** Redacts free text: known secrets, and those that a name, a format or a message reveals. */
@@ -146,20 +171,34 @@ export class Redactor {
    * Hides only known secrets. This suits dsp's own messages, where `password: 'example'` is advice.
    */
   knownValues(text: string): string {
-    const partlyHidden = this.#known.replaceIn(text, this.#placeholderOf);
+    const partlyHidden = this.#known.replaceIn(text, this.#placeholderOf, this.#isHidden);
     return this.#isOnWire
-      ? this.#knownOnWire.replaceIn(partlyHidden, this.#placeholderOf)
+      ? this.#knownOnWire.replaceIn(partlyHidden, this.#placeholderOf, this.#isHidden)
       : partlyHidden;
   }
 
   /** Also hides the secrets that only the traffic between nodes has revealed. */
   allKnownValues(text: string): string {
-    return this.#knownOnWire.replaceIn(this.knownValues(text), this.#placeholderOf);
+    return this.#knownOnWire.replaceIn(this.knownValues(text), this.#placeholderOf, this.#isHidden);
   }
 
   /** Replaces known secrets with something other than their placeholders. */
   replaceKnown(text: string, replace: (form: string, secret: string) => string): string {
-    return this.#known.replaceIn(text, (form) => replace(form, this.#known.secretOf(form) ?? form));
+    return this.#known.replaceIn(
+      text,
+      (form) => replace(form, this.#known.secretOf(form) ?? form),
+      this.#isHidden,
+    );
+  }
+
+  /** Also true for a value under a declared name, and for a format that only credentials have. */
+  hasCertainSecret(text: string): boolean {
+    return (
+      this.#known.hasCertainIn(text) ||
+      this.#knownOnWire.hasCertainIn(text) ||
+      hasCredential(text) ||
+      this.#declaredIn(text).length > 0
+    );
   }
 
   /** False if `text` has no known secret and none of a well-known format. Names are not checked. */
@@ -194,6 +233,40 @@ export class Redactor {
     );
   }
 
+  #add(value: string, isGuess: boolean): void {
+    const secret = this.#known.secretOf(value);
+    const isNews = secret === undefined || (!isGuess && this.#known.isGuess(secret));
+    if (!isNews || hasPlaceholder(value) || this.#isFull) return;
+    const known = this.#isOnWire ? this.#knownOnWire : this.#known;
+    // The scheme is removed, so that x has the same placeholder alone and in `Bearer x`.
+    for (const each of [value.replace(scheme, ''), ...partsOf(value)])
+      if (isSearchable(each) && !this.#public.has(each)) known.add(each, isGuess);
+      else if (!isGuess) this.#weak.add(each);
+  }
+
+  #isEvidence(value: string): boolean {
+    return this.#evidence.has(value) && !this.#weak.has(value) && !this.hasCertainSecret(value);
+  }
+
+  readonly #isHidden = (secret: string): boolean => !this.#isEvidence(secret);
+
+  #declaredIn(text: string): string[] {
+    const { declared } = this.names;
+    return declared && this.names.mayOccurIn(text) ? namedValuesIn(text, declared) : [];
+  }
+
+  #scan(data: unknown, secrecy: Secrecy, remember: Hide, depth = 0): void {
+    if (typeof data === 'string')
+      this.#hideByContext(remember(data, secrecy), remember, (value) => value);
+    else if (typeof data !== 'object' || data === null || depth > depthMax) return;
+    else if (Array.isArray(data))
+      for (const item of data) this.#scan(item, secrecy, remember, depth + 1);
+    else
+      for (const [name, value] of Object.entries(data))
+        if (typeof value !== 'number')
+          this.#scan(value, this.#fieldSecrecy(secrecy, name), remember, depth + 1);
+  }
+
   /** The secrecy of a field of an object whose own secrecy is `outer`. */
   #fieldSecrecy(outer: Secrecy, name: string): Secrecy {
     return this.names.secrecyOf(name) ?? (outer === 'always' ? 'if-random' : undefined);
@@ -208,19 +281,27 @@ export class Redactor {
     // Skip the slower searches if there is neither a secret name nor SQL's `IDENTIFIED BY`.
     if (!this.names.mayOccurIn(partlyHidden) && !/identified/i.test(partlyHidden))
       return partlyHidden;
+    for (const value of this.#declaredIn(partlyHidden)) this.#know(value, 'always');
     return hideNamed(hideQuotedSql(partlyHidden, this.names, hide), this.names, hide);
   }
+
+  readonly #know: Hide = (value, secrecy) => this.#remember(value, secrecy, false);
+
+  readonly #guess: Hide = (value, secrecy) =>
+    this.#isEvidence(value) ? value : this.#remember(value, secrecy, true);
 
   /**
    * Registers a secret for hiding everywhere, and returns it unchanged. It registers only
    * random-looking values, or `{"password":"is required"}` would hide those words.
    */
-  readonly #remember: Hide = (value, secrecy) => {
-    if (secrecy === undefined || !looksRandom(value)) return value;
-    if (value.includes('%')) this.addSecret(unescape(value));
-    this.addSecret(value);
+  #remember(value: string, secrecy: Secrecy, isGuess: boolean): string {
+    if (secrecy === undefined) return value;
+    if (looksRandom(value)) {
+      if (value.includes('%')) this.#add(unescape(value), isGuess);
+      this.#add(value, isGuess);
+    } else if (secrecy === 'always' && !isGuess) this.#weak.add(value);
     return value;
-  };
+  }
 
   readonly #placeholderOf = (form: string): string => {
     const secret = this.#known.secretOf(form) ?? form;

@@ -112,7 +112,7 @@ export async function judgeSimulated(
   // The verdict may quote the user's values. Let the redactor learn the secrets in them first.
   if (verdict.verdict !== 'valid' && checkersMayReadUserData(plan, definitions))
     for (const { process, value } of run.history.entries)
-      if (isClient(process)) redactor().learn(value);
+      if (isClient(process)) redactor().guessFrom(value);
   if (!quotesLogs(verdict)) return redactRecord(verdict);
   // The verdict quotes log lines. Its titles must match those of the same run on disk, which come
   // from redacted lines, so judge again with those.

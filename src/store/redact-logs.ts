@@ -28,7 +28,7 @@ export function* redactLogs(folder: string): Generator<Rewritten, void> {
   // A late line may name a secret that an early one shows without its name.
   for (const path of paths)
     for (const line of linesToRewrite(path))
-      if (redactor().names.mayOccurIn(line)) redactor().learn(line);
+      if (redactor().names.mayOccurIn(line)) redactor().guessFrom(line);
   for (const path of paths) yield* redactLog(path);
 }
 

@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { eventLabels } from '../../nodes/patterns/registry.ts';
 import { ownFieldsOf } from '../core/findings/event-evidence.ts';
 import type { Traced } from '../core/model/trace.ts';
+import { keepTracedValues } from '../redaction/captured-values.ts';
 import { redactor } from '../redaction/current.ts';
-import { rewriteLines, type Rewritten } from './rewrite-lines.ts';
+import { linesToRewrite, rewriteLines, type Rewritten } from './rewrite-lines.ts';
 import { runFiles } from './run-folder.ts';
+import { isPlainFile } from './stamped-log.ts';
 import { readTraceEnds, tracePath } from './trace-ends.ts';
 
 /** Yields the files that have changed, and with them the record of the traces' lengths. */
@@ -28,6 +30,13 @@ export function* redactTraces(folder: string): Generator<Rewritten, void> {
     `${JSON.stringify({ ...(JSON.parse(line) as object), bytes })}\n`;
   const ends = rewriteLines(join(folder, runFiles.traces), withLengths);
   if (ends !== undefined) yield ends;
+}
+
+/** For quoting the nodes' logs in another process than the one that recorded their events. */
+export function keepValuesOfTraces(folder: string, nodes: readonly string[]): void {
+  for (const path of nodes.map((node) => tracePath(folder, node)).filter(isPlainFile))
+    for (const line of linesToRewrite(path))
+      if (line.includes('"seen":')) keepTracedValues(parseTraced(line));
 }
 
 /** Fields are redacted by their values alone: `key` and `token` are ordinary names here. */

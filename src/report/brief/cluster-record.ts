@@ -5,10 +5,12 @@ import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, isClient } from '../../core/history/entry.ts';
 import { entryPairsOf, type InvokedAndCompleted } from '../../core/history/operation.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { topologyOf } from '../../core/model/topology.ts';
 import { redactor } from '../../redaction/current.ts';
 import { type LoggedRecord, logRecordsOf } from '../../core/text/log-records.ts';
 import { readNodeLogs } from '../../store/node-logs.ts';
 import { readHistory } from '../../store/read-history.ts';
+import { keepValuesOfTraces } from '../../store/redact-traces.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import { timedLinesOf } from '../../store/timed-lines.ts';
 import { readTraces } from '../../store/traces.ts';
@@ -51,6 +53,7 @@ export function readClusterRecord(
   findings: readonly Finding[],
 ): ClusterRecord {
   const { header, entries } = readHistory(folder);
+  keepValuesOfTraces(folder, topologyOf(plan).nodes);
   const { originNs } = header;
   const cited = new Set(findings.flatMap(citedEntries));
   const marks: Entry[] = [];

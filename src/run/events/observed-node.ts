@@ -7,6 +7,7 @@ import type { NodeId } from '../../core/model/ids.ts';
 import type { Seen, Traced } from '../../core/model/trace.ts';
 import type { ObservedEvent } from '../../core/seams/events.ts';
 import { type Clock, nsPerSecond, type TrueTimeNs } from '../../core/time.ts';
+import { keepCapturedValues } from '../../redaction/captured-values.ts';
 import type { RoleDeclaration } from './declarations.ts';
 import { type ParsedEvent, parseEvent } from './event-fields.ts';
 import { eventFinder, type EventOrigin } from './event-finder.ts';
@@ -134,6 +135,9 @@ export class ObservedNode {
     const output = new OutputLine(raw);
     const { text } = output;
     const readings = this.#readerOf(stream)(output);
+    for (const each of readings)
+      if ('event' in each)
+        keepCapturedValues({ shard: each.event.shard, ...each.event.fields }, text);
     if (readings.length === 0) this.#run.nearest.offer(this, text, `${stream}.log:${line}`);
     for (const reading of readings) {
       const { origin } = reading;

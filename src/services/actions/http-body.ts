@@ -51,7 +51,7 @@ export async function encodeForm(
   const parts: Buffer[] = [];
   for (const [name, value] of form) {
     const isFile = typeof value !== 'string';
-    if (!isFile) redactor().learn({ [name]: value });
+    if (!isFile) redactor().learnFromClient({ [name]: value });
     const file = isFile
       ? `; filename=${quoted(value.name)}\r\nContent-Type: ${value.type || 'application/octet-stream'}`
       : '';
@@ -106,5 +106,5 @@ export function learnSecrets(headers: object, content: unknown): void {
   for (const [name, values] of Object.entries(headers))
     if (redactor().names.secrecyOf(name) !== undefined)
       for (const value of [values].flat()) redactor().addSecret(String(value));
-  redactor().learn(content);
+  redactor().learnFromClient(content);
 }

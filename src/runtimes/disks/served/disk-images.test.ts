@@ -98,11 +98,11 @@ test('says why an image is too large or too old', () => {
 
 test('leaves out files with secrets, and links that lead outside', () => {
   const { log, save, restore } = setUp(undefined, (data) => {
-    writeFileSync(join(data, 'settings'), '\0password=Zx81kQp0aa\n');
+    writeFileSync(join(data, 'settings'), '\0url=redis://ann:Zx81kQp0aa@db\n');
     writeFileSync(join(data, 'tls'), '-----BEGIN EC PRIVATE KEY-----\n');
     writeFileSync(
       join(data, 'values'),
-      '{"key":7,"value":12}\npassword_encryption = scram-sha-256\n',
+      '{"Session":"n1-5577006791947779410"}\npassword_encryption = scram-sha-256\n',
     );
     symlinkSync('values', join(data, 'current'));
     symlinkSync('../elsewhere', join(data, 'outside'));
