@@ -5,7 +5,8 @@
 import { paddedBytes } from '../../src/core/data/padded-value.ts';
 import { snapshotInstalled, snapshotTaken } from '../../src/core/model/system-events.ts';
 import { soleRole } from '../../src/core/model/topology.ts';
-import { catalogue, documentedPromises } from '../../src/core/products/catalogue.ts';
+import { catalogue } from '../../src/core/products/catalogue.ts';
+import { documentedPromises } from '../../src/core/products/documented-promises.ts';
 import type { Role } from '../../src/core/seams/role.ts';
 import type { System } from '../../src/core/seams/system.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';

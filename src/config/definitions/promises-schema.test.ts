@@ -33,7 +33,8 @@ test("a promise may repeat the system's own field, but not contradict it", () =>
 });
 
 test('every promise of the catalogue is valid, and has a source', () => {
-  for (const { promise, source } of products.flatMap(({ promises }) => promises ?? [])) {
+  const documented = [...products, ...products.flatMap(({ variants = [] }) => variants)];
+  for (const { promise, source } of documented.flatMap(({ promises = [] }) => promises)) {
     expect(check(promise)).not.toThrow();
     expect(source).toMatch(/^https:/);
   }

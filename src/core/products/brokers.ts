@@ -1,5 +1,6 @@
 /** The brokers of messages. */
-import type { Product } from './product.ts';
+import type { Product, Variant } from './product.ts';
+import { anyOf, enabled, on, setting } from './settings.ts';
 
 export const nats: Product = {
   title: 'NATS',
@@ -51,20 +52,61 @@ export const nats: Product = {
   ],
   officialImages: ['nats', 'nats-streaming'],
   addressWords: 'nats',
+  confComments: 'hash-or-slashes',
   promises: [
     {
       promise: { durability: 'kill' },
       source: 'https://docs.nats.io/nats-concepts/jetstream',
-      remark: 'It acknowledges before it syncs, unless sync_interval is always.',
+      remark: 'It acknowledges before it syncs, unless sync_interval is always on every server.',
+      isTested: true,
     },
     {
       promise: { durability: 'power-loss' },
       source: 'https://docs.nats.io/nats-concepts/jetstream',
-      when: /sync(_interval)?\W+always/,
+      whenAll: anyOf(setting('sync_interval', 'always'), setting('sync', 'always')),
     },
-    { promise: { failover: true }, source: 'https://docs.nats.io/nats-concepts/jetstream' },
+    {
+      promise: { failover: true },
+      source: 'https://docs.nats.io/nats-concepts/jetstream',
+      isTested: true,
+    },
+  ],
+  // The predecessor of JetStream has another protocol and another store.
+  variants: [{ title: 'NATS Streaming', images: 'nats-streaming' }],
+};
+
+const redpanda: Variant = {
+  title: 'Redpanda',
+  images: 'redpanda',
+  programs: 'redpanda',
+  promises: [
+    {
+      promise: { durability: 'power-loss' },
+      source: 'https://docs.redpanda.com/streaming/26.1/develop/produce-data/configure-producers',
+      remark:
+        'It syncs each write with acks=all. It is installed in developer mode, which does not: set developer_mode to false.',
+    },
+    {
+      promise: { durability: 'minority-kill' },
+      source:
+        'https://docs.redpanda.com/streaming/26.1/reference/rpk/rpk-redpanda/rpk-redpanda-mode/',
+      remark: 'In developer mode, or with write caching, it acknowledges before it syncs.',
+      when: anyOf(
+        setting('mode', 'dev-container|dev|development'),
+        setting('developer_mode', on),
+        setting('write_caching_default', on),
+        enabled('unsafe-bypass-fsync'),
+      ),
+    },
+    {
+      promise: { failover: true },
+      source:
+        'https://github.com/redpanda-data/docs/blob/main/modules/get-started/pages/architecture.adoc',
+    },
   ],
 };
+
+const uncleanElections = setting('unclean.leader.election.enable', on);
 
 export const kafka: Product = {
   title: 'Kafka',
@@ -95,8 +137,15 @@ export const kafka: Product = {
       source: 'https://kafka.apache.org/documentation/#replication',
       remark: 'It acknowledges before it syncs, and needs one in-sync replica to stay alive.',
     },
+    {
+      promise: { durability: 'none' },
+      source: 'https://kafka.apache.org/documentation/#design_uncleanleader',
+      remark: 'An unclean election may choose a replica that lacks acknowledged records.',
+      when: uncleanElections,
+    },
     { promise: { failover: true }, source: 'https://kafka.apache.org/documentation/#replication' },
   ],
+  variants: [redpanda],
 };
 
 export const rabbitmq: Product = {
@@ -117,8 +166,17 @@ export const rabbitmq: Product = {
       promise: { durability: 'power-loss' },
       source: 'https://www.rabbitmq.com/docs/quorum-queues#data-safety',
       remark: 'For quorum queues, with publisher confirms.',
+      isTested: true,
     },
-    { promise: { failover: true }, source: 'https://www.rabbitmq.com/docs/reliability' },
-    { promise: { delivery: 'at-least-once' }, source: 'https://www.rabbitmq.com/docs/reliability' },
+    {
+      promise: { failover: true },
+      source: 'https://www.rabbitmq.com/docs/reliability',
+      isTested: true,
+    },
+    {
+      promise: { delivery: 'at-least-once' },
+      source: 'https://www.rabbitmq.com/docs/reliability',
+      isTested: true,
+    },
   ],
 };

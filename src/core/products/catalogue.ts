@@ -2,8 +2,11 @@
 import type { StockClientName } from '../model/stock-clients.ts';
 import { kafka, nats, rabbitmq } from './brokers.ts';
 import { consul, etcd, hazelcast, vault, zookeeper } from './coordination.ts';
-import type { Product, SourcedPromise } from './product.ts';
-import { clickhouse, cockroachdb, mysql, postgresql, rqlite, tidb, yugabytedb } from './sql.ts';
+import { mysql } from './mysql.ts';
+import { postgresql } from './postgresql.ts';
+import type { Product } from './product.ts';
+import { redis } from './redis.ts';
+import { clickhouse, cockroachdb, rqlite, tidb, yugabytedb } from './sql.ts';
 import {
   cassandra,
   couchdb,
@@ -11,7 +14,6 @@ import {
   minio,
   mongodb,
   qdrant,
-  redis,
   solr,
   typesense,
 } from './stores.ts';
@@ -49,9 +51,3 @@ export const products: readonly Product[] = Object.values(catalogue);
 /** The product for which a stock client was written. */
 export const productOfClient = (client: StockClientName): Product =>
   catalogue[client === 'redis-cluster' ? 'redis' : client];
-
-/** What the product's documents promise for servers with these settings. */
-export function documentedPromises({ promises = [] }: Product, settings = ''): SourcedPromise[] {
-  const applying = promises.filter(({ when }) => when?.test(settings) ?? true);
-  return [...new Map(applying.map((each) => [Object.keys(each.promise).join(), each])).values()];
-}

@@ -1,5 +1,6 @@
 /** The stores that keep configuration, locks and leases. */
 import type { Product } from './product.ts';
+import { enabled, setting } from './settings.ts';
 
 export const etcd: Product = {
   title: 'etcd',
@@ -30,13 +31,29 @@ export const etcd: Product = {
     {
       promise: { durability: 'power-loss' },
       source: 'https://etcd.io/docs/v3.5/learning/api_guarantees/',
+      isTested: true,
+    },
+    {
+      promise: { durability: 'kill' },
+      source: 'https://github.com/etcd-io/etcd/blob/main/server/embed/config.go',
+      remark: 'With --unsafe-no-fsync, it never syncs.',
+      when: enabled('unsafe-no-fsync'),
     },
     {
       promise: { reads: 'linearizable' },
       source: 'https://etcd.io/docs/v3.5/learning/api_guarantees/',
+      isTested: true,
     },
-    { promise: { watches: true }, source: 'https://etcd.io/docs/v3.5/learning/api_guarantees/' },
-    { promise: { failover: true }, source: 'https://etcd.io/docs/v3.5/op-guide/failures/' },
+    {
+      promise: { watches: true },
+      source: 'https://etcd.io/docs/v3.5/learning/api_guarantees/',
+      isTested: true,
+    },
+    {
+      promise: { failover: true },
+      source: 'https://etcd.io/docs/v3.5/op-guide/failures/',
+      isTested: true,
+    },
   ],
 };
 
@@ -65,10 +82,18 @@ export const zookeeper: Product = {
     {
       promise: { durability: 'power-loss' },
       source: 'https://zookeeper.apache.org/doc/current/zookeeperOver.html',
+      isTested: true,
+    },
+    {
+      promise: { durability: 'kill' },
+      source: 'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html',
+      remark: 'With forceSync=no, it acknowledges before it syncs.',
+      when: setting('force_sync', 'no'),
     },
     {
       promise: { failover: true },
       source: 'https://zookeeper.apache.org/doc/current/zookeeperOver.html',
+      isTested: true,
     },
   ],
 };
@@ -103,6 +128,7 @@ export const vault: Product = {
   images: 'vault openbao',
   port: 8200,
   officialImages: ['vault'],
+  variants: [{ title: 'OpenBao', images: 'openbao' }],
 };
 
 export const hazelcast: Product = {
@@ -111,4 +137,16 @@ export const hazelcast: Product = {
   client: 'program',
   images: 'hazelcast',
   port: 5701,
+  promises: [
+    {
+      promise: { durability: 'none' },
+      source: 'https://docs.hazelcast.com/hazelcast/latest/architecture/data-partitioning',
+      remark:
+        'Its maps and queues are in memory, and their backups may lag. Only its CP Subsystem promises more.',
+    },
+    {
+      promise: { reads: 'eventual' },
+      source: 'https://docs.hazelcast.com/hazelcast/latest/architecture/data-partitioning',
+    },
+  ],
 };

@@ -2,8 +2,14 @@
 import type { Promises } from '../model/promises.ts';
 import type { StockClientName, StockClientSettings } from '../model/stock-clients.ts';
 
-export interface Product {
+/** Whatever has documents of its own. */
+export interface Documented {
   readonly title: string;
+  /** A later entry replaces an earlier one for the same promise. */
+  readonly promises?: readonly SourcedPromise[];
+}
+
+export interface Product extends Documented {
   /** Where its servers are developed, as `owner/name`. */
   readonly repositories: readonly string[];
   /** The stock client that fits it, or else the kind of client that the user has to finish. */
@@ -44,8 +50,19 @@ export interface Product {
   };
   readonly standalone?: Standalone;
   readonly stock?: StockServer;
-  /** A later entry replaces an earlier one for the same promise. */
-  readonly promises?: readonly SourcedPromise[];
+  /** The comments in its `.conf` files, if they do not begin at a `#` after white space. */
+  readonly confComments?: 'hash-lines' | 'hash-or-slashes';
+  /** The first that matches is taken. */
+  readonly variants?: readonly Variant[];
+}
+
+/**
+ * A fork, a compatible server or a replication manager. It has the product's ports and client, and
+ * may share a cluster with it, as Dragonfly does with Redis Sentinel. It inherits no promise.
+ */
+export interface Variant extends Documented, Partial<Pick<Product, 'images' | 'programs'>> {
+  /** A setting that only it has. */
+  readonly setting?: RegExp;
 }
 
 export interface SourcedPromise {
@@ -53,10 +70,16 @@ export interface SourcedPromise {
   readonly promise: Promises;
   /** The page of the product's documents that says so. */
   readonly source: string;
-  /** It applies only if the servers' images or settings match. */
+  /** It applies only if the settings of some member match. */
   readonly when?: RegExp;
+  /** It applies only if the settings of every server match, as a setting that adds safety must. */
+  readonly whenAll?: RegExp;
+  /** Replaces `promise`, if a setting gives its value. */
+  readonly fromSettings?: (settings: string) => Promises | undefined;
   /** What the promise depends on, as a sentence for the configuration. */
   readonly remark?: string;
+  /** `test/e2e/products.test.ts` holds a real server to it. */
+  readonly isTested?: true;
 }
 
 export interface ProductServer {

@@ -1,5 +1,19 @@
-/** The SQL databases. */
-import { beforePort, type Product } from './product.ts';
+/** The SQL databases that replicate by themselves. */
+import type { Promises } from '../model/promises.ts';
+import type { Product } from './product.ts';
+import { enabled, setting } from './settings.ts';
+
+const millisecondsIn: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000, m: 60_000 };
+
+/** A share of the skew at which servers stop, by the first setting of that name. */
+function skewBelow(name: string, share: number, defaultUnit = 'ms') {
+  const pattern = setting(name, String.raw`([\d.]+)(us|ms|s|m)?`);
+  return (settings: string): Promises | undefined => {
+    const [, , amount, unit = defaultUnit] = pattern.exec(settings) ?? [];
+    const limitMs = Number(amount) * millisecondsIn[unit.toLowerCase()]!;
+    return Number.isFinite(limitMs) ? { clockSkewMsMax: Math.round(share * limitMs) } : undefined;
+  };
+}
 
 export const cockroachdb: Product = {
   title: 'CockroachDB',
@@ -34,7 +48,8 @@ export const cockroachdb: Product = {
     {
       promise: { clockSkewMsMax: 350 },
       source: 'https://www.cockroachlabs.com/docs/v24.1/operational-faqs',
-      remark: 'A node stops at 80 % of --max-offset, by default at 400 ms.',
+      remark: 'A node stops at 80 % of --max-offset, which is 500 ms by default.',
+      fromSettings: skewBelow('max-offset', 0.7),
     },
   ],
 };
@@ -51,7 +66,13 @@ export const yugabytedb: Product = {
     {
       promise: { durability: 'minority-power-loss' },
       source: 'https://docs.yugabyte.com/stable/reference/configuration/yb-tserver/',
-      remark: 'It acknowledges before it syncs, unless --durable_wal_write is true.',
+      remark:
+        'It acknowledges before it syncs, unless every tablet server has --durable_wal_write.',
+    },
+    {
+      promise: { durability: 'power-loss' },
+      source: 'https://docs.yugabyte.com/stable/reference/configuration/yb-tserver/',
+      whenAll: enabled('durable_wal_write'),
     },
     {
       promise: { failover: true },
@@ -64,80 +85,8 @@ export const yugabytedb: Product = {
     {
       promise: { clockSkewMsMax: 450 },
       source: 'https://docs.yugabyte.com/stable/deploy/manual-deployment/system-config/',
-      remark: 'A server stops at 500 ms by default.',
-    },
-  ],
-};
-
-export const postgresql: Product = {
-  title: 'PostgreSQL',
-  repositories: ['postgres/postgres', 'patroni/patroni'],
-  client: 'postgresql',
-  images: 'postgres(ql)? postgis pgvector timescaledb patroni spilo citus repmgr pg_auto_failover',
-  programs: String.raw`postgres patroni(\.py)? pg_basebackup pg_ctl pg_autoctl repmgrd stolon-keeper`,
-  variables: /^(PATRONI_(NAME|SCOPE)|REPMGR_NODE_NAME|SPILO_\w+)$/,
-  backEnd: /pg_autoctl create monitor/,
-  port: 5432,
-  portSetting:
-    /(?:-c port=|postgres -p |^port\s*=\s*|^PGPORT=|^POSTGRESQL_PORT_NUMBER=|^PATRONI_POSTGRESQL_LISTEN=.*:)(\d+)/m,
-  servers: {
-    patroni: {
-      name: /^(patroni|spilo(-\d+)?)$/,
-
-      movedBy: /^patroni-postgresql-listen$/,
-      peers: [8008],
-    },
-    repmgr: { name: /^postgresql-repmgr$/ },
-  },
-  plainImages: {
-    names: ['postgres', 'postgresql', 'postgis', 'pgvector', 'timescaledb', 'timescaledb-ha'],
-    probe: 'postgresql',
-  },
-  stock: {
-    rank: 1,
-    title: 'PostgreSQL',
-    example: 'postgresql',
-    images: ['postgres', 'postgresql', 'postgis', 'pgvector', 'timescaledb', 'timescaledb-ha'],
-    drivers: ['pg', 'postgres', 'pg-promise'],
-    install: 'apt-get install postgresql',
-  },
-  logins: [
-    { user: '^PATRONI_SUPERUSER_USERNAME=', password: '^PATRONI_SUPERUSER_PASSWORD=' },
-    { user: '^PGUSER_SUPERUSER=', password: '^PGPASSWORD_SUPERUSER=' },
-    {
-      user: String.raw`superuser:\s+username: *`,
-      password: String.raw`superuser:\s+(?:username:.*\s+)?password: *`,
-    },
-    { password: '^POSTGRES(?:QL)?_POSTGRES_PASSWORD=' },
-    {
-      user: '^POSTGRES(?:QL)?_USER(?:NAME)?=',
-      password: '^POSTGRES(?:QL)?_PASSWORD=',
-      database: '^POSTGRES(?:QL)?_(?:DB|DATABASE)=',
-    },
-    { user: '^POSTGRES_USER=' },
-  ],
-  officialImages: ['postgres'],
-  addressWords: 'postgis pgsql psql pg pgbouncer',
-  promises: [
-    {
-      promise: { durability: 'power-loss' },
-      source: 'https://www.postgresql.org/docs/current/wal-reliability.html',
-    },
-    {
-      promise: { durability: 'none' },
-      source: 'https://www.postgresql.org/docs/current/warm-standby.html',
-      remark: 'A failover loses commits, unless replication is synchronous.',
-      when: /patroni|spilo|repmgr|stolon/i,
-    },
-    {
-      promise: { durability: 'power-loss' },
-      source: 'https://patroni.readthedocs.io/en/latest/replication_modes.html',
-      when: /synchronous_mode\W+(true|on|quorum)/i,
-    },
-    {
-      promise: { failover: true },
-      source: 'https://patroni.readthedocs.io/en/latest/replication_modes.html',
-      when: /patroni|spilo/i,
+      remark: 'A server stops at --max_clock_skew_usec, which is 500 ms by default.',
+      fromSettings: skewBelow('max_clock_skew_usec', 0.9, 'us'),
     },
   ],
 };
@@ -151,81 +100,16 @@ export const tidb: Product = {
   frontEnd: /--store[= ]tikv/,
   promises: [
     {
-      promise: { durability: 'minority-power-loss' },
-      source: 'https://docs.pingcap.com/tidb/stable/overview',
+      promise: { durability: 'power-loss' },
+      source: 'https://docs.pingcap.com/tidb/stable/release-3.0.19',
+      remark: 'TiKV always syncs its Raft log.',
     },
     { promise: { failover: true }, source: 'https://docs.pingcap.com/tidb/stable/overview' },
     {
-      promise: { isolation: 'snapshot-isolation' },
-      source: 'https://docs.pingcap.com/developer/dev-guide-transaction-restraints',
-      remark: 'It has no serializable level.',
-    },
-  ],
-};
-
-export const mysql: Product = {
-  title: 'MySQL',
-  repositories: ['mysql/mysql-server', 'MariaDB/server'],
-  client: 'mysql',
-  images: 'mysql mariadb percona galera pxc',
-  programs: 'mysqld(_safe)? mariadbd',
-  variables: /^(WSREP_|MARIADB_GALERA_)/,
-  port: 3306,
-  backEnd: /^(ndb|garbd)/m,
-  portSetting: new RegExp(
-    `(?:^(?:MYSQL|MARIADB)_(?:TCP_PORT|PORT_NUMBER)=|${beforePort})(\\d+)`,
-    'm',
-  ),
-  servers: {
-    galera: { name: /galera$|^percona-xtradb-cluster$/, peers: [4567, 4568, 4444] },
-  },
-  plainImages: {
-    names: ['mysql', 'mysql-server', 'mariadb'],
-    probe: 'mysql',
-    dataFolder: '/var/lib/mysql',
-  },
-  stock: {
-    rank: 2,
-    title: 'MariaDB or MySQL',
-    example: 'mariadb',
-    images: ['mariadb', 'mysql', 'mysql-server', 'percona', 'percona-server'],
-    drivers: ['mysql2', 'mysql', 'mariadb'],
-    install: 'apt-get install mariadb-server',
-  },
-  logins: [
-    { password: '^(?:MYSQL|MARIADB)_ROOT_PASSWORD=' },
-    {
-      user: '^(?:MYSQL|MARIADB)_USER=',
-      password: '^(?:MYSQL|MARIADB)_PASSWORD=',
-      database: '^(?:MYSQL|MARIADB)_DATABASE=',
-    },
-  ],
-  officialImages: ['mysql', 'mariadb', 'percona'],
-  addressWords: 'mysql2 trilogy',
-  promises: [
-    {
-      promise: { isolation: 'serializable' },
-      source: 'https://dev.mysql.com/doc/refman/8.0/en/innodb-transaction-isolation-levels.html',
-      remark: 'With one primary. Name the level that your transactions use.',
-    },
-    {
       promise: { isolation: 'read-committed' },
-      source: 'https://galeracluster.com/library/documentation/isolation-levels.html',
-      remark: 'Galera keeps a stronger level only among the transactions of one node.',
-      when: /wsrep|galera|xtradb-cluster/i,
-    },
-    {
-      promise: { durability: 'minority-kill' },
-      source:
-        'https://mariadb.com/docs/galera-cluster/high-availability/understanding-quorum-monitoring-and-recovery',
-      remark: 'Galera may need an operator once it has lost its majority.',
-      when: /wsrep|galera|xtradb-cluster/i,
-    },
-    {
-      promise: { failover: true },
-      source:
-        'https://mariadb.com/docs/galera-cluster/high-availability/understanding-quorum-monitoring-and-recovery',
-      when: /wsrep|galera|xtradb-cluster/i,
+      source: 'https://docs.pingcap.com/tidb/stable/pessimistic-transaction',
+      remark:
+        'By default an UPDATE reads the latest row, not the snapshot. Only optimistic transactions have snapshot isolation.',
     },
   ],
 };
@@ -241,6 +125,13 @@ export const rqlite: Product = {
   servers: {
     rqlite: { name: /^rqlited?$/, movedBy: /^http-addr$/, peers: [4002] },
   },
+  promises: [
+    {
+      promise: { reads: 'linearizable' },
+      source: 'https://rqlite.io/docs/api/read-consistency',
+      remark: 'At the levels strong and linearizable, but not at the default level.',
+    },
+  ],
 };
 
 export const clickhouse: Product = {
@@ -251,4 +142,15 @@ export const clickhouse: Product = {
   port: 8123,
   officialImages: ['clickhouse'],
   addressWords: 'clickhouse',
+  promises: [
+    {
+      promise: { durability: 'kill' },
+      source: 'https://clickhouse.com/docs/engines/table-engines/mergetree-family/replication',
+      remark: 'By default one replica acknowledges an insert, and the others copy it later.',
+    },
+    {
+      promise: { reads: 'eventual' },
+      source: 'https://clickhouse.com/docs/engines/table-engines/mergetree-family/replication',
+    },
+  ],
 };

@@ -1,57 +1,6 @@
 /** The stores of keys, documents and objects. */
-import { beforePort, type Product } from './product.ts';
-
-export const redis: Product = {
-  title: 'Redis',
-  repositories: ['redis/redis', 'valkey-io/valkey'],
-  client: 'redis',
-  images: 'redis valkey keydb dragonfly',
-  programs: '(redis|valkey|keydb)-(server|sentinel)',
-  variables: /^(REDIS|VALKEY)_REPLICATION_MODE$/,
-  port: 6379,
-  portSetting: /(?:(?:--|^\s*|["'])port +|^(?:REDIS|VALKEY)_(?:SENTINEL_)?PORT_NUMBER=)(\d+)/m,
-  servers: {
-    sentinel: {
-      name: /^(redis|valkey)-sentinel$/,
-      client: 26_379,
-      movedBy: /^(port|(redis|valkey)-sentinel-port-number)$/,
-    },
-    redis: {
-      name: /^(redis|valkey)(-server|-cluster|-stack-server)?$/,
-
-      movedBy: /^(port|(redis|valkey)-port-number)$/,
-    },
-  },
-  plainImages: { names: ['redis', 'redis-stack-server', 'valkey'], probe: 'redis' },
-  stock: {
-    rank: 4,
-    title: 'Valkey or Redis',
-    example: 'valkey',
-    images: ['redis', 'valkey', 'redis-stack', 'redis-stack-server', 'redis-sentinel'],
-    drivers: ['redis', 'ioredis', 'iovalkey'],
-    install: 'apt-get install redis-server',
-  },
-  logins: [{ password: 'requirepass +' }, { password: '^(?:REDIS|VALKEY)_PASSWORD=' }],
-  officialImages: ['redis'],
-  addressWords: 'rediss valkeys',
-  promises: [
-    {
-      promise: { durability: 'none' },
-      source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
-      remark: 'Replication is asynchronous, so a failover loses acknowledged writes.',
-    },
-    {
-      promise: { failover: true },
-      source: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
-      when: /sentinel/i,
-    },
-    {
-      promise: { failover: true },
-      source: 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/',
-      when: /cluster.enabled\W+yes|^(REDIS|VALKEY)_NODES=/im,
-    },
-  ],
-};
+import { beforePort, type Product, type Variant } from './product.ts';
+import { setting } from './settings.ts';
 
 export const mongodb: Product = {
   title: 'MongoDB',
@@ -83,6 +32,38 @@ export const mongodb: Product = {
       remark: 'With the write concern majority, and a journal.',
     },
     { promise: { failover: true }, source: 'https://www.mongodb.com/docs/manual/replication/' },
+    {
+      promise: { reads: 'eventual' },
+      source: 'https://www.mongodb.com/docs/manual/core/read-isolation-consistency-recency/',
+      remark:
+        "The default read concern may return old or uncommitted data. With the concern linearizable, promise 'linearizable'.",
+    },
+  ],
+};
+
+const scyllaSettings = 'https://github.com/scylladb/scylladb/blob/master/conf/scylla.yaml';
+const quorumRemark = "If your client reads and writes at QUORUM, promise 'read-after-write'.";
+
+const scylladb: Variant = {
+  title: 'ScyllaDB',
+  images: 'scylla(db)?',
+  promises: [
+    {
+      promise: { durability: 'minority-kill' },
+      source: scyllaSettings,
+      remark: 'By default it acknowledges at once, and writes its commit log on a timer.',
+    },
+    {
+      promise: { durability: 'power-loss' },
+      source: scyllaSettings,
+      whenAll: setting('commitlog_sync', 'batch'),
+    },
+    {
+      promise: { reads: 'eventual' },
+      source:
+        'https://docs.scylladb.com/manual/stable/architecture/architecture-fault-tolerance.html',
+      remark: quorumRemark,
+    },
   ],
 };
 
@@ -104,10 +85,17 @@ export const cassandra: Product = {
       remark: 'By default, its commit log is synced on a timer.',
     },
     {
+      promise: { durability: 'power-loss' },
+      source: 'https://cwiki.apache.org/confluence/display/CASSANDRA2/ArchitectureCommitLog',
+      whenAll: setting('commitlog_sync', 'batch'),
+    },
+    {
       promise: { reads: 'eventual' },
       source: 'https://cassandra.apache.org/doc/latest/architecture/guarantees.html',
+      remark: quorumRemark,
     },
   ],
+  variants: [scylladb],
 };
 
 export const minio: Product = {
@@ -125,6 +113,17 @@ export const couchdb: Product = {
   images: 'couchdb',
   port: 5984,
   officialImages: ['couchdb'],
+  promises: [
+    {
+      promise: { durability: 'power-loss' },
+      source: 'https://docs.couchdb.org/en/stable/intro/overview.html',
+    },
+    {
+      promise: { reads: 'eventual' },
+      source: 'https://docs.couchdb.org/en/stable/cluster/theory.html',
+      remark: 'A node without a quorum goes on serving reads and writes.',
+    },
+  ],
 };
 
 export const elasticsearch: Product = {
@@ -138,6 +137,21 @@ export const elasticsearch: Product = {
   },
   officialImages: ['elasticsearch'],
   addressWords: 'elasticsearch opensearch',
+  promises: [
+    {
+      promise: { durability: 'power-loss' },
+      source:
+        'https://www.elastic.co/guide/en/elasticsearch/reference/7.8/index-modules-translog.html',
+      remark: 'Unless the translog of your index is asynchronous.',
+    },
+    {
+      promise: { reads: 'eventual' },
+      source:
+        'https://www.elastic.co/docs/deploy-manage/distributed-architecture/reading-and-writing-documents',
+      remark: 'An isolated primary goes on serving reads.',
+    },
+  ],
+  variants: [{ title: 'OpenSearch', images: 'opensearch' }],
 };
 
 export const qdrant: Product = {
@@ -146,6 +160,14 @@ export const qdrant: Product = {
   client: 'http',
   images: 'qdrant',
   port: 6333,
+  promises: [
+    {
+      promise: { reads: 'eventual' },
+      source: 'https://qdrant.tech/documentation/scaling/consistency-guarantees/',
+      remark:
+        'Unless your writes ask for an ordering, concurrent ones may leave the replicas different.',
+    },
+  ],
 };
 
 export const solr: Product = {

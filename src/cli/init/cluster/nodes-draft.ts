@@ -28,6 +28,9 @@ export interface NodesDraft extends Draft {
   readonly product: Product | undefined;
   /** The commands, variables and configuration files of the members, where these are known. */
   readonly settings?: string;
+  /** The same for each member that serves clients. */
+  readonly serverSettings?: readonly string[];
+  /** The members' images, or the name of the repository that builds them. */
   readonly images?: readonly string[];
   readonly stockClient: StockDraft | undefined;
 }

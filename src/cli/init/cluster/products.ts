@@ -2,7 +2,7 @@
 import { imageName } from '../../../compose/project/images.ts';
 import type { StockClientName } from '../../../core/model/stock-clients.ts';
 import { products } from '../../../core/products/catalogue.ts';
-import type { Product } from '../../../core/products/product.ts';
+import type { Documented, Product } from '../../../core/products/product.ts';
 
 /** Matches a name that has one of these patterns as a part, such as `cp-kafka` or `kafka2`. */
 export const hasPart = (patterns: string): RegExp =>
@@ -25,6 +25,21 @@ export const productOfCommand = (command: string): Product | undefined =>
 
 export const productOfVariables = (names: readonly string[]): Product | undefined =>
   products.find(({ variables }) => names.some((name) => variables?.test(name)));
+
+/** The variant that servers with these images and settings run, or else the product itself. */
+export function variantOf(
+  product: Product,
+  imagesOfServers: readonly string[],
+  settings: string,
+): Documented {
+  const variant = product.variants?.find(
+    ({ images, programs, setting }) =>
+      (images && imagesOfServers.some((image) => hasPart(images).test(imageName(image)))) ||
+      (programs && startsProgram(programs).test(settings)) ||
+      setting?.test(settings),
+  );
+  return variant ?? product;
+}
 
 /** `settings` are those of all its servers. */
 export function stockClientOf(

@@ -1,44 +1,69 @@
 /** Writes what a known product promises, with the page that says so. */
 import {
+  isDisclaimed,
   needsWorkload,
   promiseNamesIn,
   promiseText,
   type PromiseName,
 } from '../../../core/model/promises.ts';
 import { stockClients } from '../../../core/model/stock-clients.ts';
-import { documentedPromises } from '../../../core/products/catalogue.ts';
+import { documentedPromises } from '../../../core/products/documented-promises.ts';
+import type { SourcedPromise } from '../../../core/products/product.ts';
 import type { ClientKind } from './clients/choice.ts';
 import type { Draft, NodesDraft } from './nodes-draft.ts';
+import { variantOf } from './products.ts';
 
-export function promisesDraft(
-  { product, settings, stockClient, images = [] }: NodesDraft,
-  client: ClientKind,
-): Draft {
-  const documented = product ? documentedPromises(product, [settings, ...images].join('\n')) : [];
-  if (documented.length === 0) return { lines: [], imports: [], rows: [] };
+export function promisesDraft(nodes: NodesDraft, client: ClientKind): Draft {
+  const { product, settings = '', serverSettings = [], stockClient, images = [] } = nodes;
+  if (product === undefined) return { lines: [], imports: [], rows: [] };
+  const variant = variantOf(product, images, settings);
+  const documented = documentedPromises(variant, { all: settings, ofEachServer: serverSettings });
+  if (documented.length === 0) return undocumentedDraft(variant.title);
   // The user has yet to write any other client, and etcd's watches only without a login.
   const hasCallsFor = (name: PromiseName): boolean =>
     client in stockClients && !(name === 'watches' && stockClient?.settings.has('password'));
-  const lines = documented.flatMap(({ promise, source, remark }, index) => {
-    const [name] = promiseNamesIn(promise);
-    const line = `${promiseText(name!, promise)},`;
-    const isTestable = !needsWorkload(name!) || name === 'reads' || hasCallsFor(name!);
+  const lines = documented.flatMap((entry, index) => {
+    const { promise, source, remark } = entry;
+    const name = nameOf(entry);
+    const line = `${promiseText(name, promise)},`;
+    const isTestable = !needsWorkload(name) || name === 'reads' || hasCallsFor(name);
     return [
       ...(source === documented[index - 1]?.source ? [] : [`// ${source}`]),
       ...(remark === undefined ? [] : [`// ${remark}`]),
       isTestable ? line : `// Once the client has calls for it: ${line}`,
     ];
   });
-  const names = documented.flatMap(({ promise }) => promiseNamesIn(promise));
+  const untested = documented
+    .filter((entry) => !entry.isTested && !isDisclaimed(nameOf(entry), entry.promise))
+    .map(nameOf)
+    .join(', ');
+  const caveat = `dsp's own tests never held ${variant.title} to these`;
+  if (untested !== '')
+    lines.unshift(`// ${caveat}: ${untested}.`, '// If one breaks, read its page first.');
   return {
     lines: ['promises: {', ...lines.map((line) => `  ${line}`), '},'],
     imports: [],
     rows: [
       [
         'promises',
-        names.join(', '),
-        `the documents of ${product!.title}; check them against your settings`,
+        documented.map(nameOf).join(', '),
+        `the documents of ${variant.title}; check them against your settings`,
       ],
+      ...(untested === '' ? [] : [['untested', untested, caveat]]),
     ],
+  };
+}
+
+const nameOf = ({ promise }: SourcedPromise): PromiseName => promiseNamesIn(promise)[0]!;
+
+function undocumentedDraft(title: string): Draft {
+  const problem = `dsp does not know what ${title} promises`;
+  return {
+    lines: [
+      `// ${problem}. Without \`promises\`, a run assumes the strongest.`,
+      "// promises: { durability: 'power-loss', reads: 'linearizable' },",
+    ],
+    imports: [],
+    rows: [['warning', problem, 'declare its `promises`, or a run assumes the strongest']],
   };
 }

@@ -13,6 +13,7 @@ import { imageNodes } from './image-nodes.ts';
 import { localNodes, skeletonNodes } from './local/nodes.ts';
 import { withLogs } from './log-mapping.ts';
 import type { Draft, NodesDraft } from './nodes-draft.ts';
+import { variantOf } from './products.ts';
 import { promisesDraft } from './promises-draft.ts';
 import type { ClusterSource } from './recognise.ts';
 
@@ -62,7 +63,7 @@ export function writeCluster(
 
 const productRows = ({ product }: ProjectSurvey, nodes: NodesDraft): InitRow[] =>
   product !== undefined && product.value === nodes.product
-    ? [['product', product.value.title, product.from]]
+    ? [['product', variantOf(product.value, [product.name], '').title, product.from]]
     : [];
 
 function nodesOf(

@@ -31,7 +31,7 @@ test.each<[string, string[], string[]]>([
       'lb: { image: ha, command: haproxy, ports: [5000] }',
       'pg#: { image: ha, environment: { PATRONI_NAME: pg#, PATRONI_SUPERUSER_PASSWORD: open } }',
     ],
-    ["exclude: ['lb']", 'pg | PostgreSQL: port 5432', "{ name: 'postgresql', password: 'open' }"],
+    ["exclude: ['lb']", 'pg | Patroni: port 5432', "{ name: 'postgresql', password: 'open' }"],
   ],
   [
     'a Redis Cluster, with the job that creates it',

@@ -11,7 +11,7 @@ import type { InitRow } from '../../row.ts';
 import type { ProjectSurvey } from '../../survey.ts';
 import { type Literal, printLiteral } from '../../typescript.ts';
 import { guess, type NodesDraft } from '../nodes-draft.ts';
-import { hasPart, stockClientOf } from '../products.ts';
+import { hasPart, stockClientOf, variantOf } from '../products.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { cockroachInitLines } from './cockroach-init.ts';
 import { includeText } from './companions.ts';
@@ -45,7 +45,10 @@ export function composeNodes(
   const clients = serving.map(({ group }) => group.name);
   const portText = `port ${[...new Set(ports.flatMap((each) => each.clients))].join(', ')}`;
   const portGuess = store.product ? '' : ` ${guess(`they serve clients at ${portText}`)}`;
-  const stockName = stockClientOf(store.product, kept.map(({ settings }) => settings).join('\n'));
+  const images = store.members.flatMap(({ service, image }) => [image, service.image ?? image]);
+  const settings = store.members.map((member) => member.settings).join('\n');
+  const title = store.product ? variantOf(store.product, images, settings).title : 'GUESS';
+  const stockName = stockClientOf(store.product, kept.map((each) => each.settings).join('\n'));
   const credentials = stockName && credentialsOf(stockName, cluster, root);
   const isSharded = stockName === 'redis-cluster';
   if (isSharded)
@@ -69,7 +72,7 @@ export function composeNodes(
       ...(excluded.length > 0
         ? [['excluded', excluded.join(', '), 'GUESS: not part of the cluster']]
         : []),
-      ['clients', clients.join(', '), `${store.product?.title ?? 'GUESS'}: ${portText}`],
+      ['clients', clients.join(', '), `${title}: ${portText}`],
       ...warningRows(cluster, surveyed, isSharded),
       ...buildRows(builds),
       ...runtime.rows,
@@ -79,8 +82,9 @@ export function composeNodes(
     ...(override !== '' && { files: new Map([[jobsFileBeside(file), override]]) }),
     usesDocker: runtime.usesDocker,
     product: store.product,
-    images: store.members.flatMap(({ service }) => service.image ?? []),
-    settings: store.members.map(({ settings }) => settings).join('\n'),
+    images,
+    settings,
+    serverSettings: servingMembersOf(store).map((member) => member.settings),
     stockClient: stockName && { name: stockName, settings: credentials!.settings },
   };
 }

@@ -10,6 +10,7 @@ import { containerCommandOf } from '../../../../compose/roles/shell.ts';
 import type { Product } from '../../../../core/products/product.ts';
 import { readProjectFile } from '../../project-files.ts';
 import { sortedEntriesOf } from '../../project-tree.ts';
+import { withoutComments } from '../comments.ts';
 import { productOfCommand, productOfImage, productOfVariables } from '../products.ts';
 
 export interface ServiceFacts {
@@ -43,13 +44,22 @@ export function serviceFactsOf(service: Service, project: Project): ServiceFacts
   const environment = { ...stage?.environment, ...service.environment };
   const files = filesOf(service, stage, build?.context);
   const named = files.filter(({ name }) => command.includes(name));
-  const script = [command, ...named.filter(isScript).map(contentOf)].join('\n');
+  const script = [
+    words.map((word) => withoutInnerComments(word)).join(' '),
+    ...named.filter(isScript).map((file) => contentOf(file)),
+  ].join('\n');
+  // The command comes first, because one image may have several servers, as Patroni's has etcd.
+  const product =
+    productOfCommand(service.command?.join(' ') ?? command) ??
+    productOfImage(image) ??
+    productOfVariables(Object.keys(environment)) ??
+    productOfCommand(script);
   // A folder may hold the files of all members, of which the command names one.
   const read = named.some((file) => !isScript(file)) ? withIncluded(named, files) : files;
   const settings = [
     script,
-    ...Object.entries(environment).map(([name, value]) => `${name}=${value}`),
-    ...read.filter((file) => !isScript(file)).map(contentOf),
+    ...Object.entries(environment).map(([name, value]) => `${name}=${withoutInnerComments(value)}`),
+    ...read.filter((file) => !isScript(file)).map((file) => contentOf(file, product)),
   ].join('\n');
   return {
     name: service.name,
@@ -62,12 +72,7 @@ export function serviceFactsOf(service: Service, project: Project): ServiceFacts
     environment,
     settings,
     words: new Set(settings.split(/[^\w.-]+/)),
-    // The command comes first, because one image may have several servers, as Patroni's has etcd.
-    product:
-      productOfCommand(service.command?.join(' ') ?? command) ??
-      productOfImage(image) ??
-      productOfVariables(Object.keys(environment)) ??
-      productOfCommand(script),
+    product,
   };
 }
 
@@ -86,7 +91,7 @@ interface ServiceFile {
 
 function withIncluded(named: readonly ServiceFile[], all: readonly ServiceFile[]): ServiceFile[] {
   const includes = named
-    .map(contentOf)
+    .map((file) => contentOf(file))
     .join('\n')
     .matchAll(/^\s*!?include[ "']+([^\s"';]+)/gm);
   const names = new Set(includes.map(([, path]) => basename(path!)));
@@ -140,5 +145,9 @@ function isSmallFile(path: string): boolean {
 const isScript = ({ name, path }: ServiceFile): boolean =>
   name.endsWith('.sh') || path.endsWith('.sh');
 
-const contentOf = ({ path }: ServiceFile): string =>
-  (readProjectFile(path) ?? '').replaceAll(/^[ \t]*(#.*)?\n/gm, '');
+const contentOf = ({ name, path }: ServiceFile, product?: Product): string =>
+  withoutComments(readProjectFile(path) ?? '', [name, path], product);
+
+/** An argument or variable of several lines is a script or a YAML document. */
+const withoutInnerComments = (value: string): string =>
+  value.includes('\n') ? withoutComments(value, []) : value;

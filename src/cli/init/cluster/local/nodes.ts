@@ -1,12 +1,14 @@
 /** Drafts the nodes of a cluster whose members are started by one command line each. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Product } from '../../../../core/products/product.ts';
 import { fillInMark } from '../../../../core/seams/client-bug.ts';
 import { readProjectFile } from '../../project-files.ts';
 import type { InitRow } from '../../row.ts';
 import { fillIn } from '../../scaffold.ts';
 import type { ProjectSurvey } from '../../survey.ts';
 import { commentText, fieldName, type Literal, printLiteral } from '../../typescript.ts';
+import { withoutComments } from '../comments.ts';
 import { guess, type NodesDraft, projectPathCode } from '../nodes-draft.ts';
 import { productOfCommand, stockClientOf } from '../products.ts';
 import { fromProgram, type MemberCommand, type MemberCommands } from './member-commands.ts';
@@ -21,7 +23,11 @@ export function localNodes(
   const { file, isProcfile, members, others } = commands;
   // A script is usually run from the project's root.
   const folder = file.endsWith('.sh') ? '.' : dirname(file);
-  const settings = members.map((member) => withConfigFiles(member, join(tree.root, folder)));
+  const program = fromProgram(members[0]!.words);
+  const product = productOfCommand(program.join(' '));
+  const settings = members.map((member) =>
+    withConfigFiles(member, join(tree.root, folder), product),
+  );
   const ports = memberPortsOf(settings, speaksGrpc);
   const entries = members.map(({ name, line, words }, index) => {
     const otherWords = members.flatMap((other) => (other.name === name ? [] : other.words));
@@ -40,8 +46,6 @@ export function localNodes(
     ];
     return `${fieldName(name)}: ${printLiteral(entry, '', Infinity)},${lacking.length > 0 ? ` ${fillIn(lacking.join(', and '))}` : ''}`;
   });
-  const program = fromProgram(members[0]!.words);
-  const product = productOfCommand(program.join(' '));
   const stockName = stockClientOf(product, settings.flat().join(' '));
   const rows: InitRow[] = [['role', `node (${members.length} nodes)`, program[0] ?? '']];
   const otherNames = others.map(({ name }) => name).join(', ');
@@ -49,6 +53,7 @@ export function localNodes(
   if (/^[\w.].*\//.test(program[0] ?? '') && !existsSync(join(tree.root, folder, program[0]!)))
     rows.push(['next', `build ${join(folder, program[0]!)}`, `${file} starts it`]);
   if (!host.isLinux) rows.push(['next', 'use Linux', 'servers run as processes only there']);
+  const serverSettings = settings.map((words) => words.join(' '));
   const option = isProcfile
     ? `procfile: ${projectPathCode(file)}`
     : `folder: ${projectPathCode(folder)}`;
@@ -67,7 +72,9 @@ export function localNodes(
     rows,
     usesDocker: false,
     product,
-    settings: settings.flat().join(' '),
+    // A variant is recognised by a program at the start of a line.
+    settings: [program[0], ...serverSettings].join('\n'),
+    serverSettings,
     stockClient: stockName && { name: stockName, settings: new Map() },
   };
 }
@@ -89,6 +96,7 @@ export function skeletonNodes({ findings, product }: ProjectSurvey): NodesDraft 
     rows: [],
     usesDocker: false,
     product: product?.value,
+    images: product ? [product.name] : [],
     stockClient: undefined,
   };
 }
@@ -104,10 +112,15 @@ const roleLines = (entries: readonly string[], option: string): string[] => [
 ];
 
 /** Adds the simple settings of the configuration files that the command names, as options. */
-function withConfigFiles({ words }: MemberCommand, folder: string): readonly string[] {
+function withConfigFiles(
+  { words }: MemberCommand,
+  folder: string,
+  product: Product | undefined,
+): readonly string[] {
   const text = words
     .filter((word) => /\.(conf|cfg|ini|toml|ya?ml|json|properties)$/.test(word))
-    .map((word) => readProjectFile(join(folder, word.replace(/^.*=/, ''))) ?? '')
+    .map((word) => join(folder, word.replace(/^.*=/, '')))
+    .map((path) => withoutComments(readProjectFile(path) ?? '', [path], product))
     .join('\n');
   const settings = text.matchAll(/^[ \t"]*([a-z][\w.-]*)"?[ \t:=]+(.+)$/gim);
   return [
