@@ -66,7 +66,7 @@ describe.runIf(hasRedis && canServeDisks())('Redis on a disk with faults', () =>
 
   test('leaves no process and no disk behind if the controller is killed', async () => {
     const running = start('--nemesis power-loss --time-limit 60');
-    const record = await runningWith(out, 4);
+    const record = await runningWith(out, 6);
     running.kill('SIGKILL');
     await running;
     await nothingLeft(record);

@@ -55,15 +55,15 @@ export class Machines {
   }
 }
 
-/** How a power loss in this run differs from a real one. `whyNoBoot` completes that list. */
+/** How a power loss in this run differs from a real one. `further` completes that list. */
 export function powerLossGaps(
   { topology }: ClusterSpec,
   isSilent: boolean,
-  whyNoBoot: string | undefined,
+  ...further: readonly (string | undefined)[]
 ): string[] {
   const closes = !isSilent && topology.nodes.length > 1;
   return [
     ...(closes ? ['without separate networks, peers see the connections close'] : []),
-    ...(whyNoBoot === undefined ? [] : [whyNoBoot]),
+    ...further.filter((gap) => gap !== undefined),
   ];
 }

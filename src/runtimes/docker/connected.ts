@@ -33,6 +33,8 @@ export interface ContainerNetworking extends AsyncDisposable {
   /** The addresses and network settings that each node's container gets. */
   readonly addressing: ContainerAddressing;
   readonly nameFaults: NameFaults;
+  /** Absent if the nodes' containers have networks of their own. */
+  readonly keepers: Keepers['all'] | undefined;
   /** Present if a power loss can be silent. */
   readonly setPower?: SetPower;
   /** Awaited before each start of a node's container. */
@@ -109,6 +111,7 @@ export async function connectByProxyContainer(
     addressing: keepers?.addressing ?? addressing,
     toxiproxy: `toxiproxy ${proxy.version} (${images.toxiproxy})`,
     nameFaults,
+    keepers: keepers?.all,
     agent: proxy.agent,
     lost: proxy.lost,
     portView: ({ all }) => ({

@@ -10,6 +10,8 @@ export interface ContainerSpec {
   readonly labels: Labels;
   /** The network's name, or `container:ID` to share another container's. */
   readonly network: string;
+  /** `shareable`, or `container:ID` to share another container's /dev/shm and IPC objects. */
+  readonly ipc?: string;
   /** Program and arguments, replacing the image's entrypoint and command. */
   readonly command?: readonly string[];
   /** Without `command`, `entrypoint` and `arguments` each override the image's value. */

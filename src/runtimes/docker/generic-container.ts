@@ -46,6 +46,7 @@ export class DspContainer extends GenericContainer {
     if (spec.hostname !== undefined) this.withHostname(spec.hostname);
     if (spec.temporaryFolder !== undefined) this.withTmpFs({ [spec.temporaryFolder]: 'mode=1777' });
     if (spec.user !== undefined) this.withUser(spec.user);
+    if (spec.ipc !== undefined) this.hostConfig.IpcMode = spec.ipc;
     if (spec.sysctls !== undefined) this.hostConfig.Sysctls = spec.sysctls;
     if (spec.noExternalDns === true) {
       Object.assign(this.hostConfig, { Dns: ['127.0.0.1'], DnsSearch: ['.'] });

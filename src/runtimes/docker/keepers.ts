@@ -3,7 +3,8 @@
  *
  * Docker gives a container a new network namespace at each start and runs it at once, which leaves
  * no time to add firewall rules. So each server joins the namespace of a keeper, which outlives the
- * server and is cut off from the outside before the server starts.
+ * server and is cut off from the outside before the server starts. A keeper also holds its node's
+ * shared memory (`shared-memory.ts`).
  */
 import { environmentError } from '../../core/errors.ts';
 import type { Link, NodeId } from '../../core/model/ids.ts';
@@ -37,6 +38,7 @@ export const startKeeper = (
     command: ['sleep', 'infinity'],
     hostname: hostnameOf(run.spec, node),
     noExternalDns: true,
+    ipc: 'shareable',
     ...settings,
   });
 

@@ -53,6 +53,7 @@ import { pathInImage } from './node-image.ts';
 import { publishedPorts } from './port-access.ts';
 import type { ProxyContainer } from './proxy-container.ts';
 import type { DisksOfContainers } from './served-disks.ts';
+import { joiningMemory } from './shared-memory.ts';
 import { sharedVolumesFor } from './shared-volumes.ts';
 
 export interface NodeContainers {
@@ -112,6 +113,7 @@ export interface NodeSupport {
   readonly versions: Versions;
   /** How the nodes' traces and assertions reach the run's folder. */
   readonly files: NodeFiles;
+  readonly keepers: ReadonlyMap<NodeId, RunningContainer> | undefined;
   /** True time minus the containers' monotonic clock. */
   readonly clockOffsetNs: number;
 }
@@ -247,6 +249,7 @@ function containerOf(
     ...addressing.networkSettings(node),
     output: { stdout: log('stdout.log'), stderr: log('stderr.log') },
     ...specific,
+    ...(!module && joiningMemory(specific, support.keepers?.get(node))),
     environment: withAssertions(spec, assertionsMount, specific.environment ?? {}),
     mounts: { ...specific.mounts, [assertionsMount]: support.files.assertionsFolder(node) },
   };

@@ -73,6 +73,7 @@ export async function connectDirectly(
     },
     toxiproxy,
     nameFaults,
+    keepers,
     setPower: silentLossIn(network),
     // A container has the hosts file of its keeper.
     beforeStart: async (node) =>

@@ -127,7 +127,7 @@ async function openBackend(
   const programFaults = hostFaultsOfPrograms(spec, agent);
   const versions = nodeVersions();
   const disks = needServedDisks(run.spec)
-    ? await disksOfContainers(run, supervisor!, connected.setPower)
+    ? await disksOfContainers(run, supervisor!, connected.setPower, connected.keepers)
     : undefined;
   // The offset of the containers' clock is measured through the agent, a helper container. Without
   // an agent, the containers are in namespaces of this host, and have its clock.
@@ -140,6 +140,7 @@ async function openBackend(
     disks,
     versions,
     files,
+    keepers: connected.keepers,
     clockOffsetNs: offsetNs,
   });
   if (spec.keepDisks) resources.defer(() => containers.keepDisks());

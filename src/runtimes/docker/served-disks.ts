@@ -18,6 +18,7 @@ import type { RunningContainer } from './container.ts';
 import { diskName } from './disks.ts';
 import type { DockerRun } from './docker-run.ts';
 import { FurtherVolumes } from './further-volumes.ts';
+import { emptyingAtBoots } from './shared-memory.ts';
 
 export interface DisksOfContainers extends ServedDisks {
   readonly volumes: FurtherVolumes;
@@ -35,6 +36,7 @@ export async function disksOfContainers(
   run: DockerRun,
   supervisor: Supervisor,
   setPower: SetPower | undefined,
+  keepers: ReadonlyMap<NodeId, RunningContainer> | undefined,
 ): Promise<DisksOfContainers> {
   const folders = new Map(
     await Promise.all(
@@ -48,6 +50,7 @@ export async function disksOfContainers(
   const machines = new Machines(run.spec, setPower);
   const volumes = new FurtherVolumes(run);
   const served = serveDisks(run.spec, supervisor, machines, (node) => folders.get(node)!);
+  const enterBoot = emptyingAtBoots(keepers);
   const mountedOnHost = new Set<NodeId>();
   return {
     ...served,
@@ -59,7 +62,7 @@ export async function disksOfContainers(
     ),
     async show(node) {
       const { disk } = served.of(node);
-      await machines.powerOn(node);
+      await enterBoot(node, await machines.powerOn(node));
       await volumes.copyTo(node, folders.get(node)!);
       // The disk is opened only now, after Docker has filled the volume from the image's data
       // folder.

@@ -4,12 +4,12 @@
  * whatever its size. All overlays are in the mount namespace of one holder process, so they survive
  * a node's kill, and nodes that share one also share its file locks.
  */
-import { once } from 'node:events';
 import { mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { execa } from 'execa';
 import { isPrivileged, joinUserNamespace, userNamespaceFlags } from '../../core/host/privileges.ts';
 import { environmentError } from '../../core/errors.ts';
 import { isWithin } from '../../core/host/paths.ts';
+import { holdNamespaces } from '../supervisor/namespace-holder.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import { copyFiles } from './copy.ts';
 import type { MountStore } from './layout.ts';
@@ -21,19 +21,16 @@ import type { MountStore } from './layout.ts';
 export async function createStores(
   stores: readonly MountStore[],
   excluded: readonly string[],
-  supervisor: Pick<Supervisor, 'started'>,
+  supervisor: Pick<Supervisor, 'started' | 'ended'>,
   networkPrefix: readonly string[],
 ): Promise<readonly string[]> {
   const unshare = ['unshare', '--mount', ...userNamespaceFlags];
-  // The holder prints a line once the namespace exists, and then waits for its input to end.
-  const [file, ...args] = [...networkPrefix, ...unshare, 'sh', '-c', 'echo; read end'];
-  const holder = execa(file, args, { detached: true, reject: false });
-  if (holder.pid !== undefined) supervisor.started(holder.pid, 'private files');
-  const failure = await Promise.race([holder, once(holder.stdout, 'data').then(() => undefined)]);
-  if (failure) throw environmentError(`cannot create a mount namespace: ${failure.stderr}`);
+  const holder = await holdNamespaces([...networkPrefix, ...unshare], supervisor, 'private files');
+  if (typeof holder === 'string')
+    throw environmentError(`cannot create a mount namespace: ${holder}`);
   const prefix = [
     'nsenter',
-    ...joinUserNamespace(holder.pid!),
+    ...joinUserNamespace(holder.pid),
     `--mount=/proc/${holder.pid}/ns/mnt`,
   ];
   for (const { path, copyOf } of stores) {

@@ -25,6 +25,7 @@ import { hasHostsFiles, underHostsFile, withGuardAsResolver } from './hosts-file
 import { commandWithAddresses, environmentWithAddresses } from './names-as-addresses.ts';
 import { inBoot } from './new-boot.ts';
 import type { NodeCommand } from './node-process.ts';
+import type { NodeMemory } from './shared-memory.ts';
 
 /** The folder that serves as the node's disk. */
 export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node: NodeId): string =>
@@ -63,6 +64,8 @@ interface StartSettings {
   readonly files?: PrivateFiles;
   /** Present after a power loss. */
   readonly boot?: Boot | undefined;
+  /** Absent where the node shares the host's. */
+  readonly memory?: NodeMemory | undefined;
 }
 
 type Common = Pick<NodeCommand, 'node' | 'folder' | 'dataFolder' | 'address'>;
@@ -104,7 +107,7 @@ function serverCommand(
   addressPlan: AddressPlan,
   { node, folder, dataFolder }: Common,
   temporaryFolder: string,
-  { version, files, boot }: StartSettings,
+  { version, files, boot, memory }: StartSettings,
 ): Command {
   // Each start creates the node's temporary folder.
   const restart = existsSync(temporaryFolder) ? ({ isRestart: true } as const) : {};
@@ -147,27 +150,26 @@ function serverCommand(
       ...present({ workingFolder: files?.workingFolders?.get(node) ?? workingFolder }),
     };
   const hostsFile = resolve(folder, 'hosts');
-  const hostLines = inheritedHostLines(spec, node);
-  // Clients get entries too, because MySQL and others look up the name of each client, and would
-  // wait for a name server.
-  const clientLines = clientHosts.map((host) => `${host} ${clientsHost}`);
-  const nodeLines = [node, ...receiversOf(spec.topology, node)].map((to) =>
-    [ipAddressOf(to), ...namesInHostsFile(spec, to)].join(' '),
-  );
-  writeFileSync(hostsFile, `${[...hostLines, ...clientLines, ...nodeLines].join('\n')}\n`);
+  writeFileSync(hostsFile, hostsFileOf(spec, node, clientHosts, ipAddressOf));
   const root = files?.roots.get(node);
   const hostname = settableHostname(hostnameOf(spec, node));
-  // Inside its mount namespace, the command takes the node's host name and boot, uses dsp's
-  // resolver (in a separate network), hides this host's database sockets, and enters the node's
-  // private root.
+  const ownMemory = memory?.prefixes(workingFolder ?? '.', [
+    ...(root ?? []),
+    ...command,
+    ...Object.values({ ...(common.inherited ?? process.env), ...environment }),
+  ]);
+  // Inside its mount namespace, the command takes the node's shared memory, host name and boot,
+  // uses dsp's resolver (in a separate network), hides this host's database sockets, and enters
+  // the node's private root.
   const mounts = underHostsFile(hostsFile, [
+    ...(ownMemory?.mount ?? []),
     ...(hostname === undefined ? [] : withHostname(hostname, `${temporaryFolder}+hostname`)),
     ...(boot ? inBoot(spec, boot, `${temporaryFolder}+boot`) : []),
     ...(prefix.length > 0 ? withGuardAsResolver(`${temporaryFolder}+resolv.conf`) : []),
     ...hidingSockets(spec),
     ...(root ?? []),
   ]);
-  const network = root ? [...prefix, ...files!.namespace] : prefix;
+  const network = [...prefix, ...(ownMemory?.enter ?? []), ...(root ? files!.namespace : [])];
   const [file, ...args] = command;
   return {
     ...common,
@@ -177,6 +179,22 @@ function serverCommand(
     confinement: { network, mounts, variables: 'checked-together' },
     ...present({ workingFolder }),
   };
+}
+
+function hostsFileOf(
+  spec: ClusterSpec,
+  node: NodeId,
+  clientHosts: readonly string[],
+  ipAddressOf: (node: NodeId) => string,
+): string {
+  const hostLines = inheritedHostLines(spec, node);
+  // Clients get entries too, because MySQL and others look up the name of each client, and would
+  // wait for a name server.
+  const clientLines = clientHosts.map((host) => `${host} ${clientsHost}`);
+  const nodeLines = [node, ...receiversOf(spec.topology, node)].map((to) =>
+    [ipAddressOf(to), ...namesInHostsFile(spec, to)].join(' '),
+  );
+  return `${[...hostLines, ...clientLines, ...nodeLines].join('\n')}\n`;
 }
 
 /** The lines of this host's hosts file that the node keeps. */

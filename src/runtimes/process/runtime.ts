@@ -62,6 +62,7 @@ import { whyNoNewClock } from './new-boot.ts';
 import { startNodeProcess, type NodeCommand, type NodeProcess } from './node-process.ts';
 import { addOutsideHosts } from './outside-hosts.ts';
 import { addressPlanForServices, forbidsNetworks } from './service-ports.ts';
+import { openSharedMemory, type SharedMemory } from './shared-memory.ts';
 import { withSnapshots } from './snapshots.ts';
 import { clusterRoleOf, namesWarning, refuseHostServers } from './without-namespaces.ts';
 
@@ -147,7 +148,7 @@ async function openBackend(
   const programFaults = hostFaultsOfPrograms(spec);
   const clocks = resources.use(await clocksOfServers(spec));
   const machines = new Machines(spec, network && silentLossIn(network));
-  const { files, disks } = await openStorage(
+  const { files, disks, memory, memoryGap } = await openStorage(
     spec,
     supervisor,
     { ...addressPlan, machines },
@@ -165,12 +166,13 @@ async function openBackend(
     launch: withSnapshots(spec, { links, files, disks, isolated }, async (node, variables) => {
       if (roleAt(spec, node).external) return launchExternal(node);
       const version = versions.of(node);
+      const boot = await machines.powerOn(node);
       const command = nodeCommandOf(
         spec,
         names?.launchPlan ?? addressPlan,
         node,
         supervisor.temporaryFolder,
-        { version, files, boot: await machines.powerOn(node) },
+        { version, files, boot, memory: await memory?.of(node, boot) },
       );
       if (network) addOutsideHosts(spec, node);
       await names?.beforeStart(node, join(nodeFolder(runFolder, node), 'hosts'));
@@ -201,7 +203,9 @@ async function openBackend(
       names,
       unavailable,
       assertions,
-      ...(disks && { powerLossGaps: powerLossGaps(spec, isolated, whyNoNewClock(spec)) }),
+      ...(disks && {
+        powerLossGaps: powerLossGaps(spec, isolated, whyNoNewClock(spec), memoryGap),
+      }),
       hasOtherStorage: !usesEnv(system),
       dataFiles: (node) => dataFilesOf(spec, disks, node),
       foreignPathOf: (node) => (paths) => foreignPathIn(paths, storageOf(node)),
@@ -228,9 +232,18 @@ async function openOwnNetwork(
   return network;
 }
 
+interface Storage {
+  readonly memory: SharedMemory | undefined;
+  /** Says why a power loss cannot empty the nodes' shared memory. */
+  readonly memoryGap: string | undefined;
+  readonly files: PrivateFiles;
+  readonly disks: DisksOfServers | undefined;
+}
+
 /**
- * Prepares the nodes' private files, and their FUSE disks if the run has disk faults. `toxiproxyIn`
- * is the command prefix that enters Toxiproxy's network.
+ * Prepares the servers' shared memory and private files, and their FUSE disks if the run has disk
+ * faults. The mount namespaces are nested in that order. `toxiproxyIn` is the command prefix that
+ * enters Toxiproxy's network.
  */
 async function openStorage(
   spec: ClusterSpec,
@@ -238,14 +251,23 @@ async function openStorage(
   { toxiproxyIn, machines }: AddressPlan & { readonly machines: Machines },
   resources: AsyncDisposableStack,
   signal: AbortSignal,
-): Promise<{ readonly files: PrivateFiles; readonly disks: DisksOfServers | undefined }> {
+): Promise<Storage> {
   const diskOf = (node: NodeId): string => dataFolderOf(spec, node);
-  const files = await privateFilesOf(spec, supervisor, toxiproxyIn, diskOf, whyNoMountsFor(spec));
-  const prefix = [...toxiproxyIn, ...files.namespace];
-  return {
-    files,
-    disks: resources.use(await disksOfServers(spec, supervisor, prefix, machines, signal)),
-  };
+  const whyNoMounts = whyNoMountsFor(spec);
+  const opened = startsServers(spec)
+    ? (whyNoMounts ?? (await openSharedMemory(spec, supervisor, toxiproxyIn)))
+    : undefined;
+  const memory = typeof opened === 'string' ? undefined : resources.use(opened);
+  const outer = [...toxiproxyIn, ...(memory?.namespace ?? [])];
+  const files = await privateFilesOf(spec, supervisor, outer, diskOf, whyNoMounts);
+  const prefix = [...outer, ...files.namespace];
+  const disks = resources.use(await disksOfServers(spec, supervisor, prefix, machines, signal));
+  const memoryGap =
+    disks && typeof opened === 'string'
+      ? `a power loss cannot empty the nodes' /dev/shm and IPC objects, which are the host's (${opened})`
+      : undefined;
+  if (memoryGap !== undefined) spec.warn?.(memoryGap);
+  return { memory, memoryGap, files, disks };
 }
 
 const runStorageOf = (
@@ -274,8 +296,11 @@ const daemonsOf = ({ system }: ClusterSpec, isolated: boolean): Pick<NodeCommand
   usesEnv(system) ? {} : { daemons: isolated ? 'private' : 'shared' };
 
 /** Why the nodes cannot get mount namespaces. Undefined if they can, or need none. */
-const whyNoMountsFor = ({ system }: ClusterSpec): string | undefined =>
-  usesEnv(system) || startsNoNode(system) || hasHostsFiles() ? undefined : noHostsFile();
+const whyNoMountsFor = (spec: ClusterSpec): string | undefined =>
+  !startsServers(spec) || hasHostsFiles() ? undefined : noHostsFile();
+
+const startsServers = ({ system }: ClusterSpec): boolean =>
+  !usesEnv(system) && !startsNoNode(system);
 
 const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined =>
   usesEnv(spec.system) && hasHostFaults(spec)

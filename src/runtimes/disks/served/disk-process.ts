@@ -1,12 +1,13 @@
 /** Starts the process that serves a node's disk (`disk-main.ts`), and connects to it by RPC. */
 import { spawn } from 'node:child_process';
-import { extname, resolve as resolvePath } from 'node:path';
+import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { DiskModel } from '../../../core/faults/disk-model.ts';
-import { joinUserNamespace, userNamespaceFlags } from '../../../core/host/privileges.ts';
+import { userNamespaceFlags } from '../../../core/host/privileges.ts';
 import { environmentError } from '../../../core/errors.ts';
 import { connectChild, type Remote } from '../../../core/host/rpc.ts';
 import { nodeFlags } from '../../node-flags.ts';
+import { inMountsOf } from '../../supervisor/namespace-holder.ts';
 import { unmountedStatus } from './mount.ts';
 import type { ServedDisk } from './served-disk.ts';
 
@@ -57,7 +58,7 @@ export function startDiskProcess(
     environmentError(`the disk over ${folder} failed: ${message}`);
   const exited = () => failed(`its process ended: ${stderr.trim()}`);
   const disk = connectChild<ServedDisk>(child, { failed, exited }).api;
-  const prefixIn = (workingFolder: string) => inNamespaceOf(pid, workingFolder);
+  const prefixIn = (workingFolder: string) => inMountsOf(pid, workingFolder);
   const ended = new Promise<string>((resolve) => {
     child.once('exit', (status, signal) =>
       resolve(
@@ -69,14 +70,3 @@ export function startDiskProcess(
   });
   return { pid, prefix: prefixIn('.'), prefixIn, disk, ended };
 }
-
-/** Entering a mount namespace resets the working folder, so a shell changes back to it. */
-const inNamespaceOf = (pid: number, workingFolder: string): readonly string[] => [
-  'nsenter',
-  ...joinUserNamespace(pid),
-  `--mount=/proc/${pid}/ns/mnt`,
-  'sh',
-  '-c',
-  'cd "$0" && exec "$@"',
-  resolvePath(workingFolder),
-];

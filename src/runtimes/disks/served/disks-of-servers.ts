@@ -144,7 +144,7 @@ export function serveDisks(
   /** The nodes whose disks have injected errors or damage. */
   const faulty = new Set<NodeId>();
   const full = new Set<NodeId>();
-  const firstStarts = new FirstStarts(spec, of);
+  const firstStarts = new FirstStarts(spec, of, machines);
   const callFaults = trackedCallFaults(diskOf);
   const syncReturns = new SyncReturns();
   const lines = new NodeLines(spec, diskOf);

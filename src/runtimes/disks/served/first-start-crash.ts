@@ -17,13 +17,14 @@ import type { DiskProcess } from './disk-process.ts';
 
 interface CrashedDisk extends Pick<DiskProcess, 'disk'> {
   readonly empty: () => Promise<unknown>;
+  readonly reboot: () => void;
 }
 
 /** `signal` must abort at some time, because the node may never reach the point. */
 export function withFirstStartCrash(
   launch: Launch,
   crash: FirstStartCrash & Pick<ClusterSpec, 'runFolder'>,
-  { disk, empty }: CrashedDisk,
+  { disk, empty, reboot }: CrashedDisk,
   signal: AbortSignal,
 ): Launch {
   const { point, state } = crash;
@@ -41,6 +42,8 @@ export function withFirstStartCrash(
     const wanted = state === emptied ? allKept : state;
     const loss = await disk.crashFirstStart(point, wanted);
     if (state === emptied) await empty();
+    // Only a power loss can lose a change, while a kill leaves the machine running.
+    if (wanted !== allKept) reboot();
     crash.onCrash(loss.state ?? wanted, loss);
     const { isContainer, startPeriodMs } = first;
     const next = await keepLaunching(launch, crash, nodeFolder(crash.runFolder, node));

@@ -6,18 +6,21 @@ import type { ClusterSpec } from '../../../core/seams/runtime.ts';
 import { hostDate } from '../../../core/time.ts';
 import type { DiskInjector, FirstStartHooks } from '../../nodes.ts';
 import type { Launch } from '../../running-node.ts';
+import type { Machines } from '../machines.ts';
 import type { DiskProcess } from './disk-process.ts';
 import { withFirstStartCrash } from './first-start-crash.ts';
 
 export class FirstStarts implements FirstStartHooks {
   readonly #spec: ClusterSpec;
   readonly #diskOf: (node: NodeId) => DiskProcess;
+  readonly #machines: Machines;
   readonly #seen = new Map<NodeId, FirstStart>();
   #isSetUp = false;
 
-  constructor(spec: ClusterSpec, diskOf: (node: NodeId) => DiskProcess) {
+  constructor(spec: ClusterSpec, diskOf: (node: NodeId) => DiskProcess, machines: Machines) {
     this.#spec = spec;
     this.#diskOf = diskOf;
+    this.#machines = machines;
   }
 
   of(node: NodeId): FirstStart | undefined {
@@ -29,7 +32,8 @@ export class FirstStarts implements FirstStartHooks {
     if (crash === undefined) return launch;
     const { disk } = this.#diskOf(crash.node);
     const empty = (): Promise<boolean> => emptyDisk(crash.node, hostDate());
-    return withFirstStartCrash(launch, { ...crash, runFolder }, { disk, empty }, signal);
+    const reboot = (): void => this.#machines.reboot(crash.node);
+    return withFirstStartCrash(launch, { ...crash, runFolder }, { disk, empty, reboot }, signal);
   }
 
   /** A ready-made database starts from dsp's template, so its first start is not under test. */
