@@ -61,6 +61,7 @@ const earlyRules: Readonly<Record<string, EarlyRule>> = {
   // A receive that is still open counts as one that may hide a message.
   delivery: { byKey: true },
   bank: { byKey: true },
+  'fresh-reads': { byKey: true },
   'session-guarantees': { byKey: true },
   'list-append': { byKey: false },
   'rw-register': { byKey: false },

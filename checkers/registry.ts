@@ -24,6 +24,7 @@ import { echo } from './echo.ts';
 import { effectsFrom } from './effects/checker.ts';
 import { explore } from './explore/checker.ts';
 import { externalTimesFrom } from './external/external-times.ts';
+import { freshReadsFrom } from './fresh-reads.ts';
 import { invariantChecker, invariantCheckers } from './invariants.ts';
 import { listAppendFrom } from './isolation/list-append/checker.ts';
 import { rwRegisterFrom } from './isolation/rw-register/checker.ts';
@@ -137,6 +138,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   'total-queue': claim(totalQueueFrom),
   delivery: claim(deliveryFrom),
   bank: claim(bankFrom),
+  'fresh-reads': claim(freshReadsFrom),
   'session-guarantees': claim(sessionGuaranteesFrom),
   causal: claim(causalFrom),
   'causal-times': claim(causalTimesFrom),

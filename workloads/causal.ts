@@ -17,7 +17,7 @@ import {
   overwriteOf,
   recoveryAttempts,
 } from './objects.ts';
-import { staleMsMaxOf } from './stale-reads.ts';
+import { promisedReads } from './stale-reads.ts';
 
 export interface CausalCalls {
   /** Resolves to the value with the timestamp of its write; 0 if it was never written. */
@@ -83,7 +83,7 @@ export const causal = {
   checks: (options) => [
     {
       checker: 'causal-times',
-      ...(staleMsMaxOf(options) > 0 ? { options: { timesAlone: true } } : {}),
+      ...(promisedReads(options) === 'linearizable' ? {} : { options: { timesAlone: true } }),
     },
   ],
 } satisfies Workload<CausalCalls>;

@@ -27,7 +27,7 @@ import {
 import { readModifyWrite } from './read-modify-write.ts';
 import { readersApart } from './readers-apart.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
-import { staleMsMaxOf } from './stale-reads.ts';
+import { promisedReads } from './stale-reads.ts';
 
 export interface CounterCalls {
   'add-to-counter'(counter: string, amount: number, signal: AbortSignal): Promise<void>;
@@ -59,9 +59,10 @@ const amountMaxLimit = 3 ** 30;
 export const counter = {
   name: 'counter',
   description: 'counters incremented and read: no increment lost, none counted twice',
+  assumes: { reads: 'read-after-write' },
   options: {
     'stale-ms-max':
-      'for how long reads may miss an increment after it was made (default 0, or what the system promises); unlimited if only the final reads need all',
+      'for how long reads may miss an increment after it was made (default read-after-write, or what the system promises); with 0 no read may be lower than an earlier one, and with unlimited only the final reads need all',
     'amount-max': `the largest amount of one add (default ${amountMaxDefault}); with less, each counter gets fewer adds`,
   },
   calls,
@@ -117,11 +118,12 @@ export const counter = {
   checks(options) {
     // Refuses an invalid `amount-max` before the run starts.
     amountsOf(options);
-    const staleMsMax = staleMsMaxOf(options);
-    if (staleMsMax === 0) return [{ checker: 'counter' }];
-    return staleMsMax === Infinity
+    const reads = 'stale-ms-max' in options ? promisedReads(options) : 'read-after-write';
+    if (reads === 'read-after-write') return [{ checker: 'counter' }];
+    if (reads === 'linearizable') return [{ checker: 'counter', options: { monotonic: true } }];
+    return reads === 'eventual'
       ? [{ checker: 'counter', options: { eventual: true } }, { checker: 'converged' }]
-      : [{ checker: 'counter', options: { staleMsMax } }];
+      : [{ checker: 'counter', options: reads }];
   },
 } satisfies Workload<CounterCalls>;
 

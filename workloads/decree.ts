@@ -13,7 +13,7 @@ import { route } from '../src/core/generator/route.ts';
 import { recoveryAttempts, operationsOnKeys, readEveryKey, readOf } from './objects.ts';
 import { readersApart } from './readers-apart.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
-import { staleMsMaxOf } from './stale-reads.ts';
+import { promisedReads } from './stale-reads.ts';
 
 export interface DecreeCalls {
   /** Resolves to the slot's chosen value, which may be another one. */
@@ -91,7 +91,7 @@ export const decree = {
   }),
 
   checks(options) {
-    const staleness = staleMsMaxOf(options) > 0 ? { staleReads: true } : {};
+    const staleness = promisedReads(options) === 'linearizable' ? {} : { staleReads: true };
     return [{ checker: 'linearizable', options: { model: 'decree', ...staleness } }];
   },
 } satisfies Workload<DecreeCalls>;

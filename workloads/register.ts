@@ -4,8 +4,8 @@
  *
  * Detects stale reads, lost writes and split brain. Values are unique per key, so that most keys
  * are checked in linear time; a key ends after 120 operations, which keeps the hard ones small.
- * Nothing that spans keys is checked. If reads may be stale, sessions are checked instead, as in
- * `session`.
+ * Nothing that spans keys is checked. If reads may be stale, their age is checked instead, and
+ * sessions as in `session`.
  */
 import type { CheckerSpec } from '../src/core/seams/checker.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
@@ -20,7 +20,7 @@ import {
   registerTrial,
 } from './register-operations.ts';
 import { session } from './session.ts';
-import { staleMsMaxOf } from './stale-reads.ts';
+import { promisedReads } from './stale-reads.ts';
 
 export const register = {
   name: 'register',
@@ -28,7 +28,7 @@ export const register = {
     'independent registers under read, write and compare-and-set, judged for linearizability',
   options: {
     'stale-ms-max':
-      'how old reads may be (default 0, or what the system promises), or unlimited; above 0 session guarantees and causality are judged instead of linearizability',
+      'how old reads may be (default 0, or what the system promises), read-after-write or unlimited; unless it is 0, that age, session guarantees and causality are judged instead of linearizability',
   },
   calls: registerCalls,
   // Clients keep no state between operations, so their sessions may be replaced at any time.
@@ -57,13 +57,18 @@ export const register = {
   client: registerClient,
 
   checks(options) {
-    const staleMsMax = staleMsMaxOf(options);
-    if (staleMsMax === 0) return [{ checker: 'linearizable', options: { model: 'cas-register' } }];
+    const reads = promisedReads(options);
+    if (reads === 'linearizable')
+      return [{ checker: 'linearizable', options: { model: 'cas-register' } }];
     // A promise of weaker reads must not weaken that of durability.
     const losses = options['keeps-writes']
       ? [{ checker: 'lost-commits', options: { values: 'single' } }]
       : [];
     const sessions: readonly CheckerSpec[] = [...session.checks(options), ...losses];
-    return staleMsMax === Infinity ? [...sessions, { checker: 'converged' }] : sessions;
+    if (reads === 'eventual') return [...sessions, { checker: 'converged' }];
+    return [
+      { checker: 'fresh-reads', ...(typeof reads === 'object' && { options: reads }) },
+      ...sessions,
+    ];
   },
 } satisfies Workload<RegisterCalls>;

@@ -11,7 +11,7 @@ import { recoveryAttempts, readEveryKey, readOf, operationsOnKeys } from './obje
 import { appended, listIn, readModifyWrite } from './read-modify-write.ts';
 import { readersApart } from './readers-apart.ts';
 import { swapCalls, type SwapCalls } from './register-calls.ts';
-import { staleMsMaxOf } from './stale-reads.ts';
+import { promisedReads } from './stale-reads.ts';
 
 export interface SetCalls {
   'add-to-set'(set: string, element: number, signal: AbortSignal): Promise<void>;
@@ -37,7 +37,7 @@ export const set = {
   description: 'elements added to sets, each set read whole: none may be lost or seen late',
   options: {
     'stale-ms-max':
-      'for how long reads may miss an element after it was added (default 0, or what the system promises); unlimited if only the final reads need all',
+      'for how long reads may miss an element after it was added (default 0, or what the system promises); read-after-write if only acknowledged adds count, unlimited if only the final reads need all',
   },
   calls,
 
@@ -89,13 +89,17 @@ export const set = {
   }),
 
   checks(options) {
-    const staleMsMax = staleMsMaxOf(options);
-    if (staleMsMax === Infinity)
+    const reads = promisedReads(options);
+    if (reads === 'eventual')
       return [
         { checker: 'set-full', options: { eventual: true } },
         { checker: 'converged', options: { anyOrder: true } },
       ];
-    const staleness = { staleIsViolation: true, ...(staleMsMax > 0 ? { staleMsMax } : {}) };
+    const staleness = {
+      staleIsViolation: true,
+      ...(reads === 'read-after-write' && { acknowledgedOnly: true }),
+      ...(typeof reads === 'object' && reads),
+    };
     return [{ checker: 'set-full', options: staleness }];
   },
 } satisfies Workload<SetCalls>;

@@ -3,17 +3,15 @@
  * or set by the user.
  */
 import { usageError } from '../src/core/errors.ts';
+import type { Reads } from '../src/core/model/promises.ts';
+import { readsOfOption } from '../src/core/promises/reads.ts';
 
-/**
- * Returns infinity for `unlimited`, where only reads after the run has settled must see everything.
- * Throws a usage error for anything else that is not a number.
- */
-export function staleMsMaxOf({
+/** Throws a usage error for an invalid value. */
+export function promisedReads({
   'stale-ms-max': given = '0',
-}: Readonly<Record<string, string>>): number {
-  if (given === 'unlimited') return Infinity;
-  const staleMsMax = Number(given);
-  if (given.trim() !== '' && staleMsMax >= 0 && Number.isFinite(staleMsMax)) return staleMsMax;
+}: Readonly<Record<string, string>>): Reads {
+  const reads = readsOfOption(given);
+  if (reads !== undefined) return reads;
   throw usageError(
     `--option stale-ms-max is "${given}", neither a number of milliseconds nor unlimited`,
     'unlimited',

@@ -10,6 +10,9 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isResponse } from '../availability/error-classes.ts';
 import { mostOften } from '../availability/counts.ts';
 
+export const harshConditions =
+  'responses and failures are judged only with --option sim.conditions=calm';
+
 /** For each bound that the system states, returns a summary if it held, or else a finding. */
 export function beforeFaults(
   marks: readonly Entry[],
@@ -19,7 +22,7 @@ export function beforeFaults(
   const { responseMsMax, failureShareMax, isHarsh }: CalmLoad = fields(fields(load?.value)['calm']);
   if (load === undefined || (responseMsMax ?? failureShareMax) === undefined) return [];
   // The bounds do not apply if the simulator made the network or the disks slow or unreliable.
-  if (isHarsh) return ['responses and failures are judged only with --option sim.conditions=calm'];
+  if (isHarsh) return [harshConditions];
   const end = marks.find(
     ({ process, f, index }) =>
       index > load.index && (isNemesis(process) || f === 'heal' || f === 'node-exited'),

@@ -9,8 +9,8 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { type Finding, invalid, valid } from '../../src/core/findings/verdict.ts';
 import type { NamedChecker } from '../spec.ts';
-import { beforeFaults } from './before-faults.ts';
-import { firstReads } from './first-reads.ts';
+import { beforeFaults, harshConditions } from './before-faults.ts';
+import { firstReads, notCompared } from './first-reads.ts';
 
 export const calm: NamedChecker = {
   name: 'calm',
@@ -30,10 +30,13 @@ export const calm: NamedChecker = {
       verdict: findings.length === 0 ? valid : invalid('liveness'),
       summary: findings[0]?.summary ?? (parts.filter(isString).join('; ') || noBounds),
       findings,
+      figures: { boundsJudgedMax: parts.filter((part) => !isUnjudged(part)).length },
       ...(parts.length === 0 && { judged: 0 }),
     };
   },
 };
+
+const isUnjudged = (part: unknown): boolean => part === harshConditions || part === notCompared;
 
 const noBounds = 'the system states no bounds for a calm cluster';
 

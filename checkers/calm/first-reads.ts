@@ -13,6 +13,9 @@ import { differenceOf } from '../converged/difference.ts';
 import { compareNodeResults } from '../converged/compare.ts';
 import { lastResults } from '../converged/last-results.ts';
 
+export const notCompared =
+  'the first reads were not compared, because no two nodes served the same one';
+
 /**
  * Returns a summary if the nodes agreed, a finding if not, and nothing if the run made no such
  * reads. With `anyOrder`, the order of a result's elements does not matter.
@@ -31,8 +34,7 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   const differs = (results: Parameters<typeof compareNodeResults>[0]): boolean =>
     !['alike', 'reordered'].includes(compareNodeResults(results, anyOrder));
   const differing = objects.findLast(({ results }) => differs(results));
-  if (objects.every(({ results }) => results.length < 2))
-    return ['the first reads were not compared, because no two nodes served the same one'];
+  if (objects.every(({ results }) => results.length < 2)) return [notCompared];
   if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
   // Show the first node's result and one that differs from it.
   const [one] = differing.results as [(typeof differing.results)[number]];

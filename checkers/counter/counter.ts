@@ -5,7 +5,7 @@
  * An increment of unknown outcome may count at any time after its invocation, or never. If reads
  * may be stale, only increments that are old enough count as certain. Where the amounts allow it,
  * each read is also checked exactly (`digits.ts`). Reads that go back and forth between possible
- * values are left to the linearizability checker.
+ * values are reported only with `monotonic`.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
@@ -23,16 +23,23 @@ import { counted, share } from '../claims/shown.ts';
 import { type BoundedRead, type Bounds, boundsOf } from './bounds.ts';
 import { digitsOf, wrongDigit } from './digits.ts';
 import { finalReadsOf } from './final-reads.ts';
+import { readsGoingBack } from './going-back.ts';
 import { hiddenDuplicates } from './hidden-duplicates.ts';
 
 /**
  * `staleMsMax`: for how long reads may miss earlier increments [0]. `eventual`: they may miss them
- * for any time, and only the final reads need all.
+ * for any time, and only the final reads need all. `monotonic`: while there are only increments, no
+ * read may be lower than one that ended before it began.
  */
 export function counterFrom(options: RawCheckerOptions): Claim {
-  const { staleMsMax = 0, eventual = false } = readCheckerOptions('counter', options, {
+  const {
+    staleMsMax = 0,
+    eventual = false,
+    monotonic = false,
+  } = readCheckerOptions('counter', options, {
     staleMsMax: numberOption,
     eventual: booleanOption,
+    monotonic: booleanOption,
   });
   const staleNsMax = eventual ? Infinity : staleMsMax * nsPerMs;
   return {
@@ -43,7 +50,10 @@ export function counterFrom(options: RawCheckerOptions): Claim {
     judge(recorded, _, ending) {
       const operations = ending.hasPhases ? recorded : recorded.map(withNilAsZero);
       const finalReads = new Set(eventual ? finalReadsOf(operations, ending) : []);
-      return judge(operations, boundsOf(operations, staleNsMax, finalReads));
+      const bounds = boundsOf(operations, staleNsMax, finalReads);
+      const judgement = judge(operations, bounds);
+      if (!monotonic || judgement.findings.length > 0) return judgement;
+      return { ...judgement, findings: readsGoingBack(operations, bounds) };
     },
     held: ({ reads = 0, readsExact = 0, boundsWidthMax = 0 }) =>
       readsExact === 0

@@ -36,9 +36,10 @@ export function fatesOf(
   reads: readonly SetRead[],
   final: FinalReads,
   meter: Meter,
+  acknowledgedOnly = false,
 ): Fate[] {
   const lastSeen = lastReadOfEach(reads);
-  const firstSeen = firstReadOfEach(reads);
+  const firstSeen = firstReadOfEach(acknowledgedOnly ? [] : reads);
   return [...elements.values()]
     .filter(({ added }) => added !== undefined)
     .map((element) => fateOf(element, reads, firstSeen, lastSeen, meter))

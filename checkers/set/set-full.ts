@@ -36,17 +36,20 @@ import { finalRoundOf } from './final-round.ts';
 /**
  * `staleIsViolation`: a single late read violates the claim, as for a linearizable set; with
  * `staleMsMax` only if it is late by at least that. `eventual`: only the final reads need all
- * elements, so without them no element is reported as lost.
+ * elements, so without them no element is reported as lost. `acknowledgedOnly`: a read does not
+ * make an element known, because in a quorum store the next read may ask other nodes.
  */
 export function setFullFrom(options: RawCheckerOptions): Claim {
   const {
     staleIsViolation = false,
     staleMsMax = 0,
     eventual = false,
+    acknowledgedOnly = false,
   } = readCheckerOptions('set-full', options, {
     staleIsViolation: booleanOption,
     staleMsMax: numberOption,
     eventual: booleanOption,
+    acknowledgedOnly: booleanOption,
   });
   return {
     name: 'set-full',
@@ -56,7 +59,12 @@ export function setFullFrom(options: RawCheckerOptions): Claim {
     reads: ['add', 'read'],
     objects: 'by-key',
     judge: (operations, meter, ending) =>
-      judge(operations, meter, ending, { staleIsViolation, staleMsMax, eventual }),
+      judge(operations, meter, ending, {
+        staleIsViolation,
+        staleMsMax,
+        eventual,
+        acknowledgedOnly,
+      }),
     held: ({
       elementsStable = 0,
       elementsNeverRead = 0,
@@ -87,13 +95,14 @@ interface Options {
   readonly staleIsViolation: boolean;
   readonly staleMsMax: number;
   readonly eventual: boolean;
+  readonly acknowledgedOnly: boolean;
 }
 
 function judge(
   operations: readonly Operation[],
   meter: Meter,
   ending: HistoryEnding,
-  { staleIsViolation, staleMsMax, eventual }: Options,
+  { staleIsViolation, staleMsMax, eventual, acknowledgedOnly }: Options,
 ): ClaimJudgement {
   const elements = setElementsOf(operations);
   const reads = setReadsOf(operations, ending);
@@ -101,7 +110,13 @@ function judge(
   // A run starts its final reads once the cluster has settled, which may be sooner than
   // `staleMsMax` after an add. So even a final read may be that stale.
   const toleratedMs = staleIsViolation && ending.hasPhases ? staleMsMax : 0;
-  const fates = fatesOf(elements, reads, { reads: round.reads, toleratedMs }, meter);
+  const fates = fatesOf(
+    elements,
+    reads,
+    { reads: round.reads, toleratedMs },
+    meter,
+    acknowledgedOnly,
+  );
   // An element is `partial` if some final reads have it and others do not.
   const withKind = (kind: Fate['kind']) => fates.filter((fate) => fate.kind === kind);
   const missing = [...withKind('lost'), ...withKind('partial')];

@@ -3,7 +3,7 @@ import type { ResolvedConfig } from '../config/resolve.ts';
 import { fields } from '../core/data/fields.ts';
 import { modeNameOf } from '../core/model/mode-traits.ts';
 import type { Plan } from '../core/model/plan.ts';
-import { promiseNamesIn, promiseText } from '../core/model/promises.ts';
+import { promisesIn, promiseText } from '../core/promises/registry.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 
@@ -34,10 +34,9 @@ export function demoWarningOf(
 export function assumptionNotes(plan: Plan): string[] {
   if (plan.promises === undefined || modeNameOf(plan) === 'sweep') return [];
   const { values, origins } = plan.promises;
-  // The options of the nemesis decide how wrong a clock gets here.
-  const assumed = promiseNamesIn(values).filter(
-    (name) => origins[name] === 'assumed' && name !== 'clockSkewMsMax',
+  const assumed = promisesIn(values).filter(
+    ({ name, definition }) => origins[name] === 'assumed' && !definition.isOnlyForSweeps,
   );
   if (assumed.length === 0) return [];
-  return [`assuming promises: { ${assumed.map((name) => promiseText(name, values)).join(', ')} }`];
+  return [`assuming promises: { ${assumed.map(promiseText).join(', ')} }`];
 }

@@ -39,6 +39,7 @@ export const checkerDescriptions: Readonly<Record<string, CheckerDescription>> =
   echo: results,
   converged: results,
   members: results,
+  'fresh-reads': { ...order, misses: 'reads that disagree about a write that is still open' },
   'session-guarantees': {
     ...order,
     misses: 'anomalies across registers, and staleness that no session can notice',

@@ -1,35 +1,22 @@
 /** The schemas of the promises in `plan.json`, and of their results in `verdict.json`. */
 import { z } from 'zod';
 import { promiseStatuses } from '../core/findings/promise-results.ts';
-import {
-  deliveries,
-  durabilities,
-  promiseOrigins,
-  readLevels,
-  survivableFaults,
-} from '../core/model/promises.ts';
-import { amount, flag, object, stringList, text } from './read-json.ts';
+import { promiseOrigins, survivableFaults, type Promises } from '../core/model/promises.ts';
+import { promiseFields } from '../core/promises/registry.ts';
+import { object, stringList, text } from './read-json.ts';
 
 const origin = z.enum(promiseOrigins, promiseOrigins.join(', '));
 
+const valueSchemas = Object.entries(promiseFields).map(([name, definition]) => [
+  name,
+  z.custom((value) => definition.accepts(value), definition.expected).exactOptional(),
+]);
+
 export const runPromisesSchema = object({
   values: object({
-    durability: z.enum(durabilities, durabilities.join(', ')).exactOptional(),
-    failover: z
-      .union([flag, object({ seconds: amount })], 'true, false or { seconds }')
-      .exactOptional(),
-    catchUp: flag.exactOptional(),
-    reads: z
-      .union([z.enum(readLevels), object({ staleMsMax: amount })], 'a level of reads')
-      .exactOptional(),
-    watches: z.literal(true, 'true').exactOptional(),
-    isolation: text.exactOptional(),
-    delivery: z.enum(deliveries, deliveries.join(', ')).exactOptional(),
-    clockSkewMsMax: amount.exactOptional(),
+    ...Object.fromEntries(valueSchemas),
     survives: z.array(z.enum(survivableFaults, 'a fault'), 'a list of faults').exactOptional(),
-    stallSecondsMax: amount.exactOptional(),
-    calm: z.record(z.string(), amount, 'an object of bounds').exactOptional(),
-  }),
+  }) as z.ZodType<Promises>,
   origins: z.record(z.string(), origin, 'an object'),
 });
 

@@ -98,6 +98,7 @@ const finding = object({
   title: text.exactOptional(),
   faults: stringList.exactOptional(),
   promise: text.exactOptional(),
+  weaker: text.exactOptional(),
   formerTitles: stringList.exactOptional(),
   scope: text.exactOptional(),
   declarations: stringList.exactOptional(),

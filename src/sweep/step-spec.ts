@@ -63,6 +63,8 @@ export interface StepSpec {
   readonly imageWeight?: number;
   /** Present if it is a fault at a point. */
   readonly point?: PointFault;
+  /** A node that accepts writes is cut off from a majority of its peers. */
+  readonly cutsOffWriter?: boolean | undefined;
   /** The audit makes its crashed node the leader, even if that seems to serve reads. */
   readonly promotesVictim?: boolean | undefined;
   /** The nemesis whose fault it leaves active for the next steps. */

@@ -1,52 +1,32 @@
 /** Validates the `promises` of a system, and refuses those that contradict each other. */
 import { z } from 'zod';
-import { decidedLevels } from '../../../checkers/isolation/levels/levels.ts';
 import { fields } from '../../core/data/fields.ts';
 import { usageError } from '../../core/errors.ts';
-import {
-  deliveries,
-  durabilities,
-  readLevels,
-  survivableFaults,
-  type Promises,
-} from '../../core/model/promises.ts';
+import { survivableFaults, type Promises } from '../../core/model/promises.ts';
+import { promiseFields } from '../../core/promises/registry.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { shown } from '../../core/text/shown.ts';
 import { calmSchema } from './calm.ts';
 import { checkDefinition, is, isNonEmptyString } from './check-definition.ts';
 import type { SystemDefinition } from './define-system.ts';
 
-const isPositive = (value: unknown): boolean => Number.isFinite(value) && Number(value) > 0;
-const hasOnly = (field: string, value: unknown): boolean =>
-  Object.keys(fields(value)).length === 1 && isPositive(fields(value)[field]);
-const isBoolean = (value: unknown): boolean => typeof value === 'boolean';
-
 /** `checkWords` checks the strings, because its error names the nearest valid one. */
+const fieldSchemas = Object.entries(promiseFields).map(([name, definition]) => [
+  name,
+  is(
+    definition.expected,
+    (value) => definition.accepts(value) || ('words' in definition && isNonEmptyString(value)),
+  ),
+]);
+
 const schema = z
   .strictObject(
     {
-      durability: is(`one of ${durabilities.join(', ')}`, isNonEmptyString),
-      failover: is(
-        'true, false or { seconds: 30 }',
-        (value) => isBoolean(value) || hasOnly('seconds', value),
-      ),
-      catchUp: is('true or false', isBoolean),
-      reads: is(
-        `${readLevels.join(', ')} or { staleMsMax: 500 }`,
-        (value) => isNonEmptyString(value) || hasOnly('staleMsMax', value),
-      ),
-      watches: is('true, or left out', (value) => value === true),
-      isolation: is("a level such as 'serializable'", isNonEmptyString),
-      delivery: is(`one of ${deliveries.join(', ')}`, isNonEmptyString),
-      clockSkewMsMax: is(
-        'a whole number of milliseconds, up to a day',
-        (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= 86_400_000,
-      ),
+      ...Object.fromEntries(fieldSchemas),
       survives: is(
         `a list of ${survivableFaults.join(', ')}`,
         (value) => Array.isArray(value) && value.every(isNonEmptyString),
       ),
-      stallSecondsMax: is('a number of seconds above 0', isPositive),
       calm: calmSchema.unwrap().omit({ held: true }),
     },
     { error: "an object such as { durability: 'kill' }" },
@@ -66,15 +46,11 @@ export function checkPromises(configPath: string, definition: Promising): void {
   if (problem !== undefined) throw usageError(`${field}: ${problem}`, hint);
 }
 
+type Worded = Readonly<{ words?: readonly string[] }>;
+
 function checkWords(field: string, promises: Promises): void {
-  const validWords = {
-    durability: durabilities,
-    reads: readLevels,
-    isolation: decidedLevels,
-    delivery: deliveries,
-    survives: survivableFaults,
-  };
-  for (const [name, valid] of Object.entries<readonly string[]>(validWords)) {
+  const definitions = { ...promiseFields, survives: { words: survivableFaults } };
+  for (const [name, { words: valid = [] }] of Object.entries<Worded>(definitions)) {
     const words = [fields(promises)[name]].flat().filter(isNonEmptyString);
     const wrong = words.find((word) => !valid.includes(word));
     if (wrong === undefined) continue;

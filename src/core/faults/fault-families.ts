@@ -38,7 +38,7 @@ export function faultFamiliesIn(span: StepSpan): string[] {
 const keepsAll = ({ family, start }: Fault): boolean =>
   family === 'crash-point' && fields(fields(start.invoke.value)['state'])['name'] === allKept;
 
-function familyOfFault({ family, start }: Fault): string {
+export function familyOfFault({ family, start }: Fault): string {
   const { at, crash } = fields(start.invoke.value);
   if (family === 'failed-call' && /^(stat|open|read):/.test(String(at))) return 'failed-read';
   if (family === 'crash-point' && crash !== 'kill') return 'power-loss';

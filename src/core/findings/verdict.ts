@@ -112,6 +112,8 @@ export interface Finding {
   readonly faults?: readonly string[];
   /** The name of the promise that it breaks. */
   readonly promise?: string;
+  /** A declaration of that promise which would allow it, if the evidence points to one. */
+  readonly weaker?: string;
   /** Only the checks after the last step showed it, so `step` is merely the likeliest one. */
   readonly isStepSuspected?: true;
   /** In a sweep, the first operation that showed it, if only later ones could prove it. */

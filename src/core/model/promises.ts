@@ -1,4 +1,4 @@
-/** What a system guarantees. A run is planned from it, and judged against it (ADR 47). */
+/** What a system guarantees, as data. `src/core/promises` has the meaning of each promise. */
 import { survivableDamages } from '../faults/disk-damage.ts';
 import type { CalmBounds } from './calm.ts';
 
@@ -11,23 +11,28 @@ export const durabilities = [
   'power-loss',
 ] as const;
 export const deliveries = ['at-most-once', 'at-least-once', 'exactly-once'] as const;
-export const readLevels = ['eventual', 'linearizable'] as const;
+export const partitionOutcomes = ['may-lose-writes', 'keeps-writes'] as const;
+export const readLevels = ['eventual', 'read-after-write', 'linearizable'] as const;
 export const survivableFaults = ['io-error', 'hung-disk', ...survivableDamages] as const;
 
 export type Durability = (typeof durabilities)[number];
 export type Delivery = (typeof deliveries)[number];
+export type PartitionOutcome = (typeof partitionOutcomes)[number];
+export type Reads = (typeof readLevels)[number] | { readonly staleMsMax: number };
 export type SurvivableFault = (typeof survivableFaults)[number];
 
 /** What a system guarantees. Square brackets give what a run assumes without a declaration. */
 export interface Promises {
   /** The harshest crash that acknowledged writes survive ['power-loss']. */
   readonly durability?: Durability;
+  /** Whether acknowledged writes survive when a node is cut off or paused ['keeps-writes']. */
+  readonly partitions?: PartitionOutcome;
   /** A lost leader is replaced, within 90 s or this time [true with `leader-and-followers`]. */
   readonly failover?: boolean | { readonly seconds: number };
   /** A replica that is behind goes on applying [true with `high-water-mark`]. */
   readonly catchUp?: boolean;
   /** How old a read may be ['linearizable', or what the stock client assumes]. */
-  readonly reads?: (typeof readLevels)[number] | { readonly staleMsMax: number };
+  readonly reads?: Reads;
   /** A watch delivers every change, once and in order [judged by workloads that watch]. */
   readonly watches?: true;
   /** The isolation level of transactions, such as 'snapshot-isolation' ['strict-serializable']. */
@@ -64,61 +69,3 @@ export const assumedClockSkewMs = 60_000;
 
 export const isSurvivable = (name: string): name is SurvivableFault =>
   survivableFaults.some((each) => each === name);
-
-export function promiseNamesIn({ survives = [], ...others }: Promises): PromiseName[] {
-  const named = Object.entries(others).filter(([, value]) => value !== undefined);
-  return [...named.map(([name]) => name as PromiseName), ...survives];
-}
-
-/** Whether the value says that there is no such guarantee. */
-export function isDisclaimed(name: PromiseName, promises: Promises): boolean {
-  const value = isSurvivable(name) || promises[name];
-  return value === 'none' || value === false || value === 0;
-}
-
-/** The promise as it is written in a configuration: `failover: { seconds: 30 }`. */
-export const promiseText = (name: PromiseName, promises: Promises): string =>
-  isSurvivable(name) ? `survives: ['${name}']` : `${name}: ${sourceOf(promises[name])}`;
-
-function sourceOf(value: unknown): string {
-  if (typeof value === 'string') return `'${value}'`;
-  if (typeof value !== 'object' || value === null) return String(value);
-  const pairs = Object.entries(value).map(([name, each]) => `${name}: ${sourceOf(each)}`);
-  return `{ ${pairs.join(', ')} }`;
-}
-
-/** The options by which workloads choose their checks. */
-export function optionsOfPromises({
-  reads,
-  isolation,
-  delivery,
-}: Promises): Record<string, string> {
-  return {
-    ...(reads === 'linearizable' && { 'stale-ms-max': '0' }),
-    ...(reads === 'eventual' && { 'stale-ms-max': 'unlimited', guarantees: 'monotonic-writes' }),
-    ...(typeof reads === 'object' && { 'stale-ms-max': String(reads.staleMsMax) }),
-    ...(reads !== undefined && reads !== 'linearizable' && { 'keeps-writes': 'true' }),
-    ...(isolation !== undefined && { consistency: isolation }),
-    ...(delivery !== undefined && { delivery }),
-  };
-}
-
-const checkersOfPromises: Readonly<Partial<Record<PromiseName, readonly string[]>>> = {
-  reads: ['linearizable', 'set-full', 'counter', 'session-guarantees', 'causal', 'converged'],
-  watches: ['revisions', 'watch', 'watch-delivery'],
-  isolation: ['list-append', 'rw-register', 'weak-isolation', 'bank', 'scans', 'long-fork'],
-  delivery: ['delivery', 'total-queue'],
-};
-
-/** Whether only some workloads can test the promise. */
-export const needsWorkload = (name: PromiseName): boolean => name in checkersOfPromises;
-
-export const promiseOfChecker = (checker: string): PromiseName | undefined =>
-  (Object.keys(checkersOfPromises) as PromiseName[]).find((name) =>
-    checkersOfPromises[name]!.includes(checker),
-  );
-
-export const isJudgedBy = (
-  name: PromiseName,
-  checks: readonly { readonly checker: string }[],
-): boolean => checks.some(({ checker }) => promiseOfChecker(checker) === name);

@@ -51,6 +51,14 @@ export const plainSteps: StepTable = {
       what: 'The nodes are shut down gracefully and restarted, one at a time',
     },
     {
+      ids: ['restart-in-turn:one'],
+      what: "Like `restart:all`, but the cluster recovers and is audited before the next node stops. It replaces that step under `durability: 'minority-kill'`",
+    },
+    {
+      ids: ['cut-off-reads:follower', 'late-reads:all'],
+      what: 'Under `reads: { staleMsMax }`, keys are written and then read at every node once the bound has passed. With `cut-off-reads`, one node is cut off for all that time',
+    },
+    {
       ids: ['partition:halves'],
       what: 'Links are cut. There is a step for each [shape](docs/reference/faults.md#partitions) of partition, for the `clients`, and for [cuts between roles](docs/reference/sweep-steps.md#steps-from-traffic)',
       condition:

@@ -1,7 +1,6 @@
 /** Relates the violations of a run to its promises: which one each breaks, and which break none. */
+import { present } from '../../core/data/present.ts';
 import { failsRead } from '../../core/faults/fault-families.ts';
-import { isLostWrite } from '../../core/findings/finding-title.ts';
-import { missingAppendOf } from '../../core/findings/isolation.ts';
 import { firstWitnessOf } from '../../core/findings/revealing-entry.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
 import {
@@ -16,53 +15,85 @@ import {
 import { isNemesis, type Entry } from '../../core/history/entry.ts';
 import { stepSpans, type StepSpan } from '../../core/history/sweep-spans.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { isSurvivable, promiseOfChecker, type PromiseName } from '../../core/model/promises.ts';
-
-const lossTypes = new Set(['lost-element', 'lost-record', 'lost-value', 'lost-message']);
-
-const isLoss = (finding: Finding): boolean =>
-  isLostWrite(finding) ||
-  lossTypes.has(finding.type) ||
-  missingAppendOf(finding)?.anomaly === 'lost';
+import type { Violation } from '../../core/promises/definition.ts';
+import { isLoss } from '../../core/promises/losses.ts';
+import {
+  isDisclaimed,
+  promiseDefinitions,
+  promisesIn,
+  promiseText,
+  type StatedPromise,
+} from '../../core/promises/registry.ts';
+import { isViolation, violationsIn } from './violations.ts';
 
 export function heldToPromises(
   plan: Plan,
   marks: readonly Entry[],
   checks: readonly CheckResult[],
 ): readonly CheckResult[] {
-  const { promises } = plan;
-  if (promises === undefined) return checks;
+  if (plan.promises === undefined) return checks;
+  const { values } = plan.promises;
+  const order = Object.keys(promiseDefinitions);
+  const promises = promisesIn(values).toSorted(
+    (a, b) => order.indexOf(a.name) - order.indexOf(b.name),
+  );
   const spans = stepSpans(marks);
-  const violations = checks.flatMap(({ findings }) => findings).filter(isViolation);
-  const needsFailedRead = followsFailedRead(violations, spans);
+  const violations = violationsIn({ plan, marks, spans, checks });
+  const needsFailedRead = followsFailedRead(
+    violations.map(({ finding }) => finding),
+    spans,
+  );
   const firstFault = marks.find(({ process }) => isNemesis(process))?.index ?? Infinity;
-  const { durability, survives } = promises.values;
-  const judge = (finding: Finding, checker: string): Finding => {
-    if (!isViolation(finding)) return finding;
-    if (durability === 'none' && isLoss(finding) && (firstWitnessOf(finding) ?? 0) > firstFault)
-      return allowedLoss(finding);
-    if (!survives?.includes('io-error') && needsFailedRead(finding))
+  const judge = (violation: Violation): Finding => {
+    const { finding } = violation;
+    const followsFault = (firstWitnessOf(finding) ?? 0) > firstFault;
+    const allowing = isLoss(finding) && followsFault && promiseAllowing(violation, promises);
+    if (allowing) return allowedLoss(finding, allowing);
+    if (!values.survives?.includes('io-error') && needsFailedRead(finding))
       return failedReadWarning(finding);
-    // A lost write also shows as a stale read, which must not suggest promising weaker reads.
-    const loss = violations.find(
-      (each) => isLoss(each) && each.faults?.[0] === finding.faults?.[0],
-    );
-    const promise = promiseBrokenBy(
-      finding.kind === 'safety' ? (loss ?? finding) : finding,
-      checker,
-      spans.find(({ id }) => id === finding.step),
-    );
-    return promise && promise in promises.origins ? { ...finding, promise } : finding;
+    return { ...finding, ...blameFor(violation, promises) };
   };
+  const judged = new Map(violations.map((violation) => [violation.finding, judge(violation)]));
   return checks.map((check) =>
     withFindings(
       check,
-      check.findings.map((each) => judge(each, check.checker)),
+      check.findings.map((each) => judged.get(each) ?? each),
     ),
   );
 }
 
-const isViolation = ({ kind }: Finding): boolean => kind !== 'note';
+/** `durability: 'none'` allows a loss after any fault, unless another promise covers that fault. */
+function promiseAllowing(
+  loss: Violation,
+  promises: readonly StatedPromise[],
+): StatedPromise | undefined {
+  const [durability, partitions] = ['durability', 'partitions'].map((wanted) =>
+    promises.find(({ name }) => name === wanted),
+  );
+  const covering = [durability, partitions]
+    .filter((each) => each !== undefined)
+    .filter(({ definition, value }) => definition.isBrokenBy(loss, value));
+  if (covering.length > 0) return covering.find(isDisclaimed);
+  return durability && isDisclaimed(durability) ? durability : undefined;
+}
+
+function blameFor(
+  violation: Violation,
+  promises: readonly StatedPromise[],
+): Pick<Finding, 'promise' | 'weaker'> {
+  const kept = promises.filter((each) => !isDisclaimed(each));
+  const broken =
+    kept.find(({ definition, value }) => definition.isBrokenBy(violation, value)) ??
+    kept.find(({ name }) => violation.isLoss && name === 'durability');
+  if (broken === undefined) return {};
+  const { name, definition } = broken;
+  // If the step is only a guess, so is its fault.
+  const value = violation.finding.isStepSuspected
+    ? undefined
+    : definition.weakerFor?.(violation, broken.value);
+  const weaker = value === undefined ? undefined : promiseText({ name, value });
+  return { promise: name, ...present({ weaker }) };
+}
 
 /**
  * A node that takes a failed `stat` for a missing file loses many keys, and some are read only in
@@ -90,10 +121,10 @@ function followsFailedRead(
 
 const allowedLossType = 'allowed-loss';
 
-const allowedLoss = ({ entries }: Finding): Finding => ({
+const allowedLoss = ({ entries }: Finding, promise: StatedPromise): Finding => ({
   type: allowedLossType,
   kind: 'note',
-  summary: "acknowledged writes were lost after a fault, which durability: 'none' allows",
+  summary: `acknowledged writes were lost after a fault, which ${promiseText(promise)} allows`,
   entries,
 });
 
@@ -119,27 +150,4 @@ function withFindings(check: CheckResult, judged: readonly Finding[]): CheckResu
     verdict: combine([...verdicts, unfinished ? unknown('budget') : valid]),
     summary: (left[0] ?? unfinished)?.summary ?? `no promise is broken, although ${check.summary}`,
   };
-}
-
-const promisesByType: Readonly<Record<string, PromiseName>> = {
-  'leader-not-replaced': 'failover',
-  'replica-stuck': 'catchUp',
-  'blocked-by-disk': 'hung-disk',
-  stall: 'stallSecondsMax',
-};
-
-function promiseBrokenBy(
-  finding: Finding,
-  checker: string,
-  span: StepSpan | undefined,
-): PromiseName | undefined {
-  const [family] = finding.faults ?? [];
-  if (Object.hasOwn(promisesByType, finding.type)) return promisesByType[finding.type];
-  if (checker === 'calm') return 'calm';
-  if (span && isSurvivable(span.fault)) return span.fault;
-  if (family === 'failed-read') return 'io-error';
-  if (family === 'clock') return 'clockSkewMsMax';
-  if (isLoss(finding) && finding.type !== 'lost-message') return 'durability';
-  const refusesItsFiles = checker === 'unexpected-exits' && family === 'power-loss';
-  return refusesItsFiles ? 'durability' : promiseOfChecker(checker);
 }

@@ -1,15 +1,17 @@
 /** Finds the workloads that a system's promises need, besides the one that a sweep runs. */
 import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import {
-  isJudgedBy,
-  needsWorkload,
-  promiseNamesIn,
-  promiseText,
-} from '../../core/model/promises.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
 import { shardOf } from '../../core/model/shard.ts';
 import { sweepOnly } from '../../core/model/sweep.ts';
+import {
+  isDisclaimed,
+  isJudgedBy,
+  optionsOfPromises,
+  promisesIn,
+  promiseText,
+  type StatedPromise,
+} from '../../core/promises/registry.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import type { JudgedCluster } from '../../store/clusters.ts';
@@ -21,30 +23,44 @@ import { dividesWorkloads, sweepWorkloads } from '../plan/sweep-settings.ts';
 /** Where several workloads can test a promise, these find the most. */
 const strongest = ['register', 'revisions', 'append', 'delivery'];
 
-/** Throws a usage error for a promise that no workload can test with the system's calls. */
+/** Throws a usage error for a promise whose subject no workload has with the system's calls. */
 export function workloadsNeededBy(
   { system, workload }: Pick<ResolvedPlan, 'system' | 'workload'>,
   { workloads }: Definitions,
 ): string[] {
   const promises = { ...system.documented, ...system.declared };
+  const options = optionsOfPromises(promises);
   const candidates = [
     workload,
     ...strongest.map((name) => workloads[name]!),
     ...Object.values(workloads),
   ];
-  const needed = promiseNamesIn(promises)
-    .filter(needsWorkload)
-    .map((name) => {
-      const judges = (each: Workload): boolean => isJudgedBy(name, each.checks({}));
-      const found = candidates.find((each) => runsOn(each, system) && judges(each));
-      if (found !== undefined) return found.name;
-      const missing = missingIn(candidates.find(judges)!.calls, system.offers);
-      throw usageError(
-        `${system.name} promises ${promiseText(name, promises)}, but offers no calls that test it`,
-        `offer ${missing.join(', ')}, or remove the promise`,
-      );
-    });
-  return [...new Set(needed)].filter((name) => name !== workload.name);
+  const runnable = candidates.filter((each) => runsOn(each, system));
+  // A client may know only the steps that the transactions of its own workload have.
+  const safe = runnable.filter((each) => each === workload || ![each, workload].every(transacts));
+  const needed = new Set<Workload>();
+  for (const promise of promisesIn(promises).filter((each) => !isDisclaimed(each))) {
+    const judges = (each: Workload): boolean =>
+      isJudgedBy(promise, { name: each.name, checks: each.checks(options) });
+    const found = [...needed, ...safe].find(judges);
+    if (found === undefined) requireCalls(promise, system, candidates);
+    else needed.add(found);
+  }
+  return Array.from(needed, ({ name }) => name).filter((name) => name !== workload.name);
+}
+
+const transacts = ({ calls }: Workload): boolean => 'transact' in calls;
+
+function requireCalls(promise: StatedPromise, system: System, all: readonly Workload[]): void {
+  const { checkers = [] } = promise.definition;
+  const related = all.filter((each) =>
+    each.checks({}).some(({ checker }) => checkers.includes(checker)),
+  );
+  if (related.length === 0 || related.some((each) => runsOn(each, system))) return;
+  throw usageError(
+    `${system.name} promises ${promiseText(promise)}, but offers no calls that test it`,
+    `offer ${missingIn(related[0]!.calls, system.offers).join(', ')}, or remove the promise`,
+  );
 }
 
 /** Whether it is a sweep, or a shard of one, whose steps the user has not selected. */

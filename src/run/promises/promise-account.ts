@@ -6,27 +6,20 @@ import { statusOf } from '../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { sweepScenario } from '../../core/model/scenarios.ts';
+import { sweepOnly } from '../../core/model/sweep.ts';
+import type { PlacedViolation } from '../../core/promises/definition.ts';
+import { whyUndecided } from '../../core/promises/losses.ts';
 import {
   isDisclaimed,
   isJudgedBy,
-  needsWorkload,
-  promiseNamesIn,
-  promiseOfChecker,
+  promisesIn,
   promiseText,
-  type PromiseName,
-} from '../../core/model/promises.ts';
-import { sweepScenario } from '../../core/model/scenarios.ts';
-import { sweepOnly } from '../../core/model/sweep.ts';
+  type StatedPromise,
+} from '../../core/promises/registry.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import type { Gap } from '../verdict/sweep-required.ts';
-import { weakerPromise } from './weaker-promise.ts';
-
-const testsOfPromises: Partial<Record<PromiseName, string>> = {
-  durability: 'no step with such a crash passed',
-  failover: 'no step saw a leader replaced',
-  catchUp: 'no status gave state.index or highWaterMark after a fault',
-  clockSkewMsMax: 'no step with a wrong clock passed',
-};
+import { isViolation } from './violations.ts';
 
 export function promiseFields(
   plan: Plan,
@@ -39,72 +32,96 @@ export function promiseFields(
 
 /** A run without steps lists only the promises that it has broken. */
 function promiseAccount(
-  { promises }: Plan,
+  plan: Plan,
   rows: readonly StepResult[] | undefined,
   checks: readonly CheckResult[],
 ): PromiseResult[] {
-  if (promises === undefined) return [];
-  const { values, origins } = promises;
-  const findings = checks.flatMap((check) => check.findings).filter(({ kind }) => kind !== 'note');
-  const passed = (rows ?? []).filter((row) => statusOf(row) === 'passed');
-  const resultOf = (name: PromiseName): PromiseResult => {
+  if (plan.promises === undefined) return [];
+  const { values, origins } = plan.promises;
+  const violations = checks.flatMap(({ checker, findings }) =>
+    findings.filter(isViolation).map((finding) => {
+      const step = rows?.find(({ id }) => id === finding.step);
+      return { finding, checker, step };
+    }),
+  );
+  const resultOf = (promise: StatedPromise): PromiseResult => {
+    const { name } = promise;
     const origin = origins[name] ?? 'assumed';
-    const base = { name, text: promiseText(name, values), origin, steps: [] };
-    const breaking = findings.filter(({ promise }) => promise === name);
+    const base = { name, text: promiseText(promise), origin, steps: [] };
+    const breaking = violations
+      .map(({ finding }) => finding)
+      .filter((each) => each.promise === name);
     if (breaking.length > 0) {
       const isGuess = origin === 'assumed' || origin === 'pattern';
-      const weaker = isGuess ? weakerPromise(name, values, breaking[0]!, checks) : undefined;
+      const weaker = isGuess ? breaking[0]!.weaker : undefined;
       const steps = [...new Set(breaking.flatMap(stepsShowing))];
-      return {
-        ...base,
-        status: 'broken',
-        steps,
-        ...present({ weaker: weaker && promiseText(name, weaker) }),
-      };
+      return { ...base, status: 'broken', steps, ...present({ weaker }) };
     }
-    if (isDisclaimed(name, values)) return { ...base, status: 'not-promised' };
-    const testing = passed.filter((row) => row.promises?.includes(name));
-    const steps = [...new Set(testing.map(({ id }) => id))];
-    const why = whyUnjudged(name, checks);
-    if (why === undefined && steps.length > 0) return { ...base, status: 'held', steps };
-    return {
-      ...base,
-      status: 'not-tested',
-      why: why ?? testsOfPromises[name] ?? 'no step that tests it passed',
-    };
+    if (isDisclaimed(promise)) return { ...base, status: 'not-promised' };
+    const testing = (rows ?? []).filter((row) => row.promises?.includes(name));
+    const passed = testing.filter((row) => statusOf(row) === 'passed');
+    const why =
+      (testing.length > 0 ? whyInDoubt(promise, violations) : whyWorkloadCannot(promise, plan)) ??
+      whyUnjudged(promise, checks) ??
+      (passed.length > 0 ? undefined : (promise.definition.untested ?? noStepPassed));
+    if (why !== undefined) return { ...base, status: 'not-tested', why };
+    return { ...base, status: 'held', steps: [...new Set(passed.map(({ id }) => id))] };
   };
-  return promiseNamesIn(values)
+  return promisesIn(values)
     .map(resultOf)
     .filter(({ status }) => rows !== undefined || status === 'broken');
 }
 
-function whyUnjudged(name: PromiseName, checks: readonly CheckResult[]): string | undefined {
-  if (needsWorkload(name) && !isJudgedBy(name, checks)) return 'no workload that tests it ran';
-  // Some losses show only in the final reads, which a run that failed may have left out.
-  const open = checks.find(({ checker, verdict, notApplicable }) => {
-    const judged = promiseOfChecker(checker);
-    const isRelevant = name === 'durability' ? judged !== undefined : judged === name;
-    return isRelevant && verdict.verdict === 'unknown' && !notApplicable;
-  });
-  return open && `the check ${open.checker} gave no result`;
+const noStepPassed = 'no step that tests it passed';
+
+/** Drops the promises of a step that no check of the plan's workload takes. */
+export function withJudgedPromises(row: StepResult, plan: Plan): StepResult {
+  if (row.promises === undefined) return row;
+  const judged = promisesIn(plan.promises?.values ?? {}).filter((each) => isJudgedIn(plan, each));
+  const promises = row.promises.filter((each) => judged.some(({ name }) => name === each));
+  return { ...row, promises };
 }
+
+export const isJudgedIn = (
+  { workload, checks = [] }: Pick<Plan, 'workload' | 'checks'>,
+  promise: StatedPromise,
+): boolean => isJudgedBy(promise, { name: workload, checks });
+
+const whyWorkloadCannot = (promise: StatedPromise, plan: Plan): string | undefined =>
+  isJudgedIn(plan, promise) ? undefined : `no check of the workload ${plan.workload} can break it`;
+
+function whyInDoubt(
+  { definition }: StatedPromise,
+  violations: readonly PlacedViolation[],
+): string | undefined {
+  const doubting = violations.find((violation) => definition.isDoubtedBy(violation));
+  if (doubting === undefined) return undefined;
+  const { step } = doubting.finding;
+  return `a violation ${step === undefined ? '' : `in ${step} `}leaves it in doubt`;
+}
+
+const whyUnjudged = (
+  { definition, value }: StatedPromise,
+  checks: readonly CheckResult[],
+): string | undefined =>
+  definition.whyUnjudged?.(checks, value) ?? whyUndecided(checks, definition.checkers ?? []);
 
 /**
  * A whole sweep cannot pass without its declared promises. A user who names the steps or the
  * workload has asked for a part of it.
  */
 export function whyPromiseUntested(plan: Plan, rows: readonly StepResult[]): Gap | undefined {
-  const { promises, options, sweep, checks = [] } = plan;
+  const { promises, options, sweep } = plan;
   const isPart =
     sweepOnly in options || sweepScenario in options || sweep?.isFurther || sweep?.continued;
   if (promises === undefined || isPart) return undefined;
   // A failed step counts, or the gate could not accept its violation.
   const ran = rows.filter((row) => statusOf(row) === 'passed' || statusOf(row) === 'failed');
   const tested = new Set(ran.flatMap((row) => row.promises ?? []));
-  const untested = promiseNamesIn(promises.values)
-    .filter((name) => promises.origins[name] === 'declared' && !isDisclaimed(name, promises.values))
-    .filter((name) => !tested.has(name) && (!needsWorkload(name) || isJudgedBy(name, checks)))
-    .map((name) => promiseText(name, promises.values));
+  const untested = promisesIn(promises.values)
+    .filter((each) => promises.origins[each.name] === 'declared' && !isDisclaimed(each))
+    .filter((each) => !tested.has(each.name) && isJudgedIn(plan, each))
+    .map(promiseText);
   if (untested.length === 0) return undefined;
   return [
     'vacuous',

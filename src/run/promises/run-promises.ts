@@ -1,25 +1,25 @@
 /** Reads a system's declaration, its patterns, other settings and the defaults into one value. */
 import { defaultLevel } from '../../../checkers/isolation/options.ts';
+import { isReplicated } from '../../../nemeses/roles.ts';
 import { present } from '../../core/data/present.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import {
   assumedClockSkewMs,
-  deliveries,
   isSurvivable,
-  optionsOfPromises,
-  promiseNamesIn,
   type Durability,
   type PromiseOrigin,
   type Promises,
   type RunPromises,
 } from '../../core/model/promises.ts';
+import { topologyOf } from '../../core/model/topology.ts';
+import { optionsOfPromises, promisesIn, promisesOfOptions } from '../../core/promises/registry.ts';
 import type { OptionValues } from '../../core/seams/node.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { observedPatternsOf } from '../events/declarations.ts';
 import { sweepSettingsOf } from '../plan/sweep-settings.ts';
 
-type Settings = Partial<Pick<Plan, 'options' | 'given'>>;
+type Settings = Partial<Pick<Plan, 'options' | 'given' | 'nodes' | 'roles'>>;
 
 /** The pattern that implies each promise, for the roles that follow it. */
 export const implyingPatterns = {
@@ -38,16 +38,23 @@ export function promisesOf(system: System, workload: Workload, plan: Settings): 
     ['declared', system.declared ?? {}],
     ['setting', promisesInOptions(options, workload)],
   ];
+  // A store that may lose writes in any failover may also lose them in a partition.
+  const keepsWrites = sources.findLast(([, each]) => each.durability)![1].durability !== 'none';
+  if (keepsWrites && hasReplicas(plan))
+    sources.splice(1, 0, ['assumed', { partitions: 'keeps-writes' }]);
   const survives = [...new Set(sources.flatMap(([, promises]) => promises.survives ?? []))];
   return {
     values: Object.assign({}, ...sources.map(([, promises]) => present(promises)), { survives }),
     origins: Object.fromEntries(
       sources.flatMap(([origin, promises]) =>
-        promiseNamesIn(promises).map((name) => [name, origin]),
+        promisesIn(promises).map(({ name }) => [name, origin]),
       ),
     ),
   };
 }
+
+const hasReplicas = ({ nodes = 1, roles }: Settings): boolean =>
+  topologyOf({ nodes, roles }).roles.some((role) => isReplicated(role) && role.nodes.length > 1);
 
 /** The options from which a workload builds its load and its checks. */
 export const workloadOptionsOf = (system: System, options: OptionValues): OptionValues => ({
@@ -94,19 +101,7 @@ function durabilityLeftBy(skip: readonly string[]): Durability | undefined {
 }
 
 /** A system may have an option of the same name, so only those of the workload count. */
-function promisesInOptions(options: OptionValues, workload: Workload): Promises {
-  const valueOf = (name: string): string | undefined =>
-    name in workload.options ? options[name] : undefined;
-  return present({
-    reads: readsOf(valueOf('stale-ms-max')),
-    isolation: valueOf('consistency'),
-    delivery: deliveries.find((each) => each === valueOf('delivery')),
-  });
-}
-
-function readsOf(staleMs: string | undefined): Promises['reads'] {
-  if (staleMs === 'unlimited') return 'eventual';
-  const staleMsMax = Number(staleMs);
-  if (!Number.isFinite(staleMsMax)) return undefined;
-  return staleMsMax === 0 ? 'linearizable' : { staleMsMax };
-}
+const promisesInOptions = (options: OptionValues, workload: Workload): Promises =>
+  promisesOfOptions(
+    Object.fromEntries(Object.entries(options).filter(([name]) => name in workload.options)),
+  );

@@ -35,6 +35,7 @@ import { breachTypes, crashImages, damageTypes, omissionCauses } from '../../cor
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { recordingOfBranch, skippedByOption } from '../plan/sweep-settings.ts';
 import { otherFaultCommand, singleStepCommand } from '../plan/test-command.ts';
+import { withJudgedPromises } from '../promises/promise-account.ts';
 import { firstStartResults } from './first-start-findings.ts';
 import { imageResults, unlessImagesUntried } from './image-results.ts';
 import { namedSteps } from './sweep-required.ts';
@@ -120,7 +121,7 @@ export function stepResults(
     ...imageResults(plan, marks),
     ...firstStartResults(plan, marks, findings),
     ...notTried,
-  ].map(withStatus);
+  ].map((row) => withStatus(withJudgedPromises(row, plan)));
 }
 
 const withStatus = (row: StepResult): StepResult => ({

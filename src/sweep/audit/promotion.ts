@@ -19,6 +19,8 @@ export const promotionFaults = ['partition', 'pause'];
 export function mayPromote(environment: StepEnvironment, role: RoleNodes): boolean {
   const allows = (family: string, target: string): boolean =>
     environment.canInject(family) && environment.nodesAllowing({ family, target, role }).length > 0;
+  // A write that the promotion lost would be blamed on the step's crash.
+  if (environment.promises.partitions === 'may-lose-writes') return false;
   const hasLinks = role.hasPeers && role.external !== true;
   return (
     survivesOneLoss(role) && hasLinks && allows('partition', 'one') && allows('pause', 'leader')

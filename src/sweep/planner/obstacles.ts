@@ -29,7 +29,8 @@ export function obstacleOf(step: StepSpec, system: SweptSystem): Obstacle | unde
 function whyUnpromised(step: StepSpec, system: SweptSystem): string | undefined {
   const { unpromised = {} } = system.resolved.sweep!;
   const { values = {} } = system.plan.promises ?? {};
-  if (values.failover === false && needsElection(step)) return beyondPromise('failover', values);
+  if (values.failover === false && needsElection(step))
+    return beyondPromise({ name: 'failover', value: false });
   return Object.entries(unpromised).find(([word]) => isSkipped(step, system, [word]))?.[1];
 }
 

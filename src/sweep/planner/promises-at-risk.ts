@@ -1,50 +1,28 @@
 /** Which promises a step tests, and to which of them a role is held. */
 import { isReplicated } from '../../../nemeses/roles.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import {
-  isJudgedBy,
-  needsWorkload,
-  promiseNamesIn,
-  type Durability,
-  type PromiseName,
-} from '../../core/model/promises.ts';
+import type { PromiseName } from '../../core/model/promises.ts';
 import { declaredRolesIn } from '../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
+import type { TestingStep } from '../../core/promises/definition.ts';
+import { promisesIn } from '../../core/promises/registry.ts';
+import { isJudgedIn } from '../../run/promises/promise-account.ts';
 import { implyingPatterns } from '../../run/promises/run-promises.ts';
-import { familiesOf, type StepSpec } from '../step-spec.ts';
+import type { StepSpec } from '../step-spec.ts';
 import { anyRoleFollows } from '../steps/patterns/declared.ts';
 import { survivesOneLoss, type SweptSystem } from './system.ts';
 
-const crashOf: Readonly<Record<Durability, string | undefined>> = {
-  none: undefined,
-  'minority-kill': 'kill',
-  kill: 'kill',
-  'minority-power-loss': 'power-loss',
-  'power-loss': 'power-loss',
-};
+const calm: TestingStep = { kind: 'calm', name: { fault: 'none' }, faults: [] };
 
 /** Those that follow from its faults. A script records the others once it has seen them tested. */
-export function promisesAtRisk(
+export const promisesAtRisk = (
   step: StepSpec | undefined,
-  { promises, checks = [] }: Pick<Plan, 'promises' | 'checks'>,
-): PromiseName[] {
-  const values = promises?.values ?? {};
-  return promiseNamesIn(values).filter((name) => {
-    if (step === undefined) return name === 'calm';
-    if (needsWorkload(name)) return isJudgedBy(name, checks);
-    if (name === 'durability') return testsDurability(step, values.durability!);
-    if (name === 'clockSkewMsMax') return familiesOf(step.faults).includes('clock');
-    if (name === 'io-error') return step.point?.way === 'fail';
-    return name === 'stallSecondsMax' || name === step.kind;
-  });
-}
-
-const testsDurability = ({ faults }: StepSpec, durability: Durability): boolean =>
-  faults.some(
-    ({ family, target }) =>
-      family === crashOf[durability] &&
-      (durability.startsWith('minority-') || target === 'all' || target === 'majority'),
-  );
+  plan: Pick<Plan, 'promises' | 'workload' | 'checks'>,
+): PromiseName[] =>
+  promisesIn(plan.promises?.values ?? {})
+    .filter(({ definition, value }) => definition.isTestedBy?.(step ?? calm, value))
+    .filter((promise) => isJudgedIn(plan, promise))
+    .map(({ name }) => name);
 
 /** The first step for each declared promise, which even the shortest sweep must run. */
 export function stepsForPromises<Each extends StepSpec>(
@@ -52,9 +30,9 @@ export function stepsForPromises<Each extends StepSpec>(
   plan: Plan,
 ): Each[] {
   const { values = {}, origins = {} } = plan.promises ?? {};
-  return promiseNamesIn(values)
-    .filter((name) => origins[name] === 'declared')
-    .flatMap((name) => steps.find((step) => promisesAtRisk(step, plan).includes(name)) ?? []);
+  return promisesIn(values)
+    .filter(({ name }) => origins[name] === 'declared')
+    .flatMap(({ name }) => steps.find((step) => promisesAtRisk(step, plan).includes(name)) ?? []);
 }
 
 /** A pattern binds the roles that follow it, and a declaration every replicated role. */

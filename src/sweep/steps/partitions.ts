@@ -43,6 +43,8 @@ export const partitions = defineStep({
     needsLeader: isForLeader(aim.target),
     condition: cutsEachNode(aim) ? eachNodeCut : conditionFor(expectationOf(aim)),
     effect: effectOf(aim),
+    cutsOffWriter:
+      isolatesLeader(aim.target) || (aim.target === 'one' && aim.leadership !== 'named'),
   }),
   run: (context) => (cutsEachNode(context) ? cutEachNode(context) : cutShape(context)),
 });

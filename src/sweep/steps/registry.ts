@@ -4,6 +4,7 @@
  */
 import type { StepDefinition } from '../step.ts';
 import { actionSteps } from './actions.ts';
+import { boundedReads } from './bounded-reads.ts';
 import { catchUps } from './catch-up.ts';
 import { clockJumps } from './clocks.ts';
 import { fullDisk } from './crashes/full-disk.ts';
@@ -26,7 +27,7 @@ import { partitions } from './partitions.ts';
 import { patternScenarios } from './patterns/registry.ts';
 import { pauses } from './pauses.ts';
 import { pointSteps } from './points/scripts.ts';
-import { restarts, upgrades } from './restarts.ts';
+import { restarts, restartsInTurn, upgrades } from './restarts.ts';
 import { roleCuts } from './role-cuts.ts';
 import { lostRoleReplies, outages, slowRoleLinks } from './role-links.ts';
 import { eventSteps } from './rules/event-steps.ts';
@@ -47,6 +48,7 @@ export const clusterSteps: readonly StepDefinition[] = [
   actionSteps,
   roleCuts,
   pauses,
+  ...boundedReads,
   // Elections race with the nodes' timers, so they work best while logs are short.
   longerLog,
   shorterLog,
@@ -64,6 +66,7 @@ export const clusterSteps: readonly StepDefinition[] = [
   lostReplies,
   lostRoleReplies,
   restarts,
+  restartsInTurn,
   flakyLinks,
   clientCuts,
   ...crashesInRecovery,

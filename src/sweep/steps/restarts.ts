@@ -1,7 +1,8 @@
 /** The steps that restart one node after the other, with the same version or with the next. */
 import { isReplicated } from '../../../nemeses/roles.ts';
+import { awaitCheckpoint } from '../context/waits.ts';
 import { defineStep } from '../define-step.ts';
-import { isJoint } from '../planner/system.ts';
+import { isJoint, survivesOneLoss } from '../planner/system.ts';
 
 export const restarts = defineStep({
   name: 'restart',
@@ -15,6 +16,30 @@ export const restarts = defineStep({
   appliesTo: (role) => !isJoint(role),
   run: async ({ cluster, controls, role }) =>
     cluster.restart((await controls.membersOf(role)).order),
+});
+
+/**
+ * A store whose data survives only the crash of a minority may keep it in memory, so each node must
+ * have got its data back before the next one stops.
+ */
+export const restartsInTurn = defineStep({
+  name: 'restart-in-turn',
+  family: 'restarts',
+  target: 'one',
+  group: 'clocks, restart',
+  columns: 'faults',
+  faults: [{ family: 'restart' }],
+  seconds: 12,
+  appliesTo: (role, { resolved }) =>
+    resolved.system.declared?.durability === 'minority-kill' &&
+    survivesOneLoss(role) &&
+    !isJoint(role),
+  async run({ cluster, controls, role }) {
+    for (const node of (await controls.membersOf(role)).order) {
+      await cluster.restart(node);
+      await awaitCheckpoint(controls, 'audit');
+    }
+  },
 });
 
 /** The nodes stay at the next version, because `next` does not promise a way back. */

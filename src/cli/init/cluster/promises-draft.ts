@@ -1,14 +1,14 @@
 /** Writes what a known product promises, with the page that says so. */
-import {
-  isDisclaimed,
-  needsWorkload,
-  promiseNamesIn,
-  promiseText,
-  type PromiseName,
-} from '../../../core/model/promises.ts';
+import type { PromiseName } from '../../../core/model/promises.ts';
 import { stockClients } from '../../../core/model/stock-clients.ts';
 import { documentedPromises } from '../../../core/products/documented-promises.ts';
 import type { SourcedPromise } from '../../../core/products/product.ts';
+import {
+  isDisclaimed,
+  promisesIn,
+  promiseText,
+  type StatedPromise,
+} from '../../../core/promises/registry.ts';
 import type { ClientKind } from './clients/choice.ts';
 import type { Draft, NodesDraft } from './nodes-draft.ts';
 import { variantOf } from './products.ts';
@@ -23,10 +23,11 @@ export function promisesDraft(nodes: NodesDraft, client: ClientKind): Draft {
   const hasCallsFor = (name: PromiseName): boolean =>
     client in stockClients && !(name === 'watches' && stockClient?.settings.has('password'));
   const lines = documented.flatMap((entry, index) => {
-    const { promise, source, remark } = entry;
-    const name = nameOf(entry);
-    const line = `${promiseText(name, promise)},`;
-    const isTestable = !needsWorkload(name) || name === 'reads' || hasCallsFor(name);
+    const { source, remark } = entry;
+    const stated = statedIn(entry);
+    const { name, definition } = stated;
+    const line = `${promiseText(stated)},`;
+    const isTestable = definition.checkers === undefined || name === 'reads' || hasCallsFor(name);
     return [
       ...(source === documented[index - 1]?.source ? [] : [`// ${source}`]),
       ...(remark === undefined ? [] : [`// ${remark}`]),
@@ -34,7 +35,7 @@ export function promisesDraft(nodes: NodesDraft, client: ClientKind): Draft {
     ];
   });
   const untested = documented
-    .filter((entry) => !entry.isTested && !isDisclaimed(nameOf(entry), entry.promise))
+    .filter((entry) => !entry.isTested && !isDisclaimed(statedIn(entry)))
     .map(nameOf)
     .join(', ');
   const caveat = `dsp's own tests never held ${variant.title} to these`;
@@ -54,7 +55,9 @@ export function promisesDraft(nodes: NodesDraft, client: ClientKind): Draft {
   };
 }
 
-const nameOf = ({ promise }: SourcedPromise): PromiseName => promiseNamesIn(promise)[0]!;
+const statedIn = ({ promise }: SourcedPromise): StatedPromise => promisesIn(promise)[0]!;
+
+const nameOf = (entry: SourcedPromise): PromiseName => statedIn(entry).name;
 
 function undocumentedDraft(title: string): Draft {
   const problem = `dsp does not know what ${title} promises`;

@@ -1,0 +1,21 @@
+/** `catchUp`: a replica goes on applying. `src/sweep/cluster/stuck-replicas.ts` judges it. */
+import type { PromiseDefinition } from './definition.ts';
+import { stopsProgress } from './progress.ts';
+import { isBoolean } from './values.ts';
+
+export const catchUp: PromiseDefinition<boolean> = {
+  what: 'A replica that is behind goes on applying, until it has caught up',
+  values: '`true`, `false`',
+  assumed: '`true` with the pattern `high-water-mark`',
+  needs: 'a `status` that returns `state.index` or `highWaterMark`',
+  untested: 'no status gave state.index or highWaterMark after a fault',
+
+  expected: 'true or false',
+  accepts: isBoolean,
+  samples: [true],
+  disclaimer: false,
+
+  isBrokenBy: ({ finding }) => finding.type === 'replica-stuck',
+  isDoubtedBy: stopsProgress,
+  weakerFor: () => false,
+};
