@@ -4,7 +4,7 @@
  */
 import { NodeConditions } from '../../src/core/event-rules/node-conditions.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
-import type { Observed, ObservedStamp } from '../../src/core/model/observed.ts';
+import { isBinding, type Observed, type ObservedStamp } from '../../src/core/model/observed.ts';
 import type { ObservedGroup } from '../../src/core/seams/observed-invariant.ts';
 import type { Discontinuity } from './discontinuities.ts';
 import { EarliestTimes, likelyEarliestNs } from './earliest-times.ts';
@@ -96,6 +96,7 @@ export function continuityOf(all: readonly Discontinuity[], excuses: Excuses): C
       );
     },
     writeMayHaveFailed: (earlier, later) =>
+      !isBinding(earlier) &&
       during(spanOf(earlier, later)).some(({ kind }) => kind === 'write-errors'),
   };
 }

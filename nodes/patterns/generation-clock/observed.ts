@@ -4,10 +4,15 @@
  * A node may log or report a generation before it has stored it, so this is correct:
  *   n1 logs "term 5", is killed before the sync, restarts, and logs "term 4".
  * A generation must survive a restart only once others depend on it: the node has led it, or its
- * vote in it has reached a candidate.
+ * vote in it has reached a candidate. The user may also declare that a line follows the sync.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
-import { isFromStatus, type Observed, precedes } from '../../../src/core/model/observed.ts';
+import {
+  isBinding,
+  isFromStatus,
+  type Observed,
+  precedes,
+} from '../../../src/core/model/observed.ts';
 import { type InvariantResult, violated } from '../../../src/core/seams/invariant.ts';
 import {
   claimOf,
@@ -26,7 +31,7 @@ import { generationNeverGoesBack } from './invariants.ts';
 /** An event that shows the generation of its node. */
 type InGeneration = Observed<'generation-entered' | 'vote-granted'> | LeaderClaim;
 /** An event that proves that a node had to store a generation. */
-type Proof = Observed<'leader-elected' | 'vote-received'>;
+type Proof = InGeneration | Observed<'vote-received'>;
 
 export const observedGenerationNeverGoesBack = observedInvariant({
   ...claimOf(generationNeverGoesBack),
@@ -41,11 +46,14 @@ export const observedGenerationNeverGoesBack = observedInvariant({
     situation: 'a node that shows its generation again',
     order: 'stream',
     overRestarts: true,
+    binding: ['generation-entered', 'vote-granted', 'leader-elected'],
   },
   begin(group) {
     const judgeRunning = whileRunning(group);
     const claims = new LeaderClaims();
     const receipts: Proof[] = [];
+    /** By node and start, its last line that is declared to be binding. */
+    const declared = new Map<string, Proof>();
     /** By node and start, its lowest generation. */
     const lowest = new Map<string, InGeneration>();
     const noteLowest = (event: InGeneration): void => {
@@ -63,6 +71,7 @@ export const observedGenerationNeverGoesBack = observedInvariant({
         if (event.generation === 0 && event.seen.source !== 'json') return undefined;
         if (isClaim(event)) claims.add(event);
         if (!isFromStatus(event)) noteLowest(event);
+        if (isBinding(event)) declared.set(`${event.node} ${event.seen.start}`, event);
         return judgeRunning(event);
       },
       atEnd() {
@@ -78,7 +87,8 @@ export const observedGenerationNeverGoesBack = observedInvariant({
         }
         // A sole member needs no votes, so it may lead before it has stored anything.
         const isAlone = group.nodes.size === 1;
-        const proofs = Map.groupBy([...(isAlone ? [] : elected), ...receipts], subjectOf);
+        const all = [...declared.values(), ...(isAlone ? [] : elected), ...receipts];
+        const proofs = Map.groupBy(all, subjectOf);
         return firstViolation(lowest.values(), (event) =>
           judgeRestart(group, event, proofs.get(event.node) ?? []),
         );
@@ -128,9 +138,13 @@ function judgeRestart(
   if (binding.length > 0) group.countCase();
   const forgotten = binding.findLast(({ generation }) => generation > event.generation);
   if (forgotten === undefined) return undefined;
-  const act = forgotten.event === 'leader-elected' ? 'led' : `sent ${forgotten.node} its vote in`;
   return violated(
-    `${event.node} ${act} generation ${forgotten.generation}, and after a restart was in generation ${event.generation}`,
+    `${event.node} ${actOf(forgotten)} generation ${forgotten.generation}, and after a restart was in generation ${event.generation}`,
     [forgotten, event],
   );
+}
+
+function actOf({ event, node }: Proof): string {
+  if (event === 'vote-received') return `sent ${node} its vote in`;
+  return event === 'leader-elected' ? 'led' : 'was in';
 }

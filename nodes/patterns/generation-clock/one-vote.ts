@@ -4,11 +4,16 @@
  * Two logged votes do not prove a double vote, because this is correct:
  *   n3 logs its vote for n1, is killed before it stores or sends it, restarts, and votes for n2.
  * The first vote binds the node if it kept running, or if the vote was counted: the candidate
- * received it, or the node itself won.
+ * received it, or the node itself won. It also does if the user has declared when it is logged.
  */
 import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import type { NodeId } from '../../../src/core/model/ids.ts';
-import { isFromStatus, type Observed, precedes } from '../../../src/core/model/observed.ts';
+import {
+  isBinding,
+  isFromStatus,
+  type Observed,
+  precedes,
+} from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
 import {
   type ObservedGroup,
@@ -37,6 +42,7 @@ export const oneVotePerGeneration = observedInvariant({
     situation: 'a vote of one known node for another',
     order: 'stream',
     overRestarts: true,
+    binding: ['vote-granted'],
   },
   begin(group) {
     /** By voter and generation. */
@@ -93,6 +99,7 @@ function forbids(group: ObservedGroup, first: Vote, second: Vote): boolean {
   if (first.isCounted) return group.nodeKeptData(...pair);
   // A candidate that gives up may take back its vote for itself, which no other node relies on.
   if (first.candidate === first.voter) return false;
+  if (isBinding(first.event)) return group.nodeKeptData(...pair);
   const keptRunning = group.streamOf(first.event) === group.streamOf(second.event);
   return keptRunning && !group.writeMayHaveFailed(...pair);
 }

@@ -2,7 +2,7 @@
 import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { ruleInvariant } from '../../../src/core/event-rules/rule-invariant.ts';
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
-import type { Observed } from '../../../src/core/model/observed.ts';
+import { isBinding, type Observed } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
 import { claimOf, observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
 import { agreeing, firstViolation } from '../observed-judges.ts';
@@ -85,7 +85,7 @@ export const observedLearnedValuesAreChosen = observedInvariant({
 
 /**
  * A majority of all nodes is one of any membership. An acceptance may have been printed and never
- * stored, so it counts only while its process runs.
+ * stored, so it counts only while its process runs, unless the user has declared when it is logged.
  */
 export const observedChosenValuesStay = observedInvariant({
   ...claimOf(chosenValuesStay),
@@ -98,7 +98,7 @@ export const observedChosenValuesStay = observedInvariant({
   begin(group) {
     const slots = new Map<number | string, Accepted[]>();
     const binds = (vote: Accepted, contrary: Accepted): boolean =>
-      group.restartedNs(vote) > contrary.timeNs &&
+      (isBinding(vote) || group.restartedNs(vote) > contrary.timeNs) &&
       group.allKeptData(vote, contrary) &&
       !group.writeMayHaveFailed(vote, contrary);
     const isMajority = (votes: readonly Accepted[]): boolean =>

@@ -16,11 +16,14 @@ const fields = z
   .record(z.string(), z.union([z.string(), z.number(), conversion, z.custom(isFunction)]))
   .optional();
 
+const logged = z.enum(['after-sync', 'at-reply']).optional();
+
 const matcher = z.union([
-  z.strictObject({ log: z.union([regExp, z.string().min(1)]), fields }),
+  z.strictObject({ log: z.union([regExp, z.string().min(1)]), fields, logged }),
   z.strictObject({
     json: z.record(z.string(), z.union([regExp, z.string(), z.number(), z.boolean()])),
     fields,
+    logged,
   }),
   z.strictObject({ file: z.custom(isNonEmptyString) }),
 ]);
@@ -43,6 +46,7 @@ const eventRuleSchema = z.strictObject(
     until: names,
     gets: names,
     by: names,
+    as: z.enum(['decimal', 'parts'], "'decimal' or 'parts'").optional(),
     onDemand: z.boolean('true or false').optional(),
   },
   { error: "a rule, such as { neverDecreases: 'ballot', in: 'promised', by: 'node' }" },
@@ -58,7 +62,7 @@ export const eventSourceFields = {
     .record(
       z.string(),
       is(
-        "{ log: /a pattern/ } or { file: 'snap/*.snap' }, { json: { msg: 'elected' }, fields: { generation: { from: 'term' } } }, or a list of these",
+        "{ log: /a pattern/ } or { file: 'snap/*.snap' }, { json: { msg: 'elected' }, fields: { generation: { from: 'term' } } }, or a list of these; a line may have logged: 'after-sync' or 'at-reply'",
         (value) => matchers.safeParse(value).success,
       ),
       { error: 'an object of events by their names: { election: { log: /became leader/ } }' },

@@ -7,6 +7,7 @@ import type { NodeId } from '../model/ids.ts';
 import { type ObservedStamp, precedes } from '../model/observed.ts';
 import { type Caveat, type InvariantResult, stalled } from '../seams/invariant.ts';
 import type { ObservedGroup } from '../seams/observed-invariant.ts';
+import { KeptEvents, limitCaveat, openKeysMax } from './kept-events.ts';
 import {
   evidenceOf,
   keyOf,
@@ -22,9 +23,14 @@ export class EveryGets implements RuleJudge {
   readonly #group: ObservedGroup;
   /** By key. */
   readonly #open = new Map<string, RuleEvent>();
-  readonly #lastEnds = new Map<string, RuleEvent>();
+  readonly #lastEnds = new KeptEvents<RuleEvent>({
+    toEvents: (end) => [withoutContent(end)],
+    fromEvents: ([end]) => end!,
+  });
   /** By process. */
   readonly #lastEvents = new Map<string, RuleEvent>();
+  #firstEnd: RuleEvent | undefined;
+  #isFull = false;
   #undecided: Caveat | undefined;
 
   constructor(rule: CompletionRule, group: ObservedGroup) {
@@ -38,13 +44,14 @@ export class EveryGets implements RuleJudge {
     if (event.event !== this.#rule.begun) {
       if (this.#open.delete(key)) this.#group.countCase();
       this.#lastEnds.set(key, event);
+      this.#firstEnd ??= event;
       return;
     }
     // Another node's line may overtake this one, and may answer a repeated request in advance.
     const end = this.#lastEnds.get(key);
     if (end !== undefined && !(end.node === event.node && precedes(end, event)))
       this.#group.countCase();
-    else if (!this.#open.has(key)) this.#open.set(key, event);
+    else if (!this.#open.has(key)) this.#await(key, event);
   }
 
   isPending(sinceNs: number): boolean {
@@ -65,7 +72,7 @@ export class EveryGets implements RuleJudge {
     const waitedNs = timeNs - seen.sinceNs;
     const others = owed.length > 1 ? `, nor did ${owed.length - 1} more` : '';
     const summary = `${this.#describe(first)} within ${secondsText(waitedNs)} without a fault${others}`;
-    const [end] = this.#lastEnds.values();
+    const end = this.#firstEnd;
     if (end !== undefined && this.#group.conditions.lagNs(end) < waitedNs)
       return stalled(summary, evidenceOf(first, wait));
     const advice =
@@ -81,12 +88,20 @@ export class EveryGets implements RuleJudge {
   }
 
   caveat(): Caveat | undefined {
+    if (this.#isFull) return limitCaveat(openKeysMax, 'keys that have begun and not ended');
+    if (this.#lastEnds.isFull) return this.#lastEnds.caveat();
     const lost = this.#open.values().find((each) => !this.#isOwed(each));
     if (this.#undecided !== undefined || lost === undefined) return this.#undecided;
     return {
       summary: `${this.#describe(lost)}, but a crash or a disk fault may have swallowed the line`,
       events: evidenceOf(lost),
     };
+  }
+
+  /** Once an end has been dropped, it may have been this key's. */
+  #await(key: string, begun: RuleEvent): void {
+    if (this.#open.size === openKeysMax) this.#isFull = true;
+    else if (!this.#lastEnds.isFull) this.#open.set(key, begun);
   }
 
   #owed(sinceNs: number): RuleEvent[] {
@@ -115,4 +130,10 @@ export class EveryGets implements RuleJudge {
     const { ended } = this.#rule;
     return `${begun.event} at ${begun.node}${keyText(this.#rule, begun)} got no ${ended.join(' or ')}`;
   }
+}
+
+/** An end is never quoted, so only its position counts. */
+function withoutContent({ node, number, timeNs, event, seen: all }: RuleEvent): RuleEvent {
+  const { text: _text, afterNs: _afterNs, ...seen } = all;
+  return { node, number, timeNs, event, seen };
 }

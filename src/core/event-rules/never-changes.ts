@@ -1,15 +1,28 @@
 /** Judges that a key has one value, in whatever order its events arrive. */
 import type { ValueRule } from '../model/event-rules.ts';
+import { isBinding } from '../model/observed.ts';
 import { type Caveat, type InvariantResult, violated } from '../seams/invariant.ts';
 import type { ObservedGroup } from '../seams/observed-invariant.ts';
-import { evidenceOf, keyOf, keyText, processOf, type RuleEvent, valueOf } from './rule-event.ts';
+import { KeptEvents } from './kept-events.ts';
+import {
+  crashDoubt,
+  evidenceOf,
+  keyOf,
+  keyText,
+  processOf,
+  type RuleEvent,
+  valueOf,
+} from './rule-event.ts';
 import type { RuleJudge } from './rule-judge.ts';
 
 export class NeverChanges implements RuleJudge {
   readonly #rule: ValueRule;
   readonly #group: ObservedGroup;
-  /** By key, the first event of each process that has the current value. */
-  readonly #witnesses = new Map<string, RuleEvent[]>();
+  /** Of each process that has the current value: its first binding event, or else its first. */
+  readonly #witnesses = new KeptEvents<RuleEvent[]>({
+    toEvents: (events) => events,
+    fromEvents: (events) => events,
+  });
   #caveat: Caveat | undefined;
 
   constructor(rule: ValueRule, group: ObservedGroup) {
@@ -25,7 +38,8 @@ export class NeverChanges implements RuleJudge {
     this.#group.countCase();
     const own = witnesses.find((each) => processOf(each) === processOf(event));
     if (valueOf(witnesses[0]!, field) === valueOf(event, field)) {
-      if (own === undefined) witnesses.push(event);
+      if (own === undefined || (isBinding(event) && !isBinding(own)))
+        this.#witnesses.set(key, [...witnesses.filter((each) => each !== own), event]);
       return undefined;
     }
     const proof = own ?? this.#bindingOf(witnesses, event);
@@ -35,7 +49,7 @@ export class NeverChanges implements RuleJudge {
   }
 
   caveat(): Caveat | undefined {
-    return this.#caveat;
+    return this.#witnesses.caveat() ?? this.#caveat;
   }
 
   #bindingOf(witnesses: readonly RuleEvent[], other: RuleEvent): RuleEvent | undefined {
@@ -47,7 +61,7 @@ export class NeverChanges implements RuleJudge {
     const [first] = kept;
     if (stored === undefined && first !== undefined)
       this.#caveat ??= {
-        summary: `${this.#describe(first, other)}, but ${first.node} may have crashed before it stored the first`,
+        summary: `${this.#describe(first, other)}, ${crashDoubt(first)}`,
         events: evidenceOf(first, other),
       };
     return stored;

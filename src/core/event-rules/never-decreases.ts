@@ -5,17 +5,30 @@
  */
 import { getOrAdd } from '../data/get-or-add.ts';
 import type { ValueRule } from '../model/event-rules.ts';
-import { precedes } from '../model/observed.ts';
-import { type Caveat, type InvariantResult, violated } from '../seams/invariant.ts';
+import { isBinding, precedes } from '../model/observed.ts';
+import type { Caveat } from '../seams/invariant.ts';
 import type { ObservedGroup } from '../seams/observed-invariant.ts';
 import { nsPerSecond } from '../time.ts';
-import { evidenceOf, keyOf, keyText, numberIn, type RuleEvent, valueOf } from './rule-event.ts';
+import { KeptEvents } from './kept-events.ts';
+import { isHigher, type LoggedNumber, type Notation, numberIn } from './numbers.ts';
+import {
+  crashDoubt,
+  evidenceOf,
+  keyOf,
+  keyText,
+  type RuleEvent,
+  valueOf,
+  type Violation,
+} from './rule-event.ts';
 import type { RuleJudge } from './rule-judge.ts';
 
 interface Reading {
   readonly event: RuleEvent;
-  readonly value: number | bigint;
+  readonly value: LoggedNumber;
 }
+
+/** By stream, the lowest first. */
+type Readings = Map<string, Reading[]>;
 
 /** A crash may take back a stream's newest values, so some older ones are kept, this far apart. */
 const spacingNs = nsPerSecond / 2;
@@ -24,45 +37,63 @@ const readingsMax = 32;
 export class NeverDecreases implements RuleJudge {
   readonly #rule: ValueRule;
   readonly #group: ObservedGroup;
-  /** By key and stream, the lowest first. */
-  readonly #readings = new Map<string, Map<string, Reading[]>>();
+  readonly #notation: Notation;
+  readonly #readings: KeptEvents<Readings>;
   #hasBegun: boolean;
   #caveat: Caveat | undefined;
 
-  constructor(rule: ValueRule, group: ObservedGroup) {
+  constructor(rule: ValueRule, group: ObservedGroup, notation: Notation) {
     this.#rule = rule;
     this.#group = group;
+    this.#notation = notation;
     this.#hasBegun = rule.needsFirst !== true;
+    this.#readings = new KeptEvents({
+      toEvents: (streams) => [...streams.values()].flat().map(({ event }) => event),
+      fromEvents: (events) =>
+        Map.groupBy(
+          events.map((event) => this.#readingOf(event)!),
+          ({ event }) => group.streamOf(event),
+        ),
+    });
   }
 
-  onEvent(event: RuleEvent): InvariantResult | undefined {
+  onEvent(event: RuleEvent): Violation | undefined {
     const rule = this.#rule;
-    const value = numberIn(valueOf(event, rule.field));
+    const next = this.#readingOf(event);
     this.#hasBegun ||= event.event === rule.events[0];
-    if (value === undefined || !this.#hasBegun) return undefined;
+    if (next === undefined || !this.#hasBegun) return undefined;
     const key = keyOf(rule, event);
+    const streams: Readings = this.#readings.get(key) ?? new Map();
     // An event without the key's fields, such as a promise for all slots, binds every key.
-    const keys = [...new Set([key, keyOf(rule, event, true)])];
-    const earlier = keys.flatMap((each) => Array.from(this.#readings.get(each) ?? []));
+    const generalKey = keyOf(rule, event, true);
+    const general = generalKey === key ? undefined : this.#readings.get(generalKey);
+    const earlier = [...streams, ...(general ?? [])];
     if (earlier.length > 0) this.#group.countCase();
     const stream = this.#group.streamOf(event);
+    const isAbove = ({ value }: Reading): boolean => isHigher(value, next.value);
     for (const [other, readings] of earlier) {
-      if (readings.at(-1)!.value <= value) continue;
-      const higher = readings.filter((each) => each.value > value).map((each) => each.event);
+      if (!isAbove(readings.at(-1)!)) continue;
+      const higher = readings.filter(isAbove).map((each) => each.event);
       const proof = other === stream ? higher.at(-1) : this.#bindingOf(higher, event);
-      if (proof !== undefined)
-        return violated(this.#describe(proof, event), evidenceOf(proof, event));
+      if (proof === undefined) continue;
+      const summary = this.#describe(proof, event);
+      return { kind: 'violated', summary, events: evidenceOf(proof, event) };
     }
-    const streams = getOrAdd(this.#readings, key, () => new Map<string, Reading[]>());
     keep(
       getOrAdd(streams, stream, () => []),
-      { event, value },
+      next,
     );
+    this.#readings.set(key, streams);
     return undefined;
   }
 
   caveat(): Caveat | undefined {
-    return this.#caveat;
+    return this.#readings.caveat() ?? this.#caveat;
+  }
+
+  #readingOf(event: RuleEvent): Reading | undefined {
+    const value = numberIn(valueOf(event, this.#rule.field), this.#notation);
+    return value && { event, value };
   }
 
   /** The last of another stream's events that `later` must not undercut. */
@@ -82,7 +113,7 @@ export class NeverDecreases implements RuleJudge {
     const last = kept.at(-1);
     if (stored === undefined && last !== undefined)
       this.#caveat ??= {
-        summary: `${this.#describe(last, later)}, but ${last.node} may have crashed before it stored the first`,
+        summary: `${this.#describe(last, later)}, ${crashDoubt(last)}`,
         events: evidenceOf(last, later),
       };
     return stored;
@@ -100,7 +131,10 @@ export class NeverDecreases implements RuleJudge {
 
 function keep(readings: Reading[], next: Reading): void {
   const [older, newer] = readings.slice(-2);
-  if (older && newer && newer.event.timeNs - older.event.timeNs < spacingNs) readings.pop();
+  if (older && newer) {
+    const isClose = newer.event.timeNs - older.event.timeNs < spacingNs;
+    if (isClose && (isBinding(next.event) || !isBinding(newer.event))) readings.pop();
+  }
   readings.push(next);
   if (readings.length > readingsMax) readings.splice(1, 1);
 }

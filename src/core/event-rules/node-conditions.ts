@@ -4,7 +4,7 @@
  */
 import { getOrAdd } from '../data/get-or-add.ts';
 import type { NodeId } from '../model/ids.ts';
-import type { Observed, ObservedStamp } from '../model/observed.ts';
+import { isBinding, type Observed, type ObservedStamp } from '../model/observed.ts';
 import { nsPerMs, nsPerSecond } from '../time.ts';
 import { processOf } from './rule-event.ts';
 
@@ -93,11 +93,11 @@ export class NodeConditions {
 
   /**
    * Whether the node had the time to store what it logged. A correct node may log a promise, crash
-   * before its sync, and never send it.
+   * before its sync, and never send it, unless the user has declared when it logs that line.
    */
   hadTimeToStore(event: ObservedStamp): boolean {
     const endNs = this.endNs(event);
-    if (endNs === Infinity) return true;
+    if (endNs === Infinity || isBinding(event)) return true;
     const storedNs = event.timeNs + storeNs;
     return endNs > storedNs && !this.faultsDuring(event, event.timeNs, storedNs).some(isStall);
   }

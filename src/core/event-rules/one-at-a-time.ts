@@ -15,7 +15,9 @@ import { type Caveat, type InvariantResult, stalled, violated } from '../seams/i
 import type { ObservedGroup } from '../seams/observed-invariant.ts';
 import { nsPerSecond } from '../time.ts';
 import type { FaultSpan } from './node-conditions.ts';
-import { evidenceOf, keyText, numberIn, type RuleEvent, secondsText } from './rule-event.ts';
+import { limitCaveat, openKeysMax } from './kept-events.ts';
+import { isCertainlyHigher } from './numbers.ts';
+import { evidenceOf, keyText, type RuleEvent, secondsText } from './rule-event.ts';
 import type { RuleJudge } from './rule-judge.ts';
 import { latestOf, type Lock, type Tenure, Tenures } from './tenures.ts';
 
@@ -88,6 +90,7 @@ export class OneAtATime implements RuleJudge {
   }
 
   caveat(): Caveat | undefined {
+    if (this.#tenures.isFull) return limitCaveat(openKeysMax, 'locks');
     return this.#undecided ?? this.#silence ?? this.#excused ?? this.#unproved;
   }
 
@@ -101,7 +104,7 @@ export class OneAtATime implements RuleJudge {
   #noteSuccessor(old: Tenure, { first, last, generation }: Tenure): void {
     if (old.successor !== undefined || first.timeNs < old.first.timeNs) return;
     const { conditions } = this.#group;
-    const isNewer = (numberIn(generation) ?? NaN) > (numberIn(old.generation) ?? NaN);
+    const isNewer = isCertainlyHigher(generation, old.generation);
     const earliestNs = conditions.earliestNs(last);
     // A node that stood still may log a tenure that has long ended.
     const mayBeStale = conditions

@@ -2,10 +2,13 @@
 import { keyFieldsOf, type PlannedRule } from '../model/event-rules.ts';
 import type { ObservedStamp } from '../model/observed.ts';
 import type { Traced } from '../model/trace.ts';
+import type { InvariantResult } from '../seams/invariant.ts';
 import { nsPerSecond } from '../time.ts';
 
 /** An event of a pattern, or one that the user has named. */
 export type RuleEvent = ObservedStamp & { readonly event: string };
+
+export type Violation = Extract<InvariantResult, { kind: 'violated' }>;
 
 export function valueOf(event: RuleEvent, field: string): string | undefined {
   const value = Reflect.get(event, field) as string | number | undefined;
@@ -32,12 +35,9 @@ export function keyText(rule: PlannedRule, event: RuleEvent): string {
   return parts.length === 0 ? '' : ` for ${parts.join(' and ')}`;
 }
 
-/** Whole numbers keep all their digits. Undefined if it is not a number. */
-export function numberIn(text: string | undefined): number | bigint | undefined {
-  if (text === undefined || text.trim() === '') return undefined;
-  if (/^(?:-?\d{16,}|0x[\da-f]{13,})$/i.test(text)) return BigInt(text);
-  return Number.isFinite(Number(text)) ? Number(text) : undefined;
-}
+/** Ends the description of a conflict that a crash may explain. */
+export const crashDoubt = ({ node }: ObservedStamp): string =>
+  `but ${node} may have crashed before it stored the first; if it logs that after its sync or at its reply, set \`logged\` in the event`;
 
 export const secondsText = (durationNs: number): string =>
   `${(durationNs / nsPerSecond).toFixed(1)} s`;

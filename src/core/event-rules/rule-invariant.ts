@@ -2,6 +2,7 @@
 import { claimOfRule, eventsOfRule, type PlannedRule } from '../model/event-rules.ts';
 import type { TraceEventName } from '../model/trace.ts';
 import type { Needs, ObservedGroup, ObservedInvariant } from '../seams/observed-invariant.ts';
+import { EitherNotation } from './either-notation.ts';
 import { EveryGets } from './every-gets.ts';
 import { NeverChanges } from './never-changes.ts';
 import { NeverDecreases } from './never-decreases.ts';
@@ -52,7 +53,9 @@ function requiredEvents(rule: PlannedRule): (readonly string[])[] {
 export function judgeOfRule(rule: PlannedRule, group: ObservedGroup): RuleJudge {
   switch (rule.kind) {
     case 'never-decreases':
-      return new NeverDecreases(rule, group);
+      return rule.notation === 'either'
+        ? new EitherNotation(rule, group)
+        : new NeverDecreases(rule, group, rule.notation ?? 'decimal');
     case 'never-changes':
       return new NeverChanges(rule, group);
     case 'one-at-a-time':

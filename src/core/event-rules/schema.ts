@@ -19,6 +19,7 @@ export const plannedRuleSchema: z.ZodType<PlannedRule> = z.discriminatedUnion(
       kind: z.enum(['never-decreases', 'never-changes']),
       field: name,
       events: names,
+      notation: z.enum(['decimal', 'parts', 'either'], 'a notation').exactOptional(),
     }),
     z.object({
       ...named,

@@ -2,6 +2,7 @@
 import { getOrAdd } from '../data/get-or-add.ts';
 import type { HolderRule } from '../model/event-rules.ts';
 import type { NodeId } from '../model/ids.ts';
+import { openKeysMax } from './kept-events.ts';
 import { keyOf, processOf, type RuleEvent, valueOf } from './rule-event.ts';
 
 /** One process's time as the holder. It includes work that follows the release. */
@@ -32,16 +33,23 @@ export class Tenures {
   readonly locks = new Map<string, Lock>();
   hasActs = false;
   hasReleases = false;
+  /** A lock has been refused. */
+  isFull = false;
   readonly #rule: HolderRule;
 
   constructor(rule: HolderRule) {
     this.#rule = rule;
   }
 
-  /** Undefined for a release by a node that does not hold the lock. */
+  /** Undefined for a release by a node that does not hold the lock, and for a refused lock. */
   add(event: RuleEvent): TenureChange | undefined {
     const rule = this.#rule;
-    const lock = getOrAdd(this.locks, keyOf(rule, event), (): Lock => new Map());
+    const key = keyOf(rule, event);
+    if (this.locks.size === openKeysMax && !this.locks.has(key)) {
+      this.isFull = true;
+      return undefined;
+    }
+    const lock = getOrAdd(this.locks, key, (): Lock => new Map());
     const latest = lock.get(event.node);
     const own = latest && processOf(latest.first) === processOf(event) ? latest : undefined;
     const generation = valueOf(event, rule.generation);

@@ -15,6 +15,11 @@ interface NeverDecreasesRule {
   /** The events that have the field. */
   readonly in: Names;
   readonly by: Names;
+  /**
+   * What a dot means. `3.10` is below `3.9` as a `decimal`, and above it in `parts`, such as a round
+   * and a node [only what goes back in both is a violation].
+   */
+  readonly as?: 'decimal' | 'parts';
 }
 
 interface NeverChangesRule {
@@ -63,6 +68,8 @@ export interface ValueRule extends NamedRule {
   readonly events: readonly string[];
   /** Nothing is judged until the first of `events` has been seen. */
   readonly needsFirst?: true;
+  /** What a dot in a number means [decimal]. */
+  readonly notation?: 'decimal' | 'parts' | 'either';
 }
 
 export interface HolderRule extends NamedRule {
@@ -97,8 +104,8 @@ export function plannedRule(name: string, rule: EventRule): PlannedRule {
   if ('neverChanges' in rule)
     return { ...named, kind: 'never-changes', field: rule.neverChanges, events: listOf(rule.in) };
   if ('neverDecreases' in rule) {
-    const { neverDecreases: field } = rule;
-    return { ...named, kind: 'never-decreases', field, events: listOf(rule.in) };
+    const { neverDecreases: field, as: notation = 'either' } = rule;
+    return { ...named, kind: 'never-decreases', field, events: listOf(rule.in), notation };
   }
   return {
     ...named,

@@ -14,6 +14,9 @@ export const isObserved = (event: Traced): event is Observed =>
 
 export const isFromStatus = ({ seen }: ObservedStamp): boolean => seen.source === 'status';
 
+/** Whether the user has declared that neither a crash nor a failed write may take it back. */
+export const isBinding = ({ seen }: ObservedStamp): boolean => seen.logged !== undefined;
+
 /**
  * Whether `a` certainly happened before `b`. The order of arrival does not show that: a line waits
  * in a buffer while a later status is already back, and one status reply overtakes another.

@@ -8,7 +8,7 @@ import type { EventRule } from './event-rules.ts';
 /** How dsp sees that an event has happened at a node. */
 export type SystemEvent =
   /** The node logs a line that matches the pattern, or contains the string. */
-  | { readonly log: RegExp | string; readonly fields?: EventFields }
+  | { readonly log: RegExp | string; readonly fields?: EventFields; readonly logged?: LoggedWhen }
   /** A new file in its data folder matches the glob, such as `snap/*.snap`. */
   | { readonly file: string };
 
@@ -16,7 +16,14 @@ export type SystemEvent =
 export interface JsonLogEvent {
   readonly json: Readonly<Record<string, RegExp | string | number | boolean>>;
   readonly fields?: EventFields;
+  readonly logged?: LoggedWhen;
 }
+
+/**
+ * When a node prints a line: after its values are on disk, or as it sends them to a client or a
+ * peer. Either way no crash may take them back [a crash within a second may].
+ */
+export type LoggedWhen = 'after-sync' | 'at-reply';
 
 /**
  * The fields of a pattern's event that no named group or JSON member of the same name supplies: a

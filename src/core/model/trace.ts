@@ -6,6 +6,7 @@
  * generation, how far the high-water mark went. What clients can see is judged from the history.
  */
 import type { NodeId } from './ids.ts';
+import type { LoggedWhen } from './system-events.ts';
 import type { TrueTimeNs } from '../time.ts';
 
 /** What happened to a node, with the type of each field, and how the report shows it. */
@@ -144,6 +145,8 @@ export interface Seen {
   readonly sinceNs: TrueTimeNs;
   /** For a line of a node with rules: a later bound, from the stream's earlier flushes. */
   readonly afterNs?: number;
+  /** What the user has declared about the line. No crash may take its values back. */
+  readonly logged?: LoggedWhen;
   /** The event has a name that the user chose, and all its fields are strings. */
   readonly isCustom?: true;
   /**

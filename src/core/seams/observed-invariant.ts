@@ -39,6 +39,8 @@ export interface Needs<Name extends TraceEventName = TraceEventName> {
   readonly complete?: true;
   /** It compares a node with its earlier starts, so it needs the node's disk to be intact. */
   readonly overRestarts?: true;
+  /** The events that bind a node across a crash if the user has declared when they are logged. */
+  readonly binding?: readonly NoInfer<Name>[];
   /** Correct designs may lack it, so it judges only systems that print `invariant-promised`. */
   readonly promised?: true;
   /** Its events come from different roles, such as a coordinator and its participants. */

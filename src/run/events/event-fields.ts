@@ -1,9 +1,15 @@
 /** Checks the fields of an observed event against its label, and converts them to their types. */
 import { eventLabels } from '../../../nodes/patterns/registry.ts';
-import { numberIn } from '../../core/event-rules/rule-event.ts';
-import { eventsOfRule, fieldsOfRule, type PlannedRule } from '../../core/model/event-rules.ts';
+import { numberIn } from '../../core/event-rules/numbers.ts';
+import {
+  eventsOfRule,
+  fieldsOfRule,
+  type PlannedRule,
+  type ValueRule,
+} from '../../core/model/event-rules.ts';
 import { briefHint } from '../../core/text/nearest.ts';
 import { primitiveText } from './log-line.ts';
+import { withEscapedBytes } from './raw-bytes.ts';
 
 /** An event whose fields have their types. Nodes still have the names that the source uses. */
 export interface ParsedEvent {
@@ -70,10 +76,19 @@ function parseCustomEvent(
       if (value !== undefined) fields[field] = stringFrom(value, `${field} of ${name}`);
       else if (!isOptional(field)) throw new Error(`${name} lacks the field ${field}`);
     }
-    if (rule.kind === 'never-decreases' && numberIn(fields[rule.field]) === undefined)
-      throw new Error(`${rule.field} of ${name} is not a number`);
+    if (rule.kind === 'never-decreases') requireNumber(rule, fields[rule.field], name);
   }
   return { name, fields, shard: undefined };
+}
+
+function requireNumber(
+  { field, notation }: ValueRule,
+  text: string | undefined,
+  event: string,
+): void {
+  if (numberIn(text, notation === 'parts' ? notation : 'decimal') !== undefined) return;
+  const hint = numberIn(text, 'parts') ? "; compare it part by part with `as: 'parts'`" : '';
+  throw new Error(`${field} of ${event} is not a number${hint}`);
 }
 
 const converters = { number: numberFrom, string: stringFrom, node: stringFrom, id: idFrom };
@@ -96,5 +111,5 @@ function numberFrom(value: unknown, subject: string): number {
 function stringFrom(value: unknown, subject: string): string {
   const text = primitiveText(value);
   if (text === undefined) throw new Error(`${subject} is not a string`);
-  return text;
+  return withEscapedBytes(text);
 }

@@ -2,8 +2,10 @@
 import { types } from 'node:util';
 import { messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import type { LoggedWhen } from '../../core/model/system-events.ts';
 import type { LoggedLine, MappingOutput } from '../../core/seams/events.ts';
 import type { RoleDeclaration } from './declarations.ts';
+import { DottedCounters } from './dotted-counters.ts';
 import { type FieldValues, groupField, type ParsedEvent, parseEvent } from './event-fields.ts';
 import { jsonMember, primitiveText } from './log-line.ts';
 import { matchLine } from './matcher.ts';
@@ -12,19 +14,31 @@ import { matchLine } from './matcher.ts';
 export type EventOrigin = 'json' | 'matcher' | 'mapping';
 
 export type LineReading = { readonly origin: EventOrigin } & (
-  | { readonly event: ParsedEvent }
+  | { readonly event: ParsedEvent; readonly logged?: LoggedWhen | undefined }
   | { readonly problem: string }
 );
 
 type Declaration = Pick<RoleDeclaration, 'mapping' | 'traced' | 'memberId'> &
   Partial<Pick<RoleDeclaration, 'rules'>>;
 
+type ReadEvent = (origin: EventOrigin, name: string, valueOf: FieldValues) => LineReading;
+
 /** The returned function never throws: what is wrong with a line becomes a `problem`. */
 export function eventFinder(
   { mapping, traced, memberId, rules }: Declaration,
   node: NodeId,
   identify: MappingOutput['identify'],
+  counters = new DottedCounters(),
 ): (line: LoggedLine) => readonly LineReading[] {
+  const read: ReadEvent = (origin, name, valueOf) => {
+    try {
+      const event = parseEvent(name, valueOf, rules);
+      counters.check(event.fields, valueOf);
+      return { origin, event };
+    } catch (error) {
+      return { origin, problem: messageOf(error) };
+    }
+  };
   let readings: LineReading[] = [];
   const map = mapping?.begin({
     node,
@@ -32,7 +46,7 @@ export function eventFinder(
     emit(name, fields, group) {
       const valueOf: FieldValues = (field) =>
         field === groupField ? group : jsonMember(fields, field);
-      readings.push(readingOf('mapping', name, valueOf));
+      readings.push(read('mapping', name, valueOf));
     },
   });
   return (line) => {
@@ -40,7 +54,7 @@ export function eventFinder(
       ? primitiveText(matchLine({ log: memberId }, line)?.('id'))
       : undefined;
     if (id !== undefined) identify(id);
-    readings = jsonReadings(line, rules);
+    readings = jsonReadings(line, traced, read);
     if (readings.length > 0) return readings;
     // The matchers of one event are adjacent, and only the first that matches counts.
     let matchedName: string | undefined;
@@ -48,7 +62,7 @@ export function eventFinder(
       const valueOf = name === matchedName ? undefined : matchLine(matcher, line);
       if (valueOf === undefined) continue;
       matchedName = name;
-      readings.push(readingOf('matcher', name, valueOf, rules));
+      readings.push({ ...read('matcher', name, valueOf), logged: matcher.logged });
     }
     try {
       map?.(line);
@@ -63,7 +77,11 @@ export function eventFinder(
 const marker = /[{,] ?["']?dsp["']? ?: ?["']|"dsp"\s*:\s*"/;
 
 /** Reads `{"dsp":"leader-elected","generation":3}`. Other members, such as a time, are ignored. */
-function jsonReadings(line: LoggedLine, rules: Declaration['rules']): LineReading[] {
+function jsonReadings(
+  line: LoggedLine,
+  traced: Declaration['traced'],
+  read: ReadEvent,
+): LineReading[] {
   if (!line.text.includes('dsp') || !marker.test(line.text)) return [];
   const { json } = line;
   if (json === undefined)
@@ -71,18 +89,9 @@ function jsonReadings(line: LoggedLine, rules: Declaration['rules']): LineReadin
   const name = json['dsp'];
   // dsp records each start itself.
   if (typeof name !== 'string' || name === 'started') return [];
-  return [readingOf('json', name, (field) => json[field], rules)];
-}
-
-function readingOf(
-  origin: EventOrigin,
-  name: string,
-  valueOf: FieldValues,
-  rules?: Declaration['rules'],
-): LineReading {
-  try {
-    return { origin, event: parseEvent(name, valueOf, rules) };
-  } catch (error) {
-    return { origin, problem: messageOf(error) };
-  }
+  // Such a line needs no matcher, but may have one to say when it is logged.
+  const declared = traced.find(
+    (each) => each.name === name && each.matcher.logged && matchLine(each.matcher, line),
+  );
+  return [{ ...read('json', name, (field) => json[field]), logged: declared?.matcher.logged }];
 }

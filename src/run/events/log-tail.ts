@@ -6,6 +6,7 @@
  * true, so `endStart` discards the unfinished line.
  */
 import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs';
+import { decodeLine } from './raw-bytes.ts';
 
 /** A longer line is skipped. Matching only its beginning could cut a number, like a kill. */
 export const eventLineBytesMax = 2 ** 16;
@@ -108,10 +109,8 @@ export class LogTail implements Disposable {
       const isRestOfEnd = this.#isAfterReturn && to === from && chunk[to] === lineFeed;
       this.#isAfterReturn = chunk[to] === carriageReturn;
       if (isRestOfEnd) continue;
-      const text =
-        from === 0
-          ? this.#joined(chunk.subarray(0, to))?.toString()
-          : chunk.toString('utf8', from, to);
+      const first = from === 0 ? this.#joined(chunk.subarray(0, to)) : undefined;
+      const text = from === 0 ? first && decodeLine(first) : decodeLine(chunk, from, to);
       this.#unfinished = noBytes;
       this.#listener.onLine(text, ++this.#lineCount);
     }

@@ -9,6 +9,7 @@ import type { ObservedEvent } from '../../core/seams/events.ts';
 import { type Clock, nsPerSecond, type TrueTimeNs } from '../../core/time.ts';
 import { keepCapturedValues } from '../../redaction/captured-values.ts';
 import type { RoleDeclaration } from './declarations.ts';
+import type { DottedCounters } from './dotted-counters.ts';
 import { type ParsedEvent, parseEvent } from './event-fields.ts';
 import { eventFinder, type EventOrigin } from './event-finder.ts';
 import { StreamFlushes } from './flushes.ts';
@@ -24,6 +25,7 @@ export interface RecordingContext {
   readonly names: MemberNames;
   readonly problems: SkippedEvents;
   readonly nearest: NearestLines;
+  readonly counters: DottedCounters;
   readonly write: (node: NodeId, events: readonly Traced[]) => void;
 }
 
@@ -155,10 +157,11 @@ export class ObservedNode {
         });
         continue;
       }
+      const stamp = { ...position, ...present({ logged: reading.logged }) };
       const seen: Pending['seen'] =
         origin === 'json'
-          ? { source: 'json', ...position }
-          : { source: 'log', ...position, text: redactedExcerpt(text) };
+          ? { source: 'json', ...stamp }
+          : { source: 'log', ...stamp, text: redactedExcerpt(text) };
       this.#run.nearest.noteMatch(reading.event.name);
       this.#pending.push({ event: reading.event, seen, origin, readNs: clock.now() });
     }
@@ -179,7 +182,12 @@ export class ObservedNode {
   #readerOf(stream: string): ReturnType<typeof eventFinder> {
     const reader =
       this.#readers.get(stream) ??
-      eventFinder(this.declaration, this.id, (id, owner) => this.#identify(id, owner));
+      eventFinder(
+        this.declaration,
+        this.id,
+        (id, owner) => this.#identify(id, owner),
+        this.#run.counters,
+      );
     this.#readers.set(stream, reader);
     return reader;
   }

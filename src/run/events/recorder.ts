@@ -18,6 +18,7 @@ import { rawPathOf } from '../../store/raw-logs.ts';
 import { tracePath } from '../../store/trace-ends.ts';
 import { unusedSourcesOf } from './blind-spots.ts';
 import { roleDeclarationOf, type DeclaringSystem } from './declarations.ts';
+import { DottedCounters } from './dotted-counters.ts';
 import { primitiveText } from './log-line.ts';
 import { LogTail } from './log-tail.ts';
 import { MemberNames } from './member-names.ts';
@@ -61,6 +62,7 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
       names: new MemberNames(cluster),
       problems: new SkippedEvents(cluster.warn),
       nearest: new NearestLines(),
+      counters: new DottedCounters(),
       write: (node, events) => this.#write(node, events),
     };
     for (const role of cluster.topology.roles) {

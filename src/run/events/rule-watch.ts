@@ -43,6 +43,9 @@ export function watchRules(
   return nodes.length === 0 ? undefined : new RuleWatch({ plan, nemeses, recorder, clock, nodes });
 }
 
+/** Nothing waits for a rule about values, so the run need not remember them. */
+const isAwaited = (rule: PlannedRule): boolean => !('field' in rule);
+
 export type EventCounts = ReadonlyMap<string, number>;
 
 interface WatchedRun {
@@ -134,7 +137,7 @@ export class RuleWatch {
     if (event.event === 'wait-expired')
       for (const judge of this.#allJudges()) judge.onOverdue?.(event);
     for (const rule of declaration.rules)
-      if (eventsOfRule(rule).includes(event.event) && isPlanned(plan, rule))
+      if (isAwaited(rule) && eventsOfRule(rule).includes(event.event) && isPlanned(plan, rule))
         this.#judgeOf(rule, event).onEvent(event);
   }
 

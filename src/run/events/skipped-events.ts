@@ -1,6 +1,7 @@
 /** Collects why events were not recorded: one example and a count for each reason. */
 import type { EventProblem } from '../../core/model/system-events.ts';
 import { redactor } from '../../redaction/current.ts';
+import { withEscapedBytes } from './raw-bytes.ts';
 
 export interface SkippedEvent {
   readonly reason: string;
@@ -54,6 +55,6 @@ function summaryOf({ reason, location, text }: SkippedEvent, count: number): str
 
 /** Redacts first: a secret that is cut off would not be recognised. */
 export function redactedExcerpt(text: string): string {
-  const redacted = redactor().text(text);
+  const redacted = withEscapedBytes(redactor().text(text));
   return redacted.length > excerptLengthMax ? `${redacted.slice(0, excerptLengthMax)}…` : redacted;
 }

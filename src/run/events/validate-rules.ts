@@ -17,7 +17,11 @@ import { groupNamesOf } from './matcher.ts';
 
 /** By the setting that chooses a rule's kind, the settings that go with it. */
 const forms = {
-  neverDecreases: { needs: ['in', 'by'], may: [], like: "in: 'promised', by: ['node', 'slot']" },
+  neverDecreases: {
+    needs: ['in', 'by'],
+    may: ['as'],
+    like: "in: 'promised', by: ['node', 'slot']",
+  },
   neverChanges: { needs: ['in', 'by'], may: [], like: "in: 'decided', by: 'transaction'" },
   every: { needs: ['gets', 'by'], may: [], like: "gets: 'ended', by: ['node', 'transaction']" },
   oneAtATime: {

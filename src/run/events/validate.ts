@@ -1,7 +1,11 @@
 /** Refuses unknown names of patterns, mappings, events and fields before anything starts. */
 import { types } from 'node:util';
 import { logMappings } from '../../../nodes/log-mappings/registry.ts';
-import { eventLabels, patternNames } from '../../../nodes/patterns/registry.ts';
+import {
+  eventLabels,
+  observedInvariantsOf,
+  patternNames,
+} from '../../../nodes/patterns/registry.ts';
 import { usageError } from '../../core/errors.ts';
 import type { EventSources } from '../../core/model/system-events.ts';
 import type { System } from '../../core/seams/system.ts';
@@ -15,6 +19,7 @@ export function validateEventSources(system: System, addedPattern: string | unde
   const systemPath = `systems.${system.name}`;
   validateNames(systemPath, system);
   validateRules(system);
+  validateLogged(system, addedPattern);
   for (const [roleName, role] of Object.entries(system.roles)) {
     const rolePath = `${systemPath}.roles.${roleName}`;
     validateNames(rolePath, role);
@@ -31,6 +36,25 @@ export function validateEventSources(system: System, addedPattern: string | unde
         eventNameHint(misnamed.name),
       );
   }
+}
+
+/** `logged` on an event that nothing holds a node to would only seem to make the run stricter. */
+function validateLogged(system: System, addedPattern: string | undefined): void {
+  const roles = Object.keys(system.roles).map((name) =>
+    roleDeclarationOf(system, name, addedPattern),
+  );
+  const binding = roles.flatMap(({ rules, patterns }) => [
+    ...rules.flatMap((rule) => ('field' in rule ? rule.events : [])),
+    ...observedInvariantsOf(patterns).flatMap(({ needs }) => needs.binding ?? []),
+  ]);
+  const idle = roles
+    .flatMap(({ traced, counted }) => [...traced, ...counted])
+    .find(({ name, matcher }) => 'logged' in matcher && matcher.logged && !binding.includes(name));
+  if (idle !== undefined)
+    throw usageError(
+      `systems.${system.name}: \`logged\` has no effect on the event ${idle.name}`,
+      'remove it, or name the event in a rule with neverDecreases or neverChanges',
+    );
 }
 
 function validateNames(path: string, { patterns = [], logs, memberId }: EventSources): void {

@@ -4,7 +4,8 @@
  *
  * Messages usually follow each other faster than dsp can read a line and react. So these steps slow
  * the links down, and they cut before they crash: a node that gets no further message is still just
- * after its event, and has the time to store it. Only then does a loss prove anything.
+ * after its event, and has the time to store it. Only then does a loss prove anything, unless the
+ * user has declared when the line is logged. Such a node crashes at once, before a late sync.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
 import { storeSeconds } from '../../../core/event-rules/node-conditions.ts';
@@ -124,7 +125,7 @@ async function crashInRounds(
   context: RuleContext,
   victimsOf: (node: NodeId, round: number) => readonly NodeId[],
 ): Promise<void> {
-  const { cluster, until, load, controls, watch, rule, allNodes } = context;
+  const { cluster, until, load, controls, watch, rule, allNodes, binding } = context;
   const { environment } = controls;
   let cases = 0;
   await inRounds(controls, crashRounds, async (round) => {
@@ -137,7 +138,8 @@ async function crashInRounds(
     const cut = { groups: groups.filter(({ length }) => length > 0), mode: 'disconnect' };
     if (allNodes.length > 1 && environment.canInject('partition'))
       await controls.attempt('partition', { ...cut, order: allNodes });
-    await awaitIdle(context);
+    const isAtOnce = binding === 'all' || (binding === 'some' && round < crashRounds / 2);
+    if (!isAtOnce) await awaitIdle(context);
     if (rule.kind !== 'every-gets' || watch.busyNodes(rule).length > 0) cases += 1;
     const losesPower =
       environment.canInject('power-loss') && mayAllCrash(context, 'power-loss', victims);

@@ -15,6 +15,8 @@ export interface RuledNodes<Rule extends PlannedRule = PlannedRule> {
   /** The other roles that these call, and those that call them; the most writes first. */
   readonly callees: readonly RoleNodes[];
   readonly callers: readonly RoleNodes[];
+  /** Of how many of the rule's lines the user has declared when they are logged. */
+  readonly binding: 'none' | 'some' | 'all';
 }
 
 export function ruledNodesOf(system: SweptSystem): RuledNodes[] {
@@ -64,5 +66,19 @@ function withPartners(
     nodes: roles.flatMap(({ nodes }) => nodes),
     callees: rolesAt('from', 'to'),
     callers: rolesAt('to', 'from'),
+    binding: bindingOf(rule, roles, system),
   };
+}
+
+function bindingOf(
+  rule: PlannedRule,
+  roles: readonly RoleNodes[],
+  { plan, resolved }: SweptSystem,
+): RuledNodes['binding'] {
+  const matchers = roles
+    .flatMap(({ name }) => roleDeclarationOf(resolved.system, name, plan.given?.pattern).traced)
+    .filter(({ name }) => 'field' in rule && rule.events.includes(name));
+  const { length } = matchers.filter(({ matcher }) => matcher.logged !== undefined);
+  if (length === 0) return 'none';
+  return length === matchers.length ? 'all' : 'some';
 }
