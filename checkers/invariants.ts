@@ -28,6 +28,7 @@ import {
 } from '../src/core/findings/verdict.ts';
 import { allPatterns, declaredInvariants, declaredPatternOf } from './observed/declared.ts';
 import { discontinuitiesIn } from './observed/discontinuities.ts';
+import { unmatchedNotes } from './observed/unmatched-events.ts';
 import type { NamedChecker } from './spec.ts';
 import { judgeTraces, type InvariantOutcome } from './trace-pass.ts';
 import { getOrAdd } from '../src/core/data/get-or-add.ts';
@@ -64,7 +65,11 @@ export function invariantChecker(
     spec: { checker: name, ...(declared && { options: { patterns: declared } }) },
     check(input) {
       const outcome = outcomesOf(input).get(name) ?? vacuous('it does not apply to these traces');
-      return resultOfInvariant(name, outcome, pattern);
+      const result = resultOfInvariant(name, outcome, pattern);
+      const rule =
+        pattern && observedInvariantsOf([pattern]).find((each) => each.name === name)?.rule;
+      if (!rule || !result.notApplicable) return result;
+      return { ...result, findings: [...result.findings, ...unmatchedNotes(rule, input.trace)] };
     },
   };
 

@@ -94,6 +94,7 @@ export type {
   EventMatcher,
   EventSources,
   JsonLogEvent,
+  LoggedWhen,
   SystemEvent,
 } from './core/model/system-events.ts';
 export type { EventRule } from './core/model/event-rules.ts';

@@ -12,6 +12,7 @@ import { isAsExpected, type Observation, type Outcome, score } from '../bench/ve
 import { parseSelection, type Trial, trialName, trialsOf } from '../bench/verdicts/selection.ts';
 import { groupsTable, missesTable, summaryOf, totalsTable } from '../bench/verdicts/summary.ts';
 import { terminalTable } from '../bench/verdicts/table.ts';
+import { patternNamed, patternNames } from '../nodes/patterns/registry.ts';
 import { readGallery } from '../scripts/examples/gallery.ts';
 import type { Finding } from '../src/core/findings/verdict.ts';
 import { scratchFolder } from '../src/core/host/scratch-folder.ts';
@@ -61,6 +62,15 @@ describe('pairs', () => {
       expect([pair?.needs, pair?.build], name).toEqual([needs, build]);
     }
   });
+
+  // The others have a cell for each invariant in checkers/observed/invariant-matrix.test.ts.
+  test.each(patternNames.filter((name) => patternNamed(name)!.judgedBy))(
+    'the pattern %s, which clients judge, has a pair whose finding names it',
+    (name) => {
+      const texts = readPairs().map(({ expected }) => String(expected.text));
+      expect(texts.filter((text) => text.includes(`pattern +${name}`))).not.toEqual([]);
+    },
+  );
 
   test('a README is no part of a pair', () => {
     const program = 'bench/verdicts/programs/durability';

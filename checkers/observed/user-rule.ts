@@ -2,16 +2,12 @@
 import { usageError } from '../../src/core/errors.ts';
 import { ruleInvariant } from '../../src/core/event-rules/rule-invariant.ts';
 import { plannedRuleSchema } from '../../src/core/event-rules/schema.ts';
-import { notTested } from '../../src/core/findings/effect-notes.ts';
-import type { Finding } from '../../src/core/findings/verdict.ts';
 import {
   claimOfRule,
-  eventsOfRule,
   type PlannedRule,
   ruleChecker,
   userRules,
 } from '../../src/core/model/event-rules.ts';
-import type { Trace } from '../../src/core/model/trace.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
 import type { Invariant } from '../../src/core/seams/invariant.ts';
 import { resultOfInvariant } from '../invariants.ts';
@@ -19,6 +15,7 @@ import type { NamedChecker } from '../spec.ts';
 import { judgeTraces } from '../trace-pass.ts';
 import { judgedByGroup } from './by-group.ts';
 import { discontinuitiesIn, type Discontinuity } from './discontinuities.ts';
+import { unmatchedNotes } from './unmatched-events.ts';
 
 export const ruleDescription = "a rule of the configuration held for the nodes' events";
 
@@ -52,22 +49,8 @@ export function ruleFrom(options: NonNullable<CheckerSpec['options']>): NamedChe
       const outcome = judgeTraces([invariant], { trace, healedNs: () => undefined }).get(name)!;
       const { notApplicable, ...result } = resultOfInvariant(name, outcome, userRules);
       if (!notApplicable) return result;
-      const notes = unmatchedEvents(rule, trace.remains ?? trace).map((summary): Finding => ({
-        type: notTested,
-        kind: 'note',
-        summary,
-        entries: [],
-      }));
-      const findings = [...result.findings, ...notes];
+      const findings = [...result.findings, ...unmatchedNotes(rule, trace)];
       return { ...result, findings, ...(!rule.isRequired && { notApplicable }) };
     },
   };
 }
-
-/** A sentence for each of the rule's events that no line has matched, though one came close. */
-export const unmatchedEvents = (rule: PlannedRule, trace: Trace): string[] =>
-  [...trace.of('event-unmatched')]
-    .filter(({ name }) => eventsOfRule(rule).includes(name))
-    .map(
-      ({ name, nearest }) => `rule ${rule.name}: no line matched ${name}; nearest is ${nearest}`,
-    );

@@ -37,7 +37,10 @@ const byKey = topicOf(
     facts: [
       ['declare', `\`rules: { NAME: ${form} }\``],
       ['violated', 'The quoted lines contradict it, and no buffer or crash can explain them.'],
-      ['not tested', 'No line matched its events. `dsp try` shows how many each has matched.'],
+      [
+        'not tested',
+        'It had no case, so a whole sweep is unknown. `dsp try` shows how many lines each event has matched.',
+      ],
     ],
     page: 'docs/guides/rules.md',
   })),

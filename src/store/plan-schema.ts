@@ -113,6 +113,7 @@ const plan = object({
   invariants: stringList.exactOptional(),
   patterns: stringList.exactOptional(),
   eventRules: z.array(plannedRuleSchema, 'a list').exactOptional(),
+  mustJudge: object({ rules: stringList, patterns: stringList }).exactOptional(),
   checks: checksSchema.exactOptional(),
   patternsByRole: z.record(z.string(), stringList, 'an object').exactOptional(),
   patternWorkloads: stringsByName.exactOptional(),

@@ -178,7 +178,8 @@ function earlyEnd({ path, name, bytes }: StoredTrace, lastNs: number): TornTrace
 /** The name and number of a declared event, without reading its fields. */
 function headerOf(text: string): { readonly event: string; readonly number: number } | undefined {
   const event = textBetween(text, '"event":"', '"');
-  if (!eventLabels.has(event) || !text.endsWith('}')) return undefined;
+  const isDeclared = eventLabels.has(event) || text.includes('"isCustom":true');
+  if (!isDeclared || !text.endsWith('}')) return undefined;
   const number = Number(textBetween(text, '"number":', ',') || Number.NaN);
   return Number.isSafeInteger(number) ? { event, number } : undefined;
 }

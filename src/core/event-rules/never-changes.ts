@@ -34,7 +34,10 @@ export class NeverChanges implements RuleJudge {
     const { field } = this.#rule;
     const key = keyOf(this.#rule, event);
     const witnesses = this.#witnesses.get(key);
-    if (witnesses === undefined) return void this.#witnesses.set(key, [event]);
+    if (witnesses === undefined) {
+      this.#witnesses.set(key, [event]);
+      return undefined;
+    }
     this.#group.countCase();
     const own = witnesses.find((each) => processOf(each) === processOf(event));
     if (valueOf(witnesses[0]!, field) === valueOf(event, field)) {
@@ -45,7 +48,8 @@ export class NeverChanges implements RuleJudge {
     const proof = own ?? this.#bindingOf(witnesses, event);
     if (proof !== undefined)
       return violated(this.#describe(proof, event), evidenceOf(proof, event));
-    return void this.#witnesses.set(key, [event]);
+    this.#witnesses.set(key, [event]);
+    return undefined;
   }
 
   caveat(): Caveat | undefined {

@@ -19,6 +19,8 @@ export const conditionEvents = [
   'fault-missed',
   'fault-ended',
   'output-flushed',
+  'release-declared',
+  'event-unmatched',
 ] as const;
 
 export interface FaultSpan {
@@ -40,6 +42,10 @@ export class NodeConditions {
   readonly #startsNs = new Map<string, number>();
   /** By role and stream, because the nodes of a role run the same program. */
   readonly #lagsNs = new Map<string, number>();
+  /** By the name of a release. */
+  readonly #sources = new Map<string, string>();
+  /** By process and the name of an event. */
+  readonly #unmatched = new Map<string, Observed<'event-unmatched'>>();
 
   note(event: Observed): void {
     const { node, timeNs } = event;
@@ -61,7 +67,26 @@ export class NodeConditions {
       const stream = streamOfRole(event, event.stream);
       const lagNs = event.lagMsMax * nsPerMs;
       this.#lagsNs.set(stream, Math.min(lagNs, this.#lagsNs.get(stream) ?? lagNs));
+    } else if (event.event === 'release-declared') {
+      if (this.#sources.get(event.name) !== 'log') this.#sources.set(event.name, event.source);
+    } else if (event.event === 'event-unmatched') {
+      this.#unmatched.set(`${processOf(event)} ${event.name}`, event);
     }
+  }
+
+  /** `log` if a matcher finds this release, and `json` if only a JSON line could give it. */
+  sourceOf(name: string): string | undefined {
+    return this.#sources.get(name);
+  }
+
+  /** The lines that may have been meant as this event, the last of each process. */
+  unmatchedOf(name: string): Observed<'event-unmatched'>[] {
+    return [...this.#unmatched.values()].filter((each) => each.name === name);
+  }
+
+  /** A node that stood still may log what has long ceased to be true. */
+  mayBeStale(event: ObservedStamp): boolean {
+    return this.faultsDuring(event, this.earliestNs(event), event.timeNs).some(isStall);
   }
 
   /** How long a line like this one may wait in a buffer; infinite if nothing has shown that. */

@@ -7,6 +7,8 @@
  *
  * One late act is not enough either: a holder may stand still between its check and its line, or
  * log the end of a request that was under way. It must keep acting for a second.
+ *
+ * Where acts do not show who works, a node holds the lock until it logs its release.
  */
 import type { HolderRule } from '../model/event-rules.ts';
 import type { NodeId } from '../model/ids.ts';
@@ -14,14 +16,14 @@ import type { ObservedStamp } from '../model/observed.ts';
 import { type Caveat, type InvariantResult, stalled, violated } from '../seams/invariant.ts';
 import type { ObservedGroup } from '../seams/observed-invariant.ts';
 import { nsPerSecond } from '../time.ts';
+import { type KeptLock, KeptLocks, overlapNsMin } from './kept-locks.ts';
 import type { FaultSpan } from './node-conditions.ts';
 import { limitCaveat, openKeysMax } from './kept-events.ts';
 import { isCertainlyHigher } from './numbers.ts';
-import { evidenceOf, keyText, type RuleEvent, secondsText } from './rule-event.ts';
+import { evidenceOf, keyText, processOf, type RuleEvent, secondsText } from './rule-event.ts';
 import type { RuleJudge } from './rule-judge.ts';
 import { latestOf, type Lock, type Tenure, Tenures } from './tenures.ts';
 
-const overlapNsMin = nsPerSecond;
 /** A release that is later than this, and may have waited in a buffer, leaves the run undecided. */
 const doubtfulNs = 3 * nsPerSecond;
 /** A pause that ends this shortly before a takeover may still have caused it. */
@@ -33,10 +35,13 @@ const standingSeconds = 2;
 /** A holder whose last line is older than this when a recovery begins must act again. */
 const silenceNs = 2 * nsPerSecond;
 
+const bufferDoubt = 'a line waited in a buffer; flush each line, and log each act';
+
 export class OneAtATime implements RuleJudge {
   readonly #rule: HolderRule;
   readonly #group: ObservedGroup;
   readonly #tenures: Tenures;
+  readonly #keptLocks: KeptLocks;
   /** The locks that must have a holder. Undefined until the first fault. */
   #standing: Set<Lock> | undefined;
   #uncountedTakeovers = 0;
@@ -49,6 +54,7 @@ export class OneAtATime implements RuleJudge {
     this.#rule = rule;
     this.#group = group;
     this.#tenures = new Tenures(rule);
+    this.#keptLocks = new KeptLocks(rule, this.#tenures, group.conditions);
   }
 
   onEvent(event: RuleEvent): InvariantResult | undefined {
@@ -56,17 +62,24 @@ export class OneAtATime implements RuleJudge {
     const change = this.#tenures.add(event);
     if (change === undefined) return undefined;
     const { lock, tenure, kind } = change;
-    if (kind !== 'released')
-      for (const other of lock.values()) if (other !== tenure) this.#noteSuccessor(other, tenure);
+    for (const other of lock.values()) {
+      if (other === tenure || kind === 'released') continue;
+      this.#noteSuccessor(other, tenure);
+      if (kind === 'acted') other.rivalActNs = event.timeNs;
+    }
     this.#countTakeovers();
     if (kind === 'released')
-      return this.#tenures.hasActs ? undefined : this.#judgeRelease(tenure, event);
+      return this.#tenures.hasActs ? undefined : this.#judgeRelease(lock, tenure, event);
     return kind === 'began' ? this.#judgeGeneration(lock, tenure) : this.#judgeAct(tenure, event);
   }
 
   isPending(sinceNs: number, nowNs: number): boolean {
-    const isOpen = this.#vacantLocks().length > 0 || this.#deposed(nowNs).length > 0;
-    return isOpen || this.#silentHolder(sinceNs) !== undefined;
+    return (
+      this.#vacantLocks().length > 0 ||
+      this.#keptLocks.owing(Infinity).length > 0 ||
+      this.#isActingLate(nowNs) ||
+      this.#silentHolder(sinceNs) !== undefined
+    );
   }
 
   busyNodes(): readonly NodeId[] {
@@ -75,10 +88,12 @@ export class OneAtATime implements RuleJudge {
   }
 
   onOverdue(wait: ObservedStamp): InvariantResult | undefined {
-    const [deposed] = this.#tenures.hasActs ? [] : this.#deposed(wait.timeNs);
     const [vacant] = this.#vacantLocks();
     this.#noteSilence(wait);
-    if (deposed !== undefined) return this.#judgeKeptLock(deposed, wait);
+    for (const kept of this.#keptLocks.owing(wait.timeNs)) {
+      const violation = this.#judgeKeptLock(kept, wait);
+      if (violation !== undefined) return violation;
+    }
     if (vacant === undefined) return undefined;
     this.#standing!.delete(vacant);
     const { first, release = first } = latestOf(vacant)!;
@@ -91,7 +106,14 @@ export class OneAtATime implements RuleJudge {
 
   caveat(): Caveat | undefined {
     if (this.#tenures.isFull) return limitCaveat(openKeysMax, 'locks');
-    return this.#undecided ?? this.#silence ?? this.#excused ?? this.#unproved;
+    return (
+      this.#undecided ??
+      this.#silence ??
+      this.#excused ??
+      this.#unproved ??
+      this.#missingRelease() ??
+      this.#missingActs()
+    );
   }
 
   /** Acquisitions alone cannot overlap, so they count only once their end can be seen. */
@@ -105,15 +127,18 @@ export class OneAtATime implements RuleJudge {
     if (old.successor !== undefined || first.timeNs < old.first.timeNs) return;
     const { conditions } = this.#group;
     const isNewer = isCertainlyHigher(generation, old.generation);
-    const earliestNs = conditions.earliestNs(last);
-    // A node that stood still may log a tenure that has long ended.
-    const mayBeStale = conditions
-      .faultsDuring(last, earliestNs, last.timeNs)
-      .some(({ kind }) => kind === 'stall');
-    if (!isNewer && (earliestNs <= old.first.timeNs || mayBeStale)) return;
-    old.successor = last;
+    const isLater = conditions.earliestNs(last) > old.first.timeNs && !conditions.mayBeStale(last);
+    if (isNewer || isLater) old.successor = last;
     // A holder that has been killed cannot break the rule.
-    if (conditions.isRunning(old.first)) this.#uncountedTakeovers += 1;
+    if (old.isCounted || !conditions.isRunning(old.first)) return;
+    // A late release shows even without an order.
+    old.isCounted =
+      old.successor !== undefined ||
+      (!this.#tenures.hasActs &&
+        this.#keptLocks.expectsReleases &&
+        conditions.lagNs(last) < Infinity &&
+        !conditions.mayBeStale(last));
+    if (old.isCounted) this.#uncountedTakeovers += 1;
   }
 
   #judgeGeneration(lock: Lock, { first, generation }: Tenure): InvariantResult | undefined {
@@ -138,7 +163,8 @@ export class OneAtATime implements RuleJudge {
     return this.#judgeOverlap(tenure, act, `still logged ${act.event}`, isProved);
   }
 
-  #judgeRelease(tenure: Tenure, release: RuleEvent): InvariantResult | undefined {
+  #judgeRelease(lock: Lock, tenure: Tenure, release: RuleEvent): InvariantResult | undefined {
+    tenure.successor ??= this.#keptLocks.presumedSuccessor(lock, tenure, release.timeNs);
     const { successor } = tenure;
     if (successor === undefined || release.timeNs - successor.timeNs < overlapNsMin)
       return undefined;
@@ -157,15 +183,8 @@ export class OneAtATime implements RuleJudge {
     const lateNs = late.timeNs - successor!.timeNs;
     const summary = `${late.node} ${deed} ${secondsText(lateNs)} after ${successor!.node} had taken over`;
     const events = evidenceOf(first, successor!, late);
-    const excuse = this.#excuseFor(first, successor!, late);
-    if (excuse !== undefined) {
-      const advice = 'only the checks of its effects show whether that did harm';
-      this.#excused ??= {
-        summary: `${summary}, which no lease prevents under the fault ${excuse.family}; ${advice}`,
-        events,
-      };
-      return undefined;
-    }
+    const excuse = this.#excuseFor(first, successor!, this.#group.conditions.earliestNs(late));
+    if (excuse !== undefined) return this.#excuse(summary, events, excuse);
     tenure.isReported ||= isProved;
     if (isProved) return violated(`two holders${keyText(this.#rule, late)}: ${summary}`, events);
     if (!this.#tenures.hasActs && lateNs > doubtfulNs) return this.#doubt(summary, events);
@@ -173,24 +192,85 @@ export class OneAtATime implements RuleJudge {
     return undefined;
   }
 
-  #judgeKeptLock(tenure: Tenure, wait: ObservedStamp): InvariantResult | undefined {
-    const { first, successor } = tenure;
-    const lateNs = wait.timeNs - successor!.timeNs;
-    const summary = `${first.node} had not released the lock ${secondsText(lateNs)} after ${successor!.node} had taken over`;
-    const events = evidenceOf(first, successor!);
+  #judgeKeptLock(
+    { tenure, successor }: KeptLock,
+    wait: ObservedStamp,
+  ): InvariantResult | undefined {
+    const { first } = tenure;
+    const { conditions } = this.#group;
+    const lateNs = wait.timeNs - successor.timeNs;
+    const summary = `${first.node} had not released the lock ${secondsText(lateNs)} after ${successor.node} had taken over`;
+    const events = evidenceOf(first, successor);
+    const heldUntilNs = wait.timeNs - conditions.lagNs(first);
+    const isProved = heldUntilNs - successor.timeNs >= overlapNsMin;
+    // Without an order, the successor may be the one that has not noticed its loss yet.
+    const excuse =
+      this.#excuseFor(first, successor, heldUntilNs) ??
+      (tenure.successor
+        ? undefined
+        : this.#stallDuring(successor, [first.timeNs, successor.timeNs], heldUntilNs));
+    // The next recovery waits again, because the excuse runs out.
+    if (isProved && excuse !== undefined) return this.#excuse(summary, events, excuse);
     tenure.isReported = true;
-    if (this.#group.conditions.lagNs(first) + overlapNsMin > lateNs)
-      return this.#doubt(summary, events);
-    return violated(`two holders${keyText(this.#rule, first)}: ${summary}`, events);
+    if (!this.#group.allKeptData(first, successor)) return undefined;
+    if (!isProved) return this.#doubt(summary, events);
+    const { released } = this.#rule;
+    const line = released
+      .flatMap((name) => conditions.unmatchedOf(name))
+      .find((each) => processOf(each) === processOf(first) && each.timeNs > first.timeNs)?.nearest;
+    const matcher = `the matcher of ${released.join(' or ')}`;
+    if (line !== undefined) return this.#doubt(summary, events, `${matcher} should match ${line}`);
+    const hint = this.#tenures.hasReleases ? '' : `; ${matcher} has found no release in this run`;
+    return violated(`two holders${keyText(this.#rule, first)}: ${summary}${hint}`, events);
   }
 
-  #excuseFor(first: RuleEvent, successor: RuleEvent, late: RuleEvent): FaultSpan | undefined {
-    const { conditions } = this.#group;
-    const fromNs = Math.max(conditions.earliestNs(successor) - takeoverNs, first.timeNs);
-    return conditions
-      .faultsDuring(first, fromNs, successor.timeNs)
+  /** The fault that kept a holder from noticing its successor until `lateNs`. */
+  #excuseFor(first: RuleEvent, successor: RuleEvent, lateNs: number): FaultSpan | undefined {
+    const fromNs = Math.max(
+      this.#group.conditions.earliestNs(successor) - takeoverNs,
+      first.timeNs,
+    );
+    return this.#stallDuring(first, [fromNs, successor.timeNs], lateNs);
+  }
+
+  #stallDuring(
+    event: RuleEvent,
+    [fromNs, untilNs]: readonly [number, number],
+    lateNs: number,
+  ): FaultSpan | undefined {
+    return this.#group.conditions
+      .faultsDuring(event, fromNs, untilNs)
       .filter(({ kind }) => kind === 'stall' || kind === 'clock')
-      .find(({ untilNs }) => conditions.earliestNs(late) < untilNs + noticeNs);
+      .find((fault) => lateNs < fault.untilNs + noticeNs);
+  }
+
+  #excuse(summary: string, events: Caveat['events'], { family }: FaultSpan): undefined {
+    const advice = 'only the checks of its effects show whether that did harm';
+    this.#excused ??= {
+      summary: `${summary}, which no lease prevents under the fault ${family}; ${advice}`,
+      events,
+    };
+  }
+
+  #missingRelease(): Caveat | undefined {
+    const kept = this.#keptLocks.yielded();
+    if (kept === undefined) return undefined;
+    const { first } = kept.tenure;
+    return {
+      summary: `${first.node} stopped acting when ${kept.successor.node} took over, but logged no ${this.#rule.released.join(' or ')}`,
+      events: evidenceOf(first, kept.successor),
+    };
+  }
+
+  /** Releases alone do not show a job that goes on. */
+  #missingActs(): Caveat | undefined {
+    const [unmatched] = this.#rule.acted.flatMap((name) =>
+      this.#group.conditions.unmatchedOf(name),
+    );
+    if (this.#tenures.hasActs || !this.#tenures.hasReleases || unmatched === undefined)
+      return undefined;
+    const { name, nearest } = unmatched;
+    return { summary: `no line matched ${name}; nearest is ${nearest}`, events: [] };
   }
 
   /** No line tells a holder that is stuck from one that has no work, so this is no violation. */
@@ -212,36 +292,36 @@ export class OneAtATime implements RuleJudge {
     );
   }
 
-  #doubt(summary: string, events: Caveat['events']): undefined {
-    const condition = 'unless a line waited in a buffer; flush each line, and log each act';
+  #doubt(summary: string, events: Caveat['events'], condition = bufferDoubt): undefined {
     this.#undecided ??= {
-      summary: `${summary}, which is a violation ${condition}`,
+      summary: `${summary}, which is a violation unless ${condition}`,
       events,
       isUndecided: true,
     };
   }
 
-  /** The running tenures that have a successor, and have not ended. */
-  #deposed(nowNs: number): Tenure[] {
-    const { locks, hasActs, hasReleases } = this.#tenures;
-    const goesOn = ({ release, firstLateAct, last }: Tenure): boolean =>
-      hasActs
-        ? firstLateAct !== undefined && nowNs - last.timeNs < 2 * overlapNsMin
-        : hasReleases && release === undefined;
-    const tenures = Array.from(locks.values().flatMap((lock) => lock.values()));
-    return tenures.filter(
-      (each) =>
-        each.successor &&
-        !each.isReported &&
-        goesOn(each) &&
-        this.#group.conditions.isRunning(each.first),
-    );
+  /** Whether a replaced holder has just acted, and may go on. */
+  #isActingLate(nowNs: number): boolean {
+    return this.#tenures.locks
+      .values()
+      .flatMap((lock) => lock.values())
+      .some(
+        ({ first, last, firstLateAct, isReported }) =>
+          firstLateAct !== undefined &&
+          !isReported &&
+          nowNs - last.timeNs < 2 * overlapNsMin &&
+          this.#group.conditions.isRunning(first),
+      );
   }
 
+  /** The latest tenure may be a stale line, which has replaced no holder. */
   #holderOf(lock: Lock): Tenure | undefined {
     const latest = latestOf(lock);
-    const isHeld = latest && !latest.release && this.#group.conditions.isRunning(latest.first);
-    return isHeld ? latest : undefined;
+    const isOpen = (tenure: Tenure): boolean =>
+      !tenure.release && this.#group.conditions.isRunning(tenure.first);
+    if (latest === undefined || isOpen(latest)) return latest;
+    if (!this.#group.conditions.mayBeStale(latest.first)) return undefined;
+    return lock.values().find((each) => isOpen(each) && each.successor === undefined);
   }
 
   #vacantLocks(): Lock[] {

@@ -12,9 +12,13 @@ export interface Tenure {
   last: RuleEvent;
   release?: RuleEvent;
   /** The first event that shows a later holder. */
-  successor?: RuleEvent;
+  successor?: RuleEvent | undefined;
   /** Its own first act that arrived after that. */
   firstLateAct?: RuleEvent;
+  /** When another holder last acted. */
+  rivalActNs?: number;
+  /** It has been counted as a case. */
+  isCounted?: boolean;
   /** Its overlap has been judged, so no recovery waits for it to end. */
   isReported?: boolean;
 }

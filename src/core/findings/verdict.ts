@@ -199,9 +199,14 @@ export interface CheckResult {
     readonly pattern: string;
     readonly checkers: readonly string[];
     readonly advice?: string;
+    /** Why none of them has judged it. */
+    readonly unjudged?: string;
   }[];
   /** A checker of isolation reports all levels here, besides the one that it judges. */
   readonly isolation?: IsolationSummary;
   /** Figures for the report, each with its unit in its name. */
   readonly figures?: Readonly<Record<string, number>>;
 }
+
+export const isVacuous = ({ verdict }: CheckResult): boolean =>
+  verdict.verdict === 'unknown' && verdict.reason === 'vacuous';

@@ -16,8 +16,8 @@ interface NeverDecreasesRule {
   readonly in: Names;
   readonly by: Names;
   /**
-   * What a dot means. `3.10` is below `3.9` as a `decimal`, and above it in `parts`, such as a round
-   * and a node [only what goes back in both is a violation].
+   * What a dot means. `3.10` is below `3.9` as a `decimal`, and above it in `parts`, such as a
+   * round and a node [only what goes back in both is a violation].
    */
   readonly as?: 'decimal' | 'parts';
 }
@@ -126,6 +126,10 @@ export function eventsOfRule(rule: PlannedRule): readonly string[] {
   if (rule.kind !== 'one-at-a-time') return rule.events;
   return [...new Set([rule.acquired, ...rule.acted, ...rule.released])];
 }
+
+/** A rule that only compares generations, such as the owners of partitions, has no lock to lose. */
+export const hasSteps = (rule: PlannedRule): boolean =>
+  rule.kind !== 'one-at-a-time' || rule.acted.length + rule.released.length > 0;
 
 export const keyFieldsOf = ({ by }: PlannedRule): readonly string[] =>
   by.filter((name) => !keyWords.includes(name));

@@ -95,6 +95,11 @@ export const nodeEvents = {
     description: 'has had the whole time for a recovery, and a rule still awaits an event',
     shown: 'evidence',
   },
+  'release-declared': {
+    fields: { name: 'string', source: 'string' },
+    description: 'is expected to log this event when it loses a lock, by a matcher or as JSON',
+    shown: 'evidence',
+  },
   'event-unmatched': {
     fields: { name: 'string', nearest: 'string' },
     description: 'logged a line that resembles an event which no line has matched',

@@ -14,10 +14,14 @@ interface LoggingNode {
   record(event: ObservedEvent, seen: Pick<Seen, 'source' | 'sinceNs'>): void;
 }
 
-interface Candidate {
-  readonly node: LoggingNode;
+export interface LocatedLine {
+  /** Such as `stderr.log:12`. */
   readonly location: string;
   readonly text: string;
+}
+
+interface Candidate extends LocatedLine {
+  readonly node: LoggingNode;
   /** The letters of the matcher's words that the line has. */
   readonly score: number;
 }
@@ -36,8 +40,12 @@ export class NearestLines {
     this.#matched.add(name);
   }
 
-  /** For a line without an event. `location` is such as `stderr.log:12`. */
-  offer(node: LoggingNode, text: string, location: string): void {
+  hasMatched(name: string): boolean {
+    return this.#matched.has(name);
+  }
+
+  /** For a line without an event. */
+  offer(node: LoggingNode, { text, location }: LocatedLine): void {
     const { declaration } = node;
     const events = getOrAdd(this.#words, declaration, () => wordsByEvent(declaration));
     if (events.length === 0 || ++this.#lines > linesMax) return;
@@ -53,11 +61,15 @@ export class NearestLines {
   recordUnmatched(sinceNs: Seen['sinceNs']): void {
     for (const [name, { node, location, text }] of this.#best) {
       if (this.#matched.has(name)) continue;
-      const nearest = `nodes/${node.id}/${location}: ${redactedExcerpt(text)}`;
-      node.record({ event: 'event-unmatched', name, nearest }, { source: 'dsp', sinceNs });
+      node.record(unmatchedEvent(name, node.id, { location, text }), { source: 'dsp', sinceNs });
     }
     this.#best.clear();
   }
+}
+
+export function unmatchedEvent(name: string, node: NodeId, line: LocatedLine): ObservedEvent {
+  const nearest = `nodes/${node}/${line.location}: ${redactedExcerpt(line.text)}`;
+  return { event: 'event-unmatched', name, nearest };
 }
 
 function wordsByEvent({ rules, traced }: RoleDeclaration): (readonly [string, string[]])[] {
@@ -67,7 +79,7 @@ function wordsByEvent({ rules, traced }: RoleDeclaration): (readonly [string, st
     .map(({ name, matcher }) => [name, wordsOf(matcher)]);
 }
 
-function wordsOf(matcher: LineMatcher): string[] {
+export function wordsOf(matcher: LineMatcher): string[] {
   const parts = 'log' in matcher ? [matcher.log] : Object.values(matcher.json);
   const text = parts.join(' ').replaceAll(/\\\w|\(\?<\w+>/g, ' ');
   return text.toLowerCase().match(/\p{L}{3,}/gu) ?? [];

@@ -16,7 +16,8 @@ import { StreamFlushes } from './flushes.ts';
 import { OutputLine } from './log-line.ts';
 import { eventLineBytesMax } from './log-tail.ts';
 import type { MemberNames } from './member-names.ts';
-import type { NearestLines } from './nearest-lines.ts';
+import { type NearestLines, unmatchedEvent } from './nearest-lines.ts';
+import { PossibleReleases, releasesOf } from './possible-releases.ts';
 import { redactedExcerpt, type SkippedEvents } from './skipped-events.ts';
 
 /** What the nodes of a run share. */
@@ -26,6 +27,8 @@ export interface RecordingContext {
   readonly problems: SkippedEvents;
   readonly nearest: NearestLines;
   readonly counters: DottedCounters;
+  /** False for an old plan, whose holders are not held to a release that they never log. */
+  readonly expectsReleases: boolean;
   readonly write: (node: NodeId, events: readonly Traced[]) => void;
 }
 
@@ -51,6 +54,7 @@ export class ObservedNode {
   readonly #readers = new Map<string, ReturnType<typeof eventFinder>>();
   readonly #flushes = new Map<string, StreamFlushes>();
   readonly #pending: Pending[] = [];
+  #releases: PossibleReleases | undefined;
   #start = 0;
   #startNs = 0 as TrueTimeNs;
   #startsOnDisk = 0;
@@ -82,6 +86,17 @@ export class ObservedNode {
     this.#nextNumber = 0;
     const started = { event: 'started', incarnation: this.#startsOnDisk } as const;
     this.record(started, { source: 'dsp', sinceNs: this.#startNs });
+    if (this.#run.expectsReleases) this.#declareReleases();
+  }
+
+  /** Before a holder is blamed for a release that no line has ever matched. */
+  recordPossibleReleases(): void {
+    for (const name of releasesOf(this.declaration)) {
+      const isUnmatched = this.#isMapped(name) && !this.#run.nearest.hasMatched(name);
+      const line = isUnmatched ? this.#releases?.find(name) : undefined;
+      if (line === undefined) continue;
+      this.record(unmatchedEvent(name, this.id, line), { source: 'dsp', sinceNs: this.#startNs });
+    }
   }
 
   /** Takes effect at the next start, because unread lines still belong to the old disk. */
@@ -140,7 +155,11 @@ export class ObservedNode {
     for (const each of readings)
       if ('event' in each)
         keepCapturedValues({ shard: each.event.shard, ...each.event.fields }, text);
-    if (readings.length === 0) this.#run.nearest.offer(this, text, `${stream}.log:${line}`);
+    if (readings.length === 0) {
+      const located = { text, location: `${stream}.log:${line}` };
+      this.#run.nearest.offer(this, located);
+      this.#releases?.offer(located);
+    }
     for (const reading of readings) {
       const { origin } = reading;
       const afterNs = this.flushesOf(stream)?.afterNs;
@@ -163,6 +182,7 @@ export class ObservedNode {
           ? { source: 'json', ...stamp }
           : { source: 'log', ...stamp, text: redactedExcerpt(text) };
       this.#run.nearest.noteMatch(reading.event.name);
+      this.#releases?.noteMatch(reading.event.name);
       this.#pending.push({ event: reading.event, seen, origin, readNs: clock.now() });
     }
   }
@@ -177,6 +197,20 @@ export class ObservedNode {
     if (this.#gap !== 'seen') return;
     this.#gap = 'recorded';
     this.record({ event: 'line-skipped' }, { source: 'dsp', sinceNs: this.#startNs });
+  }
+
+  #declareReleases(): void {
+    const names = releasesOf(this.declaration);
+    if (names.length > 0) this.#releases = new PossibleReleases(this.declaration);
+    for (const name of names) {
+      const source = this.#isMapped(name) ? 'log' : 'json';
+      const declared = { event: 'release-declared', name, source } as const;
+      this.record(declared, { source: 'dsp', sinceNs: this.#startNs });
+    }
+  }
+
+  #isMapped(name: string): boolean {
+    return this.declaration.traced.some((each) => each.name === name);
   }
 
   #readerOf(stream: string): ReturnType<typeof eventFinder> {

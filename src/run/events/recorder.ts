@@ -55,7 +55,11 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
   #pollNs = 0;
   #simulatedTrace: ((event: Traced) => void) | undefined;
 
-  constructor({ given }: Pick<Plan, 'given'>, cluster: RecordedCluster, runtime: RecordedRuntime) {
+  constructor(
+    { given, mustJudge }: Pick<Plan, 'given' | 'mustJudge'>,
+    cluster: RecordedCluster,
+    runtime: RecordedRuntime,
+  ) {
     this.#cluster = cluster;
     this.#run = {
       clock: runtime.clock,
@@ -63,6 +67,7 @@ export class TraceRecorder implements EventRecorder, NodeObserver, Disposable {
       problems: new SkippedEvents(cluster.warn),
       nearest: new NearestLines(),
       counters: new DottedCounters(),
+      expectsReleases: mustJudge !== undefined,
       write: (node, events) => this.#write(node, events),
     };
     for (const role of cluster.topology.roles) {

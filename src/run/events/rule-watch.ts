@@ -115,8 +115,10 @@ export class RuleWatch {
       if (signal.aborted || mustStop()) return;
       await pause(pollNs);
     }
-    if (isPending())
+    if (isPending()) {
+      for (const node of nodes) node.recordPossibleReleases();
       for (const node of nodes) this.#record(node, { event: 'wait-expired' }, sinceNs);
+    }
     await pause(liveJudgeLagNs);
   }
 

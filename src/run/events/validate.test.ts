@@ -57,6 +57,10 @@ test.each<[string, object]>([
   ['a rule needs log lines', { every: 'saved', gets: 'promised', by: 'node' }],
   ['needs `acts` or `until`', { oneAtATime: 'promised' }],
   ['must name the lock', { oneAtATime: 'promised', by: 'node' }],
+  [
+    'as does not go with neverChanges',
+    { neverChanges: 'ballot', in: 'promised', by: [], as: 'parts' },
+  ],
   ['must name other events', { every: 'promised', gets: 'promised', by: 'slot' }],
 ])('refuses a rule: %s', (message, rule) => {
   const sources = { events, rules: { mine: rule } } as EventSources;
@@ -66,4 +70,11 @@ test.each<[string, object]>([
 test("refuses a rule with a checker's name, and accepts a whole one", () => {
   expect(validating({ events, rules: { lock: ballots } })).toThrowError('another check');
   expect(validating({ events, rules: { ballots } })).not.toThrow();
+});
+
+test('refuses `logged` on an event that nothing holds a node to', () => {
+  const declared = { promised: { ...events.promised, logged: 'at-reply' } } as const;
+  const unruled = { events: { ready: { log: 'ready', logged: 'at-reply' } } } as const;
+  expect(validating(unruled)).toThrowError('`logged` has no effect on the event ready');
+  expect(validating({ events: declared, rules: { ballots } })).not.toThrow();
 });

@@ -43,13 +43,16 @@ function validateLogged(system: System, addedPattern: string | undefined): void 
   const roles = Object.keys(system.roles).map((name) =>
     roleDeclarationOf(system, name, addedPattern),
   );
-  const binding = roles.flatMap(({ rules, patterns }) => [
-    ...rules.flatMap((rule) => ('field' in rule ? rule.events : [])),
-    ...observedInvariantsOf(patterns).flatMap(({ needs }) => needs.binding ?? []),
-  ]);
+  const ofRules = roles
+    .flatMap(({ rules }) => rules)
+    .flatMap((rule) => ('field' in rule ? rule.events : []));
+  const ofPatterns = observedInvariantsOf(roles.flatMap(({ patterns }) => patterns)).flatMap(
+    ({ needs }) => needs.binding ?? [],
+  );
+  const binding = new Set([...ofRules, ...ofPatterns]);
   const idle = roles
-    .flatMap(({ traced, counted }) => [...traced, ...counted])
-    .find(({ name, matcher }) => 'logged' in matcher && matcher.logged && !binding.includes(name));
+    .flatMap(({ traced, counted }) => counted.concat(traced))
+    .find(({ name, matcher }) => 'logged' in matcher && matcher.logged && !binding.has(name));
   if (idle !== undefined)
     throw usageError(
       `systems.${system.name}: \`logged\` has no effect on the event ${idle.name}`,

@@ -1,7 +1,8 @@
 /** Plans which invariants judge a system of servers, and which of its roles. */
+import { etcd } from '../../../nodes/etcd/system.ts';
 import { observedInvariantsOf, patternNamed } from '../../../nodes/patterns/registry.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import type { PlannedRule } from '../../core/model/event-rules.ts';
+import { eventsOfRule, hasSteps, type PlannedRule } from '../../core/model/event-rules.ts';
 import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { System } from '../../core/seams/system.ts';
 import type { Workload } from '../../core/seams/workload.ts';
@@ -62,4 +63,28 @@ export const checksNothing = ({ options }: CheckerSpec): boolean =>
 export function plannedRulesOf(system: System, ofWorkload: readonly CheckerSpec[]): PlannedRule[] {
   const required = ofWorkload.some(checksNothing) ? ({ isRequired: true } as const) : {};
   return userRulesOf(system).map((rule) => Object.assign(rule, required));
+}
+
+/**
+ * A pattern's rule counts as declared once the user has mapped its first event. A pattern that only
+ * a shipped mapping or dsp's own etcd brings is left to the check `patterns`.
+ */
+export function mustJudgeOf(
+  system: System,
+  { given }: Pick<Plan, 'given'>,
+): NonNullable<Plan['mustJudge']> {
+  const roles = Object.keys(system.roles).map((name) =>
+    roleDeclarationOf(system, name, given?.pattern),
+  );
+  const mapped = roles.flatMap(({ rules, traced }) =>
+    rules.filter(
+      (rule) => hasSteps(rule) && traced.some(({ name }) => name === eventsOfRule(rule)[0]),
+    ),
+  );
+  const sources = system.patterns === etcd.patterns ? [] : [system, ...Object.values(system.roles)];
+  const listed = sources.flatMap(({ patterns = [] }) => patterns);
+  return {
+    rules: [...new Set([...userRulesOf(system), ...mapped].map(({ name }) => name))],
+    patterns: [...new Set([...listed, ...(given?.pattern === undefined ? [] : [given.pattern])])],
+  };
 }

@@ -37,7 +37,12 @@ import { withinPromises } from '../promises/unpromised-faults.ts';
 import { allNemesesOf, helperImages, type Definitions } from './definitions.ts';
 import { suitsWorkload, whyInapplicable } from './families.ts';
 import { checkLoadOptions, loadOptionNames } from './load-options.ts';
-import { patternChecksOf, patternWorkloadsOf, plannedRulesOf } from './pattern-checks.ts';
+import {
+  mustJudgeOf,
+  patternChecksOf,
+  patternWorkloadsOf,
+  plannedRulesOf,
+} from './pattern-checks.ts';
 import { withAcceptedGroups, withPlannedGroups } from './planned-groups.ts';
 import { withPlannedPorts } from './planned-ports.ts';
 import type { ResolvedPlan } from './resolved-plan.ts';
@@ -84,7 +89,10 @@ function planWith(roles: Plan['roles'], settings: Settings, definitions: Definit
   return {
     ...plan,
     ...promises,
-    ...(patterns.length + eventRules.length > 0 && { patterns }),
+    ...(patterns.length + eventRules.length > 0 && {
+      patterns,
+      mustJudge: mustJudgeOf(resolved.system, plan),
+    }),
     ...(eventRules.length > 0 && { eventRules }),
     leaderFirst: resolved.system.leaderless !== true,
     invariants: invariantNamesOf(usesEnv(resolved.system) ? resolved.system.patterns : []),

@@ -3,7 +3,8 @@
  * after the cluster has ended, when the traces are complete.
  */
 import { declaredInvariants } from '../../../checkers/observed/declared.ts';
-import { unmatchedEvents, userRuleInvariant } from '../../../checkers/observed/user-rule.ts';
+import { unmatchedNotes } from '../../../checkers/observed/unmatched-events.ts';
+import { userRuleInvariant } from '../../../checkers/observed/user-rule.ts';
 import { judgeTraces } from '../../../checkers/trace-pass.ts';
 import {
   eventLabels,
@@ -37,7 +38,7 @@ export function checkEvents(
   const trace = stored.remains ?? stored;
   const { judging, idle } = invariantsBySupport(declared, eventRules, trace);
   const warnings = [
-    ...eventRules.flatMap((rule) => unmatchedEvents(rule, trace)),
+    ...eventRules.flatMap((rule) => unmatchedNotes(rule, trace)).map(({ summary }) => summary),
     ...problems.map(({ summary }) => summary),
     ...idlePatterns(declared, judging).map(
       (name) => `nothing judged the pattern ${name}; a run in which that stays so is unknown`,

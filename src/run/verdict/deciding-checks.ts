@@ -7,7 +7,7 @@
  * something, checks that do not apply to the run are ignored.
  */
 import type { Plan } from '../../core/model/plan.ts';
-import type { CheckResult } from '../../core/findings/verdict.ts';
+import { type CheckResult, isVacuous } from '../../core/findings/verdict.ts';
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
 import { modeOf } from '../modes/registry.ts';
 import { patternsChecker } from './pattern-check.ts';
@@ -48,6 +48,3 @@ function tookEffect(counts: RunCounts): boolean {
   const faults = counts.faultsInstalled + counts.faultsSkipped + counts.faultsIndeterminate;
   return counts.ok > 0 && (faults === 0 || effectiveFaults(counts) > 0);
 }
-
-export const isVacuous = ({ verdict }: CheckResult): boolean =>
-  verdict.verdict === 'unknown' && verdict.reason === 'vacuous';

@@ -72,7 +72,8 @@ export function patternsCheckUnder(
       declared: declared.map(({ name: pattern, checkers: judging, advice }) => {
         const own = patternNamed(pattern)?.observed?.map(({ name }) => name) ?? [];
         const checkers = [...new Set([...own, ...judging])];
-        return checkers.length > 0 ? { pattern, checkers } : { pattern, checkers, advice };
+        const listed = checkers.length > 0 ? { pattern, checkers } : { pattern, checkers, advice };
+        return judging.length > 0 ? listed : Object.assign(listed, { unjudged: advice });
       }),
       findings: [...new Set(Object.values(patternsByRole).flat())].flatMap(unobservableNotes),
     },

@@ -44,6 +44,7 @@ import { firstStartFindings } from './first-start-findings.ts';
 import { sweepFactsIn } from './sweep-facts.ts';
 import { whyRequiredUntested, type Gap } from './sweep-required.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
+import { whyClaimUnjudged } from './unjudged-claims.ts';
 
 /**
  * Reports the leaks that the steps recorded. It runs before the allowances for an overloaded host
@@ -109,7 +110,7 @@ export function withSweep(
   const gap =
     whyUndecided(steps) ??
     whyUnfinished(steps, sweepFacts, isInterrupted(outline.marks)) ??
-    (shard || isBranch(plan) ? undefined : whyVacuous(plan, sweep, [sweepFacts!]));
+    (shard || isBranch(plan) ? undefined : whyVacuous(plan, sweep, [sweepFacts!], checks));
   const notes = traitsOf(plan.runtime).isVirtual && isService ? [effectsUntested] : [];
   if (shard) notes.push(otherShardsNote(shard));
   const complete = (check: CheckResult): CheckResult =>
@@ -275,11 +276,13 @@ export const whyVacuous = (
   plan: Plan,
   sweep: readonly StepResult[],
   facts: readonly SweepFacts[],
+  checks: readonly CheckResult[],
 ): Gap | undefined =>
   whyRequiredUntested(plan, sweep) ??
   whyNoneHit(triedSteps(sweep)) ??
   whyNoneTried(plan, sweep) ??
   whyNoPartition(facts) ??
+  whyClaimUnjudged(plan, checks) ??
   whyPromiseUntested(plan, sweep);
 
 /** The sweep is vacuous only if every step missed, except the calm one, which has no fault. */

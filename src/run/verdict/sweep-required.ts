@@ -10,7 +10,7 @@ import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { originalRulesOf } from '../../core/model/rules.ts';
 import { scenarioStepName, sweepScenario } from '../../core/model/scenarios.ts';
-import { eachFile } from '../../core/model/sweep.ts';
+import { eachFile, sweepOnly } from '../../core/model/sweep.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { sweepSettingsOf } from '../plan/sweep-settings.ts';
 import { firstStart, namesFirstStart } from '../sweeps/first-start-marks.ts';
@@ -28,6 +28,13 @@ const listedMax = 5;
 /** `--scenario` replaces `sweep.only`. */
 export const namedSteps = (plan: Plan): readonly string[] =>
   sweepScenario in plan.options ? [] : [...new Set(sweepSettingsOf(plan).only)];
+
+/** A user who names the steps has asked for a part of the sweep. A later cluster has one too. */
+export const isPartOfSweep = ({ options, sweep }: Plan): boolean =>
+  sweepOnly in options ||
+  sweepScenario in options ||
+  sweep?.isFurther === true ||
+  sweep?.continued !== undefined;
 
 /** `rows` are those of a whole sweep, because a shard or a later cluster has only some steps. */
 export function whyRequiredUntested(plan: Plan, rows: readonly StepResult[]): Gap | undefined {

@@ -70,7 +70,12 @@ const entriesOf = (
 export const judged = (...ran: readonly Step[]): Promise<VerdictFile> =>
   judgedUnder(simPlan(), ran);
 
-export async function judgedUnder(plan: Plan, ran: readonly Step[]): Promise<VerdictFile> {
+/** `given` are the results of further checks. */
+export async function judgedUnder(
+  plan: Plan,
+  ran: readonly Step[],
+  given: readonly CheckResult[] = [],
+): Promise<VerdictFile> {
   const history = historyOf([
     ...phase('load'),
     ...ran.flatMap(entriesOf),
@@ -84,7 +89,7 @@ export async function judgedUnder(plan: Plan, ran: readonly Step[]): Promise<Ver
     'availability',
     'unexpected-exits',
   ].map((checker) => makeChecker({ checker }));
-  const results: CheckResult[] = [];
+  const results: CheckResult[] = [...given];
   await runChecks(
     checkers,
     { history, trace: traceOf([]), nodes: [] },

@@ -1,13 +1,18 @@
 /** One result for each checker, from its results in several clusters. */
+import { isUnmatchedNote } from '../../../../checkers/observed/unmatched-events.ts';
 import { present } from '../../../core/data/present.ts';
 import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import { unfinishedNote } from '../../../core/findings/unfinished-check.ts';
-import { type CheckResult, combine, describeVerdict } from '../../../core/findings/verdict.ts';
+import {
+  type CheckResult,
+  combine,
+  describeVerdict,
+  isVacuous,
+} from '../../../core/findings/verdict.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { sweepName } from '../../../core/model/sweep.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
-import { isVacuous } from '../deciding-checks.ts';
 import { patternsChecker, patternsCheckUnder } from '../pattern-check.ts';
 import { mergedSweepCheck } from './coverage.ts';
 import { passedFaults } from './steps.ts';
@@ -28,11 +33,9 @@ export function mergeChecks(
     .filter(({ check }) => check.checker !== sweepName && check.checker !== patternsChecker);
   const merged = Array.from(Map.groupBy(results, keyOf).values(), (same) => mergeCheck(plan, same));
   const faults = clusters.flatMap(({ verdict }) => verdict.sweepFacts?.faults ?? []);
-  return [
-    ...merged,
-    mergedSweepCheck(plan, clusters, sweep),
-    ...patternsCheckUnder(plan, merged, faults),
-  ];
+  const ofPatterns = patternsCheckUnder(plan, merged, faults);
+  const ofSweep = mergedSweepCheck(plan, clusters, sweep, [...merged, ...ofPatterns]);
+  return [...merged, ofSweep, ...ofPatterns];
 }
 
 /** A workload may use one checker twice, with different options. */
@@ -61,11 +64,15 @@ function mergeCheck(plan: Plan, results: readonly ClusterResult[]): CheckResult 
     const isHidden = verdict.verdict === 'unknown' && worst.verdict === 'invalid';
     return isHidden ? [unfinishedNote(verdict.reason, summaryOf(each))] : [];
   });
+  // A line that one cluster has lacked may have come in another.
+  const findings = results
+    .flatMap(({ check }) => check.findings)
+    .filter((finding) => isVacuous(deciding.check) || !isUnmatchedNote(finding));
   const isUnanimous = results.every(({ check }) => check.summary === base.summary);
   return {
     ...base,
     summary: isUnanimous ? base.summary : summaryOf(deciding),
-    findings: [...results.flatMap(({ check }) => check.findings), ...unfinished],
+    findings: [...findings, ...unfinished],
     ...present({ judged: judged === undefined ? undefined : judgedInAll }),
     ...(idle.length > 0 && { idleRoles: idle }),
   };

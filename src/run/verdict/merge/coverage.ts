@@ -28,6 +28,7 @@ export function mergedSweepCheck(
   plan: Plan,
   clusters: readonly JudgedCluster[],
   sweep: readonly StepResult[],
+  results: readonly CheckResult[],
 ): CheckResult {
   const isShard = shardOf(plan) !== undefined;
   const verdicts = clusters.map(({ verdict }) => verdict);
@@ -51,7 +52,7 @@ export function mergedSweepCheck(
     whyUndecided(allSteps) ??
     chainsOf(clusters).map(whyChainUnfinished).find(Boolean) ??
     whyWorkloadsLeft(plan, clusters) ??
-    (isShard ? undefined : whyVacuous({ ...plan, checks }, sweep, facts));
+    (isShard ? undefined : whyVacuous({ ...plan, checks }, sweep, facts, results));
   return withCoverage(sweepCheckOf(findings), sweep, gap);
 }
 

@@ -44,6 +44,7 @@ const crashAfter: StepDefinition = {
         optionalFaults: ['partition', 'slow-link', 'power-loss'],
         condition: `a node crashes after ${firstEventOf(ruled)}`,
         seconds: 15,
+        hasFamilyPerRule: true,
         // Peers may tell a single node what it has forgotten, so every second round takes all.
         run: (context) =>
           crashInRounds(context, (node, round) => (round % 2 === 0 ? [node] : context.nodes)),

@@ -1,6 +1,6 @@
 /** The steps of a rule that one node at a time holds a lock. */
 import { fields } from '../../../core/data/fields.ts';
-import type { HolderRule } from '../../../core/model/event-rules.ts';
+import { hasSteps, type HolderRule } from '../../../core/model/event-rules.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { BasicFault } from '../../../run/sweeps/skipped-faults.ts';
 import type { SweptSystem } from '../../planner/system.ts';
@@ -26,13 +26,10 @@ const writeRoundsMax = 3;
 /** For the successor to get the old holder's write. */
 const deliverySeconds = 1;
 
-/** A rule that only compares generations, such as the owners of partitions, has no lock to lose. */
 const holdersOf = (system: SweptSystem): Holders[] =>
   ruledNodesOf(system).filter(
     (each): each is Holders =>
-      each.rule.kind === 'one-at-a-time' &&
-      each.rule.acted.length + each.rule.released.length > 0 &&
-      each.nodes.length > 1,
+      each.rule.kind === 'one-at-a-time' && hasSteps(each.rule) && each.nodes.length > 1,
   );
 
 const faultAt = (family: string, role: RoleNodes | undefined, target = 'one'): BasicFault => ({
@@ -63,6 +60,7 @@ const cutHolders = defineHolderSteps('cut-holder', 'cut holders', ['partition'],
     faults,
     condition: takeover,
     seconds: 15,
+    hasFamilyPerRule: true,
     run: cutFromAll,
   });
   // A holder that first asks its database for work acts only while it still reaches that.
@@ -71,6 +69,7 @@ const cutHolders = defineHolderSteps('cut-holder', 'cut holders', ['partition'],
       faults,
       partner,
       seconds: 8,
+      hasFamilyPerRule: true,
       run: (context) => cutFrom(context, partner),
     }),
   );

@@ -24,13 +24,15 @@ interface RuleScript<Rule extends PlannedRule> extends Pick<
   'faults' | 'optionalFaults' | 'condition' | 'seconds'
 > {
   readonly partner?: RoleNodes | undefined;
+  /** A rule may never be judged without such a step, so `--depth first` runs one for each. */
+  readonly hasFamilyPerRule?: true;
   run(context: RuleContext<Rule>): Promise<void>;
 }
 
 export function ruleStep<Rule extends PlannedRule>(
   { name, family }: Pick<StepDefinition, 'name' | 'family'>,
   ruled: RuledNodes<Rule>,
-  { partner, ...script }: RuleScript<Rule>,
+  { partner, hasFamilyPerRule, ...script }: RuleScript<Rule>,
 ): Step {
   const { rule, roles } = ruled;
   const target = [rule.name, ...(partner ? [partner.name] : [])];
@@ -46,7 +48,7 @@ export function ruleStep<Rule extends PlannedRule>(
     kind: name,
     target: rule.name,
     role: roles[0],
-    family,
+    family: hasFamilyPerRule ? `${family} of ${rule.name}` : family,
     // Each step of a holder waits for as long as the earlier ones have measured.
     ...present({ bundle: rule.kind === 'one-at-a-time' ? rule.name : undefined }),
     run(controls) {
